@@ -3,39 +3,39 @@
  * measured in the same run, so a slower machine does not by itself cause a missed budget.
  */
 import { execFileSync } from 'node:child_process'
-import { cpuMs, type Figure, interleaved, median } from './measure.ts'
-import { customers, loadSimjs, messages } from './simjs.ts'
+import { type BenchmarkResult, measureCpuMs, measureInterleaved, median } from './measure.ts'
+import { benchmarkCustomerCount, createSimjsMessagingJob, loadSimjs } from './simjs.ts'
 
 /** A measured quantity, and how to print it. */
-export interface Measurement {
+export interface BenchmarkMeasurement {
   readonly amount: number
   readonly text: string
 }
 
 /** Each round trip of the reference job consists of four simjs events. */
-export const referenceEvents = 4 * customers
+export const referenceJobEventCount = 4 * benchmarkCustomerCount
 
 let referenceJob: (() => void) | undefined
 
 /** Runs the reference job, the request/response queue in simjs, and returns its CPU time in ms. */
 export function timeReferenceJob(): Promise<number> {
-  referenceJob ??= messages(loadSimjs())
-  return cpuMs(async () => referenceJob!())
+  referenceJob ??= createSimjsMessagingJob(loadSimjs())
+  return measureCpuMs(async () => referenceJob!())
 }
 
 /** Returns the median time of the reference job in ms, on the clock that the row itself uses. */
-export async function measureReferenceJob(clock: 'cpu' | 'wall'): Promise<Measurement> {
+export async function measureReferenceJob(clock: 'cpu' | 'wall'): Promise<BenchmarkMeasurement> {
   const job = async () => {
     const startMs = performance.now()
     const usedMs = await timeReferenceJob()
     return clock === 'cpu' ? usedMs : performance.now() - startMs
   }
-  const amount = (await interleaved({ job })).median('job')
+  const amount = (await measureInterleaved({ job })).median('job')
   return { amount, text: `${amount.toFixed(0)} ms for the simjs job` }
 }
 
 /** Returns the resident memory of a Node.js process that does nothing, in MB. */
-export function measureEmptyProcess(): Measurement {
+export function measureEmptyProcess(): BenchmarkMeasurement {
   const sample = () => Number(execFileSync(process.execPath, ['-p', 'process.memoryUsage.rss()']))
   const amount = median([sample(), sample(), sample()]) / 2 ** 20
   return { amount, text: `${amount.toFixed(0)} MB for an empty Node.js process` }
@@ -44,10 +44,10 @@ export function measureEmptyProcess(): Measurement {
 /** Creates a row for a cost, which may be at most `limit` times its baseline. */
 export function createCostFigure(
   what: string,
-  cost: Measurement,
-  baseline: Measurement,
+  cost: BenchmarkMeasurement,
+  baseline: BenchmarkMeasurement,
   limit: number,
-): Figure {
+): BenchmarkResult {
   const ratio = cost.amount / baseline.amount
   const budget = `≤ ${limit}×`
   return { what, value: cost.text, baseline: baseline.text, ratio, budget, met: ratio <= limit }
@@ -56,10 +56,10 @@ export function createCostFigure(
 /** Creates a row for a rate, which must be at least `limit` times its baseline. */
 export function createRateFigure(
   what: string,
-  rate: Measurement,
-  baseline: Measurement,
+  rate: BenchmarkMeasurement,
+  baseline: BenchmarkMeasurement,
   limit: number,
-): Figure {
+): BenchmarkResult {
   const ratio = rate.amount / baseline.amount
   const budget = `≥ ${limit}×`
   return { what, value: rate.text, baseline: baseline.text, ratio, budget, met: ratio >= limit }

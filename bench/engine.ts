@@ -1,16 +1,29 @@
 /** Engine benchmarks: the same queue modeled in simjs and as services that use the SDK. */
 import { defaultLimits } from '../app/protocol/limits.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
-import { sha256 } from '../workers/simulation/simulation-runner.ts'
-import { cpuMs, type Figure, hostOf, interleaved, runOf } from './measure.ts'
-import { arrivalMs, customers, facility, loadSimjs, messages, serviceMs } from './simjs.ts'
+import { createTraceHash } from '../workers/simulation/simulation-runner.ts'
+import {
+  type BenchmarkResult,
+  createBenchmarkRunner,
+  measureCpuMs,
+  measureInterleaved,
+  measureRunCpuMs,
+} from './measure.ts'
+import {
+  benchmarkCustomerCount,
+  createSimjsFacilityJob,
+  createSimjsMessagingJob,
+  loadSimjs,
+  meanInterarrivalMs,
+  meanServiceTimeMs,
+} from './simjs.ts'
 
 const buildLabSource = (to: string) => `import { lab, poisson, scenario } from 'orrery'
 export default lab({
   services: { client: {}, server: {} },
   scenarios: {
     queue: scenario({ title: 'Queue', about: 'M/M/1.', endMs: 1e12, load: [
-      poisson({ to: '${to}', method: 'work', rate: ${1_000 / arrivalMs}, count: ${customers}, payload: (n) => n }),
+      poisson({ to: '${to}', method: 'work', rate: ${1_000 / meanInterarrivalMs}, count: ${benchmarkCustomerCount}, payload: (n) => n }),
     ] }),
   },
 })
@@ -19,7 +32,7 @@ export default lab({
 function createQueueLab(to: 'server' | 'client'): LabFiles {
   const server = `import { handle, random, sleep } from 'orrery'
 handle('work', async () => {
-  await sleep(random.exponential(${serviceMs}))
+  await sleep(random.exponential(${meanServiceTimeMs}))
 }, { concurrency: 1 })
 `
   const client = `import { call, handle } from 'orrery'
@@ -37,17 +50,17 @@ handle('work', async (n: number) => {
 
 type Variant = 'facility' | 'messages' | 'direct' | 'directFull' | 'called' | 'calledFull'
 
-export async function engineFigures(): Promise<Figure[]> {
+export async function benchmarkEngine(): Promise<BenchmarkResult[]> {
   const simjs = loadSimjs()
-  const runFacility = facility(simjs)
-  const runMessages = messages(simjs)
-  const host = await hostOf()
+  const runFacility = createSimjsFacilityJob(simjs)
+  const runMessages = createSimjsMessagingJob(simjs)
+  const host = await createBenchmarkRunner()
   const limits = { ...defaultLimits, traceRows: 4_000_000, payloadBytes: 1 << 29 }
   const run = (to: 'server' | 'client', rows: number) => () =>
-    runOf(host, createQueueLab(to), 'queue', { rows, hash: sha256(), limits })
-  const rate = await interleaved<Variant>({
-    facility: () => cpuMs(async () => runFacility()),
-    messages: () => cpuMs(async () => runMessages()),
+    measureRunCpuMs(host, createQueueLab(to), 'queue', { rows, hash: createTraceHash(), limits })
+  const rate = await measureInterleaved<Variant>({
+    facility: () => measureCpuMs(async () => runFacility()),
+    messages: () => measureCpuMs(async () => runMessages()),
     direct: run('server', 0),
     directFull: run('server', limits.traceRows),
     called: run('client', 0),
@@ -55,8 +68,8 @@ export async function engineFigures(): Promise<Figure[]> {
   })
   const compare = (what: string, variant: Variant, base: Variant, minRatio: number) => {
     const ratio = rate.ratio(base, variant)
-    const value = `${Math.round(customers / rate.median(variant))} k customers/s`
-    const baseline = `${Math.round(customers / rate.median(base))} k/s`
+    const value = `${Math.round(benchmarkCustomerCount / rate.median(variant))} k customers/s`
+    const baseline = `${Math.round(benchmarkCustomerCount / rate.median(base))} k/s`
     return { what, value, baseline, ratio, budget: `≥ ${minRatio}×`, met: ratio >= minRatio }
   }
   return [

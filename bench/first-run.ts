@@ -1,16 +1,22 @@
 /** Measures how long a user waits for the first run. */
 import path from 'node:path'
-import type { Report } from '../app/protocol/messages.ts'
-import { nodeFork } from '../workers/fork-lab-process.ts'
+import type { LabProcessReport } from '../app/protocol/messages.ts'
+import { createLabProcessForker } from '../workers/fork-lab-process.ts'
 import { createCostFigure, measureReferenceJob } from './baselines.ts'
-import { type Figure, median, patternFiles, root, rounds } from './measure.ts'
+import {
+  type BenchmarkResult,
+  benchmarkRepoRoot,
+  benchmarkRoundCount,
+  median,
+  readBuiltInLabFiles,
+} from './measure.ts'
 
 /** A process that has been idle this long has finished warming up. */
 const quietMs = 3_000
 /** The budget, as a multiple of the time of the reference job. */
 const limit = 1.75
 const readLab = () =>
-  patternFiles('transactional-outbox', [
+  readBuiltInLabFiles('transactional-outbox', [
     'lab.ts',
     'checks.ts',
     'services/order.ts',
@@ -32,7 +38,9 @@ interface RunTiming {
 function timeFirstRun(isImmediate: boolean): Promise<RunTiming> {
   const forkedAt = performance.now()
   let [requestedAt, startMs, waitMs] = [0, 0, 0]
-  const child = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'))()
+  const child = createLabProcessForker(
+    path.join(benchmarkRepoRoot, 'out', 'workers', 'lab.process.js'),
+  )()
   const spec = { lab: readLab(), variant: 'pattern', scenario: 'crash-between', seed: 1, knobs: {} }
   return new Promise((resolve, reject) => {
     let stage: 'waiting' | 'running' | 'done' = 'waiting'
@@ -42,8 +50,8 @@ function timeFirstRun(isImmediate: boolean): Promise<RunTiming> {
       requestedAt = performance.now()
       child.send({ type: 'run', run: 1, spec })
     }
-    child.onExit(({ said: output }) => reject(new Error(`The lab process exited: ${output}`)))
-    child.onReport((report: Report) => {
+    child.onExit(({ stderr: output }) => reject(new Error(`The lab process exited: ${output}`)))
+    child.onReport((report: LabProcessReport) => {
       if (report.type === 'ready') startMs = performance.now() - forkedAt
       if (report.type === 'ready' && isImmediate) begin()
       if (report.type === 'done') {
@@ -67,10 +75,10 @@ function timeFirstRun(isImmediate: boolean): Promise<RunTiming> {
   })
 }
 
-export async function firstRunFigures(): Promise<Figure[]> {
-  const measure = async (what: string, isImmediate: boolean): Promise<Figure> => {
+export async function benchmarkFirstRun(): Promise<BenchmarkResult[]> {
+  const measure = async (what: string, isImmediate: boolean): Promise<BenchmarkResult> => {
     const samples: RunTiming[] = []
-    for (let i = 0; i < rounds; i++) samples.push(await timeFirstRun(isImmediate))
+    for (let i = 0; i < benchmarkRoundCount; i++) samples.push(await timeFirstRun(isImmediate))
     const getMedian = (field: keyof RunTiming) => median(samples.map((sample) => sample[field]))
     const ms = getMedian('waitMs')
     const start = isImmediate ? ` after a ${getMedian('startMs').toFixed(0)} ms startup` : ''

@@ -2,16 +2,24 @@
 import type { LabFiles } from '../app/protocol/run.ts'
 import type { SweepResult } from '../app/protocol/sweep.ts'
 import { isProblem } from '../workers/simulation/compile-lab.ts'
-import { type SimulationRunner, sha256 } from '../workers/simulation/simulation-runner.ts'
-import { sweep } from '../workers/simulation/sweep/run-sweep.ts'
+import { createTraceHash, type SimulationRunner } from '../workers/simulation/simulation-runner.ts'
+import { executeSweep } from '../workers/simulation/sweep/run-sweep.ts'
 import {
   createCostFigure,
   createRateFigure,
-  referenceEvents,
+  referenceJobEventCount,
   timeReferenceJob,
 } from './baselines.ts'
-import { cpuMs, type Figure, hostOf, interleaved, patternFiles, runOf, timed } from './measure.ts'
-import { statementsAlone } from './statements.ts'
+import {
+  type BenchmarkResult,
+  createBenchmarkRunner,
+  measureCpuMs,
+  measureInterleaved,
+  measureRunCpuMs,
+  measureRunWithEventCount,
+  readBuiltInLabFiles,
+} from './measure.ts'
+import { recordSqlReplayBaseline } from './statements.ts'
 
 const maxTraceRows = 1_000_000
 
@@ -23,28 +31,28 @@ function replaceInLab(lab: LabFiles, file: string, from: string, to: string): La
 }
 
 const readBalancerLab = () =>
-  patternFiles('load-balancer', [
+  readBuiltInLabFiles('load-balancer', [
     'lab.ts',
     'checks.ts',
     'services/balancer.ts',
     'services/server.ts',
   ])
 const readBreakerLab = () =>
-  patternFiles('circuit-breaker', [
+  readBuiltInLabFiles('circuit-breaker', [
     'lab.ts',
     'checks.ts',
     'services/checkout.ts',
     'services/payments.ts',
   ])
 const readOutboxLab = () =>
-  patternFiles('transactional-outbox', [
+  readBuiltInLabFiles('transactional-outbox', [
     'lab.ts',
     'checks.ts',
     'services/order.ts',
     'services/shipping.ts',
   ])
 
-async function measureSpeedup(host: SimulationRunner): Promise<Figure> {
+async function measureSpeedup(host: SimulationRunner): Promise<BenchmarkResult> {
   const busy = replaceInLab(
     readBalancerLab(),
     'lab.ts',
@@ -58,8 +66,9 @@ async function measureSpeedup(host: SimulationRunner): Promise<Figure> {
     'min: 1, max: 40, default: 3',
   )
   const virtualMs = 20_000
-  const run = () => runOf(host, lab, 'server-dies', { rows: maxTraceRows, hash: sha256() })
-  const ms = await interleaved({ run, reference: timeReferenceJob })
+  const run = () =>
+    measureRunCpuMs(host, lab, 'server-dies', { rows: maxTraceRows, hash: createTraceHash() })
+  const ms = await measureInterleaved({ run, reference: timeReferenceJob })
   return createCostFigure(
     'load-balancer at 1,000 requests/s, with trace',
     { amount: ms.median('run'), text: `${Math.round(virtualMs / ms.median('run'))}× real time` },
@@ -103,14 +112,15 @@ const createSpec = (lab: LabFiles, scenario: string) => ({
   knobs: {},
 })
 
-async function measureSql(host: SimulationRunner): Promise<Figure[]> {
+async function measureSql(host: SimulationRunner): Promise<BenchmarkResult[]> {
   const prepared = await host.prepare(createSpec(sqlLab, 'steady'))
   if (isProblem(prepared)) throw new Error(prepared.message)
-  const straight = await statementsAlone(host, prepared, () =>
-    runOf(host, sqlLab, 'steady', { rows: 0, hash: null }),
+  const straight = await recordSqlReplayBaseline(host, prepared, () =>
+    measureRunCpuMs(host, sqlLab, 'steady', { rows: 0, hash: null }),
   )
-  const rate = await interleaved({
-    simulated: () => runOf(host, sqlLab, 'steady', { rows: maxTraceRows, hash: sha256() }),
+  const rate = await measureInterleaved({
+    simulated: () =>
+      measureRunCpuMs(host, sqlLab, 'steady', { rows: maxTraceRows, hash: createTraceHash() }),
     straight,
   })
   const ratio = rate.ratio('straight', 'simulated')
@@ -119,12 +129,12 @@ async function measureSql(host: SimulationRunner): Promise<Figure[]> {
     `${(statements / rate.median(name)).toFixed(1)} k/s`
   const source = Buffer.alloc(databaseBytes, 1)
   const target = Buffer.alloc(databaseBytes, 2)
-  const restoring = await interleaved({
+  const restoring = await measureInterleaved({
     restore: async () => {
-      await runOf(host, sqlLab, 'steady', { rows: 0, hash: null })
-      return cpuMs(() => host.pool.restore(prepared.databases, 1))
+      await measureRunCpuMs(host, sqlLab, 'steady', { rows: 0, hash: null })
+      return measureCpuMs(() => host.pool.restore(prepared.databases, 1))
     },
-    copy: () => cpuMs(async () => void source.copy(target)),
+    copy: () => measureCpuMs(async () => void source.copy(target)),
   })
   const getTiming = (name: 'restore' | 'copy', suffix = '') => {
     const amount = restoring.median(name)
@@ -156,11 +166,16 @@ async function measureSweepRate(
   seeds: number,
 ): Promise<number> {
   const results: SweepResult[] = []
-  const ms = await cpuMs(async () => {
-    await sweep(host, 1, { base: createSpec(lab, scenario), mode: 'seeds', seeds }, (message) => {
-      if (message.type === 'report' && message.report.type === 'sweep-done')
-        results.push(message.report.result)
-    })
+  const ms = await measureCpuMs(async () => {
+    await executeSweep(
+      host,
+      1,
+      { base: createSpec(lab, scenario), mode: 'seeds', seeds },
+      (message) => {
+        if (message.type === 'report' && message.report.type === 'sweep-done')
+          results.push(message.report.result)
+      },
+    )
   })
   const { schedules, error } = results[0]!
   if (error !== null) throw new Error(error.message)
@@ -171,18 +186,18 @@ async function measureSweepRate(
  * Compares a sweep with its statements alone: the messages that one run sent to its databases,
  * replayed without the engine, the restore, or the database of the SQL checks.
  */
-export async function outboxFigures(): Promise<Figure[]> {
-  const host = await hostOf()
+export async function benchmarkOutboxSweep(): Promise<BenchmarkResult[]> {
+  const host = await createBenchmarkRunner()
   const [lab, seeds, limit] = [readOutboxLab(), 40, 0.3]
   const scenario = findFirstScenario(lab)
   const prepared = await host.prepare(createSpec(lab, scenario))
   if (isProblem(prepared)) throw new Error(prepared.message)
-  const straight = await statementsAlone(host, prepared, () =>
+  const straight = await recordSqlReplayBaseline(host, prepared, () =>
     measureSweepRate(host, lab, scenario, 1),
   )
   // V8 keeps optimizing for the first few hundred schedules.
   await measureSweepRate(host, lab, scenario, 400)
-  const ms = await interleaved({
+  const ms = await measureInterleaved({
     swept: async () => 1_000 / (await measureSweepRate(host, lab, scenario, seeds)),
     straight: async () => {
       let sum = 0
@@ -208,7 +223,7 @@ export async function outboxFigures(): Promise<Figure[]> {
  * Measures the fixed cost and the per-event cost of a schedule without SQL, using two sizes of one
  * lab after warm-up.
  */
-async function measureScheduleCosts(host: SimulationRunner): Promise<Figure[]> {
+async function measureScheduleCosts(host: SimulationRunner): Promise<BenchmarkResult[]> {
   const sizes = [10, 100].map((count) =>
     replaceInLab(
       readBreakerLab(),
@@ -219,13 +234,13 @@ async function measureScheduleCosts(host: SimulationRunner): Promise<Figure[]> {
   )
   const [smallLab, largeLab] = sizes as [LabFiles, LabFiles]
   const countEvents = async (lab: LabFiles) =>
-    (await timed(host, lab, 'outage', { rows: 0, hash: null })).events
+    (await measureRunWithEventCount(host, lab, 'outage', { rows: 0, hash: null })).events
   const smallEvents = await countEvents(smallLab)
   const largeEvents = await countEvents(largeLab)
-  const us = await interleaved({
+  const us = await measureInterleaved({
     small: async () => 1e6 / (await measureSweepRate(host, smallLab, 'outage', 400)),
     large: async () => 1e6 / (await measureSweepRate(host, largeLab, 'outage', 400)),
-    simjsEvent: async () => (1_000 * (await timeReferenceJob())) / referenceEvents,
+    simjsEvent: async () => (1_000 * (await timeReferenceJob())) / referenceJobEventCount,
   })
   const eventUs = (us.median('large') - us.median('small')) / (largeEvents - smallEvents)
   const fixedUs = us.median('small') - smallEvents * eventUs
@@ -253,8 +268,8 @@ async function measureScheduleCosts(host: SimulationRunner): Promise<Figure[]> {
   ]
 }
 
-export async function labFigures(): Promise<Figure[]> {
-  const host = await hostOf()
+export async function benchmarkLabs(): Promise<BenchmarkResult[]> {
+  const host = await createBenchmarkRunner()
   return [
     await measureSpeedup(host),
     ...(await measureSql(host)),

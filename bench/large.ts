@@ -3,11 +3,11 @@
  * six services, on 2,000 machines.
  */
 import path from 'node:path'
-import type { Report } from '../app/protocol/messages.ts'
+import type { LabProcessReport } from '../app/protocol/messages.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
-import { nodeFork } from '../workers/fork-lab-process.ts'
+import { createLabProcessForker } from '../workers/fork-lab-process.ts'
 import { createCostFigure, measureEmptyProcess, measureReferenceJob } from './baselines.ts'
-import { type Figure, root } from './measure.ts'
+import { type BenchmarkResult, benchmarkRepoRoot } from './measure.ts'
 
 const totalRequests = 600_000
 const virtualMs = 2_000
@@ -17,7 +17,7 @@ const machines = 2_000
 const workMs = 0.5
 
 /** Creates a lab with a chain of six services and the given total number of requests. */
-export function largeLab(requests: number): LabFiles {
+export function createLargeBenchmarkLab(requests: number): LabFiles {
   const services = hops.map((name, hop) => {
     const replicas = Math.floor((machines + hop) / hops.length)
     return `${name}: { replicas: ${replicas} }`
@@ -48,9 +48,12 @@ handle('buy', async (order: { n: number }) => {
 
 /** Returns the CPU time of the run and the peak memory of its process. */
 function measureLargeRun(): Promise<{ seconds: number; memoryMb: number }> {
-  const child = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'), 'cold')()
+  const child = createLabProcessForker(
+    path.join(benchmarkRepoRoot, 'out', 'workers', 'lab.process.js'),
+    'cold',
+  )()
   const spec = {
-    lab: largeLab(totalRequests),
+    lab: createLargeBenchmarkLab(totalRequests),
     variant: 'pattern',
     scenario: 'large',
     seed: 1,
@@ -60,8 +63,8 @@ function measureLargeRun(): Promise<{ seconds: number; memoryMb: number }> {
     let isDone = false
     let memoryMb = 0
     let initialCpuMs = 0
-    child.onExit(({ said: output }) => reject(new Error(`The lab process exited: ${output}`)))
-    child.onReport((report: Report) => {
+    child.onExit(({ stderr: output }) => reject(new Error(`The lab process exited: ${output}`)))
+    child.onReport((report: LabProcessReport) => {
       if (report.type === 'ready') child.send({ type: 'run', run: 1, spec })
       if (report.type === 'done') {
         const { error } = report.result
@@ -79,7 +82,7 @@ function measureLargeRun(): Promise<{ seconds: number; memoryMb: number }> {
   })
 }
 
-export async function largeFigures(): Promise<Figure[]> {
+export async function benchmarkLargeRun(): Promise<BenchmarkResult[]> {
   const { seconds, memoryMb } = await measureLargeRun()
   return [
     createCostFigure(

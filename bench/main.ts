@@ -1,30 +1,30 @@
 /** Runs one benchmark suite and prints its results as JSON. */
 import { createCostFigure, measureReferenceJob } from './baselines.ts'
-import { engineFigures } from './engine.ts'
-import { firstRunFigures } from './first-run.ts'
-import { labFigures, outboxFigures } from './labs.ts'
-import { largeFigures } from './large.ts'
-import type { Figure } from './measure.ts'
-import { memoryFigures } from './memory.ts'
-import { threadFigures } from './threads.ts'
-import { traceOpen } from './trace-open.ts'
+import { benchmarkEngine } from './engine.ts'
+import { benchmarkFirstRun } from './first-run.ts'
+import { benchmarkLabs, benchmarkOutboxSweep } from './labs.ts'
+import { benchmarkLargeRun } from './large.ts'
+import type { BenchmarkResult } from './measure.ts'
+import { benchmarkMemory } from './memory.ts'
+import { benchmarkThreads } from './threads.ts'
+import { benchmarkTraceOpening } from './trace-open.ts'
 
-async function benchmarkTrace(): Promise<Figure[]> {
+async function benchmarkTrace(): Promise<BenchmarkResult[]> {
   const reference = await measureReferenceJob('wall')
-  return traceOpen().figures.map(({ what, ms, limit }) =>
+  return benchmarkTraceOpening().figures.map(({ what, ms, limit }) =>
     createCostFigure(what, { amount: ms, text: `${ms.toFixed(1)} ms` }, reference, limit),
   )
 }
 
-const suites: Record<string, () => Promise<Figure[]>> = {
-  engine: engineFigures,
-  large: largeFigures,
-  labs: labFigures,
-  outbox: outboxFigures,
-  first: firstRunFigures,
-  memory: memoryFigures,
+const suites: Record<string, () => Promise<BenchmarkResult[]>> = {
+  engine: benchmarkEngine,
+  large: benchmarkLargeRun,
+  labs: benchmarkLabs,
+  outbox: benchmarkOutboxSweep,
+  first: benchmarkFirstRun,
+  memory: benchmarkMemory,
   trace: benchmarkTrace,
-  threads: threadFigures,
+  threads: benchmarkThreads,
 }
 const figures = await suites[process.argv[2] ?? '']!()
 process.stdout.write(JSON.stringify(figures), () => process.exit(0))

@@ -3,14 +3,14 @@
  */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { Hash } from '../app/engine/recording/recorder-types.ts'
-import { defaultLimits, type Limits } from '../app/protocol/limits.ts'
+import type { IncrementalHash } from '../app/engine/recording/recorder-types.ts'
+import { defaultLimits, type RunLimits } from '../app/protocol/limits.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
 import { isProblem } from '../workers/simulation/compile-lab.ts'
 import { SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 
 /** One row of the benchmark report. */
-export interface Figure {
+export interface BenchmarkResult {
   readonly what: string
   readonly value: string
   readonly baseline: string
@@ -21,15 +21,15 @@ export interface Figure {
 }
 
 /** The number of measured rounds, which follow the JIT warm-up rounds. */
-export const rounds = 5
+export const benchmarkRoundCount = 5
 const warmUpRounds = 3
 
 /** The repository root, from which the benchmark is started. */
-export const root = process.cwd()
-const out = (...parts: string[]) => path.join(root, 'out', ...parts)
+export const benchmarkRepoRoot = process.cwd()
+const out = (...parts: string[]) => path.join(benchmarkRepoRoot, 'out', ...parts)
 
 /** Creates a runner that uses the built realm and database image. */
-export async function hostOf(): Promise<SimulationRunner> {
+export async function createBenchmarkRunner(): Promise<SimulationRunner> {
   return new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.bin'),
@@ -37,13 +37,14 @@ export async function hostOf(): Promise<SimulationRunner> {
 }
 
 /** Reads the files of a built-in lab. */
-export function patternFiles(id: string, files: readonly string[]): LabFiles {
-  const read = (file: string) => readFileSync(path.join(root, 'patterns', id, file), 'utf8')
+export function readBuiltInLabFiles(id: string, files: readonly string[]): LabFiles {
+  const read = (file: string) =>
+    readFileSync(path.join(benchmarkRepoRoot, 'patterns', id, file), 'utf8')
   return { id, files: Object.fromEntries(files.map((file) => [file, read(file)])) }
 }
 
 /** Returns the CPU time of a task, which depends less on machine load than wall-clock time does. */
-export async function cpuMs(task: () => Promise<void>): Promise<number> {
+export async function measureCpuMs(task: () => Promise<void>): Promise<number> {
   const before = process.cpuUsage()
   await task()
   const { user, system } = process.cpuUsage(before)
@@ -51,29 +52,29 @@ export async function cpuMs(task: () => Promise<void>): Promise<number> {
 }
 
 /** The recording options of a measured run. */
-export interface RunSettings {
+export interface BenchmarkRunSettings {
   readonly rows: number
-  readonly hash: Hash | null
-  readonly limits?: Limits
+  readonly hash: IncrementalHash | null
+  readonly limits?: RunLimits
   readonly seed?: number
 }
 
 /** Returns the CPU time of one run, from its first event to its fingerprint. */
-export async function runOf(
+export async function measureRunCpuMs(
   host: SimulationRunner,
   lab: LabFiles,
   scenario: string,
-  settings: RunSettings,
+  settings: BenchmarkRunSettings,
 ): Promise<number> {
-  return (await timed(host, lab, scenario, settings)).ms
+  return (await measureRunWithEventCount(host, lab, scenario, settings)).ms
 }
 
 /** Returns the CPU time of one run and the number of events that it executed. */
-export async function timed(
+export async function measureRunWithEventCount(
   host: SimulationRunner,
   lab: LabFiles,
   scenario: string,
-  { rows, hash, limits = defaultLimits, seed = 1 }: RunSettings,
+  { rows, hash, limits = defaultLimits, seed = 1 }: BenchmarkRunSettings,
 ): Promise<{ ms: number; events: number }> {
   const prepared = await host.prepare({
     lab,
@@ -96,7 +97,7 @@ export async function timed(
   })
   if (isProblem(ready)) throw new Error(ready.message)
   const { sim } = ready.session
-  const ms = await cpuMs(async () => {
+  const ms = await measureCpuMs(async () => {
     await host.advance(ready.session)
     sim.recorder.fingerprint()
     if (sim.problem !== null) throw new Error(sim.problem.message)
@@ -109,12 +110,12 @@ export function median(values: readonly number[]): number {
 }
 
 /** Measures the variants in rotation, so that machine load affects all of them equally. */
-export async function interleaved<Name extends string>(
+export async function measureInterleaved<Name extends string>(
   variants: Readonly<Record<Name, () => Promise<number>>>,
 ) {
   const samples = new Map<Name, number[]>()
   const names = Object.keys(variants) as Name[]
-  for (let round = -warmUpRounds; round < rounds; round++) {
+  for (let round = -warmUpRounds; round < benchmarkRoundCount; round++) {
     for (const name of names) {
       const ms = await variants[name]()
       if (round >= 0) samples.set(name, [...(samples.get(name) ?? []), ms])

@@ -1,10 +1,10 @@
 /** Measures the memory of a lab process with one database, and of each additional database. */
 import path from 'node:path'
-import type { Report } from '../app/protocol/messages.ts'
+import type { LabProcessReport } from '../app/protocol/messages.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
-import { nodeFork } from '../workers/fork-lab-process.ts'
+import { createLabProcessForker } from '../workers/fork-lab-process.ts'
 import { createCostFigure, measureEmptyProcess } from './baselines.ts'
-import { type Figure, median, root } from './measure.ts'
+import { type BenchmarkResult, benchmarkRepoRoot, median } from './measure.ts'
 
 /** Creates a lab whose services each have a database and write one row per request. */
 function createLab(databases: number): LabFiles {
@@ -31,7 +31,10 @@ export default lab({
 
 /** Returns the resident memory of a new lab process after one run. */
 function measureMemoryMb(databases: number): Promise<number> {
-  const child = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'), 'cold')()
+  const child = createLabProcessForker(
+    path.join(benchmarkRepoRoot, 'out', 'workers', 'lab.process.js'),
+    'cold',
+  )()
   const spec = {
     lab: createLab(databases),
     variant: 'pattern',
@@ -41,8 +44,8 @@ function measureMemoryMb(databases: number): Promise<number> {
   }
   return new Promise((resolve, reject) => {
     let isDone = false
-    child.onExit(({ said: output }) => reject(new Error(`The lab process exited: ${output}`)))
-    child.onReport((report: Report) => {
+    child.onExit(({ stderr: output }) => reject(new Error(`The lab process exited: ${output}`)))
+    child.onReport((report: LabProcessReport) => {
       if (report.type === 'ready') child.send({ type: 'run', run: 1, spec })
       if (report.type === 'done') {
         const { error } = report.result
@@ -56,7 +59,7 @@ function measureMemoryMb(databases: number): Promise<number> {
   })
 }
 
-export async function memoryFigures(): Promise<Figure[]> {
+export async function benchmarkMemory(): Promise<BenchmarkResult[]> {
   const singleSamples: number[] = []
   const quadrupleSamples: number[] = []
   for (let i = 0; i < 3; i++) {
@@ -66,7 +69,7 @@ export async function memoryFigures(): Promise<Figure[]> {
   const singleMb = median(singleSamples)
   const additionalMb = (median(quadrupleSamples) - singleMb) / 3
   const empty = measureEmptyProcess()
-  const figure = (what: string, mb: number, limit: number): Figure =>
+  const figure = (what: string, mb: number, limit: number): BenchmarkResult =>
     createCostFigure(what, { amount: mb, text: `${mb.toFixed(0)} MB` }, empty, limit)
   return [
     figure('a lab process with one database, after a run', singleMb, 9),

@@ -1,10 +1,10 @@
 /** An M/M/1 queue modeled in simjs, the library that the engine is compared with. */
 import { createRequire } from 'node:module'
 
-export const customers = 120_000
+export const benchmarkCustomerCount = 120_000
 /** The utilization is 0.8: on average, one arrival per millisecond and 0.8 ms of service. */
-export const arrivalMs = 1
-export const serviceMs = 0.8
+export const meanInterarrivalMs = 1
+export const meanServiceTimeMs = 0.8
 
 interface SimjsEntity {
   time(): number
@@ -27,20 +27,20 @@ const exponential = (mean: number) => -Math.log(1 - Math.random()) * mean
  * Models customers that use a facility, with two events each and no messages. The classes are
  * created once so that the JIT can optimize them.
  */
-export function facility({ Sim, Entity, Facility }: Simjs): () => void {
+export function createSimjsFacilityJob({ Sim, Entity, Facility }: Simjs): () => void {
   let server: unknown
   let served = 0
   let totalLatencyMs = 0
   class Arrivals extends Entity {
-    left = customers
+    left = benchmarkCustomerCount
     start() {
       if (this.left-- === 0) return
       const began = this.time()
-      this.useFacility(server, exponential(serviceMs)).done(() => {
+      this.useFacility(server, exponential(meanServiceTimeMs)).done(() => {
         served++
         totalLatencyMs += this.time() - began
       })
-      this.setTimer(exponential(arrivalMs)).done(() => this.start())
+      this.setTimer(exponential(meanInterarrivalMs)).done(() => this.start())
     }
   }
   return () => {
@@ -49,8 +49,8 @@ export function facility({ Sim, Entity, Facility }: Simjs): () => void {
     const sim = new Sim()
     sim.addEntity(Arrivals)
     sim.simulate(1e12)
-    if (served !== customers || !(totalLatencyMs > 0))
-      throw new Error(`simjs served ${served} of ${customers} customers`)
+    if (served !== benchmarkCustomerCount || !(totalLatencyMs > 0))
+      throw new Error(`simjs served ${served} of ${benchmarkCustomerCount} customers`)
   }
 }
 
@@ -58,7 +58,7 @@ export function facility({ Sim, Entity, Facility }: Simjs): () => void {
  * Models a client that sends requests to a server, which uses a facility and responds. Each request
  * takes four events.
  */
-export function messages({ Sim, Entity, Facility }: Simjs): () => void {
+export function createSimjsMessagingJob({ Sim, Entity, Facility }: Simjs): () => void {
   let server: unknown
   let serverEntity: unknown
   let responses = 0
@@ -70,15 +70,17 @@ export function messages({ Sim, Entity, Facility }: Simjs): () => void {
   class Server extends Entity {
     start() {}
     onMessage(_from: unknown, order: Order) {
-      this.useFacility(server, exponential(serviceMs)).done(() => this.send(order, 0, order.from))
+      this.useFacility(server, exponential(meanServiceTimeMs)).done(() =>
+        this.send(order, 0, order.from),
+      )
     }
   }
   class Client extends Entity {
-    left = customers
+    left = benchmarkCustomerCount
     start() {
       if (this.left-- === 0) return
       this.send({ from: this, began: this.time() }, 0, serverEntity)
-      this.setTimer(exponential(arrivalMs)).done(() => this.start())
+      this.setTimer(exponential(meanInterarrivalMs)).done(() => this.start())
     }
     onMessage(_from: unknown, order: Order) {
       responses++
@@ -92,8 +94,8 @@ export function messages({ Sim, Entity, Facility }: Simjs): () => void {
     serverEntity = sim.addEntity(Server)
     sim.addEntity(Client)
     sim.simulate(1e12)
-    if (responses !== customers || !(totalLatencyMs > 0))
-      throw new Error(`simjs completed ${responses} of ${customers} requests`)
+    if (responses !== benchmarkCustomerCount || !(totalLatencyMs > 0))
+      throw new Error(`simjs completed ${responses} of ${benchmarkCustomerCount} requests`)
   }
 }
 

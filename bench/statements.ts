@@ -4,13 +4,13 @@
  */
 import type { PglitePort } from '../workers/postgres/embedded/port.ts'
 import type { PreparedRun, SimulationRunner } from '../workers/simulation/simulation-runner.ts'
-import { cpuMs } from './measure.ts'
+import { measureCpuMs } from './measure.ts'
 
 /**
  * Records one run with seed 1. Returns a function that replays its messages and returns their CPU
  * time in ms.
  */
-export async function statementsAlone(
+export async function recordSqlReplayBaseline(
   host: SimulationRunner,
   { databases }: PreparedRun,
   run: () => Promise<unknown>,
@@ -24,7 +24,7 @@ export async function statementsAlone(
   for (const port of ports) port.watch = null
   return async () => {
     await host.pool.restore(databases, 1)
-    return cpuMs(async () => {
+    return measureCpuMs(async () => {
       for (const { port, timeUs, bytes } of messages) port.repeat(timeUs, bytes)
     })
   }

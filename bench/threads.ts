@@ -4,11 +4,17 @@ import path from 'node:path'
 import { isMainThread, parentPort, Worker } from 'node:worker_threads'
 import type { LabFiles, RunSpec } from '../app/protocol/run.ts'
 import { createSupervisor, type Supervisor } from '../app/supervisor/supervisor.ts'
-import { messagesIn, Outbox } from '../app/threads/message-batcher.ts'
-import { toHub } from '../app/threads/messages.ts'
-import { nodeFork, realClock } from '../workers/fork-lab-process.ts'
+import { decodeMessageBatch, ThreadMessageBatcher } from '../app/threads/message-batcher.ts'
+import { coordinatorMessageKinds } from '../app/threads/messages.ts'
+import { createLabProcessForker, systemClock } from '../workers/fork-lab-process.ts'
 import { readLabFiles } from '../workers/read-labs.ts'
-import { cpuMs, type Figure, interleaved, median, root } from './measure.ts'
+import {
+  type BenchmarkResult,
+  benchmarkRepoRoot,
+  measureCpuMs,
+  measureInterleaved,
+  median,
+} from './measure.ts'
 
 const batch = 100
 const batches = 2_000
@@ -31,18 +37,19 @@ function receive(): void {
   let received = 0
   parentPort!.on('message', (data: Uint8Array | readonly TestMessage[]) => {
     if (data instanceof Uint8Array) {
-      for (const [, , body] of messagesIn(data)) sum += (body as TestMessage).payload.quantity
+      for (const [, , body] of decodeMessageBatch(data))
+        sum += (body as TestMessage).payload.quantity
     } else for (const { payload } of data) sum += payload.quantity
     if (++received % batches === 0) parentPort!.postMessage(sum)
   })
 }
 
-async function measureOneWayMessages(): Promise<Figure> {
+async function measureOneWayMessages(): Promise<BenchmarkResult> {
   const worker = new Worker(new URL(import.meta.url), { argv: ['threads'] })
   const waitForReply = () => new Promise((resolve) => worker.once('message', resolve))
   let wallMs = 0
   const createMeasurement = (sendBatch: (first: number) => void) => () =>
-    cpuMs(async () => {
+    measureCpuMs(async () => {
       const started = performance.now()
       const reply = waitForReply()
       for (let n = 0; n < batches; n++) {
@@ -54,17 +61,17 @@ async function measureOneWayMessages(): Promise<Figure> {
       await reply
       wallMs = performance.now() - started
     })
-  const outbox = new Outbox((bytes) => worker.postMessage(bytes, [bytes.buffer]))
+  const outbox = new ThreadMessageBatcher((bytes) => worker.postMessage(bytes, [bytes.buffer]))
   const walls: number[] = []
   const raw = createMeasurement((first) =>
     worker.postMessage(Array.from({ length: batch }, (_, i) => createMessage(first + i))),
   )
   const encoded = createMeasurement((first) => {
     for (let i = 0; i < batch; i++)
-      outbox.push([toHub.send, first + i, createMessage(first + i), first, first])
+      outbox.push([coordinatorMessageKinds.send, first + i, createMessage(first + i), first, first])
     outbox.flush()
   })
-  const result = await interleaved({
+  const result = await measureInterleaved({
     raw,
     ours: async () => {
       const ms = await encoded()
@@ -129,7 +136,7 @@ async function countCompletedJobs(supervisor: Supervisor, replicas: number): Pro
 
 /** Returns the duration of the MapReduce lab's job with this many workers. */
 async function measureJobMs(supervisor: Supervisor, workers: number): Promise<number> {
-  const shipped = readLabFiles(path.join(root, 'patterns'), 'mapreduce')
+  const shipped = readLabFiles(path.join(benchmarkRepoRoot, 'patterns'), 'mapreduce')
   // This leaves enough time on a busy machine.
   const longer = shipped.files['lab.ts']!.replaceAll(/endMs: [\d_]+/g, 'endMs: 5_000')
   const lab: LabFiles = { ...shipped, files: { ...shipped.files, 'lab.ts': longer } }
@@ -143,9 +150,12 @@ async function measureJobMs(supervisor: Supervisor, workers: number): Promise<nu
   return job.max
 }
 
-async function measureMapReduce(): Promise<Figure> {
-  const fork = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'), 'cold')
-  const supervisor = createSupervisor({ fork, clock: realClock, spares: 0, keep: 1 })
+async function measureMapReduce(): Promise<BenchmarkResult> {
+  const fork = createLabProcessForker(
+    path.join(benchmarkRepoRoot, 'out', 'workers', 'lab.process.js'),
+    'cold',
+  )
+  const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
   const ratios: number[] = []
   const fastest: number[] = []
   for (let round = 0; round < 5; round++) {
@@ -166,9 +176,12 @@ async function measureMapReduce(): Promise<Figure> {
   }
 }
 
-async function measureSpeedup(): Promise<Figure> {
-  const fork = nodeFork(path.join(root, 'out', 'workers', 'lab.process.js'), 'cold')
-  const supervisor = createSupervisor({ fork, clock: realClock, spares: 0, keep: 1 })
+async function measureSpeedup(): Promise<BenchmarkResult> {
+  const fork = createLabProcessForker(
+    path.join(benchmarkRepoRoot, 'out', 'workers', 'lab.process.js'),
+    'cold',
+  )
+  const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
   const ratios: number[] = []
   let maxJobsPerSecond = 0
   for (let round = 0; round < 5; round++) {
@@ -190,7 +203,7 @@ async function measureSpeedup(): Promise<Figure> {
 }
 
 /** Runs the thread benchmarks. In a worker thread, it acts as the receiver instead. */
-export async function threadFigures(): Promise<Figure[]> {
+export async function benchmarkThreads(): Promise<BenchmarkResult[]> {
   if (!isMainThread) {
     receive()
     return new Promise(() => {})

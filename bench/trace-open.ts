@@ -4,13 +4,13 @@
  */
 
 import { IndexedTrace } from '../app/trace/indexes/indexed-trace.ts'
-import { usualShow } from '../app/trace/indexes/sequence-steps.ts'
+import { defaultStepFilterFlags } from '../app/trace/indexes/sequence-steps.ts'
 import { TableHistory } from '../app/trace/indexes/table-history.ts'
-import { describeEventDetail, sentence } from '../app/trace/text/describe-event.ts'
-import { outboxRun } from '../tests/fixtures/outbox-run.ts'
+import { describeEvent, describeEventDetail } from '../app/trace/text/describe-event.ts'
+import { createOutboxRun } from '../tests/fixtures/outbox-run.ts'
 
 /** One measured time and its budget. */
-export interface TraceFigure {
+export interface TraceBenchmarkResult {
   readonly what: string
   readonly ms: number
   /** The budget, as a multiple of the time of the reference job. */
@@ -22,14 +22,17 @@ const visibleSteps = 12
 const jumps = 400
 
 /** Measures a run of about 50,000 events and returns the medians of `rounds` rounds. */
-export function traceOpen(rounds = 5): { events: number; figures: TraceFigure[] } {
-  const fixture = outboxRun({ orders, crashEvery: 118 })
+export function benchmarkTraceOpening(rounds = 5): {
+  events: number
+  figures: TraceBenchmarkResult[]
+} {
+  const fixture = createOutboxRun({ orders, crashEvery: 118 })
   const samples = Array.from({ length: rounds }, () => measure(fixture))
   const figure = (
     what: string,
     limit: number,
     select: (sample: Sample) => number,
-  ): TraceFigure => ({
+  ): TraceBenchmarkResult => ({
     what,
     ms: median(samples.map(select)),
     limit,
@@ -56,11 +59,11 @@ interface Sample {
   searchMs: number
 }
 
-function measure(fixture: ReturnType<typeof outboxRun>): Sample {
+function measure(fixture: ReturnType<typeof createOutboxRun>): Sample {
   const indexed = new IndexedTrace()
   const openMs = measureMs(() => {
     for (const part of fixture.parts) indexed.trace.append(part)
-    indexed.fold(() => false)
+    indexed.indexRows(() => false)
   })
   const tables = new TableHistory(fixture.done.shapes, fixture.done.changes)
   const changesMs = measureMs(() => tables.extend(fixture.done.changes.length))
@@ -70,13 +73,16 @@ function measure(fixture: ReturnType<typeof outboxRun>): Sample {
     return measureMs(() => queryFrame(indexed, tables, row))
   })
   const filterMs = measureMs(() => {
-    indexed.choose({ show: usualShow, request: indexed.trace.request(fixture.rows >> 1) })
-    indexed.fold(() => false)
+    indexed.setStepFilter({
+      show: defaultStepFilterFlags,
+      request: indexed.trace.request(fixture.rows >> 1),
+    })
+    indexed.indexRows(() => false)
   })
   const searchMs = measureMs(() => {
     let found = 0
     for (let row = 1; row <= fixture.rows; row++) {
-      if (sentence(indexed.trace, row, 400).includes('o-1234')) found++
+      if (describeEvent(indexed.trace, row, 400).includes('o-1234')) found++
     }
     if (found === 0) throw new Error('the searched order is not in the trace')
   })

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { assetFor, listAssets, securityHeaders } from './assets.ts'
+import { findStaticAsset, indexStaticAssets, securityHeaders } from './assets.ts'
 
 test('lets the browser cache content-hashed assets but not the page', () => {
   const root = mkdtempSync(path.join(os.tmpdir(), 'orrery-assets-'))
@@ -11,9 +11,9 @@ test('lets the browser cache content-hashed assets but not the page', () => {
   for (const file of ['index.html', 'licences.md', 'assets/index-Ab12.js']) {
     writeFileSync(path.join(root, file), '')
   }
-  const assets = listAssets(root, () => 'dark')
+  const assets = indexStaticAssets(root, () => 'dark')
   const getCacheControl = (url: string) =>
-    ({ ...securityHeaders, ...assetFor(assets, url)?.headers })['Cache-Control']
+    ({ ...securityHeaders, ...findStaticAsset(assets, url)?.headers })['Cache-Control']
   expect(['', 'licences.md'].map(getCacheControl)).toEqual(['no-store', 'no-store'])
   expect(getCacheControl('assets/index-Ab12.js')).toBe('private, max-age=31536000, immutable')
 })

@@ -49,7 +49,7 @@ const contentTypes = new Map([
   ['.md', 'text/plain; charset=utf-8'],
 ])
 
-export interface Asset {
+export interface StaticAsset {
   /** These headers override {@link securityHeaders}. */
   readonly headers: Readonly<Record<string, string>>
   read(): Promise<Buffer>
@@ -60,8 +60,11 @@ export interface Asset {
  * this map and never become file paths, which prevents path traversal. The current theme is
  * inserted into the page so that it can be painted before its scripts run.
  */
-export function listAssets(root: string, theme: () => string): ReadonlyMap<string, Asset> {
-  const assets = new Map<string, Asset>()
+export function indexStaticAssets(
+  root: string,
+  theme: () => string,
+): ReadonlyMap<string, StaticAsset> {
+  const assets = new Map<string, StaticAsset>()
   for (const entry of readdirSync(root, { recursive: true, withFileTypes: true })) {
     if (!entry.isFile()) continue
     const file = path.join(entry.parentPath, entry.name)
@@ -85,6 +88,9 @@ export function listAssets(root: string, theme: () => string): ReadonlyMap<strin
 }
 
 /** Returns the asset for a path below the URL prefix. An empty path returns the page. */
-export function assetFor(assets: ReadonlyMap<string, Asset>, urlPath: string): Asset | undefined {
+export function findStaticAsset(
+  assets: ReadonlyMap<string, StaticAsset>,
+  urlPath: string,
+): StaticAsset | undefined {
   return assets.get(urlPath === '' ? 'index.html' : urlPath)
 }

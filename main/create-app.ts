@@ -2,22 +2,22 @@
  * Wires together the catalogue, storage, lab processes, and handlers, independently of any window.
  */
 import path from 'node:path'
-import { createWindows, type Host } from '../app/contract/dispatcher.ts'
+import { type ApiServer, createApiDispatcher } from '../app/contract/dispatcher.ts'
 import type { LabProcess } from '../app/supervisor/ports.ts'
 import { createSupervisor } from '../app/supervisor/supervisor.ts'
-import { realClock } from '../workers/fork-lab-process.ts'
-import { Consent } from './consent/consent.ts'
-import { guardSupervisor } from './consent/guard.ts'
-import { createServices } from './handlers/create-handlers.ts'
-import { Catalogue } from './labs/catalogue.ts'
-import { OwnLabs } from './labs/custom-labs.ts'
-import { Given } from './pending-replays.ts'
-import { Replays } from './storage/replays.ts'
-import { History } from './storage/run-history.ts'
-import { Study } from './storage/study.ts'
+import { systemClock } from '../workers/fork-lab-process.ts'
+import { ConsentManager } from './consent/consent.ts'
+import { guardSupervisorWithConsent } from './consent/guard.ts'
+import { createApiHandlers } from './handlers/create-handlers.ts'
+import { LabRepository } from './labs/catalogue.ts'
+import { CustomLabStore } from './labs/custom-labs.ts'
+import { PendingReplays } from './pending-replays.ts'
+import { ReplayStore } from './storage/replays.ts'
+import { RunHistoryStore } from './storage/run-history.ts'
+import { StudyStore } from './storage/study.ts'
 import { UserFiles } from './storage/user-files.ts'
 
-export interface AppOptions {
+export interface BackendOptions {
   readonly version: string
   readonly host: 'electron' | 'node'
   readonly dataFolder: string
@@ -28,8 +28,8 @@ export interface AppOptions {
 }
 
 /** The backend that all windows share. */
-export interface App {
-  readonly host: Host
+export interface OrreryBackend {
+  readonly host: ApiServer
   /** Returns the user's theme, which is `dark`, `light`, or `system`. */
   theme(): string
   /** Queues replay files for a window, including one that has not opened yet. */
@@ -41,20 +41,20 @@ export interface App {
 }
 
 /** Starts the backend. It starts even if the data folder is read-only or unreadable. */
-export function startApp(options: AppOptions): App {
+export function startBackend(options: BackendOptions): OrreryBackend {
   const { dataFolder } = options
-  const dispatcher = createWindows()
-  const unguarded = createSupervisor({ fork: options.fork, clock: realClock })
+  const dispatcher = createApiDispatcher()
+  const unguarded = createSupervisor({ fork: options.fork, clock: systemClock })
   const files = new UserFiles(dataFolder, dispatcher.broadcast)
-  const customLabs = new OwnLabs(dataFolder, undefined, dispatcher.broadcast)
-  const replays = new Replays(dataFolder)
+  const customLabs = new CustomLabStore(dataFolder, undefined, dispatcher.broadcast)
+  const replays = new ReplayStore(dataFolder)
   const notify = (message: string, detail: string) =>
     dispatcher.broadcast('notice', { message, detail })
-  const history = new History(dataFolder, undefined, notify)
-  const study = new Study(dataFolder, undefined, notify)
+  const history = new RunHistoryStore(dataFolder, undefined, notify)
+  const study = new StudyStore(dataFolder, undefined, notify)
   const stores = [files, customLabs, replays, history, study]
-  const pendingReplays = new Given(dispatcher.broadcast)
-  const catalogue: Catalogue = new Catalogue(
+  const pendingReplays = new PendingReplays(dispatcher.broadcast)
+  const catalogue: LabRepository = new LabRepository(
     options.patternsFolder,
     path.join(dataFolder, 'cache', 'descriptions.json'),
     (lab) => supervisor.describe(lab),
@@ -64,10 +64,11 @@ export function startApp(options: AppOptions): App {
     all: () => catalogue.allShipped().map((lab) => lab.files),
     has: (id: string) => catalogue.shipped(id) !== null,
   }
-  const consent = new Consent(dataFolder, shippedLabs, dispatcher.broadcast)
-  const supervisor = guardSupervisor(unguarded, consent)
-  if (options.descriptionsFile !== undefined) catalogue.learnFrom(options.descriptionsFile)
-  catalogue.readAhead()
+  const consent = new ConsentManager(dataFolder, shippedLabs, dispatcher.broadcast)
+  const supervisor = guardSupervisorWithConsent(unguarded, consent)
+  if (options.descriptionsFile !== undefined)
+    catalogue.loadPrebuiltDescriptions(options.descriptionsFile)
+  catalogue.preload()
   const about = {
     version: options.version,
     dataFolder,
@@ -75,7 +76,7 @@ export function startApp(options: AppOptions): App {
     host: options.host,
   }
   const { broadcast } = dispatcher
-  const handlers = createServices({
+  const handlers = createApiHandlers({
     ...{
       catalogue,
       files,

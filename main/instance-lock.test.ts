@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { type Held, takeLock } from './instance-lock.ts'
+import { type AcquiredInstanceLock, acquireInstanceLock } from './instance-lock.ts'
 
 let folder: string
-const held: Held[] = []
+const held: AcquiredInstanceLock[] = []
 beforeEach(() => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-lock-'))
 })
@@ -14,8 +14,8 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-async function take(where = folder): Promise<Held> {
-  const lock = await takeLock(where)
+async function take(where = folder): Promise<AcquiredInstanceLock> {
+  const lock = await acquireInstanceLock(where)
   if (!lock.held) throw new Error('the lock is taken')
   held.push(lock)
   return lock
@@ -28,8 +28,8 @@ test('shows the first instance and gives its URL to a second instance', async ()
     shown += 1
   }
   first.ready('http://127.0.0.1:1/t/x/', show)
-  expect(await takeLock(folder)).toEqual({ held: false, url: 'http://127.0.0.1:1/t/x/' })
-  expect(await takeLock(folder)).toEqual({ held: false, url: 'http://127.0.0.1:1/t/x/' })
+  expect(await acquireInstanceLock(folder)).toEqual({ held: false, url: 'http://127.0.0.1:1/t/x/' })
+  expect(await acquireInstanceLock(folder)).toEqual({ held: false, url: 'http://127.0.0.1:1/t/x/' })
   expect(shown).toBe(2)
   // The file contains the token, so other users must not be able to read it.
   expect(statSync(path.join(folder, 'instance.json')).mode & 0o077).toBe(0)
@@ -37,13 +37,13 @@ test('shows the first instance and gives its URL to a second instance', async ()
 
 test('makes a second instance wait for a first instance that is still starting', async () => {
   const first = await take()
-  const second = takeLock(folder)
+  const second = acquireInstanceLock(folder)
   first.ready(null, () => {})
   expect(await second).toEqual({ held: false, url: null })
 })
 
 test('grants the lock to one of ten concurrent instances', async () => {
-  const starts = Array.from({ length: 10 }, () => takeLock(folder))
+  const starts = Array.from({ length: 10 }, () => acquireInstanceLock(folder))
   const first = await Promise.any(
     starts.map(async (start) => {
       const lock = await start
@@ -67,7 +67,7 @@ test('treats two paths to the same folder as one lock', async () => {
   const first = await take()
   first.ready(null, () => {})
   const other = path.join(folder, '..', path.basename(folder), '.')
-  expect((await takeLock(other)).held).toBe(false)
+  expect((await acquireInstanceLock(other)).held).toBe(false)
 })
 
 test('passes the files of a second instance to the first', async () => {
@@ -75,6 +75,6 @@ test('passes the files of a second instance to the first', async () => {
   const opened = new Promise((resolve) => {
     first.ready(null, () => {}, resolve)
   })
-  await takeLock(folder, ['/runs/ä b.orrery'])
+  await acquireInstanceLock(folder, ['/runs/ä b.orrery'])
   expect(await opened).toEqual(['/runs/ä b.orrery'])
 })

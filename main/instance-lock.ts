@@ -30,7 +30,7 @@ const responseTimeoutMs = 10_000
 const exclusiveLock = 0x20
 const nonBlocking = 0x4
 
-export interface Held {
+export interface AcquiredInstanceLock {
   readonly held: true
   /**
    * Publishes the URL (null for a desktop window) and starts accepting later instances. Each one
@@ -42,7 +42,7 @@ export interface Held {
 /**
  * Another instance holds the lock and was asked to show itself. `url` is null for a desktop window.
  */
-export interface Taken {
+export interface ContendedInstanceLock {
   readonly held: false
   readonly url: string | null
 }
@@ -51,10 +51,10 @@ export interface Taken {
  * Acquires the lock and creates the data folder if possible. If another instance holds the lock, it
  * receives `files`, which must be absolute paths.
  */
-export async function takeLock(
+export async function acquireInstanceLock(
   dataFolder: string,
   files: readonly string[] = [],
-): Promise<Held | Taken> {
+): Promise<AcquiredInstanceLock | ContendedInstanceLock> {
   const realPath = ensureFolder(dataFolder)
   const instanceFile = path.join(realPath, 'instance.json')
   const endpoint = getLockEndpoint(realPath)

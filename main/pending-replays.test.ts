@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { Emit } from '../app/contract/dispatcher.ts'
-import { Given, isReplayWord } from './pending-replays.ts'
+import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
+import { isReplayPath, PendingReplays } from './pending-replays.ts'
 
 let folder: string
 beforeEach(() => {
@@ -13,7 +13,9 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 test('delivers each file to one window in order and reports unreadable files', async () => {
   const events: unknown[] = []
-  const pending = new Given(((event, payload) => void events.push([event, payload])) as Emit)
+  const pending = new PendingReplays(
+    ((event, payload) => void events.push([event, payload])) as EmitApiEvent,
+  )
   const file = (name: string, bytes: string | Buffer) => {
     writeFileSync(path.join(folder, name), bytes)
     return path.join(folder, name)
@@ -35,7 +37,7 @@ test('delivers each file to one window in order and reports unreadable files', a
 })
 
 test('recognizes a replay path by its extension and ignores options', () => {
-  expect(['a.orrery', '/r/B.ORRERY', '--x.orrery', 'outbox'].map(isReplayWord)).toEqual([
+  expect(['a.orrery', '/r/B.ORRERY', '--x.orrery', 'outbox'].map(isReplayPath)).toEqual([
     true,
     true,
     false,

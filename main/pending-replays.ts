@@ -1,22 +1,22 @@
 import { readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
-import type { Emit } from '../app/contract/dispatcher.ts'
-import type { GivenReplay } from '../app/contract/replays.ts'
-import { textOfFile } from '../app/formats/decode-text.ts'
-import { replayCharacters } from '../app/replay/replay.ts'
-import { reasonOf } from './storage/fs-errors.ts'
+import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
+import type { OpenedReplayFile } from '../app/contract/replays.ts'
+import { decodeTextFile } from '../app/formats/decode-text.ts'
+import { maxReplayCharacters } from '../app/replay/replay.ts'
+import { describeFsError } from './storage/fs-errors.ts'
 
-export const isReplayWord = (arg: string): boolean => /^[^-].*\.orrery$/i.test(arg)
+export const isReplayPath = (arg: string): boolean => /^[^-].*\.orrery$/i.test(arg)
 
 /**
  * Queues replay files that are opened by double-click or from the command line until a window
  * requests them. Each file is delivered to exactly one window.
  */
-export class Given {
-  readonly #broadcast: Emit
-  readonly #queue: GivenReplay[] = []
+export class PendingReplays {
+  readonly #broadcast: EmitApiEvent
+  readonly #queue: OpenedReplayFile[] = []
 
-  constructor(broadcast: Emit) {
+  constructor(broadcast: EmitApiEvent) {
     this.#broadcast = broadcast
   }
 
@@ -26,17 +26,17 @@ export class Given {
       const name = path.basename(file)
       try {
         const { size } = await stat(file)
-        const text = size > 2 * replayCharacters ? null : textOfFile(await readFile(file))
+        const text = size > 2 * maxReplayCharacters ? null : decodeTextFile(await readFile(file))
         if (text !== null) this.#queue.push({ name, text })
         else this.#reportError(`${name} is not a replay file.`, file)
       } catch (error) {
-        this.#reportError(`${name} could not be read: ${reasonOf(error)}.`, file)
+        this.#reportError(`${name} could not be read: ${describeFsError(error)}.`, file)
       }
     }
     if (this.#queue.length > 0) this.#broadcast('replayGiven', {})
   }
 
-  take(): GivenReplay | null {
+  take(): OpenedReplayFile | null {
     return this.#queue.shift() ?? null
   }
 

@@ -1,14 +1,14 @@
 import { availableParallelism } from 'node:os'
-import type { Caller } from '../app/contract/dispatcher.ts'
+import type { CallingWindow } from '../app/contract/dispatcher.ts'
 import { createError } from '../app/contract/errors.ts'
 import type { ExerciseSubmission, ExerciseVerdict } from '../app/protocol/exercise.ts'
-import type { Report } from '../app/protocol/messages.ts'
+import type { LabProcessReport } from '../app/protocol/messages.ts'
 import type { RunDoneReport, RunSpec } from '../app/protocol/run.ts'
-import type { SqlAnswer, SqlQuestion } from '../app/protocol/sql-query.ts'
+import type { SqlQueryRequest, SqlQueryResult } from '../app/protocol/sql-query.ts'
 import type { SweepSpec } from '../app/protocol/sweep.ts'
-import type { Known } from '../app/replay/replay.ts'
+import type { ReplayedRunOutcome } from '../app/replay/replay.ts'
 import type { JobHandle, Supervisor } from '../app/supervisor/supervisor.ts'
-import { search } from '../app/supervisor/sweep-and-shrink.ts'
+import { sweepAndShrink } from '../app/supervisor/sweep-and-shrink.ts'
 
 /** Each run is a process that can use one core and one gigabyte of memory. */
 const maxRuns = 4
@@ -29,13 +29,16 @@ const maxQueryRows = 1_000
 const getSweepProcessCount = () => Math.max(1, Math.min(8, availableParallelism() - 1))
 
 /** Starts and stops runs and forwards each run's reports to the window that started it. */
-export class Runs {
+export class RunManager {
   readonly #supervisor: Supervisor
   readonly #jobs = new Map<number, JobHandle<unknown>>()
   readonly #stopping = new Set<number>()
   /** Finished runs and the windows that started them. */
-  readonly #finished = new Map<number, { spec: RunSpec; caller: Caller; known: Known }>()
-  readonly #runsByCaller = new WeakMap<Caller, Set<number>>()
+  readonly #finished = new Map<
+    number,
+    { spec: RunSpec; caller: CallingWindow; known: ReplayedRunOutcome }
+  >()
+  readonly #runsByCaller = new WeakMap<CallingWindow, Set<number>>()
 
   constructor(supervisor: Supervisor) {
     this.#supervisor = supervisor
@@ -44,7 +47,7 @@ export class Runs {
   /** Starts a run. `onCompleted` is called if the run finishes without an error. */
   start(
     spec: RunSpec,
-    caller: Caller,
+    caller: CallingWindow,
     onCompleted: (done: RunDoneReport) => void,
   ): { run: number } {
     this.#checkCapacity()
@@ -61,7 +64,7 @@ export class Runs {
   /** Grades a submission. `onVerdict` is called before the window receives the verdict. */
   judge(
     spec: ExerciseSubmission,
-    caller: Caller,
+    caller: CallingWindow,
     onVerdict: (verdict: ExerciseVerdict) => void,
   ): { run: number } {
     this.#checkCapacity()
@@ -76,9 +79,9 @@ export class Runs {
   }
 
   /** Starts a sweep, leaving one core free for the UI. */
-  search(spec: SweepSpec, caller: Caller): { run: number } {
+  startSweep(spec: SweepSpec, caller: CallingWindow): { run: number } {
     this.#checkCapacity()
-    const job = search(this.#supervisor, spec, getSweepProcessCount(), (report) => {
+    const job = sweepAndShrink(this.#supervisor, spec, getSweepProcessCount(), (report) => {
       if (report.type === 'sweep-progress') caller.emit('sweepProgress', report)
       if (report.type !== 'sweep-done') return
       this.#untrackJob(job.id, caller)
@@ -87,7 +90,7 @@ export class Runs {
     return this.#trackJob(job, caller)
   }
 
-  #trackJob(job: JobHandle<unknown>, caller: Caller): { run: number } {
+  #trackJob(job: JobHandle<unknown>, caller: CallingWindow): { run: number } {
     this.#jobs.set(job.id, job)
     this.#assignToCaller(job.id, caller)
     return { run: job.id }
@@ -114,7 +117,11 @@ export class Runs {
   }
 
   /** Queries a finished run of the calling window. */
-  query(run: number, query: Omit<SqlQuestion, 'rows'>, caller: Caller): Promise<SqlAnswer> {
+  query(
+    run: number,
+    query: Omit<SqlQueryRequest, 'rows'>,
+    caller: CallingWindow,
+  ): Promise<SqlQueryResult> {
     if (this.#jobs.has(run)) {
       throw createError(
         'invalid',
@@ -129,7 +136,7 @@ export class Runs {
   }
 
   /** Returns the specification and identity of a finished run of the calling window. */
-  ended(run: number, caller: Caller): { spec: RunSpec; known: Known } {
+  getFinishedRun(run: number, caller: CallingWindow): { spec: RunSpec; known: ReplayedRunOutcome } {
     const existing = this.#finished.get(run)
     if (existing === undefined || existing.caller !== caller) {
       throw createError('not-found', 'This run is no longer available. Run it again to save it.')
@@ -137,7 +144,7 @@ export class Runs {
     return existing
   }
 
-  #untrackJob(run: number, caller: Caller): void {
+  #untrackJob(run: number, caller: CallingWindow): void {
     this.#jobs.delete(run)
     this.#stopping.delete(run)
     this.#runsByCaller.get(caller)?.delete(run)
@@ -146,7 +153,7 @@ export class Runs {
   #recordFinished(
     run: number,
     spec: RunSpec,
-    caller: Caller,
+    caller: CallingWindow,
     { result, batches }: RunDoneReport,
   ): void {
     this.#untrackJob(run, caller)
@@ -157,12 +164,12 @@ export class Runs {
   }
 
   /** Associates a run with its window so that the run stops when the window closes. */
-  #assignToCaller(run: number, caller: Caller): void {
+  #assignToCaller(run: number, caller: CallingWindow): void {
     const existing = this.#runsByCaller.get(caller)
     const runs = existing ?? new Set<number>()
     this.#runsByCaller.set(caller, runs.add(run))
     if (existing !== undefined) return
-    caller.onGone(() => {
+    caller.onDisconnect(() => {
       for (const id of runs) this.stop(id)
       for (const [id, entry] of this.#finished)
         if (entry.caller === caller) this.#finished.delete(id)
@@ -170,7 +177,7 @@ export class Runs {
   }
 }
 
-function forwardReport(report: Report, run: number, { emit }: Caller): void {
+function forwardReport(report: LabProcessReport, run: number, { emit }: CallingWindow): void {
   if (report.type === 'trace') emit('trace', report)
   else if (report.type === 'progress') emit('progress', report)
   else if (report.type === 'alive') {

@@ -5,7 +5,7 @@
 import { outlines } from './outlines.ts'
 
 /** A heading in a course's notes, and the labs that cover it. */
-export interface Section {
+export interface CourseSection {
   readonly heading: string
   /** 1 for a chapter, 2 for a section, and so on. */
   readonly level: number
@@ -13,22 +13,22 @@ export interface Section {
   readonly labs: readonly string[]
 }
 
-export interface Course {
+export interface SourceCourse {
   /** The ID that a lesson's `sources` refer to. */
   readonly id: string
   readonly title: string
   /** Undefined if the course notes do not name an author. */
   readonly author: string | undefined
   readonly link: string | undefined
-  readonly outline: readonly Section[]
+  readonly outline: readonly CourseSection[]
 }
 
 /**
  * Parses an outline with one heading per line, two spaces of indentation per level, and lab IDs
  * after ` > `. Throws if a line skips a level or has no labs to inherit.
  */
-export function outlineOf(text: string): readonly Section[] {
-  const sections: Section[] = []
+export function parseCourseOutline(text: string): readonly CourseSection[] {
+  const sections: CourseSection[] = []
   const inherited: (readonly string[])[] = []
   for (const line of text.split('\n')) {
     if (line.trim() === '') continue
@@ -48,40 +48,40 @@ export function outlineOf(text: string): readonly Section[] {
 }
 
 /** The five source courses, in the order of the course notes. */
-export const courses: readonly Course[] = [
+export const courses: readonly SourceCourse[] = [
   {
     id: 'cloud-patterns',
     title: 'The Complete Cloud Computing Software Architecture Patterns',
     author: undefined,
     link: 'https://www.udemy.com/course/the-complete-cloud-computing-software-architecture-patterns',
-    outline: outlineOf(outlines.cloudPatterns),
+    outline: parseCourseOutline(outlines.cloudPatterns),
   },
   {
     id: 'database-patterns',
     title: 'Microservices Design Patterns: Database Patterns',
     author: undefined,
     link: undefined,
-    outline: outlineOf(outlines.databasePatterns),
+    outline: parseCourseOutline(outlines.databasePatterns),
   },
   {
     id: 'microservices-patterns',
     title: 'Design Microservices Architecture with Patterns & Principles',
     author: 'Mehmet Ozkaya',
     link: 'https://medium.com/design-microservices-architecture-with-patterns',
-    outline: outlineOf(outlines.microservicesPatterns),
+    outline: parseCourseOutline(outlines.microservicesPatterns),
   },
   {
     id: 'large-scale-systems',
     title: 'Software Architecture & Design of Modern Large-Scale Systems',
     author: undefined,
     link: 'https://www.udemy.com/course/software-architecture-design-of-modern-large-scale-systems',
-    outline: outlineOf(outlines.largeScaleSystems),
+    outline: parseCourseOutline(outlines.largeScaleSystems),
   },
   {
     id: 'event-driven-microservices',
     title: 'Event Driven Microservices with CQRS, Saga, Event Sourcing',
     author: undefined,
     link: undefined,
-    outline: outlineOf(outlines.eventDrivenMicroservices),
+    outline: parseCourseOutline(outlines.eventDrivenMicroservices),
   },
 ]

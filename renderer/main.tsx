@@ -1,4 +1,4 @@
-import { startWindow } from './shell/start.tsx'
-import { connect } from './transport.ts'
+import { startRenderer } from './shell/start.tsx'
+import { connectToMainProcess } from './transport.ts'
 
-startWindow(connect())
+startRenderer(connectToMainProcess())

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { createClient } from '../app/contract/client.ts'
-import { pack, unpack } from '../app/contract/codec.ts'
-import { socketTransport } from './transport.ts'
+import { createApiClient } from '../app/contract/client.ts'
+import { decodeMessageFrame, encodeMessageFrame } from '../app/contract/codec.ts'
+import { createSocketTransport } from './transport.ts'
 
 /** A fake WebSocket that the test controls. */
 class FakeSocket {
@@ -14,7 +14,7 @@ class FakeSocket {
   readonly sent: { id: number; method: string; params: unknown }[] = []
 
   send(frame: Uint8Array): void {
-    this.sent.push(unpack(frame) as FakeSocket['sent'][number])
+    this.sent.push(decodeMessageFrame(frame) as FakeSocket['sent'][number])
   }
   close(): void {
     this.readyState = 3
@@ -24,22 +24,22 @@ class FakeSocket {
     this.readyState = 1
     this.onopen()
   }
-  hear(message: unknown): void {
-    this.onmessage({ data: pack(message).slice().buffer as ArrayBuffer })
+  receive(message: unknown): void {
+    this.onmessage({ data: encodeMessageFrame(message).slice().buffer as ArrayBuffer })
   }
 }
 
 function start() {
   const sockets: FakeSocket[] = []
   const timers: (() => void)[] = []
-  const transport = socketTransport(
+  const transport = createSocketTransport(
     () => {
       sockets.push(new FakeSocket())
       return sockets.at(-1) as unknown as WebSocket
     },
     (task) => timers.push(task),
   )
-  const client = createClient(transport)
+  const client = createApiClient(transport)
   const states: string[] = []
   client.on('connection', ({ state }) => states.push(state))
   return { client, transport, sockets, due: timers, states }
@@ -52,8 +52,11 @@ test('sends queued calls in order when the socket opens', async () => {
   expect(sockets[0]!.sent).toEqual([])
   sockets[0]!.open()
   expect(sockets[0]!.sent.map(({ method }) => method)).toEqual(['about', 'readPreferences'])
-  sockets[0]!.hear({ id: 2, answer: { result: { zoom: 2 } } })
-  sockets[0]!.hear({ id: 1, answer: { failure: { code: 'storage', message: 'No.', detail: '' } } })
+  sockets[0]!.receive({ id: 2, answer: { result: { zoom: 2 } } })
+  sockets[0]!.receive({
+    id: 1,
+    answer: { failure: { code: 'storage', message: 'No.', detail: '' } },
+  })
   expect(await preferences).toEqual({ zoom: 2 })
   await expect(about).rejects.toMatchObject({
     name: 'OrreryError',
@@ -74,7 +77,7 @@ test('fails in-flight calls and reconnects when the socket closes', async () => 
   sockets[1]!.open()
   // The note is not sent again, because the client cannot know whether it arrived.
   expect(sockets[1]!.sent.map(({ method }) => method)).toEqual(['about'])
-  sockets[1]!.hear({ id: sockets[1]!.sent[0]!.id, answer: { result: 1 } })
+  sockets[1]!.receive({ id: sockets[1]!.sent[0]!.id, answer: { result: 1 } })
   expect(await later).toBe(1)
   expect(states).toEqual(['open', 'lost', 'open'])
 })
@@ -95,9 +98,9 @@ test('delivers events to listeners until they unsubscribe', () => {
   const received: unknown[] = []
   const off = client.on('notice', (notice) => received.push(notice))
   sockets[0]!.open()
-  sockets[0]!.hear({ event: 'notice', payload: { message: 'a', detail: '' } })
+  sockets[0]!.receive({ event: 'notice', payload: { message: 'a', detail: '' } })
   off()
-  sockets[0]!.hear({ event: 'notice', payload: { message: 'b', detail: '' } })
+  sockets[0]!.receive({ event: 'notice', payload: { message: 'b', detail: '' } })
   expect(received).toEqual([{ message: 'a', detail: '' }])
 })
 

@@ -2,15 +2,20 @@
  * Connects to the main process through Electron's bridge if it exists, and otherwise through a
  * loopback WebSocket.
  */
-import type { Event } from '../app/contract/api.ts'
-import { type Answer, type Client, createClient, type Transport } from '../app/contract/client.ts'
-import { pack, unpack } from '../app/contract/codec.ts'
+import type { ApiEventName } from '../app/contract/api.ts'
+import {
+  type ApiClient,
+  type ApiResponse,
+  type ApiTransport,
+  createApiClient,
+} from '../app/contract/client.ts'
+import { decodeMessageFrame, encodeMessageFrame } from '../app/contract/codec.ts'
 import { t } from './i18n/translate.ts'
 
 declare global {
   interface Window {
     /** Set by the preload script, in Electron only. */
-    readonly orrery?: Transport
+    readonly orrery?: ApiTransport
   }
 }
 
@@ -19,28 +24,28 @@ const protocol = 'orrery.1'
 const retryMs = 1_000
 
 /** Creates the RPC client. `base` is the server's URL. */
-export function connect(base = document.baseURI): Client {
+export function connectToMainProcess(base = document.baseURI): ApiClient {
   const url = new URL('socket', base)
   url.protocol = 'ws:'
-  return createClient(window.orrery ?? socketTransport(() => new WebSocket(url, protocol)))
+  return createApiClient(window.orrery ?? createSocketTransport(() => new WebSocket(url, protocol)))
 }
 
 interface PendingCall {
-  resolve(answer: Answer): void
+  resolve(answer: ApiResponse): void
 }
 
 /**
- * A {@link Transport} over a WebSocket that reconnects automatically. An in-flight call fails with
+ * A {@link ApiTransport} over a WebSocket that reconnects automatically. An in-flight call fails with
  * `lost`, although it may have taken effect. Calls made while disconnected are queued, and also
  * fail with `lost` if reconnecting fails.
  */
-export function socketTransport(
+export function createSocketTransport(
   open: () => WebSocket,
   schedule: (task: () => void, ms: number) => unknown = setTimeout,
-): Transport & { close(): void } {
+): ApiTransport & { close(): void } {
   const pending = new Map<number, PendingCall>()
   const unsent: Uint8Array[] = []
-  let receive: (event: Event, payload: unknown) => void = () => {}
+  let receive: (event: ApiEventName, payload: unknown) => void = () => {}
   let socket: WebSocket
   let nextId = 1
   let closed = false
@@ -59,7 +64,9 @@ export function socketTransport(
     pending.clear()
   }
   const onMessage = (message: unknown) => {
-    const frame = message as { id: number; answer: Answer } | { event: Event; payload: unknown }
+    const frame = message as
+      | { id: number; answer: ApiResponse }
+      | { event: ApiEventName; payload: unknown }
     if ('event' in frame) return receive(frame.event, frame.payload)
     pending.get(frame.id)?.resolve(frame.answer)
     pending.delete(frame.id)
@@ -71,7 +78,8 @@ export function socketTransport(
       for (const frame of unsent.splice(0)) socket.send(frame as Uint8Array<ArrayBuffer>)
       receive('connection', { state: 'open' })
     }
-    socket.onmessage = ({ data }) => onMessage(unpack(new Uint8Array(data as ArrayBuffer)))
+    socket.onmessage = ({ data }) =>
+      onMessage(decodeMessageFrame(new Uint8Array(data as ArrayBuffer)))
     socket.onclose = () => {
       failPendingCalls()
       if (closed) return
@@ -84,7 +92,7 @@ export function socketTransport(
     call: (method, params) =>
       new Promise((resolve) => {
         const id = nextId++
-        const frame = pack({ id, method, params })
+        const frame = encodeMessageFrame({ id, method, params })
         pending.set(id, { resolve })
         if (socket.readyState === socket.OPEN) socket.send(frame as Uint8Array<ArrayBuffer>)
         else unsent.push(frame)

@@ -1,36 +1,36 @@
 /** The entry point of the command line (`npm run orrery -- …`). */
 import { fileURLToPath } from 'node:url'
 import { createSupervisor, type JobHandle } from '../app/supervisor/supervisor.ts'
-import { parseArguments, UsageError } from './cli/args/parse.ts'
-import { usage } from './cli/args/usage.ts'
-import { compare } from './cli/commands/compare.ts'
-import { exercise } from './cli/commands/exercise.ts'
-import { list } from './cli/commands/list.ts'
-import { note } from './cli/commands/note.ts'
-import { replay } from './cli/commands/replay.ts'
-import { run } from './cli/commands/run.ts'
-import { sql } from './cli/commands/sql.ts'
-import { sweep } from './cli/commands/sweep.ts'
-import { trace } from './cli/commands/trace.ts'
-import { problemLine } from './cli/output/run-report.ts'
+import { parseCliArguments, UsageError } from './cli/args/parse.ts'
+import { cliHelpText } from './cli/args/usage.ts'
+import { executeCompareCommand } from './cli/commands/compare.ts'
+import { executeExerciseCommand } from './cli/commands/exercise.ts'
+import { executeListCommand } from './cli/commands/list.ts'
+import { executeNoteCommand } from './cli/commands/note.ts'
+import { executeReplayCommand } from './cli/commands/replay.ts'
+import { executeRunCommand } from './cli/commands/run.ts'
+import { executeSqlCommand } from './cli/commands/sql.ts'
+import { executeSweepCommand } from './cli/commands/sweep.ts'
+import { executeTraceCommand } from './cli/commands/trace.ts'
+import { formatProblemLine } from './cli/output/run-report.ts'
 import { Terminal } from './cli/output/terminal.ts'
-import { BrokenLab, type CommandContext } from './cli/resolve-run.ts'
-import { nodeFork, realClock } from './fork-lab-process.ts'
+import { type CommandContext, InvalidLabError } from './cli/resolve-run.ts'
+import { createLabProcessForker, systemClock } from './fork-lab-process.ts'
 
 // Paths are relative to the built file, out/workers/cli.js.
 const resolveBuiltPath = (name: string) => fileURLToPath(new URL(name, import.meta.url))
 
 async function main(args: readonly string[]): Promise<number> {
   const terminal = new Terminal(process.stdout, process.stderr, process.env)
-  const fork = nodeFork(resolveBuiltPath('lab.process.js'), 'cold')
+  const fork = createLabProcessForker(resolveBuiltPath('lab.process.js'), 'cold')
   // A command needs only one process, so no spare is started.
-  const supervisor = createSupervisor({ fork, clock: realClock, spares: 0, keep: 1 })
+  const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
   const current: { work: JobHandle<unknown> | null } = { work: null }
   const context: CommandContext = {
     terminal,
     supervisor,
     folder: resolveBuiltPath('../../patterns'),
-    working: (work) => {
+    setActiveJob: (work) => {
       current.work = work
     },
   }
@@ -45,29 +45,29 @@ async function main(args: readonly string[]): Promise<number> {
 }
 
 async function dispatch(context: CommandContext, args: readonly string[]): Promise<number> {
-  const request = parseArguments(args)
+  const request = parseCliArguments(args)
   switch (request.command) {
     case 'help':
-      await context.terminal.print(usage.trimEnd())
+      await context.terminal.print(cliHelpText.trimEnd())
       return 0
     case 'list':
-      return list(context.terminal, context.supervisor, context.folder, request.json)
+      return executeListCommand(context.terminal, context.supervisor, context.folder, request.json)
     case 'run':
-      return run(context, request)
+      return executeRunCommand(context, request)
     case 'exercise':
-      return exercise(context, request)
+      return executeExerciseCommand(context, request)
     case 'note':
-      return note(context, request)
+      return executeNoteCommand(context, request)
     case 'replay':
-      return replay(context, request)
+      return executeReplayCommand(context, request)
     case 'sweep':
-      return sweep(context, request)
+      return executeSweepCommand(context, request)
     case 'trace':
-      return trace(context, request)
+      return executeTraceCommand(context, request)
     case 'compare':
-      return compare(context, request)
+      return executeCompareCommand(context, request)
     case 'sql':
-      return sql(context, request)
+      return executeSqlCommand(context, request)
   }
 }
 
@@ -82,15 +82,15 @@ function interrupt(work: JobHandle<unknown> | null): void {
 
 function reportError(terminal: Terminal, error: unknown): number {
   if (error instanceof UsageError) {
-    terminal.tell(error.message)
+    terminal.printError(error.message)
     return 2
   }
-  if (error instanceof BrokenLab) {
-    terminal.tell(terminal.style('red', problemLine(error.problem)))
+  if (error instanceof InvalidLabError) {
+    terminal.printError(terminal.style('red', formatProblemLine(error.problem)))
     return 1
   }
   // This is an internal error, so the stack trace is printed.
-  terminal.tell(error instanceof Error ? (error.stack ?? error.message) : String(error))
+  terminal.printError(error instanceof Error ? (error.stack ?? error.message) : String(error))
   return 1
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Seen, Stage } from './compile/test-harness.ts'
+import { CompiledServiceHarness, type RecordedSdkCall } from './compile/test-harness.ts'
 import { compileService } from './compile.ts'
 
 /** Compiles a service and returns its code. Throws if compilation fails. */
@@ -10,12 +10,13 @@ function compileOrThrow(source: string): string {
 }
 
 async function recordCalls(source: string): Promise<string[]> {
-  const harness = new Stage()
-  await harness.play(source)
+  const harness = new CompiledServiceHarness()
+  await harness.start(source)
   await harness.settle()
   expect(harness.errors).toEqual([])
-  const text = ({ word, line, args }: Seen) => `${word}@${line}(${args.map(String).join(', ')})`
-  return harness.seen.map(text)
+  const text = ({ word, line, args }: RecordedSdkCall) =>
+    `${word}@${line}(${args.map(String).join(', ')})`
+  return harness.recordedCalls.map(text)
 }
 
 test('strips types, adds line numbers to SDK calls, and preserves lines', () => {
@@ -203,11 +204,11 @@ const connections: [name: string, code: string, lines: number[]][] = [
 ]
 for (const [name, code, lines] of connections) {
   test(`tracks query lines on database connections: ${name}`, async () => {
-    const harness = new Stage()
-    await harness.play(`import { db } from 'orrery'; ${code}`)
+    const harness = new CompiledServiceHarness()
+    await harness.start(`import { db } from 'orrery'; ${code}`)
     await harness.settle()
     expect(harness.errors).toEqual([])
-    const queries = harness.seen.filter(({ word }) => word === 'query')
+    const queries = harness.recordedCalls.filter(({ word }) => word === 'query')
     expect(queries.map(({ line }) => line)).toEqual(lines)
   })
 }

@@ -1,13 +1,13 @@
 /** Compiles learner TypeScript to JavaScript that a host can run, trace, and interrupt. */
-import type { Compiled, CompileResult } from '../app/protocol/compiled-module.ts'
-import { extent } from './compile/ast.ts'
-import { checkNames } from './compile/check-names.ts'
-import { collectExports, dropExports, takeImports } from './compile/modules.ts'
-import { rewrite } from './compile/rewrite.ts'
-import { resolveNames } from './compile/scopes.ts'
-import { meaningOf } from './compile/sdk-bindings.ts'
-import { type FileKind, SourceFile } from './compile/source-file.ts'
-import { strip, tooDeep } from './compile/strip.ts'
+import type { CompiledModule, CompileResult } from '../app/protocol/compiled-module.ts'
+import { getStatementRange } from './compile/ast.ts'
+import { checkIdentifiers } from './compile/check-names.ts'
+import { collectLabExports, extractSdkImports, stripServiceExports } from './compile/modules.ts'
+import { instrumentSourceFile } from './compile/rewrite.ts'
+import { analyzeScopes } from './compile/scopes.ts'
+import { resolveSdkBindings } from './compile/sdk-bindings.ts'
+import { type CompiledFileKind, SourceFile } from './compile/source-file.ts'
+import { createNestingTooDeepProblem, stripTypesAndParse } from './compile/strip.ts'
 
 /**
  * Compiles a service file to the body of an async function and preserves its line numbers. The
@@ -28,8 +28,8 @@ export function compileLab(file: string, source: string): CompileResult {
   return compile(file, source, 'lab')
 }
 
-function compile(file: string, source: string, kind: FileKind): CompileResult {
-  const stripped = strip(file, source, kind === 'service')
+function compile(file: string, source: string, kind: CompiledFileKind): CompileResult {
+  const stripped = stripTypesAndParse(file, source, kind === 'service')
   if (!stripped.ok) return stripped
   const sourceFile = new SourceFile(file, kind, stripped.text, stripped.tree)
   try {
@@ -39,24 +39,25 @@ function compile(file: string, source: string, kind: FileKind): CompileResult {
   } catch (error) {
     // The passes are recursive, so deeply nested code overflows the stack. That is a compile error,
     // not an internal error.
-    if (error instanceof RangeError) return { ok: false, problem: tooDeep(file) }
+    if (error instanceof RangeError)
+      return { ok: false, problem: createNestingTooDeepProblem(file) }
     throw error
   }
 }
 
-function emit(sourceFile: SourceFile): Compiled {
+function emit(sourceFile: SourceFile): CompiledModule {
   const { file, kind, tree, edits, text } = sourceFile
-  const names = resolveNames(tree)
-  checkNames(sourceFile, names)
-  const imports = takeImports(sourceFile)
+  const names = analyzeScopes(tree)
+  checkIdentifiers(sourceFile, names)
+  const imports = extractSdkImports(sourceFile)
   let end = ''
-  if (kind === 'lab') end = collectExports(sourceFile)
-  else dropExports(sourceFile)
-  rewrite(sourceFile, kind === 'service' ? meaningOf(imports, names) : null)
+  if (kind === 'lab') end = collectLabExports(sourceFile)
+  else stripServiceExports(sourceFile)
+  instrumentSourceFile(sourceFile, kind === 'service' ? resolveSdkBindings(imports, names) : null)
   if (text.startsWith('#!')) edits.update(0, 2, '//')
   // The enclosing block lets a file declare names that are also parameters of its function, such as
   // `Date`.
-  const range = extent(tree)
+  const range = getStatementRange(tree)
   if (range) {
     edits.prependRight(range.start, '{')
     edits.appendLeft(range.end, `${end}}`)

@@ -5,13 +5,13 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import os from 'node:os'
 import path from 'node:path'
-import type { Report } from '../app/protocol/messages.ts'
-import { machineWord } from '../app/supervisor/machine-info.ts'
-import type { Clock, Exit, LabProcess } from '../app/supervisor/ports.ts'
+import type { LabProcessReport } from '../app/protocol/messages.ts'
+import { formatMachineInfoArg } from '../app/supervisor/machine-info.ts'
+import type { LabProcess, LabProcessExit, SupervisorClock } from '../app/supervisor/ports.ts'
 import { labProcessFlags } from '../app/supervisor/v8-flags.ts'
 
 /** The number of stderr characters that are retained to explain a process failure. */
-export const saidLength = 4_096
+export const maxStderrTailLength = 4_096
 
 /**
  * The running children. They must be killed when this process exits, even through `process.exit`.
@@ -25,9 +25,12 @@ process.once('exit', () => {
  * Returns a function that forks the built `lab.process.js`. A child has an empty environment and no
  * stdin, and its stderr is captured. A warm process starts PostgreSQL before its first command.
  */
-export function nodeFork(program: string, startMode: 'warm' | 'cold' = 'warm'): () => LabProcess {
+export function createLabProcessForker(
+  program: string,
+  startMode: 'warm' | 'cold' = 'warm',
+): () => LabProcess {
   return () => {
-    const machine = machineWord(process.env, path.delimiter, os.tmpdir())
+    const machine = formatMachineInfoArg(process.env, path.delimiter, os.tmpdir())
     const child = fork(program, startMode === 'cold' ? ['--cold', machine] : [machine], {
       serialization: 'advanced',
       execArgv: [...labProcessFlags],
@@ -37,7 +40,7 @@ export function nodeFork(program: string, startMode: 'warm' | 'cold' = 'warm'): 
     let stderrTail = ''
     child.stderr!.setEncoding('utf8')
     child.stderr!.on('data', (text: string) => {
-      stderrTail = (stderrTail + text).slice(-saidLength)
+      stderrTail = (stderrTail + text).slice(-maxStderrTailLength)
     })
     children.add(child)
     return {
@@ -46,19 +49,19 @@ export function nodeFork(program: string, startMode: 'warm' | 'cold' = 'warm'): 
         if (child.connected) child.send(command, () => {})
       },
       onReport(listener) {
-        child.on('message', (report) => listener(report as Report))
+        child.on('message', (report) => listener(report as LabProcessReport))
       },
       onExit(listener) {
         let isReported = false
-        const report = (exit: Exit) => {
+        const report = (exit: LabProcessExit) => {
           if (isReported) return
           isReported = true
           children.delete(child)
           listener(exit)
         }
         // Unlike `exit`, `close` fires after the last report and the end of stderr.
-        child.once('close', (code, signal) => report({ code, signal, said: stderrTail }))
-        child.once('error', (error) => report({ code: null, signal: null, said: error.message }))
+        child.once('close', (code, signal) => report({ code, signal, stderr: stderrTail }))
+        child.once('error', (error) => report({ code: null, signal: null, stderr: error.message }))
       },
       kill() {
         child.kill('SIGKILL')
@@ -68,7 +71,7 @@ export function nodeFork(program: string, startMode: 'warm' | 'cold' = 'warm'): 
 }
 
 /** A supervisor clock backed by Node's monotonic clock. */
-export const realClock: Clock = {
+export const systemClock: SupervisorClock = {
   now: () => performance.now(),
   after(ms, task) {
     const timer = setTimeout(task, ms)

@@ -5,13 +5,13 @@
  */
 import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
-import type { Command, Report } from '../app/protocol/messages.ts'
-import { machineIn } from '../app/supervisor/machine-info.ts'
+import type { LabProcessCommand, LabProcessReport } from '../app/protocol/messages.ts'
+import { parseMachineInfoArg } from '../app/supervisor/machine-info.ts'
 import { requireNoCodeGeneration } from './code-generation.ts'
-import type { ThreadData, ThreadMessage } from './simulation/messages.ts'
-import { Forwarder } from './simulation/trace-forwarder.ts'
-import { SqlDesk } from './sql/query-service.ts'
-import { SharedForwarder } from './threads/forwarder.ts'
+import type { SimulationThreadData, SimulationThreadMessage } from './simulation/messages.ts'
+import { TraceForwarder } from './simulation/trace-forwarder.ts'
+import { SqlQueryService } from './sql/query-service.ts'
+import { SharedTraceForwarder } from './threads/forwarder.ts'
 
 /** The machine's time zone must not affect a run. */
 process.env.TZ = 'UTC'
@@ -26,25 +26,25 @@ interface ParentPort {
 /** Electron utility processes communicate through a port, and Node forks through `process`. */
 const electronPort = (process as unknown as { parentPort?: ParentPort }).parentPort
 
-function send(report: Report): void {
+function send(report: LabProcessReport): void {
   if (electronPort !== undefined) electronPort.postMessage(report)
   else process.send?.(report)
 }
 
-const files: ThreadData = {
+const files: SimulationThreadData = {
   realm: fileURLToPath(new URL('./realm.js', import.meta.url)),
   image: fileURLToPath(new URL('../postgres/image.bin', import.meta.url)),
   servers: {
     program: new URL('./server.worker.js', import.meta.url).href,
-    machine: machineIn(process.argv),
+    machine: parseMachineInfoArg(process.argv),
   },
   // A process that is started for a single command skips the warm-up, which it might not need.
   isWarm: !process.argv.includes('--cold'),
 }
-const forwarder = new Forwarder(send)
-const sqlService = new SqlDesk(new URL('./sql.worker.js', import.meta.url), files.image)
+const forwarder = new TraceForwarder(send)
+const sqlService = new SqlQueryService(new URL('./sql.worker.js', import.meta.url), files.image)
 /** The forwarder of the current run on real threads, if there is one. */
-let sharedForwarder: SharedForwarder | null = null
+let sharedForwarder: SharedTraceForwarder | null = null
 const worker = new Worker(new URL('./simulation.worker.js', import.meta.url), {
   workerData: files,
   // The young generation grows only if many objects survive. This limit halves how often large runs
@@ -53,12 +53,13 @@ const worker = new Worker(new URL('./simulation.worker.js', import.meta.url), {
   env: { TZ: 'UTC' },
 })
 
-worker.on('message', (message: ThreadMessage) => {
-  if (message.type === 'seal') sqlService.keep({ ...message, trace: forwarder.sealed() })
+worker.on('message', (message: SimulationThreadMessage) => {
+  if (message.type === 'seal') sqlService.addRun({ ...message, trace: forwarder.archive() })
   else if (message.type === 'share')
-    sharedForwarder = new SharedForwarder(send, message.run, message.memory)
-  else if (message.type === 'lane' && sharedForwarder !== null) sharedForwarder.joined(message.lane)
-  else if (message.type !== 'report') forwarder.hear(message)
+    sharedForwarder = new SharedTraceForwarder(send, message.run, message.memory)
+  else if (message.type === 'lane' && sharedForwarder !== null)
+    sharedForwarder.addLane(message.lane)
+  else if (message.type !== 'report') forwarder.handleMessage(message)
   else {
     if (message.report.type === 'done') (sharedForwarder ?? forwarder).flush(true)
     send(message.report)
@@ -80,23 +81,23 @@ const heartbeat = setInterval(() => {
   const activeForwarder = sharedForwarder ?? forwarder
   activeForwarder.flush()
   const memoryMb = process.memoryUsage.rss() / (1 << 20)
-  sqlService.look(memoryMb)
+  sqlService.enforceLimits(memoryMb)
   const { user, system } = process.cpuUsage()
   const cpuMs = (user + system) / 1000
   send({ type: 'alive', memoryMb, cpuMs, at: activeForwarder.position() })
 }, heartbeatMs)
 heartbeat.unref()
 
-function handleCommand(command: Command): void {
+function handleCommand(command: LabProcessCommand): void {
   if (command.type !== 'query') worker.postMessage(command)
   else {
     const { run, of, question } = command
-    void sqlService.ask(of, question).then((answer) => send({ type: 'answered', run, answer }))
+    void sqlService.query(of, question).then((answer) => send({ type: 'answered', run, answer }))
   }
 }
 if (electronPort !== undefined)
-  electronPort.on('message', ({ data }) => handleCommand(data as Command))
+  electronPort.on('message', ({ data }) => handleCommand(data as LabProcessCommand))
 else {
-  process.on('message', (command) => handleCommand(command as Command))
+  process.on('message', (command) => handleCommand(command as LabProcessCommand))
   process.on('disconnect', () => process.exit(0))
 }

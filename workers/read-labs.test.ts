@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { labIds, readLabFiles, readPatterns } from './read-labs.ts'
+import { listLabIds, readLabFiles, readLabLibrary } from './read-labs.ts'
 
 let folder = ''
 beforeEach(() => {
@@ -42,8 +42,8 @@ test('reads labs in order with chapters and the glossary, and skips templates an
     'glossary.md': '## Term\nMeaning.\n',
     'README.md': 'not a lab',
   })
-  expect(labIds(folder)).toEqual(['a-second', 'b-first'])
-  const patterns = readPatterns(folder)
+  expect(listLabIds(folder)).toEqual(['a-second', 'b-first'])
+  const patterns = readLabLibrary(folder)
   if (!patterns.ok) throw new Error(patterns.problems.join('\n'))
   const { labs, chapters, glossary } = patterns.value
   expect(labs.map(({ id, note: { title } }) => [id, title])).toEqual([
@@ -63,7 +63,7 @@ test('reports every problem of every lab with its location', () => {
     'glossary.md': '##',
   })
   rmSync(path.join(folder, 'one/cards.md'))
-  expect(readPatterns(folder)).toEqual({
+  expect(readLabLibrary(folder)).toEqual({
     ok: false,
     problems: [
       'one: cards.md is missing.',

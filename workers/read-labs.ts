@@ -1,31 +1,35 @@
 /** Reads lab folders from disk. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { textOfFile } from '../app/formats/decode-text.ts'
-import { type Card, parseCards } from '../app/lab/cards.ts'
-import { parseGlossary, type Term } from '../app/lab/glossary.ts'
-import { folderProblems, oneForEach } from '../app/lab/lab-files.ts'
+import { decodeTextFile } from '../app/formats/decode-text.ts'
+import { type AuthoredFlashcard, parseCards } from '../app/lab/cards.ts'
+import { type GlossaryTerm, parseGlossary } from '../app/lab/glossary.ts'
+import { expandSharedServiceFiles, validateLabFolder } from '../app/lab/lab-files.ts'
 import { normalizeText } from '../app/lab/normalize-text.ts'
-import { type Note, parseNote } from '../app/lab/parse-note.ts'
-import type { Parsed } from '../app/lab/parse-result.ts'
-import { type Chapter, chaptersOf, readingOrder } from '../app/lab/reading-order.ts'
+import { type ParsedNote, parseNote } from '../app/lab/parse-note.ts'
+import type { ParseResult } from '../app/lab/parse-result.ts'
+import {
+  type CatalogueChapter,
+  groupLabsByChapter,
+  sortLabsInReadingOrder,
+} from '../app/lab/reading-order.ts'
 import type { LabFiles } from '../app/protocol/run.ts'
 
 /** A lab's files, with its lesson and cards parsed. */
-export interface PatternLab extends LabFiles {
-  readonly note: Note
-  readonly cards: readonly Card[]
+export interface ParsedLabFiles extends LabFiles {
+  readonly note: ParsedNote
+  readonly cards: readonly AuthoredFlashcard[]
 }
 
 /** All labs of a folder, in reading order. */
-export interface Patterns {
-  readonly labs: readonly PatternLab[]
-  readonly chapters: readonly Chapter[]
-  readonly glossary: readonly Term[]
+export interface LabLibrary {
+  readonly labs: readonly ParsedLabFiles[]
+  readonly chapters: readonly CatalogueChapter[]
+  readonly glossary: readonly GlossaryTerm[]
 }
 
 /** Returns the IDs of the labs in a folder. Subfolders that start with `_` or `.` are skipped. */
-export function labIds(folder: string): readonly string[] {
+export function listLabIds(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && /^[a-z0-9]/.test(entry.name))
     .map((entry) => entry.name)
@@ -34,11 +38,11 @@ export function labIds(folder: string): readonly string[] {
 
 /** Reads the files of one lab without parsing them. */
 export function readLabFiles(folder: string, id: string): LabFiles {
-  return { id, files: oneForEach(readFolder(path.join(folder, id))) }
+  return { id, files: expandSharedServiceFiles(readTextFolder(path.join(folder, id))) }
 }
 
 /** Reads every file below a folder. The keys are sorted relative paths with `/` separators. */
-export function readFolder(folder: string): Readonly<Record<string, string>> {
+export function readTextFolder(folder: string): Readonly<Record<string, string>> {
   const found: [string, string][] = []
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const file = path.join(entry.parentPath, entry.name)
@@ -53,12 +57,12 @@ export function readFolder(folder: string): Readonly<Record<string, string>> {
 }
 
 /** Reads and validates all labs, and reports every problem with its lab's name. */
-export function readPatterns(folder: string): Parsed<Patterns> {
+export function readLabLibrary(folder: string): ParseResult<LabLibrary> {
   const problems: string[] = []
-  const labs: PatternLab[] = []
-  for (const id of labIds(folder)) {
+  const labs: ParsedLabFiles[] = []
+  for (const id of listLabIds(folder)) {
     const { files } = readLabFiles(folder, id)
-    const layoutProblems = folderProblems(files)
+    const layoutProblems = validateLabFolder(files)
     problems.push(...layoutProblems.map((problem) => `${id}: ${problem}`))
     const note = parseFile(`${id}/note.md`, files['note.md'], parseNote, problems)
     const cards = parseFile(`${id}/cards.md`, files['cards.md'], parseCards, problems)
@@ -66,19 +70,19 @@ export function readPatterns(folder: string): Parsed<Patterns> {
   }
   const text = readText(path.join(folder, 'glossary.md'))
   const glossary = text === null ? [] : parseFile('glossary.md', text, parseGlossary, problems)
-  const ordered = readingOrder(
+  const ordered = sortLabsInReadingOrder(
     labs.map((lab) => ({ id: lab.id, chapter: lab.note.chapter, after: lab.note.after, lab })),
   )
   if (!ordered.ok) problems.push(...ordered.problems)
   if (!ordered.ok || glossary === null || problems.length > 0) return { ok: false, problems }
-  const chapters = chaptersOf(ordered.value)
+  const chapters = groupLabsByChapter(ordered.value)
   return { ok: true, value: { labs: ordered.value.map(({ lab }) => lab), chapters, glossary } }
 }
 
 function parseFile<T>(
   name: string,
   text: string | undefined,
-  parse: (text: string) => Parsed<T>,
+  parse: (text: string) => ParseResult<T>,
   problems: string[],
 ): T | null {
   // A missing file is already reported with the folder's problems.
@@ -91,7 +95,7 @@ function parseFile<T>(
 
 function decodeFile(file: string): string {
   const bytes = readFileSync(file)
-  return textOfFile(bytes) ?? bytes.toString('utf8')
+  return decodeTextFile(bytes) ?? bytes.toString('utf8')
 }
 
 function readText(file: string): string | null {

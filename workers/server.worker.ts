@@ -3,32 +3,36 @@
  * so it blocks until this thread responds.
  */
 import { type MessagePort, workerData } from 'node:worker_threads'
-import type { Tenants } from './postgres/server/accounts.ts'
-import { launch, type Place, type Server } from './postgres/server/launch.ts'
-import { Cluster } from './postgres/server/lockstep-connections.ts'
-import { Signal } from './postgres/server/signal.ts'
+import type { DatabaseTenants } from './postgres/server/accounts.ts'
+import {
+  launchPostgresServer,
+  type PostgresLaunchOptions,
+  type RunningPostgresServer,
+} from './postgres/server/launch.ts'
+import { LockstepConnections } from './postgres/server/lockstep-connections.ts'
+import { BlockingThreadSignal } from './postgres/server/signal.ts'
 
-export interface ServerData {
-  readonly place: Place
+export interface PostgresServerWorkerData {
+  readonly place: PostgresLaunchOptions
   /** The signal that a response is ready. */
   readonly answered: Int32Array
   readonly port: MessagePort
 }
 
 /** The operations that this thread offers. Their arguments and results are plain data. */
-export type Asked = typeof operations
+export type PostgresServerOperations = typeof operations
 
-const { place, answered, port } = workerData as ServerData
-const signal = new Signal(answered)
-let server: Server | null = null
-let cluster: Cluster | null = null
+const { place, answered, port } = workerData as PostgresServerWorkerData
+const signal = new BlockingThreadSignal(answered)
+let server: RunningPostgresServer | null = null
+let cluster: LockstepConnections | null = null
 
 const operations = {
   /** Replaces the current server with one that has an empty database. */
-  async start(tenants: Tenants): Promise<void> {
+  async start(tenants: DatabaseTenants): Promise<void> {
     await operations.stop()
-    server = await launch(place)
-    cluster = await Cluster.open(server.address, tenants)
+    server = await launchPostgresServer(place)
+    cluster = await LockstepConnections.open(server.address, tenants)
   },
   async stop(): Promise<void> {
     cluster?.close()
@@ -37,7 +41,7 @@ const operations = {
     server = null
   },
   connect: (user: string) => cluster!.connect(user),
-  step: (...args: Parameters<Cluster['step']>) => cluster!.step(...args),
+  step: (...args: Parameters<LockstepConnections['step']>) => cluster!.step(...args),
   cancel: (line: number) => cluster!.cancel(line),
   blockersOf: (line: number) => cluster!.blockersOf(line),
   rest: () => cluster!.rest(),
@@ -49,7 +53,7 @@ function respond(response: { readonly value?: unknown; readonly error?: string }
   signal.set()
 }
 
-port.on('message', ([name, ...args]: [keyof Asked, ...unknown[]]) => {
+port.on('message', ([name, ...args]: [keyof PostgresServerOperations, ...unknown[]]) => {
   const operation = operations[name] as (...args: unknown[]) => Promise<unknown>
   operation(...args).then(
     (value) => respond({ value }),

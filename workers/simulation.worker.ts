@@ -1,30 +1,30 @@
 /** The simulation thread of a lab process. It handles one command at a time. */
 import { parentPort, workerData } from 'node:worker_threads'
-import { variantsOf } from '../app/lab/lab-files.ts'
-import type { Command, Report } from '../app/protocol/messages.ts'
-import { definitionOf, isProblem } from './simulation/compile-lab.ts'
-import { judge } from './simulation/grade-exercise.ts'
-import type { ThreadData, ThreadMessage } from './simulation/messages.ts'
-import { simulate } from './simulation/run.ts'
+import { listVariantNames } from '../app/lab/lab-files.ts'
+import type { LabProcessCommand, LabProcessReport } from '../app/protocol/messages.ts'
+import { isProblem, loadLabDefinition } from './simulation/compile-lab.ts'
+import { gradeExerciseSubmission } from './simulation/grade-exercise.ts'
+import type { SimulationThreadData, SimulationThreadMessage } from './simulation/messages.ts'
+import { executeSingleRun } from './simulation/run.ts'
 import { SimulationRunner } from './simulation/simulation-runner.ts'
-import { sweep } from './simulation/sweep/run-sweep.ts'
-import { Readiness } from './simulation/warm-up.ts'
+import { executeSweep } from './simulation/sweep/run-sweep.ts'
+import { WarmUpScheduler } from './simulation/warm-up.ts'
 import { runOnThreads } from './threads/run.ts'
 
 const port = parentPort!
-const post = (message: ThreadMessage): void => port.postMessage(message)
-const report = (payload: Report): void => post({ type: 'report', report: payload })
-const { isWarm, ...files } = workerData as ThreadData
+const post = (message: SimulationThreadMessage): void => port.postMessage(message)
+const report = (payload: LabProcessReport): void => post({ type: 'report', report: payload })
+const { isWarm, ...files } = workerData as SimulationThreadData
 const runner = new SimulationRunner(files)
 
 /** The last run that received a stop command, which may not have started yet. */
 let stoppedRun = 0
 
-async function handleCommand(command: Exclude<Command, { type: 'stop' }>): Promise<void> {
+async function handleCommand(command: Exclude<LabProcessCommand, { type: 'stop' }>): Promise<void> {
   runner.stopping = command.run === stoppedRun
   switch (command.type) {
     case 'run':
-      await (command.spec.host === 'threads' ? runOnThreads : simulate)(
+      await (command.spec.host === 'threads' ? runOnThreads : executeSingleRun)(
         runner,
         command.run,
         command.spec,
@@ -32,17 +32,17 @@ async function handleCommand(command: Exclude<Command, { type: 'stop' }>): Promi
       )
       break
     case 'sweep':
-      await sweep(runner, command.run, command.spec, post)
+      await executeSweep(runner, command.run, command.spec, post)
       break
     case 'judge':
-      await judge(runner, command.run, command.spec, post)
+      await gradeExerciseSubmission(runner, command.run, command.spec, post)
       break
     case 'describe': {
       const { run, lab } = command
-      const definition = definitionOf(runner.realm, lab)
+      const definition = loadLabDefinition(runner.realm, lab)
       if (isProblem(definition)) report({ type: 'described', run, lab: null, error: definition })
       else {
-        const description = runner.realm.api.describeLab(definition, variantsOf(lab.files))
+        const description = runner.realm.api.describeLab(definition, listVariantNames(lab.files))
         const solutions = definition.exercises.map(({ id, solution, answer = '' }) => {
           return { exercise: id, edits: solution, answer }
         })
@@ -66,16 +66,16 @@ function enqueue(task: () => Promise<void>): Promise<void> {
   })
   return queue
 }
-const warmUp = isWarm ? new Readiness(runner, enqueue) : null
-port.on('message', (command: Command) => {
+const warmUp = isWarm ? new WarmUpScheduler(runner, enqueue) : null
+port.on('message', (command: LabProcessCommand) => {
   if (command.type === 'stop') {
     stoppedRun = command.run
     runner.stopping = true
     return
   }
   void enqueue(() => handleCommand(command))
-  void warmUp?.asked()
+  void warmUp?.notifyActivity()
 })
 
 report({ type: 'ready' })
-void warmUp?.asked()
+void warmUp?.notifyActivity()

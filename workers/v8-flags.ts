@@ -14,7 +14,7 @@ const tieringBudget = 1_000_000_000
  * Defers WebAssembly validation and optimization until they are needed. Call this before compiling
  * a module.
  */
-export function compileSparingly(): void {
+export function enableLazyWasmCompilation(): void {
   setFlagsFromString(`--wasm-tiering-budget=${tieringBudget}`)
   setFlagsFromString('--wasm-lazy-validation')
 }

@@ -1,12 +1,16 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { type Request, type Step, told } from '../../tests/fixtures/story.ts'
-import { drawn } from '../../tests/fixtures/trace.ts'
+import {
+  buildSyntheticTrace,
+  type SyntheticHandlerStep,
+  type SyntheticRequest,
+} from '../../tests/fixtures/story.ts'
+import { parseTestTrace } from '../../tests/fixtures/trace.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { sentence } from '../trace/text/describe-event.ts'
-import { type Alignment, aligned } from './alignment.ts'
+import { describeEvent } from '../trace/text/describe-event.ts'
+import { alignRuns, type RunAlignment } from './alignment.ts'
 
-const step: fc.Arbitrary<Step> = fc.oneof(
+const step: fc.Arbitrary<SyntheticHandlerStep> = fc.oneof(
   fc.record({
     do: fc.constant('query' as const),
     sql: fc.constantFrom('select 1', 'insert into orders values (1)', 'update stock set n = 1'),
@@ -19,7 +23,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   }),
   fc.record({ do: fc.constant('log' as const), text: fc.constantFrom('a', 'b') }),
 )
-const request: fc.Arbitrary<Request> = fc.record({
+const request: fc.Arbitrary<SyntheticRequest> = fc.record({
   atUs: fc.nat(400),
   paceUs: fc.integer({ min: 0, max: 60 }),
   replica: fc.integer({ min: 1, max: 3 }),
@@ -32,7 +36,7 @@ const workload = fc
 
 const runs = { seed: 20_261_201, numRuns: 150 }
 
-function formatMatches(alignment: Alignment): string {
+function formatMatches(alignment: RunAlignment): string {
   const shown = { 0: '=', 1: '~', 2: '≠', 3: '-', 4: '+', 5: '<', 6: '>' } as const
   return Array.from({ length: alignment.length }, (_, line) => shown[alignment.match(line)]).join(
     '',
@@ -40,7 +44,7 @@ function formatMatches(alignment: Alignment): string {
 }
 
 /** Asserts that every row of both runs appears once, in per-instance order and after its cause. */
-function expectValidAlignment(alignment: Alignment): void {
+function expectValidAlignment(alignment: RunAlignment): void {
   for (const [trace, rowOf] of [
     [alignment.a, (line: number) => alignment.rowA(line)],
     [alignment.b, (line: number) => alignment.rowB(line)],
@@ -67,14 +71,14 @@ function expectValidAlignment(alignment: Alignment): void {
 function describeUnmatched(trace: TraceReader, mateOf: (row: number) => number): string[] {
   const rows: string[] = []
   for (let row = 1; row <= trace.count; row++)
-    if (mateOf(row) === 0) rows.push(sentence(trace, row))
+    if (mateOf(row) === 0) rows.push(describeEvent(trace, row))
   return rows
 }
 
 test('aligns a run with itself without differences', () => {
   fc.assert(
     fc.property(workload, (requests) => {
-      const alignment = aligned(told(requests), told(requests))
+      const alignment = alignRuns(buildSyntheticTrace(requests), buildSyntheticTrace(requests))
       expectValidAlignment(alignment)
       expect(formatMatches(alignment)).toMatch(/^=*$/)
     }),
@@ -85,7 +89,7 @@ test('aligns a run with itself without differences', () => {
 test('puts each row of any two runs on exactly one line, in order', () => {
   fc.assert(
     fc.property(workload, workload, (first, second) => {
-      const alignment = aligned(told(first), told(second))
+      const alignment = alignRuns(buildSyntheticTrace(first), buildSyntheticTrace(second))
       expectValidAlignment(alignment)
       const { same, moved, changed, onlyA, onlyB, apart } = alignment.counts
       expect(same + moved + changed + onlyA + apart).toBe(alignment.a.count)
@@ -98,13 +102,13 @@ test('puts each row of any two runs on exactly one line, in order', () => {
 test('matches the same rows regardless of which run is A', () => {
   fc.assert(
     fc.property(workload, workload, (first, second) => {
-      const forward = aligned(told(first), told(second))
-      const backward = aligned(told(second), told(first))
+      const forward = alignRuns(buildSyntheticTrace(first), buildSyntheticTrace(second))
+      const backward = alignRuns(buildSyntheticTrace(second), buildSyntheticTrace(first))
       for (let row = 1; row <= forward.a.count; row++) {
-        expect(backward.mateOfB(row)).toBe(forward.mateOfA(row))
+        expect(backward.matchOfB(row)).toBe(forward.matchOfA(row))
       }
       for (let row = 1; row <= forward.b.count; row++) {
-        expect(backward.mateOfA(row)).toBe(forward.mateOfB(row))
+        expect(backward.matchOfA(row)).toBe(forward.matchOfB(row))
       }
     }),
     runs,
@@ -125,10 +129,10 @@ test('matches every row when only timing and interleaving differ', () => {
           ...first,
           atUs: Math.max(...all.slice(0, i + 1).map((earlier) => earlier.atUs)),
         }))
-      const alignment = aligned(told(requests), told(later))
+      const alignment = alignRuns(buildSyntheticTrace(requests), buildSyntheticTrace(later))
       expectValidAlignment(alignment)
-      expect(describeUnmatched(alignment.a, (row) => alignment.mateOfA(row))).toEqual([])
-      expect(describeUnmatched(alignment.b, (row) => alignment.mateOfB(row))).toEqual([])
+      expect(describeUnmatched(alignment.a, (row) => alignment.matchOfA(row))).toEqual([])
+      expect(describeUnmatched(alignment.b, (row) => alignment.matchOfB(row))).toEqual([])
     }),
     runs,
   )
@@ -142,17 +146,17 @@ test('reports an inserted or removed step as unmatched rows', () => {
       const index = which % requests.length
       const first = requests[index]!
       const at = where % (first.steps.length + 1)
-      const fresh: Step = { do: 'query', sql: 'delete from outbox', rows: 2 }
+      const fresh: SyntheticHandlerStep = { do: 'query', sql: 'delete from outbox', rows: 2 }
       const steps = [...first.steps.slice(0, at), fresh, ...first.steps.slice(at)]
       const edited = requests.with(index, { ...first, steps })
-      const added = aligned(told(requests), told(edited))
+      const added = alignRuns(buildSyntheticTrace(requests), buildSyntheticTrace(edited))
       expectValidAlignment(added)
-      expect(describeUnmatched(added.a, (row) => added.mateOfA(row))).toEqual([])
-      const rows = describeUnmatched(added.b, (row) => added.mateOfB(row))
+      expect(describeUnmatched(added.a, (row) => added.matchOfA(row))).toEqual([])
+      const rows = describeUnmatched(added.b, (row) => added.matchOfB(row))
       expect(rows.map((text) => text.split(' ')[1])).toEqual(['query', 'execute', 'rows'])
-      const left = aligned(told(edited), told(requests))
-      expect(describeUnmatched(left.a, (row) => left.mateOfA(row))).toEqual(rows)
-      expect(describeUnmatched(left.b, (row) => left.mateOfB(row))).toEqual([])
+      const left = alignRuns(buildSyntheticTrace(edited), buildSyntheticTrace(requests))
+      expect(describeUnmatched(left.a, (row) => left.matchOfA(row))).toEqual(rows)
+      expect(describeUnmatched(left.b, (row) => left.matchOfB(row))).toEqual([])
     }),
     runs,
   )
@@ -161,7 +165,7 @@ test('reports an inserted or removed step as unmatched rows', () => {
 test('matches a message that different code publishes, and the events that it causes', () => {
   // The handler publishes the message in one run. In the other, a timer publishes it with a
   // sequence number.
-  const naive = drawn(`
+  const naive = parseTestTrace(`
     load shop · broker broker
     100 shop   send    →order place =1 {"id":"o-1"}
     200 order  receive →shop place <1 #1
@@ -170,7 +174,7 @@ test('matches a message that different code publishes, and the events that it ca
     500 stock  deliver →broker created <4 #1 =1
     600 stock  query   "update stock" <5 #1
   `)
-  const relay = drawn(`
+  const relay = parseTestTrace(`
     load shop · broker broker
     50  order  timer   =200
     100 shop   send    →order place =1 {"id":"o-1"}
@@ -181,10 +185,10 @@ test('matches a message that different code publishes, and the events that it ca
     500 stock  deliver →broker created <6 =1
     600 stock  query   "update stock" <7
   `)
-  const alignment = aligned(naive, relay)
+  const alignment = alignRuns(naive, relay)
   expectValidAlignment(alignment)
-  expect(describeUnmatched(naive, (row) => alignment.mateOfA(row))).toEqual([])
-  expect(describeUnmatched(relay, (row) => alignment.mateOfB(row))).toEqual([
+  expect(describeUnmatched(naive, (row) => alignment.matchOfA(row))).toEqual([])
+  expect(describeUnmatched(relay, (row) => alignment.matchOfB(row))).toEqual([
     'order timer 200 µs',
     'order fire',
   ])
@@ -192,28 +196,28 @@ test('matches a message that different code publishes, and the events that it ca
 })
 
 test('matches reordered events and splits one pair across two lines', () => {
-  const first = drawn(`
+  const first = parseTestTrace(`
     load shop
     100 shop send →order place =1 {"n":1}
     100 shop send →order place =2 {"n":2}
     200 order receive →shop place <1 #1
     300 order receive →shop place <2 #2
   `)
-  const second = drawn(`
+  const second = parseTestTrace(`
     load shop
     100 shop send →order place =1 {"n":1}
     100 shop send →order place =2 {"n":2}
     200 order receive →shop place <2 #2
     300 order receive →shop place <1 #1
   `)
-  const alignment = aligned(first, second)
+  const alignment = alignRuns(first, second)
   expectValidAlignment(alignment)
-  expect([3, 4].map((row) => alignment.mateOfA(row))).toEqual([4, 3])
+  expect([3, 4].map((row) => alignment.matchOfA(row))).toEqual([4, 3])
   expect(alignment.counts).toMatchObject({ same: 2, moved: 1, onlyA: 0, onlyB: 0, apart: 1 })
 })
 
 test('reports a different replica, an edited statement, and a failed reply as differences', () => {
-  const first = drawn(`
+  const first = parseTestTrace(`
     load shop
     100 shop send →order#1 place =1
     200 order#1 receive →shop place <1 #1
@@ -221,7 +225,7 @@ test('reports a different replica, an edited statement, and a failed reply as di
     400 order#1 execute <3 #1 =3
     500 order#1 reply →shop place <4 #1 =1 {"ok":true}
   `)
-  const second = drawn(`
+  const second = parseTestTrace(`
     load shop
     100 shop send →order#2 place =1
     200 order#2 receive →shop place <1 #1
@@ -229,7 +233,7 @@ test('reports a different replica, an edited statement, and a failed reply as di
     400 order#2 execute <3 #1 =1
     500 order#2 fail →shop place <4 #1 =1 {"name":"Error","message":"none"}
   `)
-  const alignment = aligned(first, second)
+  const alignment = alignRuns(first, second)
   expectValidAlignment(alignment)
   expect(Array.from({ length: 5 }, (_, line) => alignment.differences(line))).toEqual([
     ['place'],
@@ -242,30 +246,33 @@ test('reports a different replica, an edited statement, and a failed reply as di
 
 test('ignores whitespace when it compares SQL statements', () => {
   const first = 'load shop\n100 shop arrive →order place =1\n100 order query "select 1" <1 #1'
-  const alignment = aligned(drawn(first), drawn(first.replace('select 1', 'select   1 ')))
+  const alignment = alignRuns(
+    parseTestTrace(first),
+    parseTestTrace(first.replace('select 1', 'select   1 ')),
+  )
   expect(formatMatches(alignment)).toBe('==')
 })
 
 test('navigates between the lines on which two runs differ', () => {
-  const steps: Step[] = [{ do: 'log', text: 'a' }]
-  const more: Step[] = [...steps, { do: 'log', text: 'b' }]
+  const steps: SyntheticHandlerStep[] = [{ do: 'log', text: 'a' }]
+  const more: SyntheticHandlerStep[] = [...steps, { do: 'log', text: 'b' }]
   const plain = { atUs: 0, paceUs: 10, replica: 1 }
-  const alignment = aligned(
-    told([
+  const alignment = alignRuns(
+    buildSyntheticTrace([
       { ...plain, steps },
       { ...plain, atUs: 500, steps: more },
     ]),
-    told([
+    buildSyntheticTrace([
       { ...plain, steps: more },
       { ...plain, atUs: 500, steps },
     ]),
   )
   expect(formatMatches(alignment)).toBe('===+~===-~')
-  expect(alignment.nextParting(-1)).toBe(3)
-  expect(alignment.nextParting(3)).toBe(8)
-  expect(alignment.nextParting(8)).toBe(-1)
-  expect(alignment.partingBefore(8)).toBe(3)
-  expect(alignment.partingBefore(3)).toBe(-1)
+  expect(alignment.nextDifferingLine(-1)).toBe(3)
+  expect(alignment.nextDifferingLine(3)).toBe(8)
+  expect(alignment.nextDifferingLine(8)).toBe(-1)
+  expect(alignment.previousDifferingLine(8)).toBe(3)
+  expect(alignment.previousDifferingLine(3)).toBe(-1)
   expect([-1, 2, 3, 8].map((line) => alignment.rowAUpTo(line))).toEqual([0, 3, 3, 8])
   expect([-1, 2, 3, 8].map((line) => alignment.rowBUpTo(line))).toEqual([0, 3, 4, 8])
 })

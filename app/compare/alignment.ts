@@ -1,13 +1,18 @@
 /** Aligns the rows of two runs for a side-by-side diff. */
 import type { TraceReader } from '../trace/reader.ts'
-import { countUpTo } from './binary-search.ts'
-import { type Difference, differenceBits, differencesOf, timeAlone } from './differences.ts'
-import { type Mates, matesOf } from './matching.ts'
-import { type Lines, linesOf } from './merge-rows.ts'
-import { finished } from './run-to-completion.ts'
+import { countSortedAtMost } from './binary-search.ts'
+import {
+  computeDifferenceBits,
+  decodeDifferenceBits,
+  type RowDifference,
+  timeOnlyDifference,
+} from './differences.ts'
+import { matchRunRows, type RowMatches } from './matching.ts'
+import { type MergedLines, mergeRunRows } from './merge-rows.ts'
+import { runToCompletion } from './run-to-completion.ts'
 
 /** Classifies a line of an alignment. The values are numbers so that they fit in a typed array. */
-export const Match = {
+export const AlignmentMatch = {
   /** The two rows are identical. */
   same: 0,
   /** The two rows differ only in time. */
@@ -23,10 +28,10 @@ export const Match = {
   /** A row of B whose match is on a separate line. */
   apartB: 6,
 } as const
-export type MatchCode = (typeof Match)[keyof typeof Match]
+export type AlignmentMatchCode = (typeof AlignmentMatch)[keyof typeof AlignmentMatch]
 
 /** The number of lines of each kind. */
-export interface MatchCounts {
+export interface AlignmentCounts {
   readonly same: number
   readonly moved: number
   readonly changed: number
@@ -40,31 +45,34 @@ export interface MatchCounts {
 const linesPerYield = 4_096
 
 /** Aligns two runs, and yields periodically so that the caller can stay responsive. */
-export function* aligning(a: TraceReader, b: TraceReader): Generator<undefined, Alignment> {
-  const rowMatches = yield* matesOf(a, b)
-  const lines = yield* linesOf(a, b, rowMatches)
+export function* alignRunsIncrementally(
+  a: TraceReader,
+  b: TraceReader,
+): Generator<undefined, RunAlignment> {
+  const rowMatches = yield* matchRunRows(a, b)
+  const lines = yield* mergeRunRows(a, b, rowMatches)
   const differences = new Uint8Array(lines.count)
   for (let line = 0; line < lines.count; line++) {
     const rowA = lines.a[line]!
     const rowB = lines.b[line]!
-    if (rowA !== 0 && rowB !== 0) differences[line] = differenceBits(a, rowA, b, rowB)
+    if (rowA !== 0 && rowB !== 0) differences[line] = computeDifferenceBits(a, rowA, b, rowB)
     if (line % linesPerYield === 0) yield
   }
-  return new Alignment(a, b, rowMatches, lines, differences)
+  return new RunAlignment(a, b, rowMatches, lines, differences)
 }
 
 /** Aligns two runs synchronously. */
-export function aligned(a: TraceReader, b: TraceReader): Alignment {
-  return finished(aligning(a, b))
+export function alignRuns(a: TraceReader, b: TraceReader): RunAlignment {
+  return runToCompletion(alignRunsIncrementally(a, b))
 }
 
 /** The alignment of two runs. Lines are numbered from 0 and rows from 1. Row 0 means no row. */
-export class Alignment {
+export class RunAlignment {
   readonly a: TraceReader
   readonly b: TraceReader
-  readonly counts: MatchCounts
-  readonly #lines: Lines
-  readonly #rowMatches: Mates
+  readonly counts: AlignmentCounts
+  readonly #lines: MergedLines
+  readonly #rowMatches: RowMatches
   readonly #matches: Uint8Array
   readonly #differences: Uint8Array
   readonly #lineOfA: Int32Array
@@ -75,8 +83,8 @@ export class Alignment {
   constructor(
     a: TraceReader,
     b: TraceReader,
-    rowMatches: Mates,
-    lines: Lines,
+    rowMatches: RowMatches,
+    lines: MergedLines,
     differences: Uint8Array,
   ) {
     this.a = a
@@ -95,27 +103,27 @@ export class Alignment {
       const match = this.#classify(rowA, rowB, differences[line]!)
       this.#matches[line] = match
       counts[match]!++
-      if (match > Match.moved && match < Match.apartA) differingLines.push(line)
+      if (match > AlignmentMatch.moved && match < AlignmentMatch.apartA) differingLines.push(line)
       if (rowA !== 0) this.#lineOfA[rowA] = line
       if (rowB !== 0) this.#lineOfB[rowB] = line
     }
     this.#differingLines = Int32Array.from(differingLines)
-    const countOf = (match: MatchCode) => counts[match]!
+    const countOf = (match: AlignmentMatchCode) => counts[match]!
     this.counts = {
-      same: countOf(Match.same),
-      moved: countOf(Match.moved),
-      changed: countOf(Match.changed),
-      onlyA: countOf(Match.onlyA),
-      onlyB: countOf(Match.onlyB),
-      apart: countOf(Match.apartA),
+      same: countOf(AlignmentMatch.same),
+      moved: countOf(AlignmentMatch.moved),
+      changed: countOf(AlignmentMatch.changed),
+      onlyA: countOf(AlignmentMatch.onlyA),
+      onlyB: countOf(AlignmentMatch.onlyB),
+      apart: countOf(AlignmentMatch.apartA),
     }
   }
 
-  #classify(rowA: number, rowB: number, differences: number): MatchCode {
-    if (rowB === 0) return this.mateOfA(rowA) === 0 ? Match.onlyA : Match.apartA
-    if (rowA === 0) return this.mateOfB(rowB) === 0 ? Match.onlyB : Match.apartB
-    if (differences === 0) return Match.same
-    return differences === timeAlone ? Match.moved : Match.changed
+  #classify(rowA: number, rowB: number, differences: number): AlignmentMatchCode {
+    if (rowB === 0) return this.matchOfA(rowA) === 0 ? AlignmentMatch.onlyA : AlignmentMatch.apartA
+    if (rowA === 0) return this.matchOfB(rowB) === 0 ? AlignmentMatch.onlyB : AlignmentMatch.apartB
+    if (differences === 0) return AlignmentMatch.same
+    return differences === timeOnlyDifference ? AlignmentMatch.moved : AlignmentMatch.changed
   }
 
   /** The number of lines. */
@@ -130,12 +138,12 @@ export class Alignment {
   rowB(line: number): number {
     return this.#lines.b[line]!
   }
-  match(line: number): MatchCode {
-    return this.#matches[line]! as MatchCode
+  match(line: number): AlignmentMatchCode {
+    return this.#matches[line]! as AlignmentMatchCode
   }
   /** Returns the fields in which the two rows of a line differ. */
-  differences(line: number): readonly Difference[] {
-    return differencesOf(this.#differences[line]!)
+  differences(line: number): readonly RowDifference[] {
+    return decodeDifferenceBits(this.#differences[line]!)
   }
   lineOfA(row: number): number {
     return this.#lineOfA[row]!
@@ -144,11 +152,11 @@ export class Alignment {
     return this.#lineOfB[row]!
   }
   /** Returns the row of B that matches this row of A, on any line, or 0 if there is none. */
-  mateOfA(row: number): number {
+  matchOfA(row: number): number {
     return this.#rowMatches.ofA[row]!
   }
   /** Returns the row of A that matches this row of B, on any line, or 0 if there is none. */
-  mateOfB(row: number): number {
+  matchOfB(row: number): number {
     return this.#rowMatches.ofB[row]!
   }
 
@@ -162,13 +170,13 @@ export class Alignment {
   }
 
   /** Returns the first line after `line` that differs in more than time and order, or -1. */
-  nextParting(line: number): number {
-    const index = countUpTo(this.#differingLines, line)
+  nextDifferingLine(line: number): number {
+    const index = countSortedAtMost(this.#differingLines, line)
     return this.#differingLines[index] ?? -1
   }
   /** Returns the last line before `line` that differs in more than time and order, or -1. */
-  partingBefore(line: number): number {
-    const index = countUpTo(this.#differingLines, line - 1)
+  previousDifferingLine(line: number): number {
+    const index = countSortedAtMost(this.#differingLines, line - 1)
     return index === 0 ? -1 : this.#differingLines[index - 1]!
   }
 }

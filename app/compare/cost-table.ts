@@ -1,9 +1,9 @@
 /** Builds the table that compares the costs of two runs. */
 import type { MetricTotal } from '../protocol/run.ts'
-import type { Costs, Count } from './costs.ts'
+import type { CostCounter, RunCosts } from './costs.ts'
 
-export interface CostLine {
-  readonly group: CostGroup
+export interface CostTableRow {
+  readonly group: CostTableGroup
   readonly label: string
   /** The unit of the values, or '' for a count. */
   readonly unit: '' | 'ms' | '1/s'
@@ -14,26 +14,27 @@ export interface CostLine {
   readonly b: number | null
 }
 /** A section of the table. */
-export type CostGroup = 'Messages' | 'Database' | 'Trouble' | 'Seen by loads' | 'Run'
+export type CostTableGroup = 'Messages' | 'Database' | 'Trouble' | 'Seen by loads' | 'Run'
 
-const countRows: readonly (readonly [group: CostGroup, count: Count, label: string])[] = [
-  ['Messages', 'requests', 'Requests of loads'],
-  ['Messages', 'calls', 'Calls'],
-  ['Messages', 'publishes', 'Messages published'],
-  ['Messages', 'deliveries', 'Messages delivered'],
-  ['Database', 'statements', 'SQL statements'],
-  ['Database', 'rows', 'Rows read or written'],
-  ['Database', 'transactions', 'Transactions begun'],
-  ['Trouble', 'retries', 'Calls made again'],
-  ['Trouble', 'redeliveries', 'Messages delivered again'],
-  ['Trouble', 'timeouts', 'Calls timed out'],
-  ['Trouble', 'failedCalls', 'Calls refused, lost or failed'],
-  ['Trouble', 'thrown', 'Handlers that threw'],
-  ['Trouble', 'refused', 'Statements refused'],
-  ['Trouble', 'deadLetters', 'Messages put aside'],
-  ['Trouble', 'lost', 'Messages lost under way'],
-  ['Trouble', 'crashes', 'Crashes'],
-]
+const countRows: readonly (readonly [group: CostTableGroup, count: CostCounter, label: string])[] =
+  [
+    ['Messages', 'requests', 'Requests of loads'],
+    ['Messages', 'calls', 'Calls'],
+    ['Messages', 'publishes', 'Messages published'],
+    ['Messages', 'deliveries', 'Messages delivered'],
+    ['Database', 'statements', 'SQL statements'],
+    ['Database', 'rows', 'Rows read or written'],
+    ['Database', 'transactions', 'Transactions begun'],
+    ['Trouble', 'retries', 'Calls made again'],
+    ['Trouble', 'redeliveries', 'Messages delivered again'],
+    ['Trouble', 'timeouts', 'Calls timed out'],
+    ['Trouble', 'failedCalls', 'Calls refused, lost or failed'],
+    ['Trouble', 'thrown', 'Handlers that threw'],
+    ['Trouble', 'refused', 'Statements refused'],
+    ['Trouble', 'deadLetters', 'Messages put aside'],
+    ['Trouble', 'lost', 'Messages lost under way'],
+    ['Trouble', 'crashes', 'Crashes'],
+  ]
 
 type LoadMetric = keyof MetricTotal | 'failed'
 const loadMetricRows: readonly (readonly [
@@ -53,8 +54,8 @@ const loadMetricRows: readonly (readonly [
  * Returns a line for every cost that occurs in at least one run. Each total is followed by a
  * breakdown by service if there are several services.
  */
-export function costTable(a: Costs, b: Costs): CostLine[] {
-  const lines: CostLine[] = []
+export function buildCostTable(a: RunCosts, b: RunCosts): CostTableRow[] {
+  const lines: CostTableRow[] = []
   for (const [group, count, label] of countRows) {
     if (group === 'Database' && count === 'statements') lines.push(...buildLinkLines(a, b))
     lines.push(...buildCountLines(group, label, a.counts.get(count), b.counts.get(count)))
@@ -62,7 +63,7 @@ export function costTable(a: Costs, b: Costs): CostLine[] {
   const loads = new Set([...a.seen.keys(), ...b.seen.keys()])
   for (const load of loads) {
     for (const [label, unit, field] of loadMetricRows) {
-      const value = (costs: Costs) => costs.seen.get(load)?.[field] ?? null
+      const value = (costs: RunCosts) => costs.seen.get(load)?.[field] ?? null
       if (field === 'failed' && !value(a) && !value(b)) continue
       lines.push({ group: 'Seen by loads', label, unit, of: load, a: value(a), b: value(b) })
     }
@@ -73,7 +74,7 @@ export function costTable(a: Costs, b: Costs): CostLine[] {
   return lines
 }
 
-function buildLinkLines(a: Costs, b: Costs): CostLine[] {
+function buildLinkLines(a: RunCosts, b: RunCosts): CostTableRow[] {
   const links = new Set([...a.links.keys(), ...b.links.keys()])
   return [...links].map((of) => ({
     group: 'Messages',
@@ -86,11 +87,11 @@ function buildLinkLines(a: Costs, b: Costs): CostLine[] {
 }
 
 function buildCountLines(
-  group: CostGroup,
+  group: CostTableGroup,
   label: string,
   a: ReadonlyMap<string, number> = new Map(),
   b: ReadonlyMap<string, number> = new Map(),
-): CostLine[] {
+): CostTableRow[] {
   const services = new Set([...a.keys(), ...b.keys()])
   if (services.size === 0) return []
   const sum = (counts: ReadonlyMap<string, number>) =>

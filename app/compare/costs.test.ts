@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { drawn } from '../../tests/fixtures/trace.ts'
+import { parseTestTrace } from '../../tests/fixtures/trace.ts'
 import type { RunResult } from '../protocol/run.ts'
-import { costTable } from './cost-table.ts'
-import { costsOf } from './costs.ts'
-import { costText, differenceText, shareText } from './format-cost.ts'
+import { buildCostTable } from './cost-table.ts'
+import { computeRunCosts } from './costs.ts'
+import { formatCostDifference, formatCostValue, formatRelativeCostChange } from './format-cost.ts'
 
 const result = (events: number, p50: number) =>
   ({
@@ -20,7 +20,7 @@ const result = (events: number, p50: number) =>
 
 const lanes = 'load shop · broker broker'
 // Makes one call, which times out, and reports the failure.
-const once = drawn(`
+const once = parseTestTrace(`
   ${lanes}
   100 shop  send    →order place #1 =1
   200 order receive →shop  place <1 #1
@@ -29,7 +29,7 @@ const once = drawn(`
   900 order fail    →shop  place <4 #1 =1 {"name":"Error","message":"no"}
 `)
 // Retries twice, stores the result in a transaction, and publishes an event.
-const thrice = drawn(`
+const thrice = parseTestTrace(`
   ${lanes}
   100 shop   send    →order place #1 =1
   200 order  receive →shop  place <1 #1
@@ -52,10 +52,18 @@ const thrice = drawn(`
 `)
 
 test('compares the messages, statements, and failures of two runs', () => {
-  const lines = costTable(costsOf(once, result(5, 3)), costsOf(thrice, result(18, 4.5)))
+  const lines = buildCostTable(
+    computeRunCosts(once, result(5, 3)),
+    computeRunCosts(thrice, result(18, 4.5)),
+  )
   const rows = lines.map((line) => {
     const name = [line.label, line.of, line.unit].filter((part) => part !== '').join(' ')
-    const cells = [costText(line.a), costText(line.b), differenceText(line), shareText(line)]
+    const cells = [
+      formatCostValue(line.a),
+      formatCostValue(line.b),
+      formatCostDifference(line),
+      formatRelativeCostChange(line),
+    ]
     return `${name.padEnd(32)} ${cells.join(' | ')}`.trimEnd()
   })
   expect(`\n${rows.join('\n')}\n`).toMatchInlineSnapshot(`
@@ -93,7 +101,7 @@ test('compares the messages, statements, and failures of two runs', () => {
 })
 
 test('counts a call as a retry only after a failure in the same handler', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop
     100 shop  send    →order place #1 =1
     200 order receive →shop  place <1 #1
@@ -105,7 +113,7 @@ test('counts a call as a retry only after a failure in the same handler', () => 
     800 order send    →pay   charge <7 #6
     900 order send    →pay   refund <5 #1
   `)
-  const { counts } = costsOf(trace, result(9, 1))
+  const { counts } = computeRunCosts(trace, result(9, 1))
   expect(counts.get('calls')?.get('order')).toBe(4)
   expect(counts.get('retries')).toBeUndefined()
 })
@@ -121,5 +129,5 @@ test.each([
   [null, 4, '', ''],
 ])('formats the change from %s to %s as %s, %s', (a, b, difference, share) => {
   const line = { group: 'Run', label: '', unit: '', of: '', a, b } as const
-  expect([differenceText(line), shareText(line)]).toEqual([difference, share])
+  expect([formatCostDifference(line), formatRelativeCostChange(line)]).toEqual([difference, share])
 })

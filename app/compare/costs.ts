@@ -3,13 +3,17 @@
  */
 import type { MetricTotal, RunResult } from '../protocol/run.ts'
 import { EventKind } from '../trace/format.ts'
-import { Handlers } from '../trace/indexes/handlers.ts'
-import { endsOf, findRequestRow, rejectCode } from '../trace/message-endpoints.ts'
+import { HandlerIndex } from '../trace/indexes/handlers.ts'
+import {
+  findRequestRow,
+  getMessageEndpoints,
+  getRejectionCode,
+} from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { finished } from './run-to-completion.ts'
+import { runToCompletion } from './run-to-completion.ts'
 
 /** A counter derived from the trace. Each event counts toward the service on which it occurred. */
-export type Count =
+export type CostCounter =
   | 'requests'
   | 'calls'
   | 'publishes'
@@ -27,9 +31,9 @@ export type Count =
   | 'lost'
   | 'crashes'
 
-export interface Costs {
+export interface RunCosts {
   /** Maps each counter to its value per service or load. */
-  readonly counts: ReadonlyMap<Count, ReadonlyMap<string, number>>
+  readonly counts: ReadonlyMap<CostCounter, ReadonlyMap<string, number>>
   /** Maps a link, such as `order → broker`, to its number of calls, publishes, and deliveries. */
   readonly links: ReadonlyMap<string, number>
   /**
@@ -48,7 +52,10 @@ export interface Costs {
 const rowsPerYield = 4_096
 
 /** Computes the costs of a run, and yields periodically so that the caller can stay responsive. */
-export function* counting(trace: TraceReader, result: RunResult): Generator<undefined, Costs> {
+export function* computeCostsIncrementally(
+  trace: TraceReader,
+  result: RunResult,
+): Generator<undefined, RunCosts> {
   const tally = new CostTally(trace)
   for (let row = 1; row <= trace.count; row++) {
     tally.add(row)
@@ -71,21 +78,21 @@ export function* counting(trace: TraceReader, result: RunResult): Generator<unde
 }
 
 /** Computes the costs of a run synchronously. */
-export function costsOf(trace: TraceReader, result: RunResult): Costs {
-  return finished(counting(trace, result))
+export function computeRunCosts(trace: TraceReader, result: RunResult): RunCosts {
+  return runToCompletion(computeCostsIncrementally(trace, result))
 }
 
 class CostTally {
-  readonly counts = new Map<Count, Map<string, number>>()
+  readonly counts = new Map<CostCounter, Map<string, number>>()
   readonly links = new Map<string, number>()
   readonly #trace: TraceReader
-  readonly #handlers: Handlers
+  readonly #handlers: HandlerIndex
   /** The keys of failed calls. A later call with the same key is a retry. */
   readonly #failed = new Set<string>()
 
   constructor(trace: TraceReader) {
     this.#trace = trace
-    this.#handlers = new Handlers(trace)
+    this.#handlers = new HandlerIndex(trace)
   }
 
   add(row: number): void {
@@ -116,7 +123,7 @@ class CostTally {
         this.#count('thrown', row)
         break
       case EventKind.reject:
-        this.#count(rejectCode(trace, row) === 'timeout' ? 'timeouts' : 'failedCalls', row)
+        this.#count(getRejectionCode(trace, row) === 'timeout' ? 'timeouts' : 'failedCalls', row)
         this.#failed.add(this.#callKey(findRequestRow(trace, row)))
         break
     }
@@ -162,12 +169,12 @@ class CostTally {
 
   #countLink(row: number): void {
     const trace = this.#trace
-    const { from, to } = endsOf(trace, row)
+    const { from, to } = getMessageEndpoints(trace, row)
     const name = `${trace.lane(from).service} → ${trace.lane(to).service}`
     this.links.set(name, (this.links.get(name) ?? 0) + 1)
   }
 
-  #count(counter: Count, row: number, amount = 1): void {
+  #count(counter: CostCounter, row: number, amount = 1): void {
     if (amount === 0) return
     let services = this.counts.get(counter)
     if (services === undefined) {

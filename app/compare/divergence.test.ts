@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { drawn } from '../../tests/fixtures/trace.ts'
-import { firstDivergence } from './divergence.ts'
+import { parseTestTrace } from '../../tests/fixtures/trace.ts'
+import { findFirstDivergence } from './divergence.ts'
 
 const first = `
   load shop
@@ -9,15 +9,17 @@ const first = `
   300 order query   "insert into orders" <2 #1 :8 ["o-1"]`
 
 test('ignores differences in source lines', () => {
-  expect(firstDivergence(drawn(first), drawn(first.replace(':8', ':12')))).toBeNull()
-  expect(firstDivergence(drawn(''), drawn(''))).toBeNull()
+  expect(
+    findFirstDivergence(parseTestTrace(first), parseTestTrace(first.replace(':8', ':12'))),
+  ).toBeNull()
+  expect(findFirstDivergence(parseTestTrace(''), parseTestTrace(''))).toBeNull()
 })
 
 test('compares names rather than their indexes', () => {
   // The two runs declare their lanes in a different order, so the lane indexes differ.
-  const traceA = drawn(`load shop · service order · service stock\n${first}`)
-  const traceB = drawn(`service stock · load shop · service order\n${first}`)
-  expect(firstDivergence(traceA, traceB)).toBeNull()
+  const traceA = parseTestTrace(`load shop · service order · service stock\n${first}`)
+  const traceB = parseTestTrace(`service stock · load shop · service order\n${first}`)
+  expect(findFirstDivergence(traceA, traceB)).toBeNull()
 })
 
 test.each([
@@ -33,11 +35,23 @@ test.each([
 ])('detects the divergence when %s becomes %s', (before, after, fields) => {
   const lines = first.split('\n')
   const edited = [...lines.slice(0, -1), lines.at(-1)!.replace(before, after)].join('\n')
-  expect(firstDivergence(drawn(first), drawn(edited))).toEqual({ row: 3, fields, ended: null })
+  expect(findFirstDivergence(parseTestTrace(first), parseTestTrace(edited))).toEqual({
+    row: 3,
+    fields,
+    ended: null,
+  })
 })
 
 test('reports which run ended first', () => {
-  const longer = drawn(`${first}\n  400 order crash 'at 0.4 ms'`)
-  expect(firstDivergence(drawn(first), longer)).toEqual({ row: 4, fields: [], ended: 'a' })
-  expect(firstDivergence(longer, drawn(first))).toEqual({ row: 4, fields: [], ended: 'b' })
+  const longer = parseTestTrace(`${first}\n  400 order crash 'at 0.4 ms'`)
+  expect(findFirstDivergence(parseTestTrace(first), longer)).toEqual({
+    row: 4,
+    fields: [],
+    ended: 'a',
+  })
+  expect(findFirstDivergence(longer, parseTestTrace(first))).toEqual({
+    row: 4,
+    fields: [],
+    ended: 'b',
+  })
 })

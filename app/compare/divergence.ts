@@ -4,9 +4,9 @@
  * and ignores source lines.
  */
 import type { TraceReader } from '../trace/reader.ts'
-import { samePayload } from './payloads.ts'
+import { rowPayloadsEqual } from './payloads.ts'
 
-export type RowField =
+export type TraceRowField =
   | 'kind'
   | 'time'
   | 'instance'
@@ -18,17 +18,17 @@ export type RowField =
   | 'payload'
 
 /** The point at which two runs diverge. */
-export interface Divergence {
+export interface RunDivergence {
   /** The first row that differs. It has the same number in both runs. */
   readonly row: number
   /** The fields that differ. Empty if one run has already ended. */
-  readonly fields: readonly RowField[]
+  readonly fields: readonly TraceRowField[]
   /** The run that ended first, or null if both continue. */
   readonly ended: 'a' | 'b' | null
 }
 
 /** Returns the first row in which two traces differ, or null if they are equal. */
-export function firstDivergence(a: TraceReader, b: TraceReader): Divergence | null {
+export function findFirstDivergence(a: TraceReader, b: TraceReader): RunDivergence | null {
   const names = mapIndexes(a.names, b.names)
   const lanes = mapIndexes(
     a.lanes.map(({ name }) => name),
@@ -45,7 +45,7 @@ export function firstDivergence(a: TraceReader, b: TraceReader): Divergence | nu
       Object.is(a.value(row), b.value(row)) &&
       a.parent(row) === b.parent(row) &&
       a.request(row) === b.request(row) &&
-      samePayload(a, row, b, row)
+      rowPayloadsEqual(a, row, b, row)
     if (!same) return { row, fields: findDifferingFields(a, b, row), ended: null }
   }
   if (a.count === b.count) return null
@@ -58,9 +58,9 @@ function mapIndexes(from: readonly string[], to: readonly string[]): number[] {
   return from.map((text, index) => (to[index] === text ? index : (indexes.get(text) ?? -1)))
 }
 
-function findDifferingFields(a: TraceReader, b: TraceReader, row: number): RowField[] {
-  const fields: RowField[] = []
-  const compare = (field: RowField, same: boolean) => {
+function findDifferingFields(a: TraceReader, b: TraceReader, row: number): TraceRowField[] {
+  const fields: TraceRowField[] = []
+  const compare = (field: TraceRowField, same: boolean) => {
     if (!same) fields.push(field)
   }
   compare('kind', a.kind(row) === b.kind(row))
@@ -71,6 +71,6 @@ function findDifferingFields(a: TraceReader, b: TraceReader, row: number): RowFi
   compare('value', Object.is(a.value(row), b.value(row)))
   compare('parent', a.parent(row) === b.parent(row))
   compare('request', a.request(row) === b.request(row))
-  compare('payload', samePayload(a, row, b, row))
+  compare('payload', rowPayloadsEqual(a, row, b, row))
   return fields
 }

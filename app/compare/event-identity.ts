@@ -14,10 +14,10 @@
  */
 
 import { EventKind } from '../trace/format.ts'
-import { Handlers } from '../trace/indexes/handlers.ts'
+import { HandlerIndex } from '../trace/indexes/handlers.ts'
 import { findRequestRow } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { statementRow } from '../trace/text/describe-event.ts'
+import { findStatementRow } from '../trace/text/describe-event.ts'
 
 /**
  * Alternative outcomes of one operation share a label, such as `reply` and `fail`, or `rows` and
@@ -80,10 +80,10 @@ const namedKinds = new Set<number>([
 ])
 
 /** Interns the strings of two runs as shared numbers. */
-export class SharedWords {
+export class LabelInterner {
   readonly #numbers = new Map<string, number>()
 
-  of(text: string): number {
+  intern(text: string): number {
     const known = this.#numbers.get(text)
     if (known !== undefined) return known
     const number = this.#numbers.size + 1
@@ -93,7 +93,7 @@ export class SharedWords {
 }
 
 /** The scope and labels of each row of a trace, indexed by row. */
-export interface Identities {
+export interface EventIdentities {
   /**
    * The enclosing row. A negative value is an incarnation of an instance, and 0 is the run itself.
    */
@@ -113,12 +113,12 @@ const rowsPerYield = 4_096
  * Computes the scope and labels of every row, and yields periodically so that the caller can stay
  * responsive.
  */
-export function* identitiesOf(
+export function* computeEventIdentities(
   trace: TraceReader,
-  interner: SharedWords,
-): Generator<undefined, Identities> {
+  interner: LabelInterner,
+): Generator<undefined, EventIdentities> {
   const { count } = trace
-  const handlers = new Handlers(trace)
+  const handlers = new HandlerIndex(trace)
   const labels = new Labels(trace, interner)
   const incarnations = new Incarnations(trace, interner)
   const scopes = new Int32Array(count + 1)
@@ -138,7 +138,7 @@ export function* identitiesOf(
 function findScope(
   trace: TraceReader,
   row: number,
-  handlers: Handlers,
+  handlers: HandlerIndex,
   incarnations: Incarnations,
 ): number {
   const kind = trace.kind(row)
@@ -147,7 +147,7 @@ function findScope(
   const call = kind === EventKind.start ? 0 : findRequestRow(trace, row)
   if (call !== 0) return call
   if (kind === EventKind.execute || kind === EventKind.rows || kind === EventKind.refuse)
-    return statementRow(trace, row)
+    return findStatementRow(trace, row)
   if (consequenceKinds.has(kind)) return trace.parent(row)
   if (kind === EventKind.rejoin) return trace.request(row)
   if (kind === EventKind.partition || kind === EventKind.heal || kind === EventKind.limit) return 0
@@ -161,11 +161,11 @@ function findScope(
 /** Tracks the current incarnation of each instance. */
 class Incarnations {
   readonly #trace: TraceReader
-  readonly #interner: SharedWords
+  readonly #interner: LabelInterner
   readonly #counts = new Map<number, number>()
   readonly #scopes = new Map<number, number>()
 
-  constructor(trace: TraceReader, interner: SharedWords) {
+  constructor(trace: TraceReader, interner: LabelInterner) {
     this.#trace = trace
     this.#interner = interner
   }
@@ -178,7 +178,7 @@ class Incarnations {
     let scope = this.#scopes.get(lane)
     if (scope === undefined) {
       const { name } = this.#trace.lane(lane)
-      scope = -this.#interner.of(`life ${this.#counts.get(lane) ?? 0} of ${name}`)
+      scope = -this.#interner.intern(`life ${this.#counts.get(lane) ?? 0} of ${name}`)
       this.#scopes.set(lane, scope)
     }
     return scope
@@ -190,13 +190,13 @@ class Labels {
   exact = 0
   wide = 0
   readonly #trace: TraceReader
-  readonly #interner: SharedWords
+  readonly #interner: LabelInterner
   /** Maps an instance and peer to a dense pair index. */
   readonly #pairs = new Map<number, number>()
   /** Caches both labels by kind, name, and pair. */
   readonly #cache = new Map<number, readonly [exact: number, wide: number]>()
 
-  constructor(trace: TraceReader, interner: SharedWords) {
+  constructor(trace: TraceReader, interner: LabelInterner) {
     this.#trace = trace
     this.#interner = interner
   }
@@ -215,7 +215,7 @@ class Labels {
     const key = (pair * 65_536 + name) * 64 + kind
     let found = this.#cache.get(key)
     if (found === undefined) {
-      found = this.#buildLabels(row, kind, name === 0 ? '' : nameOf(trace, row))
+      found = this.#buildLabels(row, kind, name === 0 ? '' : getNormalizedRowName(trace, row))
       this.#cache.set(key, found)
     }
     this.exact = found[0]
@@ -230,7 +230,7 @@ class Labels {
     const exact = fanOutKinds.has(kind) || lifecycleKinds.has(kind)
     const head = kind === EventKind.query ? summarizeStatement(name) : name
     const label = (text: string, lanes: readonly string[]) =>
-      this.#interner.of(`${canonicalKind} ${text} ${lanes.join(' ')}`)
+      this.#interner.intern(`${canonicalKind} ${text} ${lanes.join(' ')}`)
     return [
       label(name, exact ? [instance.name, peer.name] : [instance.service, peer.service]),
       label(head, [instance.service, peer.service]),
@@ -239,7 +239,7 @@ class Labels {
 }
 
 /** Returns the name of a row, with the whitespace of SQL statements normalized. */
-export function nameOf(trace: TraceReader, row: number): string {
+export function getNormalizedRowName(trace: TraceReader, row: number): string {
   const name = trace.name(row)
   return trace.kind(row) === EventKind.query ? name.replace(/\s+/g, ' ').trim() : name
 }

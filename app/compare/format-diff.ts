@@ -2,22 +2,22 @@
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatCount, formatTime, pluralize } from '../trace/text/format-value.ts'
-import { type Alignment, Match, type MatchCode } from './alignment.ts'
-import type { Difference } from './differences.ts'
-import type { Divergence, RowField } from './divergence.ts'
+import { AlignmentMatch, type AlignmentMatchCode, type RunAlignment } from './alignment.ts'
+import type { RowDifference } from './differences.ts'
+import type { RunDivergence, TraceRowField } from './divergence.ts'
 
 /** The marker that precedes each line of a diff, so that color is never the only signal. */
-export const signs: Readonly<Record<MatchCode, string>> = {
-  [Match.same]: ' ',
-  [Match.moved]: '~',
-  [Match.changed]: '≠',
-  [Match.onlyA]: '−',
-  [Match.onlyB]: '+',
-  [Match.apartA]: '↕',
-  [Match.apartB]: '↕',
+export const diffLineMarkers: Readonly<Record<AlignmentMatchCode, string>> = {
+  [AlignmentMatch.same]: ' ',
+  [AlignmentMatch.moved]: '~',
+  [AlignmentMatch.changed]: '≠',
+  [AlignmentMatch.onlyA]: '−',
+  [AlignmentMatch.onlyB]: '+',
+  [AlignmentMatch.apartA]: '↕',
+  [AlignmentMatch.apartB]: '↕',
 }
 
-const fieldLabels: Readonly<Record<RowField, string>> = {
+const fieldLabels: Readonly<Record<TraceRowField, string>> = {
   kind: 'event type',
   time: 'time',
   instance: 'instance',
@@ -28,7 +28,7 @@ const fieldLabels: Readonly<Record<RowField, string>> = {
   request: 'request',
   payload: 'payload',
 }
-const differenceLabels: Readonly<Record<Difference, string>> = {
+const differenceLabels: Readonly<Record<RowDifference, string>> = {
   time: 'different time',
   kind: 'different outcome',
   place: 'different instance',
@@ -38,7 +38,7 @@ const differenceLabels: Readonly<Record<Difference, string>> = {
 }
 
 /** Lists how two matched rows differ. The time is mentioned only if nothing else differs. */
-export function differenceWordsOf(differences: readonly Difference[]): string {
+export function formatRowDifferences(differences: readonly RowDifference[]): string {
   const significant = differences.filter((difference) => difference !== 'time')
   return (significant.length > 0 ? significant : differences)
     .map((difference) => differenceLabels[difference])
@@ -46,9 +46,9 @@ export function differenceWordsOf(differences: readonly Difference[]): string {
 }
 
 /** Describes in a sentence where two runs diverge. `names` holds the display names of the runs. */
-export function partingText(
-  alignment: Alignment,
-  divergence: Divergence | null,
+export function describeRunDivergence(
+  alignment: RunAlignment,
+  divergence: RunDivergence | null,
   names: { readonly a: string; readonly b: string },
 ): string {
   const { a, b } = alignment
@@ -63,7 +63,7 @@ export function partingText(
     // The runs differ during startup (in their tables or top-level code), so the first difference
     // within a request is more informative.
     const start = `The runs differ during startup, beginning at event ${formatCount(row)}`
-    const line = firstRequestParting(alignment)
+    const line = findFirstRequestDifference(alignment)
     if (line < 0) return `${start}, but they handle every request identically.`
     const [rowA, rowB] = [alignment.rowA(line), alignment.rowB(line)]
     const position =
@@ -90,7 +90,10 @@ function findFirstRequestRow(trace: TraceReader): number {
 }
 
 /** Summarizes how many rows are identical, moved, changed, or present in only one run. */
-export function countsText({ counts }: Alignment, names: { a: string; b: string }): string {
+export function formatAlignmentCounts(
+  { counts }: RunAlignment,
+  names: { a: string; b: string },
+): string {
   const { same, moved, changed, onlyA, onlyB, apart } = counts
   const parts = [
     pluralize(same, 'identical event'),
@@ -104,13 +107,13 @@ export function countsText({ counts }: Alignment, names: { a: string; b: string 
 }
 
 /** Returns the first differing line that belongs to a request, or −1 if there is none. */
-export function firstRequestParting(alignment: Alignment): number {
-  let line = alignment.nextParting(-1)
-  while (line >= 0 && !belongsToRequest(alignment, line)) line = alignment.nextParting(line)
+export function findFirstRequestDifference(alignment: RunAlignment): number {
+  let line = alignment.nextDifferingLine(-1)
+  while (line >= 0 && !belongsToRequest(alignment, line)) line = alignment.nextDifferingLine(line)
   return line
 }
 
-function belongsToRequest(alignment: Alignment, line: number): boolean {
+function belongsToRequest(alignment: RunAlignment, line: number): boolean {
   const rowA = alignment.rowA(line)
   const rowB = alignment.rowB(line)
   return (

@@ -13,10 +13,10 @@
  */
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { type Identities, identitiesOf, SharedWords } from './event-identity.ts'
+import { computeEventIdentities, type EventIdentities, LabelInterner } from './event-identity.ts'
 
 /** For each row, the matching row in the other run, or 0 if there is none. */
-export interface Mates {
+export interface RowMatches {
   readonly ofA: Int32Array
   readonly ofB: Int32Array
 }
@@ -27,11 +27,11 @@ const rowsPerYield = 4_096
 const maxLabels = 2 ** 21
 
 /** Matches the rows of two runs, and yields periodically so that the caller can stay responsive. */
-export function* matesOf(a: TraceReader, b: TraceReader): Generator<undefined, Mates> {
-  const interner = new SharedWords()
-  const identitiesA = yield* identitiesOf(a, interner)
-  const identitiesB = yield* identitiesOf(b, interner)
-  const matches: Mates = {
+export function* matchRunRows(a: TraceReader, b: TraceReader): Generator<undefined, RowMatches> {
+  const interner = new LabelInterner()
+  const identitiesA = yield* computeEventIdentities(a, interner)
+  const identitiesB = yield* computeEventIdentities(b, interner)
+  const matches: RowMatches = {
     ofA: new Int32Array(a.count + 1),
     ofB: new Int32Array(b.count + 1),
   }
@@ -42,10 +42,10 @@ export function* matesOf(a: TraceReader, b: TraceReader): Generator<undefined, M
 }
 
 function* matchByLabel(
-  a: Identities,
-  b: Identities,
+  a: EventIdentities,
+  b: EventIdentities,
   by: 'exact' | 'wide',
-  { ofA, ofB }: Mates,
+  { ofA, ofB }: RowMatches,
 ): Generator<undefined, void> {
   const countA = ofA.length - 1
   const countB = ofB.length - 1
@@ -76,7 +76,7 @@ function* matchByLabel(
 }
 
 /** Matches messages that are published from different scopes. Returns true if it matched any. */
-function matchMessages(a: TraceReader, b: TraceReader, { ofA, ofB }: Mates): boolean {
+function matchMessages(a: TraceReader, b: TraceReader, { ofA, ofB }: RowMatches): boolean {
   const publishesA = findUnmatchedPublishes(a, ofA)
   const publishesB = findUnmatchedPublishes(b, ofB)
   let found = false

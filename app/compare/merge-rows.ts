@@ -12,10 +12,10 @@
  * rows.
  */
 import type { TraceReader } from '../trace/reader.ts'
-import type { Mates } from './matching.ts'
+import type { RowMatches } from './matching.ts'
 
 /** The row of each run on each line, or 0 if the line has none. */
-export interface Lines {
+export interface MergedLines {
   readonly count: number
   readonly a: Int32Array
   readonly b: Int32Array
@@ -27,11 +27,11 @@ const linesPerYield = 2_048
 const maxSearchRows = 256
 
 /** Merges the rows of two runs, and yields periodically so that the caller can stay responsive. */
-export function* linesOf(
+export function* mergeRunRows(
   a: TraceReader,
   b: TraceReader,
-  mates: Mates,
-): Generator<undefined, Lines> {
+  mates: RowMatches,
+): Generator<undefined, MergedLines> {
   const merger = new RowMerger(new RunGraph(a, mates.ofA), new RunGraph(b, mates.ofB))
   while (merger.takeOne()) if (merger.count % linesPerYield === 0) yield
   return merger.lines()
@@ -158,7 +158,7 @@ class RowMerger {
     }
   }
 
-  lines(): Lines {
+  lines(): MergedLines {
     const { count } = this
     return { count, a: this.#lineA.slice(0, count), b: this.#lineB.slice(0, count) }
   }

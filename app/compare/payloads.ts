@@ -1,28 +1,34 @@
 /** Compares payloads by their recorded bytes, which is valid because the encoding is canonical. */
 
 import { payloadChunkBytes } from '../trace/format.ts'
-import { payloadEnd } from '../trace/payload.ts'
+import { findPayloadEnd } from '../trace/payload.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { contextEnd } from '../trace/traceparent.ts'
+import { findTraceparentEnd } from '../trace/traceparent.ts'
 
 /**
  * Returns whether two rows have equal payloads, or both have none. Trace contexts are ignored,
  * because they consist of row numbers, which change after every edit.
  */
-export function samePayload(a: TraceReader, rowA: number, b: TraceReader, rowB: number): boolean {
-  const offsetA = a.payloadPlace(rowA)
-  const offsetB = b.payloadPlace(rowB)
+export function rowPayloadsEqual(
+  a: TraceReader,
+  rowA: number,
+  b: TraceReader,
+  rowB: number,
+): boolean {
+  const offsetA = a.payloadPosition(rowA)
+  const offsetB = b.payloadPosition(rowB)
   if (offsetA === 0 || offsetB === 0) return offsetA === offsetB
   const bytesA = a.arena[Math.floor((offsetA - 1) / payloadChunkBytes)]!
   const bytesB = b.arena[Math.floor((offsetB - 1) / payloadChunkBytes)]!
   const from = (offsetA - 1) % payloadChunkBytes
   const shift = ((offsetB - 1) % payloadChunkBytes) - from
-  const end = payloadEnd(bytesA, from)
+  const end = findPayloadEnd(bytesA, from)
   // The encoding is prefix-free, so if all bytes of A match, the payload of B also ends here.
   for (let index = from; index < end; index++) {
     if (bytesA[index] === bytesB[index + shift]) continue
-    const contextEndA = contextEnd(bytesA, index)
-    if (contextEndA === 0 || contextEnd(bytesB, index + shift) !== contextEndA + shift) return false
+    const contextEndA = findTraceparentEnd(bytesA, index)
+    if (contextEndA === 0 || findTraceparentEnd(bytesB, index + shift) !== contextEndA + shift)
+      return false
     index = contextEndA - 1
   }
   return true

@@ -7,30 +7,35 @@
 
 import { z } from 'zod'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import type { Problem, Progress, RunDoneReport, RunPosition } from '../protocol/run.ts'
+import type {
+  RunProblem as Problem,
+  RunDoneReport,
+  RunPosition,
+  RunProgress,
+} from '../protocol/run.ts'
 import {
-  baseHash,
-  exerciseId,
-  fileName,
-  labId,
-  progress,
-  sourceText,
-  textHash,
-  titled,
+  baseHashSchema,
+  exerciseIdSchema,
+  labIdSchema,
+  labProgressSchema,
+  runRequestFields,
+  serviceFileNameSchema,
+  sourceTextSchema,
+  textHashSchema,
+  titledObjectSchema,
   uncheckedSchema,
-  whichRun,
 } from '../protocol/schemas.ts'
-import type { SqlAnswer } from '../protocol/sql-query.ts'
+import type { SqlQueryResult } from '../protocol/sql-query.ts'
 import type { TracePart } from '../trace/format.ts'
 import { consentMethods } from './consent.ts'
-import { ownLabMethods } from './custom-labs.ts'
+import { customLabMethods } from './custom-labs.ts'
 import { exerciseEvents, exerciseMethods } from './exercises.ts'
-import { findMethods } from './find.ts'
-import { historyMethods } from './history.ts'
-import { belongingsMethods } from './import-export.ts'
+import { searchMethods } from './find.ts'
+import { runHistoryMethods } from './history.ts'
+import { importExportMethods } from './import-export.ts'
 import { preferenceMethods } from './preferences.ts'
 import { replayMethods } from './replays.ts'
-import { answersToLesson, studyMethods } from './study.ts'
+import { lessonAnswersSchema, studyMethods } from './study.ts'
 import { sweepEvents, sweepMethods } from './sweeps.ts'
 
 export type { LabProgress } from '../protocol/schemas.ts'
@@ -38,7 +43,7 @@ export type { Preferences } from './preferences.ts'
 
 const files = z.record(z.string(), z.string())
 
-const labSummary = titled('LabSummary', {
+const labSummary = titledObjectSchema('LabSummary', {
   id: z.string(),
   title: z.string(),
   chapter: z.string(),
@@ -51,7 +56,7 @@ const labSummary = titled('LabSummary', {
   description: z.nullable(uncheckedSchema<LabDescription>('LabDescription')),
   /** The error in the lab's files that prevents it from being described. */
   problem: z.nullable(uncheckedSchema<Problem>('Problem')),
-  progress,
+  progress: labProgressSchema,
   /** The IDs of the exercises that the user has solved. */
   solved: z.array(z.string()),
   /** True if the user has edited files for this lab. */
@@ -61,14 +66,14 @@ const labSummary = titled('LabSummary', {
 })
 export type LabSummary = z.infer<typeof labSummary>
 
-const catalogue = titled('Catalogue', {
+const catalogue = titledObjectSchema('Catalogue', {
   /** The chapters and their lab IDs, in reading order. */
   chapters: z.array(z.object({ title: z.string(), labs: z.array(z.string()) })),
   labs: z.array(labSummary),
 })
-export type Catalogue = z.infer<typeof catalogue>
+export type LabCatalogue = z.infer<typeof catalogue>
 
-const labContents = titled('LabContents', {
+const labContents = titledObjectSchema('LabContents', {
   /** The description is null here only if `problem` is set. */
   summary: labSummary,
   note: z.object({
@@ -98,7 +103,7 @@ const labContents = titled('LabContents', {
   cards: z.array(z.object({ question: z.string(), answer: z.string() })),
   /** The user's note in Markdown, or an empty string. */
   ownNote: z.string(),
-  answers: answersToLesson,
+  answers: lessonAnswersSchema,
   glossary: z.array(z.object({ term: z.string(), meaning: z.string() })),
 })
 /** The data that the UI needs to display one lab. */
@@ -108,7 +113,7 @@ const noParams = z.strictObject({})
 const emptyResult = z.object({})
 
 /** The parameter schema, result schema, and description of each method. */
-export const methods = {
+export const apiMethods = {
   about: {
     params: noParams,
     result: z.object({
@@ -130,45 +135,50 @@ export const methods = {
     says: 'Returns the page that explains what the simulation does and does not model.',
   },
   openLab: {
-    params: z.strictObject({ lab: labId }),
+    params: z.strictObject({ lab: labIdSchema }),
     result: labContents,
     says: 'Returns the lesson, variant files, edits, cards, and user note of a lab.',
   },
-  ...ownLabMethods,
+  ...customLabMethods,
   saveFile: {
-    params: z.strictObject({ lab: labId, file: fileName, text: sourceText, baseHash }),
+    params: z.strictObject({
+      lab: labIdSchema,
+      file: serviceFileNameSchema,
+      text: sourceTextSchema,
+      baseHash: baseHashSchema,
+    }),
     result: emptyResult,
     says: 'Saves an edited service file and returns when it is on disk. It can be called on every keystroke.',
   },
   resetFile: {
     params: z.strictObject({
-      lab: labId,
-      file: fileName.optional(),
-      baseHashes: z.record(z.string(), textHash).optional(),
+      lab: labIdSchema,
+      file: serviceFileNameSchema.optional(),
+      baseHashes: z.record(z.string(), textHashSchema).optional(),
     }),
     result: z.object({ removed: files }),
     says: 'Removes one edited file, or all edits of a lab, and returns their text so that the reset can be undone.',
   },
   saveNote: {
-    params: z.strictObject({ lab: labId, text: sourceText, baseHash }),
+    params: z.strictObject({ lab: labIdSchema, text: sourceTextSchema, baseHash: baseHashSchema }),
     result: emptyResult,
     says: 'Saves the user’s note for a lab. Empty text deletes the note.',
   },
   markProgress: {
-    params: z.strictObject({ lab: labId, progress }),
-    result: z.object({ progress }),
+    params: z.strictObject({ lab: labIdSchema, progress: labProgressSchema }),
+    result: z.object({ progress: labProgressSchema }),
     says: 'Advances the progress of a lab and returns the current stage. `new` resets it.',
   },
   ...exerciseMethods,
   startRun: {
     params: z.strictObject({
-      ...whichRun,
+      ...runRequestFields,
       /** The execution host. `threads` measures real time. Defaults to `simulation`. */
       host: z.enum(['simulation', 'threads']).optional(),
       /** Whether to record row changes for the tables pane. */
       history: z.boolean(),
       /** An exercise to grade as well. Its check comes first in the result. */
-      exercise: exerciseId.optional(),
+      exercise: exerciseIdSchema.optional(),
     }),
     result: z.object({ run: z.int() }),
     says: 'Starts a run in a lab process. Its `trace`, `progress`, and `done` events go to the calling window.',
@@ -191,15 +201,15 @@ export const methods = {
       at: z.int().nonnegative().nullable(),
       sql: z.string().max(100_000),
     }),
-    result: uncheckedSchema<SqlAnswer>('SqlAnswer'),
+    result: uncheckedSchema<SqlQueryResult>('SqlAnswer'),
     says: 'Runs a SQL query against a finished run of this window. Changes that the query makes are discarded.',
   },
   ...replayMethods,
-  ...historyMethods,
+  ...runHistoryMethods,
   ...consentMethods,
   ...studyMethods,
-  ...findMethods,
-  ...belongingsMethods,
+  ...searchMethods,
+  ...importExportMethods,
   ...preferenceMethods,
 } satisfies Record<string, { params: z.ZodType; result: z.ZodType; says: string }>
 
@@ -208,7 +218,7 @@ export interface RunProblem {
   readonly run: number
   readonly problem: Problem
 }
-export interface Alive {
+export interface RunHeartbeat {
   readonly run: number
   readonly memoryMb: number
   readonly at: RunPosition | null
@@ -216,35 +226,35 @@ export interface Alive {
   readonly stillMs?: number
 }
 /** Identifies a file that has been written to disk. */
-export interface FileSaved {
+export interface FileSavedEvent {
   readonly lab: string
   readonly file: string
   /** `note` is the user's note, and `lab` is a file of a custom lab. A service edit has no kind. */
   readonly kind?: 'note' | 'lab'
 }
 /** A save replaced a version that its author had not seen. */
-export interface FileConflict extends FileSaved {
+export interface FileConflictEvent extends FileSavedEvent {
   /** The path of the copy that holds the replaced version. */
   readonly copy: string
 }
 /** A message for the user, with details for a bug report. */
-export interface Notice {
+export interface ApiNotice {
   readonly message: string
   readonly detail: string
 }
 /** The state of the connection to the main process. */
-export interface Connection {
+export interface ApiConnectionState {
   readonly state: 'open' | 'lost'
 }
 
 /** The payload and description of each event. Payloads are trusted and not validated at runtime. */
-export const events = {
+export const apiEvents = {
   trace: {
     payload: uncheckedSchema<TracePart>('TracePart'),
     says: 'Carries new trace rows to the window that started the run.',
   },
   progress: {
-    payload: uncheckedSchema<Progress>('Progress'),
+    payload: uncheckedSchema<RunProgress>('Progress'),
     says: 'Reports the progress of a run to the window that started it, several times per second.',
   },
   done: {
@@ -258,15 +268,15 @@ export const events = {
   ...sweepEvents,
   ...exerciseEvents,
   alive: {
-    payload: uncheckedSchema<Alive>('Alive'),
+    payload: uncheckedSchema<RunHeartbeat>('Alive'),
     says: 'Reports a run’s memory use and its current event, handler, and source line as a heartbeat.',
   },
   fileSaved: {
-    payload: uncheckedSchema<FileSaved>('FileSaved'),
+    payload: uncheckedSchema<FileSavedEvent>('FileSaved'),
     says: 'Notifies every window that a service edit, a note, or a file of a custom lab was saved or removed.',
   },
   fileConflict: {
-    payload: uncheckedSchema<FileConflict>('FileConflict'),
+    payload: uncheckedSchema<FileConflictEvent>('FileConflict'),
     says: 'Notifies every window that a save replaced a version other than its `baseHash`. That version is kept in `copy`.',
   },
   labChanged: {
@@ -278,20 +288,20 @@ export const events = {
     says: 'Reports that a replay file was opened from outside the app. The first window to call `takeReplay` receives it.',
   },
   notice: {
-    payload: uncheckedSchema<Notice>('Notice'),
+    payload: uncheckedSchema<ApiNotice>('Notice'),
     says: 'Carries a message for the user, such as a report of a damaged file or a full disk.',
   },
   connection: {
-    payload: uncheckedSchema<Connection>('Connection'),
+    payload: uncheckedSchema<ApiConnectionState>('Connection'),
     says: 'Reports whether the main process is reachable. The window generates it, and a new listener receives the latest state.',
   },
 } satisfies Record<string, { payload: z.ZodType; says: string }>
 
-export type Method = keyof typeof methods
-export type Params<M extends Method> = z.input<(typeof methods)[M]['params']>
-export type Result<M extends Method> = z.output<(typeof methods)[M]['result']>
-export type Event = keyof typeof events
-export type Payload<E extends Event> = z.output<(typeof events)[E]['payload']>
+export type ApiMethodName = keyof typeof apiMethods
+export type ApiParams<M extends ApiMethodName> = z.input<(typeof apiMethods)[M]['params']>
+export type ApiResult<M extends ApiMethodName> = z.output<(typeof apiMethods)[M]['result']>
+export type ApiEventName = keyof typeof apiEvents
+export type ApiEventPayload<E extends ApiEventName> = z.output<(typeof apiEvents)[E]['payload']>
 
 /** The allowlist of methods that the preload script forwards. */
-export const methodNames = Object.keys(methods) as readonly Method[]
+export const apiMethodNames = Object.keys(apiMethods) as readonly ApiMethodName[]

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { pack, unpack } from './codec.ts'
+import { decodeMessageFrame, encodeMessageFrame } from './codec.ts'
 
 /** Generates nested data of every type that the contract can carry, including unusual keys. */
 const plainData = fc.letrec((tie) => ({
@@ -28,7 +28,7 @@ test('round-trips 1,000 random values', () => {
   fc.assert(
     fc.property(plainData, (value) => {
       // `toStrictEqual` would treat a key named `__proto__` as the prototype.
-      expect(isDeepStrictEqual(unpack(pack(value)), value)).toBe(true)
+      expect(isDeepStrictEqual(decodeMessageFrame(encodeMessageFrame(value)), value)).toBe(true)
     }),
     { numRuns: 1_000, seed: 1 },
   )
@@ -46,15 +46,15 @@ test('preserves the bytes of a trace part and does not modify the input', () => 
     },
   }
   const before = structuredClone(part)
-  expect(unpack(pack(part))).toStrictEqual(before)
+  expect(decodeMessageFrame(encodeMessageFrame(part))).toStrictEqual(before)
   expect(part).toStrictEqual(before)
 })
 
 test('rejects data that cannot be encoded', () => {
-  expect(() => pack({ run: () => 1 })).toThrow('cannot contain a function (at run)')
+  expect(() => encodeMessageFrame({ run: () => 1 })).toThrow('cannot contain a function (at run)')
   let deep: unknown = []
   for (let i = 0; i < 2_000; i++) deep = [deep]
-  expect(() => pack(deep)).toThrow('deeper than 1000')
+  expect(() => encodeMessageFrame(deep)).toThrow('deeper than 1000')
 })
 
 /** Builds a frame with an arbitrary header. */
@@ -82,5 +82,5 @@ test.each([
   ['an attachment of negative length', buildFrame([null, [[[], 'bytes', -1]]], [1])],
   ['trailing bytes', buildFrame([null, []], [1])],
 ])('rejects a frame with %s', (_, frame) => {
-  expect(() => unpack(frame)).toThrow()
+  expect(() => decodeMessageFrame(frame)).toThrow()
 })

@@ -126,7 +126,7 @@ function define(holder: object, key: string | number, value: unknown): void {
 }
 
 /** Encodes plain data. Throws for a function, a symbol, or more than 1,000 levels of nesting. */
-export function pack(value: unknown): Uint8Array {
+export function encodeMessageFrame(value: unknown): Uint8Array {
   const packer = new Packer()
   const lifted = packer.lift(value)
   const header = utf8.encode(JSON.stringify([lifted, packer.patches]))
@@ -146,7 +146,7 @@ export function pack(value: unknown): Uint8Array {
  * Decodes a frame from {@link encodeMessageFrame}. Attachments are views into `frame`. The frame is
  * untrusted, and any malformed content throws.
  */
-export function unpack(frame: Uint8Array): unknown {
+export function decodeMessageFrame(frame: Uint8Array): unknown {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength)
   const headerEnd = lengthBytes + view.getUint32(0, true)
   if (headerEnd > frame.length) throw new RangeError('The frame header is truncated.')

@@ -1,10 +1,15 @@
 /** Methods for reviewing and approving code that came from a replay or an import. */
 import { z } from 'zod'
-import { labId, titled, variantId, whichRun } from '../protocol/schemas.ts'
+import {
+  labIdSchema,
+  runRequestFields,
+  titledObjectSchema,
+  variantIdSchema,
+} from '../protocol/schemas.ts'
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/)
 
-const pendingFile = titled('PendingFile', {
+const pendingFile = titledObjectSchema('PendingFile', {
   /** Whether the file belongs to the lab, to the user's workspace, or to the run in the request. */
   origin: z.enum(['lab', 'workspace', 'run']),
   file: z.string(),
@@ -19,22 +24,22 @@ const pendingFile = titled('PendingFile', {
   ),
 })
 /** A file that does not run until the user approves it. */
-export type PendingFile = z.infer<typeof pendingFile>
+export type FileAwaitingApproval = z.infer<typeof pendingFile>
 
 export const consentMethods = {
   reviewCode: {
     params: z.strictObject({
-      lab: labId,
+      lab: labIdSchema,
       /** The default is `mine`, which includes the user's workspace files. */
-      variant: variantId.optional(),
-      code: whichRun.code,
-      definition: whichRun.definition,
+      variant: variantIdSchema.optional(),
+      code: runRequestFields.code,
+      definition: runRequestFields.definition,
     }),
     result: z.object({ files: z.array(pendingFile) }),
     says: 'Lists the files of a lab or a run that need approval, each with a diff. It runs no code.',
   },
   approveCode: {
-    params: z.strictObject({ lab: labId, hashes: z.array(hash).max(10_000) }),
+    params: z.strictObject({ lab: labIdSchema, hashes: z.array(hash).max(10_000) }),
     result: z.object({}),
     says: 'Approves the code with these hashes from `reviewCode`. Until then, calls that would run it fail with `consent`.',
   },

@@ -1,38 +1,43 @@
 /** Methods for custom labs, which the user creates by copying another lab. */
 import { z } from 'zod'
-import { baseHash, fileName, labId, sourceText } from '../protocol/schemas.ts'
+import {
+  baseHashSchema,
+  labIdSchema,
+  serviceFileNameSchema,
+  sourceTextSchema,
+} from '../protocol/schemas.ts'
 
 /** The files, other than services, that the UI shows for a lab. */
-export const definitionParts = ['lab.ts', 'checks.ts', 'exercises.ts'] as const
+export const labDefinitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts'] as const
 
 /** One of {@link labDefinitionFiles}, or a service path such as `services/order.ts`. */
 const labFilePath = z.string().refine((path) => {
-  if ((definitionParts as readonly string[]).includes(path)) return true
+  if ((labDefinitionFiles as readonly string[]).includes(path)) return true
   const [folder, file, ...more] = path.split('/')
-  return folder === 'services' && more.length === 0 && fileName.safeParse(file).success
+  return folder === 'services' && more.length === 0 && serviceFileNameSchema.safeParse(file).success
 }, 'must be lab.ts, checks.ts, exercises.ts, or a service file such as services/order.ts')
 
-const labParams = z.strictObject({ lab: labId })
+const labParams = z.strictObject({ lab: labIdSchema })
 
-export const ownLabMethods = {
+export const customLabMethods = {
   copyLab: {
     params: labParams,
-    result: z.object({ lab: labId, folder: z.string() }),
+    result: z.object({ lab: labIdSchema, folder: z.string() }),
     says: 'Copies a lab, including the user’s edits, into a custom lab and returns its ID and folder.',
   },
   saveLabFile: {
     params: z.strictObject({
-      lab: labId,
+      lab: labIdSchema,
       file: labFilePath,
       /** Null removes the service from the lab. */
-      text: sourceText.nullable(),
-      baseHash,
+      text: sourceTextSchema.nullable(),
+      baseHash: baseHashSchema,
     }),
     result: z.object({}),
     says: 'Saves a file of a custom lab. A `labChanged` event then delivers the new description.',
   },
   renameLab: {
-    params: z.strictObject({ lab: labId, title: z.string().trim().min(1).max(120) }),
+    params: z.strictObject({ lab: labIdSchema, title: z.string().trim().min(1).max(120) }),
     result: z.object({}),
     says: 'Changes the title of a custom lab. Its ID does not change.',
   },

@@ -1,5 +1,5 @@
 /** The paths in the data folder that an export contains and an import accepts. */
-import { labId } from '../protocol/schemas.ts'
+import { labIdSchema } from '../protocol/schemas.ts'
 
 /** The files that hold one JSON object. An import merges them key by key. */
 export const jsonObjectFiles: readonly string[] = [
@@ -38,7 +38,7 @@ const maxNameBytes = 255
 const maxPathLength = 800
 
 /** Returns why a path with `/` separators cannot be exported or imported, or null if it can. */
-export function findPathProblem(path: string): 'unsafe-name' | 'unknown-file' | null {
+export function findDataPathProblem(path: string): 'unsafe-name' | 'unknown-file' | null {
   if (path.length > maxPathLength || !path.split('/').every(isSafeName)) return 'unsafe-name'
   const names = path.replace(importBackupFolders, '').split('/')
   return isKnownFile(names) ? null : 'unknown-file'
@@ -79,7 +79,7 @@ function isKnownFile(names: readonly string[]): boolean {
   }
 }
 
-const isLabId = (name: string | undefined): boolean => labId.safeParse(name).success
+const isLabId = (name: string | undefined): boolean => labIdSchema.safeParse(name).success
 
 function isLabFile(subfolders: readonly string[], name: string): boolean {
   const isInLab = subfolders.length <= 1 && subfolders.every((folder) => !folder.includes('.'))

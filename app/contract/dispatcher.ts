@@ -2,62 +2,72 @@
  * The main process's side of the contract, which validates and dispatches calls from any transport.
  */
 import type { z } from 'zod'
-import { type Event, type Method, methodNames, methods, type Payload, type Result } from './api.ts'
-import type { Answer } from './client.ts'
-import { createError, failureOf } from './errors.ts'
+import {
+  type ApiEventName,
+  type ApiEventPayload,
+  type ApiMethodName,
+  type ApiResult,
+  apiMethodNames,
+  apiMethods,
+} from './api.ts'
+import type { ApiResponse } from './client.ts'
+import { createError, toApiFailure } from './errors.ts'
 
-export type Emit = <E extends Event>(event: E, payload: Payload<E>) => void
+export type EmitApiEvent = <E extends ApiEventName>(event: E, payload: ApiEventPayload<E>) => void
 
 /** The window that made a call. */
-export interface Caller {
+export interface CallingWindow {
   /** Sends an event to this window only. */
-  readonly emit: Emit
+  readonly emit: EmitApiEvent
   /** Runs `task` when the window disconnects. */
-  onGone(task: () => void): void
+  onDisconnect(task: () => void): void
 }
 
 /** One handler for each method. Handlers report expected failures with `createError`. */
-export type Handlers = {
-  [M in Method]: (
-    params: z.output<(typeof methods)[M]['params']>,
-    caller: Caller,
-  ) => Result<M> | Promise<Result<M>>
+export type ApiHandlers = {
+  [M in ApiMethodName]: (
+    params: z.output<(typeof apiMethods)[M]['params']>,
+    caller: CallingWindow,
+  ) => ApiResult<M> | Promise<ApiResult<M>>
 }
 
 /** One window's connection to the main process. */
-export interface Session {
+export interface ApiSession {
   /** Responds to every call, including an invalid one, and never rejects. */
-  call(method: unknown, params: unknown): Promise<Answer>
+  call(method: unknown, params: unknown): Promise<ApiResponse>
   /** Called when the window disconnects. */
   close(): void
 }
 
 /** The server that transports connect to. */
-export interface Host {
-  connect(emit: Emit): Session
+export interface ApiServer {
+  connect(emit: EmitApiEvent): ApiSession
 }
 
 /** Tracks the connected windows and broadcasts events to them. */
-export interface Windows {
+export interface ApiDispatcher {
   /** Sends an event to every window. If none is connected, notices are queued for the first one. */
-  readonly broadcast: Emit
+  readonly broadcast: EmitApiEvent
   /** Starts serving the handlers. Call it once. */
-  serve(handlers: Handlers): Host
+  serve(handlers: ApiHandlers): ApiServer
 }
 
-export function createWindows(): Windows {
-  const emitters = new Set<Emit>()
-  const queuedNotices: Payload<'notice'>[] = []
+export function createApiDispatcher(): ApiDispatcher {
+  const emitters = new Set<EmitApiEvent>()
+  const queuedNotices: ApiEventPayload<'notice'>[] = []
   return {
     broadcast: (event, payload) => {
       if (emitters.size === 0 && event === 'notice')
-        queuedNotices.push(payload as Payload<'notice'>)
+        queuedNotices.push(payload as ApiEventPayload<'notice'>)
       for (const emit of [...emitters]) emit(event, payload)
     },
     serve: (handlers) => ({
       connect: (emit) => {
         const disconnectTasks: (() => void)[] = []
-        const caller: Caller = { emit, onGone: (task) => void disconnectTasks.push(task) }
+        const caller: CallingWindow = {
+          emit,
+          onDisconnect: (task) => void disconnectTasks.push(task),
+        }
         emitters.add(emit)
         return {
           call: async (method, params) => {
@@ -76,16 +86,16 @@ export function createWindows(): Windows {
 }
 
 async function dispatchCall(
-  handlers: Handlers,
+  handlers: ApiHandlers,
   method: unknown,
   params: unknown,
-  caller: Caller,
-): Promise<Answer> {
+  caller: CallingWindow,
+): Promise<ApiResponse> {
   try {
-    const methodName = methodNames.find((name) => name === method)
+    const methodName = apiMethodNames.find((name) => name === method)
     if (methodName === undefined)
       throw createError('invalid', `There is no method ${formatForError(method)}.`)
-    const checked = methods[methodName].params.safeParse(params)
+    const checked = apiMethods[methodName].params.safeParse(params)
     if (!checked.success) {
       throw createError(
         'invalid',
@@ -94,13 +104,13 @@ async function dispatchCall(
       )
     }
     // The parameters match this method, but the compiler cannot correlate them with its name.
-    const handle = handlers[methodName] as (params: unknown, caller: Caller) => unknown
-    const result = methods[methodName].result.safeParse(await handle(checked.data, caller))
+    const handle = handlers[methodName] as (params: unknown, caller: CallingWindow) => unknown
+    const result = apiMethods[methodName].result.safeParse(await handle(checked.data, caller))
     if (!result.success)
       throw new Error(`${methodName} returned ${describeFirstIssue(result.error)}`)
     return { result: result.data }
   } catch (error) {
-    return { failure: failureOf(error) }
+    return { failure: toApiFailure(error) }
   }
 }
 

@@ -1,6 +1,6 @@
 /** Converts errors to and from the plain data that crosses the process boundary. */
 
-export interface Failure {
+export interface ApiFailure {
   /**
    * - `invalid`: The call is malformed.
    * - `not-found`: The lab, variant, file, or run does not exist.
@@ -19,22 +19,22 @@ export interface Failure {
 /** The error that handlers throw for expected failures and that client calls reject with. */
 export class OrreryError extends Error {
   override readonly name = 'OrreryError'
-  readonly code: Failure['code']
+  readonly code: ApiFailure['code']
   readonly detail: string
 
-  constructor(failure: Failure) {
+  constructor(failure: ApiFailure) {
     super(failure.message)
     this.code = failure.code
     this.detail = failure.detail
   }
 }
 
-export function createError(code: Failure['code'], message: string, detail = ''): OrreryError {
+export function createError(code: ApiFailure['code'], message: string, detail = ''): OrreryError {
   return new OrreryError({ code, message, detail })
 }
 
 /** Converts any thrown value to plain data. Unexpected errors get the code `internal`. */
-export function failureOf(error: unknown): Failure {
+export function toApiFailure(error: unknown): ApiFailure {
   if (error instanceof OrreryError) {
     return { code: error.code, message: error.message, detail: error.detail }
   }

@@ -1,21 +1,21 @@
 /** Methods for grading exercise submissions and showing solutions. */
 import { z } from 'zod'
-import type { Change } from '../exercise/solution-diff.ts'
-import type { Judged } from '../protocol/exercise.ts'
+import type { DiffHunk } from '../exercise/solution-diff.ts'
+import type { GradingDoneReport } from '../protocol/exercise.ts'
 import {
-  exerciseId,
-  fileName,
-  labId,
-  progress,
-  sourceText,
-  titled,
+  exerciseIdSchema,
+  labIdSchema,
+  labProgressSchema,
+  serviceFileNameSchema,
+  sourceTextSchema,
+  titledObjectSchema,
   uncheckedSchema,
 } from '../protocol/schemas.ts'
 import type { SweepProgress } from '../protocol/sweep.ts'
 
-const exerciseKey = { lab: labId, exercise: exerciseId }
+const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }
 
-const result = titled('ExerciseResult', {
+const result = titledObjectSchema('ExerciseResult', {
   ...exerciseKey,
   at: z.iso.datetime(),
   solved: z.boolean(),
@@ -33,7 +33,8 @@ const result = titled('ExerciseResult', {
 })
 /** The outcome of a submission and its measurements against the exercise's targets. */
 export type ExerciseResult = z.infer<typeof result>
-export const isResult = (value: unknown): value is ExerciseResult => result.safeParse(value).success
+export const isExerciseResult = (value: unknown): value is ExerciseResult =>
+  result.safeParse(value).success
 
 /** `stopRun` cancels grading. */
 export const exerciseMethods = {
@@ -41,7 +42,7 @@ export const exerciseMethods = {
     params: z.strictObject({
       ...exerciseKey,
       /** Files that override the user's files, whether or not they are saved. */
-      code: z.record(fileName, sourceText).optional(),
+      code: z.record(serviceFileNameSchema, sourceTextSchema).optional(),
       /** The number of seeds for the exercise's main run. Defaults to a small number. */
       seeds: z.int().min(1).max(1_000).optional(),
     }),
@@ -49,14 +50,14 @@ export const exerciseMethods = {
     says: 'Grades the user’s files on all runs of an exercise. `judged` reports the verdict, and `stopRun` cancels grading.',
   },
   exerciseResults: {
-    params: z.strictObject({ lab: labId }),
+    params: z.strictObject({ lab: labIdSchema }),
     result: z.object({ results: z.array(result) }),
     says: 'Lists the results of the user’s submissions for a lab, oldest first.',
   },
   exerciseSolution: {
     params: z.strictObject(exerciseKey),
     result: z.object({
-      changes: z.array(uncheckedSchema<Change>('Change')),
+      changes: z.array(uncheckedSchema<DiffHunk>('Change')),
       /** The Markdown answer to the task's closing question, or an empty string. */
       answer: z.string(),
     }),
@@ -64,7 +65,7 @@ export const exerciseMethods = {
   },
   markExercise: {
     params: z.strictObject({ ...exerciseKey, solved: z.boolean() }),
-    result: z.object({ solved: z.array(z.string()), progress }),
+    result: z.object({ solved: z.array(z.string()), progress: labProgressSchema }),
     says: 'Marks an exercise as solved or unsolved. A lab is passed when all of its exercises are solved.',
   },
 }
@@ -75,7 +76,7 @@ export const exerciseEvents = {
     says: 'Reports grading progress to the window that requested it, several times per second.',
   },
   judged: {
-    payload: uncheckedSchema<Judged>('Judged'),
+    payload: uncheckedSchema<GradingDoneReport>('Judged'),
     says: 'Reports the verdict on a submission and the failing run, if any. It is always the last event of grading.',
   },
 }

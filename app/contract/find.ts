@@ -1,20 +1,20 @@
 /** The full-text search method. */
 import { z } from 'zod'
-import { labId, uncheckedSchema, variantId } from '../protocol/schemas.ts'
-import type { Place } from '../search/lab-documents.ts'
-import type { Hit } from '../search/search-index.ts'
+import { labIdSchema, uncheckedSchema, variantIdSchema } from '../protocol/schemas.ts'
+import type { SearchHitLocation } from '../search/lab-documents.ts'
+import type { SearchHit } from '../search/search-index.ts'
 
-export const findMethods = {
+export const searchMethods = {
   find: {
     params: z.strictObject({
       query: z.string().max(200),
       /** The open lab, whose hits rank first. */
-      lab: labId.nullable(),
+      lab: labIdSchema.nullable(),
       /** The visible file. Its lines rank above identical lines elsewhere. */
-      shown: z.strictObject({ variant: variantId, file: z.string().max(200) }).optional(),
+      shown: z.strictObject({ variant: variantIdSchema, file: z.string().max(200) }).optional(),
     }),
     result: z.object({
-      hits: z.array(uncheckedSchema<Hit<Place>>('Hit')),
+      hits: z.array(uncheckedSchema<SearchHit<SearchHitLocation>>('Hit')),
       /** False while labs are still being indexed after startup. The caller should retry. */
       isWhole: z.boolean(),
     }),

@@ -1,6 +1,6 @@
 /** Methods for the run history. Each entry stores the inputs that reproduce a run. */
 import { z } from 'zod'
-import { labId, titled } from '../protocol/schemas.ts'
+import { labIdSchema, titledObjectSchema } from '../protocol/schemas.ts'
 
 const summaryFields = {
   /** The title that the UI displayed for the run. */
@@ -12,10 +12,10 @@ const summaryFields = {
 }
 
 /** The time at which a run ended, which is its unique key in the history. */
-export const at = z.iso.datetime()
+export const runTimestampSchema = z.iso.datetime()
 
-const pastRun = titled('PastRun', {
-  at,
+const pastRun = titledObjectSchema('PastRun', {
+  at: runTimestampSchema,
   ...summaryFields,
   lab: z.string(),
   variant: z.string(),
@@ -26,18 +26,19 @@ const pastRun = titled('PastRun', {
 export type PastRun = z.infer<typeof pastRun>
 
 const entry = z.object({
-  at,
+  at: runTimestampSchema,
   ...summaryFields,
-  run: z.looseObject({ orrery: z.int(), lab: labId }),
+  run: z.looseObject({ orrery: z.int(), lab: labIdSchema }),
 })
 /** A line of the history file. `run` is the content of a replay file without rows. */
-export type PastEntry = z.infer<typeof entry>
-export const isPastEntry = (value: unknown): value is PastEntry => entry.safeParse(value).success
+export type RunHistoryEntry = z.infer<typeof entry>
+export const isRunHistoryEntry = (value: unknown): value is RunHistoryEntry =>
+  entry.safeParse(value).success
 
 /** `readReplay` loads a past run by its `at` timestamp. */
-export const historyMethods = {
+export const runHistoryMethods = {
   pastRuns: {
-    params: z.strictObject({ lab: labId.optional(), most: z.int().positive().optional() }),
+    params: z.strictObject({ lab: labIdSchema.optional(), most: z.int().positive().optional() }),
     result: z.object({ runs: z.array(pastRun) }),
     says: 'Lists the run history of one lab or all labs, newest first.',
   },

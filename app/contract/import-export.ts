@@ -1,10 +1,10 @@
 /** The methods that export and import the user's data. */
 import { z } from 'zod'
-import { titled } from '../protocol/schemas.ts'
-import { findPathProblem } from './data-paths.ts'
+import { titledObjectSchema } from '../protocol/schemas.ts'
+import { findDataPathProblem } from './data-paths.ts'
 
 /** Returns whether an export contains this path and an import accepts it. */
-export const isDataFile = (path: string): boolean => findPathProblem(path) === null
+export const isDataFile = (path: string): boolean => findDataPathProblem(path) === null
 
 /** `readDataFile` also reads files that the user added to the data folder under other names. */
 function isReadable(path: string): boolean {
@@ -29,9 +29,9 @@ const skipReason = z.enum([
   'write-failed',
 ])
 /** Why a file is not exported or not imported. */
-export type SkipReason = z.infer<typeof skipReason>
+export type FileSkipReason = z.infer<typeof skipReason>
 
-const skippedFile = titled('SkippedFile', {
+const skippedFile = titledObjectSchema('SkippedFile', {
   file: z.string(),
   reason: skipReason,
   /** The colliding path or the file system's error. It is empty for the other reasons. */
@@ -39,14 +39,14 @@ const skippedFile = titled('SkippedFile', {
 })
 export type SkippedFile = z.infer<typeof skippedFile>
 
-const importedFile = titled('FileChange', {
+const importedFile = titledObjectSchema('FileChange', {
   file: z.string(),
   action: z.enum(['added', 'merged', 'replaced', 'unchanged']),
   /** The import brings code into this file. */
   hasCode: z.boolean(),
 })
 /** What an import does, or would do, to one file. */
-export type FileChange = z.infer<typeof importedFile>
+export type ImportedFileChange = z.infer<typeof importedFile>
 
 const importSummary = { files: z.array(importedFile), rejected: z.array(skippedFile) }
 export type ImportSummary = z.infer<z.ZodObject<typeof importSummary>>
@@ -55,7 +55,7 @@ const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array).meta(
 const offset = z.int().nonnegative()
 
 /** A window has at most one export and one import in progress. */
-export const belongingsMethods = {
+export const importExportMethods = {
   dataFiles: {
     params: z.strictObject({}),
     result: z.object({ files: z.array(z.string()) }),

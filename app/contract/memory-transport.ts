@@ -1,13 +1,13 @@
 /** An in-process transport for tests and embedding. */
-import type { Transport } from './client.ts'
-import type { Emit, Host } from './dispatcher.ts'
+import type { ApiTransport } from './client.ts'
+import type { ApiServer, EmitApiEvent } from './dispatcher.ts'
 
 /** This global exists on every host but is not in the ECMAScript type library. */
 declare function structuredClone<T>(value: T): T
 
 /** Connects to a server in the same process. Data is cloned, as it is by a real transport. */
-export function connectInMemory(host: Host): Transport & { close(): void } {
-  let receive: ((event: Parameters<Emit>[0], payload: unknown) => void) | undefined
+export function connectInMemory(host: ApiServer): ApiTransport & { close(): void } {
+  let receive: ((event: Parameters<EmitApiEvent>[0], payload: unknown) => void) | undefined
   const session = host.connect((event, payload) => receive?.(event, structuredClone(payload)))
   return {
     call: async (method, params) => {

@@ -1,6 +1,6 @@
 /** Generates reference.md from the contract. */
 import { z } from 'zod'
-import { events, methods } from './api.ts'
+import { apiEvents, apiMethods } from './api.ts'
 
 /** The subset of JSON Schema that zod emits for the contract. */
 interface Schema {
@@ -17,18 +17,18 @@ interface Schema {
   readonly $ref?: string
 }
 
-export function reference(): string {
+export function generateApiReference(): string {
   const types = new Map<string, string>()
   const formatSchema = (schema: z.ZodType, io: 'input' | 'output') => {
     const printed = z.toJSONSchema(schema, { io, unrepresentable: 'any', reused: 'inline' })
     const text = formatType(printed as Schema, types)
     return text === '{}' ? '' : text
   }
-  const methodLines = Object.entries(methods).map(([name, { params, result, says }]) => {
+  const methodLines = Object.entries(apiMethods).map(([name, { params, result, says }]) => {
     const paramsText = formatSchema(params, 'input')
     return `| \`${name}\` | ${formatCodeCell(paramsText)} | ${formatCodeCell(formatSchema(result, 'output'))} | ${says} |`
   })
-  const eventLines = Object.entries(events).map(
+  const eventLines = Object.entries(apiEvents).map(
     ([name, { payload, says }]) =>
       `| \`${name}\` | ${formatCodeCell(formatSchema(payload, 'output'))} | ${says} |`,
   )

@@ -1,19 +1,19 @@
 /** Methods for replay files, both in the data folder and opened from elsewhere. */
 import { z } from 'zod'
-import { titled, uncheckedSchema } from '../protocol/schemas.ts'
-import { type Replay, replayCharacters } from '../replay/replay.ts'
-import { at } from './history.ts'
+import { titledObjectSchema, uncheckedSchema } from '../protocol/schemas.ts'
+import { maxReplayCharacters, type Replay } from '../replay/replay.ts'
+import { runTimestampSchema } from './history.ts'
 
 /**
  * The name of a saved replay. Orrery names replays by fingerprint and appends a number if two
  * different replays share one. Files that the user adds can have any name.
  */
 const file = z.string().regex(/^[^./\\:\p{Cc}][^/\\:\p{Cc}]{0,200}\.orrery$/u)
-const text = z.string().max(replayCharacters)
+const text = z.string().max(maxReplayCharacters)
 
-export const isReplayFile = (name: string): boolean => file.safeParse(name).success
+export const isReplayFileName = (name: string): boolean => file.safeParse(name).success
 
-const savedReplay = titled('KeptReplay', {
+const savedReplay = titledObjectSchema('KeptReplay', {
   file,
   lab: z.string(),
   variant: z.string(),
@@ -26,11 +26,11 @@ const savedReplay = titled('KeptReplay', {
   fingerprint: z.string(),
   savedAtMs: z.number(),
 })
-export type KeptReplay = z.infer<typeof savedReplay>
+export type SavedReplaySummary = z.infer<typeof savedReplay>
 
-const openedReplay = titled('GivenReplay', { name: z.string(), text: z.string() })
+const openedReplay = titledObjectSchema('GivenReplay', { name: z.string(), text: z.string() })
 /** A replay file that was opened from the operating system or the command line. */
-export type GivenReplay = z.infer<typeof openedReplay>
+export type OpenedReplayFile = z.infer<typeof openedReplay>
 
 export const replayMethods = {
   replayText: {
@@ -49,7 +49,11 @@ export const replayMethods = {
     says: 'Lists the saved replay files, newest first, and the names of those that could not be read.',
   },
   readReplay: {
-    params: z.union([z.strictObject({ text }), z.strictObject({ file }), z.strictObject({ at })]),
+    params: z.union([
+      z.strictObject({ text }),
+      z.strictObject({ file }),
+      z.strictObject({ at: runTimestampSchema }),
+    ]),
     result: z.object({ replay: uncheckedSchema<Replay>('Replay'), labChanged: z.boolean() }),
     says: 'Reads a replay file or a history entry and validates it against the lab. It fails with the reason if it cannot be run.',
   },

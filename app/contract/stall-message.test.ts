@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { standing } from './stall-message.ts'
+import { formatStallMessage } from './stall-message.ts'
 
 test('reports the source line of a run that has spent a long time on one event', () => {
   const at = {
@@ -11,8 +11,10 @@ test('reports the source line of a run that has spent a long time on one event',
     handler: 'placeOrder',
     line: 31,
   }
-  expect(standing(at, 2_999)).toBe('')
-  expect(standing(at, 5_900)).toBe('order.ts:31 has been processing one event for 5 s')
-  expect(standing({ ...at, line: 0 }, 3_000)).toBe('order.ts has been processing one event for 3 s')
-  expect(standing({ ...at, instance: '' }, 60_000)).toBe('')
+  expect(formatStallMessage(at, 2_999)).toBe('')
+  expect(formatStallMessage(at, 5_900)).toBe('order.ts:31 has been processing one event for 5 s')
+  expect(formatStallMessage({ ...at, line: 0 }, 3_000)).toBe(
+    'order.ts has been processing one event for 3 s',
+  )
+  expect(formatStallMessage({ ...at, instance: '' }, 60_000)).toBe('')
 })

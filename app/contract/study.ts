@@ -1,29 +1,34 @@
 /** Methods for flashcards and for the prediction questions in lessons. */
 import { z } from 'zod'
-import { exerciseId, labId, titled, whichRun } from '../protocol/schemas.ts'
+import {
+  exerciseIdSchema,
+  labIdSchema,
+  runRequestFields,
+  titledObjectSchema,
+} from '../protocol/schemas.ts'
 
-const { lab: _, base: __, ...schedule } = whichRun
-const brokenRun = titled('BrokenRun', {
+const { lab: _, base: __, ...schedule } = runRequestFields
+const brokenRun = titledObjectSchema('BrokenRun', {
   /** The variant, scenario, seed, knobs, faults, and user code that reproduce the run. */
   ...schedule,
-  exercise: exerciseId.optional(),
+  exercise: exerciseIdSchema.optional(),
   /** The trace row that the question refers to. */
   event: z.int().nonnegative(),
   /** The name of the check that fails later in the run. */
   check: z.string().max(1_000),
 })
 /** A failing run that is attached to a card. */
-export type BrokenRun = z.infer<typeof brokenRun>
+export type CardFailingRun = z.infer<typeof brokenRun>
 
-const review = titled('Review', {
-  lab: labId,
+const review = titledObjectSchema('Review', {
+  lab: labIdSchema,
   question: z.string().min(1).max(1_000),
   grade: z.union([z.literal(1), z.literal(2), z.literal(3), z.literal(4)]),
   at: z.iso.datetime(),
 })
 const question = z.string().min(1).max(1_000)
-const card = titled('StudyCard', {
-  lab: labId,
+const card = titledObjectSchema('StudyCard', {
+  lab: labIdSchema,
   question,
   /** The answer in Markdown. */
   answer: z.string().max(20_000),
@@ -32,23 +37,23 @@ const card = titled('StudyCard', {
 })
 export type StudyCard = z.infer<typeof card>
 
-export const isReview = (value: unknown): value is z.infer<typeof review> =>
+export const isCardReview = (value: unknown): value is z.infer<typeof review> =>
   review.safeParse(value).success
 
-export const isCard = (value: unknown): value is StudyCard => card.safeParse(value).success
+export const isStudyCard = (value: unknown): value is StudyCard => card.safeParse(value).success
 
 const answerText = z.string().min(1).max(2_000)
 /** Answers are stored by their text. */
-export const lessonAnswer = titled('LessonAnswer', {
+export const lessonAnswerSchema = titledObjectSchema('LessonAnswer', {
   /** The user's answer, or null if the user skipped the question. */
   said: answerText.nullable(),
   /** The answer that the run confirmed, or null if it confirmed none. */
   shown: answerText.nullable(),
 })
 /** The user's answer to a prediction question in a lesson. */
-export type LessonAnswer = z.infer<typeof lessonAnswer>
+export type LessonAnswer = z.infer<typeof lessonAnswerSchema>
 /** Answers by question text. */
-export const answersToLesson = z.record(z.string(), lessonAnswer)
+export const lessonAnswersSchema = z.record(z.string(), lessonAnswerSchema)
 
 export const studyMethods = {
   study: {
@@ -72,16 +77,16 @@ export const studyMethods = {
     says: 'Saves a custom card, replacing any card of the same lab that has the same question.',
   },
   removeCard: {
-    params: z.strictObject({ lab: labId, question }),
+    params: z.strictObject({ lab: labIdSchema, question }),
     result: z.object({ card: card.nullable() }),
     says: 'Deletes a custom card and returns it so that the deletion can be undone.',
   },
   saveAnswer: {
     params: z.strictObject({
-      lab: labId,
+      lab: labIdSchema,
       /** The text of the question. */
       question: answerText,
-      answer: lessonAnswer.nullable(),
+      answer: lessonAnswerSchema.nullable(),
     }),
     result: z.object({}),
     says: 'Saves the user’s answer to a question in a lesson. Null clears the answer.',

@@ -1,7 +1,7 @@
 /** Methods for sweeps, which search for a schedule that makes a check fail. */
 import { z } from 'zod'
-import { uncheckedSchema, whichRun } from '../protocol/schemas.ts'
-import type { SweepDone, SweepProgress } from '../protocol/sweep.ts'
+import { runRequestFields, uncheckedSchema } from '../protocol/schemas.ts'
+import type { SweepDoneReport, SweepProgress } from '../protocol/sweep.ts'
 
 const smallCount = z.int().min(1).max(8)
 const largeCount = z.int().min(1).max(10_000_000)
@@ -10,7 +10,7 @@ const largeCount = z.int().min(1).max(10_000_000)
 export const sweepMethods = {
   startSweep: {
     params: z.strictObject({
-      ...whichRun,
+      ...runRequestFields,
       mode: z.enum(['seeds', 'crash-points', 'messages', 'orders', 'mix', 'comparisons']),
       seeds: largeCount,
       /** The maximum number of faults in one run. */
@@ -35,7 +35,7 @@ export const sweepEvents = {
     says: 'Reports the progress of a sweep to the window that started it, several times per second.',
   },
   sweepDone: {
-    payload: uncheckedSchema<SweepDone>('SweepDone'),
+    payload: uncheckedSchema<SweepDoneReport>('SweepDone'),
     says: 'Reports the result of a sweep, even if it was stopped. It is always the last event of a sweep.',
   },
 }

@@ -1,20 +1,23 @@
 /** Ends runs that would exhaust memory, and samples the engine's gauges for charts. */
-import type { Limits } from '../protocol/limits.ts'
+import type { RunLimits } from '../protocol/limits.ts'
 import { EventKind } from '../trace/format.ts'
 import { formatCount } from '../trace/text/format-value.ts'
-import { waitingIn } from './broker/routing.ts'
-import type { Messaging } from './broker/simulated-broker.ts'
+import { countWaitingMessages } from './broker/routing.ts'
+import type { SimulatedBroker } from './broker/simulated-broker.ts'
 import type { CallPool } from './rpc/call-pool.ts'
 import type { SimulationContext } from './simulation-context.ts'
 
 /** The parts of a simulation that can grow without bound. */
-type LimitContext = SimulationContext & { readonly messaging: Messaging; readonly calls: CallPool }
+type LimitContext = SimulationContext & {
+  readonly messaging: SimulatedBroker
+  readonly calls: CallPool
+}
 
 /**
  * Ends a run that has exceeded a limit and records a `limit` event. `steps` is the number of events
  * executed so far.
  */
-export function endAtLimit(sim: LimitContext, steps: number, limits: Limits): void {
+export function enforceRunLimits(sim: LimitContext, steps: number, limits: RunLimits): void {
   // Queues grow slowly, so they are checked only every 1,024 steps.
   if ((steps & 1023) !== 0 && sim.recorder.count < limits.events) return
   const message = describeExceededLimit(sim, limits)
@@ -25,7 +28,7 @@ export function endAtLimit(sim: LimitContext, steps: number, limits: Limits): vo
 }
 
 /** Returns a message that describes the exceeded limit, or '' if no limit is exceeded. */
-function describeExceededLimit(sim: LimitContext, { events, queueLength }: Limits): string {
+function describeExceededLimit(sim: LimitContext, { events, queueLength }: RunLimits): string {
   if (sim.recorder.count >= events) {
     return `The run was ended after ${formatCount(events)} events, at ${sim.now / 1000} ms of virtual time.`
   }
@@ -43,7 +46,7 @@ function describeExceededLimit(sim: LimitContext, { events, queueLength }: Limit
 }
 
 /** Sets the engine's own gauges at the end of a metrics step. */
-export function sampleLevels(sim: LimitContext): void {
+export function sampleEngineGauges(sim: LimitContext): void {
   const { metrics } = sim
   for (const { instance, name } of sim.deployment.replicas.values()) {
     metrics.gauge(`${name}.inProgress`, instance.callCount)
@@ -53,6 +56,6 @@ export function sampleLevels(sim: LimitContext): void {
     metrics.gauge(`${name}.utilisation`, share)
   }
   for (const queue of sim.messaging.core.queues.values()) {
-    metrics.gauge(`broker.${queue.name}.waiting`, waitingIn(queue))
+    metrics.gauge(`broker.${queue.name}.waiting`, countWaitingMessages(queue))
   }
 }

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Random } from './random.ts'
+import { SeededRandom } from './random.ts'
 
 const draws = 4_000
 const seedAndStream = fc.tuple(
@@ -32,7 +32,7 @@ const ksBound = 2.7
 test('draws float() uniformly between 0 and 1', () => {
   fc.assert(
     fc.property(seedAndStream, ([seed, stream]) => {
-      const random = new Random(seed, stream)
+      const random = new SeededRandom(seed, stream)
       const values = drawMany(() => random.float())
       expect(values.every((x) => x >= 0 && x < 1)).toBe(true)
       expect(computeKsStatistic(values, (x) => x)).toBeLessThan(ksBound)
@@ -44,7 +44,7 @@ test('draws float() uniformly between 0 and 1', () => {
 test('draws exponential() from the distribution 1 − exp(−x)', () => {
   fc.assert(
     fc.property(seedAndStream, ([seed, stream]) => {
-      const random = new Random(seed, stream)
+      const random = new SeededRandom(seed, stream)
       expect(
         computeKsStatistic(
           drawMany(() => random.exponential()),
@@ -59,7 +59,7 @@ test('draws exponential() from the distribution 1 − exp(−x)', () => {
 test('draws below(n) uniformly (chi-square test)', () => {
   fc.assert(
     fc.property(seedAndStream, fc.integer({ min: 2, max: 40 }), ([seed, stream], limit) => {
-      const random = new Random(seed, stream)
+      const random = new SeededRandom(seed, stream)
       const counts = new Array<number>(limit).fill(0)
       const values = drawMany(() => random.below(limit))
       expect(values.every((n) => Number.isInteger(n) && n >= 0 && n < limit)).toBe(true)
@@ -77,7 +77,7 @@ test('draws below(n) uniformly (chi-square test)', () => {
 test('returns true from chance(p) with probability p, never for 0, and always for 1', () => {
   fc.assert(
     fc.property(seedAndStream, fc.double({ min: 0, max: 1, noNaN: true }), ([seed, stream], p) => {
-      const random = new Random(seed, stream)
+      const random = new SeededRandom(seed, stream)
       const hits = drawMany(() => random.chance(p)).filter(Boolean).length
       const tolerance = 5 * Math.sqrt(draws * p * (1 - p)) + 1
       expect(Math.abs(hits - draws * p)).toBeLessThan(tolerance)
@@ -94,8 +94,8 @@ test('produces uncorrelated values for adjacent seeds and streams', () => {
       seedAndStream,
       fc.constantFrom([0, 1], [1, 0], [1, 1]),
       ([seed, stream], [ds, dt]) => {
-        const first = new Random(seed, stream)
-        const second = new Random(seed + ds!, stream + dt!)
+        const first = new SeededRandom(seed, stream)
+        const second = new SeededRandom(seed + ds!, stream + dt!)
         let sum = 0
         for (let i = 0; i < draws; i++) sum += (first.float() - 0.5) * (second.float() - 0.5)
         // The product of two independent, centered uniform values has a variance of 1/144.

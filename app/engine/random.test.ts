@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { Random } from './random.ts'
+import { SeededRandom } from './random.ts'
 
 test('determines the sequence from the seed and the stream number', () => {
   const draws = (seed: number, stream: number) => {
-    const random = new Random(seed, stream)
+    const random = new SeededRandom(seed, stream)
     return [random.bits(), random.bits(), random.bits(), random.bits()]
   }
   expect(draws(1, 1)).toMatchInlineSnapshot(`
@@ -21,7 +21,7 @@ test('determines the sequence from the seed and the stream number', () => {
 
 test('distributes the first draws of 16,000 seeds uniformly (chi-square, 15 degrees of freedom)', () => {
   const cells = new Array<number>(16).fill(0)
-  for (let seed = 0; seed < 16_000; seed++) cells[new Random(seed, 1).below(16)]!++
+  for (let seed = 0; seed < 16_000; seed++) cells[new SeededRandom(seed, 1).below(16)]!++
   const chi = cells.reduce((sum, seen) => sum + (seen - 1_000) ** 2 / 1_000, 0)
   // 99.9% of random samples fall below 37.7. A value below 3.5 would be too uniform to be random.
   expect(chi).toBeLessThan(37.7)
@@ -30,8 +30,8 @@ test('distributes the first draws of 16,000 seeds uniformly (chi-square, 15 degr
 
 test('computes −ln U to within 10⁻⁸', () => {
   // Both generators produce the same bits, so the table can be compared with `Math.log`.
-  const table = new Random(7, 3)
-  const plain = new Random(7, 3)
+  const table = new SeededRandom(7, 3)
+  const plain = new SeededRandom(7, 3)
   let worst = 0
   for (let i = 0; i < 200_000; i++) {
     const exact = -Math.log((plain.bits() || 1) / 4294967296)
@@ -41,7 +41,7 @@ test('computes −ln U to within 10⁻⁸', () => {
 })
 
 test('draws exponentially distributed values (chi-square, 49 degrees of freedom)', () => {
-  const random = new Random(11, 3)
+  const random = new SeededRandom(11, 3)
   const draws = 200_000
   const cells = new Array<number>(50).fill(0)
   // The cells have equal probability because 1 − e^(−x) is uniform.
@@ -53,7 +53,7 @@ test('draws exponentially distributed values (chi-square, 49 degrees of freedom)
 })
 
 test('keeps integers, probabilities, and fractions within their bounds', () => {
-  const random = new Random(3, 3)
+  const random = new SeededRandom(3, 3)
   let hits = 0
   let outOfRange = 0
   for (let i = 0; i < 20_000; i++) {

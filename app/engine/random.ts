@@ -35,7 +35,7 @@ function mix32(value: number): number {
 }
 
 /** One stream of random numbers. Streams with the same seed are independent in practice. */
-export class Random {
+export class SeededRandom {
   #a: number
   #b: number
   #c: number
@@ -106,4 +106,4 @@ export class Random {
 }
 
 /** Each purpose has its own stream, so extra draws for one purpose never shift another. */
-export const streams = { network: 1, load: 1_000, instance: 100_000, database: 2 } as const
+export const randomStreamIds = { network: 1, load: 1_000, instance: 100_000, database: 2 } as const

@@ -1,14 +1,14 @@
-import type { Limits } from '../protocol/limits.ts'
+import type { RunLimits } from '../protocol/limits.ts'
 import type { Fault, LinkSpec, Load } from '../sdk/orrery.d.ts'
-import type { TopicPlan } from './broker/partitioned-log.ts'
-import type { Databases } from './database-port.ts'
-import type { Instance } from './instances/instance.ts'
+import type { LogTopicConfig } from './broker/partitioned-log.ts'
+import type { DatabasePort } from './database-port.ts'
+import type { ServiceInstance } from './instances/instance.ts'
 import type { RunRecorder } from './recording/recorder.ts'
-import type { Agenda } from './scheduler/scheduler.ts'
+import type { EventScheduler } from './scheduler/scheduler.ts'
 import type { SimulationContext } from './simulation-context.ts'
 
 /** The configuration of one service. */
-export interface ServicePlan {
+export interface SimulatedServiceConfig {
   readonly name: string
   readonly replicas: number
   readonly database: string | null
@@ -18,20 +18,20 @@ export interface ServicePlan {
   readonly cores?: number
   readonly places: readonly string[]
   readonly versions: readonly string[]
-  readonly boot: (instance: Instance) => unknown
+  readonly boot: (instance: ServiceInstance) => unknown
 }
 /** The configuration of a run. The result is a pure function of this and the services' code. */
-export interface Plan {
+export interface SimulationConfig {
   readonly seed: number
   readonly endMs: number
   /** Whether to record metrics and message sequence numbers for display. */
   readonly isCharted: boolean
-  readonly services: readonly ServicePlan[]
-  readonly topics: readonly TopicPlan[]
+  readonly services: readonly SimulatedServiceConfig[]
+  readonly topics: readonly LogTopicConfig[]
   readonly links: readonly LinkSpec[]
   readonly loads: readonly Load[]
   readonly faults: readonly Fault[]
-  readonly limits: Limits
+  readonly limits: RunLimits
   /** The maximum loop iterations and awaits in one event. */
   readonly budgets: { readonly turns: number; readonly awaits: number }
 }
@@ -39,17 +39,17 @@ export interface Plan {
 export interface SimulationPorts {
   readonly recorder: RunRecorder
   /** Replaces the default scheduler, for a host with a different clock. */
-  readonly agenda?: Agenda
+  readonly agenda?: EventScheduler
   /** The run's progress in shared memory. See {@link progressHeaderFields}. */
   readonly header: Float64Array
   /** The realm's original `Promise.prototype.then`, before it was wrapped. */
   readonly nativeThen: typeof Promise.prototype.then
-  readonly databases: ((sim: SimulationContext) => Databases) | null
+  readonly databases: ((sim: SimulationContext) => DatabasePort) | null
   /** Finds the location of an error in the user's files. */
   readonly locate: (error: unknown) => { file?: string; line?: number }
 }
 /** The index of each field in the progress header. */
-export const headerFields = {
+export const progressHeaderFields = {
   events: 0,
   timeUs: 1,
   /**

@@ -1,17 +1,17 @@
 /**
  * The interfaces through which the engine's modules use the simulation that `simulation.ts` builds.
  */
-import type { Problem } from '../protocol/run.ts'
+import type { RunProblem } from '../protocol/run.ts'
 import type { Deployment } from './instances/deployment.ts'
-import type { Instance } from './instances/instance.ts'
-import type { Metrics } from './metrics/metrics.ts'
-import type { Network } from './network/network.ts'
-import type { Over, SendOutcome } from './network/retransmission.ts'
+import type { ServiceInstance } from './instances/instance.ts'
+import type { MetricsCollector } from './metrics/metrics.ts'
+import type { SimulatedNetwork } from './network/network.ts'
+import type { ConnectionMode, SendOutcome } from './network/retransmission.ts'
 import type { RunRecorder } from './recording/recorder.ts'
-import type { Agenda } from './scheduler/scheduler.ts'
+import type { EventScheduler } from './scheduler/scheduler.ts'
 
 /** Records trace events at the current time. */
-export interface Journal {
+export interface TraceJournal {
   /** The current virtual time in µs. */
   readonly now: number
   /**
@@ -41,12 +41,12 @@ export interface PlainError {
 }
 
 /** The clock, trace, network, and deployment of a run. */
-export interface SimulationContext extends Journal {
+export interface SimulationContext extends TraceJournal {
   readonly seed: number
-  readonly agenda: Agenda
+  readonly agenda: EventScheduler
   readonly recorder: RunRecorder
-  readonly metrics: Metrics
-  readonly network: Network
+  readonly metrics: MetricsCollector
+  readonly network: SimulatedNetwork
   readonly deployment: Deployment
   /** The realm's original `Promise.prototype.then`, before it was wrapped. */
   readonly nativeThen: typeof Promise.prototype.then
@@ -58,19 +58,19 @@ export interface SimulationContext extends Journal {
     name: number,
     span: number,
     request: number,
-    over?: Over,
+    over?: ConnectionMode,
     isConfirmation?: boolean,
   ) => SendOutcome
   /** The instance whose code is running, or null. */
-  current: Instance | null
+  current: ServiceInstance | null
   /** Sets the current instance, for events that have no owner when they are scheduled. */
-  enter(instance: Instance, span: number, request: number): void
+  enter(instance: ServiceInstance, span: number, request: number): void
   /** Publishes the starting handler's name and source line in the progress header. */
   begins(name: number, line: number): void
   /** Ends the run early. Only the first problem is kept. */
-  end(problem: Problem): void
+  end(problem: RunProblem): void
   /** Records an uncaught error. The run continues. */
-  uncaught(error: unknown, instance: Instance | null, exitsNode?: boolean): Problem
+  uncaught(error: unknown, instance: ServiceInstance | null, exitsNode?: boolean): RunProblem
   /** Converts a handler's exception to plain data for its caller. */
-  thrown(error: unknown, instance: Instance, handler: string): PlainError
+  thrown(error: unknown, instance: ServiceInstance, handler: string): PlainError
 }

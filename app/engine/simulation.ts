@@ -2,35 +2,39 @@
  * A discrete-event simulation in virtual time. The driver calls `step`, which never blocks, and
  * drains all microtasks between steps, so code that one event wakes runs before the next event.
  */
-import type { Limits } from '../protocol/limits.ts'
-import type { Problem } from '../protocol/run.ts'
+import type { RunLimits } from '../protocol/limits.ts'
+import type { RunProblem } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { actionHandlers } from './action-handlers.ts'
-import { Messaging } from './broker/simulated-broker.ts'
-import type { Databases } from './database-port.ts'
-import { CrashPoints } from './faults/crash.ts'
-import { CrashRows } from './faults/crash-at-event.ts'
-import { type DeliveryReorderer, ordersOf } from './faults/reordering.ts'
-import { networkOf, scheduleFaults } from './faults/schedule-faults.ts'
+import { SimulatedBroker } from './broker/simulated-broker.ts'
+import type { DatabasePort } from './database-port.ts'
+import { SdkCallCrashTriggers } from './faults/crash.ts'
+import { EventCrashTriggers } from './faults/crash-at-event.ts'
+import { createDeliveryReorderer, type DeliveryReorderer } from './faults/reordering.ts'
+import { createNetwork, scheduleFaults } from './faults/schedule-faults.ts'
 import { Deployment } from './instances/deployment.ts'
-import type { Call, Instance } from './instances/instance.ts'
-import { declare, startLife } from './instances/lifecycle.ts'
-import { endAtLimit, sampleLevels } from './limits.ts'
-import { LoadSource, lanesOfLoads } from './load/load-generator.ts'
-import { LateRequests } from './load/untraced-requests.ts'
-import { Metrics, stepFor } from './metrics/metrics.ts'
-import { carrier, MessageLog } from './network/message-log.ts'
-import type { Network } from './network/network.ts'
+import type { RpcCall, ServiceInstance } from './instances/instance.ts'
+import { declareService, startInstance } from './instances/lifecycle.ts'
+import { enforceRunLimits, sampleEngineGauges } from './limits.ts'
+import { createLoadLanes, LoadGenerator } from './load/load-generator.ts'
+import { UntracedRequestLog } from './load/untraced-requests.ts'
+import { chooseMetricStepMs, MetricsCollector } from './metrics/metrics.ts'
+import { createMessageSender, MessageLog } from './network/message-log.ts'
+import type { SimulatedNetwork } from './network/network.ts'
 import type { RunRecorder } from './recording/recorder.ts'
 import { CallPool } from './rpc/call-pool.ts'
-import { goOn } from './rpc/coroutines.ts'
-import { outcomesOf } from './rpc/send-response.ts'
+import { resumeCoroutine } from './rpc/coroutines.ts'
+import { createHandlerCallbacks } from './rpc/send-response.ts'
 import type { ScheduledEvent } from './scheduler/event.ts'
-import { Agenda } from './scheduler/scheduler.ts'
-import { headerFields, type Plan, type SimulationPorts } from './simulation-config.ts'
+import { EventScheduler } from './scheduler/scheduler.ts'
+import {
+  progressHeaderFields,
+  type SimulationConfig,
+  type SimulationPorts,
+} from './simulation-config.ts'
 import type { PlainError, SimulationContext } from './simulation-context.ts'
-import { Failures } from './user-errors.ts'
-import { Warnings } from './warnings.ts'
+import { ServiceErrorCollector } from './user-errors.ts'
+import { RunWarningCollector } from './warnings.ts'
 
 /**
  * Holds the state of a run and executes its events. See {@link SimulationContext} for shared
@@ -39,32 +43,32 @@ import { Warnings } from './warnings.ts'
 export class Simulation implements SimulationContext {
   readonly seed: number
   readonly endUs: number
-  readonly agenda: Agenda
+  readonly agenda: EventScheduler
   readonly recorder: RunRecorder
-  readonly metrics: Metrics
-  readonly network: Network
-  readonly messaging: Messaging
-  readonly databases: Databases | null
+  readonly metrics: MetricsCollector
+  readonly network: SimulatedNetwork
+  readonly messaging: SimulatedBroker
+  readonly databases: DatabasePort | null
   readonly deployment = new Deployment()
   readonly nativeThen: typeof Promise.prototype.then
   readonly calls: CallPool
   readonly carry: SimulationContext['carry']
-  readonly crashPoints: CrashPoints
-  readonly crashRows: CrashRows
+  readonly crashPoints: SdkCallCrashTriggers
+  readonly crashRows: EventCrashTriggers
   /** Null if the run is not displayed. */
   readonly messageLog: MessageLog | null
-  readonly failures: Failures
-  readonly warnings = new Warnings()
-  readonly lateRequests = new LateRequests()
+  readonly failures: ServiceErrorCollector
+  readonly warnings = new RunWarningCollector()
+  readonly lateRequests = new UntracedRequestLog()
   readonly triggeredFaults = new Set<Fault>()
   /** Null unless deliveries are reordered or logged. */
   orders: DeliveryReorderer | null
-  budgets: Plan['budgets']
-  current: Instance | null = null
+  budgets: SimulationConfig['budgets']
+  current: ServiceInstance | null = null
   span = 0
   request = 0
-  handled: Call | null = null
-  woken: Call | null = null
+  handled: RpcCall | null = null
+  woken: RpcCall | null = null
   given: unknown = undefined
   isThrown = false
   /** The awaits and loop iterations that the current event has used. */
@@ -73,37 +77,39 @@ export class Simulation implements SimulationContext {
   events = 0
   finished = false
   /** The reason that the run ended early, or null. */
-  problem: Problem | null = null
+  problem: RunProblem | null = null
   readonly #header: Float64Array
-  readonly #limits: Limits
+  readonly #limits: RunLimits
 
-  constructor(plan: Plan, ports: SimulationPorts) {
+  constructor(plan: SimulationConfig, ports: SimulationPorts) {
     this.seed = plan.seed
     this.endUs = plan.endMs * 1000
-    this.agenda = ports.agenda ?? new Agenda()
+    this.agenda = ports.agenda ?? new EventScheduler()
     this.recorder = ports.recorder
     this.nativeThen = ports.nativeThen
     this.budgets = plan.budgets
     this.#limits = plan.limits
     this.#header = ports.header
-    this.crashPoints = new CrashPoints(this)
-    this.crashRows = new CrashRows(this)
-    this.failures = new Failures(this, ports.locate)
-    this.orders = ordersOf(this, plan.faults)
-    this.calls = new CallPool(outcomesOf(this))
-    this.metrics = new Metrics(plan.isCharted ? stepFor(plan.endMs) : Number.POSITIVE_INFINITY)
-    this.metrics.sample = () => sampleLevels(this)
-    this.network = networkOf(plan, this.recorder.lanes)
+    this.crashPoints = new SdkCallCrashTriggers(this)
+    this.crashRows = new EventCrashTriggers(this)
+    this.failures = new ServiceErrorCollector(this, ports.locate)
+    this.orders = createDeliveryReorderer(this, plan.faults)
+    this.calls = new CallPool(createHandlerCallbacks(this))
+    this.metrics = new MetricsCollector(
+      plan.isCharted ? chooseMetricStepMs(plan.endMs) : Number.POSITIVE_INFINITY,
+    )
+    this.metrics.sample = () => sampleEngineGauges(this)
+    this.network = createNetwork(plan, this.recorder.lanes)
     this.messageLog = plan.isCharted ? new MessageLog(this) : null
-    this.carry = carrier(this, this.messageLog)
-    const lanes = lanesOfLoads(this.recorder, plan.loads)
+    this.carry = createMessageSender(this, this.messageLog)
+    const lanes = createLoadLanes(this.recorder, plan.loads)
     this.databases = ports.databases === null ? null : ports.databases(this)
-    for (const service of plan.services) declare(this, service)
-    this.messaging = new Messaging(this, plan.topics)
-    for (const replica of this.deployment.replicas.values()) startLife(this, replica, 0)
+    for (const service of plan.services) declareService(this, service)
+    this.messaging = new SimulatedBroker(this, plan.topics)
+    for (const replica of this.deployment.replicas.values()) startInstance(this, replica, 0)
     scheduleFaults(this, plan.faults)
     for (const [index, load] of plan.loads.entries()) {
-      new LoadSource(this, load, lanes[index]!, index, this.endUs).begin()
+      new LoadGenerator(this, load, lanes[index]!, index, this.endUs).begin()
     }
   }
 
@@ -115,57 +121,57 @@ export class Simulation implements SimulationContext {
    * Executes one event. Returns true if service code may have run, so microtasks must be drained.
    */
   step(): boolean {
-    if (this.crashRows.isDue) this.crashRows.strike()
+    if (this.crashRows.isDue) this.crashRows.applyCrashes()
     const event = this.orders === null ? this.agenda.take() : this.orders.take()
     if (event === null || event.time > this.endUs) {
       this.finished = true
-      this.#header[headerFields.lane] = 0
+      this.#header[progressHeaderFields.lane] = 0
       return false
     }
     if (event.time >= this.metrics.nextStep) this.metrics.advance(event.time)
     this.agenda.now = event.time
     this.awaits = 0
     this.turns = 0
-    const owner = event.owner as Instance | null
+    const owner = event.owner as ServiceInstance | null
     let mayHaveRunCode = false
     if (owner === null || (owner.alive && !owner.paused)) {
       this.current = owner
       this.span = event.span
       this.request = event.request
       mayHaveRunCode = this.#execute(event)
-      if (this.crashRows.isDue) this.crashRows.strike()
+      if (this.crashRows.isDue) this.crashRows.applyCrashes()
     } else if (owner.alive) {
       const { action, subject, value, span, request } = event
       owner.held.push({ action, subject, value, span, request })
     }
     this.agenda.free(event)
-    endAtLimit(this, ++this.events, this.#limits)
-    if (this.woken !== null) goOn(this, this.woken)
+    enforceRunLimits(this, ++this.events, this.#limits)
+    if (this.woken !== null) resumeCoroutine(this, this.woken)
     return mayHaveRunCode
   }
 
   #execute(event: ScheduledEvent): boolean {
     const header = this.#header
-    header[headerFields.events] = this.events
-    header[headerFields.timeUs] = event.time
-    header[headerFields.loop] = 0
-    if (this.current !== null) header[headerFields.lane] = this.current.lane
+    header[progressHeaderFields.events] = this.events
+    header[progressHeaderFields.timeUs] = event.time
+    header[progressHeaderFields.loop] = 0
+    if (this.current !== null) header[progressHeaderFields.lane] = this.current.lane
     return actionHandlers[event.action]!(this, event)
   }
 
-  enter(instance: Instance, span: number, request: number): void {
+  enter(instance: ServiceInstance, span: number, request: number): void {
     this.current = instance
     this.span = span
     this.request = request
-    this.#header[headerFields.lane] = instance.lane
+    this.#header[progressHeaderFields.lane] = instance.lane
   }
 
   /** Publishes the source line of a long-running loop in the progress header. */
   loops(line: number): void {
-    this.#header[headerFields.loop] = line
+    this.#header[progressHeaderFields.loop] = line
   }
 
-  end(problem: Problem): void {
+  end(problem: RunProblem): void {
     this.problem ??= problem
     this.finished = true
   }
@@ -180,29 +186,29 @@ export class Simulation implements SimulationContext {
     request: number,
     value: number,
   ): number {
-    if (line !== 0) this.#header[headerFields.line] = line
+    if (line !== 0) this.#header[progressHeaderFields.line] = line
     const row = this.recorder.row(this.now, kind, lane, peer, name, line, parent, request, value)
-    this.#header[headerFields.rows] = row
-    if (row === this.crashRows.next) this.crashRows.doom()
+    this.#header[progressHeaderFields.rows] = row
+    if (row === this.crashRows.next) this.crashRows.stopTargets()
     return row
   }
 
   begins(name: number, line: number): void {
-    this.#header[headerFields.name] = name
-    this.#header[headerFields.line] = line
+    this.#header[progressHeaderFields.name] = name
+    this.#header[progressHeaderFields.line] = line
   }
 
   payload(value: unknown): number {
     const bytes = this.recorder.payload(value)
-    this.#header[headerFields.payloads] = this.recorder.payloads.end
+    this.#header[progressHeaderFields.payloads] = this.recorder.payloads.end
     return bytes
   }
 
-  uncaught(error: unknown, instance: Instance | null, exitsNode?: boolean): Problem {
+  uncaught(error: unknown, instance: ServiceInstance | null, exitsNode?: boolean): RunProblem {
     return this.failures.uncaught(error, instance, exitsNode)
   }
 
-  thrown(error: unknown, instance: Instance, handler: string): PlainError {
+  thrown(error: unknown, instance: ServiceInstance, handler: string): PlainError {
     return this.failures.thrown(error, instance, handler)
   }
 }

@@ -1,15 +1,15 @@
 /** Converts errors from service code to plain data, locates them, and counts them. */
-import type { Problem } from '../protocol/run.ts'
+import type { RunProblem } from '../protocol/run.ts'
 import { EventKind } from '../trace/format.ts'
-import { toText } from '../trace/text/safe-to-string.ts'
-import type { Instance } from './instances/instance.ts'
+import { safeToString } from '../trace/text/safe-to-string.ts'
+import type { ServiceInstance } from './instances/instance.ts'
 import type { SimulationPorts } from './simulation-config.ts'
 import type { PlainError, SimulationContext } from './simulation-context.ts'
 
 /**
  * A problem and its number of occurrences. `thrown` is true if a handler threw it to its caller.
  */
-export type CountedProblem = Problem & { count: number; thrown: boolean }
+export type CountedProblem = RunProblem & { count: number; thrown: boolean }
 
 /** The maximum number of distinct problems to store. */
 const maxProblems = 100
@@ -21,11 +21,11 @@ const nodeExitNote =
 interface ErrorContext
   extends Pick<SimulationContext, 'span' | 'request' | 'record' | 'payload' | 'recorder'> {
   /** Errors from an instance whose crash is pending are ignored. */
-  readonly crashRows: { isCrashPending(instance: Instance): boolean }
+  readonly crashRows: { isCrashPending(instance: ServiceInstance): boolean }
 }
 
 /** Collects the errors that did not end the run. */
-export class Failures {
+export class ServiceErrorCollector {
   /** The first occurrence of each distinct problem, in order. */
   readonly problems = new Map<string, CountedProblem>()
   readonly #sim: ErrorContext
@@ -40,7 +40,7 @@ export class Failures {
    * Records an uncaught error; the run continues. `exitsNode` marks an error that would end a
    * Node.js process. Only the report says so, because the trace's payload is in the fingerprint.
    */
-  uncaught(error: unknown, instance: Instance | null, exitsNode = false): Problem {
+  uncaught(error: unknown, instance: ServiceInstance | null, exitsNode = false): RunProblem {
     const sim = this.#sim
     const problem = this.#createProblem(error, instance, '')
     if (instance !== null && sim.crashRows.isCrashPending(instance)) return problem
@@ -54,14 +54,14 @@ export class Failures {
   }
 
   /** Converts a handler's exception to plain data for its caller. */
-  thrown(error: unknown, instance: Instance, handler: string): PlainError {
+  thrown(error: unknown, instance: ServiceInstance, handler: string): PlainError {
     // Reading a stack costs more than the rest of the event, so do it only for programming errors.
     if (isProgrammingError(error))
       this.#countProblem(this.#createProblem(error, instance, handler), true)
     return toPlainError(error)
   }
 
-  #createProblem(error: unknown, instance: Instance | null, handler: string): Problem {
+  #createProblem(error: unknown, instance: ServiceInstance | null, handler: string): RunProblem {
     const { name, message } = toPlainError(error)
     const { file, line } = this.#locate(error)
     return {
@@ -75,7 +75,7 @@ export class Failures {
     }
   }
 
-  #countProblem(problem: Problem, thrown: boolean): void {
+  #countProblem(problem: RunProblem, thrown: boolean): void {
     const { file, line, handler, message } = problem
     const key = `${file}:${line}:${handler}:${message.slice(0, 40)}`
     const known = this.problems.get(key)
@@ -87,15 +87,16 @@ export class Failures {
 
 /** Extracts the name, the message, and the primitive own fields of a thrown value. */
 function toPlainError(error: unknown): PlainError {
-  if (error === null || typeof error !== 'object') return { name: 'Error', message: toText(error) }
+  if (error === null || typeof error !== 'object')
+    return { name: 'Error', message: safeToString(error) }
   const { name, message } = error as Error
   const fields: Record<string, unknown> = {}
   for (const [key, value] of Object.entries(error)) {
     if (value === null || ['string', 'number', 'boolean'].includes(typeof value))
       fields[key] = value
   }
-  fields.name = toText(name ?? 'Error')
-  fields.message = toText(message ?? '')
+  fields.name = safeToString(name ?? 'Error')
+  fields.message = safeToString(message ?? '')
   return fields as unknown as PlainError
 }
 
@@ -118,7 +119,7 @@ function isProgrammingError(error: unknown): boolean {
   if (error === null || typeof error !== 'object') return false
   const { name, code } = error as { name?: string; code?: string }
   return (
-    programmingErrorNames.has(toText(name)) ||
-    (name === 'DatabaseError' && sqlProgrammingError.test(toText(code)))
+    programmingErrorNames.has(safeToString(name)) ||
+    (name === 'DatabaseError' && sqlProgrammingError.test(safeToString(code)))
   )
 }

@@ -5,7 +5,7 @@ import type { RunWarning } from '../protocol/run.ts'
 const maxWarnings = 100
 
 /** The warnings of one run, each reported once, in the order of their first occurrence. */
-export class Warnings {
+export class RunWarningCollector {
   readonly #warnings = new Map<string, RunWarning>()
   /**
    * Receives each new warning. An instance's thread uses this to forward warnings to the

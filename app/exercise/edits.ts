@@ -5,7 +5,7 @@ import type { Edit } from '../sdk/orrery.d.ts'
  * Returns the new contents of the files that `edits` change. Throws if a `find` text does not occur
  * exactly once, which is a mistake in the lab.
  */
-export function editedFiles(
+export function applyExerciseEdits(
   services: Readonly<Record<string, string>>,
   edits: readonly Edit[],
 ): Record<string, string> {

@@ -1,12 +1,12 @@
 /** Tests how grading selects the runs of an exercise and which check results fail a submission. */
 import { expect, test } from 'vitest'
 import type { CheckResult } from '../protocol/run.ts'
-import { define } from '../runtime/lab-definition.ts'
+import { createLabDefinition } from '../runtime/lab-definition.ts'
 import type { Check, Exercise, LabSpec } from '../sdk/orrery.d.ts'
-import { editedFiles } from './edits.ts'
-import { failureIn, suspendedFor } from './failure.ts'
-import { changesOf } from './solution-diff.ts'
-import { trialsOf } from './trials.ts'
+import { applyExerciseEdits } from './edits.ts'
+import { findExerciseFailure, getSuspendedChecks } from './failure.ts'
+import { diffExerciseEdits } from './solution-diff.ts'
+import { planTrials } from './trials.ts'
 
 const check = (name: string, overrides: Partial<Check> = {}): Check => {
   return { kind: 'always', name, test: () => undefined, ...overrides }
@@ -24,7 +24,7 @@ const task: Exercise = {
 const planWith = (overrides: Partial<Exercise>) => {
   const exercise = { ...task, ...overrides }
   const files = { 'lab.ts': spec, 'checks.ts': [check('sold')], 'exercises.ts': [exercise] }
-  return trialsOf(define('shop', files).spec, exercise)
+  return planTrials(createLabDefinition('shop', files).spec, exercise)
 }
 
 test('grades a submission on five seeds of its scenario and then on its trials', () => {
@@ -59,8 +59,8 @@ const gradeChecks = (checks: readonly CheckResult[], overrides: Partial<Exercise
   const before: Exercise = { ...task, id: 'before', suspends: ['kept'] }
   const exercise = { ...task, wrong: [], ...overrides }
   const after: Exercise = { ...task, id: 'after', suspends: ['sold'] }
-  const suspended = suspendedFor([before, exercise, after], exercise)
-  return failureIn(exercise, suspended, 'calm', checks)?.because ?? 'solved'
+  const suspended = getSuspendedChecks([before, exercise, after], exercise)
+  return findExerciseFailure(exercise, suspended, 'calm', checks)?.because ?? 'solved'
 }
 
 test('evaluates the exercise check first and then the lab checks that are not suspended', () => {
@@ -77,7 +77,7 @@ test('evaluates the exercise check first and then the lab checks that are not su
   )
   expect(gradeChecks([own, result('seen', { kind: 'sometimes', held: false })])).toBe('solved')
   expect(gradeChecks([own, result('kept', broken('o-1 is gone'))])).toBe('solved')
-  expect(failureIn(task, new Set(), 'calm', [own, lost])).toBeNull()
+  expect(findExerciseFailure(task, new Set(), 'calm', [own, lost])).toBeNull()
 })
 
 test('fails a run in which the exercise check was not evaluated', () => {
@@ -103,20 +103,22 @@ test('replaces a comparison of undefined values with a hint', () => {
 test('applies edits in order and requires each one to match exactly once', () => {
   const services = { 'shop.ts': 'a b a', 'other.ts': 'b' }
   const edit = (find: string, put: string, file = 'shop.ts') => ({ file, find, put })
-  expect(editedFiles(services, [edit('b', 'c $& d'), edit('c', 'a')])).toEqual({
+  expect(applyExerciseEdits(services, [edit('b', 'c $& d'), edit('c', 'a')])).toEqual({
     'shop.ts': 'a a $& d a',
   })
-  expect(() => editedFiles(services, [edit('a', 'c')])).toThrow(
+  expect(() => applyExerciseEdits(services, [edit('a', 'c')])).toThrow(
     '“a” must occur once in shop.ts, but it occurs 2 times',
   )
-  expect(() => editedFiles(services, [edit('a', 'c', 'gone.ts')])).toThrow('Cannot edit gone.ts')
+  expect(() => applyExerciseEdits(services, [edit('a', 'c', 'gone.ts')])).toThrow(
+    'Cannot edit gone.ts',
+  )
 })
 
 test('shows a solution as a diff with two lines of context', () => {
   const services = { 'shop.ts': 'one\ntwo\nthree\nfour\nfive\nsix\nseven\neight\n' }
   const edit = (find: string, put: string) => ({ file: 'shop.ts', find, put })
   const edits = [edit('two', 'twice'), edit('twice\n', 'twice\ntwice\n'), edit('eight\n', '')]
-  const shown = changesOf(services, edits).map(({ file, line, lines }) => {
+  const shown = diffExerciseEdits(services, edits).map(({ file, line, lines }) => {
     return [`${file}:${line}`, ...lines.map(({ sign, text }) => sign + text)]
   })
   expect(shown).toEqual([

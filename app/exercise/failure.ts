@@ -1,10 +1,10 @@
 /** Determines from the check results of one run why a submission fails. */
-import { type CheckResult, isViolated } from '../protocol/run.ts'
+import { type CheckResult, isCheckViolated } from '../protocol/run.ts'
 import type { Exercise } from '../sdk/orrery.d.ts'
-import { isPlain } from './trials.ts'
+import { isSingleRunExercise } from './trials.ts'
 
 /** A check that a submission fails in one run. */
-export interface Failure {
+export interface ExerciseFailure {
   readonly check: string
   readonly because: string
   /** The trace row that shows the failure, or 0 if there is none. */
@@ -15,7 +15,7 @@ export interface Failure {
  * Returns the lab checks that a submission may violate: those suspended by this exercise or by an
  * earlier one. Users keep editing the same code, so it may still contain earlier solutions.
  */
-export function suspendedFor(
+export function getSuspendedChecks(
   exercises: readonly Exercise[],
   exercise: Exercise,
 ): ReadonlySet<string> {
@@ -28,12 +28,12 @@ export function suspendedFor(
  * evaluated, followed by the lab checks that are not suspended. `checks` must come from a run that
  * included the exercise.
  */
-export function failureIn(
+export function findExerciseFailure(
   exercise: Exercise,
   suspended: ReadonlySet<string>,
   scenario: string,
   checks: readonly CheckResult[],
-): Failure | null {
+): ExerciseFailure | null {
   const { check } = exercise
   const appliesToScenario = check.scenarios?.includes(scenario) ?? true
   const own = appliesToScenario ? checks.find(({ name }) => name === check.name) : undefined
@@ -45,14 +45,16 @@ export function failureIn(
     }
   }
   if (own !== undefined && !own.held) return { ...toFailure(own), because: explainFailure(own) }
-  if (isPlain(exercise)) return null
+  if (isSingleRunExercise(exercise)) return null
   const broken = checks.find((result) => {
-    return result !== own && !suspended.has(result.name) && (isViolated(result) || !result.judged)
+    return (
+      result !== own && !suspended.has(result.name) && (isCheckViolated(result) || !result.judged)
+    )
   })
   return broken === undefined ? null : toFailure(broken)
 }
 
-function toFailure(result: CheckResult): Failure {
+function toFailure(result: CheckResult): ExerciseFailure {
   const { event = 0, because = 'The expected event was not observed.' } = result.witness ?? {}
   return { check: result.name, because, event }
 }

@@ -1,6 +1,6 @@
 /** Computes the diff that displays an exercise's solution. */
 import type { Edit } from '../sdk/orrery.d.ts'
-import { editedFiles } from './edits.ts'
+import { applyExerciseEdits } from './edits.ts'
 
 /** An unchanged, removed, or added line. */
 export interface DiffLine {
@@ -9,7 +9,7 @@ export interface DiffLine {
 }
 
 /** A group of changed lines with their context. */
-export interface Change {
+export interface DiffHunk {
   readonly file: string
   /** The 1-based number of the hunk's first line in the original file. */
   readonly line: number
@@ -23,11 +23,11 @@ const contextLines = 2
  * Returns the hunks that `edits` produce in each file. Throws if an edit does not match exactly
  * once.
  */
-export function changesOf(
+export function diffExerciseEdits(
   services: Readonly<Record<string, string>>,
   edits: readonly Edit[],
-): Change[] {
-  return Object.entries(editedFiles(services, edits)).flatMap(([file, text]) =>
+): DiffHunk[] {
+  return Object.entries(applyExerciseEdits(services, edits)).flatMap(([file, text]) =>
     groupIntoHunks(diffLines(services[file]!.split('\n'), text.split('\n'))).map((hunk) => {
       return { file, ...hunk }
     }),
@@ -35,7 +35,7 @@ export function changesOf(
 }
 
 /** Returns the hunks in which two versions of a file differ. */
-export function diffTexts(before: string, after: string): Omit<Change, 'file'>[] {
+export function diffTexts(before: string, after: string): Omit<DiffHunk, 'file'>[] {
   return groupIntoHunks(diffLines(before.split('\n'), after.split('\n')))
 }
 
@@ -90,7 +90,7 @@ function diffByCommonSubsequence(before: readonly string[], after: readonly stri
 }
 
 /** Groups changed lines and their context into hunks. Adjacent hunks are merged. */
-function groupIntoHunks(lines: readonly DiffLine[]): Omit<Change, 'file'>[] {
+function groupIntoHunks(lines: readonly DiffLine[]): Omit<DiffHunk, 'file'>[] {
   const isNear = lines.map((_, at) =>
     lines
       .slice(Math.max(0, at - contextLines), at + contextLines + 1)

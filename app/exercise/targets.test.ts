@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest'
 import type { Exercise, Run } from '../sdk/orrery.d.ts'
-import { bestOf, isBetter, isReached, measuredIn, worseOf } from './targets.ts'
+import {
+  findBestMeasurement,
+  isBetterMeasurement,
+  isTargetReached,
+  measureTargets,
+  pickWorseMeasurements,
+} from './targets.ts'
 
 const exercise = {
   targets: [
@@ -9,7 +15,7 @@ const exercise = {
     { title: 'not there yet', measure: (run) => run.table('a', 'b').length },
   ],
 } as Partial<Exercise> as Exercise
-const measured = (endMs: number) => measuredIn(exercise, { endMs } as Run)
+const measured = (endMs: number) => measureTargets(exercise, { endMs } as Run)
 
 test('omits a target that cannot be measured yet', () => {
   expect(measured(4)).toEqual([
@@ -19,10 +25,10 @@ test('omits a target that cannot be measured yet', () => {
 })
 
 test('keeps the worst result of several runs for both upper and lower limits', () => {
-  const worst = [measured(4), measured(7), measured(5)].reduce(worseOf, [])
+  const worst = [measured(4), measured(7), measured(5)].reduce(pickWorseMeasurements, [])
   expect(worst.map(({ value }) => value)).toEqual([7, 93])
-  expect(worst.map(isReached)).toEqual([false, true])
-  expect(isBetter(measured(4)[1]!, measured(7)[1]!)).toBe(true)
+  expect(worst.map(isTargetReached)).toEqual([false, true])
+  expect(isBetterMeasurement(measured(4)[1]!, measured(7)[1]!)).toBe(true)
 })
 
 test('takes the best result only from submissions that solve the exercise', () => {
@@ -30,6 +36,8 @@ test('takes the best result only from submissions that solve the exercise', () =
     solved,
     measured: [{ title: 'wait', unit: 's', value, atMost: 2 }],
   })
-  expect(bestOf([answer(false, 0)], 'wait')).toBeNull()
-  expect(bestOf([answer(true, 1.6), answer(false, 0), answer(true, 1.9)], 'wait')?.value).toBe(1.6)
+  expect(findBestMeasurement([answer(false, 0)], 'wait')).toBeNull()
+  expect(
+    findBestMeasurement([answer(true, 1.6), answer(false, 0), answer(true, 1.9)], 'wait')?.value,
+  ).toBe(1.6)
 })

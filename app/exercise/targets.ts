@@ -3,7 +3,7 @@ import type { ExerciseVerdict, TargetMeasurement } from '../protocol/exercise.ts
 import type { Exercise, Run, Target } from '../sdk/orrery.d.ts'
 
 /** Measures a finished run. Targets that cannot be measured are omitted. */
-export function measuredIn({ targets = [] }: Exercise, run: Run): readonly TargetMeasurement[] {
+export function measureTargets({ targets = [] }: Exercise, run: Run): readonly TargetMeasurement[] {
   return targets.flatMap(({ measure, title, unit = '', ...limit }) => {
     const value = tryMeasure(measure, run)
     return value === null ? [] : [{ title, unit, value, ...limit }]
@@ -21,7 +21,7 @@ function tryMeasure(measure: Target['measure'], run: Run): number | null {
 }
 
 /** Returns the worse of two measurements for each target. */
-export function worseOf(
+export function pickWorseMeasurements(
   first: readonly TargetMeasurement[],
   second: readonly TargetMeasurement[],
 ): readonly TargetMeasurement[] {
@@ -31,7 +31,7 @@ export function worseOf(
       all.find((measurement) => measurement.title === title),
     )
     if (a === undefined || b === undefined) return (a ?? b)!
-    return isBetter(a, b) ? b : a
+    return isBetterMeasurement(a, b) ? b : a
   })
 }
 
@@ -39,7 +39,7 @@ export function worseOf(
  * Returns whether the first measurement is better: higher for an `atLeast` target, and lower
  * otherwise.
  */
-export function isBetter(first: TargetMeasurement, second: TargetMeasurement): boolean {
+export function isBetterMeasurement(first: TargetMeasurement, second: TargetMeasurement): boolean {
   return first.atLeast === undefined ? first.value < second.value : first.value > second.value
 }
 
@@ -48,7 +48,7 @@ export function isBetter(first: TargetMeasurement, second: TargetMeasurement): b
  * Failing submissions are ignored because, for example, code that serves no requests has no
  * latency.
  */
-export function bestOf(
+export function findBestMeasurement(
   answers: readonly Pick<ExerciseVerdict, 'solved' | 'measured'>[],
   title: string,
 ): TargetMeasurement | null {
@@ -57,13 +57,14 @@ export function bestOf(
       solved ? measured.filter((measurement) => measurement.title === title) : [],
     )
     .reduce<TargetMeasurement | null>(
-      (best, measurement) => (best === null || isBetter(measurement, best) ? measurement : best),
+      (best, measurement) =>
+        best === null || isBetterMeasurement(measurement, best) ? measurement : best,
       null,
     )
 }
 
 /** Returns whether a measurement is within its target's limits. */
-export function isReached({
+export function isTargetReached({
   value,
   atMost = Number.POSITIVE_INFINITY,
   atLeast = Number.NEGATIVE_INFINITY,

@@ -25,12 +25,12 @@ export interface PlannedTrial {
  * Returns whether an exercise predates trials. Such an exercise is still graded by one run and its
  * own check, because its solution may not have been tested on anything else.
  */
-export const isPlain = ({ trials, suspends, wrong }: Exercise): boolean =>
+export const isSingleRunExercise = ({ trials, suspends, wrong }: Exercise): boolean =>
   trials === undefined && suspends === undefined && wrong === undefined
 
 /** Returns the trials of an exercise in grading order. */
-export function trialsOf(spec: LabSpec, exercise: Exercise, ownSeeds?: number): PlannedTrial[] {
-  const defaultSeeds = isPlain(exercise) ? 1 : 5
+export function planTrials(spec: LabSpec, exercise: Exercise, ownSeeds?: number): PlannedTrial[] {
+  const defaultSeeds = isSingleRunExercise(exercise) ? 1 : 5
   return [{ seeds: ownSeeds }, ...(exercise.trials ?? [])].map((trial: Trial) => {
     const { scenario = exercise.scenario, faults = [], crashPoints = false } = trial
     return {

@@ -4,39 +4,39 @@
  * messages become flow events, and queue depths become counters. Times are in µs.
  */
 
-import { EventKind, type Lane } from '../trace/format.ts'
-import { Queues } from '../trace/indexes/in-flight.ts'
+import { EventKind, type TraceLane } from '../trace/format.ts'
+import { InFlightIndex } from '../trace/indexes/in-flight.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { describeEventDetail } from '../trace/text/describe-event.ts'
-import { toJson } from './json.ts'
-import { listed, type RunHead } from './otlp.ts'
-import { type Spans, spansOf } from './spans.ts'
-import { type Tracks, tracksOf } from './tracks.ts'
+import { stringifyLosslessJson } from './json.ts'
+import { type ExportedRunInfo, writeJsonArrayItems } from './otlp.ts'
+import { buildExportSpans, type ExportSpanIndex } from './spans.ts'
+import { assignSpansToTracks, type SpanTrackLayout } from './tracks.ts'
 
 /** A trace event. Its phase (`ph`) determines its other fields. */
 type TraceEvent = Readonly<Record<string, unknown>>
 
 interface ExportContext {
   readonly trace: TraceReader
-  readonly spans: Spans
-  readonly tracks: Tracks
+  readonly spans: ExportSpanIndex
+  readonly tracks: SpanTrackLayout
   /** Maps each lane to the process ID of its service. */
   readonly processes: ReadonlyMap<number, number>
 }
 
 /** Yields `{ displayTimeUnit, otherData, traceEvents: [ … ] }` in chunks. */
-export function* chromePieces(trace: TraceReader, run: RunHead): Generator<string> {
-  const spans = spansOf(trace)
+export function* writeChromeTrace(trace: TraceReader, run: ExportedRunInfo): Generator<string> {
+  const spans = buildExportSpans(trace)
   const context = {
     trace,
     spans,
-    tracks: tracksOf(spans.all),
+    tracks: assignSpansToTracks(spans.all),
     processes: assignProcessIds(trace.lanes),
   }
   const { lab, variant, scenario, seed, host, fingerprint } = run
   const otherData = { lab, variant, scenario, seed: String(seed), host, fingerprint }
-  yield `{"displayTimeUnit":"ms","otherData":${toJson(otherData)},"traceEvents":[`
-  yield* listed(generateEvents(context), toJson)
+  yield `{"displayTimeUnit":"ms","otherData":${stringifyLosslessJson(otherData)},"traceEvents":[`
+  yield* writeJsonArrayItems(generateEvents(context), stringifyLosslessJson)
   yield '\n]}\n'
 }
 
@@ -49,7 +49,7 @@ function* generateEvents(context: ExportContext): Generator<TraceEvent> {
 }
 
 /** A load and a service with the same name get separate processes. Lane 0 holds network events. */
-function assignProcessIds(lanes: readonly Lane[]): Map<number, number> {
+function assignProcessIds(lanes: readonly TraceLane[]): Map<number, number> {
   const numbers = new Map<string, number>()
   const processes = new Map<number, number>()
   for (const [lane, { kind, service }] of lanes.entries()) {
@@ -64,7 +64,7 @@ function assignProcessIds(lanes: readonly Lane[]): Map<number, number> {
  * Thread IDs are unique in the file. Each lane gets one first, followed by the additional tracks.
  */
 function getThreadId({ trace, tracks }: ExportContext, track: number): number {
-  const { lane, place } = tracks.all[track]!
+  const { lane, indexInLane: place } = tracks.all[track]!
   return place === 0 ? lane + 1 : trace.lanes.length + 1 + track
 }
 
@@ -85,7 +85,7 @@ function* generateMetadata(context: ExportContext): Generator<TraceEvent> {
     }
     yield createMetadataEvent('thread_name', pid, lane + 1, name || 'network')
   }
-  for (const [track, { lane, place }] of tracks.all.entries()) {
+  for (const [track, { lane, indexInLane: place }] of tracks.all.entries()) {
     if (place === 0) continue
     const name = `${trace.lane(lane).name} · ${place + 1}`
     yield createMetadataEvent(
@@ -150,7 +150,7 @@ function* generateInstants(context: ExportContext): Generator<TraceEvent> {
  * Yields a counter event whenever the queued or active work of an instance or the broker changes.
  */
 function* generateCounters({ trace, spans, processes }: ExportContext): Generator<TraceEvent> {
-  const queues = new Queues(trace, spans.handlers)
+  const queues = new InFlightIndex(trace, spans.handlers)
   queues.extend(trace.count)
   const last = new Map<string, string>()
   const broker = trace.lanes.findIndex(({ kind }) => kind === 'broker')

@@ -10,18 +10,18 @@
  */
 
 /** The value of a cell. Callers serialize other types as JSON. */
-export type Cell = string | number | boolean | bigint | null | undefined
+export type CsvCell = string | number | boolean | bigint | null | undefined
 
 const formula = /^'*[=+\-@\t\r]/
 const numeral = /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/
 const needsQuotes = /[",\r\n]/
 
 /** Formats one record, including its line ending. A record with a single null is an empty line. */
-export function csvRecord(cells: readonly Cell[]): string {
+export function formatCsvRecord(cells: readonly CsvCell[]): string {
   return `${cells.map(formatCell).join(',')}\r\n`
 }
 
-function formatCell(cell: Cell): string {
+function formatCell(cell: CsvCell): string {
   if (cell === null || cell === undefined) return ''
   if (typeof cell !== 'string') return String(cell)
   if (cell === '') return '""'
@@ -30,10 +30,10 @@ function formatCell(cell: Cell): string {
 }
 
 /** Yields the header and then each record. */
-export function* csvPieces(
+export function* writeCsvChunks(
   header: readonly string[],
-  records: Iterable<readonly Cell[]>,
+  records: Iterable<readonly CsvCell[]>,
 ): Generator<string> {
-  yield csvRecord(header)
-  for (const record of records) yield csvRecord(record)
+  yield formatCsvRecord(header)
+  for (const record of records) yield formatCsvRecord(record)
 }

@@ -9,9 +9,9 @@ declare class TextDecoder {
 /**
  * Decodes a file and removes its byte order mark. Returns null if the bytes are not valid Unicode.
  */
-export function textOfFile(bytes: Uint8Array): string | null {
+export function decodeTextFile(bytes: Uint8Array): string | null {
   try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
+    return new TextDecoder(detectTextEncoding(bytes), { fatal: true }).decode(bytes)
   } catch {
     return null
   }
@@ -21,7 +21,7 @@ export function textOfFile(bytes: Uint8Array): string | null {
  * Detects UTF-16 from a byte order mark or from a NUL byte in the first character. Defaults to
  * UTF-8.
  */
-export function encodingOf([first = 1, second = 1]: Uint8Array): string {
+export function detectTextEncoding([first = 1, second = 1]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le'
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be'
   return 'utf-8'
@@ -30,7 +30,7 @@ export function encodingOf([first = 1, second = 1]: Uint8Array): string {
 const excerptLength = 40
 
 /** Returns the first line that is not valid UTF-8, with an excerpt in `words`. */
-export function lostAt(bytes: Uint8Array): { line: number; words: string } {
+export function findInvalidUtf8Line(bytes: Uint8Array): { line: number; words: string } {
   const lines = new TextDecoder('utf-8', { fatal: false }).decode(bytes).split('\n')
   const lineIndex = lines.findIndex((line) => line.includes('\uFFFD'))
   const text = lines[lineIndex] ?? ''

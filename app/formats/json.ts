@@ -7,7 +7,7 @@
  * Works like JSON.stringify, but accepts bigints. Unsafe integers and non-finite numbers become
  * strings, as non-finite numbers do in PostgreSQL's `to_json`.
  */
-export function toJson(value: unknown, indent?: number): string {
+export function stringifyLosslessJson(value: unknown, indent?: number): string {
   return JSON.stringify(
     value,
     (_key, item: unknown) => {
@@ -31,7 +31,7 @@ const integer = /^-?\d+$/
 const encodedInteger = /^\0-?\d+$/
 
 /** Works like JSON.parse, but returns unsafe integers as bigints. */
-export function fromJson(text: string): unknown {
+export function parseLosslessJson(text: string): unknown {
   if (!manyDigits.test(text)) return JSON.parse(text)
   const safe = text.replace(stringOrNumber, (token) =>
     integer.test(token) && !Number.isSafeInteger(Number(token)) ? `"\\u0000${token}"` : token,

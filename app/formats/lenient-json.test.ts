@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { textOfFile } from './decode-text.ts'
-import { readLooseJson } from './lenient-json.ts'
+import { decodeTextFile } from './decode-text.ts'
+import { parseLenientJson } from './lenient-json.ts'
 
 const settings = { theme: 'dark', layout: { folded: ['Traffic', 'Data'], sizes: { a: -1.5e3 } } }
 
@@ -10,7 +10,7 @@ test.each([
   ['a comma too few', '{"a": 1\n "b": "x // y"}', { a: 1, b: 'x // y' }],
   ['comments', '// mine\n{"a": 1, /* not 2 */ "b": null} // end', { a: 1, b: null }],
 ])('parses JSON with %s without losing data', (_what, text, value) => {
-  expect(readLooseJson(text)).toEqual({ value, lost: [], isStrict: false })
+  expect(parseLenientJson(text)).toEqual({ value, lost: [], isStrict: false })
 })
 
 test.each([
@@ -24,7 +24,7 @@ test.each([
   ['comments without end', `{"a": 1, ${'/* '.repeat(200_000)}`, { a: 1 }, 1],
   ['brackets without end', '['.repeat(100_000), expect.any(Array), expect.any(Number)],
 ])('skips only the damaged part of %s', (_what, text, value, lost) => {
-  const read = readLooseJson(text)
+  const read = parseLenientJson(text)
   expect(read.value).toEqual(value)
   expect(read.lost.length).toEqual(lost)
 })
@@ -33,13 +33,13 @@ test('parses valid JSON exactly and recovers the entries before a truncation', (
   fc.assert(
     fc.property(fc.dictionary(fc.string(), fc.jsonValue(), { minKeys: 1 }), (value) => {
       const text = JSON.stringify(value)
-      expect(readLooseJson(text)).toEqual({ value: JSON.parse(text), lost: [], isStrict: true })
-      const loose = readLooseJson(`${text.slice(0, -1)},}`)
+      expect(parseLenientJson(text)).toEqual({ value: JSON.parse(text), lost: [], isStrict: true })
+      const loose = parseLenientJson(`${text.slice(0, -1)},}`)
       expect(loose).toEqual({ value: JSON.parse(text), lost: [], isStrict: false })
       const last = Object.keys(value).at(-1)!
       const { [last]: _, ...others } = value
       const cut = text.slice(0, JSON.stringify(others).length)
-      expect(readLooseJson(cut).value).toEqual(JSON.parse(JSON.stringify(others)))
+      expect(parseLenientJson(cut).value).toEqual(JSON.parse(JSON.stringify(others)))
     }),
     { numRuns: 200 },
   )
@@ -51,12 +51,12 @@ test('decodes UTF-8 and UTF-16 with or without a byte order mark and rejects oth
   const little = Buffer.from(text, 'utf16le')
   const big = Buffer.from(little).swap16()
   const mark = Buffer.from('\uFEFF', 'utf16le')
-  expect(textOfFile(utf8)).toBe(text)
-  expect(textOfFile(Buffer.concat([Buffer.from('\uFEFF'), utf8]))).toBe(text)
-  expect(textOfFile(little)).toBe(text)
-  expect(textOfFile(big)).toBe(text)
-  expect(textOfFile(Buffer.concat([mark, little]))).toBe(text)
-  expect(textOfFile(Buffer.concat([Buffer.from(mark).swap16(), big]))).toBe(text)
-  expect(textOfFile(new Uint8Array(0))).toBe('')
-  expect(textOfFile(Buffer.from('für', 'latin1'))).toBeNull()
+  expect(decodeTextFile(utf8)).toBe(text)
+  expect(decodeTextFile(Buffer.concat([Buffer.from('\uFEFF'), utf8]))).toBe(text)
+  expect(decodeTextFile(little)).toBe(text)
+  expect(decodeTextFile(big)).toBe(text)
+  expect(decodeTextFile(Buffer.concat([mark, little]))).toBe(text)
+  expect(decodeTextFile(Buffer.concat([Buffer.from(mark).swap16(), big]))).toBe(text)
+  expect(decodeTextFile(new Uint8Array(0))).toBe('')
+  expect(decodeTextFile(Buffer.from('für', 'latin1'))).toBeNull()
 })

@@ -1,7 +1,7 @@
 /** Parses hand-edited JSON and recovers as many entries as possible. */
 
 /** The parsed value, and excerpts of the parts that were skipped. */
-export interface LooseJson {
+export interface LenientJsonResult {
   /** Undefined if nothing could be parsed. */
   readonly value: unknown
   readonly lost: readonly string[]
@@ -20,7 +20,7 @@ const isOpenString = (token: string) => /^"/.test(token) && !/^"(?:[^"\\]|\\.)*"
 const maxDepth = 200
 
 /** Parses JSON that can contain comments, extra or missing commas, and damaged or missing parts. */
-export function readLooseJson(text: string): LooseJson {
+export function parseLenientJson(text: string): LenientJsonResult {
   try {
     return { value: JSON.parse(text), lost: [], isStrict: true }
   } catch {

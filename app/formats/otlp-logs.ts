@@ -6,32 +6,34 @@
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { describeEventDetail } from '../trace/text/describe-event.ts'
-import { spanId } from '../trace/traceparent.ts'
-import { toJson } from './json.ts'
+import { formatSpanId } from '../trace/traceparent.ts'
+import { stringifyLosslessJson } from './json.ts'
 import {
-  byLane,
-  keyValues,
-  listed,
-  type MarkedRun,
-  marked,
-  nanoseconds,
-  type RunHead,
-  resourceOf,
-  scope,
-  traceId,
+  buildOtlpResource,
+  type ExportedRunInfo,
+  formatOtlpTraceId,
+  groupByLane,
+  otlpInstrumentationScope,
+  type RunWithTraceIdPrefix,
+  toOtlpKeyValues,
+  toUnixNanoseconds,
+  withTraceIdPrefix,
+  writeJsonArrayItems,
 } from './otlp.ts'
-import { type Spans, spansOf } from './spans.ts'
+import { buildExportSpans, type ExportSpanIndex } from './spans.ts'
 
 /** Yields `{ resourceLogs: [ … ] }` in chunks, with one resource per lane. */
-export function* otlpLogsPieces(trace: TraceReader, head: RunHead): Generator<string> {
-  const run = marked(head, trace)
-  const spans = spansOf(trace)
+export function* writeOtlpLogs(trace: TraceReader, head: ExportedRunInfo): Generator<string> {
+  const run = withTraceIdPrefix(head, trace)
+  const spans = buildExportSpans(trace)
   yield '{"resourceLogs":['
   let separator = ''
-  for (const [lane, rows] of byLane(findLogRows(trace), (row) => trace.instance(row))) {
-    yield `${separator}\n{"resource":${toJson(resourceOf(trace.lane(lane), run))},`
-    yield `"scopeLogs":[{"scope":${toJson(scope)},"logRecords":[`
-    yield* listed(rows, (row) => toJson(buildLogRecord(trace, run, spans, row)))
+  for (const [lane, rows] of groupByLane(findLogRows(trace), (row) => trace.instance(row))) {
+    yield `${separator}\n{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
+    yield `"scopeLogs":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"logRecords":[`
+    yield* writeJsonArrayItems(rows, (row) =>
+      stringifyLosslessJson(buildLogRecord(trace, run, spans, row)),
+    )
     yield ']}]}'
     separator = ','
   }
@@ -60,7 +62,12 @@ const infoKinds = new Set<number>([
 ])
 const errorKinds = new Set<number>([EventKind.crash, EventKind.uncaught, EventKind.limit])
 
-function buildLogRecord(trace: TraceReader, run: MarkedRun, spans: Spans, row: number) {
+function buildLogRecord(
+  trace: TraceReader,
+  run: RunWithTraceIdPrefix,
+  spans: ExportSpanIndex,
+  row: number,
+) {
   const kind = trace.kind(row)
   const span = spans.byRow.get(spans.handlers.of(row))
   const [severityNumber, severityText] = errorKinds.has(kind)
@@ -69,16 +76,18 @@ function buildLogRecord(trace: TraceReader, run: MarkedRun, spans: Spans, row: n
       ? [9, 'INFO']
       : [13, 'WARN']
   return {
-    timeUnixNano: nanoseconds(trace.time(row)),
-    observedTimeUnixNano: nanoseconds(trace.time(row)),
+    timeUnixNano: toUnixNanoseconds(trace.time(row)),
+    observedTimeUnixNano: toUnixNanoseconds(trace.time(row)),
     severityNumber,
     severityText,
     body: { stringValue: describeEventDetail(trace, row, 10_000) || trace.kindName(row) },
-    attributes: keyValues({
+    attributes: toOtlpKeyValues({
       'orrery.row': row,
       'orrery.kind': trace.kindName(row),
       'code.line.number': trace.line(row) || undefined,
     }),
-    ...(span === undefined ? {} : { traceId: traceId(span, run), spanId: spanId(span.row) }),
+    ...(span === undefined
+      ? {}
+      : { traceId: formatOtlpTraceId(span, run), spanId: formatSpanId(span.row) }),
   }
 }

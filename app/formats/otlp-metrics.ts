@@ -5,9 +5,15 @@
  * step.
  */
 import type { MetricTotal, RunResult } from '../protocol/run.ts'
-import type { Lane, MetricSeries } from '../trace/format.ts'
-import { toJson } from './json.ts'
-import { keyValues, listed, nanoseconds, resourceOf, scope } from './otlp.ts'
+import type { MetricSeries, TraceLane } from '../trace/format.ts'
+import { stringifyLosslessJson } from './json.ts'
+import {
+  buildOtlpResource,
+  otlpInstrumentationScope,
+  toOtlpKeyValues,
+  toUnixNanoseconds,
+  writeJsonArrayItems,
+} from './otlp.ts'
 
 /** The OTLP code for delta aggregation temporality. */
 const deltaTemporality = 1
@@ -15,9 +21,9 @@ const deltaTemporality = 1
 type Point = MetricSeries['points'][number]
 
 /** Yields `{ resourceMetrics: [ … ] }` in chunks, with one resource per metric owner. */
-export function* otlpMetricsPieces(
+export function* writeOtlpMetrics(
   series: readonly MetricSeries[],
-  lanes: readonly Lane[],
+  lanes: readonly TraceLane[],
   run: RunResult,
 ): Generator<string> {
   const owners = new Map<string, MetricSeries[]>()
@@ -30,11 +36,11 @@ export function* otlpMetricsPieces(
   yield '{"resourceMetrics":['
   let separator = ''
   for (const [owner, ownerSeries] of owners) {
-    yield `${separator}\n{"resource":${toJson(resourceOf(findOwnerLane(owner, lanes), run))},`
-    yield `"scopeMetrics":[{"scope":${toJson(scope)},"metrics":[`
-    yield* listed(
+    yield `${separator}\n{"resource":${stringifyLosslessJson(buildOtlpResource(findOwnerLane(owner, lanes), run))},`
+    yield `"scopeMetrics":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"metrics":[`
+    yield* writeJsonArrayItems(
       ownerSeries.flatMap((metric) => buildMetrics(metric, run)),
-      toJson,
+      stringifyLosslessJson,
     )
     yield ']}]}'
     separator = ','
@@ -45,7 +51,7 @@ export function* otlpMetricsPieces(
 const getOwner = (name: string) => name.split('.')[0]!
 
 /** A metric can belong to an instance (`server#2.work`), a whole service, a load, or the broker. */
-function findOwnerLane(owner: string, lanes: readonly Lane[]): Lane {
+function findOwnerLane(owner: string, lanes: readonly TraceLane[]): TraceLane {
   const lane = lanes.find(({ name }) => name === owner)
   return lane ?? { name: '', service: owner, kind: 'service' }
 }
@@ -91,10 +97,12 @@ function buildSum(
 
 function buildNumberPoint({ atMs }: Point, stepMs: number, value: number, quantile?: number) {
   return {
-    startTimeUnixNano: nanoseconds((atMs - stepMs) * 1_000),
-    timeUnixNano: nanoseconds(atMs * 1_000),
+    startTimeUnixNano: toUnixNanoseconds((atMs - stepMs) * 1_000),
+    timeUnixNano: toUnixNanoseconds(atMs * 1_000),
     ...(Number.isSafeInteger(value) ? { asInt: String(value) } : { asDouble: value }),
-    ...(quantile === undefined ? {} : { attributes: keyValues({ quantile: String(quantile) }) }),
+    ...(quantile === undefined
+      ? {}
+      : { attributes: toOtlpKeyValues({ quantile: String(quantile) }) }),
   }
 }
 
@@ -128,8 +136,8 @@ function buildSummary(total: MetricTotal, { virtualMs }: RunResult) {
   return {
     dataPoints: [
       {
-        startTimeUnixNano: nanoseconds(0),
-        timeUnixNano: nanoseconds(virtualMs * 1_000),
+        startTimeUnixNano: toUnixNanoseconds(0),
+        timeUnixNano: toUnixNanoseconds(virtualMs * 1_000),
         count: String(count),
         sum: mean * count,
         quantileValues: count === 0 ? [] : quantileValues,

@@ -5,32 +5,32 @@
 
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { spanId } from '../trace/traceparent.ts'
-import { toJson } from './json.ts'
+import { formatSpanId } from '../trace/traceparent.ts'
+import { stringifyLosslessJson } from './json.ts'
 import {
-  type Attributes,
-  byLane,
-  keyValues,
-  listed,
-  type MarkedRun,
-  marked,
-  nanoseconds,
-  type RunHead,
-  resourceOf,
-  scope,
-  traceId,
+  buildOtlpResource,
+  type ExportedRunInfo,
+  formatOtlpTraceId,
+  groupByLane,
+  type OtlpAttributes,
+  otlpInstrumentationScope,
+  type RunWithTraceIdPrefix,
+  toOtlpKeyValues,
+  toUnixNanoseconds,
+  withTraceIdPrefix,
+  writeJsonArrayItems,
 } from './otlp.ts'
-import { type Span, type Spans, spansOf } from './spans.ts'
+import { buildExportSpans, type ExportSpan, type ExportSpanIndex } from './spans.ts'
 
 interface ExportContext {
   readonly trace: TraceReader
-  readonly run: MarkedRun
-  readonly spans: Spans
+  readonly run: RunWithTraceIdPrefix
+  readonly spans: ExportSpanIndex
   /** Maps the row of each span to the rows of its span events. */
   readonly events: ReadonlyMap<number, readonly number[]>
 }
 
-const kindCodes: Record<Span['role'], number> = {
+const kindCodes: Record<ExportSpan['role'], number> = {
   internal: 1,
   server: 2,
   client: 3,
@@ -39,34 +39,39 @@ const kindCodes: Record<Span['role'], number> = {
 }
 
 /** Yields `{ resourceSpans: [ … ] }` in chunks, with one resource per lane. */
-export function* otlpTracePieces(trace: TraceReader, run: RunHead): Generator<string> {
-  const spans = spansOf(trace)
-  const context = { trace, run: marked(run, trace), spans, events: groupEventRows(trace, spans) }
+export function* writeOtlpTrace(trace: TraceReader, run: ExportedRunInfo): Generator<string> {
+  const spans = buildExportSpans(trace)
+  const context = {
+    trace,
+    run: withTraceIdPrefix(run, trace),
+    spans,
+    events: groupEventRows(trace, spans),
+  }
   yield '{"resourceSpans":['
   let separator = ''
-  for (const [lane, laneSpans] of byLane(spans.all, (span) => span.lane)) {
-    yield `${separator}\n{"resource":${toJson(resourceOf(trace.lane(lane), run))},`
-    yield `"scopeSpans":[{"scope":${toJson(scope)},"spans":[`
-    yield* listed(laneSpans, (span) => toJson(buildSpan(context, span)))
+  for (const [lane, laneSpans] of groupByLane(spans.all, (span) => span.lane)) {
+    yield `${separator}\n{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
+    yield `"scopeSpans":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"spans":[`
+    yield* writeJsonArrayItems(laneSpans, (span) => stringifyLosslessJson(buildSpan(context, span)))
     yield ']}]}'
     separator = ','
   }
   yield '\n]}\n'
 }
 
-function buildSpan(context: ExportContext, span: Span) {
+function buildSpan(context: ExportContext, span: ExportSpan) {
   const { trace, run } = context
   const events = (context.events.get(span.row) ?? []).map((row) => buildSpanEvent(trace, row))
   const links = buildLinks(context, span)
   return {
-    traceId: traceId(span, run),
-    spanId: spanId(span.row),
-    ...(span.parent > 0 ? { parentSpanId: spanId(span.parent) } : {}),
+    traceId: formatOtlpTraceId(span, run),
+    spanId: formatSpanId(span.row),
+    ...(span.parent > 0 ? { parentSpanId: formatSpanId(span.parent) } : {}),
     name: span.name.replace(/\s+/g, ' ').trim() || trace.kindName(span.row),
     kind: kindCodes[span.role],
-    startTimeUnixNano: nanoseconds(span.startUs),
-    endTimeUnixNano: nanoseconds(span.endUs),
-    attributes: keyValues({
+    startTimeUnixNano: toUnixNanoseconds(span.startUs),
+    endTimeUnixNano: toUnixNanoseconds(span.endUs),
+    attributes: toOtlpKeyValues({
       'orrery.row': span.row,
       'orrery.kind': trace.kindName(span.row),
       'orrery.request': span.request,
@@ -80,7 +85,10 @@ function buildSpan(context: ExportContext, span: Span) {
 }
 
 /** Returns the attributes that the OpenTelemetry semantic conventions define for a span. */
-function buildSemanticAttributes(trace: TraceReader, { row, endRow, lane }: Span): Attributes {
+function buildSemanticAttributes(
+  trace: TraceReader,
+  { row, endRow, lane }: ExportSpan,
+): OtlpAttributes {
   const name = trace.name(row)
   switch (trace.kind(row)) {
     case EventKind.send:
@@ -111,11 +119,11 @@ function buildSemanticAttributes(trace: TraceReader, { row, endRow, lane }: Span
   }
 }
 
-function buildRpcAttributes(service: string, method: string): Attributes {
+function buildRpcAttributes(service: string, method: string): OtlpAttributes {
   return { 'rpc.system': 'orrery', 'rpc.service': service, 'rpc.method': method }
 }
 
-function buildMessagingAttributes(destination: string, operation: string): Attributes {
+function buildMessagingAttributes(destination: string, operation: string): OtlpAttributes {
   return {
     'messaging.system': 'orrery',
     'messaging.destination.name': destination,
@@ -124,11 +132,13 @@ function buildMessagingAttributes(destination: string, operation: string): Attri
 }
 
 /** Links a consumer to its producer, and background work to the request that it serves. */
-function buildLinks({ run, spans }: ExportContext, { role, parent, link }: Span) {
+function buildLinks({ run, spans }: ExportContext, { role, parent, link }: ExportSpan) {
   const rows = [role === 'consumer' ? parent : 0, link]
   return rows.flatMap((row) => {
     const other = spans.byRow.get(row)
-    return other === undefined ? [] : [{ traceId: traceId(other, run), spanId: spanId(row) }]
+    return other === undefined
+      ? []
+      : [{ traceId: formatOtlpTraceId(other, run), spanId: formatSpanId(row) }]
   })
 }
 
@@ -148,7 +158,7 @@ const failureKinds = new Set<number>([
 
 function groupEventRows(
   trace: TraceReader,
-  { all, byRow, handlers }: Spans,
+  { all, byRow, handlers }: ExportSpanIndex,
 ): Map<number, number[]> {
   const events = new Map<number, number[]>()
   const add = (owner: number, row: number) => {
@@ -175,10 +185,10 @@ function buildSpanEvent(trace: TraceReader, row: number) {
   const kind = trace.kind(row)
   const isFailure = failureKinds.has(kind) || kind === EventKind.uncaught
   return {
-    timeUnixNano: nanoseconds(trace.time(row)),
+    timeUnixNano: toUnixNanoseconds(trace.time(row)),
     // Trace viewers look for this standard OpenTelemetry event name.
     name: isFailure ? 'exception' : trace.kindName(row),
-    attributes: keyValues({
+    attributes: toOtlpKeyValues({
       'orrery.row': row,
       ...(isFailure
         ? buildExceptionAttributes(trace, row)
@@ -187,7 +197,7 @@ function buildSpanEvent(trace: TraceReader, row: number) {
   }
 }
 
-function buildExceptionAttributes(trace: TraceReader, row: number): Attributes {
+function buildExceptionAttributes(trace: TraceReader, row: number): OtlpAttributes {
   const { name, code, message } = (trace.payload(row) ?? {}) as Record<string, unknown>
   return {
     'exception.type': String(name ?? code ?? 'Error'),
@@ -197,7 +207,12 @@ function buildExceptionAttributes(trace: TraceReader, row: number): Attributes {
 
 function formatEventText(trace: TraceReader, row: number): string | undefined {
   const payload = trace.payload(row)
-  const text = typeof payload === 'string' ? payload : payload === undefined ? '' : toJson(payload)
+  const text =
+    typeof payload === 'string'
+      ? payload
+      : payload === undefined
+        ? ''
+        : stringifyLosslessJson(payload)
   const description = trace.kind(row) === EventKind.state ? `${trace.name(row)} = ${text}` : text
   return description === '' ? undefined : description
 }

@@ -6,43 +6,43 @@
 
 import type { RunResult } from '../protocol/run.ts'
 import { runEpochMs } from '../protocol/run-epoch.ts'
-import type { Lane } from '../trace/format.ts'
+import type { TraceLane } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { spanId } from '../trace/traceparent.ts'
-import type { Span } from './spans.ts'
+import { formatSpanId } from '../trace/traceparent.ts'
+import type { ExportSpan } from './spans.ts'
 
 /** The fields that identify a run in an exported file. */
-export type RunHead = Pick<
+export type ExportedRunInfo = Pick<
   RunResult,
   'lab' | 'variant' | 'scenario' | 'seed' | 'host' | 'knobs' | 'fingerprint'
 >
 
-export type Value = string | number | boolean
+export type OtlpAttributeValue = string | number | boolean
 
 /** Attributes by name. Undefined values are omitted. */
-export type Attributes = Readonly<Record<string, Value | undefined>>
+export type OtlpAttributes = Readonly<Record<string, OtlpAttributeValue | undefined>>
 
 /** Converts attributes to an OTLP `KeyValue` list. */
-export function keyValues(attributes: Attributes) {
+export function toOtlpKeyValues(attributes: OtlpAttributes) {
   return Object.entries(attributes).flatMap(([key, value]) =>
-    value === undefined ? [] : [{ key, value: anyValue(value) }],
+    value === undefined ? [] : [{ key, value: toOtlpAnyValue(value) }],
   )
 }
 
 /** Converts a value to an OTLP `AnyValue`. */
-export function anyValue(value: Value) {
+export function toOtlpAnyValue(value: OtlpAttributeValue) {
   if (typeof value === 'string') return { stringValue: value }
   if (typeof value === 'boolean') return { boolValue: value }
   return Number.isSafeInteger(value) ? { intValue: String(value) } : { doubleValue: value }
 }
 
 /** Returns Unix time in nanoseconds as a string, because it exceeds the safe integer range. */
-export function nanoseconds(timeUs: number): string {
+export function toUnixNanoseconds(timeUs: number): string {
   return String((BigInt(runEpochMs) * 1_000n + BigInt(Math.round(timeUs))) * 1_000n)
 }
 
 /** A run with the prefix (`mark`) of its trace IDs. */
-export interface MarkedRun extends RunHead {
+export interface RunWithTraceIdPrefix extends ExportedRunInfo {
   readonly mark: string
 }
 
@@ -50,7 +50,7 @@ export interface MarkedRun extends RunHead {
  * Derives the trace ID prefix from the fingerprint. A run on real threads has no fingerprint, so
  * its timestamps are hashed instead.
  */
-export function marked(run: RunHead, trace: TraceReader): MarkedRun {
+export function withTraceIdPrefix(run: ExportedRunInfo, trace: TraceReader): RunWithTraceIdPrefix {
   const toPrefix = (text: string) => text.slice(0, 16).padStart(16, '0')
   if (run.fingerprint !== '') return { ...run, mark: toPrefix(run.fingerprint) }
   let mark = 0xcbf29ce484222325n
@@ -63,15 +63,18 @@ export function marked(run: RunHead, trace: TraceReader): MarkedRun {
 const maxHashedRows = 1_000
 
 /** Returns the trace ID of a span: the run's prefix followed by the ID of the root span. */
-export function traceId({ root }: Pick<Span, 'root'>, { mark }: MarkedRun): string {
-  return `${mark}${spanId(root)}`
+export function formatOtlpTraceId(
+  { root }: Pick<ExportSpan, 'root'>,
+  { mark }: RunWithTraceIdPrefix,
+): string {
+  return `${mark}${formatSpanId(root)}`
 }
 
 /** Returns the OTLP resource for an instance, a load, or the broker in a run. */
-export function resourceOf({ service, name, kind }: Lane, run: RunHead) {
+export function buildOtlpResource({ service, name, kind }: TraceLane, run: ExportedRunInfo) {
   const knobs = Object.entries(run.knobs).map(([id, value]) => [`orrery.knob.${id}`, value])
   return {
-    attributes: keyValues({
+    attributes: toOtlpKeyValues({
       'service.name': service || 'orrery',
       'service.instance.id': name || undefined,
       'orrery.lane.kind': name === '' ? undefined : kind,
@@ -87,10 +90,10 @@ export function resourceOf({ service, name, kind }: Lane, run: RunHead) {
 }
 
 /** The instrumentation scope of all three exports. */
-export const scope = { name: 'orrery' } as const
+export const otlpInstrumentationScope = { name: 'orrery' } as const
 
 /** Groups items by lane, in order of first appearance. */
-export function byLane<Item>(
+export function groupByLane<Item>(
   items: Iterable<Item>,
   laneOf: (item: Item) => number,
 ): Map<number, Item[]> {
@@ -105,7 +108,7 @@ export function byLane<Item>(
 }
 
 /** Yields the items of a JSON array, one per line, separated by commas. */
-export function* listed<Item>(
+export function* writeJsonArrayItems<Item>(
   items: Iterable<Item>,
   write: (item: Item) => string,
 ): Generator<string> {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { meantCode } from './pasted-code.ts'
+import { cleanPastedCode } from './pasted-code.ts'
 
 test.each([
   ['```ts\nlog(1)\nlog(2)\n```', 'log(1)\nlog(2)'],
@@ -11,5 +11,5 @@ test.each([
   ["log('👩\u200D🚀 für “Köln”')\n", "log('👩\u200D🚀 für “Köln”')\n"],
   ['  a\n\n', '  a\n\n'],
 ])('cleans up the pasted code %j', (copied, expected) => {
-  expect(meantCode(copied)).toBe(expected)
+  expect(cleanPastedCode(copied)).toBe(expected)
 })

@@ -4,7 +4,7 @@
  */
 
 /** Matches a Markdown line that opens or closes a code block. */
-export const fenceLine = /^[ \t]*(?:`{3,}|~{3,})[ \t]*[\w+-]*[ \t]*\r?$/
+export const markdownFencePattern = /^[ \t]*(?:`{3,}|~{3,})[ \t]*[\w+-]*[ \t]*\r?$/
 
 /**
  * Zero-width characters that are safe to remove. Joiners are excluded, because scripts and emoji
@@ -15,22 +15,25 @@ const zeroWidth = /[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g
 const noBreakSpace = /[\u00A0\u202F]/g
 
 /** Formats a character as its code point, such as `U+200B`. */
-export const numberOf = (character: string): string =>
+export const formatCodePoint = (character: string): string =>
   `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`
 
 /**
  * Returns the code point of the first zero-width character or no-break space, or null if there is
  * none.
  */
-export function unseenIn(text: string): string | null {
+export function findInvisibleCharacter(text: string): string | null {
   const index = text.search(new RegExp(`${zeroWidth.source}|${noBreakSpace.source}`))
-  return index < 0 ? null : numberOf(text.charAt(index))
+  return index < 0 ? null : formatCodePoint(text.charAt(index))
 }
 
 /** Removes a surrounding Markdown fence and invisible characters. */
-export function meantCode(copied: string): string {
+export function cleanPastedCode(copied: string): string {
   const text = copied.replace(zeroWidth, '').replace(noBreakSpace, ' ')
   const lines = text.trim().split(/\r?\n/)
-  const isFenced = lines.length > 2 && fenceLine.test(lines[0]!) && fenceLine.test(lines.at(-1)!)
+  const isFenced =
+    lines.length > 2 &&
+    markdownFencePattern.test(lines[0]!) &&
+    markdownFencePattern.test(lines.at(-1)!)
   return isFenced ? lines.slice(1, -1).join('\n') : text
 }

@@ -1,10 +1,10 @@
 /** Exports a run's trace, metric series, metric totals, and tables as CSV. */
 import type { MetricTotal } from '../protocol/run.ts'
 import type { MetricSeries } from '../trace/format.ts'
-import type { TableAt } from '../trace/indexes/table-history.ts'
+import type { TableSnapshot } from '../trace/indexes/table-history.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { type Cell, csvPieces } from './csv.ts'
-import { toJson } from './json.ts'
+import { type CsvCell, writeCsvChunks } from './csv.ts'
+import { stringifyLosslessJson } from './json.ts'
 
 export interface CsvFile {
   readonly name: string
@@ -12,12 +12,12 @@ export interface CsvFile {
 }
 
 /** Writes every row of the trace, with payloads as JSON. */
-export function traceCsv(trace: TraceReader): Iterable<string> {
+export function writeTraceCsv(trace: TraceReader): Iterable<string> {
   const header = ['row', 'at_ms', 'kind', 'instance', 'peer', 'name', 'parent', 'request', 'line']
-  return csvPieces([...header, 'value', 'payload'], traceRecords(trace))
+  return writeCsvChunks([...header, 'value', 'payload'], traceRecords(trace))
 }
 
-function* traceRecords(trace: TraceReader): Generator<Cell[]> {
+function* traceRecords(trace: TraceReader): Generator<CsvCell[]> {
   for (let row = 1; row <= trace.count; row++) {
     const payload = trace.payload(row)
     yield [
@@ -31,7 +31,7 @@ function* traceRecords(trace: TraceReader): Generator<Cell[]> {
       trace.request(row) || null,
       trace.line(row) || null,
       trace.value(row),
-      payload === undefined ? null : toJson(payload),
+      payload === undefined ? null : stringifyLosslessJson(payload),
     ]
   }
 }
@@ -40,12 +40,12 @@ function* traceRecords(trace: TraceReader): Generator<Cell[]> {
  * Writes one record per metric and time step. {@link MetricSeries} defines `value` for each kind.
  * Percentiles of `latency` metrics are in milliseconds.
  */
-export function seriesCsv(series: readonly MetricSeries[]): Iterable<string> {
+export function writeMetricSeriesCsv(series: readonly MetricSeries[]): Iterable<string> {
   const header = ['metric', 'kind', 'from_ms', 'until_ms', 'value', 'p50', 'p95', 'p99', 'max']
-  return csvPieces(header, seriesRecords(series))
+  return writeCsvChunks(header, seriesRecords(series))
 }
 
-function* seriesRecords(series: readonly MetricSeries[]): Generator<Cell[]> {
+function* seriesRecords(series: readonly MetricSeries[]): Generator<CsvCell[]> {
   for (const { name, kind, stepMs, points } of series) {
     for (const { atMs, value, p50, p95, p99, max } of points) {
       yield [name, kind, atMs - stepMs, atMs, value, p50, p95, p99, max]
@@ -54,27 +54,29 @@ function* seriesRecords(series: readonly MetricSeries[]): Generator<Cell[]> {
 }
 
 /** Writes one record per metric, with its totals for the whole run. */
-export function totalsCsv(metrics: Readonly<Record<string, MetricTotal>>): Iterable<string> {
+export function writeMetricTotalsCsv(
+  metrics: Readonly<Record<string, MetricTotal>>,
+): Iterable<string> {
   const header = ['metric', 'count', 'per_second', 'mean', 'p50', 'p95', 'p99', 'p999', 'max']
-  const records = Object.entries(metrics).map(([name, total]): Cell[] => {
+  const records = Object.entries(metrics).map(([name, total]): CsvCell[] => {
     const { count, rate, mean, p50, p95, p99, p999, max, value } = total
     return [name, count, rate, mean, p50, p95, p99, p999, max, value]
   })
-  return csvPieces([...header, 'last'], records)
+  return writeCsvChunks([...header, 'last'], records)
 }
 
 /** Writes a snapshot of a table, with cells in PostgreSQL's text format. */
-export function tableCsv(table: Pick<TableAt, 'columns' | 'slots'>): Iterable<string> {
-  return csvPieces(
+export function writeTableCsv(table: Pick<TableSnapshot, 'columns' | 'slots'>): Iterable<string> {
+  return writeCsvChunks(
     table.columns,
     table.slots.filter((cells) => cells !== null),
   )
 }
 
 /** Returns one CSV file per table, named after the service and the table. */
-export function tableFiles(tables: readonly TableAt[]): CsvFile[] {
+export function createTableCsvFiles(tables: readonly TableSnapshot[]): CsvFile[] {
   return tables.map((table) => ({
     name: `${table.service}.${table.table}.csv`,
-    pieces: tableCsv(table),
+    pieces: writeTableCsv(table),
   }))
 }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { drawn } from '../../tests/fixtures/trace.ts'
+import { parseTestTrace } from '../../tests/fixtures/trace.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { spansOf } from './spans.ts'
+import { buildExportSpans } from './spans.ts'
 
 /** Formats one line per span, indented below its parent. */
 function formatSpans(trace: TraceReader): string {
   const depth = new Map<number, number>([[0, -1]])
-  const lines = spansOf(trace).all.map((span) => {
+  const lines = buildExportSpans(trace).all.map((span) => {
     depth.set(span.row, depth.get(span.parent)! + 1)
     const { role, name, startUs, endUs, failure } = span
     const lane = trace.lane(span.lane).name
@@ -17,7 +17,7 @@ function formatSpans(trace: TraceReader): string {
 }
 
 test('builds the spans of a call that queries, publishes, and replies', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop · broker broker
     1000  shop   send     →order placeOrder #1
     1400  order  receive  →shop  placeOrder <1 #1
@@ -47,7 +47,7 @@ test('builds the spans of a call that queries, publishes, and replies', () => {
 })
 
 test('records failure messages and ends open spans at a crash or at the end of the trace', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop
     1000  shop   send     →order a #1
     1400  order  receive  →shop a <1 #1
@@ -76,7 +76,7 @@ test('records failure messages and ends open spans at a crash or at the end of t
 })
 
 test('gives a timer its own span and links its work to the request', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop · broker broker
     1000  shop   arrive   →order place #1
     1000  order  timer    <1
@@ -97,6 +97,6 @@ test('gives a timer its own span and links its work to the request', () => {
       producer order created 2500–2700
     "
   `)
-  const publish = spansOf(trace).byRow.get(8)!
+  const publish = buildExportSpans(trace).byRow.get(8)!
   expect(publish).toMatchObject({ root: 4, link: 1, parent: 4 })
 })

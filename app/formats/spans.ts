@@ -6,13 +6,13 @@
  *   client          ├─ query ──── rows ┤
  */
 
-import { EventKind, endsLife } from '../trace/format.ts'
-import { Handlers } from '../trace/indexes/handlers.ts'
+import { EventKind, terminatesInstance } from '../trace/format.ts'
+import { HandlerIndex } from '../trace/indexes/handlers.ts'
 import { findRequestRow } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 
 /** A span. Times are in virtual microseconds. */
-export interface Span {
+export interface ExportSpan {
   /** The row that starts the span, which also identifies it. */
   readonly row: number
   /** The row that ends the span, or 0 if there is none. */
@@ -35,13 +35,13 @@ export interface Span {
   failure: string
 }
 
-export interface Spans {
+export interface ExportSpanIndex {
   /** The spans in start order. */
-  readonly all: readonly Span[]
+  readonly all: readonly ExportSpan[]
   /** The spans by start row. */
-  readonly byRow: ReadonlyMap<number, Span>
+  readonly byRow: ReadonlyMap<number, ExportSpan>
   /** A handler index that covers the whole trace. */
-  readonly handlers: Handlers
+  readonly handlers: HandlerIndex
 }
 
 const endKinds = new Set<number>([
@@ -63,7 +63,7 @@ const failureKinds = new Set<number>([
   EventKind.reject,
   EventKind.refuse,
 ])
-const roles: Partial<Record<number, Span['role']>> = {
+const roles: Partial<Record<number, ExportSpan['role']>> = {
   [EventKind.arrive]: 'server',
   [EventKind.receive]: 'server',
   [EventKind.deliver]: 'consumer',
@@ -81,16 +81,16 @@ const roles: Partial<Record<number, Span['role']>> = {
  * ends. The span of a timer or of resumed stored work has no end event, so it lasts until the last
  * row that its code produces.
  */
-export function spansOf(trace: TraceReader): Spans {
-  const handlers = new Handlers(trace)
+export function buildExportSpans(trace: TraceReader): ExportSpanIndex {
+  const handlers = new HandlerIndex(trace)
   handlers.extend(trace.count)
-  const all: Span[] = []
-  const byRow = new Map<number, Span>()
-  const open = new Map<number, Span>()
+  const all: ExportSpan[] = []
+  const byRow = new Map<number, ExportSpan>()
+  const open = new Map<number, ExportSpan>()
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
     if (endKinds.has(kind)) endSpan(trace, open, findStartRow(trace, handlers, row), row)
-    else if (endsLife(kind)) endCrashedSpans(trace, open, row)
+    else if (terminatesInstance(kind)) endCrashedSpans(trace, open, row)
     extendSpan(trace, handlers, byRow, row)
     const span = startSpan(trace, handlers, byRow, row)
     if (span === null) continue
@@ -108,10 +108,10 @@ const hasNoEndEvent = (kind: number) => kind === EventKind.fire || kind === Even
 
 function startSpan(
   trace: TraceReader,
-  handlers: Handlers,
-  byRow: ReadonlyMap<number, Span>,
+  handlers: HandlerIndex,
+  byRow: ReadonlyMap<number, ExportSpan>,
   row: number,
-): Span | null {
+): ExportSpan | null {
   const kind = trace.kind(row)
   const role = roles[kind]
   if (role === undefined) return null
@@ -145,7 +145,7 @@ function getSpanName(trace: TraceReader, row: number): string {
  * Returns the parent span of an arrival: the send or publish, or the handler that set the timer or
  * stored the work.
  */
-function findCausingSpan(trace: TraceReader, handlers: Handlers, row: number): number {
+function findCausingSpan(trace: TraceReader, handlers: HandlerIndex, row: number): number {
   let current = trace.parent(row)
   if (trace.kind(row) === EventKind.fire) return trace.request(row) === 0 ? 0 : handlers.of(current)
   if (trace.kind(row) === EventKind.rejoin) return handlers.of(trace.value(row))
@@ -158,7 +158,7 @@ function findCausingSpan(trace: TraceReader, handlers: Handlers, row: number): n
 }
 
 /** Returns the start row of the span that `row` ends, or 0 if it is unknown. */
-function findStartRow(trace: TraceReader, handlers: Handlers, row: number): number {
+function findStartRow(trace: TraceReader, handlers: HandlerIndex, row: number): number {
   const parent = trace.parent(row)
   switch (trace.kind(row)) {
     case EventKind.reply:
@@ -195,7 +195,12 @@ function findStartAncestor(trace: TraceReader, row: number): number {
   return 0
 }
 
-function endSpan(trace: TraceReader, open: Map<number, Span>, startRow: number, row: number): void {
+function endSpan(
+  trace: TraceReader,
+  open: Map<number, ExportSpan>,
+  startRow: number,
+  row: number,
+): void {
   const span = open.get(startRow)
   if (span === undefined) return
   open.delete(startRow)
@@ -207,8 +212,8 @@ function endSpan(trace: TraceReader, open: Map<number, Span>, startRow: number, 
 /** Extends a span that has no end event to include this row. */
 function extendSpan(
   trace: TraceReader,
-  handlers: Handlers,
-  byRow: ReadonlyMap<number, Span>,
+  handlers: HandlerIndex,
+  byRow: ReadonlyMap<number, ExportSpan>,
   row: number,
 ): void {
   const handler = handlers.of(row)
@@ -219,7 +224,7 @@ function extendSpan(
   span.endUs = trace.time(row)
 }
 
-function endCrashedSpans(trace: TraceReader, open: Map<number, Span>, row: number): void {
+function endCrashedSpans(trace: TraceReader, open: Map<number, ExportSpan>, row: number): void {
   for (const [startRow, span] of open) {
     if (span.lane !== trace.instance(row)) continue
     open.delete(startRow)

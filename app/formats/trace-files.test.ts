@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { drawn } from '../../tests/fixtures/trace.ts'
+import { parseTestTrace } from '../../tests/fixtures/trace.ts'
 import type { RunResult } from '../protocol/run.ts'
-import { type TraceFormat, tracePieces } from './trace-files.ts'
+import { type TraceExportFormat, writeTraceExport } from './trace-files.ts'
 
-const trace = drawn(`
+const trace = parseTestTrace(`
   load shop
   1000  shop    send     →order#2 a #1 {"id":3}
   1400  order#2 receive  →shop a <1 #1
@@ -32,8 +32,8 @@ const result: RunResult = {
   idleFaults: [],
   remarks: [],
 }
-const exportAndParse = (format: TraceFormat) =>
-  JSON.parse([...tracePieces(format, { trace, result, series: [] })].join(''))
+const exportAndParse = (format: TraceExportFormat) =>
+  JSON.parse([...writeTraceExport(format, { trace, result, series: [] })].join(''))
 
 test('exports the run and every row as JSON objects', () => {
   const { rows, ...head } = exportAndParse('json')
@@ -122,9 +122,9 @@ test('exports OTLP resources, IDs, parents, times, and failures', () => {
 
 test('gives different OTLP IDs to two runs that have no fingerprint', () => {
   const getTraceId = (start: number) => {
-    const measured = drawn(`\n  load shop\n  ${start}  shop send →order#1 a #1 {"id":3}\n`)
+    const measured = parseTestTrace(`\n  load shop\n  ${start}  shop send →order#1 a #1 {"id":3}\n`)
     const run = { trace: measured, result: { ...result, fingerprint: '' }, series: [] }
-    const [id] = /"traceId":"[0-9a-f]{32}"/.exec([...tracePieces('otlp', run)].join(''))!
+    const [id] = /"traceId":"[0-9a-f]{32}"/.exec([...writeTraceExport('otlp', run)].join(''))!
     return id
   }
   expect(getTraceId(1_000)).toBe(getTraceId(1_000))

@@ -2,34 +2,41 @@
 import type { RunResult } from '../protocol/run.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { chromePieces } from './chrome.ts'
-import { otlpLogsPieces } from './otlp-logs.ts'
-import { otlpMetricsPieces } from './otlp-metrics.ts'
-import { otlpTracePieces } from './otlp-trace.ts'
-import { traceCsv } from './run-csv.ts'
-import { jsonPieces } from './trace-json.ts'
+import { writeChromeTrace } from './chrome.ts'
+import { writeOtlpLogs } from './otlp-logs.ts'
+import { writeOtlpMetrics } from './otlp-metrics.ts'
+import { writeOtlpTrace } from './otlp-trace.ts'
+import { writeTraceCsv } from './run-csv.ts'
+import { writeTraceJson } from './trace-json.ts'
 
 /** `otlp` contains only spans, because OTLP uses separate requests for metrics and logs. */
-export const traceFormats = ['otlp', 'otlp-metrics', 'otlp-logs', 'chrome', 'json', 'csv'] as const
-export type TraceFormat = (typeof traceFormats)[number]
+export const traceExportFormats = [
+  'otlp',
+  'otlp-metrics',
+  'otlp-logs',
+  'chrome',
+  'json',
+  'csv',
+] as const
+export type TraceExportFormat = (typeof traceExportFormats)[number]
 
 /** The data of a finished run that can be exported. */
-export interface Recorded {
+export interface ExportableRun {
   readonly trace: TraceReader
   readonly result: RunResult
   readonly series: readonly MetricSeries[]
 }
 
-const writers: Readonly<Record<TraceFormat, (run: Recorded) => Iterable<string>>> = {
-  otlp: ({ trace, result }) => otlpTracePieces(trace, result),
-  'otlp-metrics': ({ trace, result, series }) => otlpMetricsPieces(series, trace.lanes, result),
-  'otlp-logs': ({ trace, result }) => otlpLogsPieces(trace, result),
-  chrome: ({ trace, result }) => chromePieces(trace, result),
-  json: ({ trace, result }) => jsonPieces(trace, result),
-  csv: ({ trace }) => traceCsv(trace),
+const writers: Readonly<Record<TraceExportFormat, (run: ExportableRun) => Iterable<string>>> = {
+  otlp: ({ trace, result }) => writeOtlpTrace(trace, result),
+  'otlp-metrics': ({ trace, result, series }) => writeOtlpMetrics(series, trace.lanes, result),
+  'otlp-logs': ({ trace, result }) => writeOtlpLogs(trace, result),
+  chrome: ({ trace, result }) => writeChromeTrace(trace, result),
+  json: ({ trace, result }) => writeTraceJson(trace, result),
+  csv: ({ trace }) => writeTraceCsv(trace),
 }
 
 /** Returns the file contents in chunks, so that a long trace is never held in one string. */
-export function tracePieces(format: TraceFormat, run: Recorded): Iterable<string> {
+export function writeTraceExport(format: TraceExportFormat, run: ExportableRun): Iterable<string> {
   return writers[format](run)
 }

@@ -1,14 +1,16 @@
 /** Exports a trace in Orrery's own JSON format: the run's fields and a `rows` array of objects. */
 import type { RunResult } from '../protocol/run.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { toJson } from './json.ts'
-import { listed } from './otlp.ts'
+import { stringifyLosslessJson } from './json.ts'
+import { writeJsonArrayItems } from './otlp.ts'
 
 /** Yields the file in chunks, so that a long trace is never held in one string. */
-export function* jsonPieces(trace: TraceReader, result: RunResult): Generator<string> {
+export function* writeTraceJson(trace: TraceReader, result: RunResult): Generator<string> {
   const { tables: _tables, metrics: _metrics, ...head } = result
-  yield `${toJson(head).slice(0, -1)},"rows":[`
-  yield* listed(rowNumbers(trace), (row) => toJson(buildRowObject(trace, row)))
+  yield `${stringifyLosslessJson(head).slice(0, -1)},"rows":[`
+  yield* writeJsonArrayItems(rowNumbers(trace), (row) =>
+    stringifyLosslessJson(buildRowObject(trace, row)),
+  )
   yield '\n]}\n'
 }
 

@@ -5,17 +5,17 @@
  *   order      placeOrder ├──────── insert ├──┤ ──────┤
  *   order · 2      placeOrder ├───────────────┤
  */
-import type { Span } from './spans.ts'
+import type { ExportSpan } from './spans.ts'
 
-export interface Track {
+export interface SpanTrack {
   readonly lane: number
   /** The zero-based index among the lane's tracks. */
-  readonly place: number
+  readonly indexInLane: number
 }
 
 /** The tracks of a trace and the assignment of spans to them. */
-export interface Tracks {
-  readonly all: readonly Track[]
+export interface SpanTrackLayout {
+  readonly all: readonly SpanTrack[]
   /** Maps the row of a span to an index in {@link all}. */
   readonly bySpan: ReadonlyMap<number, number>
 }
@@ -23,8 +23,8 @@ export interface Tracks {
 /** The open spans on one track, outermost first. */
 interface Stack {
   readonly index: number
-  readonly place: number
-  readonly open: Span[]
+  readonly indexInLane: number
+  readonly open: ExportSpan[]
 }
 
 /** The stacks of a lane. Busy stacks are ordered by end time, and free stacks by index. */
@@ -38,8 +38,8 @@ interface LaneStacks {
  * Assigns spans, which must be in start order, to tracks. A span shares its parent's track if it
  * fits.
  */
-export function tracksOf(spans: readonly Span[]): Tracks {
-  const all: Track[] = []
+export function assignSpansToTracks(spans: readonly ExportSpan[]): SpanTrackLayout {
+  const all: SpanTrack[] = []
   const bySpan = new Map<number, number>()
   const lanes = new Map<number, LaneStacks>()
   const stacks: Stack[] = []
@@ -59,14 +59,14 @@ function addLane(lanes: Map<number, LaneStacks>, lane: number): LaneStacks {
   const stacks = {
     count: 0,
     busy: new Heap<Stack>(({ open }) => open[0]!.endUs),
-    free: new Heap<Stack>(({ place }) => place),
+    free: new Heap<Stack>(({ indexInLane: place }) => place),
   }
   lanes.set(lane, stacks)
   return stacks
 }
 
 /** Returns whether the innermost open span is the parent of `span` and ends no earlier. */
-function fitsWithin({ open }: Stack, span: Span): boolean {
+function fitsWithin({ open }: Stack, span: ExportSpan): boolean {
   // The outermost span stays, because only `acquireStack` may empty a stack.
   while (open.length > 1 && open.at(-1)!.endUs <= span.startUs) open.pop()
   const top = open.at(-1)
@@ -77,7 +77,7 @@ function fitsWithin({ open }: Stack, span: Span): boolean {
 function acquireStack(
   lane: LaneStacks,
   nowUs: number,
-  all: Track[],
+  all: SpanTrack[],
   stacks: Stack[],
   laneNumber: number,
 ): Stack {
@@ -89,8 +89,8 @@ function acquireStack(
   }
   const free = lane.free.pop()
   if (free !== undefined) return free
-  const stack = { index: all.length, place: lane.count++, open: [] }
-  all.push({ lane: laneNumber, place: stack.place })
+  const stack = { index: all.length, indexInLane: lane.count++, open: [] }
+  all.push({ lane: laneNumber, indexInLane: stack.indexInLane })
   stacks.push(stack)
   return stack
 }

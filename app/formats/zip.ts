@@ -1,6 +1,6 @@
 /** Writes uncompressed ZIP archives. */
 
-export interface Packed {
+export interface ZipEntry {
   readonly name: string
   readonly bytes: Uint8Array
 }
@@ -14,7 +14,7 @@ const utf8Names = 0x0800
 const date = 0x0021
 
 /** Returns the archive in chunks. The format is limited to 65,535 files and 4 GB. */
-export function zipped(files: readonly Packed[]): Uint8Array<ArrayBuffer>[] {
+export function createZipArchive(files: readonly ZipEntry[]): Uint8Array<ArrayBuffer>[] {
   const chunks: Uint8Array<ArrayBuffer>[] = []
   const central: Uint8Array<ArrayBuffer>[] = []
   let offset = 0

@@ -3,16 +3,16 @@
  */
 
 import { normalizeText } from './normalize-text.ts'
-import { type Parsed, parsed } from './parse-result.ts'
+import { createParseResult, type ParseResult } from './parse-result.ts'
 
 /** The question and answer are Markdown. */
-export interface Card {
+export interface AuthoredFlashcard {
   readonly question: string
   readonly answer: string
 }
 
 /** Returns the cards, or every error in the file. */
-export function parseCards(text: string): Parsed<readonly Card[]> {
+export function parseCards(text: string): ParseResult<readonly AuthoredFlashcard[]> {
   const problems: string[] = []
   const [before, ...sections] = normalizeText(text).split(/^##[ \t\u00A0]+/m)
   if (before!.replace(/^# .*$/m, '').trim() !== '') {
@@ -32,5 +32,5 @@ export function parseCards(text: string): Parsed<readonly Card[]> {
     seen.add(question)
   }
   if (cards.length === 0) problems.push('the file has no "## question" heading. Add at least one.')
-  return parsed(cards, problems)
+  return createParseResult(cards, problems)
 }

@@ -2,15 +2,15 @@ import { expect, test } from 'vitest'
 import { parseCards } from './cards.ts'
 import { parseGlossary } from './glossary.ts'
 import {
-  differingFiles,
-  folderProblems,
-  oneForEach,
-  servicesOf,
-  variantsOf,
-  versionsOf,
+  expandSharedServiceFiles,
+  listServiceVersions,
+  listVariantNames,
+  listVariantOverrides,
+  resolveVariantFiles,
+  validateLabFolder,
 } from './lab-files.ts'
-import { chaptersOf, readingOrder } from './reading-order.ts'
-import { formatList, nearest, suggestAlternatives } from './suggestions.ts'
+import { groupLabsByChapter, sortLabsInReadingOrder } from './reading-order.ts'
+import { findClosestName, formatList, suggestAlternatives } from './suggestions.ts'
 
 const files = {
   'note.md': '',
@@ -25,56 +25,58 @@ const files = {
 }
 
 test('lists the pattern variant first and gives each variant a complete set of files', () => {
-  expect(variantsOf(files)).toEqual(['pattern', 'naive', 'publish-first'])
-  expect(servicesOf(files, 'pattern')).toEqual({ 'order.ts': 'O', 'shipping.ts': 'S' })
-  expect(servicesOf(files, 'naive')).toEqual({ 'order.ts': 'naive O', 'shipping.ts': 'S' })
-  expect(servicesOf(files, 'naive', { 'order.ts': 'mine' })!['order.ts']).toBe('mine')
-  expect(servicesOf(files, 'services')).toBeNull()
-  expect(servicesOf(files, 'none')).toBeNull()
-  expect(differingFiles(files, 'naive')).toEqual(['order.ts'])
-  expect(differingFiles(files, 'pattern')).toEqual([])
+  expect(listVariantNames(files)).toEqual(['pattern', 'naive', 'publish-first'])
+  expect(resolveVariantFiles(files, 'pattern')).toEqual({ 'order.ts': 'O', 'shipping.ts': 'S' })
+  expect(resolveVariantFiles(files, 'naive')).toEqual({ 'order.ts': 'naive O', 'shipping.ts': 'S' })
+  expect(resolveVariantFiles(files, 'naive', { 'order.ts': 'mine' })!['order.ts']).toBe('mine')
+  expect(resolveVariantFiles(files, 'services')).toBeNull()
+  expect(resolveVariantFiles(files, 'none')).toBeNull()
+  expect(listVariantOverrides(files, 'naive')).toEqual(['order.ts'])
+  expect(listVariantOverrides(files, 'pattern')).toEqual([])
 })
 
 test('uses a file that is named after several services for each of them', () => {
-  expect(oneForEach({ 'services/cart,coupon.ts': 'C', 'services/order.ts': 'O' })).toEqual({
+  expect(
+    expandSharedServiceFiles({ 'services/cart,coupon.ts': 'C', 'services/order.ts': 'O' }),
+  ).toEqual({
     'services/cart.ts': 'C',
     'services/coupon.ts': 'C',
     'services/order.ts': 'O',
   })
   // An invalid file keeps its name so that it can be reported.
   const invalidFiles = { 'a,b.txt': '', 'Cart,coupon.ts': '' }
-  expect(oneForEach(invalidFiles)).toEqual(invalidFiles)
+  expect(expandSharedServiceFiles(invalidFiles)).toEqual(invalidFiles)
 })
 
 test('accepts versioned files for one or several services', () => {
-  const versioned = oneForEach({ ...files, 'services/order,shipping@v2.ts': '2' })
-  expect(Object.keys(servicesOf(versioned, 'naive')!)).toEqual([
+  const versioned = expandSharedServiceFiles({ ...files, 'services/order,shipping@v2.ts': '2' })
+  expect(Object.keys(resolveVariantFiles(versioned, 'naive')!)).toEqual([
     'order.ts',
     'order@v2.ts',
     'shipping.ts',
     'shipping@v2.ts',
   ])
-  expect(versionsOf(['order', 'order@v3', 'order@v2', 'orders@v9'], 'order')).toEqual([
+  expect(listServiceVersions(['order', 'order@v3', 'order@v2', 'orders@v9'], 'order')).toEqual([
     'v1',
     'v2',
     'v3',
   ])
-  expect(folderProblems(versioned)).toEqual([])
-  expect(folderProblems({ ...files, 'services/mail@v2.ts': '' })).toEqual([
+  expect(validateLabFolder(versioned)).toEqual([])
+  expect(validateLabFolder({ ...files, 'services/mail@v2.ts': '' })).toEqual([
     'services/mail@v2.ts is a version of mail.ts, which is missing.',
   ])
 })
 
 test('reports missing and unexpected files', () => {
-  expect(folderProblems(files)).toEqual([])
+  expect(validateLabFolder(files)).toEqual([])
   const { 'cards.md': _cards, ...rest } = files
-  expect(folderProblems({ ...rest, 'naive/mail.ts': '', 'notes.txt': '' })).toEqual([
+  expect(validateLabFolder({ ...rest, 'naive/mail.ts': '', 'notes.txt': '' })).toEqual([
     'cards.md is missing.',
     'naive/mail.ts does not match any service. The services/ folder contains order.ts and shipping.ts.',
     'notes.txt is not a valid lab file. In addition to services/ and variant folders, a lab contains only note.md, lab.ts, ' +
       'checks.ts, exercises.ts and cards.md. File names must use lowercase letters, digits, and dashes.',
   ])
-  expect(folderProblems({})).toContain(
+  expect(validateLabFolder({})).toContain(
     'the services/ folder must contain at least one service file.',
   )
 })
@@ -112,7 +114,7 @@ test('parses glossary terms and definitions', () => {
 const lab = (id: string, chapter: string, ...after: string[]) => ({ id, chapter, after })
 
 test('orders labs by prerequisites, then by chapter and ID', () => {
-  const ordered = readingOrder([
+  const ordered = sortLabsInReadingOrder([
     lab('retry', 'Reliability'),
     lab('outbox', 'Workflows and transactions', 'queue'),
     lab('queue', 'Messaging and streams', 'retry'),
@@ -120,7 +122,7 @@ test('orders labs by prerequisites, then by chapter and ID', () => {
   ])
   if (!ordered.ok) throw new Error(ordered.problems.join('\n'))
   expect(ordered.value.map((item) => item.id)).toEqual(['balancer', 'retry', 'queue', 'outbox'])
-  expect(chaptersOf(ordered.value).map((item) => [item.title, item.labs])).toEqual([
+  expect(groupLabsByChapter(ordered.value).map((item) => [item.title, item.labs])).toEqual([
     ['Traffic', ['balancer']],
     ['Messaging and streams', ['queue']],
     ['Workflows and transactions', ['outbox']],
@@ -130,12 +132,12 @@ test('orders labs by prerequisites, then by chapter and ID', () => {
 
 test('reports cycles and unknown names in the reading order', () => {
   expect(
-    readingOrder([lab('a', 'Data', 'c'), lab('b', 'Data', 'a'), lab('c', 'Data', 'b')]),
+    sortLabsInReadingOrder([lab('a', 'Data', 'c'), lab('b', 'Data', 'a'), lab('c', 'Data', 'b')]),
   ).toEqual({
     ok: false,
     problems: ['The prerequisites of these labs form a cycle: a → c → b → a.'],
   })
-  expect(readingOrder([lab('outbox', 'Dato', 'outbix')])).toMatchObject({
+  expect(sortLabsInReadingOrder([lab('outbox', 'Dato', 'outbix')])).toMatchObject({
     ok: false,
     problems: [
       expect.stringMatching(/^outbox: unknown chapter "Dato": .* Did you mean Data\?$/),
@@ -145,9 +147,11 @@ test('reports cycles and unknown names in the reading order', () => {
 })
 
 test('suggests a similar name but not an unrelated one', () => {
-  expect(nearest('naiev', ['pattern', 'naive'])).toBe('naive')
-  expect(nearest('outbox', ['load-balancer', 'transactional-outbox'])).toBe('transactional-outbox')
-  expect(nearest('zzzz', ['pattern', 'naive'])).toBeUndefined()
+  expect(findClosestName('naiev', ['pattern', 'naive'])).toBe('naive')
+  expect(findClosestName('outbox', ['load-balancer', 'transactional-outbox'])).toBe(
+    'transactional-outbox',
+  )
+  expect(findClosestName('zzzz', ['pattern', 'naive'])).toBeUndefined()
   expect(formatList(['a', 'b', 'c'])).toBe('a, b and c')
   expect(suggestAlternatives('x', [])).toBe('there are none.')
 })
@@ -155,5 +159,5 @@ test('suggests a similar name but not an unrelated one', () => {
 test('starts a chapter with the lab that the most labs depend on', () => {
   const labs = [lab('acid', 'Data'), lab('indexing', 'Data'), lab('olap', 'Big data', 'indexing')]
   const value = [{ id: 'indexing' }, { id: 'acid' }, { id: 'olap' }]
-  expect(readingOrder(labs)).toMatchObject({ value })
+  expect(sortLabsInReadingOrder(labs)).toMatchObject({ value })
 })

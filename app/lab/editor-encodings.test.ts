@@ -2,7 +2,12 @@
 import { expect, test } from 'vitest'
 import { parseCards } from './cards.ts'
 import { parseGlossary } from './glossary.ts'
-import { describeUnusedEdits, folderProblems, oneForEach, servicesOf } from './lab-files.ts'
+import {
+  describeUnusedEdits,
+  expandSharedServiceFiles,
+  resolveVariantFiles,
+  validateLabFolder,
+} from './lab-files.ts'
 import { parseNote } from './parse-note.ts'
 
 const note = `---
@@ -50,19 +55,22 @@ test.each([
 
 test('a lesson named note.MD produces one error that says how to fix it', () => {
   const names = ['note.MD', 'cards.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'services/a.ts']
-  expect(folderProblems(Object.fromEntries(names.map((name) => [name, ''])))).toEqual([
+  expect(validateLabFolder(Object.fromEntries(names.map((name) => [name, ''])))).toEqual([
     'note.MD is not read because file names are case-sensitive. Rename it to note.md.',
   ])
 })
 
 test("a service's own file overrides a shared one in any order", () => {
   const files = { 'services/a.ts': 'own', 'services/b,a.ts': 'shared' }
-  expect(oneForEach(files)).toEqual({ 'services/a.ts': 'own', 'services/b.ts': 'shared' })
+  expect(expandSharedServiceFiles(files)).toEqual({
+    'services/a.ts': 'own',
+    'services/b.ts': 'shared',
+  })
 })
 
 test('edited files can name several services, and unknown names are reported', () => {
   const files = { 'services/a.ts': 'old', 'services/b.ts': 'old' }
-  expect(servicesOf(files, 'pattern', { 'a,b.ts': 'new' })).toEqual({
+  expect(resolveVariantFiles(files, 'pattern', { 'a,b.ts': 'new' })).toEqual({
     'a.ts': 'new',
     'b.ts': 'new',
   })

@@ -7,19 +7,19 @@
  */
 
 import { normalizeText } from './normalize-text.ts'
-import { type Parsed, parsed } from './parse-result.ts'
+import { createParseResult, type ParseResult } from './parse-result.ts'
 
-export type Item = string | ReadonlyMap<string, string>
-export type FrontMatter = ReadonlyMap<string, string | readonly Item[]>
+export type FrontMatterItem = string | ReadonlyMap<string, string>
+export type FrontMatter = ReadonlyMap<string, string | readonly FrontMatterItem[]>
 
 /** The front matter, the body, and the one-based line on which the body starts. */
-export interface Headed {
+export interface FrontMatterDocument {
   readonly head: FrontMatter
   readonly body: string
   readonly bodyLine: number
 }
 
-export function parseFrontMatter(text: string): Parsed<Headed> {
+export function parseFrontMatter(text: string): ParseResult<FrontMatterDocument> {
   const lines = normalizeText(text).split('\n')
   const start = lines.findIndex((line) => line.trim() !== '')
   if (start < 0) {
@@ -38,17 +38,20 @@ export function parseFrontMatter(text: string): Parsed<Headed> {
   const reader = new FrontMatterParser()
   for (let i = start + 1; i < end; i++) reader.line(lines[i]!, i + 1)
   const body = lines.slice(end + 1).join('\n')
-  return parsed({ head: reader.head, body, bodyLine: end + 2 }, reader.problems)
+  return createParseResult({ head: reader.head, body, bodyLine: end + 2 }, reader.problems)
 }
 
 const isDelimiter = (line: string): boolean => line.trimEnd() === '---'
-const fail = (problem: string): Parsed<Headed> => ({ ok: false, problems: [problem] })
+const fail = (problem: string): ParseResult<FrontMatterDocument> => ({
+  ok: false,
+  problems: [problem],
+})
 
 class FrontMatterParser {
-  readonly head = new Map<string, string | Item[]>()
+  readonly head = new Map<string, string | FrontMatterItem[]>()
   readonly problems: string[] = []
   /** The list that `- item` lines are appended to. */
-  #list: Item[] | null = null
+  #list: FrontMatterItem[] | null = null
   /** The item that indented `name: value` lines are added to. */
   #item: Map<string, string> | null = null
   /** Appends a continuation line to the item's last string. */
@@ -98,7 +101,7 @@ class FrontMatterParser {
     }
   }
 
-  #addText(list: Item[], text: string): void {
+  #addText(list: FrontMatterItem[], text: string): void {
     const at = list.push(unquote(text)) - 1
     this.#appendLine = (line) => {
       list[at] += ` ${line}`
@@ -120,7 +123,7 @@ class FrontMatterParser {
       )
   }
 
-  #parseInlineList(text: string, lineNumber: number): Item[] {
+  #parseInlineList(text: string, lineNumber: number): FrontMatterItem[] {
     if (!text.endsWith(']')) {
       this.problems.push(`line ${lineNumber}: the list is not closed with ].`)
       return []

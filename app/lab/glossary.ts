@@ -3,16 +3,16 @@
  * definition.
  */
 import { parseCards } from './cards.ts'
-import type { Parsed } from './parse-result.ts'
+import type { ParseResult } from './parse-result.ts'
 
 /** A term and its definition in Markdown. */
-export interface Term {
+export interface GlossaryTerm {
   readonly term: string
   readonly meaning: string
 }
 
 /** Returns the terms, or every error in the file. */
-export function parseGlossary(text: string): Parsed<readonly Term[]> {
+export function parseGlossary(text: string): ParseResult<readonly GlossaryTerm[]> {
   const cards = parseCards(text)
   if (!cards.ok) {
     return {

@@ -1,14 +1,20 @@
 /** Resolves the files in a lab folder into variants. Paths are relative and use `/`. */
-import { firstVersion } from '../trace/target-names.ts'
+import { initialServiceVersion } from '../trace/target-names.ts'
 import { formatList } from './suggestions.ts'
 
 /** File contents by path within the lab folder, such as `services/order.ts`. */
-export type Files = Readonly<Record<string, string>>
+export type LabFileMap = Readonly<Record<string, string>>
 
 /** The variant that implements the pattern. Other variants are named after their folders. */
 export const patternVariant = 'pattern'
 /** The files that every lab has in addition to its services and variants. */
-export const labParts = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'cards.md'] as const
+export const requiredLabFiles = [
+  'note.md',
+  'lab.ts',
+  'checks.ts',
+  'exercises.ts',
+  'cards.md',
+] as const
 
 const getTopFolder = (path: string) => (path.includes('/') ? path.slice(0, path.indexOf('/')) : '')
 const stripTopFolder = (path: string) => path.slice(path.indexOf('/') + 1)
@@ -20,7 +26,7 @@ const isService = (path: string) =>
  * Expands a shared file name, so that `cart,coupon@v2.ts` becomes `cart@v2.ts` and `coupon@v2.ts`.
  * The path can start with one folder. Any other path is returned unchanged.
  */
-export function expandFileName(path: string): readonly string[] {
+export function expandSharedFileName(path: string): readonly string[] {
   const [, folder = '', names = '', version = ''] =
     /^([a-z0-9-]+\/)?([a-z0-9-]+(?:,[a-z0-9-]+)+)(@[a-z0-9-]+)?\.ts$/.exec(path) ?? []
   return names === '' ? [path] : names.split(',').map((name) => `${folder}${name}${version}.ts`)
@@ -30,9 +36,12 @@ export function expandFileName(path: string): readonly string[] {
  * Returns one entry per service, so that `services/cart,coupon.ts` supplies the code of both. A
  * service's own file takes precedence over a shared one.
  */
-export function oneForEach(files: Files): Files {
+export function expandSharedServiceFiles(files: LabFileMap): LabFileMap {
   const entries = Object.entries(files).flatMap(([path, text]) =>
-    expandFileName(path).map((name) => [name, Object.hasOwn(files, name) ? files[name]! : text]),
+    expandSharedFileName(path).map((name) => [
+      name,
+      Object.hasOwn(files, name) ? files[name]! : text,
+    ]),
   )
   return Object.fromEntries(entries)
 }
@@ -41,20 +50,23 @@ export function oneForEach(files: Files): Files {
  * Lists a service's versions, given program names such as `shop` and `shop@v2`. The initial version
  * is first.
  */
-export function versionsOf(programs: readonly string[], service: string): readonly string[] {
+export function listServiceVersions(
+  programs: readonly string[],
+  service: string,
+): readonly string[] {
   const others = programs.filter((name) => name.startsWith(`${service}@`))
-  return [firstVersion, ...others.map((name) => name.slice(service.length + 1)).sort()]
+  return [initialServiceVersion, ...others.map((name) => name.slice(service.length + 1)).sort()]
 }
 
 /** Lists `pattern` first and the other variants alphabetically. */
-export function variantsOf(files: Files): readonly string[] {
+export function listVariantNames(files: LabFileMap): readonly string[] {
   const folders = new Set(Object.keys(files).filter(isService).map(getTopFolder))
   folders.delete('services')
   return [patternVariant, ...[...folders].sort()]
 }
 
 /** Returns the service files in one folder, sorted by name. */
-function folder(files: Files, name: string): Record<string, string> {
+function folder(files: LabFileMap, name: string): Record<string, string> {
   const entries = Object.entries(files).filter(
     ([path]) => isService(path) && getTopFolder(path) === name,
   )
@@ -66,24 +78,28 @@ function folder(files: Files, name: string): Record<string, string> {
  * Returns all service files of a variant. The variant's files override the pattern's, and edited
  * files override both. Returns null for an unknown variant.
  */
-export function servicesOf(files: Files, variant: string, edited: Files = {}): Files | null {
-  if (!variantsOf(files).includes(variant)) return null
+export function resolveVariantFiles(
+  files: LabFileMap,
+  variant: string,
+  edited: LabFileMap = {},
+): LabFileMap | null {
+  if (!listVariantNames(files).includes(variant)) return null
   const overrides = variant === patternVariant ? {} : folder(files, variant)
-  return { ...folder(files, 'services'), ...overrides, ...oneForEach(edited) }
+  return { ...folder(files, 'services'), ...overrides, ...expandSharedServiceFiles(edited) }
 }
 
 /** Lists the files in which a variant differs from the pattern. */
-export function differingFiles(files: Files, variant: string): readonly string[] {
+export function listVariantOverrides(files: LabFileMap, variant: string): readonly string[] {
   const pattern = folder(files, 'services')
-  return Object.entries(servicesOf(files, variant) ?? {})
+  return Object.entries(resolveVariantFiles(files, variant) ?? {})
     .filter(([name, text]) => pattern[name] !== text)
     .map(([name]) => name)
 }
 
 /** Explains each edited file that matches no service and therefore never runs. */
-export function describeUnusedEdits(files: Files, edited: Files): readonly string[] {
+export function describeUnusedEdits(files: LabFileMap, edited: LabFileMap): readonly string[] {
   const services = Object.keys(folder(files, 'services'))
-  return Object.keys(oneForEach(edited))
+  return Object.keys(expandSharedServiceFiles(edited))
     .filter((name) => !services.includes(name))
     .map(
       (name) =>
@@ -93,22 +109,23 @@ export function describeUnusedEdits(files: Files, edited: Files): readonly strin
 }
 
 /** The path that differs from a missing part only in case, such as `note.MD`. */
-function findMiscased(files: Files, part: string): string | undefined {
+function findMiscased(files: LabFileMap, part: string): string | undefined {
   return part in files ? undefined : Object.keys(files).find((path) => path.toLowerCase() === part)
 }
 
 /** Explains that one of {@link requiredLabFiles} is missing. */
-export function describeMissingPart(files: Files, part: string): string {
+export function describeMissingLabFile(files: LabFileMap, part: string): string {
   const miscased = findMiscased(files, part)
   if (miscased === undefined) return `${part} is missing.`
   return `${miscased} is not read because file names are case-sensitive. Rename it to ${part}.`
 }
 
 /** Lists the errors in a lab's folder structure. It does not parse the files. */
-export function folderProblems(files: Files): readonly string[] {
+export function validateLabFolder(files: LabFileMap): readonly string[] {
   const problems: string[] = []
   const services = folder(files, 'services')
-  for (const part of labParts) if (!(part in files)) problems.push(describeMissingPart(files, part))
+  for (const part of requiredLabFiles)
+    if (!(part in files)) problems.push(describeMissingLabFile(files, part))
   if (Object.keys(services).length === 0)
     problems.push('the services/ folder must contain at least one service file.')
   for (const [path, text] of Object.entries(files)) {
@@ -122,10 +139,12 @@ export function folderProblems(files: Files): readonly string[] {
         const names = formatList(Object.keys(services))
         problems.push(`${path} does not match any service. The services/ folder contains ${names}.`)
       }
-    } else if (!labParts.some((part) => path === part || path === findMiscased(files, part))) {
+    } else if (
+      !requiredLabFiles.some((part) => path === part || path === findMiscased(files, part))
+    ) {
       problems.push(
         `${path} is not a valid lab file. In addition to services/ and variant folders, a lab contains only ` +
-          `${formatList(labParts)}. File names must use lowercase letters, digits, and dashes.`,
+          `${formatList(requiredLabFiles)}. File names must use lowercase letters, digits, and dashes.`,
       )
     }
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseFrontMatter } from './front-matter.ts'
-import { codeFootnotes, parseNote } from './parse-note.ts'
+import { findCodeFootnotes, parseNote } from './parse-note.ts'
 
 const note = `---
 title: Circuit breaker
@@ -119,5 +119,5 @@ test('rejects unsupported front matter syntax', () => {
 })
 
 test('finds code footnotes only in comments', () => {
-  expect(codeFootnotes('const a = b[3] // [2] why\n// [1] and\n  list[4]')).toEqual([1, 2])
+  expect(findCodeFootnotes('const a = b[3] // [2] why\n// [1] and\n  list[4]')).toEqual([1, 2])
 })

@@ -1,37 +1,37 @@
 /**
  * Parses a lab's lesson into its front matter, live blocks, footnote references, and word count.
  */
-import { type FrontMatter, type Item, parseFrontMatter } from './front-matter.ts'
-import { type Parsed, parsed } from './parse-result.ts'
+import { type FrontMatter, type FrontMatterItem, parseFrontMatter } from './front-matter.ts'
+import { createParseResult, type ParseResult } from './parse-result.ts'
 import { suggestAlternatives } from './suggestions.ts'
 
-export interface Source {
+export interface CourseSource {
   readonly course: string
   readonly section: string
 }
 
 /** A pane that is embedded in the lesson, such as `{run scenario="outage" show="latency"}`. */
-export interface Block {
+export interface LiveBlockDirective {
   readonly name: 'run' | 'topology' | 'sequence' | 'table'
   readonly settings: ReadonlyMap<string, string>
   /** The one-based line in the lesson file. */
   readonly line: number
 }
 
-export interface Note {
+export interface ParsedNote {
   readonly title: string
   readonly summary: string
   readonly chapter: string
   /** The IDs of the prerequisite labs. */
   readonly after: readonly string[]
-  readonly sources: readonly Source[]
+  readonly sources: readonly CourseSource[]
   readonly models: readonly string[]
   readonly doesNotModel: readonly string[]
   /** The SQL queries that compute the lesson's live numbers, by name. */
   readonly figures: Readonly<Record<string, string>>
   /** The lesson without its front matter. */
   readonly markdown: string
-  readonly blocks: readonly Block[]
+  readonly blocks: readonly LiveBlockDirective[]
   /** The distinct footnote numbers in the prose, in ascending order. */
   readonly footnotes: readonly number[]
   /** The number of words of prose, excluding code and live blocks. */
@@ -49,7 +49,7 @@ const keys = [
   'figures',
 ]
 /** The settings that each block accepts. */
-const blockSettings: Record<Block['name'], readonly string[]> = {
+const blockSettings: Record<LiveBlockDirective['name'], readonly string[]> = {
   run: ['scenario', 'variant', 'show', 'seed', 'knobs'],
   topology: ['scenario', 'variant', 'at'],
   sequence: ['scenario', 'variant', 'from', 'to', 'seed'],
@@ -57,7 +57,7 @@ const blockSettings: Record<Block['name'], readonly string[]> = {
 }
 
 /** Parses `note.md` and returns the lesson, or every error in the file. */
-export function parseNote(text: string): Parsed<Note> {
+export function parseNote(text: string): ParseResult<ParsedNote> {
   const document = parseFrontMatter(text)
   if (!document.ok) return document
   const { head, body, bodyLine } = document.value
@@ -68,7 +68,7 @@ export function parseNote(text: string): Parsed<Note> {
   }
   const blocks = readBlocks(body, bodyLine, problems)
   const prose = extractProse(body)
-  const note: Note = {
+  const note: ParsedNote = {
     title: readString(head, 'title', problems),
     summary: readString(head, 'summary', problems),
     chapter: readString(head, 'chapter', problems),
@@ -82,11 +82,11 @@ export function parseNote(text: string): Parsed<Note> {
     footnotes: findNumbers(prose, /\[(\d+)\](?![(:\d])/g),
     words: prose.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length,
   }
-  return parsed(note, problems)
+  return createParseResult(note, problems)
 }
 
 /** Returns the distinct numbers of `// [1]` markers in source comments, in ascending order. */
-export function codeFootnotes(source: string): readonly number[] {
+export function findCodeFootnotes(source: string): readonly number[] {
   return findNumbers(source, /\/\/.*?\[(\d+)\]/g)
 }
 
@@ -103,7 +103,7 @@ function readString(head: FrontMatter, key: string, problems: string[]): string 
   return ''
 }
 
-function readItems(head: FrontMatter, key: string): readonly Item[] {
+function readItems(head: FrontMatter, key: string): readonly FrontMatterItem[] {
   const value = head.get(key) ?? []
   return typeof value === 'string' ? [value] : value
 }
@@ -118,7 +118,7 @@ function readStrings(head: FrontMatter, key: string, problems: string[]): readon
   })
 }
 
-function readSources(head: FrontMatter, problems: string[]): readonly Source[] {
+function readSources(head: FrontMatter, problems: string[]): readonly CourseSource[] {
   return readItems(head, 'sources').map((item) => {
     const course = typeof item === 'string' ? '' : (item.get('course') ?? '')
     const section = typeof item === 'string' ? '' : (item.get('section') ?? '')
@@ -147,7 +147,7 @@ function readFigures(head: FrontMatter, problems: string[]): Readonly<Record<str
 }
 
 /** Yields the lines outside fenced code blocks, with their zero-based indexes. */
-export function* textLines(body: string): Generator<[line: string, index: number]> {
+export function* iterateProseLines(body: string): Generator<[line: string, index: number]> {
   let fence = ''
   for (const [index, line] of body.split('\n').entries()) {
     const mark = /^\s*(```+|~~~+)/.exec(line)?.[1] ?? ''
@@ -159,16 +159,20 @@ export function* textLines(body: string): Generator<[line: string, index: number
 
 function extractProse(body: string): string {
   const lines: string[] = []
-  for (const [line] of textLines(body)) {
+  for (const [line] of iterateProseLines(body)) {
     if (!line.trim().startsWith('{')) lines.push(line.replace(/`[^`]*`/g, 'code'))
   }
   return lines.join('\n')
 }
 
-function readBlocks(body: string, bodyLine: number, problems: string[]): readonly Block[] {
-  const blocks: Block[] = []
+function readBlocks(
+  body: string,
+  bodyLine: number,
+  problems: string[],
+): readonly LiveBlockDirective[] {
+  const blocks: LiveBlockDirective[] = []
   const names = Object.keys(blockSettings)
-  for (const [line, index] of textLines(body)) {
+  for (const [line, index] of iterateProseLines(body)) {
     const match = /^\{(\w[\w-]*)(.*)\}$/.exec(line.trim())
     if (match === null) continue
     const [, name, rest] = match as unknown as [string, string, string]
@@ -177,7 +181,7 @@ function readBlocks(body: string, bodyLine: number, problems: string[]): readonl
       problems.push(`${location}: unknown block "${name}": ${suggestAlternatives(name, names)}`)
       continue
     }
-    const block = name as Block['name']
+    const block = name as LiveBlockDirective['name']
     const settings = new Map<string, string>()
     const pattern = /\s+([\w-]+)=(?:"([^"]*)"|([^\s"]+))/g
     for (const [, key, quoted, plain] of rest.matchAll(pattern))

@@ -1,10 +1,10 @@
 /** Orders labs so that prerequisites come first. */
 
-import { type Parsed, parsed } from './parse-result.ts'
+import { createParseResult, type ParseResult } from './parse-result.ts'
 import { suggestAlternatives } from './suggestions.ts'
 
 /** The chapters, in reading order. */
-export const chapters = [
+export const chapterTitles = [
   'Measuring a system',
   'Scaling and styles',
   'Traffic',
@@ -17,14 +17,14 @@ export const chapters = [
   'Capstone',
 ] as const
 
-export interface Placed {
+export interface OrderableLab {
   readonly id: string
   readonly chapter: string
   readonly after: readonly string[]
 }
 
 /** A chapter and the IDs of its labs, in reading order. */
-export interface Chapter {
+export interface CatalogueChapter {
   readonly title: string
   readonly labs: readonly string[]
 }
@@ -33,13 +33,15 @@ export interface Chapter {
  * Sorts labs topologically by prerequisite. Ties are broken by chapter, then by the number of
  * dependent labs (highest first), and then by ID. Unknown IDs and cycles are reported as problems.
  */
-export function readingOrder<T extends Placed>(labs: readonly T[]): Parsed<readonly T[]> {
+export function sortLabsInReadingOrder<T extends OrderableLab>(
+  labs: readonly T[],
+): ParseResult<readonly T[]> {
   const problems: string[] = []
   const ids = labs.map((lab) => lab.id)
   for (const { id, chapter, after } of labs) {
-    if (!(chapters as readonly string[]).includes(chapter)) {
+    if (!(chapterTitles as readonly string[]).includes(chapter)) {
       problems.push(
-        `${id}: unknown chapter "${chapter}": ${suggestAlternatives(chapter, chapters)}`,
+        `${id}: unknown chapter "${chapter}": ${suggestAlternatives(chapter, chapterTitles)}`,
       )
     }
     for (const other of after) {
@@ -70,12 +72,12 @@ export function readingOrder<T extends Placed>(labs: readonly T[]): Parsed<reado
     done.add(lab.id)
     ordered.push(lab)
   }
-  return parsed(ordered, problems)
+  return createParseResult(ordered, problems)
 }
 
 /** Groups labs by chapter, preserving their order and omitting empty chapters. */
-export function chaptersOf(ordered: readonly Placed[]): readonly Chapter[] {
-  return chapters
+export function groupLabsByChapter(ordered: readonly OrderableLab[]): readonly CatalogueChapter[] {
+  return chapterTitles
     .map((title) => ({
       title,
       labs: ordered.filter((lab) => lab.chapter === title).map((lab) => lab.id),
@@ -83,10 +85,11 @@ export function chaptersOf(ordered: readonly Placed[]): readonly Chapter[] {
     .filter((chapter) => chapter.labs.length > 0)
 }
 
-const getChapterIndex = (lab: Placed) => (chapters as readonly string[]).indexOf(lab.chapter)
+const getChapterIndex = (lab: OrderableLab) =>
+  (chapterTitles as readonly string[]).indexOf(lab.chapter)
 
 /** Returns one cycle, such as `a → b → a`. Every lab in `labs` must depend on a lab in `labs`. */
-function findCycle(labs: readonly Placed[]): readonly string[] {
+function findCycle(labs: readonly OrderableLab[]): readonly string[] {
   const byId = new Map(labs.map((lab) => [lab.id, lab]))
   const path: string[] = []
   let id = labs[0]!.id

@@ -10,7 +10,7 @@ export function formatList(words: readonly string[]): string {
  * Returns the candidate with the smallest edit distance, if it is close enough to be a typo.
  * Swapping adjacent characters counts as one edit.
  */
-export function nearest(word: string, words: readonly string[]): string | undefined {
+export function findClosestName(word: string, words: readonly string[]): string | undefined {
   const allowed = Math.max(1, Math.floor(word.length / 3))
   let best: string | undefined
   let bestDistance = allowed + 1
@@ -47,7 +47,7 @@ function editDistance(a: string, b: string): number {
 
 /** Returns a clause such as `there are a and b. Did you mean a?` for an unknown name. */
 export function suggestAlternatives(word: string, words: readonly string[]): string {
-  const closest = nearest(word, words)
+  const closest = findClosestName(word, words)
   const suggestion = closest === undefined ? '' : ` Did you mean ${closest}?`
   if (words.length === 0) return 'there are none.'
   return `there ${words.length === 1 ? 'is' : 'are'} ${formatList(words)}.${suggestion}`

@@ -2,18 +2,21 @@
  * Defines the selectors in a lesson's event links, such as `crash:order`, `call:billing.capture`,
  * and `breaker=open`.
  */
-import { EventKind, type KindCode } from '../trace/format.ts'
+import { EventKind, type EventKindCode } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 
 /** The event kinds that a selector matches, and the names by which it can address each row. */
-export interface Word {
-  readonly kinds: readonly KindCode[]
+export interface EventSelector {
+  readonly kinds: readonly EventKindCode[]
   /** Returns an empty list for a row that the selector does not match. */
   readonly names: (trace: TraceReader, row: number) => readonly string[]
 }
 
-type NameResolver = Word['names']
-const createSelector = (kinds: readonly KindCode[], names: NameResolver): Word => ({ kinds, names })
+type NameResolver = EventSelector['names']
+const createSelector = (kinds: readonly EventKindCode[], names: NameResolver): EventSelector => ({
+  kinds,
+  names,
+})
 
 /** Returns the instance and service names, for both ends in the case of a network link. */
 const getLaneNames: NameResolver = (trace, row) => {
@@ -49,7 +52,7 @@ const getResponseNames: NameResolver = (trace, row) => {
 const getErrorField = (trace: TraceReader, row: number, field: 'code' | 'name'): unknown =>
   (trace.payload(row) as Readonly<Record<string, unknown>> | null | undefined)?.[field]
 
-const createRejectionSelector = (code: string): Word => {
+const createRejectionSelector = (code: string): EventSelector => {
   const getCalleeNames = createMethodResolver('peer')
   return createSelector([EventKind.reject], (trace, row) =>
     getErrorField(trace, row, 'code') === code ? getCalleeNames(trace, row) : [],
@@ -84,7 +87,7 @@ const getStartedNames: NameResolver = (trace, row) => {
 }
 
 /** Matches the tables that follow a SQL keyword, in a top-level statement or inside `with`. */
-const createSqlSelector = (keyword: string, statementPattern = /^/): Word => {
+const createSqlSelector = (keyword: string, statementPattern = /^/): EventSelector => {
   const pattern = new RegExp(`${keyword}\\s+(?:only\\s+)?("[^"]+"|[\\w.]+)`, 'gi')
   return createSelector([EventKind.query], (trace, row) => {
     const sql = trace.name(row).trim()
@@ -99,7 +102,7 @@ const getCommitNames: NameResolver = (trace, row) =>
   trace.name(row).trim().toLowerCase() === 'commit' ? getLaneNames(trace, row) : []
 
 /** All selectors that precede a colon, except `check`. */
-export const words: ReadonlyMap<string, Word> = new Map([
+export const eventSelectors: ReadonlyMap<string, EventSelector> = new Map([
   ['crash', createSelector([EventKind.crash], getLaneNames)],
   ['restart', createSelector([EventKind.restart], getLaneNames)],
   ['start', createSelector([EventKind.ready], getStartedNames)],
@@ -134,14 +137,14 @@ export const words: ReadonlyMap<string, Word> = new Map([
 ])
 
 /** Creates the selector for `breaker=open`, which matches a `state` key that takes a value. */
-export function stateWord(name: string): Word {
+export function createStateSelector(name: string): EventSelector {
   return createSelector([EventKind.state], (trace, row) =>
     trace.name(row) === name ? [String(trace.payload(row))] : [],
   )
 }
 
 /** The faults at which a link opens a run if it names no event. */
-export const firstFaults: readonly KindCode[] = [
+export const entryFaultKinds: readonly EventKindCode[] = [
   EventKind.crash,
   EventKind.partition,
   EventKind.slow,
@@ -154,4 +157,4 @@ export const firstFaults: readonly KindCode[] = [
  * The fallback for {@link entryFaultKinds}. An external request takes precedence over an internal
  * one.
  */
-export const firstRequests: readonly KindCode[] = [EventKind.send, EventKind.arrive]
+export const entryRequestKinds: readonly EventKindCode[] = [EventKind.send, EventKind.arrive]

@@ -1,7 +1,7 @@
-import type { Inline } from './inline-types.ts'
+import type { MarkdownInline } from './inline-types.ts'
 
 /** Finds the first occurrence of each glossary term in a lesson. */
-export class TermFinder {
+export class GlossaryTermFinder {
   readonly #remainingTerms: Map<string, string>
 
   constructor(terms: readonly string[]) {
@@ -9,7 +9,7 @@ export class TermFinder {
   }
 
   /** Splits text into plain text and glossary terms. */
-  mark(text: string): readonly Inline[] {
+  mark(text: string): readonly MarkdownInline[] {
     if (text === '') return []
     let first: { at: number; length: number; key: string } | null = null
     const lower = text.toLowerCase()

@@ -1,20 +1,20 @@
 /** Renders lesson Markdown as HTML for other programs. In-app links become plain text. */
 
-import type { Inline } from './inline-types.ts'
-import type { Block } from './parse-blocks.ts'
+import type { MarkdownInline } from './inline-types.ts'
+import type { MarkdownBlock } from './parse-blocks.ts'
 
 const inlineTags = { strong: 'b', emphasis: 'i', struck: 's' } as const
 
-export function inlineHtml(inside: readonly Inline[]): string {
+export function renderInlinesAsHtml(inside: readonly MarkdownInline[]): string {
   return inside.map(renderInline).join('')
 }
 
-export function blocksHtml(blocks: readonly Block[]): string {
+export function renderBlocksAsHtml(blocks: readonly MarkdownBlock[]): string {
   return blocks.map(renderBlock).join('')
 }
 
 /** Escapes text for use in element content or a quoted attribute. */
-export function escaped(text: string): string {
+export function escapeHtmlText(text: string): string {
   return text
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
@@ -22,53 +22,53 @@ export function escaped(text: string): string {
     .replaceAll('"', '&quot;')
 }
 
-function renderInline(part: Inline): string {
+function renderInline(part: MarkdownInline): string {
   switch (part.kind) {
     case 'strong':
     case 'emphasis':
     case 'struck': {
       const tag = inlineTags[part.kind]
-      return `<${tag}>${inlineHtml(part.inside)}</${tag}>`
+      return `<${tag}>${renderInlinesAsHtml(part.inside)}</${tag}>`
     }
     case 'code':
-      return `<code>${escaped(part.text)}</code>`
+      return `<code>${escapeHtmlText(part.text)}</code>`
     case 'link':
       // An in-app link has no target outside Orrery.
-      if (part.href.startsWith('#')) return inlineHtml(part.inside)
-      return `<a href="${escaped(part.href)}">${inlineHtml(part.inside)}</a>`
+      if (part.href.startsWith('#')) return renderInlinesAsHtml(part.inside)
+      return `<a href="${escapeHtmlText(part.href)}">${renderInlinesAsHtml(part.inside)}</a>`
     case 'instant':
-      return inlineHtml(part.inside)
+      return renderInlinesAsHtml(part.inside)
     case 'footnote':
       return ''
     case 'break':
       return '<br>'
     default:
-      return escaped(part.text)
+      return escapeHtmlText(part.text)
   }
 }
 
-function renderBlock(block: Block): string {
+function renderBlock(block: MarkdownBlock): string {
   switch (block.kind) {
     case 'heading':
-      return `<h3>${inlineHtml(block.inside)}</h3>`
+      return `<h3>${renderInlinesAsHtml(block.inside)}</h3>`
     case 'paragraph':
-      return `<p>${inlineHtml(block.inside)}</p>`
+      return `<p>${renderInlinesAsHtml(block.inside)}</p>`
     case 'code':
-      return `<pre><code>${escaped(block.text)}</code></pre>`
+      return `<pre><code>${escapeHtmlText(block.text)}</code></pre>`
     case 'list': {
       const tag = block.ordered ? 'ol' : 'ul'
       const items = block.items.map((item) => `<li>${renderListItem(item)}</li>`)
       return `<${tag}>${items.join('')}</${tag}>`
     }
     case 'quote':
-      return `<blockquote>${blocksHtml(block.blocks)}</blockquote>`
+      return `<blockquote>${renderBlocksAsHtml(block.blocks)}</blockquote>`
     case 'question': {
-      const answers = block.answers.map(({ inside }) => `<li>${inlineHtml(inside)}</li>`)
-      return `<blockquote>${blocksHtml(block.asked)}<ol>${answers.join('')}</ol></blockquote>`
+      const answers = block.answers.map(({ inside }) => `<li>${renderInlinesAsHtml(inside)}</li>`)
+      return `<blockquote>${renderBlocksAsHtml(block.asked)}<ol>${answers.join('')}</ol></blockquote>`
     }
     case 'table': {
-      const row = (cells: readonly (readonly Inline[])[], tag: 'th' | 'td') =>
-        `<tr>${cells.map((cell) => `<${tag}>${inlineHtml(cell)}</${tag}>`).join('')}</tr>`
+      const row = (cells: readonly (readonly MarkdownInline[])[], tag: 'th' | 'td') =>
+        `<tr>${cells.map((cell) => `<${tag}>${renderInlinesAsHtml(cell)}</${tag}>`).join('')}</tr>`
       const rows = [row(block.head, 'th'), ...block.rows.map((cells) => row(cells, 'td'))]
       return `<table>${rows.join('')}</table>`
     }
@@ -80,8 +80,8 @@ function renderBlock(block: Block): string {
 }
 
 /** Renders a list item without wrapping its first paragraph in `<p>`. */
-function renderListItem(item: readonly Block[]): string {
+function renderListItem(item: readonly MarkdownBlock[]): string {
   const [first, ...others] = item
-  if (first?.kind !== 'paragraph') return blocksHtml(item)
-  return inlineHtml(first.inside) + blocksHtml(others)
+  if (first?.kind !== 'paragraph') return renderBlocksAsHtml(item)
+  return renderInlinesAsHtml(first.inside) + renderBlocksAsHtml(others)
 }

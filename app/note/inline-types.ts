@@ -1,20 +1,20 @@
-import type { RunName } from './link-syntax.ts'
+import type { RunReference } from './link-syntax.ts'
 import type { EventLink } from './resolve-instant.ts'
 
-export type Inline =
+export type MarkdownInline =
   | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'strong' | 'emphasis' | 'struck'; readonly inside: readonly Inline[] }
+  | { readonly kind: 'strong' | 'emphasis' | 'struck'; readonly inside: readonly MarkdownInline[] }
   | { readonly kind: 'code'; readonly text: string }
-  | { readonly kind: 'link'; readonly href: string; readonly inside: readonly Inline[] }
+  | { readonly kind: 'link'; readonly href: string; readonly inside: readonly MarkdownInline[] }
   /** A live number such as `[21](=stillOut)`. `run` is null if the text has not named a run. */
   | {
       readonly kind: 'number'
       readonly text: string
       readonly source: string
-      readonly run: RunName | null
+      readonly run: RunReference | null
     }
   /** A link to an event of a run, such as `[killed](@crash:order)`. */
-  | { readonly kind: 'instant'; readonly at: EventLink; readonly inside: readonly Inline[] }
+  | { readonly kind: 'instant'; readonly at: EventLink; readonly inside: readonly MarkdownInline[] }
   /** A footnote such as `[1]`, which refers to the code that is marked `// [1]`. */
   | { readonly kind: 'footnote'; readonly number: number }
   /** A glossary term. `term` is the name of its entry. */

@@ -1,7 +1,7 @@
 /** Parses event link addresses, which have the form `@scenario/variant/selector:target`. */
 
 /** A run as a lesson names it. The lab supplies defaults for missing fields. */
-export interface RunName {
+export interface RunReference {
   readonly scenario?: string
   readonly variant?: string
   readonly seed?: number
@@ -10,15 +10,15 @@ export interface RunName {
 }
 
 /** A parsed but unresolved address of the form `@scenario/variant?knob=value/selector:target,n`. */
-export interface InstantAddress {
+export interface EventLinkAddress {
   /** Null refers to the current run. */
-  readonly run: RunName | null
+  readonly run: RunReference | null
   /** A selector such as `crash:order,2`. It is empty if the address names only a run. */
   readonly what: string
 }
 
 /** Returns null if `href` is not an event link. */
-export function instantAddress(href: string): InstantAddress | null {
+export function parseEventLinkAddress(href: string): EventLinkAddress | null {
   if (!href.startsWith('@')) return null
   const match = /^@([\w-]+)\/([\w-]+)(?:\?([^/]*))?(?:\/(.*))?$/.exec(href)
   if (match === null) return { run: null, what: href.slice(1) }
@@ -30,12 +30,12 @@ export function instantAddress(href: string): InstantAddress | null {
 }
 
 /** Returns the run that a live block's settings name. */
-export function runNamed({
+export function parseRunReference({
   scenario,
   variant,
   seed,
   knobs = '',
-}: Readonly<Record<string, string>>): RunName {
+}: Readonly<Record<string, string>>): RunReference {
   return {
     ...(scenario === undefined ? {} : { scenario }),
     ...(variant === undefined ? {} : { variant }),
@@ -51,7 +51,7 @@ function parseKnobSettings(text: string): Readonly<Record<string, string>> {
 }
 
 /** Converts a heading or check name to the form used in addresses, such as `every-sale-ends`. */
-export function slugOf(text: string): string {
+export function slugify(text: string): string {
   return text
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, '-')

@@ -1,13 +1,13 @@
 /** Finds the event links and live numbers in a lesson, and their source positions. */
-import { textLines } from '../lab/parse-note.ts'
-import type { Inline } from './inline-types.ts'
-import type { Block, Question } from './parse-blocks.ts'
+import { iterateProseLines } from '../lab/parse-note.ts'
+import type { MarkdownInline } from './inline-types.ts'
+import type { MarkdownBlock, ParsedPredictionQuestion } from './parse-blocks.ts'
 
 /** An event link or a live number. */
-export type RunLink = Extract<Inline, { kind: 'number' | 'instant' }>
+export type LessonRunLink = Extract<MarkdownInline, { kind: 'number' | 'instant' }>
 
-export interface PlacedLink {
-  readonly link: RunLink
+export interface LocatedLessonLink {
+  readonly link: LessonRunLink
   /** The offset of the link's `[`. The line number is one-based. */
   readonly at: number
   readonly line: number
@@ -15,35 +15,41 @@ export interface PlacedLink {
   readonly address: string
 }
 
-type Part = Block | Inline
+type Part = MarkdownBlock | MarkdownInline
 
 /** Returns every event link and live number in document order. */
-export function linksOf(file: string, parts: readonly Part[]): readonly PlacedLink[] {
+export function locateLessonLinks(
+  file: string,
+  parts: readonly Part[],
+): readonly LocatedLessonLink[] {
   const matches = [...blankOutCode(file).matchAll(/\]\(([@=][^\s)]*)(?=\)|\s+")/g)]
-  return [...linksIn(parts)].flatMap((link, index) => {
+  return [...iterateLessonLinks(parts)].flatMap((link, index) => {
     const match = matches[index]
     if (match === undefined) return []
     const at = file.lastIndexOf('[', match.index)
-    return [{ link, at, line: lineOf(file, at), address: match[1]! }]
+    return [{ link, at, line: getLineAtOffset(file, at), address: match[1]! }]
   })
 }
 
 /** Returns the one-based line number of an offset. */
-export const lineOf = (text: string, at: number): number => text.slice(0, at).split('\n').length
+export const getLineAtOffset = (text: string, at: number): number =>
+  text.slice(0, at).split('\n').length
 
 /** Yields the event links and live numbers without their source positions. */
-export function* linksIn(parts: readonly Part[]): Generator<RunLink> {
+export function* iterateLessonLinks(parts: readonly Part[]): Generator<LessonRunLink> {
   for (const part of parts) {
     if (part.kind === 'number' || part.kind === 'instant') yield part
-    else yield* linksIn(getChildren(part))
+    else yield* iterateLessonLinks(getChildren(part))
   }
 }
 
-export function questionsOf(parts: readonly Part[]): readonly Question[] {
+export function findPredictionQuestions(
+  parts: readonly Part[],
+): readonly ParsedPredictionQuestion[] {
   return parts.flatMap((block) => {
     if (block.kind === 'question') return [block]
-    if (block.kind === 'list') return questionsOf(block.items.flat())
-    return block.kind === 'quote' ? questionsOf(block.blocks) : []
+    if (block.kind === 'list') return findPredictionQuestions(block.items.flat())
+    return block.kind === 'quote' ? findPredictionQuestions(block.blocks) : []
   })
 }
 
@@ -65,14 +71,14 @@ function getChildren(part: Part): readonly Part[] {
 /** Replaces code with spaces, which preserves all offsets. */
 function blankOutCode(file: string): string {
   const lines = file.split('\n').map((line) => ' '.repeat(line.length))
-  for (const [line, index] of textLines(file)) {
+  for (const [line, index] of iterateProseLines(file)) {
     lines[index] = line.replace(/`[^`]*`/g, (code) => ' '.repeat(code.length))
   }
   return lines.join('\n')
 }
 
 /** An intended link that Markdown renders as literal text because its address contains a space. */
-export interface Spaced {
+export interface MalformedLessonLink {
   readonly at: number
   readonly text: string
   /** The address, including its spaces. */
@@ -80,7 +86,7 @@ export interface Spaced {
   readonly problem: string
 }
 
-export function spacedAddresses(file: string): readonly Spaced[] {
+export function findLinksWithSpaces(file: string): readonly MalformedLessonLink[] {
   const pattern = /\[([^\]]*)\]\(([@=][^\s)"]*)\s+([^\s)"][^)"]*)\)/g
   return [...blankOutCode(file).matchAll(pattern)].map(({ index: at, 1: text, 2: a, 3: b }) => {
     const advice = a!.startsWith('@')

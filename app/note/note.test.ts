@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { TraceWriter } from '../../tests/fixtures/trace.ts'
+import { TestTraceWriter } from '../../tests/fixtures/trace.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import { linksIn } from './links.ts'
-import { canStandFor, writtenAs } from './number-format.ts'
-import { parseBlocks } from './parse-blocks.ts'
-import { type ResolvedRun, runInWords } from './resolve-run.ts'
-import type { MakeRun } from './run-cache.ts'
-import { provedNote, withNumbers } from './verify-note.ts'
+import { iterateLessonLinks } from './links.ts'
+import { canRepresentValue, formatLiveNumber } from './number-format.ts'
+import { parseMarkdownBlocks } from './parse-blocks.ts'
+import { formatResolvedRun, type ResolvedRun } from './resolve-run.ts'
+import type { LessonRunner } from './run-cache.ts'
+import { updateLiveNumbers, verifyNoteLinks } from './verify-note.ts'
 
 /** Lists each live number with its run, such as `21 outage/pattern`. */
 const listNumberRuns = (markdown: string) =>
-  [...linksIn(parseBlocks(markdown))].flatMap((link) => {
+  [...iterateLessonLinks(parseMarkdownBlocks(markdown))].flatMap((link) => {
     if (link.kind === 'instant') return []
     const { scenario = '?', variant = '?' } = link.run ?? {}
     return [`${link.text} ${link.run ? `${scenario}/${variant}` : 'no run'}`]
@@ -61,7 +61,8 @@ test('limits a second run in a paragraph to that paragraph', () => {
 })
 
 test('formats a value with the precision and unit of the original text', () => {
-  const format = (text: string, is: number | string, unit = '') => writtenAs(text, { is, unit })
+  const format = (text: string, is: number | string, unit = '') =>
+    formatLiveNumber(text, { value: is, unit })
   expect(format('1.2 s', 1_234.5)).toBe('1.2 s')
   expect(format('50 ms', 49.6)).toBe('50 ms')
   expect(format('3 min', 180, 's')).toBe('3 min')
@@ -70,12 +71,12 @@ test('formats a value with the precision and unit of the original text', () => {
   expect(format('6000', 12_040)).toBe('12040')
   expect(format('1,000 pages', 999)).toBe('999 pages')
   expect(format('weighted', 'round robin')).toBe('round robin')
-  expect(writtenAs('1 s', { is: 1_100, unit: 'ms' }, 'all')).toBe('1.1 s')
+  expect(formatLiveNumber('1 s', { value: 1_100, unit: 'ms' }, 'all')).toBe('1.1 s')
   // A nonzero value is never rounded to zero.
   expect(format('1.2 s', 12)).toBe('0.012 s')
   expect(format('5', 0)).toBe('0')
-  expect(canStandFor('sixty', { is: 60, unit: '' })).toBe(false)
-  expect(canStandFor('about 60', { is: 60, unit: '' })).toBe(false)
+  expect(canRepresentValue('sixty', { value: 60, unit: '' })).toBe(false)
+  expect(canRepresentValue('about 60', { value: 60, unit: '' })).toBe(false)
 })
 
 const lab = {
@@ -90,7 +91,7 @@ const lab = {
   ],
 } as unknown as LabDescription
 
-const writer = new TraceWriter()
+const writer = new TestTraceWriter()
 writer.row('crash', { lane: 'order' })
 
 /** A run in which `order` crashes. Each query returns its own text, split into rows at commas. */
@@ -107,7 +108,7 @@ const run = {
     rows: sql === 'none' ? [[null]] : sql.split(',').map((cell) => [cell]),
     problem: sql === 'bad' ? { message: 'Postgres: no such table.' } : null,
   }),
-} as unknown as Awaited<ReturnType<MakeRun>>
+} as unknown as Awaited<ReturnType<LessonRunner>>
 
 const buildNote = (text: string, figures = '') =>
   `---\ntitle: T\nsummary: S\nchapter: C\nmodels: []\n${figures}---\n{run scenario="outage"}\n\n${text}\n`
@@ -115,11 +116,11 @@ const buildNote = (text: string, figures = '') =>
 async function verify(text: string, figures = ''): Promise<readonly string[]> {
   const file = buildNote(text, figures)
   const requestedRuns: ResolvedRun[] = []
-  const assertions = await provedNote(file, lab, async (resolvedRun) => {
+  const assertions = await verifyNoteLinks(file, lab, async (resolvedRun) => {
     requestedRuns.push(resolvedRun)
     return run
   })
-  expect(new Set(requestedRuns.map(runInWords)).size).toBeLessThanOrEqual(1)
+  expect(new Set(requestedRuns.map(formatResolvedRun)).size).toBeLessThanOrEqual(1)
   return assertions.map(({ line, problem }) => `${line}: ${problem ?? 'true'}`)
 }
 
@@ -181,6 +182,6 @@ test('updates a lesson with the numbers from its runs', async () => {
   const text = (max: string, count: string) =>
     `\`[0](=shoppers.checkout.max)\` is code; [${max}](=shoppers.checkout.max), [0](=unknown), [${count}](=shoppers.checkout.count).`
   const file = buildNote(text('0.0 s', 'sixty'))
-  const assertions = await provedNote(file, lab, async () => run)
-  expect(withNumbers(file, assertions)).toBe(buildNote(text('1.2 s', '30')))
+  const assertions = await verifyNoteLinks(file, lab, async () => run)
+  expect(updateLiveNumbers(file, assertions)).toBe(buildNote(text('1.2 s', '30')))
 })

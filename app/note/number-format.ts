@@ -1,8 +1,8 @@
 /** Formats a lesson's live numbers, such as `1,204`, `12%`, and `1.2 s`. */
 
 /** A number from a run, or the selected option of a knob. */
-export interface Value {
-  readonly is: number | string
+export interface LiveNumberValue {
+  readonly value: number | string
   /** The knob's unit or `ms`. It is empty if there is no known unit. */
   readonly unit: string
 }
@@ -33,7 +33,7 @@ function parseNumberFormat(text: string): NumberFormat | null {
 }
 
 /** Returns whether the text can represent the value. A numeric value requires numeric text. */
-export function canStandFor(text: string, { is }: Value): boolean {
+export function canRepresentValue(text: string, { value: is }: LiveNumberValue): boolean {
   return typeof is === 'string' || parseNumberFormat(text) !== null
 }
 
@@ -41,9 +41,9 @@ export function canStandFor(text: string, { is }: Value): boolean {
  * Formats a value with the unit of `text`, and with either its precision or full precision. A
  * duration without a known unit is assumed to be in milliseconds.
  */
-export function writtenAs(
+export function formatLiveNumber(
   text: string,
-  { is, unit }: Value,
+  { value: is, unit }: LiveNumberValue,
   digits: 'as many' | 'all' = 'as many',
 ): string {
   if (typeof is === 'string') return is

@@ -3,14 +3,18 @@
  * text.
  */
 import { lexer, type Token, type Tokens } from 'marked'
-import { TermFinder } from './glossary-terms.ts'
-import type { Inline } from './inline-types.ts'
-import { slugOf } from './link-syntax.ts'
-import { inlinesFrom, plainly, type Reader } from './parse-inline.ts'
+import { GlossaryTermFinder } from './glossary-terms.ts'
+import type { MarkdownInline } from './inline-types.ts'
+import { slugify } from './link-syntax.ts'
+import {
+  convertInlineTokens,
+  type MarkdownParseContext,
+  withoutGlossaryTerms,
+} from './parse-inline.ts'
 import type { EventLink } from './resolve-instant.ts'
-import { type Live, Story } from './run-context.ts'
+import { LessonRunTracker, type LiveMarkdownBlock } from './run-context.ts'
 
-export type Block =
+export type MarkdownBlock =
   | ({ readonly kind: 'heading'; readonly level: number; readonly id: string } & InlineContainer)
   | ({ readonly kind: 'paragraph' } & InlineContainer)
   | { readonly kind: 'code'; readonly language: string; readonly text: string }
@@ -18,52 +22,64 @@ export type Block =
       readonly kind: 'list'
       readonly ordered: boolean
       readonly start: number
-      readonly items: readonly (readonly Block[])[]
+      readonly items: readonly (readonly MarkdownBlock[])[]
     }
-  | { readonly kind: 'quote'; readonly blocks: readonly Block[] }
+  | { readonly kind: 'quote'; readonly blocks: readonly MarkdownBlock[] }
   /** A block quote that ends with two to four numbered answers. */
-  | ({ readonly kind: 'question' } & Question)
+  | ({ readonly kind: 'question' } & ParsedPredictionQuestion)
   | {
       readonly kind: 'table'
-      readonly head: readonly (readonly Inline[])[]
-      readonly rows: readonly (readonly (readonly Inline[])[])[]
+      readonly head: readonly (readonly MarkdownInline[])[]
+      readonly rows: readonly (readonly (readonly MarkdownInline[])[])[]
     }
   | { readonly kind: 'rule' }
-  | Live
+  | LiveMarkdownBlock
 /** A prediction question. The run determines which answer is correct. */
-export interface Question {
-  readonly asked: readonly Block[]
-  readonly answers: readonly Answer[]
+export interface ParsedPredictionQuestion {
+  readonly asked: readonly MarkdownBlock[]
+  readonly answers: readonly ParsedPredictionAnswer[]
 }
 /** The correct answer links to an event that occurs in the run. */
-export interface Answer {
-  readonly inside: readonly Inline[]
+export interface ParsedPredictionAnswer {
+  readonly inside: readonly MarkdownInline[]
   readonly at: EventLink | null
 }
 interface InlineContainer {
-  readonly inside: readonly Inline[]
+  readonly inside: readonly MarkdownInline[]
 }
 
 /** Parses Markdown and marks the first occurrence of each glossary term in `terms`. */
-export function parseBlocks(markdown: string, terms: readonly string[] = []): Block[] {
-  return convertBlocks(lexer(markdown), { terms: new TermFinder(terms), story: new Story() })
+export function parseMarkdownBlocks(
+  markdown: string,
+  terms: readonly string[] = [],
+): MarkdownBlock[] {
+  return convertBlocks(lexer(markdown), {
+    terms: new GlossaryTermFinder(terms),
+    story: new LessonRunTracker(),
+  })
 }
 
-export interface CardText {
-  readonly question: readonly Inline[]
-  readonly answer: readonly Block[]
+export interface ParsedCardMarkdown {
+  readonly question: readonly MarkdownInline[]
+  readonly answer: readonly MarkdownBlock[]
 }
 
 /**
  * Parses a card as a single paragraph, so that the answer's links use the question's run and
  * continue from the question's last event.
  */
-export function parseCard({ question, answer }: { question: string; answer: string }): CardText {
-  const context = { terms: new TermFinder([]), story: new Story() }
+export function parseCardMarkdown({
+  question,
+  answer,
+}: {
+  question: string
+  answer: string
+}): ParsedCardMarkdown {
+  const context = { terms: new GlossaryTermFinder([]), story: new LessonRunTracker() }
   const heading = lexer(`## ${question}`)[0] as Tokens.Heading
   const rest = lexer(answer)
   return context.story.paragraph([heading, ...rest], () => ({
-    question: inlinesFrom(heading.tokens, context),
+    question: convertInlineTokens(heading.tokens, context),
     answer: convertBlocks(rest, context),
   }))
 }
@@ -72,13 +88,13 @@ export function parseCard({ question, answer }: { question: string; answer: stri
  * Splits off the section with the given heading ID. The section is empty if there is no such
  * heading.
  */
-export function takenOut(
-  blocks: readonly Block[],
+export function extractMarkdownSection(
+  blocks: readonly MarkdownBlock[],
   id: string,
-): [others: readonly Block[], section: readonly Block[]] {
+): [others: readonly MarkdownBlock[], section: readonly MarkdownBlock[]] {
   const start = blocks.findIndex((block) => block.kind === 'heading' && block.id === id)
   if (start < 0) return [blocks, []]
-  const { level } = blocks[start] as Block & { kind: 'heading' }
+  const { level } = blocks[start] as MarkdownBlock & { kind: 'heading' }
   const length = blocks
     .slice(start + 1)
     .findIndex((block) => block.kind === 'heading' && block.level <= level)
@@ -87,23 +103,23 @@ export function takenOut(
 }
 
 /** Parses one line of Markdown, such as a title, a table cell, or a task. */
-export function parseInline(markdown: string): readonly Inline[] {
-  const [first] = parseBlocks(markdown)
+export function parseInlineMarkdown(markdown: string): readonly MarkdownInline[] {
+  const [first] = parseMarkdownBlocks(markdown)
   return first && 'inside' in first ? first.inside : [{ kind: 'text', text: markdown }]
 }
 
-function convertBlocks(tokens: readonly Token[], context: Reader): Block[] {
+function convertBlocks(tokens: readonly Token[], context: MarkdownParseContext): MarkdownBlock[] {
   return tokens.flatMap((token) => convertBlock(token, context))
 }
 
-function convertBlock(token: Token, context: Reader): Block[] {
+function convertBlock(token: Token, context: MarkdownParseContext): MarkdownBlock[] {
   switch (token.type) {
     case 'heading': {
       const heading = token as Tokens.Heading
       const inside = context.story.paragraph(heading.tokens, () =>
-        inlinesFrom(heading.tokens, plainly(context)),
+        convertInlineTokens(heading.tokens, withoutGlossaryTerms(context)),
       )
-      return [{ kind: 'heading', level: heading.depth, id: slugOf(heading.text), inside }]
+      return [{ kind: 'heading', level: heading.depth, id: slugify(heading.text), inside }]
     }
     case 'paragraph':
     case 'text':
@@ -136,7 +152,7 @@ function convertBlock(token: Token, context: Reader): Block[] {
   }
 }
 
-function convertQuote({ tokens }: Tokens.Blockquote, context: Reader): Block {
+function convertQuote({ tokens }: Tokens.Blockquote, context: MarkdownParseContext): MarkdownBlock {
   return context.story.paragraph(tokens, () => {
     const end = tokens.findLastIndex(({ type }) => type !== 'space')
     const list = tokens[end] as Tokens.List | undefined
@@ -156,12 +172,15 @@ function isAnswerList(items: readonly Tokens.ListItem[]): boolean {
   return items.length >= 2 && items.length <= 4 && items.every(isLine)
 }
 
-function convertAnswer({ tokens }: Tokens.ListItem, context: Reader): Answer {
-  const inside = inlinesFrom(tokens, plainly(context))
+function convertAnswer(
+  { tokens }: Tokens.ListItem,
+  context: MarkdownParseContext,
+): ParsedPredictionAnswer {
+  const inside = convertInlineTokens(tokens, withoutGlossaryTerms(context))
   return { inside, at: findFirstEventLink(inside) }
 }
 
-function findFirstEventLink(inside: readonly Inline[]): EventLink | null {
+function findFirstEventLink(inside: readonly MarkdownInline[]): EventLink | null {
   for (const part of inside) {
     const at =
       part.kind === 'instant' ? part.at : 'inside' in part ? findFirstEventLink(part.inside) : null
@@ -171,11 +190,14 @@ function findFirstEventLink(inside: readonly Inline[]): EventLink | null {
 }
 
 /** Each row is treated as a paragraph. */
-function convertTable({ header, rows }: Tokens.Table, context: Reader): Block {
+function convertTable(
+  { header, rows }: Tokens.Table,
+  context: MarkdownParseContext,
+): MarkdownBlock {
   const convertRow = (row: readonly Tokens.TableCell[]) =>
     context.story.paragraph(
       row.flatMap(({ tokens }) => tokens),
-      () => row.map(({ tokens }) => inlinesFrom(tokens, context)),
+      () => row.map(({ tokens }) => convertInlineTokens(tokens, context)),
     )
   return { kind: 'table', head: convertRow(header), rows: rows.map(convertRow) }
 }
@@ -186,25 +208,25 @@ function createTextParagraph(text: string): Tokens.Paragraph {
 }
 
 /** Parses a paragraph, splitting it at any line that is a live block. */
-function convertParagraph(token: Tokens.Paragraph, context: Reader): Block[] {
+function convertParagraph(token: Tokens.Paragraph, context: MarkdownParseContext): MarkdownBlock[] {
   const lines = token.raw.trim().split('\n')
-  if (!lines.some((line) => liveFrom(line) !== null)) {
+  if (!lines.some((line) => parseLiveBlock(line) !== null)) {
     const tokens = token.tokens ?? createTextParagraph(token.text).tokens
-    const inside = context.story.paragraph(tokens, () => inlinesFrom(tokens, context))
+    const inside = context.story.paragraph(tokens, () => convertInlineTokens(tokens, context))
     return [{ kind: 'paragraph', inside }]
   }
-  const blocks: Block[] = []
+  const blocks: MarkdownBlock[] = []
   let text: string[] = []
   const flushText = () => {
     if (text.length > 0) blocks.push(...convertBlocks(lexer(text.join('\n')), context))
     text = []
   }
   for (const line of lines) {
-    const live = liveFrom(line)
+    const live = parseLiveBlock(line)
     if (live === null) text.push(line)
     else {
       flushText()
-      const at = context.story.live(live.name, live.settings)
+      const at = context.story.createLiveBlockLink(live.name, live.settings)
       blocks.push({ ...live, at })
     }
   }
@@ -215,12 +237,12 @@ function convertParagraph(token: Tokens.Paragraph, context: Reader): Block[] {
 const liveNames: ReadonlySet<string> = new Set(['run', 'topology', 'sequence', 'table'])
 
 /** Returns null unless the entire line is a live block. */
-export function liveFrom(line: string): Omit<Live, 'at'> | null {
+export function parseLiveBlock(line: string): Omit<LiveMarkdownBlock, 'at'> | null {
   const match = /^\{(\w+)((?:\s+[\w-]+=(?:"[^"]*"|[^\s"]+))*)\s*\}$/.exec(line.trim())
   if (!match || !liveNames.has(match[1]!)) return null
   const settings: Record<string, string> = {}
   for (const [, key, quoted, bare] of match[2]!.matchAll(/([\w-]+)=(?:"([^"]*)"|([^\s"]+))/g)) {
     settings[key!] = quoted ?? bare!
   }
-  return { kind: 'live', name: match[1] as Live['name'], settings }
+  return { kind: 'live', name: match[1] as LiveMarkdownBlock['name'], settings }
 }

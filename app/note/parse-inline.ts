@@ -1,17 +1,20 @@
 /** Parses inline Markdown, including emphasis, links, footnotes, and glossary terms. */
 import type { Token, Tokens } from 'marked'
-import { TermFinder } from './glossary-terms.ts'
-import type { Inline } from './inline-types.ts'
-import { instantAddress } from './link-syntax.ts'
-import type { Story } from './run-context.ts'
+import { GlossaryTermFinder } from './glossary-terms.ts'
+import type { MarkdownInline } from './inline-types.ts'
+import { parseEventLinkAddress } from './link-syntax.ts'
+import type { LessonRunTracker } from './run-context.ts'
 
 /** The state that is carried through a lesson during parsing. */
-export interface Reader {
-  readonly terms: TermFinder
-  readonly story: Story
+export interface MarkdownParseContext {
+  readonly terms: GlossaryTermFinder
+  readonly story: LessonRunTracker
 }
 /** Returns a context that does not mark glossary terms. */
-export const plainly = ({ story }: Reader): Reader => ({ terms: new TermFinder([]), story })
+export const withoutGlossaryTerms = ({ story }: MarkdownParseContext): MarkdownParseContext => ({
+  terms: new GlossaryTermFinder([]),
+  story,
+})
 
 const emphasisKinds: Readonly<Record<string, 'strong' | 'emphasis' | 'struck'>> = {
   strong: 'strong',
@@ -19,18 +22,23 @@ const emphasisKinds: Readonly<Record<string, 'strong' | 'emphasis' | 'struck'>> 
   del: 'struck',
 }
 
-export function plainText(inside: readonly Inline[]): string {
+export function inlinesToPlainText(inside: readonly MarkdownInline[]): string {
   return inside
-    .map((part) => ('inside' in part ? plainText(part.inside) : 'text' in part ? part.text : ''))
+    .map((part) =>
+      'inside' in part ? inlinesToPlainText(part.inside) : 'text' in part ? part.text : '',
+    )
     .join('')
     .replace(/\s+/g, ' ')
 }
 
-export function inlinesFrom(tokens: readonly Token[], context: Reader): readonly Inline[] {
-  return tokens.flatMap((token): readonly Inline[] => {
+export function convertInlineTokens(
+  tokens: readonly Token[],
+  context: MarkdownParseContext,
+): readonly MarkdownInline[] {
+  return tokens.flatMap((token): readonly MarkdownInline[] => {
     const nested = 'tokens' in token && token.tokens ? token.tokens : []
     const kind = emphasisKinds[token.type]
-    if (kind) return [{ kind, inside: inlinesFrom(nested, context) }]
+    if (kind) return [{ kind, inside: convertInlineTokens(nested, context) }]
     switch (token.type) {
       case 'codespan':
         return [{ kind: 'code', text: (token as Tokens.Codespan).text }]
@@ -42,7 +50,7 @@ export function inlinesFrom(tokens: readonly Token[], context: Reader): readonly
         return [{ kind: 'text', text: (token as Tokens.Image).text }]
       default:
         return nested.length > 0
-          ? inlinesFrom(nested, context)
+          ? convertInlineTokens(nested, context)
           : convertText((token as Tokens.Text).text ?? token.raw, context)
     }
   })
@@ -50,18 +58,18 @@ export function inlinesFrom(tokens: readonly Token[], context: Reader): readonly
 
 function convertLink(
   { href, title, text, tokens }: Tokens.Link,
-  context: Reader,
-): readonly Inline[] {
+  context: MarkdownParseContext,
+): readonly MarkdownInline[] {
   const { story } = context
   if (href.startsWith('=')) {
     return [
       { kind: 'number', text: collapseWhitespace(text), source: href.slice(1), run: story.run },
     ]
   }
-  const inside = inlinesFrom(tokens, plainly(context))
-  const address = instantAddress(href)
+  const inside = convertInlineTokens(tokens, withoutGlossaryTerms(context))
+  const address = parseEventLinkAddress(href)
   if (address !== null) {
-    return [{ kind: 'instant', at: story.instant(address, title ?? null), inside }]
+    return [{ kind: 'instant', at: story.createEventLink(address, title ?? null), inside }]
   }
   const safe = sanitizeHref(href)
   return safe === null ? inside : [{ kind: 'link', href: safe, inside }]
@@ -74,8 +82,8 @@ function sanitizeHref(href: string): string | null {
   return /^(https?:\/\/|#)/i.test(href) ? href : null
 }
 
-function convertText(text: string, context: Reader): readonly Inline[] {
-  const inlines: Inline[] = []
+function convertText(text: string, context: MarkdownParseContext): readonly MarkdownInline[] {
+  const inlines: MarkdownInline[] = []
   let from = 0
   for (const match of text.matchAll(/\[(\d{1,3})\]/g)) {
     inlines.push(...context.terms.mark(text.slice(from, match.index)))

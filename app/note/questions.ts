@@ -1,26 +1,26 @@
 /** Evaluates the prediction questions in a lesson. */
 import type { LabDescription } from '../protocol/lab-description.ts'
-import type { Question } from './parse-blocks.ts'
-import { plainText } from './parse-inline.ts'
-import { placeOf, type Traced } from './resolve-instant.ts'
+import type { ParsedPredictionQuestion } from './parse-blocks.ts'
+import { inlinesToPlainText } from './parse-inline.ts'
+import { resolveEventLink, type TracedRun } from './resolve-instant.ts'
 
 /** Returns the last bold text, or all text before the answers if none is bold. */
-export function wordsOf({ asked }: Question): string {
+export function getQuestionText({ asked }: ParsedPredictionQuestion): string {
   const paragraphs = asked.flatMap((block) => (block.kind === 'paragraph' ? [block.inside] : []))
   const bold = paragraphs.flat().findLast(({ kind }) => kind === 'strong')
-  return (bold ? plainText([bold]) : plainText(paragraphs.flat())).trim()
+  return (bold ? inlinesToPlainText([bold]) : inlinesToPlainText(paragraphs.flat())).trim()
 }
 
 /**
  * Returns the zero-based indexes of the answers whose events occur. An unmodified run has exactly
  * one.
  */
-export function trueAnswers(
-  { answers }: Question,
+export function findCorrectAnswers(
+  { answers }: ParsedPredictionQuestion,
   lab: Pick<LabDescription, 'checks'>,
-  run: Traced,
+  run: TracedRun,
 ): readonly number[] {
   return answers.flatMap(({ at }, index) =>
-    at !== null && typeof placeOf(at, lab, run) === 'number' ? [index] : [],
+    at !== null && typeof resolveEventLink(at, lab, run) === 'number' ? [index] : [],
   )
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { drawn, TraceWriter } from '../../tests/fixtures/trace.ts'
+import { parseTestTrace, TestTraceWriter } from '../../tests/fixtures/trace.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import { linksIn } from './links.ts'
-import { parseBlocks } from './parse-blocks.ts'
-import { placeOf, type Traced } from './resolve-instant.ts'
-import type { MakeRun } from './run-cache.ts'
-import { provedCards, provedNote } from './verify-note.ts'
+import { iterateLessonLinks } from './links.ts'
+import { parseMarkdownBlocks } from './parse-blocks.ts'
+import { resolveEventLink, type TracedRun } from './resolve-instant.ts'
+import type { LessonRunner } from './run-cache.ts'
+import { verifyCardLinks, verifyNoteLinks } from './verify-note.ts'
 
 /**
  * Two customers buy seats. The second reservation times out, and payments is partitioned.
@@ -14,8 +14,8 @@ import { provedCards, provedNote } from './verify-note.ts'
  *     7 partition   8 B: reserve lost   9 B: timeout   10 B: release   11 A: charge
  *     12 breaker open   13 crash order   14 restart   15 ready   16 join   17 ready order#2
  */
-function createTracedRun(): Traced {
-  const trace = new TraceWriter()
+function createTracedRun(): TracedRun {
+  const trace = new TestTraceWriter()
   trace.lane('buyers', 'load')
   trace.row('ready', { lane: 'order' })
   const a = trace.row('arrive', { lane: 'buyers', peer: 'order', name: 'buy' })
@@ -74,8 +74,8 @@ const lab = {
 
 /** Resolves the links in a paragraph. */
 const resolveLinks = (paragraph: string) =>
-  [...linksIn(parseBlocks(paragraph))].flatMap((link) =>
-    link.kind === 'instant' ? [placeOf(link.at, lab, run)] : [],
+  [...iterateLessonLinks(parseMarkdownBlocks(paragraph))].flatMap((link) =>
+    link.kind === 'instant' ? [resolveEventLink(link.at, lab, run)] : [],
   )
 const resolveSelectors = (...selectors: readonly string[]) =>
   resolveLinks(selectors.map((text) => `[x](@${text})`).join(' '))
@@ -94,7 +94,7 @@ test('resolves a link to the next matching event, preferring the same request', 
 })
 
 test('finds the response to an external request with and without a network hop', () => {
-  const trace = new TraceWriter()
+  const trace = new TestTraceWriter()
   trace.lane('buyers', 'load')
   const near = trace.row('arrive', { lane: 'buyers', peer: 'order', name: 'buy' })
   const far = trace.row('send', { lane: 'buyers', peer: 'order', name: 'buy' })
@@ -103,10 +103,12 @@ test('finds the response to an external request with and without a network hop',
   trace.row('reply', { ...reply, request: near })
   trace.row('resume', { lane: 'buyers', peer: 'order', name: 'buy', request: far })
   const both = { ...run, trace: trace.reader() }
-  const found = [...linksIn(parseBlocks('[a](@answer:buy,1) [b](@answer:order.buy,2)'))]
-  expect(found.map((link) => link.kind === 'instant' && placeOf(link.at, lab, both))).toEqual([
-    4, 5,
-  ])
+  const found = [
+    ...iterateLessonLinks(parseMarkdownBlocks('[a](@answer:buy,1) [b](@answer:order.buy,2)')),
+  ]
+  expect(
+    found.map((link) => link.kind === 'instant' && resolveEventLink(link.at, lab, both)),
+  ).toEqual([4, 5])
 })
 
 test('resolves every selector', () => {
@@ -187,7 +189,7 @@ test('reports an event that does not occur and still resolves later links', () =
 test('opens a run at the first fault after a request, or at the deepest point of a request', () => {
   const drawnRun = (faults: string) => ({
     ...run,
-    trace: drawn(`
+    trace: parseTestTrace(`
       load buyers
       0     order#2  slow
       1000  buyers   arrive  →order buy
@@ -199,27 +201,27 @@ test('opens a run at the first fault after a request, or at the deepest point of
       ${faults}
     `),
   })
-  const [link] = linksIn(parseBlocks('[so](@rush/pattern)'))
+  const [link] = iterateLessonLinks(parseMarkdownBlocks('[so](@rush/pattern)'))
   const place = (faults: string) =>
-    link?.kind === 'instant' && placeOf(link.at, lab, drawnRun(faults))
+    link?.kind === 'instant' && resolveEventLink(link.at, lab, drawnRun(faults))
   expect([place('1600 order crash'), place('1600 order log')]).toEqual([8, 6])
 })
 
 test('opens a run without faults at its first external request', () => {
-  const trace = new TraceWriter()
+  const trace = new TestTraceWriter()
   trace.lane('buyers', 'load')
   trace.row('ready', { lane: 'order' })
   trace.row('send', { lane: 'order', peer: 'seats', name: 'health' })
   trace.row('send', { lane: 'buyers', peer: 'order', name: 'buy' })
   const quiet = { ...run, trace: trace.reader() }
-  const [link] = linksIn(parseBlocks('[so](@rush/pattern)'))
-  expect(link?.kind === 'instant' && placeOf(link.at, lab, quiet)).toBe(3)
+  const [link] = iterateLessonLinks(parseMarkdownBlocks('[so](@rush/pattern)'))
+  expect(link?.kind === 'instant' && resolveEventLink(link.at, lab, quiet)).toBe(3)
 })
 
 async function verify(text: string): Promise<readonly string[]> {
   const file = `---\ntitle: T\nsummary: S\nchapter: C\n---\n${text}\n`
-  const makeRun = (async () => run) as unknown as MakeRun
-  const assertions = await provedNote(file, lab, makeRun)
+  const makeRun = (async () => run) as unknown as LessonRunner
+  const assertions = await verifyNoteLinks(file, lab, makeRun)
   return assertions.map(({ line, event, problem }) => `${line}: ${problem ?? event}`)
 }
 
@@ -244,8 +246,8 @@ test('determines the correct answer from the run', async () => {
     '8: 12',
   ])
   // A quote with five answers or only one is an ordinary block quote.
-  expect(parseBlocks(ask('a', 'b', 'c', 'd', 'e'))[0]?.kind).toBe('quote')
-  expect(parseBlocks('> 1. a')[0]?.kind).toBe('quote')
+  expect(parseMarkdownBlocks(ask('a', 'b', 'c', 'd', 'e'))[0]?.kind).toBe('quote')
+  expect(parseMarkdownBlocks('> 1. a')[0]?.kind).toBe('quote')
 })
 
 test('requires an event link to have a run and a valid pane title', async () => {
@@ -262,7 +264,7 @@ test('requires an event link to have a run and a valid pane title', async () => 
 })
 
 test("resolves the links in a card's answer from the question's last event", async () => {
-  const assertions = await provedCards(
+  const assertions = await verifyCardLinks(
     `## First
 
 None.
@@ -277,7 +279,7 @@ So.
 `,
     {},
     lab,
-    (async () => run) as unknown as MakeRun,
+    (async () => run) as unknown as LessonRunner,
   )
   expect(assertions.map(({ line, event, problem }) => `${line}: ${problem ?? event}`)).toEqual([
     '5: 5',

@@ -2,16 +2,22 @@
 import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { RunResult } from '../protocol/run.ts'
-import { EventKind, type KindCode } from '../trace/format.ts'
+import { EventKind, type EventKindCode } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { firstFaults, firstRequests, stateWord, type Word, words } from './event-selectors.ts'
-import type { RunName } from './link-syntax.ts'
-import { checkOf } from './resolve-number.ts'
+import {
+  createStateSelector,
+  type EventSelector,
+  entryFaultKinds,
+  entryRequestKinds,
+  eventSelectors,
+} from './event-selectors.ts'
+import type { RunReference } from './link-syntax.ts'
+import { findCheckByPrefix } from './resolve-number.ts'
 
 /** A link to an event of a run, such as `[killed](@crash:order)`. */
 export interface EventLink {
   /** Null if the text has not named a run yet. */
-  readonly run: RunName | null
+  readonly run: RunReference | null
   /** A selector such as `crash:order,2`. If it is empty, {@link findEntryRow} chooses the event. */
   readonly what: string
   /** The pane to show, which is taken from the link's title. */
@@ -21,13 +27,13 @@ export interface EventLink {
 }
 
 /** A finished run with its complete trace. */
-export interface Traced {
+export interface TracedRun {
   readonly trace: TraceReader
   readonly result: Pick<RunResult, 'checks' | 'scenario'>
 }
 
 /** The row of the event, or an error message. */
-export type Place = number | string
+export type EventLinkResolution = number | string
 
 type LabChecks = Pick<LabDescription, 'checks'>
 
@@ -41,11 +47,20 @@ interface Cursor {
  * Returns the next matching event after the previous link in the paragraph, preferring one in the
  * same request. A `,n` suffix selects the nth match in the entire run instead.
  */
-export function placeOf(link: EventLink, lab: LabChecks, run: Traced): Place {
+export function resolveEventLink(
+  link: EventLink,
+  lab: LabChecks,
+  run: TracedRun,
+): EventLinkResolution {
   return resolveFromCursor(link, computeCursor(link.after, lab, run), lab, run)
 }
 
-function resolveFromCursor(link: EventLink, from: Cursor, lab: LabChecks, run: Traced): Place {
+function resolveFromCursor(
+  link: EventLink,
+  from: Cursor,
+  lab: LabChecks,
+  run: TracedRun,
+): EventLinkResolution {
   const row = findSelectedRow(link, from, lab, run)
   return typeof row === 'number' ? findExecutionRow(run.trace, row) : row
 }
@@ -67,8 +82,8 @@ function findSelectedRow(
   { what, after }: EventLink,
   from: Cursor,
   lab: LabChecks,
-  run: Traced,
-): Place {
+  run: TracedRun,
+): EventLinkResolution {
   const { trace } = run
   if (what === '') return findEntryRow(trace)
   if (what === 'end') return trace.count
@@ -92,7 +107,7 @@ function findSelectedRow(
 }
 
 /** Returns the position after resolving the links up to `link`. Unresolved links are skipped. */
-function computeCursor(link: EventLink | null, lab: LabChecks, run: Traced): Cursor {
+function computeCursor(link: EventLink | null, lab: LabChecks, run: TracedRun): Cursor {
   if (link === null) return { row: 0, request: 0 }
   const before = computeCursor(link.after, lab, run)
   const row = resolveFromCursor(link, before, lab, run)
@@ -102,24 +117,24 @@ function computeCursor(link: EventLink | null, lab: LabChecks, run: Traced): Cur
 
 /** Returns the request that an event belongs to. An external call is its own request. */
 function getRequestRow(trace: TraceReader, row: number): number {
-  return trace.request(row) || (firstRequests.includes(trace.kind(row)) ? row : 0)
+  return trace.request(row) || (entryRequestKinds.includes(trace.kind(row)) ? row : 0)
 }
 
 /** A selector and its target. A null target matches any name. */
 interface ParsedSelector {
-  readonly selector: Word
+  readonly selector: EventSelector
   readonly target: string | null
 }
 
 function parseSelector(selectorText: string): ParsedSelector | string {
   const [, state, value] = /^([^=:]+)=(.*)$/.exec(selectorText) ?? []
-  if (state !== undefined) return { selector: stateWord(state), target: value! }
+  if (state !== undefined) return { selector: createStateSelector(state), target: value! }
   const colon = selectorText.indexOf(':')
   const name = colon < 0 ? selectorText : selectorText.slice(0, colon)
-  const selector = words.get(name)
+  const selector = eventSelectors.get(name)
   if (selector !== undefined)
     return { selector, target: colon < 0 ? null : selectorText.slice(colon + 1) }
-  const all = [...words.keys(), 'check', 'end']
+  const all = [...eventSelectors.keys(), 'check', 'end']
   return `Unknown event selector "${name}": ${suggestAlternatives(name, all)} To select a value in \`state\`, write name=value.`
 }
 
@@ -139,7 +154,7 @@ const indexes = new WeakMap<TraceReader, readonly (readonly number[])[]>()
  * Returns the rows of the given kinds in ascending order. The index is cached, so the trace must be
  * complete.
  */
-function getRowsByKind(trace: TraceReader, kinds: readonly KindCode[]): readonly number[] {
+function getRowsByKind(trace: TraceReader, kinds: readonly EventKindCode[]): readonly number[] {
   let index = indexes.get(trace)
   if (index === undefined) {
     const rowsByKind: number[][] = []
@@ -159,11 +174,11 @@ function getRowsByKind(trace: TraceReader, kinds: readonly KindCode[]): readonly
  * Returns the first fault after the first request, because an earlier fault is only part of the
  * setup. Without such a fault, returns the deepest point of the first request.
  */
-function findEntryRow(trace: TraceReader): Place {
-  const requests = getRowsByKind(trace, firstRequests)
+function findEntryRow(trace: TraceReader): EventLinkResolution {
+  const requests = getRowsByKind(trace, entryRequestKinds)
   const fromOutside = requests.find((row) => trace.lane(trace.instance(row)).kind === 'load')
   const first = fromOutside ?? requests[0]
-  const faults = getRowsByKind(trace, firstFaults)
+  const faults = getRowsByKind(trace, entryFaultKinds)
   if (first === undefined) return faults[0] ?? 'This run has no fault or request to link to.'
   return faults.find((row) => row > first) ?? findDeepestRow(trace, first)
 }
@@ -187,8 +202,12 @@ function findDeepestRow(trace: TraceReader, request: number): number {
   return deepest
 }
 
-function findWitnessRow(prefix: string, lab: LabChecks, { trace, result }: Traced): Place {
-  const check = checkOf(prefix, lab, result)
+function findWitnessRow(
+  prefix: string,
+  lab: LabChecks,
+  { trace, result }: TracedRun,
+): EventLinkResolution {
+  const check = findCheckByPrefix(prefix, lab, result)
   if (typeof check === 'string') return check
   const { name, kind, held, judged, witness } = check
   if (!judged)

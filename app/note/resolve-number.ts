@@ -2,40 +2,40 @@
  * Resolves a lesson's live numbers, such as `(=openMs)`, `(=shoppers.checkout.max)`, and
  * `(=stillOut)`.
  */
-import { formatList, nearest, suggestAlternatives } from '../lab/suggestions.ts'
+import { findClosestName, formatList, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { CheckResult, RunResult } from '../protocol/run.ts'
-import type { SqlAnswer } from '../protocol/sql-query.ts'
-import { slugOf } from './link-syntax.ts'
-import type { Value } from './number-format.ts'
+import type { SqlQueryResult } from '../protocol/sql-query.ts'
+import { slugify } from './link-syntax.ts'
+import type { LiveNumberValue } from './number-format.ts'
 
 /** The SQL queries from a lesson's front matter, by name. Each returns one value. */
-export type Figures = Readonly<Record<string, string>>
+export type FigureQueries = Readonly<Record<string, string>>
 
 /** A finished run that can be queried with SQL. */
-export interface Askable {
+export interface SqlQueryableRun {
   readonly result: Pick<RunResult, 'knobs' | 'metrics' | 'checks' | 'scenario'>
-  ask(sql: string): Promise<SqlAnswer>
+  ask(sql: string): Promise<SqlQueryResult>
 }
 
-export type Reading = Value | { readonly problem: string }
+export type LiveNumberResult = LiveNumberValue | { readonly problem: string }
 
 type LabKnobsAndChecks = Pick<LabDescription, 'knobs' | 'checks'>
-const createProblem = (problem: string): Reading => ({ problem })
+const createProblem = (problem: string): LiveNumberResult => ({ problem })
 
 /** Reads a number from a run. A figure takes precedence over a knob with the same name. */
-export async function numberOf(
+export async function resolveLiveNumber(
   source: string,
-  figures: Figures,
+  figures: FigureQueries,
   lab: LabKnobsAndChecks,
-  run: Askable,
-): Promise<Reading> {
+  run: SqlQueryableRun,
+): Promise<LiveNumberResult> {
   const { result } = run
   if (source.startsWith('check:')) return countWitnesses(source.slice('check:'.length), lab, result)
   if (Object.hasOwn(figures, source))
     return readScalarResult(source, await run.ask(figures[source]!))
   const knob = lab.knobs.find(({ id }) => id === source)
-  if (knob !== undefined) return { is: result.knobs[source] ?? knob.default, unit: knob.unit }
+  if (knob !== undefined) return { value: result.knobs[source] ?? knob.default, unit: knob.unit }
   const dot = source.lastIndexOf('.')
   if (dot > 0) return readMetric(source.slice(0, dot), source.slice(dot + 1), result)
   const names = [...Object.keys(figures), ...lab.knobs.map(({ id }) => id)]
@@ -53,7 +53,7 @@ function readMetric(name: string, statistic: string, { metrics }: Pick<RunResult
   const total = metrics[name]
   if (total === undefined) {
     const names = Object.keys(metrics)
-    const closest = nearest(name, names)
+    const closest = findClosestName(name, names)
     const others =
       closest === undefined ? `there are ${formatList(names)}.` : `did you mean ${closest}?`
     return createProblem(`This run has no metric "${name}": ${others}`)
@@ -65,23 +65,23 @@ function readMetric(name: string, statistic: string, { metrics }: Pick<RunResult
       `${name} has no "${statistic}": ${suggestAlternatives(statistic, available)}`,
     )
   }
-  return { is: value, unit: '' }
+  return { value, unit: '' }
 }
 
 /** Returns the check whose slug starts with the prefix, or an error message. */
-export function checkOf(
+export function findCheckByPrefix(
   prefix: string,
   lab: Pick<LabDescription, 'checks'>,
   { checks, scenario }: Pick<RunResult, 'checks' | 'scenario'>,
 ): CheckResult | string {
-  const matches = lab.checks.filter(({ name }) => slugOf(name).startsWith(prefix))
-  const exact = matches.find(({ name }) => slugOf(name) === prefix)
+  const matches = lab.checks.filter(({ name }) => slugify(name).startsWith(prefix))
+  const exact = matches.find(({ name }) => slugify(name) === prefix)
   if (exact === undefined && matches.length > 1) {
     return `${matches.length} checks begin with "${prefix}". Use a longer prefix.`
   }
   const check = exact ?? matches[0]
   if (check === undefined) {
-    const names = lab.checks.map(({ name }) => slugOf(name))
+    const names = lab.checks.map(({ name }) => slugify(name))
     return `No check name begins with "${prefix}": ${suggestAlternatives(prefix, names)}`
   }
   const evaluated = checks.find(({ name }) => name === check.name)
@@ -92,12 +92,15 @@ function countWitnesses(
   prefix: string,
   lab: LabKnobsAndChecks,
   result: Pick<RunResult, 'checks' | 'scenario'>,
-): Reading {
-  const check = checkOf(prefix, lab, result)
-  return typeof check === 'string' ? createProblem(check) : { is: check.count, unit: '' }
+): LiveNumberResult {
+  const check = findCheckByPrefix(prefix, lab, result)
+  return typeof check === 'string' ? createProblem(check) : { value: check.count, unit: '' }
 }
 
-function readScalarResult(name: string, { columns, rows, problem }: SqlAnswer): Reading {
+function readScalarResult(
+  name: string,
+  { columns, rows, problem }: SqlQueryResult,
+): LiveNumberResult {
   if (problem !== null) return createProblem(`\`${name}\`: ${problem.message}`)
   if (rows.length !== 1) {
     const count = rows.length === 1 ? '1 row' : `${rows.length} rows`
@@ -113,5 +116,5 @@ function readScalarResult(name: string, { columns, rows, problem }: SqlAnswer): 
   const cell = rows[0]![0] ?? null
   if (cell === null)
     return createProblem(`\`${name}\` returned null, but a figure must return exactly one value.`)
-  return { is: /^-?[\d.]+(e[-+]?\d+)?$/.test(cell) ? Number(cell) : cell, unit: '' }
+  return { value: /^-?[\d.]+(e[-+]?\d+)?$/.test(cell) ? Number(cell) : cell, unit: '' }
 }

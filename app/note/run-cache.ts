@@ -1,25 +1,28 @@
 /** Executes and caches the runs that a lesson refers to. */
 
 import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
-import type { SqlAnswer } from '../protocol/sql-query.ts'
+import type { SqlQueryResult } from '../protocol/sql-query.ts'
 import type { Supervisor } from '../supervisor/supervisor.ts'
 import { TraceReader } from '../trace/reader.ts'
-import type { Traced } from './resolve-instant.ts'
-import type { Askable } from './resolve-number.ts'
+import type { TracedRun } from './resolve-instant.ts'
+import type { SqlQueryableRun } from './resolve-number.ts'
 import type { ResolvedRun } from './resolve-run.ts'
 
 /** A figure must return one row. More rows are read only to report their count. */
 const maxRows = 1_000
 
 /** Executes a run. It may return a cached result for the same run. */
-export type MakeRun = (
+export type LessonRunner = (
   run: ResolvedRun,
-) => Promise<Askable & Traced & { readonly result: RunResult }>
+) => Promise<SqlQueryableRun & TracedRun & { readonly result: RunResult }>
 
 /** Creates a runner for a lab's shipped code. The runner throws if a run does not complete. */
-export function runsOf(supervisor: Pick<Supervisor, 'run' | 'query'>, lab: LabFiles): MakeRun {
-  const cache = new Map<string, ReturnType<MakeRun>>()
-  const execute: MakeRun = async (resolvedRun) => {
+export function createCachedLessonRunner(
+  supervisor: Pick<Supervisor, 'run' | 'query'>,
+  lab: LabFiles,
+): LessonRunner {
+  const cache = new Map<string, ReturnType<LessonRunner>>()
+  const execute: LessonRunner = async (resolvedRun) => {
     const spec: RunSpec = { lab, ...resolvedRun }
     const trace = new TraceReader()
     const job = supervisor.run(spec, (report) => {
@@ -27,7 +30,7 @@ export function runsOf(supervisor: Pick<Supervisor, 'run' | 'query'>, lab: LabFi
     })
     const { run, result } = await job.done
     if (result.error !== null) throw new Error(result.error.message)
-    const ask = (sql: string): Promise<SqlAnswer> =>
+    const ask = (sql: string): Promise<SqlQueryResult> =>
       supervisor.query(run, spec, { service: null, at: null, sql, rows: maxRows })
     return { result, trace, ask }
   }

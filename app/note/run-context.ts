@@ -1,20 +1,25 @@
 /** Tracks which run each part of a lesson refers to. */
 import type { Token, Tokens } from 'marked'
-import { type InstantAddress, instantAddress, type RunName, runNamed } from './link-syntax.ts'
+import {
+  type EventLinkAddress,
+  parseEventLinkAddress,
+  parseRunReference,
+  type RunReference,
+} from './link-syntax.ts'
 import type { EventLink } from './resolve-instant.ts'
 
 /**
  * The run in a paragraph's first link also applies to later paragraphs. A run that is named later
  * in a paragraph applies only until the end of that paragraph.
  */
-export class Story {
-  #defaultRun: RunName | null = null
-  #run: RunName | null = null
+export class LessonRunTracker {
+  #defaultRun: RunReference | null = null
+  #run: RunReference | null = null
   #lastLink: EventLink | null = null
   #isInParagraph = false
 
   /** The run that applies at the current position. */
-  get run(): RunName | null {
+  get run(): RunReference | null {
     return this.#run
   }
 
@@ -44,7 +49,7 @@ export class Story {
   }
 
   /** Creates an event link. A link that names a run searches from the start of that run. */
-  instant({ run, what }: InstantAddress, pane: string | null): EventLink {
+  createEventLink({ run, what }: EventLinkAddress, pane: string | null): EventLink {
     if (run !== null) {
       this.#run = run
       this.#lastLink = null
@@ -58,8 +63,12 @@ export class Story {
    * Creates the link for a live block such as `{run scenario="…"}`, whose run applies to the text
    * below.
    */
-  live(name: Live['name'], settings: Readonly<Record<string, string>>): EventLink {
-    if (name === 'run' || settings.scenario !== undefined) this.#defaultRun = runNamed(settings)
+  createLiveBlockLink(
+    name: LiveMarkdownBlock['name'],
+    settings: Readonly<Record<string, string>>,
+  ): EventLink {
+    if (name === 'run' || settings.scenario !== undefined)
+      this.#defaultRun = parseRunReference(settings)
     const pane = {
       run: settings.show ?? 'latency',
       topology: null,
@@ -68,16 +77,21 @@ export class Story {
     }
     // A table shows its final contents.
     const what = name === 'table' ? 'end' : ''
-    return { run: this.#defaultRun ?? runNamed(settings), what, pane: pane[name], after: null }
+    return {
+      run: this.#defaultRun ?? parseRunReference(settings),
+      what,
+      pane: pane[name],
+      after: null,
+    }
   }
 }
 
 /** Returns the first event link at any depth. */
-function findFirstEventAddress(tokens: readonly Token[]): InstantAddress | null {
+function findFirstEventAddress(tokens: readonly Token[]): EventLinkAddress | null {
   for (const token of tokens) {
     const found =
       token.type === 'link'
-        ? instantAddress((token as Tokens.Link).href)
+        ? parseEventLinkAddress((token as Tokens.Link).href)
         : findFirstEventAddress(getChildTokens(token))
     if (found !== null) return found
   }
@@ -90,7 +104,7 @@ function getChildTokens(token: Token): readonly Token[] {
 }
 
 /** A live block such as `{run scenario="outage"}`, which names a run and a pane. */
-export interface Live {
+export interface LiveMarkdownBlock {
   readonly kind: 'live'
   readonly name: 'run' | 'topology' | 'sequence' | 'table'
   readonly settings: Readonly<Record<string, string>>

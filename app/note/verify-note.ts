@@ -4,16 +4,28 @@ import { parseCards } from '../lab/cards.ts'
 import { parseNote } from '../lab/parse-note.ts'
 import { suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import { rowText } from '../trace/text/format-trace.ts'
-import type { Inline } from './inline-types.ts'
-import { lineOf, linksIn, linksOf, type PlacedLink, questionsOf, spacedAddresses } from './links.ts'
-import { canStandFor, writtenAs } from './number-format.ts'
-import { type Block, parseBlocks, parseCard, type Question } from './parse-blocks.ts'
-import { plainText } from './parse-inline.ts'
-import { type EventLink, placeOf } from './resolve-instant.ts'
-import { type Figures, numberOf } from './resolve-number.ts'
-import { meantRun, type ResolvedRun, runInWords } from './resolve-run.ts'
-import type { MakeRun } from './run-cache.ts'
+import { formatTraceRow } from '../trace/text/format-trace.ts'
+import type { MarkdownInline } from './inline-types.ts'
+import {
+  findLinksWithSpaces,
+  findPredictionQuestions,
+  getLineAtOffset,
+  iterateLessonLinks,
+  type LocatedLessonLink,
+  locateLessonLinks,
+} from './links.ts'
+import { canRepresentValue, formatLiveNumber } from './number-format.ts'
+import {
+  type MarkdownBlock,
+  type ParsedPredictionQuestion,
+  parseCardMarkdown,
+  parseMarkdownBlocks,
+} from './parse-blocks.ts'
+import { inlinesToPlainText } from './parse-inline.ts'
+import { type EventLink, resolveEventLink } from './resolve-instant.ts'
+import { type FigureQueries, resolveLiveNumber } from './resolve-number.ts'
+import { formatResolvedRun, type ResolvedRun, resolveRunReference } from './resolve-run.ts'
+import type { LessonRunner } from './run-cache.ts'
 
 /** A live number or event link, and the result of verifying it. */
 export interface NoteAssertion {
@@ -50,17 +62,17 @@ type VerifyScope = 'all' | 'instants'
  * Verifies the links in a `note.md`, in document order. Returns an empty list if the lesson cannot
  * be parsed.
  */
-export async function provedNote(
+export async function verifyNoteLinks(
   file: string,
   lab: LabDescription,
-  runner: MakeRun,
+  runner: LessonRunner,
   scope: VerifyScope = 'all',
 ): Promise<readonly NoteAssertion[]> {
   const note = parseNote(file)
   if (!note.ok) return []
   const { figures, markdown } = note.value
-  const blocks = parseBlocks(markdown)
-  const unused = findUnusedFigures(file, linksOf(file, blocks), figures)
+  const blocks = parseMarkdownBlocks(markdown)
+  const unused = findUnusedFigures(file, locateLessonLinks(file, blocks), figures)
   const assertions = await verifyLinks({ file, parts: blocks, figures }, lab, runner, scope)
   return sortByOffset([...unused, ...assertions])
 }
@@ -68,16 +80,18 @@ export async function provedNote(
 /**
  * Verifies the links in a `cards.md`. Its numbers can use figures from the lesson's front matter.
  */
-export async function provedCards(
+export async function verifyCardLinks(
   file: string,
-  figures: Figures,
+  figures: FigureQueries,
   lab: LabDescription,
-  runner: MakeRun,
+  runner: LessonRunner,
   scope: VerifyScope = 'all',
 ): Promise<readonly NoteAssertion[]> {
   const cards = parseCards(file)
   if (!cards.ok) return []
-  const parts = cards.value.map(parseCard).flatMap((card) => [...card.question, ...card.answer])
+  const parts = cards.value
+    .map(parseCardMarkdown)
+    .flatMap((card) => [...card.question, ...card.answer])
   return sortByOffset(await verifyLinks({ file, parts, figures }, lab, runner, scope))
 }
 
@@ -86,33 +100,33 @@ const sortByOffset = (assertions: readonly NoteAssertion[]) =>
 
 interface LessonDocument {
   readonly file: string
-  readonly parts: readonly (Block | Inline)[]
-  readonly figures: Figures
+  readonly parts: readonly (MarkdownBlock | MarkdownInline)[]
+  readonly figures: FigureQueries
 }
 
 async function verifyLinks(
   { file, parts, figures }: LessonDocument,
   lab: LabDescription,
-  runner: MakeRun,
+  runner: LessonRunner,
   scope: VerifyScope,
 ): Promise<readonly NoteAssertion[]> {
-  const assertions: NoteAssertion[] = spacedAddresses(file).map((link) => ({
+  const assertions: NoteAssertion[] = findLinksWithSpaces(file).map((link) => ({
     ...link,
     ...unresolved,
-    line: lineOf(file, link.at),
+    line: getLineAtOffset(file, link.at),
   }))
   const eventAssertions = new Map<EventLink, NoteAssertion>()
-  for (const { link, ...location } of linksOf(file, parts)) {
+  for (const { link, ...location } of locateLessonLinks(file, parts)) {
     if (link.kind === 'number' && scope === 'instants') continue
     const outcome =
       link.kind === 'number'
         ? await verifyNumber(link, lab, figures, runner)
         : await verifyEventLink(link.at, lab, runner)
-    const assertion = { ...location, text: plainText([link]), ...outcome }
+    const assertion = { ...location, text: inlinesToPlainText([link]), ...outcome }
     if (link.kind === 'instant') eventAssertions.set(link.at, assertion)
     assertions.push(assertion)
   }
-  for (const question of questionsOf(parts))
+  for (const question of findPredictionQuestions(parts))
     verifyQuestion(question, eventAssertions, assertions, file)
   return assertions
 }
@@ -121,10 +135,10 @@ async function verifyLinks(
  * Returns the seeds on which each event link fails to resolve, by link offset. `createRunner` is
  * called for each seed so that only one seed's runs stay in memory.
  */
-export async function missingOn(
+export async function findLinksMissingOnSeeds(
   seeds: readonly number[],
-  verify: (runner: MakeRun) => Promise<readonly NoteAssertion[]>,
-  createRunner: () => MakeRun,
+  verify: (runner: LessonRunner) => Promise<readonly NoteAssertion[]>,
+  createRunner: () => LessonRunner,
 ): Promise<ReadonlyMap<number, readonly number[]>> {
   const missing = new Map<number, number[]>()
   for (const seed of seeds) {
@@ -139,7 +153,7 @@ export async function missingOn(
 }
 
 /** Replaces each live number in the file with its actual value. */
-export function withNumbers(file: string, assertions: readonly NoteAssertion[]): string {
+export function updateLiveNumbers(file: string, assertions: readonly NoteAssertion[]): string {
   let corrected = file
   for (const { at, address, found, text } of [...assertions].sort((a, b) => b.at - a.at)) {
     if (!address.startsWith('=') || found === null || found === text) continue
@@ -150,20 +164,20 @@ export function withNumbers(file: string, assertions: readonly NoteAssertion[]):
 }
 
 async function verifyNumber(
-  { text, source, run: name }: Inline & { kind: 'number' },
+  { text, source, run: name }: MarkdownInline & { kind: 'number' },
   lab: LabDescription,
-  figures: Figures,
-  runner: MakeRun,
+  figures: FigureQueries,
+  runner: LessonRunner,
 ): Promise<Outcome> {
   if (name === null) return createFailure(missingRunMessage)
-  const run = meantRun(name, lab)
+  const run = resolveRunReference(name, lab)
   if (typeof run === 'string') return createFailure(run)
-  const reading = await numberOf(source, figures, lab, await runner(run))
+  const reading = await resolveLiveNumber(source, figures, lab, await runner(run))
   if ('problem' in reading) return createFailure(reading.problem, run)
-  const found = writtenAs(text, reading)
+  const found = formatLiveNumber(text, reading)
   if (found === text) return { run, found, event: null, problem: null }
-  const problem = canStandFor(text, reading)
-    ? `The lesson has ${text}, but the run produced ${found} (\`${source}\`, ${runInWords(run)}).`
+  const problem = canRepresentValue(text, reading)
+    ? `The lesson has ${text}, but the run produced ${found} (\`${source}\`, ${formatResolvedRun(run)}).`
     : `"${text}" is not a number. Write ${found}, and move any words outside the brackets.`
   return { run, found, event: null, problem }
 }
@@ -174,11 +188,11 @@ const missingRunMessage =
 async function verifyEventLink(
   link: EventLink,
   lab: LabDescription,
-  runner: MakeRun,
+  runner: LessonRunner,
 ): Promise<Outcome> {
   if (link.run === null)
     return createFailure('The first event link must name a run, as in `@scenario/variant/…`.')
-  const run = meantRun(link.run, lab)
+  const run = resolveRunReference(link.run, lab)
   if (typeof run === 'string') return createFailure(run)
   const panes = [...paneNames, ...lab.charts.map(({ title }) => title)]
   if (link.pane !== null && !panes.includes(link.pane)) {
@@ -188,9 +202,9 @@ async function verifyEventLink(
     )
   }
   const finishedRun = await runner(run)
-  const event = placeOf(link, lab, finishedRun)
-  if (typeof event === 'string') return createFailure(`${event} (${runInWords(run)})`, run)
-  return { run, found: rowText(finishedRun.trace, event, 0).trim(), event, problem: null }
+  const event = resolveEventLink(link, lab, finishedRun)
+  if (typeof event === 'string') return createFailure(`${event} (${formatResolvedRun(run)})`, run)
+  return { run, found: formatTraceRow(finishedRun.trace, event, 0).trim(), event, problem: null }
 }
 
 /** The pane names that an event link's title can use, in addition to chart titles. */
@@ -201,7 +215,7 @@ const paneNames = ['latency', 'errors', 'throughput', 'sequence', 'tables', 'che
  * cleared.
  */
 function verifyQuestion(
-  { asked, answers }: Question,
+  { asked, answers }: ParsedPredictionQuestion,
   eventAssertions: ReadonlyMap<EventLink, NoteAssertion>,
   assertions: NoteAssertion[],
   file: string,
@@ -212,22 +226,31 @@ function verifyQuestion(
     for (const assertion of linked)
       assertions[assertions.indexOf(assertion)] = { ...assertion, problem: null }
   } else if (firstCorrect !== undefined || linked.length === 0) {
-    const text = plainText(asked.flatMap((block) => ('inside' in block ? block.inside : [])))
-    const [first] = linksIn(asked)
+    const text = inlinesToPlainText(
+      asked.flatMap((block) => ('inside' in block ? block.inside : [])),
+    )
+    const [first] = iterateLessonLinks(asked)
     const questionEvent = first?.kind === 'instant' ? eventAssertions.get(first.at) : undefined
     const at = (linked[0] ?? questionEvent)?.at ?? Math.max(0, file.indexOf(text.slice(0, 20)))
     const problem =
       linked.length === 0
         ? 'No answer contains an event link. Link the correct answer to an event in the run.'
         : `Only one answer can be correct, but the events of two answers occur: \`${firstCorrect!.address}\`, \`${secondCorrect!.address}\`.`
-    assertions.push({ ...unresolved, at, line: lineOf(file, at), text, address: '', problem })
+    assertions.push({
+      ...unresolved,
+      at,
+      line: getLineAtOffset(file, at),
+      text,
+      address: '',
+      problem,
+    })
   }
 }
 
 function findUnusedFigures(
   file: string,
-  links: readonly PlacedLink[],
-  figures: Figures,
+  links: readonly LocatedLessonLink[],
+  figures: FigureQueries,
 ): readonly NoteAssertion[] {
   const used = new Set(links.map(({ address }) => address))
   return Object.keys(figures)
@@ -235,6 +258,13 @@ function findUnusedFigures(
     .map((name) => {
       const at = Math.max(0, file.search(new RegExp(`^\\s*- ${name}:`, 'm')))
       const problem = `\`${name}\` is defined in the front matter but is not used in the lesson.`
-      return { ...unresolved, at, line: lineOf(file, at), text: name, address: `=${name}`, problem }
+      return {
+        ...unresolved,
+        at,
+        line: getLineAtOffset(file, at),
+        text: name,
+        address: `=${name}`,
+        problem,
+      }
     })
 }

@@ -1,17 +1,17 @@
-import { databaseOf, keeperOf } from '../engine/database-port.ts'
-import type { Instance } from '../engine/instances/instance.ts'
+import { getInstanceDatabaseName, getTableOwnerName } from '../engine/database-port.ts'
+import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
-import type { Health } from './health.ts'
+import type { DatabaseHealth } from './health.ts'
 import { DbSession } from './job.ts'
-import type { Actor, Ask, Statement } from './pending-statement.ts'
+import type { AnyDatabaseActor, PendingStatement, StatementRequest } from './pending-statement.ts'
 
 /** A database of the run, together with its fault state. */
-export interface Placed {
-  readonly actor: Actor
-  readonly health: Health
+export interface DatabaseEntry {
+  readonly actor: AnyDatabaseActor
+  readonly health: DatabaseHealth
 }
 
-const disconnectRequest: Ask = {
+const disconnectRequest: StatementRequest = {
   control: 'gone',
   sql: '',
   params: null,
@@ -25,21 +25,21 @@ const noop = () => {}
  * Tracks each instance's database session and pending statements. A session is created on first
  * use.
  */
-export class Clients {
+export class DatabaseClients {
   readonly #sim: SimulationContext
-  readonly #databases: ReadonlyMap<string, Placed>
-  readonly #sessions = new Map<Instance, DbSession>()
-  readonly #pending = new Map<Instance, Set<Statement>>()
+  readonly #databases: ReadonlyMap<string, DatabaseEntry>
+  readonly #sessions = new Map<ServiceInstance, DbSession>()
+  readonly #pending = new Map<ServiceInstance, Set<PendingStatement>>()
 
-  constructor(sim: SimulationContext, databases: ReadonlyMap<string, Placed>) {
+  constructor(sim: SimulationContext, databases: ReadonlyMap<string, DatabaseEntry>) {
     this.#sim = sim
     this.#databases = databases
   }
 
-  session(instance: Instance): DbSession {
+  session(instance: ServiceInstance): DbSession {
     let session = this.#sessions.get(instance)
     if (session === undefined) {
-      session = new DbSession(keeperOf(instance), instance.name)
+      session = new DbSession(getTableOwnerName(instance), instance.name)
       this.#sessions.set(instance, session)
       instance.connected = true
     }
@@ -47,14 +47,14 @@ export class Clients {
   }
 
   /** Creates a statement, which stays pending until it is passed to {@link markAnswered}. */
-  ask(
-    instance: Instance,
-    statementRequest: Ask,
+  addPending(
+    instance: ServiceInstance,
+    statementRequest: StatementRequest,
     nameId: number,
     row: number,
-    resolve: Statement['resolve'],
-    reject: Statement['reject'],
-  ): Statement {
+    resolve: PendingStatement['resolve'],
+    reject: PendingStatement['reject'],
+  ): PendingStatement {
     const job = this.#createStatement(instance, statementRequest, nameId, row, resolve, reject)
     let waiting = this.#pending.get(instance)
     if (waiting === undefined) {
@@ -66,14 +66,14 @@ export class Clients {
   }
 
   #createStatement(
-    instance: Instance,
-    { control, sql, params, transaction, line }: Ask,
+    instance: ServiceInstance,
+    { control, sql, params, transaction, line }: StatementRequest,
     nameId: number,
     row: number,
-    resolve: Statement['resolve'],
-    reject: Statement['reject'],
-  ): Statement {
-    const { actor: database, health } = this.#databases.get(databaseOf(instance)!)!
+    resolve: PendingStatement['resolve'],
+    reject: PendingStatement['reject'],
+  ): PendingStatement {
+    const { actor: database, health } = this.#databases.get(getInstanceDatabaseName(instance)!)!
     const { request } = this.#sim
     const outcome = { result: null, error: null, costUs: 0, isAnswered: false }
     const session = this.session(instance)
@@ -96,18 +96,18 @@ export class Clients {
     }
   }
 
-  heard(job: Statement): void {
+  markAnswered(job: PendingStatement): void {
     this.#pending.get(job.instance)?.delete(job)
   }
 
-  waiting(instance: Instance): Iterable<Statement> {
+  waiting(instance: ServiceInstance): Iterable<PendingStatement> {
     return this.#pending.get(instance) ?? []
   }
 
   /**
    * Forgets the pending statements of a crashed instance, and returns the job that disconnects it.
    */
-  leave(instance: Instance, row: number): Statement {
+  leave(instance: ServiceInstance, row: number): PendingStatement {
     this.#pending.delete(instance)
     return this.#createDisconnect(instance, row)
   }
@@ -115,21 +115,21 @@ export class Clients {
   /**
    * Returns the job that closes an instance's session. The instance can open a new session later.
    */
-  partFrom(instance: Instance, row: number): Statement {
+  closeSession(instance: ServiceInstance, row: number): PendingStatement {
     const disconnect = this.#createDisconnect(instance, row)
     this.#sessions.delete(instance)
     return disconnect
   }
 
-  #createDisconnect(instance: Instance, row: number): Statement {
+  #createDisconnect(instance: ServiceInstance, row: number): PendingStatement {
     const nameId = this.#sim.recorder.nameOf('rollback')
     return this.#createStatement(instance, disconnectRequest, nameId, row, noop, noop)
   }
 
   /** Returns the instances that are connected to a database. */
-  of(database: Actor): Instance[] {
+  listConnected(database: AnyDatabaseActor): ServiceInstance[] {
     return [...this.#sessions].flatMap(([instance, session]) => {
-      const { actor } = this.#databases.get(databaseOf(instance)!)!
+      const { actor } = this.#databases.get(getInstanceDatabaseName(instance)!)!
       return actor === database && session.isOpen ? [instance] : []
     })
   }

@@ -1,9 +1,9 @@
 import {
-  allOf,
+  combineLazyTables,
   type FinalTables,
-  type Tables,
-  type TablesOnDemand,
-  tablesOnDemand,
+  type LazyTableRows,
+  type RowsByServiceTable,
+  readAllLazyTables,
 } from './embedded/tables.ts'
 
 /** A database whose tables can be read unless its backend has terminated. */
@@ -16,7 +16,7 @@ interface Source {
  * Lazily reads the final tables of all databases, once each. The data is valid until the databases
  * are restored.
  */
-export class LastTables {
+export class FinalTableReader {
   readonly #sources: { services: readonly string[]; source: Source; found?: FinalTables }[] = []
 
   /** Registers a database and the services whose tables it stores. */
@@ -25,18 +25,18 @@ export class LastTables {
   }
 
   /** Returns the tables as checks see them. */
-  onDemand(): TablesOnDemand {
+  onDemand(): LazyTableRows {
     return this.#combine('tables')
   }
 
   /** Reads all tables and returns them in display format. */
-  shown(): Tables {
-    return allOf(this.#combine('shown'))
+  shown(): RowsByServiceTable {
+    return readAllLazyTables(this.#combine('shown'))
   }
 
-  #combine(format: 'tables' | 'shown'): TablesOnDemand {
+  #combine(format: 'tables' | 'shown'): LazyTableRows {
     const running = this.#sources.filter(({ source }) => source.fatal === null)
-    return tablesOnDemand(
+    return combineLazyTables(
       running.map((entry) => ({
         services: entry.services,
         read: () => {

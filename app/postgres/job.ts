@@ -1,5 +1,5 @@
 /** The interface between the engine and a database. */
-import { serviceOf } from '../trace/target-names.ts'
+import { getServiceOfInstance } from '../trace/target-names.ts'
 import type { EncodedParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
@@ -19,12 +19,12 @@ export class DbSession {
 
   /** The source file that contains the session's statements. */
   get file(): string {
-    return `${serviceOf(this.service)}.ts`
+    return `${getServiceOfInstance(this.service)}.ts`
   }
 }
 
 /** A transaction started by `db.transaction`. */
-export class Transaction {
+export class DbTransaction {
   readonly session: DbSession
   /** The line of the call in the service's file. */
   readonly line: number
@@ -49,14 +49,14 @@ export class Transaction {
  * - `migrate`: a script that runs as one transaction, once per database.
  * - `gone`: the instance has disconnected, so its unfinished work is rolled back.
  */
-export type Control = 'none' | 'begin' | 'commit' | 'rollback' | 'gone' | 'migrate'
+export type DatabaseJobKind = 'none' | 'begin' | 'commit' | 'rollback' | 'gone' | 'migrate'
 
 /** One request to a database. The engine creates it and adds fields for its own use. */
-export interface Job {
+export interface DatabaseJob {
   readonly session: DbSession
   /** Null for a standalone statement. */
-  readonly transaction: Transaction | null
-  readonly control: Control
+  readonly transaction: DbTransaction | null
+  readonly control: DatabaseJobKind
   /** Empty unless `control` is `none` or `migrate`. */
   readonly sql: string
   readonly params: EncodedParams | null
@@ -74,12 +74,12 @@ export interface Job {
 }
 
 /** Abandons a job whose instance will receive no response. */
-export function drop({ transaction }: Job): void {
+export function abandonDatabaseJob({ transaction }: DatabaseJob): void {
   if (transaction !== null) transaction.state = 'over'
 }
 
 /** The engine functions that a database actor uses. */
-export interface ActorHost<J extends Job> {
+export interface DatabaseActorHost<J extends DatabaseJob> {
   /** Returns the virtual time since the start of the run. */
   nowUs(): number
   /** Called after execution, when `costUs` and either `result` or `error` are set. */
@@ -88,7 +88,7 @@ export interface ActorHost<J extends Job> {
    * Reports the row changes that a statement or commit made visible. Called only if history is
    * enabled.
    */
-  changed(rows: readonly HistoryRow[], job: J): void
+  changed(rows: readonly CommittedRowChange[], job: J): void
   /**
    * Calls the actor's `finished` with the job after this much virtual time, and never
    * synchronously.
@@ -100,11 +100,11 @@ export interface ActorHost<J extends Job> {
    */
   answer(job: J): void
   /** Absent where no virtual time passes, as while migrations are applied before a run. */
-  readonly timers?: TimeoutHost<J>
+  readonly timers?: DatabaseTimeoutHost<J>
 }
 
 /** What a database needs from the engine to enforce timeouts. */
-export interface TimeoutHost<J extends Job> {
+export interface DatabaseTimeoutHost<J extends DatabaseJob> {
   /** Calls the actor's `expire` with the job after this much virtual time. */
   expireAfter(us: number, job: J): void
   /** The factor by which `finishAfter` currently multiplies the cost of the job. */
@@ -114,7 +114,7 @@ export interface TimeoutHost<J extends Job> {
 }
 
 /** The cost of database work, in virtual microseconds. */
-export interface Costs {
+export interface DatabaseCostsUs {
   readonly statementUs: number
   /** The cost per row returned or affected. */
   readonly rowUs: number
@@ -125,7 +125,7 @@ export interface Costs {
 }
 
 /** A committed row change. This is the trace's `RowChange` without its event. */
-export interface HistoryRow {
+export interface CommittedRowChange {
   readonly service: string
   readonly table: string
   readonly op: 'insert' | 'update' | 'delete'

@@ -1,19 +1,21 @@
-import type { Instance } from '../engine/instances/instance.ts'
+import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { DatabaseActor } from './embedded/actor.ts'
-import type { Health } from './health.ts'
-import type { Control, Job, Transaction } from './job.ts'
-import type { ServerActor } from './server/actor.ts'
+import type { DatabaseHealth } from './health.ts'
+import type { DatabaseJob, DatabaseJobKind, DbTransaction } from './job.ts'
+import type { ServerDatabaseActor } from './server/actor.ts'
 import type { EncodedParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
 /** An embedded database with one connection, or a server database with several. */
-export type Actor = DatabaseActor<Statement> | ServerActor<Statement>
+export type AnyDatabaseActor =
+  | DatabaseActor<PendingStatement>
+  | ServerDatabaseActor<PendingStatement>
 
 /** A statement in transit between an instance and its database, with the engine's bookkeeping. */
-export interface Statement extends Job {
-  readonly instance: Instance
-  readonly database: Actor
-  readonly health: Health
+export interface PendingStatement extends DatabaseJob {
+  readonly instance: ServiceInstance
+  readonly database: AnyDatabaseActor
+  readonly health: DatabaseHealth
   readonly nameId: number
   /** The trace row of the query event. */
   readonly row: number
@@ -25,12 +27,12 @@ export interface Statement extends Job {
 }
 
 /** A statement as an SDK function submits it. */
-export interface Ask {
-  readonly control: Control
+export interface StatementRequest {
+  readonly control: DatabaseJobKind
   readonly sql: string
   readonly params: EncodedParams | null
   /** The original parameters, for the trace. */
   readonly shown: unknown
-  readonly transaction: Transaction | null
+  readonly transaction: DbTransaction | null
   readonly line: number
 }

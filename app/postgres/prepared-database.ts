@@ -1,22 +1,22 @@
-import type { ActorState } from './embedded/actor.ts'
-import type { ServerPort } from './server/port.ts'
+import type { DatabaseActorState } from './embedded/actor.ts'
+import type { PostgresServerPort } from './server/port.ts'
 import type { PostgresPort } from './wire/port.ts'
 
 /** A database that has been restored to the snapshot from which runs start. */
 export interface PreparedDatabase {
   readonly name: string
   readonly port: PostgresPort
-  readonly state: ActorState
+  readonly state: DatabaseActorState
   readonly services: readonly string[]
   readonly isShared: boolean
   /** Set if the database runs on a real server. In that case, `port` is the owner's connection. */
-  readonly server?: ServerPort | undefined
+  readonly server?: PostgresServerPort | undefined
 }
 
 /**
  * A script that creates a service's tables and initial rows, and the line of its `db.migrate` call.
  */
-export interface Migration {
+export interface ServiceMigration {
   /** The service that owns the tables. */
   readonly service: string
   readonly sql: string

@@ -1,30 +1,35 @@
-import type { Databases } from '../engine/database-port.ts'
-import type { Instance } from '../engine/instances/instance.ts'
+import type { DatabasePort } from '../engine/database-port.ts'
+import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { ActionCode } from '../engine/scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../engine/scheduler/event.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
 import type { RunWarning } from '../protocol/run.ts'
-import { EventKind, type RowChange } from '../trace/format.ts'
-import { Clients, type Placed } from './clients.ts'
+import { EventKind, type TableRowChange } from '../trace/format.ts'
+import { DatabaseClients, type DatabaseEntry } from './clients.ts'
 import { DatabaseActor } from './embedded/actor.ts'
-import { LastTables } from './final-tables.ts'
-import { brokenOff, Health, undone, unreachable } from './health.ts'
+import { FinalTableReader } from './final-tables.ts'
 import {
-  type ActorHost,
-  type Costs,
-  drop,
-  type HistoryRow,
-  type TimeoutHost,
-  Transaction,
+  crashedDuringStatementError,
+  crashedDuringTransactionError,
+  DatabaseHealth,
+  databaseDownError,
+} from './health.ts'
+import {
+  abandonDatabaseJob,
+  type CommittedRowChange,
+  type DatabaseActorHost,
+  type DatabaseCostsUs,
+  type DatabaseTimeoutHost,
+  DbTransaction,
 } from './job.ts'
-import type { Ask, Statement } from './pending-statement.ts'
+import type { PendingStatement, StatementRequest } from './pending-statement.ts'
 import type { PreparedDatabase } from './prepared-database.ts'
-import { ServerActor } from './server/actor.ts'
+import { ServerDatabaseActor } from './server/actor.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
-export interface SimulatedOptions {
+export interface SimulatedDatabasesOptions {
   readonly databases: readonly PreparedDatabase[]
-  readonly costs: Costs
+  readonly costs: DatabaseCostsUs
   /** The one-way network latency between an instance and its database. */
   readonly linkUs: number
   readonly history: boolean
@@ -51,39 +56,44 @@ const maxTracedRows = 1_000
  * Connects the databases of a run to the simulation. The arrival, execution, and response of each
  * statement are events that are recorded in the trace.
  */
-export class SimulatedDatabases implements Databases, ActorHost<Statement>, TimeoutHost<Statement> {
-  readonly timers: TimeoutHost<Statement> = this
-  readonly changes: RowChange[] = []
+export class SimulatedDatabases
+  implements
+    DatabasePort,
+    DatabaseActorHost<PendingStatement>,
+    DatabaseTimeoutHost<PendingStatement>
+{
+  readonly timers: DatabaseTimeoutHost<PendingStatement> = this
+  readonly changes: TableRowChange[] = []
   readonly #sim: SimulationContext
-  readonly #databases = new Map<string, Placed>()
+  readonly #databases = new Map<string, DatabaseEntry>()
   /** The contents of the tables at the end of the run. */
-  readonly last = new LastTables()
-  readonly #clients: Clients
+  readonly finalTables = new FinalTableReader()
+  readonly #clients: DatabaseClients
   readonly #linkUs: number
   readonly #prepared: readonly PreparedDatabase[]
 
-  constructor(sim: SimulationContext, options: SimulatedOptions) {
+  constructor(sim: SimulationContext, options: SimulatedDatabasesOptions) {
     this.#sim = sim
     this.#linkUs = options.linkUs
     this.#prepared = options.databases
-    this.#clients = new Clients(sim, this.#databases)
+    this.#clients = new DatabaseClients(sim, this.#databases)
     const { costs, history, owners } = options
     for (const { name, port, server, state, services, isShared } of options.databases) {
       const actorOptions = { dates: Date, isShared, history, costs, owners, services }
       const actor =
         server === undefined
-          ? new DatabaseActor<Statement>(port, this, actorOptions)
-          : new ServerActor<Statement>(server, port, this, state, actorOptions)
+          ? new DatabaseActor<PendingStatement>(port, this, actorOptions)
+          : new ServerDatabaseActor<PendingStatement>(server, port, this, state, actorOptions)
       if (actor instanceof DatabaseActor) actor.reset(state)
-      this.#databases.set(name, { actor, health: new Health() })
-      this.last.add(services, actor)
+      this.#databases.set(name, { actor, health: new DatabaseHealth() })
+      this.finalTables.add(services, actor)
     }
   }
 
   /** Sends a statement from an instance to its service's database. */
   ask(
-    instance: Instance,
-    request: Ask,
+    instance: ServiceInstance,
+    request: StatementRequest,
     resolve: (result: QueryResult) => void,
     reject: (error: DatabaseErrorFields) => void,
   ): void {
@@ -92,13 +102,13 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     const { lane } = instance
     const row = sim.record(EventKind.query, lane, 0, nameId, request.line, sim.span, sim.request, 0)
     if (request.shown !== undefined) sim.payload(request.shown)
-    const job = this.#clients.ask(instance, request, nameId, row, resolve, reject)
+    const job = this.#clients.addPending(instance, request, nameId, row, resolve, reject)
     sim.agenda.add(sim.now + this.#linkUs, ActionCode.statement, null, job, null, row, job.request)
   }
 
   onStatement(event: ScheduledEvent): boolean {
-    const job = event.subject as Statement
-    if (job.health.holds(event)) return false
+    const job = event.subject as PendingStatement
+    if (job.health.deferIfPaused(event)) return false
     if (event.value === sessionTimer) {
       job.database.expire(job)
       return false
@@ -106,13 +116,13 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     // This event is the timeout of a wait, which may already have ended.
     if (event.value !== null) {
       if (job.database instanceof DatabaseActor && job.database.blockedBy(job) !== null) {
-        job.database.giveUp(job, event.value === 'own' ? activeTransaction : undefined)
+        job.database.failWaitingJob(job, event.value === 'own' ? activeTransaction : undefined)
       }
       return false
     }
     const isCutOff = job.transaction !== null && job.transaction.session !== job.session
     if (job.health.isDown || isCutOff) {
-      this.#reject(job, isCutOff ? undone : unreachable)
+      this.#reject(job, isCutOff ? crashedDuringTransactionError : databaseDownError)
       return false
     }
     job.database.arrive(job)
@@ -125,27 +135,27 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     agenda.add(until, ActionCode.statement, null, job, timerKind, job.row, job.request)
     return false
   }
-  readonly #openers = new WeakMap<Transaction, number>()
+  readonly #openers = new WeakMap<DbTransaction, number>()
 
   /** Creates a transaction for the code that is currently running. */
-  begin(instance: Instance, line: number): Transaction {
-    const transaction = new Transaction(this.#clients.session(instance), line)
+  begin(instance: ServiceInstance, line: number): DbTransaction {
+    const transaction = new DbTransaction(this.#clients.session(instance), line)
     if (this.#sim.request !== 0) this.#openers.set(transaction, this.#sim.request)
     return transaction
   }
 
   onFinished(event: ScheduledEvent): boolean {
-    const job = event.subject as Statement
-    if (job.health.holds(event)) return false
+    const job = event.subject as PendingStatement
+    if (job.health.deferIfPaused(event)) return false
     job.database.finished(job)
     return false
   }
 
   onAnswer(event: ScheduledEvent): boolean {
     const sim = this.#sim
-    const job = event.subject as Statement
+    const job = event.subject as PendingStatement
     const { lane } = job.instance
-    this.#clients.heard(job)
+    this.#clients.markAnswered(job)
     if (job.error === null) {
       const { rows, rowCount } = job.result!
       sim.span = sim.record(
@@ -179,13 +189,13 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
   }
 
   onGone(event: ScheduledEvent): boolean {
-    const job = event.subject as Statement
-    if (job.health.holds(event)) return false
+    const job = event.subject as PendingStatement
+    if (job.health.deferIfPaused(event)) return false
     job.database.arrive(job)
     return false
   }
 
-  disconnect(instance: Instance, row: number): void {
+  disconnect(instance: ServiceInstance, row: number): void {
     const job = this.#clients.leave(instance, row)
     // The disconnect has the same latency and is scheduled later, so it arrives after all earlier
     // statements.
@@ -201,25 +211,25 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     )
   }
 
-  healthOf(name: string): Health | undefined {
+  getHealth(name: string): DatabaseHealth | undefined {
     const database = this.#findDatabase(name)
     return database && this.#databases.get(database.name)!.health
   }
 
-  breakOff(name: string, row: number): void {
+  abortConnections(name: string, row: number): void {
     const { actor } = this.#databases.get(this.#findDatabase(name)!.name)!
     // This includes the statements of instances that have crashed, which no client is waiting for.
     actor.dropWaiting()
-    for (const instance of this.#clients.of(actor)) {
+    for (const instance of this.#clients.listConnected(actor)) {
       for (const job of this.#clients.waiting(instance)) {
-        if (!job.isAnswered) this.#reject(job, brokenOff)
+        if (!job.isAnswered) this.#reject(job, crashedDuringStatementError)
       }
-      actor.arrive(this.#clients.partFrom(instance, row))
+      actor.arrive(this.#clients.closeSession(instance, row))
     }
   }
 
   wipe(name: string, row: number): void {
-    this.breakOff(name, row)
+    this.abortConnections(name, row)
     const { port, state, name: databaseName } = this.#findDatabase(name)!
     const { actor } = this.#databases.get(databaseName)!
     if (!(actor instanceof DatabaseActor) || !port.rewind(this.#sim.now)) {
@@ -231,15 +241,15 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
   }
 
   /** Fails a statement on behalf of a database that has crashed. */
-  #reject(job: Statement, error: DatabaseErrorFields): void {
-    drop(job)
-    this.#clients.heard(job)
+  #reject(job: PendingStatement, error: DatabaseErrorFields): void {
+    abandonDatabaseJob(job)
+    this.#clients.markAnswered(job)
     this.answer({ ...job, result: null, error })
     // Any later response from the server is discarded.
     job.isAnswered = true
   }
 
-  blockedBy(instance: Instance): string {
+  blockedBy(instance: ServiceInstance): string {
     for (const job of this.#clients.waiting(instance)) {
       const reason = job.database.waitingFor(job)
       if (reason !== null)
@@ -248,11 +258,11 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     return ''
   }
 
-  standsBy(instance: Instance): boolean {
+  isStandby(instance: ServiceInstance): boolean {
     return [...this.#clients.waiting(instance)].some((job) => job.database.isAsleep(job))
   }
 
-  remarks(endUs: number): RunWarning[] {
+  listWarnings(endUs: number): RunWarning[] {
     return [...this.#databases.values()].flatMap(({ actor }) => actor.remarks(endUs))
   }
 
@@ -260,7 +270,7 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     return this.#sim.now
   }
 
-  executed(job: Statement): void {
+  executed(job: PendingStatement): void {
     const sim = this.#sim
     const rows = job.result?.rowCount ?? 0
     sim.record(EventKind.execute, job.instance.lane, 0, job.nameId, 0, job.row, job.request, rows)
@@ -274,12 +284,12 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     sim.end({ code: 'database', message, file, line, service: instance.service.name })
   }
 
-  changed(rows: readonly HistoryRow[], _job: Statement): void {
+  changed(rows: readonly CommittedRowChange[], _job: PendingStatement): void {
     const event = this.#sim.recorder.count
     for (const row of rows) this.changes.push({ event, ...row })
   }
 
-  finishAfter(costUs: number, job: Statement): void {
+  finishAfter(costUs: number, job: PendingStatement): void {
     const sim = this.#sim
     const us = Math.round(costUs * job.instance.slowness * job.health.slowness)
     sim.agenda.add(
@@ -293,21 +303,21 @@ export class SimulatedDatabases implements Databases, ActorHost<Statement>, Time
     )
   }
 
-  expireAfter(us: number, job: Statement): void {
+  expireAfter(us: number, job: PendingStatement): void {
     const { agenda, now } = this.#sim
     agenda.add(now + us, ActionCode.statement, null, job, sessionTimer, job.row, job.request)
   }
 
-  slownessOf({ instance, health }: Statement): number {
+  slownessOf({ instance, health }: PendingStatement): number {
     return instance.slowness * health.slowness
   }
 
-  createRollback(job: Statement): Statement {
+  createRollback(job: PendingStatement): PendingStatement {
     const nameId = this.#sim.recorder.nameOf('rollback')
     return { ...job, control: 'gone', sql: '', params: null, transaction: null, nameId }
   }
 
-  answer(job: Statement): void {
+  answer(job: PendingStatement): void {
     if (job.isAnswered) return
     job.isAnswered = true
     const sim = this.#sim

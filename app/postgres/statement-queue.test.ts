@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { Queue } from './statement-queue.ts'
+import { FifoQueue } from './statement-queue.ts'
 
 test('preserves FIFO order across many shifts', () => {
-  const queue = new Queue<number>()
+  const queue = new FifoQueue<number>()
   const taken: number[] = []
   for (let i = 0; i < 1_000; i++) {
     queue.push(i)
@@ -16,7 +16,7 @@ test('preserves FIFO order across many shifts', () => {
 })
 
 test('replaces its contents', () => {
-  const queue = new Queue<string>()
+  const queue = new FifoQueue<string>()
   queue.push('a')
   queue.push('b')
   queue.shift()

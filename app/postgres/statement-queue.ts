@@ -1,5 +1,5 @@
 /** A FIFO queue whose `shift` takes amortized constant time. */
-export class Queue<T> {
+export class FifoQueue<T> {
   #items: T[] = []
   #head = 0
 

@@ -4,11 +4,11 @@
  * values back after each statement and enforces them.
  */
 
-import type { Statement } from './embedded/statement-info.ts'
-import type { Job } from './job.ts'
+import type { SqlStatementInfo } from './embedded/statement-info.ts'
+import type { DatabaseJob } from './job.ts'
 import { createPgError, type DatabaseErrorFields } from './wire/response-parser.ts'
 
-export const timeoutNames = [
+export const pgTimeoutSettingNames = [
   'statement_timeout',
   'lock_timeout',
   'transaction_timeout',
@@ -16,13 +16,13 @@ export const timeoutNames = [
   'idle_session_timeout',
 ] as const
 
-export type TimeoutName = (typeof timeoutNames)[number]
+export type TimeoutName = (typeof pgTimeoutSettingNames)[number]
 
 /** Timeouts in µs. A timeout that is absent or 0 is disabled. */
 export type TimeoutValues = ReadonlyMap<TimeoutName, number>
 
 /** The virtual time at which a timeout expires, and the error that it causes. */
-export interface Deadline {
+export interface SqlTimeoutDeadline {
   readonly atUs: number
   readonly error: DatabaseErrorFields
 }
@@ -41,15 +41,15 @@ const errors = {
 } as const
 
 /** Whether the error comes from a timeout that closes the connection. */
-export const closesConnection = (error: DatabaseErrorFields | null): boolean =>
+export const isConnectionClosingTimeout = (error: DatabaseErrorFields | null): boolean =>
   error === errors.transaction_timeout || error === errors.idle_in_transaction_session_timeout
 
 /** The timeout settings of one connection. */
-export class Timeouts {
+export class ConnectionTimeouts {
   #current: TimeoutValues = new Map()
   /** The values outside a transaction, which apply again when a transaction fails. */
   #session: TimeoutValues = this.#current
-  #transactionDeadline: Deadline | null = null
+  #transactionDeadline: SqlTimeoutDeadline | null = null
 
   valueUs(name: TimeoutName): number {
     return this.#current.get(name) ?? 0
@@ -66,43 +66,46 @@ export class Timeouts {
   }
 
   /** The deadline of a statement that starts at `startUs`. */
-  forStatement(startUs: number): Deadline | null {
+  forStatement(startUs: number): SqlTimeoutDeadline | null {
     const transaction = this.#transactionDeadline ?? this.#after('transaction_timeout', startUs)
     return pickEarlier(transaction, this.#after('statement_timeout', startUs))
   }
 
   /** The deadline of a statement that started at `startUs` and now begins to wait for a lock. */
-  forLockWait(startUs: number, nowUs: number): Deadline | null {
+  forLockWait(startUs: number, nowUs: number): SqlTimeoutDeadline | null {
     return pickEarlier(this.forStatement(startUs), this.#after('lock_timeout', nowUs))
   }
 
   /** The deadline of an open transaction that now begins to wait for its client. */
-  forIdleTransaction(nowUs: number): Deadline | null {
+  forIdleTransaction(nowUs: number): SqlTimeoutDeadline | null {
     const idle = this.#after('idle_in_transaction_session_timeout', nowUs)
     return pickEarlier(this.#transactionDeadline, idle)
   }
 
-  #after(name: keyof typeof errors, fromUs: number): Deadline | null {
+  #after(name: keyof typeof errors, fromUs: number): SqlTimeoutDeadline | null {
     const us = this.valueUs(name)
     return us > 0 ? { atUs: fromUs + us, error: errors[name] } : null
   }
 }
 
-const pickEarlier = (first: Deadline | null, second: Deadline | null): Deadline | null =>
+const pickEarlier = (
+  first: SqlTimeoutDeadline | null,
+  second: SqlTimeoutDeadline | null,
+): SqlTimeoutDeadline | null =>
   first === null || (second !== null && second.atUs < first.atUs) ? second : first
 
 /** Whether a job whose cost starts to elapse at `nowUs` would finish after the deadline. */
 export const missesDeadline = (
-  job: Job,
-  deadline: Deadline,
+  job: DatabaseJob,
+  deadline: SqlTimeoutDeadline,
   nowUs: number,
   slowness: number,
 ): boolean => nowUs + job.costUs * slowness > deadline.atUs
 
 /** Makes a job fail at its deadline. The caller rolls back the job's effects. */
 export function failAtDeadline(
-  job: Job,
-  deadline: Deadline,
+  job: DatabaseJob,
+  deadline: SqlTimeoutDeadline,
   nowUs: number,
   slowness: number,
 ): void {
@@ -116,7 +119,7 @@ export function failAtDeadline(
  * runs inside a transaction block that can be rolled back. This is false for the statements that
  * would behave differently there.
  */
-export const canRunInBlock = ({ kind, command }: Statement): boolean =>
+export const canRunInTransactionBlock = ({ kind, command }: SqlStatementInfo): boolean =>
   (kind === 'plain' || kind === 'schema') && command !== 'lock' && command !== 'declare'
 
 /** Whether a statement failed only because it cannot run inside a transaction block. */
@@ -124,14 +127,14 @@ export const needsAutocommit = (error: DatabaseErrorFields | null): boolean =>
   error?.code === '25001' || error?.code === '2D000'
 
 /** Puts the open transaction into the failed state, as a canceled statement does. */
-export const abortSql = 'select 1/0'
+export const abortTransactionSql = 'select 1/0'
 
 const mentionsTimeout = /_timeout/i
-const anyName = new RegExp(String.raw`\b(?:${timeoutNames.join('|')})\b`, 'gi')
-const longestName = Math.max(...timeoutNames.map((name) => name.length))
+const anyName = new RegExp(String.raw`\b(?:${pgTimeoutSettingNames.join('|')})\b`, 'gi')
+const longestName = Math.max(...pgTimeoutSettingNames.map((name) => name.length))
 
 /** The timeouts that the SQL of a run has named so far. The others are never read back. */
-export class UsedTimeouts {
+export class ReferencedTimeoutSettings {
   readonly names = new Set<TimeoutName>()
 
   addFromText(text: string): void {
@@ -140,7 +143,7 @@ export class UsedTimeouts {
   }
 
   /** A name can also be a parameter, as in `set_config($1, $2, true)`. */
-  addFromJob({ sql, params }: Job): void {
+  addFromJob({ sql, params }: DatabaseJob): void {
     this.addFromText(sql)
     if (params === null) return
     for (const param of params) {
@@ -179,7 +182,7 @@ export function formatTimeout(ms: number): string {
 }
 
 /** Converts the rows that `SHOW` returned for a timeout into µs. */
-export function shownTimeoutUs([row]: readonly unknown[]): number {
+export function parseShowTimeoutUs([row]: readonly unknown[]): number {
   const [text] = Object.values(row ?? {})
   return 1_000 * (parseTimeoutMs(String(text)) ?? 0)
 }

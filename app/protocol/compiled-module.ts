@@ -2,28 +2,30 @@
  * Defines the compiler's output and the names that it uses. The SDK implements the line-tracking
  * variants.
  */
-import type { Problem } from './run.ts'
+import type { RunProblem } from './run.ts'
 
 /**
  * A compiled module. Its code is the body of an async function (`services`) or a plain function
  * (`lab`) and keeps the line numbers of its source. The parameters are the imported SDK functions
  * and their `$` variants.
  */
-export interface Compiled {
+export interface CompiledModule {
   readonly file: string
   readonly code: string
   /** The names imported from `orrery` and their local aliases. The host must pass them in. */
   readonly imports: readonly { readonly name: string; readonly as: string }[]
 }
 /** A compiled module, or the problem that prevented compilation. */
-export type CompileResult = { ok: true; module: Compiled } | { ok: false; problem: Problem }
+export type CompileResult =
+  | { ok: true; module: CompiledModule }
+  | { ok: false; problem: RunProblem }
 
 /**
  * SDK functions that have a line-tracking `$` variant, which takes the source line as its first
  * argument. For example, `call(a)` becomes `$call(7, a)`, and `db.query(a)` becomes `db.$query(7,
  * a)`.
  */
-export const locatedWords = [
+export const lineTrackedFunctionNames = [
   'handle',
   'call',
   'publish',
@@ -48,7 +50,7 @@ export const locatedWords = [
  * only the engine, compiled to a generator that yields wherever it calls one of the other
  * functions.
  */
-export const coroutineWords = ['handle', 'call', 'sleep', 'work'] as const
+export const coroutineFunctionNames = ['handle', 'call', 'sleep', 'work'] as const
 /** The methods of the global `console`. Each has a line-tracking `$` variant. */
 export const consoleMethods = [
   ...(['log', 'info', 'warn', 'error', 'debug', 'trace', 'dir', 'dirxml', 'table'] as const),
@@ -58,7 +60,7 @@ export const consoleMethods = [
 /** The methods of `platform`. Each has a line-tracking `$` variant. */
 export const platformMethods = ['start', 'stop'] as const
 /** The line-tracking methods of `db` and of the parameter of a `transaction` callback. */
-export const locatedMethods = ['query', 'migrate', 'transaction'] as const
+export const lineTrackedDbMethods = ['query', 'migrate', 'transaction'] as const
 
 /**
  * The guard functions that every module receives. Lab files use only `$t` and `$b`.
@@ -76,7 +78,7 @@ export const guardNames = ['$g', '$r', '$s', '$w', '$t', '$b'] as const
  * Creates a function from a module's code, with `names` as its parameters. The host caches the
  * result.
  */
-export type MakeFunction = (
-  module: Compiled,
+export type ModuleFunctionFactory = (
+  module: CompiledModule,
   names: readonly string[],
 ) => (...args: unknown[]) => unknown

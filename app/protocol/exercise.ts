@@ -1,7 +1,7 @@
 /** The request and result types of exercise grading. */
 import type { Edit, Fault } from '../sdk/orrery.d.ts'
-import type { Limits } from './limits.ts'
-import type { LabFiles, Problem } from './run.ts'
+import type { RunLimits } from './limits.ts'
+import type { LabFiles, RunProblem } from './run.ts'
 
 /** The service files that a user submits for an exercise. */
 export interface ExerciseSubmission {
@@ -17,7 +17,7 @@ export interface ExerciseSubmission {
    * that predates trials.
    */
   readonly seeds?: number
-  readonly limits?: Partial<Limits>
+  readonly limits?: Partial<RunLimits>
   /**
    * Once all runs together have this many events, each remaining trial uses only one seed. By
    * default, there is no limit.
@@ -35,7 +35,7 @@ export interface TargetMeasurement {
 }
 
 /** A run that a submission fails, with the settings that reproduce it. */
-export interface FailedRun {
+export interface FailedExerciseRun {
   readonly scenario: string
   readonly seed: number
   readonly knobs: Readonly<Record<string, number | string>>
@@ -49,7 +49,7 @@ export interface FailedRun {
   /** The trace row that shows the failure. */
   readonly event: number
   /** The reason why the run aborted, or an uncaught error that may have caused the failure. */
-  readonly problem: Problem | null
+  readonly problem: RunProblem | null
 }
 
 /** The result of grading: either the first failed run, or that all runs passed. */
@@ -65,23 +65,23 @@ export interface ExerciseVerdict {
   readonly seeds: number
   /** The worst measurement of each target in the runs of the exercise's own scenario. */
   readonly measured: readonly TargetMeasurement[]
-  readonly failed: FailedRun | null
+  readonly failed: FailedExerciseRun | null
   /**
    * The reason why grading did not finish: the code does not compile or hangs, or the user stopped
    * it.
    */
-  readonly error: Problem | null
+  readonly error: RunProblem | null
 }
 
 /** The final report of a grading job. */
-export interface Judged {
+export interface GradingDoneReport {
   readonly type: 'judged'
   readonly run: number
   readonly verdict: ExerciseVerdict
 }
 
 /** The reference solution of an exercise and the answer to its question. */
-export interface Solution {
+export interface ExerciseSolution {
   readonly exercise: string
   /** Edits to the files that the exercise starts from. */
   readonly edits: readonly Edit[]

@@ -1,6 +1,6 @@
 import type { ChartSpec, Fault } from '../sdk/orrery.d.ts'
-import type { Solution } from './exercise.ts'
-import type { CheckResult, Problem } from './run.ts'
+import type { ExerciseSolution } from './exercise.ts'
+import type { CheckResult, RunProblem } from './run.ts'
 
 /** The information about a lab that the catalogue can show without running it. */
 export interface LabDescription {
@@ -48,11 +48,11 @@ export interface LabDescription {
 /**
  * The final report of a `describe` job: the lab's description, or the problem that prevented it.
  */
-export interface Described {
+export interface LabDescribedReport {
   readonly type: 'described'
   readonly run: number
   readonly lab: LabDescription | null
   /** The solutions of the lab's exercises, kept separate from what the catalogue shows. */
-  readonly solutions?: readonly Solution[]
-  readonly error: Problem | null
+  readonly solutions?: readonly ExerciseSolution[]
+  readonly error: RunProblem | null
 }

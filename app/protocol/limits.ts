@@ -1,5 +1,5 @@
 /** Resource limits that stop a run with an error before it can exhaust the machine. */
-export interface Limits {
+export interface RunLimits {
   readonly events: number
   readonly traceRows: number
   readonly payloadBytes: number
@@ -22,7 +22,7 @@ export interface Limits {
    */
   readonly memoryMb: number
 }
-export const defaultLimits: Limits = {
+export const defaultLimits: RunLimits = {
   events: 50_000_000,
   traceRows: 1_000_000,
   payloadBytes: 128 << 20,

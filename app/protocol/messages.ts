@@ -3,23 +3,23 @@
  * boundary.
  */
 import type { TracePart } from '../trace/format.ts'
-import type { ExerciseSubmission, Judged } from './exercise.ts'
-import type { Described } from './lab-description.ts'
-import type { LabFiles, Progress, RunDoneReport, RunPosition, RunSpec } from './run.ts'
-import type { Answered, QueryCommand } from './sql-query.ts'
-import type { SweepDone, SweepProgress, SweepSpec } from './sweep.ts'
+import type { ExerciseSubmission, GradingDoneReport } from './exercise.ts'
+import type { LabDescribedReport } from './lab-description.ts'
+import type { LabFiles, RunDoneReport, RunPosition, RunProgress, RunSpec } from './run.ts'
+import type { SqlQueryCommand, SqlQueryDoneReport } from './sql-query.ts'
+import type { SweepDoneReport, SweepProgress, SweepSpec } from './sweep.ts'
 
 /** A message to a lab process. */
-export type Command =
+export type LabProcessCommand =
   | { readonly type: 'run'; readonly run: number; readonly spec: RunSpec }
   | { readonly type: 'sweep'; readonly run: number; readonly spec: SweepSpec }
   | { readonly type: 'judge'; readonly run: number; readonly spec: ExerciseSubmission }
   | { readonly type: 'stop'; readonly run: number }
   | { readonly type: 'describe'; readonly run: number; readonly lab: LabFiles }
-  | QueryCommand
+  | SqlQueryCommand
 
 /** A message from a lab process. `alive` is its heartbeat and includes its resident memory. */
-export type Report =
+export type LabProcessReport =
   | { readonly type: 'ready' }
   | {
       readonly type: 'alive'
@@ -31,10 +31,10 @@ export type Report =
       readonly stillMs?: number
     }
   | TracePart
-  | Progress
+  | RunProgress
   | RunDoneReport
   | SweepProgress
-  | SweepDone
-  | Judged
-  | Described
-  | Answered
+  | SweepDoneReport
+  | GradingDoneReport
+  | LabDescribedReport
+  | SqlQueryDoneReport

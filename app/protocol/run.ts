@@ -1,7 +1,12 @@
 /** The inputs and results of a run, as plain data. */
 import type { Fault, MissingRow } from '../sdk/orrery.d.ts'
-import type { MetricSeries, RowChange, TableShape, Told } from '../trace/format.ts'
-import type { Limits } from './limits.ts'
+import type {
+  MetricSeries,
+  RunScheduleInfo,
+  TableDefinition,
+  TableRowChange,
+} from '../trace/format.ts'
+import type { RunLimits } from './limits.ts'
 
 /** A lab's files, as stored in its folder or as edited by the user. */
 export interface LabFiles {
@@ -34,7 +39,7 @@ export interface RunSpec {
   readonly history?: boolean
   /** The ID of an exercise whose check is also evaluated. That check comes first in the result. */
   readonly exercise?: string
-  readonly limits?: Partial<Limits>
+  readonly limits?: Partial<RunLimits>
   /**
    * Defaults to `simulation`. A run on threads is measured in real time and is not reproducible.
    */
@@ -45,7 +50,7 @@ export interface RunSpec {
  * The reason why code did not compile or a run did not complete, with the source location if it is
  * known.
  */
-export interface Problem {
+export interface RunProblem {
   readonly code:
     | 'syntax'
     | 'import'
@@ -102,12 +107,12 @@ export interface CheckResult {
  * Returns whether a check failed. A `sometimes` check that was not observed does not count as a
  * failure.
  */
-export function isViolated({ judged, held, kind }: CheckResult): boolean {
+export function isCheckViolated({ judged, held, kind }: CheckResult): boolean {
   return judged && !held && kind !== 'sometimes'
 }
 
 /** Returns the status of a check, which the UI and the command line map to their labels. */
-export function verdictWord({ judged, held, kind }: CheckResult) {
+export function getCheckResultLabel({ judged, held, kind }: CheckResult) {
   if (!judged) return 'not judged'
   if (kind === 'sometimes') return held ? 'seen' : 'unseen'
   return held ? 'held' : 'failed'
@@ -148,9 +153,9 @@ export interface RunResult {
   readonly metrics: Readonly<Record<string, MetricTotal>>
   /** The final rows of each table, by service and then by table. */
   readonly tables: Readonly<Record<string, Readonly<Record<string, readonly unknown[]>>>>
-  readonly error: Problem | null
+  readonly error: RunProblem | null
   /** The first 100 uncaught errors that did not end the run. */
-  readonly uncaught: readonly Problem[]
+  readonly uncaught: readonly RunProblem[]
   /**
    * Faults that did not trigger because the matching call or message never occurred. Empty on
    * threads.
@@ -164,20 +169,20 @@ export interface RunResult {
 }
 
 /** An activity that is not an event, such as a migration or a check. */
-export interface Doing {
+export interface RunActivity {
   /** A noun phrase for messages, such as "the migration at order.ts:5". */
   readonly what: string
   readonly file?: string
   readonly line?: number
 }
 /** The progress of a run, which is sent several times per second. */
-export interface Progress {
+export interface RunProgress {
   readonly type: 'progress'
   readonly run: number
   /** During `loading`, Postgres is restored to the run's initial state and no service code runs. */
   readonly phase: 'compiling' | 'booting' | 'loading' | 'running' | 'checking'
   /** The current activity, if no event describes it. */
-  readonly doing?: Doing
+  readonly doing?: RunActivity
   readonly virtualMs: number
   readonly endMs: number
   readonly events: number
@@ -185,13 +190,13 @@ export interface Progress {
   readonly series?: readonly MetricSeries[]
 }
 /** The final report of a run, with everything that the panes show except the trace. */
-export interface RunDoneReport extends Told {
+export interface RunDoneReport extends RunScheduleInfo {
   readonly type: 'done'
   readonly run: number
   readonly result: RunResult
   readonly series: readonly MetricSeries[]
-  readonly shapes: readonly TableShape[]
-  readonly changes: readonly RowChange[]
+  readonly shapes: readonly TableDefinition[]
+  readonly changes: readonly TableRowChange[]
   /** The running fingerprint after every 1,024 rows. Absent if the run aborted. */
   readonly batches?: readonly string[]
 }

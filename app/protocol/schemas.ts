@@ -3,34 +3,37 @@ import { z } from 'zod'
 import type { Fault, When } from '../sdk/orrery.d.ts'
 
 /** A lab's ID, which is the name of its folder. */
-export const labId = z.string().regex(/^[a-z0-9](?:[a-z0-9-]{0,62}[a-z0-9])?$/)
+export const labIdSchema = z.string().regex(/^[a-z0-9](?:[a-z0-9-]{0,62}[a-z0-9])?$/)
 /** A variant's ID, which is either `pattern` or the name of its folder. */
-export const variantId = labId
-export const exerciseId = z.string().min(1).max(100)
+export const variantIdSchema = labIdSchema
+export const exerciseIdSchema = z.string().min(1).max(100)
 /** The stages of {@link LabProgress} in ascending order. */
-export const progress = z.enum(['new', 'opened', 'run', 'passed'])
+export const labProgressSchema = z.enum(['new', 'opened', 'run', 'passed'])
 /** The user's progress in a lab. */
-export type LabProgress = z.infer<typeof progress>
+export type LabProgress = z.infer<typeof labProgressSchema>
 /**
  * The name of a service file, such as `order.ts` or `order@v2.ts`. Folders, leading dots, and
  * Windows device names are rejected.
  */
-export const fileName = z
+export const serviceFileNameSchema = z
   .string()
   .regex(/^(?!(?:con|prn|aux|nul|com\d|lpt\d)[.@])[a-z0-9][a-z0-9_-]{0,62}(?:@[a-z0-9_-]+)?\.ts$/i)
 /**
  * The text of an edited source file. The 512 kB limit is about 50 times the size of the longest
  * shipped file.
  */
-export const sourceText = z.string().max(512 << 10)
+export const sourceTextSchema = z.string().max(512 << 10)
 /** A version of a text file, as `hashText` computes it. */
-export const textHash = z.string().regex(/^[0-9a-f]{16}$/)
+export const textHashSchema = z.string().regex(/^[0-9a-f]{16}$/)
 /** The version that an edit started from; null if the file did not exist. */
-export const baseHash = textHash.nullable().optional()
+export const baseHashSchema = textHashSchema.nullable().optional()
 /** A seed, which is an integer from 0 to 2⁵³ − 1. */
-export const seed = z.int().nonnegative()
+export const seedSchema = z.int().nonnegative()
 /** Knob values by ID. */
-export const knobs = z.record(z.string().max(100), z.union([z.number(), z.string().max(200)]))
+export const knobValuesSchema = z.record(
+  z.string().max(100),
+  z.union([z.number(), z.string().max(200)]),
+)
 
 const name = z.string().min(1).max(100)
 const ms = z.number().nonnegative()
@@ -43,7 +46,7 @@ const when: z.ZodType<When, When> = z.union([
   z.strictObject({ side, call: nth }),
 ])
 /** The schema of {@link Fault}. */
-export const fault: z.ZodType<Fault, Fault> = z
+export const faultSchema: z.ZodType<Fault, Fault> = z
   .discriminatedUnion('kind', [
     z.strictObject({
       kind: z.literal('crash'),
@@ -88,27 +91,27 @@ export const fault: z.ZodType<Fault, Fault> = z
   .meta({ title: 'Fault' })
 
 /** The fields that identify a run. They are shared by all requests that start a run or a sweep. */
-export const whichRun = {
-  lab: labId,
+export const runRequestFields = {
+  lab: labIdSchema,
   /** A shipped variant, or `mine` for the user's files on top of `base`. */
-  variant: variantId,
+  variant: variantIdSchema,
   /** The variant that `mine` overrides. Defaults to `pattern`. */
-  base: variantId.optional(),
+  base: variantIdSchema.optional(),
   scenario: name,
-  seed,
-  knobs,
+  seed: seedSchema,
+  knobs: knobValuesSchema,
   /** Faults in addition to those of the scenario. A sweep includes them in every schedule. */
-  faults: z.array(fault).max(1_000).readonly(),
+  faults: z.array(faultSchema).max(1_000).readonly(),
   /** Omits the scenario's own faults. */
   withoutScenarioFaults: z.boolean().optional(),
   /** Service files, saved or unsaved, that override all others. */
-  code: z.record(fileName, sourceText).optional(),
+  code: z.record(serviceFileNameSchema, sourceTextSchema).optional(),
   /** Overrides for `lab.ts` and the other definition files of a custom lab. */
-  definition: z.record(fileName, sourceText).optional(),
+  definition: z.record(serviceFileNameSchema, sourceTextSchema).optional(),
 }
 
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
-export const json: z.ZodType<Json, Json> = z.json()
+export const jsonSchema: z.ZodType<Json, Json> = z.json()
 
 /**
  * Accepts any object without validating its contents. Use it for values that Orrery itself
@@ -119,6 +122,9 @@ export function uncheckedSchema<T>(name: string): z.ZodType<T, T> {
 }
 
 /** Creates an object schema with a title for the API reference. */
-export function titled<S extends z.core.$ZodLooseShape>(name: string, fields: S): z.ZodObject<S> {
+export function titledObjectSchema<S extends z.core.$ZodLooseShape>(
+  name: string,
+  fields: S,
+): z.ZodObject<S> {
   return z.object(fields).meta({ title: name })
 }

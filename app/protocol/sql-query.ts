@@ -4,7 +4,7 @@
  * A SQL query against a finished run. It executes on a copy of the data, so its changes are
  * discarded.
  */
-export interface SqlQuestion {
+export interface SqlQueryRequest {
   /**
    * The service whose tables are queried as of `at`, or null for the tables that describe the run.
    */
@@ -19,11 +19,11 @@ export interface SqlQuestion {
  * Sends a query to the process that holds run `of`. The process responds even while it has another
  * job.
  */
-export interface QueryCommand {
+export interface SqlQueryCommand {
   readonly type: 'query'
   readonly run: number
   readonly of: number
-  readonly question: SqlQuestion
+  readonly question: SqlQueryRequest
 }
 /** The reason why a query returned no result or an incomplete one. */
 export interface SqlProblem {
@@ -35,7 +35,7 @@ export interface SqlProblem {
   readonly column?: number
 }
 /** The result of a query. Cells are in the Postgres text format, and SQL NULL is null. */
-export interface SqlAnswer {
+export interface SqlQueryResult {
   readonly columns: readonly { readonly name: string; readonly type: string }[]
   readonly rows: readonly (readonly (string | null)[])[]
   /** The command tag, such as `SELECT 3`. It is empty if a limit truncated the result. */
@@ -49,8 +49,8 @@ export interface SqlAnswer {
   readonly tookMs: number
 }
 /** The final report of a query. `answer` is null if this process does not hold the run. */
-export interface Answered {
+export interface SqlQueryDoneReport {
   readonly type: 'answered'
   readonly run: number
-  readonly answer: SqlAnswer | null
+  readonly answer: SqlQueryResult | null
 }

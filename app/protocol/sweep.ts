@@ -2,7 +2,7 @@
  * The request and result types of a sweep, which executes many runs to find one that fails a check.
  */
 import type { Fault } from '../sdk/orrery.d.ts'
-import type { Problem, RunSpec } from './run.ts'
+import type { RunProblem, RunSpec } from './run.ts'
 
 /**
  * What varies between the runs of a sweep in addition to the seed.
@@ -49,10 +49,10 @@ export interface SweepSpec {
   /**
    * Instead of sweeping, shrinks these violations from the same sweep to their smallest schedules.
    */
-  readonly reduce?: readonly Violation[]
+  readonly reduce?: readonly SweepViolation[]
 }
 /** A check that failed under one schedule of a sweep. */
-export interface Violation {
+export interface SweepViolation {
   readonly seed: number
   readonly faults: readonly Fault[]
   readonly check: string
@@ -62,7 +62,7 @@ export interface Violation {
   readonly schedule: number
 }
 /** The smallest schedule found that fails a check. */
-export interface Shrunk extends Violation {
+export interface ShrunkViolation extends SweepViolation {
   readonly fingerprint: string
   /** The number of faults in the original schedule, whose index is `schedule`. */
   readonly from: number
@@ -70,13 +70,13 @@ export interface Shrunk extends Violation {
   readonly tries: number
 }
 /** The schedules that produced no verdict. `schedule` is the index of the first one. */
-export interface Unfinished {
+export interface UnfinishedSchedules {
   readonly count: number
   readonly schedule: number
   readonly because: string
 }
 /** One run of a comparison, with the settings that reproduce it. */
-export interface MeasuredRun {
+export interface ComparisonRun {
   /** The name that the comparison gives this run. */
   readonly name: string
   readonly variant: string
@@ -99,13 +99,13 @@ export interface ComparisonResult {
   /** A message that lists the measured values. */
   readonly because: string
   /** The runs of the first failing seed, or of the first seed if none failed. */
-  readonly runs: readonly MeasuredRun[]
+  readonly runs: readonly ComparisonRun[]
   /** The number of seeds that were evaluated. `failed` is the number that failed. */
   readonly seeds: number
   readonly failed: number
 }
 /** The reason why a sweep injected no fault into a target. */
-export type SkipReason =
+export type SweepSkipReason =
   /** The target is not among the selected services, and none of them uses it. */
   | 'not-selected'
   /** The sweep used `crashes: 'calls'`, and the target makes no SDK call. */
@@ -129,7 +129,7 @@ export interface TargetCoverage {
   /** The number of runs that injected a fault into it. */
   readonly runs: number
   /** Why `runs` is 0; otherwise null. */
-  readonly skipped: SkipReason | null
+  readonly skipped: SweepSkipReason | null
 }
 /** What a sweep tried and what it did not try. A count is null if it is unknown or unbounded. */
 export interface SweepCoverage {
@@ -174,14 +174,14 @@ export interface SweepResult {
   readonly violations: number
   /** The number of violations of each check. */
   readonly byCheck: Readonly<Record<string, number>>
-  readonly first: (Violation & { readonly fingerprint: string }) | null
+  readonly first: (SweepViolation & { readonly fingerprint: string }) | null
   /** One example for each failed check. */
-  readonly examples: readonly Violation[]
+  readonly examples: readonly SweepViolation[]
   /** The shrunk example for each failed check. Empty until shrinking has finished. */
-  readonly shrunk: readonly Shrunk[]
+  readonly shrunk: readonly ShrunkViolation[]
   /** The schedules whose run aborted or could not be evaluated, with the reason. */
-  readonly unfinished: Unfinished | null
-  readonly error: Problem | null
+  readonly unfinished: UnfinishedSchedules | null
+  readonly error: RunProblem | null
   /**
    * The result of `sweepAndShrink` always has this, but a single process may have reported none.
    */
@@ -203,7 +203,7 @@ export interface SweepProgress {
   readonly reducing?: boolean
 }
 /** The final report of a sweep. */
-export interface SweepDone {
+export interface SweepDoneReport {
   readonly type: 'sweep-done'
   readonly run: number
   readonly result: SweepResult

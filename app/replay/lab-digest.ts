@@ -1,5 +1,5 @@
 import { fnv1a } from '../formats/fnv1a.ts'
-import { servicesOf } from '../lab/lab-files.ts'
+import { resolveVariantFiles } from '../lab/lab-files.ts'
 import type { LabFiles } from '../protocol/run.ts'
 
 /**
@@ -7,12 +7,12 @@ import type { LabFiles } from '../protocol/run.ts'
  * `lab.ts` and the variant's shipped service files that `edited` does not replace, which together
  * with the run's settings determine its events. It is not a cryptographic hash.
  */
-export function shippedDigest(
+export function computeLabDigest(
   { id, files }: LabFiles,
   variant: string,
   edited: Readonly<Record<string, string>> = {},
 ): string {
-  const services = Object.entries(servicesOf(files, variant) ?? {})
+  const services = Object.entries(resolveVariantFiles(files, variant) ?? {})
   const used = [['lab.ts', files['lab.ts'] ?? ''] as const, ...services]
   const parts = used
     .filter(([name]) => !(name in edited))

@@ -1,9 +1,17 @@
 /** Parses a replay file. The file is untrusted, so every defect produces an error message. */
 import { z } from 'zod'
-import { readLooseJson } from '../formats/lenient-json.ts'
+import { parseLenientJson } from '../formats/lenient-json.ts'
 import { formatList } from '../lab/suggestions.ts'
-import { fault, fileName, knobs, labId, seed, sourceText, variantId } from '../protocol/schemas.ts'
-import { type Replay, replayCharacters, replayFormat } from './replay.ts'
+import {
+  faultSchema,
+  knobValuesSchema,
+  labIdSchema,
+  seedSchema,
+  serviceFileNameSchema,
+  sourceTextSchema,
+  variantIdSchema,
+} from '../protocol/schemas.ts'
+import { maxReplayCharacters, type Replay, replayFormatVersion } from './replay.ts'
 
 const name = z.string().min(1).max(100)
 const digest = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))
@@ -11,32 +19,32 @@ const digest = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digi
 const source = z.array(z.string()).transform((lines) => lines.join('\n'))
 
 const replayFileSchema = z.strictObject({
-  orrery: z.literal(replayFormat),
+  orrery: z.literal(replayFormatVersion),
   simulation: z.int().positive().default(1),
-  lab: labId,
-  variant: variantId,
+  lab: labIdSchema,
+  variant: variantIdSchema,
   scenario: name,
-  seed,
-  knobs: knobs.default({}),
-  faults: z.array(fault).max(1_000).default([]),
+  seed: seedSchema,
+  knobs: knobValuesSchema.default({}),
+  faults: z.array(faultSchema).max(1_000).default([]),
   withoutScenarioFaults: z.boolean().default(false),
   exercise: name.nullable().default(null),
   shipped: digest(16),
   fingerprint: digest(64),
   events: z.int().nonnegative(),
-  code: z.record(fileName, source.pipe(sourceText)).default({}),
+  code: z.record(serviceFileNameSchema, source.pipe(sourceTextSchema)).default({}),
   batches: z.array(digest(16)).max(100_000).default([]),
   rows: z.array(z.string().regex(/^[A-Za-z0-9+/=]{1,100}$/)).default([]),
 })
 
 /** Returns the parsed replay, or an error message. */
-export function readReplay(text: string): Replay | string {
-  if (text.length > replayCharacters) {
-    const maxMillions = replayCharacters / 1_000_000
+export function parseReplay(text: string): Replay | string {
+  if (text.length > maxReplayCharacters) {
+    const maxMillions = maxReplayCharacters / 1_000_000
     return `This file is too long for a replay. The limit is ${maxMillions} million characters.`
   }
   // Some Windows editors add a byte order mark.
-  const { value: data, lost } = readLooseJson(text.replace(/^\uFEFF/, ''))
+  const { value: data, lost } = parseLenientJson(text.replace(/^\uFEFF/, ''))
   if (data === undefined) {
     return 'This is not a replay file because it does not contain valid JSON.'
   }
@@ -45,10 +53,10 @@ export function readReplay(text: string): Replay | string {
   }
   if (typeof data.orrery !== 'number') {
     const found = JSON.stringify(data.orrery).slice(0, 40)
-    return `The "orrery" field of this replay must be a format number without quotes, such as ${replayFormat}, but it is ${found}.`
+    return `The "orrery" field of this replay must be a format number without quotes, such as ${replayFormatVersion}, but it is ${found}.`
   }
-  if (data.orrery !== replayFormat) {
-    return `This replay uses format ${data.orrery}, but this version of Orrery supports only format ${replayFormat}.`
+  if (data.orrery !== replayFormatVersion) {
+    return `This replay uses format ${data.orrery}, but this version of Orrery supports only format ${replayFormatVersion}.`
   }
   // A partly parsed replay would describe a different run.
   if (lost[0] !== undefined) return `This replay is damaged: ${lost[0]} cannot be parsed.`
@@ -75,7 +83,7 @@ function describeSchemaError({ issues }: z.ZodError): string {
   const prefix = at === '' ? '' : `${at}.`
   if (issue.code === 'unrecognized_keys') {
     const keys = issue.keys.map((key) => `"${prefix}${key}"`.slice(0, 60))
-    return `This replay contains ${formatList(keys.slice(0, 5))}, which format ${replayFormat} does not support.`
+    return `This replay contains ${formatList(keys.slice(0, 5))}, which format ${replayFormatVersion} does not support.`
   }
   if (issue.message.endsWith('received undefined')) {
     return `This replay is missing the required field "${at}".`

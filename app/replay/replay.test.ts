@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest'
 import type { RunSpec } from '../protocol/run.ts'
-import { readReplay } from './parse-replay.ts'
-import { labHasChanged, type Replay, replayOf, specOf, writeReplay } from './replay.ts'
+import { parseReplay } from './parse-replay.ts'
+import {
+  createReplay,
+  labHasChanged,
+  type Replay,
+  replayToRunSpec,
+  serializeReplay,
+} from './replay.ts'
 
 const lab = {
   id: 'outbox',
@@ -22,11 +28,11 @@ const fullSpec: RunSpec = {
   exercise: 'announce-once',
   code: { 'stock.ts': 'reserve\n', 'order.ts': 'mine “ü”\r\n\n  two\n' },
 }
-const makeReplay = (of: RunSpec = spec) => replayOf(of, outcome) as Replay
-const read = (text: string) => readReplay(text)
+const makeReplay = (of: RunSpec = spec) => createReplay(of, outcome) as Replay
+const read = (text: string) => parseReplay(text)
 
 test('omits fields that have their default value', () => {
-  expect(writeReplay(makeReplay())).toMatchInlineSnapshot(`
+  expect(serializeReplay(makeReplay())).toMatchInlineSnapshot(`
     "{
       "orrery": 1,
       "simulation": 3,
@@ -40,39 +46,39 @@ test('omits fields that have their default value', () => {
     }
     "
   `)
-  expect(writeReplay(makeReplay()).length).toBeLessThan(280)
+  expect(serializeReplay(makeReplay()).length).toBeLessThan(280)
 })
 
 test('preserves every input of a run through serialization', () => {
   const replay = { ...makeReplay(fullSpec), batches: ['0123456789abcdef'], rows: ['AAAA', 'BB=='] }
-  const text = writeReplay(replay)
+  const text = serializeReplay(replay)
   expect(read(text)).toEqual(replay)
   expect(read(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual(replay)
   // A file that equals the shipped one is omitted, and an edited file is stored line by line.
   expect(text).toContain('"order.ts": [\n      "mine “ü”\\r",\n      "",\n      "  two",\n      ""')
-  const { limits: _, ...again } = specOf(replay, lab) as RunSpec
+  const { limits: _, ...again } = replayToRunSpec(replay, lab) as RunSpec
   expect(again).toEqual({ ...fullSpec, code: { 'order.ts': fullSpec.code!['order.ts'] } })
 })
 
 test('rejects a run that did not complete', () => {
   const stopped = { code: 'stopped', message: 'The run was stopped.' } as const
-  expect(replayOf(spec, { ...outcome, error: stopped })).toBe(
+  expect(createReplay(spec, { ...outcome, error: stopped })).toBe(
     'Only a completed run can be replayed. The run was stopped.',
   )
-  expect(replayOf(spec, { fingerprint: '', events: 0 })).toMatch(/^Only a completed run/)
-  expect(replayOf({ ...spec, host: 'threads' }, outcome)).toMatch(/^A run on threads/)
+  expect(createReplay(spec, { fingerprint: '', events: 0 })).toMatch(/^Only a completed run/)
+  expect(createReplay({ ...spec, host: 'threads' }, outcome)).toMatch(/^A run on threads/)
   const thrown = { code: 'uncaught', message: 'order.ts:3 threw' } as const
-  expect(replayOf(spec, { ...outcome, error: thrown })).toMatchObject(outcome)
+  expect(createReplay(spec, { ...outcome, error: thrown })).toMatchObject(outcome)
 })
 
 test('reports a lab, variant, or file that does not match', () => {
-  expect(specOf({ ...makeReplay(), lab: 'retry' }, lab)).toBe(
+  expect(replayToRunSpec({ ...makeReplay(), lab: 'retry' }, lab)).toBe(
     'This replay belongs to the lab retry, not to outbox.',
   )
-  expect(specOf({ ...makeReplay(), variant: 'naives' }, lab)).toBe(
+  expect(replayToRunSpec({ ...makeReplay(), variant: 'naives' }, lab)).toBe(
     'outbox has no variant naives: there are pattern and naive. Did you mean naive?',
   )
-  expect(specOf({ ...makeReplay(), code: { 'email.ts': '' } }, lab)).toBe(
+  expect(replayToRunSpec({ ...makeReplay(), code: { 'email.ts': '' } }, lab)).toBe(
     'outbox has no service file email.ts. Its service files are order.ts and stock.ts.',
   )
 })
@@ -101,7 +107,7 @@ test('detects a lab change only in the files that the run uses', () => {
 })
 
 test('accepts a hand-edited file and identifies the damage in a broken one', () => {
-  const text = writeReplay(makeReplay(fullSpec))
+  const text = serializeReplay(makeReplay(fullSpec))
   const byHand = text.replace('"seed": 7,', '"seed": 7, // again').replace(/\n}\s*$/, ',\n}\n')
   expect(byHand.length).toBeGreaterThan(text.length + 9)
   expect(read(byHand)).toEqual(makeReplay(fullSpec))
@@ -112,7 +118,7 @@ test('accepts a hand-edited file and identifies the damage in a broken one', () 
 })
 
 const edited = (change: object) =>
-  JSON.stringify({ ...JSON.parse(writeReplay(makeReplay())), ...change })
+  JSON.stringify({ ...JSON.parse(serializeReplay(makeReplay())), ...change })
 
 test.each([
   ['an empty file', '', /^This is not a replay file .* valid JSON/],
@@ -205,7 +211,7 @@ test.each([
   ],
   [
     'an oversized file',
-    `${writeReplay(makeReplay())}${' '.repeat(3_000_000)}`,
+    `${serializeReplay(makeReplay())}${' '.repeat(3_000_000)}`,
     /^This file is too long for a replay/,
   ],
 ])('rejects %s', (_what, text, message) => {

@@ -3,23 +3,23 @@
  * the fingerprint of its result. It is stored as readable JSON (`.orrery`) that is small enough to
  * email.
  */
-import { servicesOf, variantsOf } from '../lab/lab-files.ts'
+import { listVariantNames, resolveVariantFiles } from '../lab/lab-files.ts'
 import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { shippedDigest } from './lab-digest.ts'
+import { computeLabDigest } from './lab-digest.ts'
 
 /** The file format version. Only this version is read and written. */
-export const replayFormat = 1
+export const replayFormatVersion = 1
 /**
  * The version of the simulation. Increment it when a correction changes the run that a schedule
  * produces, and explain the change in `version-changes.ts`. Files from version 1 omit the field.
  */
 export const simulationVersion = 3
 /** The maximum length of a replay file in characters. */
-export const replayCharacters = 3_000_000
+export const maxReplayCharacters = 3_000_000
 /** A run with more events than this is saved without its rows. */
-export const replayRows = 50_000
+export const maxReplayRows = 50_000
 
 /** The contents of a replay file. */
 export interface Replay {
@@ -47,13 +47,13 @@ export interface Replay {
 }
 
 /** The values that identify the outcome of a finished run. */
-export type Known = Pick<RunResult, 'fingerprint' | 'events'> & {
+export type ReplayedRunOutcome = Pick<RunResult, 'fingerprint' | 'events'> & {
   readonly error?: RunResult['error']
   readonly batches?: readonly string[] | undefined
 }
 
 /** Returns a replay without rows, or an error message if the run is not reproducible. */
-export function replayOf(spec: RunSpec, outcome: Known): Replay | string {
+export function createReplay(spec: RunSpec, outcome: ReplayedRunOutcome): Replay | string {
   const { lab, variant, scenario, seed, knobs, faults = [], withoutScenarioFaults = false } = spec
   if (spec.host === 'threads') {
     return 'A run on threads is not deterministic, so it cannot be replayed. Use a simulated run.'
@@ -63,7 +63,7 @@ export function replayOf(spec: RunSpec, outcome: Known): Replay | string {
     const why = error === null ? '' : ` ${error.message}`
     return `Only a completed run can be replayed.${why}`
   }
-  const shipped = servicesOf(lab.files, variant) ?? {}
+  const shipped = resolveVariantFiles(lab.files, variant) ?? {}
   const edited = Object.entries(spec.code ?? {}).filter(([file, text]) => shipped[file] !== text)
   const code = Object.fromEntries(edited.sort(([a], [b]) => (a < b ? -1 : 1)))
   return {
@@ -72,19 +72,19 @@ export function replayOf(spec: RunSpec, outcome: Known): Replay | string {
     ...{ variant, scenario, seed, knobs, faults, withoutScenarioFaults },
     exercise: spec.exercise ?? null,
     code,
-    shipped: shippedDigest(lab, variant, code),
+    shipped: computeLabDigest(lab, variant, code),
     ...{ fingerprint, events, batches },
     rows: [],
   }
 }
 
 /** Returns the text of a replay file. Fields that have their default value are omitted. */
-export function writeReplay(replay: Replay): string {
+export function serializeReplay(replay: Replay): string {
   const { knobs, faults, withoutScenarioFaults, exercise, code, batches, rows } = replay
   const lines = Object.entries(code).map(([file, text]) => [file, text.split('\n')])
   const isNonEmpty = (value: object) => Object.keys(value).length > 0
   const written = {
-    orrery: replayFormat,
+    orrery: replayFormatVersion,
     ...(replay.simulation === 1 ? {} : { simulation: replay.simulation }),
     lab: replay.lab,
     variant: replay.variant,
@@ -109,13 +109,13 @@ export function writeReplay(replay: Replay): string {
  * Returns the run that a replay describes for the local copy of the lab, or an error message if the
  * lab does not match.
  */
-export function specOf(replay: Replay, lab: LabFiles): RunSpec | string {
+export function replayToRunSpec(replay: Replay, lab: LabFiles): RunSpec | string {
   const { variant, scenario, seed, knobs, faults, withoutScenarioFaults, exercise, code } = replay
   if (lab.id !== replay.lab)
     return `This replay belongs to the lab ${replay.lab}, not to ${lab.id}.`
-  const services = servicesOf(lab.files, variant)
+  const services = resolveVariantFiles(lab.files, variant)
   if (services === null) {
-    return `${lab.id} has no variant ${variant}: ${suggestAlternatives(variant, variantsOf(lab.files))}`
+    return `${lab.id} has no variant ${variant}: ${suggestAlternatives(variant, listVariantNames(lab.files))}`
   }
   const unknown = Object.keys(code).find((file) => !(file in services))
   if (unknown !== undefined) {
@@ -133,10 +133,10 @@ export function specOf(replay: Replay, lab: LabFiles): RunSpec | string {
 
 /** Returns whether the lab differs from the one that produced the replay. */
 export function labHasChanged({ variant, code, shipped }: Replay, lab: LabFiles): boolean {
-  return shippedDigest(lab, variant, code) !== shipped
+  return computeLabDigest(lab, variant, code) !== shipped
 }
 
 /** Returns the default file name, such as `transactional-outbox-7-3fa2c1d0.orrery`. */
-export function replayName({ lab, seed, fingerprint }: Replay): string {
+export function getReplayFileName({ lab, seed, fingerprint }: Replay): string {
   return `${lab}-${seed}-${fingerprint.slice(0, 8)}.orrery`
 }

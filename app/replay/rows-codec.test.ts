@@ -1,27 +1,27 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { outboxRun } from '../../tests/fixtures/outbox-run.ts'
-import { drawn } from '../../tests/fixtures/trace.ts'
-import { firstDivergence } from '../compare/divergence.ts'
+import { createOutboxRun } from '../../tests/fixtures/outbox-run.ts'
+import { parseTestTrace } from '../../tests/fixtures/trace.ts'
+import { findFirstDivergence } from '../compare/divergence.ts'
 import { TraceReader } from '../trace/reader.ts'
-import { traceText } from '../trace/text/format-trace.ts'
-import { replayRows } from './replay.ts'
-import { packedRows, unpackedRows } from './rows-codec.ts'
+import { formatTrace } from '../trace/text/format-trace.ts'
+import { maxReplayRows } from './replay.ts'
+import { decodeReplayRows, encodeReplayRows } from './rows-codec.ts'
 import { packTrace, unpackTrace } from './trace-codec.ts'
-import { Input, Output } from './varint.ts'
+import { VarintReader, VarintWriter } from './varint.ts'
 
 function makeTrace(orders: number): TraceReader {
   const trace = new TraceReader()
-  for (const part of outboxRun({ orders, crashEvery: 5 }).parts) trace.append(part)
+  for (const part of createOutboxRun({ orders, crashEvery: 5 }).parts) trace.append(part)
   return trace
 }
 
 test('preserves every row of a trace', async () => {
   const trace = makeTrace(40)
-  const lines = await packedRows(trace)
-  const decoded = (await unpackedRows(lines)) as TraceReader
-  expect(firstDivergence(trace, decoded)).toBeNull()
-  expect(traceText(decoded)).toBe(traceText(trace))
+  const lines = await encodeReplayRows(trace)
+  const decoded = (await decodeReplayRows(lines)) as TraceReader
+  expect(findFirstDivergence(trace, decoded)).toBeNull()
+  expect(formatTrace(decoded)).toBe(formatTrace(trace))
   expect(decoded.lanes).toEqual(trace.lanes)
   for (let row = 1; row <= trace.count; row++) expect(decoded.line(row)).toBe(trace.line(row))
   for (const line of lines) expect(line.length).toBeLessThanOrEqual(96)
@@ -30,26 +30,26 @@ test('preserves every row of a trace', async () => {
 test('encodes a trace of several chunks in a few bytes per row', async () => {
   const trace = makeTrace(3_200)
   expect(trace.count).toBeGreaterThan(2 * 16_384)
-  const lines = await packedRows(trace)
+  const lines = await encodeReplayRows(trace)
   expect(lines.join('').length / trace.count).toBeLessThan(12)
-  expect(firstDivergence(trace, (await unpackedRows(lines)) as TraceReader)).toBeNull()
+  expect(findFirstDivergence(trace, (await decodeReplayRows(lines)) as TraceReader)).toBeNull()
 })
 
 test('encodes no rows for an empty or oversized trace', async () => {
   const trace = makeTrace(1)
-  trace.count = replayRows + 1
-  expect(await packedRows(trace)).toEqual([])
-  expect(await packedRows(new TraceReader())).toEqual([])
-  expect(await unpackedRows([])).toBeNull()
+  trace.count = maxReplayRows + 1
+  expect(await encodeReplayRows(trace)).toEqual([])
+  expect(await encodeReplayRows(new TraceReader())).toEqual([])
+  expect(await decodeReplayRows([])).toBeNull()
 })
 
 test('preserves any number through delta encoding', () => {
   const number = fc.oneof(fc.double(), fc.maxSafeInteger(), fc.integer(), fc.constant(-0))
   fc.assert(
     fc.property(fc.array(fc.tuple(number, number)), (pairs) => {
-      const output = new Output()
+      const output = new VarintWriter()
       for (const [value, from] of pairs) output.difference(value, from)
-      const input = new Input(output.taken())
+      const input = new VarintReader(output.toBytes())
       for (const [value, from] of pairs) expect(input.difference(from)).toBe(value)
       expect(() => input.number()).toThrow('unexpected end of data')
     }),
@@ -75,16 +75,16 @@ test('either decodes or rejects arbitrarily corrupted bytes', () => {
         return
       }
       // Any trace that decodes must also be printable.
-      expect(traceText(trace).split('\n').length).toBeGreaterThanOrEqual(trace.count)
+      expect(formatTrace(trace).split('\n').length).toBeGreaterThanOrEqual(trace.count)
     }),
     { numRuns: 500, seed: 1 },
   )
 })
 
 test('reports data that is not a compressed trace as damaged', async () => {
-  expect(await unpackedRows(['AAAA'])).toBe('The events in this replay are damaged.')
-  expect(await unpackedRows(['====', '!'])).toBe('The events in this replay are damaged.')
-  const lines = await packedRows(drawn(''))
+  expect(await decodeReplayRows(['AAAA'])).toBe('The events in this replay are damaged.')
+  expect(await decodeReplayRows(['====', '!'])).toBe('The events in this replay are damaged.')
+  const lines = await encodeReplayRows(parseTestTrace(''))
   expect(lines).toEqual([])
 })
 
@@ -94,5 +94,5 @@ test('rejects a decompression bomb', async () => {
   const deflated = Buffer.from(await new Response(stream).arrayBuffer())
   expect(deflated.length).toBeLessThan(1 << 20)
   const lines = deflated.toString('base64').match(/.{1,96}/g)!
-  expect(await unpackedRows(lines)).toBe('The events in this replay exceed the size limit.')
+  expect(await decodeReplayRows(lines)).toBe('The events in this replay exceed the size limit.')
 })

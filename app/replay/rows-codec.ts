@@ -3,7 +3,7 @@
  * them. The columns are delta-encoded, deflated, and written in Base64.
  */
 import { TraceReader } from '../trace/reader.ts'
-import { replayRows } from './replay.ts'
+import { maxReplayRows } from './replay.ts'
 import { packTrace, unpackTrace } from './trace-codec.ts'
 
 /** Every host provides these APIs, but the ECMAScript library types do not declare them. */
@@ -34,8 +34,8 @@ const maxDeflatedBytes = 1_500_000
  * Encodes a complete trace for `Replay.rows`. Returns no lines if the trace has too many rows or
  * would make the file too long.
  */
-export async function packedRows(trace: TraceReader): Promise<string[]> {
-  if (trace.count === 0 || trace.count > replayRows) return []
+export async function encodeReplayRows(trace: TraceReader): Promise<string[]> {
+  if (trace.count === 0 || trace.count > maxReplayRows) return []
   const packed = packTrace(trace)
   const deflated =
     packed.length > maxInflatedBytes ? null : await transformBytes(packed, CompressionStream)
@@ -51,7 +51,9 @@ export async function packedRows(trace: TraceReader): Promise<string[]> {
  * Decodes `Replay.rows`. Returns null if there are no rows, or an error message if they are
  * invalid.
  */
-export async function unpackedRows(lines: readonly string[]): Promise<TraceReader | null | string> {
+export async function decodeReplayRows(
+  lines: readonly string[],
+): Promise<TraceReader | null | string> {
   if (lines.length === 0) return null
   try {
     const binary = atob(lines.join(''))

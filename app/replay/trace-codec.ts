@@ -3,17 +3,17 @@
  * delta-encoded column, and then the payloads. Decoding treats every byte as untrusted.
  */
 import {
-  chunkBytes,
-  chunkOf,
-  chunkRows,
-  kindNames,
-  type Lane,
+  createTraceChunkViews,
+  eventKindNames,
   payloadChunkBytes,
+  type TraceLane,
+  traceChunkBytes,
+  traceChunkRows,
 } from '../trace/format.ts'
-import { PayloadWriter, payloadEnd, readPayload } from '../trace/payload.ts'
+import { findPayloadEnd, PayloadWriter, readPayload } from '../trace/payload.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { replayRows } from './replay.ts'
-import { Input, Output } from './varint.ts'
+import { maxReplayRows } from './replay.ts'
+import { VarintReader, VarintWriter } from './varint.ts'
 
 /**
  * The columns in storage order. `from` returns the base value that each cell is encoded relative
@@ -33,7 +33,7 @@ const columns = [
 ] as const
 
 export function packTrace(trace: TraceReader): Uint8Array {
-  const output = new Output()
+  const output = new VarintWriter()
   output.number(trace.count)
   const tables = new PayloadWriter(new Uint8Array(8 * payloadChunkBytes))
   const lanes = trace.lanes.map(({ name, service, kind }) => [name, service, kind])
@@ -49,50 +49,50 @@ export function packTrace(trace: TraceReader): Uint8Array {
     }
   }
   for (let row = 1; row <= trace.count; row++) {
-    const offset = trace.payloadPlace(row)
+    const offset = trace.payloadPosition(row)
     if (offset === 0) {
       output.number(0)
       continue
     }
     const bytes = trace.arena[Math.floor((offset - 1) / payloadChunkBytes)]!
     const start = (offset - 1) % payloadChunkBytes
-    const stop = payloadEnd(bytes, start)
+    const stop = findPayloadEnd(bytes, start)
     output.number(stop - start)
     output.bytes(bytes, start, stop)
   }
-  return output.taken()
+  return output.toBytes()
 }
 
 type Column = (typeof columns)[number]['name']
 
 function getCell(trace: TraceReader, column: Column, row: number): number {
-  return trace.chunks[Math.floor((row - 1) / chunkRows)]![column][(row - 1) % chunkRows]!
+  return trace.chunks[Math.floor((row - 1) / traceChunkRows)]![column][(row - 1) % traceChunkRows]!
 }
 
 /** Fills an empty reader. Throws if the bytes are not a valid packed trace. */
 export function unpackTrace(bytes: Uint8Array, into: TraceReader): TraceReader {
-  const input = new Input(bytes)
+  const input = new VarintReader(bytes)
   const count = input.number()
-  assertValid(Number.isInteger(count) && count >= 0 && count <= replayRows)
-  const start = input.at
-  const end = payloadEnd(bytes, start)
+  assertValid(Number.isInteger(count) && count >= 0 && count <= maxReplayRows)
+  const start = input.offset
+  const end = findPayloadEnd(bytes, start)
   assertValid(end <= bytes.length)
   readTables(readPayload(bytes, start), into)
-  input.at = end
-  for (let rows = 0; rows < count; rows += chunkRows) {
-    into.chunks.push(chunkOf(new ArrayBuffer(chunkBytes)))
+  input.offset = end
+  for (let rows = 0; rows < count; rows += traceChunkRows) {
+    into.chunks.push(createTraceChunkViews(new ArrayBuffer(traceChunkBytes)))
   }
   for (const { name, from } of columns) {
     let previous = 0
     for (let row = 1; row <= count; row++) {
       const value = input.difference(from(previous, row))
       assertValid(isValidCell(name, value, previous, row, into))
-      into.chunks[Math.floor((row - 1) / chunkRows)]![name][(row - 1) % chunkRows] = value
+      into.chunks[Math.floor((row - 1) / traceChunkRows)]![name][(row - 1) % traceChunkRows] = value
       previous = value
     }
   }
   readPayloads(input, count, into)
-  assertValid(input.at === bytes.length)
+  assertValid(input.offset === bytes.length)
   into.count = count
   return into
 }
@@ -108,7 +108,7 @@ function isValidCell(
   if (!Number.isSafeInteger(value) || value < 0) return false
   switch (column) {
     case 'kind':
-      return kindNames[value] !== undefined
+      return eventKindNames[value] !== undefined
     case 'time':
       return value >= previous
     case 'instance':
@@ -137,19 +137,21 @@ function readTables(tables: unknown, into: TraceReader): void {
     const [name, service, kind] = lane as [unknown, unknown, unknown]
     assertValid(typeof name === 'string' && typeof service === 'string')
     assertValid(['service', 'load', 'broker', 'database'].includes(kind as string))
-    into.lanes.push({ name, service, kind } as Lane)
+    into.lanes.push({ name, service, kind } as TraceLane)
   }
 }
 
-function readPayloads(input: Input, count: number, into: TraceReader): void {
+function readPayloads(input: VarintReader, count: number, into: TraceReader): void {
   let chunk = -1
   let at = payloadChunkBytes
   for (let row = 1; row <= count; row++) {
     const size = input.number()
     if (size === 0) continue
-    const start = input.at
+    const start = input.offset
     assertValid(Number.isInteger(size) && size > 0 && size <= payloadChunkBytes)
-    assertValid(start + size <= input.data.length && payloadEnd(input.data, start) === start + size)
+    assertValid(
+      start + size <= input.data.length && findPayloadEnd(input.data, start) === start + size,
+    )
     // Decoding the payload here guarantees that a pane can decode it later.
     readPayload(input.data, start)
     if (at + size > payloadChunkBytes) {
@@ -159,9 +161,10 @@ function readPayloads(input: Input, count: number, into: TraceReader): void {
     }
     into.arena[chunk]!.set(input.data.subarray(start, start + size), at)
     const offset = chunk * payloadChunkBytes + at + 1
-    into.chunks[Math.floor((row - 1) / chunkRows)]!.payload[(row - 1) % chunkRows] = offset
+    into.chunks[Math.floor((row - 1) / traceChunkRows)]!.payload[(row - 1) % traceChunkRows] =
+      offset
     at += size
-    input.at = start + size
+    input.offset = start + size
   }
 }
 

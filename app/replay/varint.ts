@@ -7,12 +7,12 @@
 const maxDeltaMagnitude = 2 ** 48
 
 /** A growable byte buffer. */
-export class Output {
+export class VarintWriter {
   #bytes = new Uint8Array(1 << 16)
   #length = 0
 
   /** Returns a copy of the bytes written so far. */
-  taken(): Uint8Array {
+  toBytes(): Uint8Array {
     return this.#bytes.slice(0, this.#length)
   }
 
@@ -63,9 +63,9 @@ const isDeltaEncodable = (value: number) =>
   Number.isInteger(value) && Math.abs(value) <= maxDeltaMagnitude && !Object.is(value, -0)
 
 /** Reads what {@link VarintWriter} wrote, and throws on any other input. */
-export class Input {
+export class VarintReader {
   readonly data: Uint8Array
-  at = 0
+  offset = 0
 
   constructor(data: Uint8Array) {
     this.data = data
@@ -74,7 +74,7 @@ export class Input {
   number(): number {
     let value = 0
     for (let scale = 1; scale <= 2 ** 49; scale *= 128) {
-      const byte = this.data[this.at++]
+      const byte = this.data[this.offset++]
       if (byte === undefined) throw new Error('replay: unexpected end of data')
       value += (byte % 128) * scale
       if (byte < 128) return value
@@ -87,10 +87,10 @@ export class Input {
     const base = isDeltaEncodable(from) ? from : 0
     if (code % 4 === 0) return base + code / 4
     if (code % 4 === 2) return base - (code + 2) / 4
-    if (code !== 1 || this.at + 8 > this.data.length)
+    if (code !== 1 || this.offset + 8 > this.data.length)
       throw new Error('replay: invalid number encoding')
-    const double = this.data.slice(this.at, this.at + 8)
-    this.at += 8
+    const double = this.data.slice(this.offset, this.offset + 8)
+    this.offset += 8
     return new Float64Array(double.buffer)[0]!
   }
 }

@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest'
-import { outboxRun } from '../../tests/fixtures/outbox-run.ts'
+import { createOutboxRun } from '../../tests/fixtures/outbox-run.ts'
 import { TraceReader } from '../trace/reader.ts'
 import { formatCount } from '../trace/text/format-value.ts'
-import { type Seen, verdictOf, verdictText } from './verdict.ts'
+import { computeReplayVerdict, formatReplayVerdict, type ReplayActualRun } from './verdict.ts'
 
 function makeTrace(crashEvery: number): TraceReader {
   const trace = new TraceReader()
-  for (const part of outboxRun({ orders: 30, crashEvery }).parts) trace.append(part)
+  for (const part of createOutboxRun({ orders: 30, crashEvery }).parts) trace.append(part)
   return trace
 }
 const calm = makeTrace(0)
-const makeActual = (change: Partial<Seen> = {}): Seen => ({
+const makeActual = (change: Partial<ReplayActualRun> = {}): ReplayActualRun => ({
   fingerprint: 'a',
   events: calm.count,
   batches: [],
   trace: calm,
   ...change,
 })
-const describeVerdict = (...args: Parameters<typeof verdictOf>) =>
-  verdictText(verdictOf(...args), formatCount)
+const describeVerdict = (...args: Parameters<typeof computeReplayVerdict>) =>
+  formatReplayVerdict(computeReplayVerdict(...args), formatCount)
 const batches = ['1', '2', '3']
 
 test('reports runs with the same fingerprint as identical', () => {
@@ -29,7 +29,7 @@ test('reports runs with the same fingerprint as identical', () => {
 
 test('finds the first differing row if both traces are available', () => {
   const expected = { fingerprint: 'b', events: calm.count, batches: [] }
-  const verdict = verdictOf(expected, makeTrace(7), makeActual())
+  const verdict = computeReplayVerdict(expected, makeTrace(7), makeActual())
   expect(verdict).toMatchObject({ kind: 'diverged', fields: expect.arrayContaining(['kind']) })
   const { event, until } = verdict as { event: number; until: number }
   expect(event).toBe(until)

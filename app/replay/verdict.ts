@@ -2,15 +2,15 @@
  * Determines whether a replayed run is identical to the recording and, if not, where it diverges.
  */
 
-import type { RowField } from '../compare/divergence.ts'
-import { firstDivergence } from '../compare/divergence.ts'
+import type { TraceRowField } from '../compare/divergence.ts'
+import { findFirstDivergence } from '../compare/divergence.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import type { Replay } from './replay.ts'
 
 /** The number of rows that each entry of `Replay.batches` covers. */
-export const batchRows = 1024
+export const fingerprintBatchRows = 1024
 
-export type Verdict =
+export type ReplayVerdict =
   | { readonly kind: 'identical' }
   | {
       readonly kind: 'diverged'
@@ -22,11 +22,11 @@ export type Verdict =
       /** Equal to `event`. Without recorded rows, this is the end of the range. */
       readonly until: number
       /** The fields that differ. Empty if one run ended earlier or no rows were recorded. */
-      readonly fields: readonly RowField[]
+      readonly fields: readonly TraceRowField[]
     }
 
 /** The outcome of running a replay again. */
-export interface Seen {
+export interface ReplayActualRun {
   readonly fingerprint: string
   readonly events: number
   readonly batches: readonly string[]
@@ -34,13 +34,13 @@ export interface Seen {
 }
 
 /** Compares a run with its replay. `expected` contains the rows recorded in the replay. */
-export function verdictOf(
+export function computeReplayVerdict(
   replay: Pick<Replay, 'fingerprint' | 'events' | 'batches'>,
   expected: TraceReader | null,
-  actual: Seen,
-): Verdict {
+  actual: ReplayActualRun,
+): ReplayVerdict {
   if (replay.fingerprint === actual.fingerprint) return { kind: 'identical' }
-  const divergence = expected === null ? null : firstDivergence(expected, actual.trace)
+  const divergence = expected === null ? null : findFirstDivergence(expected, actual.trace)
   // The end of a truncated trace does not mean that the run ended.
   const isTruncated = divergence?.ended === 'b' && actual.trace.count < actual.events
   if (divergence !== null && !isTruncated) {
@@ -52,15 +52,23 @@ export function verdictOf(
   while (same < common && replay.batches[same] === actual.batches[same]) same++
   const events = Math.max(replay.events, actual.events)
   // If no common batch differs, the divergence can be anywhere up to the last event.
-  const until = same < common ? (same + 1) * batchRows : events
-  return { kind: 'diverged', event: same * batchRows + 1, until: Math.max(1, until), fields: [] }
+  const until = same < common ? (same + 1) * fingerprintBatchRows : events
+  return {
+    kind: 'diverged',
+    event: same * fingerprintBatchRows + 1,
+    until: Math.max(1, until),
+    fields: [],
+  }
 }
 
 /**
  * Returns `replayed: identical`, `diverged at event 12`, or `diverged between events 1,025 and
  * 2,048`.
  */
-export function verdictText(verdict: Verdict, formatNumber: (value: number) => string): string {
+export function formatReplayVerdict(
+  verdict: ReplayVerdict,
+  formatNumber: (value: number) => string,
+): string {
   if (verdict.kind === 'identical') return 'replayed: identical'
   const { event, until } = verdict
   if (event === until) return `diverged at event ${formatNumber(event)}`

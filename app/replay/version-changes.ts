@@ -2,7 +2,7 @@
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { type Replay, simulationVersion } from './replay.ts'
-import type { Verdict } from './verdict.ts'
+import type { ReplayVerdict } from './verdict.ts'
 
 interface Correction {
   /** The first simulation version that includes the correction. */
@@ -65,10 +65,10 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
  * Describes the corrections that can explain the difference. Returns null if the runs are identical
  * or the replay is not from an older version. `recorded` is null if the file contains no events.
  */
-export function reasonOf(
+export function explainVersionDivergence(
   { simulation }: Pick<Replay, 'simulation'>,
   recorded: TraceReader | null,
-  verdict: Verdict,
+  verdict: ReplayVerdict,
 ): string | null {
   if (verdict.kind === 'identical' || simulation >= simulationVersion) return null
   const correction =

@@ -1,9 +1,9 @@
-import { type Databases, keeperOf } from '../engine/database-port.ts'
-import type { Instance } from '../engine/instances/instance.ts'
+import { type DatabasePort, getTableOwnerName } from '../engine/database-port.ts'
+import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { RecorderPorts } from '../engine/recording/recorder-types.ts'
 import type { ScheduledEvent } from '../engine/scheduler/event.ts'
-import type { Migration } from '../postgres/prepared-database.ts'
-import type { Recording, RunInputs } from './run-inputs.ts'
+import type { ServiceMigration } from '../postgres/prepared-database.ts'
+import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
 import { RunSession } from './run-session.ts'
 
 const createNoopPorts = (bytes: (size: number) => ArrayBufferLike): RecorderPorts => ({
@@ -17,11 +17,11 @@ const createNoopPorts = (bytes: (size: number) => ArrayBufferLike): RecorderPort
  * immediately, and other statements never resolve. The host drains microtasks between steps and
  * stops at `finished`. Only the names, lanes, and header of `recording` are used, to locate a hang.
  */
-export function rehearse(
+export function startMigrationDiscovery(
   parts: RunInputs,
-  recording?: Pick<Recording, 'ports' | 'header'>,
-): { session: RunSession; migrations: Migration[] } {
-  const migrations: Migration[] = []
+  recording?: Pick<TraceRecordingSetup, 'ports' | 'header'>,
+): { session: RunSession; migrations: ServiceMigration[] } {
+  const migrations: ServiceMigration[] = []
   const noopPorts = createNoopPorts((size) => new ArrayBuffer(size))
   const session = new RunSession({
     ...parts,
@@ -29,26 +29,26 @@ export function rehearse(
     ports: { ...noopPorts, ...recording?.ports, allocate: noopPorts.allocate },
     header: recording?.header ?? new Float64Array(8),
     bootOnly: true,
-    databases: () => new MigrationCollector(migrations) as unknown as Databases,
+    databases: () => new MigrationCollector(migrations) as unknown as DatabasePort,
   })
   return { session, migrations }
 }
 
 /** A stand-in for the databases that records migrations and executes nothing. */
 class MigrationCollector {
-  readonly #migrations: Migration[]
+  readonly #migrations: ServiceMigration[]
 
-  constructor(migrations: Migration[]) {
+  constructor(migrations: ServiceMigration[]) {
     this.#migrations = migrations
   }
   ask(
-    instance: Instance,
+    instance: ServiceInstance,
     statement: { control: string; sql: string; line: number },
     resolve: (result: unknown) => void,
   ): void {
     if (statement.control !== 'migrate') return
     const { sql, line } = statement
-    const service = keeperOf(instance)
+    const service = getTableOwnerName(instance)
     const isDuplicate = this.#migrations.some(
       (migration) => migration.service === service && migration.sql === sql,
     )

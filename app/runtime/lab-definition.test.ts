@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest'
 import type { LabSpec } from '../sdk/orrery.d.ts'
-import { define, describe, endOf, knobsOf, type LabError, scenarioOf } from './lab-definition.ts'
+import {
+  createLabDefinition,
+  createLabDescription,
+  getScenarioEndMs,
+  getScenarioSpec,
+  type LabError,
+  resolveScenarioKnobs,
+} from './lab-definition.ts'
 
 const spec: LabSpec = {
   services: { shop: {} },
@@ -14,12 +21,12 @@ const spec: LabSpec = {
   },
 }
 const checks = [{ kind: 'always' as const, name: 'fine', test: () => undefined }]
-const defined = define('shop', { 'lab.ts': spec, 'checks.ts': checks })
+const defined = createLabDefinition('shop', { 'lab.ts': spec, 'checks.ts': checks })
 
 /** Returns the file and the message of the error for an invalid lab. */
 function getDefinitionError(files: Record<string, unknown>): string {
   try {
-    define('shop', { 'lab.ts': spec, 'checks.ts': checks, ...files })
+    createLabDefinition('shop', { 'lab.ts': spec, 'checks.ts': checks, ...files })
   } catch (error) {
     return `${(error as LabError).file}: ${(error as LabError).message}`
   }
@@ -64,7 +71,7 @@ test('reports each definition error with its file', () => {
 
 test('overrides parameter defaults with scenario values, and those with user values', () => {
   const knobs = (scenario: string, overrides: Record<string, number | string>) =>
-    knobsOf(defined, scenarioOf(defined, scenario), overrides)
+    resolveScenarioKnobs(defined, getScenarioSpec(defined, scenario), overrides)
   expect(knobs('calm', {})).toEqual({ rate: 5, order: 'fifo' })
   expect(knobs('busy', {})).toEqual({ rate: 9, order: 'fifo' })
   expect(knobs('busy', { rate: 2, order: 'lifo' })).toEqual({ rate: 2, order: 'lifo' })
@@ -73,7 +80,7 @@ test('overrides parameter defaults with scenario values, and those with user val
 test('lists the valid choices for an invalid parameter, value, or scenario', () => {
   const getErrorMessage = (scenario: string, overrides: Record<string, number | string>) => {
     try {
-      knobsOf(defined, scenarioOf(defined, scenario), overrides)
+      resolveScenarioKnobs(defined, getScenarioSpec(defined, scenario), overrides)
     } catch (error) {
       return (error as LabError).message
     }
@@ -95,7 +102,7 @@ test('lists the valid choices for an invalid parameter, value, or scenario', () 
 })
 
 test('describes scenarios, parameters, and checks for the catalogue', () => {
-  const description = describe(defined, ['pattern', 'naive'])
+  const description = createLabDescription(defined, ['pattern', 'naive'])
   expect(description.scenarios.map(({ id, variant, knobs }) => [id, variant, knobs])).toEqual([
     ['calm', 'pattern', {}],
     ['busy', 'pattern', { rate: 9 }],
@@ -110,13 +117,13 @@ test('describes scenarios, parameters, and checks for the catalogue', () => {
 test('computes the end time of a run from its parameters', () => {
   const defineWithEnd = (endMs: (knobs: Record<string, number>) => number) => {
     const scenarios = { calm: { ...spec.scenarios.calm!, endMs, knobs: { rate: 4 } } }
-    return define('shop', { 'lab.ts': { ...spec, scenarios }, 'checks.ts': checks })
+    return createLabDefinition('shop', { 'lab.ts': { ...spec, scenarios }, 'checks.ts': checks })
   }
   const growing = defineWithEnd(({ rate = 0 }) => 100 * rate)
-  expect(endOf(growing, 'calm', () => ({ rate: 10 }))).toBe(1_000)
-  expect(describe(growing, []).scenarios[0]?.endMs).toBe(400)
+  expect(getScenarioEndMs(growing, 'calm', () => ({ rate: 10 }))).toBe(1_000)
+  expect(createLabDescription(growing, []).scenarios[0]?.endMs).toBe(400)
   expect(() =>
-    describe(
+    createLabDescription(
       defineWithEnd(() => Number.NaN),
       [],
     ),

@@ -11,10 +11,10 @@ import type {
   ScenarioSpec,
   ServiceSpec,
 } from '../sdk/orrery.d.ts'
-import { wrongRuns } from './checks/evaluate-comparison.ts'
+import { validateComparisonRuns } from './checks/evaluate-comparison.ts'
 
 /** The validated exports of `lab.ts`, `checks.ts`, and `exercises.ts`. */
-export interface Definition {
+export interface LabDefinition {
   readonly id: string
   readonly spec: LabSpec
   readonly checks: readonly Check[]
@@ -85,7 +85,11 @@ const asksMetrics = (checks: readonly Check[], code: string): boolean =>
  * Validates and combines the exports of a lab's files. Throws a {@link LabError} if they are
  * invalid. `code` is the compiled code of the files that contain checks.
  */
-export function define(id: string, exports: Record<string, unknown>, code = ''): Definition {
+export function createLabDefinition(
+  id: string,
+  exports: Record<string, unknown>,
+  code = '',
+): LabDefinition {
   const spec = exports['lab.ts'] as LabSpec | undefined
   const file = `${id}/lab.ts`
   if (spec === null || typeof spec !== 'object') {
@@ -151,7 +155,7 @@ export function define(id: string, exports: Record<string, unknown>, code = ''):
   }
   const { checks, comparisons } = parseChecks(id, exports, Object.keys(spec.scenarios))
   for (const comparison of comparisons) {
-    const problem = wrongRuns(spec, comparison)
+    const problem = validateComparisonRuns(spec, comparison)
     if (problem !== '') throw new LabError(`${id}/checks.ts`, problem)
   }
   const exercises = parseExercises(id, exports, spec, checks)
@@ -179,8 +183,8 @@ function validateEndMs(file: string, scenario: string, endMs: number): number {
  * Returns the end time of a scenario in virtual milliseconds. Calls `knobs` only if the end time
  * depends on them.
  */
-export function endOf(
-  { id, spec }: Definition,
+export function getScenarioEndMs(
+  { id, spec }: LabDefinition,
   name: string,
   knobs: () => Readonly<Record<string, number | string>>,
 ): number {
@@ -192,7 +196,7 @@ function parseChecks(
   id: string,
   exports: Record<string, unknown>,
   scenarios: readonly string[],
-): Pick<Definition, 'checks' | 'comparisons'> {
+): Pick<LabDefinition, 'checks' | 'comparisons'> {
   const all = exports['checks.ts']
   const isComparison = (entry: Check | NamedComparison) => entry?.kind === 'compare'
   const comparisons = Array.isArray(all) ? all.filter(isComparison) : []
@@ -266,7 +270,7 @@ function parseExercises(
 }
 
 /** Returns the named scenario, or throws a {@link LabError}. */
-export function scenarioOf({ id, spec }: Definition, name: string): ScenarioSpec {
+export function getScenarioSpec({ id, spec }: LabDefinition, name: string): ScenarioSpec {
   const scenario = spec.scenarios[name]
   if (scenario !== undefined) return scenario
   const names = Object.keys(spec.scenarios).join(', ')
@@ -279,8 +283,8 @@ export function scenarioOf({ id, spec }: Definition, name: string): ScenarioSpec
 /**
  * Resolves a run's parameters. User values override scenario values, which override the defaults.
  */
-export function knobsOf(
-  { id, spec }: Definition,
+export function resolveScenarioKnobs(
+  { id, spec }: LabDefinition,
   scenario: ScenarioSpec,
   overrides: Readonly<Record<string, number | string>>,
 ): Record<string, number | string> {
@@ -315,10 +319,12 @@ function validateKnobValue(name: string, knob: Knob, value: number | string): st
 }
 
 /** Returns a scenario's faults for its default parameters, or none if computing them throws. */
-function getDefaultFaults(definition: Definition, scenario: ScenarioSpec): readonly Fault[] {
+function getDefaultFaults(definition: LabDefinition, scenario: ScenarioSpec): readonly Fault[] {
   const { faults = [] } = scenario
   try {
-    return typeof faults === 'function' ? faults(knobsOf(definition, scenario, {})) : faults
+    return typeof faults === 'function'
+      ? faults(resolveScenarioKnobs(definition, scenario, {}))
+      : faults
   } catch {
     // The error is reported when the scenario runs.
     return []
@@ -326,7 +332,10 @@ function getDefaultFaults(definition: Definition, scenario: ScenarioSpec): reado
 }
 
 /** Creates the description of a lab that the catalogue displays. */
-export function describe(definition: Definition, variants: readonly string[]): LabDescription {
+export function createLabDescription(
+  definition: LabDefinition,
+  variants: readonly string[],
+): LabDescription {
   const { id, spec, checks, comparisons, exercises } = definition
   return {
     id,
@@ -338,7 +347,9 @@ export function describe(definition: Definition, variants: readonly string[]): L
       about: scenario.about,
       variant: scenario.variant ?? 'pattern',
       seed: scenario.seed ?? 1,
-      endMs: endOf(definition, name, () => knobsOf(definition, scenario, {})),
+      endMs: getScenarioEndMs(definition, name, () =>
+        resolveScenarioKnobs(definition, scenario, {}),
+      ),
       knobs: scenario.knobs ?? {},
       faults: getDefaultFaults(definition, scenario),
     })),

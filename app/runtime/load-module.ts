@@ -1,11 +1,15 @@
 /** Turns a compiled service module into a function that takes its SDK bindings as arguments. */
-import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
-import { coroutineWords, guardNames, locatedWords } from '../protocol/compiled-module.ts'
+import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
+import {
+  coroutineFunctionNames,
+  guardNames,
+  lineTrackedFunctionNames,
+} from '../protocol/compiled-module.ts'
 
 /** The names that are available to every service without an import. */
-export const ambient: readonly string[] = [
-  ...locatedWords.map((name) => `$${name}`),
-  ...coroutineWords.map((name) => `$$${name}`),
+export const ambientServiceNames: readonly string[] = [
+  ...lineTrackedFunctionNames.map((name) => `$${name}`),
+  ...coroutineFunctionNames.map((name) => `$$${name}`),
   ...guardNames,
   'setTimeout',
   'setInterval',
@@ -17,23 +21,26 @@ export const ambient: readonly string[] = [
 ]
 
 /** A service module as a function, and the names of the SDK bindings to pass to it. */
-export interface Loaded {
+export interface LoadedServiceModule {
   readonly run: (...words: unknown[]) => unknown
   readonly words: readonly string[]
 }
-const cache = new WeakMap<Compiled, Loaded>()
+const cache = new WeakMap<CompiledModule, LoadedServiceModule>()
 
 /**
  * Returns a module's function, which is created once per realm. Ambient names that the code does
  * not mention are omitted.
  */
-export function loaded(module: Compiled, makeFunction: MakeFunction): Loaded {
+export function loadServiceModule(
+  module: CompiledModule,
+  makeFunction: ModuleFunctionFactory,
+): LoadedServiceModule {
   let cached = cache.get(module)
   if (cached === undefined) {
     const { imports, code } = module
     // A Unicode escape in an identifier could hide a use of the name.
     const isMentioned = (name: string) => code.includes(name) || code.includes('\\u')
-    const usedAmbient = ambient.filter(isMentioned)
+    const usedAmbient = ambientServiceNames.filter(isMentioned)
     const words = [...imports.map((binding) => binding.name), ...usedAmbient]
     const run = makeFunction(module, [...imports.map((binding) => binding.as), ...usedAmbient])
     cached = { run, words }

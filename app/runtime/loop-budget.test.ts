@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { freshTurns, labTurn } from './loop-budget.ts'
+import { countLabLoopIteration, resetLabLoopBudget } from './loop-budget.ts'
 
 const iterate = (times: number) => {
-  for (let i = 0; i < times; i++) labTurn(7)
+  for (let i = 0; i < times; i++) countLabLoopIteration(7)
 }
 
 test('resets the budget for each evaluation and reports the line of an infinite loop', () => {
   for (let evaluation = 0; evaluation < 2; evaluation++) {
-    freshTurns()
+    resetLabLoopBudget()
     iterate(60_000_000)
   }
   iterate(40_000_000)

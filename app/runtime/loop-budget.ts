@@ -14,12 +14,12 @@ let iterations = 0
  * Resets the budget before an evaluation. Otherwise, the many evaluations of a sweep would exhaust
  * it.
  */
-export function freshTurns(): void {
+export function resetLabLoopBudget(): void {
   iterations = 0
 }
 
 /** The `$t` loop guard for a lab's own files. Throws when the budget is exhausted. */
-export function labTurn(line: number): void {
+export function countLabLoopIteration(line: number): void {
   if (++iterations > maxIterations) {
     const took = `${maxIterations / 1_000_000} million turns for one answer`
     throw new RangeError(`An endless loop at line ${line}, or too much of one: ${took}`)

@@ -5,17 +5,21 @@ const resolveDatabaseSetting = ({ database = false }: ServiceSpec, knobs: Knobs)
   typeof database === 'function' ? database(knobs) : database
 
 /** Returns whether each instance of a service has its own database. */
-export const hasOwnDisks = (spec: ServiceSpec, knobs: Knobs): boolean =>
+export const hasPerInstanceDatabase = (spec: ServiceSpec, knobs: Knobs): boolean =>
   (resolveDatabaseSetting(spec, knobs) as { each?: unknown } | null)?.each === 'instance'
 
 /**
  * Returns the name of a service's database, or null if it has none. Throws a TypeError for an
  * invalid setting.
  */
-export function databaseOf(service: string, spec: ServiceSpec, knobs: Knobs): string | null {
+export function resolveServiceDatabase(
+  service: string,
+  spec: ServiceSpec,
+  knobs: Knobs,
+): string | null {
   const setting = resolveDatabaseSetting(spec, knobs)
   if (setting === false) return null
-  if (setting === true || hasOwnDisks(spec, knobs)) return service
+  if (setting === true || hasPerInstanceDatabase(spec, knobs)) return service
   if (typeof setting === 'string' && setting !== '') return setting
   const received = setting === '' ? 'an empty string' : String(setting)
   throw new TypeError(
@@ -24,7 +28,11 @@ export function databaseOf(service: string, spec: ServiceSpec, knobs: Knobs): st
 }
 
 /** Returns the number of CPU cores of each instance of a service. */
-export function coresOf(service: string, { cores = 1 }: ServiceSpec, knobs: Knobs): number {
+export function resolveServiceCores(
+  service: string,
+  { cores = 1 }: ServiceSpec,
+  knobs: Knobs,
+): number {
   const count = typeof cores === 'function' ? cores(knobs) : cores
   if (Number.isInteger(count) && count >= 1) return count
   throw new TypeError(

@@ -4,95 +4,100 @@
  */
 
 import { DatabaseActor } from '../postgres/embedded/actor.ts'
-import { bundlesIn } from '../postgres/embedded/extensions.ts'
-import type { Tables, TablesOnDemand } from '../postgres/embedded/tables.ts'
-import { DbSession as Connection, type Costs, type Job } from '../postgres/job.ts'
-import type { Migration, PreparedDatabase } from '../postgres/prepared-database.ts'
+import { findExtensionBundles } from '../postgres/embedded/extensions.ts'
+import type { LazyTableRows, RowsByServiceTable } from '../postgres/embedded/tables.ts'
+import { DbSession as Connection, type DatabaseCostsUs, type DatabaseJob } from '../postgres/job.ts'
+import type { PreparedDatabase, ServiceMigration } from '../postgres/prepared-database.ts'
 import { migrateServer } from '../postgres/server/migrations.ts'
-import type { ServerPort } from '../postgres/server/port.ts'
+import type { PostgresServerPort } from '../postgres/server/port.ts'
 import { SimulatedDatabases } from '../postgres/simulated-databases.ts'
 import { allowExtensionsSql } from '../postgres/sql/roles.ts'
-import { readsSequences } from '../postgres/sql/session-effects.ts'
+import { mentionsCurrvalOrLastval } from '../postgres/sql/session-effects.ts'
 import { migrationTimeUs, type PostgresPort } from '../postgres/wire/port.ts'
 import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
-import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
+import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import type { Doing, Problem } from '../protocol/run.ts'
+import type { RunActivity, RunProblem } from '../protocol/run.ts'
 import type { LabSpec } from '../sdk/orrery.d.ts'
-import type { RowChange } from '../trace/format.ts'
-import { instanceNames, serviceOf } from '../trace/target-names.ts'
-import { judgeComparison } from './checks/evaluate-comparison.ts'
-import { rehearse } from './collect-migrations.ts'
-import { written } from './globals/builtin-isolation.ts'
+import type { TableRowChange } from '../trace/format.ts'
+import { getServiceOfInstance, listInitialInstanceNames } from '../trace/target-names.ts'
+import { evaluateComparisonForSeed } from './checks/evaluate-comparison.ts'
+import { startMigrationDiscovery } from './collect-migrations.ts'
+import { trackBuiltinWrite } from './globals/builtin-isolation.ts'
 import {
   guardHostFunction,
   guardHostFunctions,
   guardPlatform,
 } from './globals/guard-host-functions.ts'
-import type { Platform } from './globals/host-functions.ts'
-import { enterLab, enterRun, installWorld, leaveCode } from './globals/install-globals.ts'
+import type { HostFunctions } from './globals/host-functions.ts'
+import {
+  enterLabContext,
+  installDeterministicGlobals,
+  leaveLabCode,
+  setActiveSimulation,
+} from './globals/install-globals.ts'
 import { resetStackLimit } from './globals/stack.ts'
 import {
-  type Definition,
-  define,
-  describe,
-  knobsOf,
+  createLabDefinition,
+  createLabDescription,
+  getScenarioSpec,
+  type LabDefinition,
   LabError,
-  scenarioOf,
+  resolveScenarioKnobs,
 } from './lab-definition.ts'
-import { freshTurns, labTurn } from './loop-budget.ts'
-import { databaseOf, hasOwnDisks } from './placement.ts'
-import type { Recording, RunInputs } from './run-inputs.ts'
+import { countLabLoopIteration, resetLabLoopBudget } from './loop-budget.ts'
+import { hasPerInstanceDatabase, resolveServiceDatabase } from './placement.ts'
+import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
 import { RunSession } from './run-session.ts'
 import { CallError, DatabaseError } from './sdk/errors.ts'
 import { labBuilders } from './sdk/lab-builders.ts'
 
-export { guardHostFunction, judgeComparison, leaveCode, rehearse }
+export { evaluateComparisonForSeed, guardHostFunction, leaveLabCode, startMigrationDiscovery }
 
 /** Prepares this realm to run labs and services. The host calls it once. */
-export const installRealm = (platform: Platform) =>
-  installWorld(guardPlatform(platform), [CallError, DatabaseError, labBuilders])
+export const installRealm = (platform: HostFunctions) =>
+  installDeterministicGlobals(guardPlatform(platform), [CallError, DatabaseError, labBuilders])
 
 /**
  * Evaluates a lab's own files. An error in them is returned as a `Problem` instead of being thrown.
  */
 export function defineLab(
   id: string,
-  modules: Readonly<Record<string, Compiled>>,
-  makeFunction: MakeFunction,
-): Definition | Problem {
+  modules: Readonly<Record<string, CompiledModule>>,
+  makeFunction: ModuleFunctionFactory,
+): LabDefinition | RunProblem {
   let currentFile = `${id}/lab.ts`
   // Top-level code must not see the clock or the random numbers of an earlier run.
-  enterRun(null)
-  freshTurns()
+  setActiveSimulation(null)
+  resetLabLoopBudget()
   // The object is created first, because it owns any changes that the lab's files make to
   // built-ins.
   const definition = {}
-  enterLab(definition)
+  enterLabContext(definition)
   try {
     const exports: Record<string, unknown> = {}
     for (const [file, module] of Object.entries(modules)) {
       currentFile = `${id}/${file}`
       const names = ['$t', '$b', ...module.imports.map((binding) => binding.as)]
       const bindings = [
-        labTurn,
-        written,
+        countLabLoopIteration,
+        trackBuiltinWrite,
         ...module.imports.map((binding) => labBuilders[binding.name]),
       ]
       const exported = makeFunction(module, names)(...bindings) as { default?: unknown }
       exports[file] = exported.default
     }
     const checkSources = ['checks.ts', 'exercises.ts'].map((file) => modules[file]?.code ?? '')
-    return Object.assign(definition, define(id, exports, checkSources.join('\n')))
+    return Object.assign(definition, createLabDefinition(id, exports, checkSources.join('\n')))
   } catch (error) {
     return labProblem(error, currentFile)
   } finally {
-    leaveCode()
+    leaveLabCode()
   }
 }
 
 /** Converts an error from a lab's own files to a `Problem` with a source location. */
-export function labProblem(error: unknown, fallbackFile: string): Problem {
+export function labProblem(error: unknown, fallbackFile: string): RunProblem {
   const file = error instanceof LabError ? error.file : fallbackFile
   const { message, stack } = error as { message?: string; stack?: string }
   const name = file.slice(file.lastIndexOf('/') + 1)
@@ -102,8 +107,10 @@ export function labProblem(error: unknown, fallbackFile: string): Problem {
 }
 
 /** Returns the description of a lab that the catalogue displays. */
-export const describeLab = (definition: Definition, variants: readonly string[]): LabDescription =>
-  describe(definition, variants)
+export const describeLab = (
+  definition: LabDefinition,
+  variants: readonly string[],
+): LabDescription => createLabDescription(definition, variants)
 
 /** One database of a lab and the services that use it. */
 export interface DatabasePlan {
@@ -129,26 +136,26 @@ export interface DatabasePlan {
 /** Lists the databases that a lab declares, with the features that its services need. */
 export function databasesOf(
   spec: LabSpec,
-  code: Readonly<Record<string, Pick<Compiled, 'code'>>> = {},
+  code: Readonly<Record<string, Pick<CompiledModule, 'code'>>> = {},
   knobs: Readonly<Record<string, number | string>> = {},
 ): DatabasePlan[] {
   const plans = new Map<string, string[]>()
   for (const [service, entry] of Object.entries(spec.services)) {
-    if (hasOwnDisks(entry, knobs)) {
+    if (hasPerInstanceDatabase(entry, knobs)) {
       const { replicas = 1 } = entry
       const count = typeof replicas === 'function' ? replicas(knobs) : replicas
-      for (const name of instanceNames(service, count)) plans.set(name, [name])
+      for (const name of listInitialInstanceNames(service, count)) plans.set(name, [name])
       continue
     }
-    const name = databaseOf(service, entry, knobs)
+    const name = resolveServiceDatabase(service, entry, knobs)
     if (name !== null) plans.set(name, [...(plans.get(name) ?? []), service])
   }
   return [...plans].map(([name, services]) => {
-    const files = services.map(serviceOf)
+    const files = services.map(getServiceOfInstance)
     const usesDatabase = (program: string) => files.includes(program.replace(/@.*/, ''))
     const programs = Object.entries(code).filter(([program]) => usesDatabase(program))
     const text = programs.map(([, entry]) => entry.code).join('\n')
-    const extensions = bundlesIn(text)
+    const extensions = findExtensionBundles(text)
     const sessions = spec.database?.sessions
     // If parameters select a service's database, its tables must have the same names in every case.
     const dependsOnKnobs = files.some(
@@ -156,11 +163,11 @@ export function databasesOf(
     )
     const isShared = dependsOnKnobs || services.length > 1
     const plan = { name, services, isShared, extensions, sessions }
-    return readsSequences(text) ? { ...plan, readsSequences: true } : plan
+    return mentionsCurrvalOrLastval(text) ? { ...plan, readsSequences: true } : plan
   })
 }
 
-const getDatabaseCosts = ({ database = {} }: LabSpec): Costs => ({
+const getDatabaseCosts = ({ database = {} }: LabSpec): DatabaseCostsUs => ({
   statementUs: Math.round((database.statementMs ?? 0.2) * 1000),
   rowUs: Math.round((database.rowMs ?? 0.002) * 1000),
   commitUs: Math.round((database.commitMs ?? 0.8) * 1000),
@@ -168,10 +175,10 @@ const getDatabaseCosts = ({ database = {} }: LabSpec): Costs => ({
 })
 
 /** The migrations to apply before a run. */
-export interface Migrating {
-  readonly migrations: readonly Migration[]
+export interface MigrationOptions {
+  readonly migrations: readonly ServiceMigration[]
   /** Called before each migration is executed. */
-  readonly doing?: (what: Doing) => void
+  readonly doing?: (what: RunActivity) => void
 }
 
 /**
@@ -181,24 +188,24 @@ export interface Migrating {
 export function prepareDatabase(
   plan: DatabasePlan,
   port: PostgresPort,
-  { migrations, doing }: Migrating,
-): PreparedDatabase | Problem {
-  let failure: { fields: DatabaseErrorFields; migration: Migration } | null = null
-  let finished: Job | null = null
+  { migrations, doing }: MigrationOptions,
+): PreparedDatabase | RunProblem {
+  let failure: { fields: DatabaseErrorFields; migration: ServiceMigration } | null = null
+  let finished: DatabaseJob | null = null
   const host = {
     nowUs: () => migrationTimeUs,
     executed: () => {},
     changed: () => {},
-    finishAfter: (_us: number, job: Job) => {
+    finishAfter: (_us: number, job: DatabaseJob) => {
       finished = job
     },
     answer: () => {},
   }
   const costs = { statementUs: 0, rowUs: 0, commitUs: 0 }
   const setUp = { dates: Date, history: false, costs, owners: new Map<string, string>() }
-  const actor = new DatabaseActor<Job>(port, host, { ...setUp, ...plan })
-  actor.admit()
-  if (plan.isShared && plan.extensions.length > 0) actor.connection.ask(allowExtensionsSql)
+  const actor = new DatabaseActor<DatabaseJob>(port, host, { ...setUp, ...plan })
+  actor.createRoles()
+  if (plan.isShared && plan.extensions.length > 0) actor.connection.queryAsOwner(allowExtensionsSql)
   const sessions = new Map(plan.services.map((name) => [name, new Connection(name, name)]))
   for (const migration of migrations) {
     const { service, sql, line } = migration
@@ -206,7 +213,7 @@ export function prepareDatabase(
     if (session === undefined) continue
     const { file } = session
     doing?.({ what: `the migration at ${file}:${line}`, file, line })
-    const job: Job = {
+    const job: DatabaseJob = {
       session,
       transaction: null,
       control: 'migrate',
@@ -238,10 +245,10 @@ function createMigrationProblem({
   migration,
 }: {
   fields: DatabaseErrorFields
-  migration: Migration
-}): Problem {
+  migration: ServiceMigration
+}): RunProblem {
   const { line } = migration
-  const service = serviceOf(migration.service)
+  const service = getServiceOfInstance(migration.service)
   const file = `${service}.ts`
   const message = `The migration at ${file}:${line} failed: ${fields.message} (${fields.code})`
   return { code: 'database', message, file, line, service }
@@ -250,11 +257,11 @@ function createMigrationProblem({
 /** Like {@link prepareDatabase}, for a server on which the services' roles already exist. */
 export function prepareServerDatabase(
   { name, services, isShared }: DatabasePlan,
-  server: ServerPort,
+  server: PostgresServerPort,
   port: PostgresPort,
-  { migrations, doing }: Migrating,
-): PreparedDatabase | Problem {
-  const onMigration = ({ line }: Migration, file: string) =>
+  { migrations, doing }: MigrationOptions,
+): PreparedDatabase | RunProblem {
+  const onMigration = ({ line }: ServiceMigration, file: string) =>
     doing?.({ what: `the migration at ${file}:${line}`, file, line })
   const state = migrateServer(server, port, { services, isShared, migrations, onMigration })
   if ('fields' in state) return createMigrationProblem(state)
@@ -278,17 +285,17 @@ export interface ReadyRun {
    * Returns the tables for checks. Each table is read on first access, which must precede the next
    * run.
    */
-  readonly tables: () => TablesOnDemand
+  readonly tables: () => LazyTableRows
   /** Returns all tables for display. */
-  readonly shownTables: () => Tables
-  readonly changes: readonly RowChange[]
+  readonly shownTables: () => RowsByServiceTable
+  readonly changes: readonly TableRowChange[]
 }
 
 /** Creates a run on prepared databases that the host has restored and reseeded. */
 export function makeRun(
   parts: RunInputs,
   databases: readonly PreparedDatabase[],
-  recording: Recording,
+  recording: TraceRecordingSetup,
 ): ReadyRun {
   let createdDatabases: SimulatedDatabases | null = null
   const { spec } = parts.definition
@@ -319,17 +326,17 @@ export function makeRun(
   const simulated = createdDatabases as SimulatedDatabases | null
   return {
     session,
-    tables: () => simulated?.last.onDemand() ?? {},
-    shownTables: () => simulated?.last.shown() ?? {},
+    tables: () => simulated?.finalTables.onDemand() ?? {},
+    shownTables: () => simulated?.finalTables.shown() ?? {},
     changes: simulated?.changes ?? [],
   }
 }
 
 /** Returns all parameter values of a run. Throws a {@link LabError} for an invalid value. */
 export function resolveKnobs(
-  definition: Definition,
+  definition: LabDefinition,
   scenario: string,
   overrides: Readonly<Record<string, number | string>>,
 ): Record<string, number | string> {
-  return knobsOf(definition, scenarioOf(definition, scenario), overrides)
+  return resolveScenarioKnobs(definition, getScenarioSpec(definition, scenario), overrides)
 }

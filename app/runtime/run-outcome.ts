@@ -1,29 +1,35 @@
 import type { TargetMeasurement } from '../protocol/exercise.ts'
-import type { CheckResult, Doing, MetricTotal, Problem, RunWarning } from '../protocol/run.ts'
+import type {
+  CheckResult,
+  MetricTotal,
+  RunActivity,
+  RunProblem,
+  RunWarning,
+} from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { MetricSeries } from '../trace/format.ts'
-import type { AskSql } from './checks/sql-check.ts'
+import type { CheckQueryExecutor } from './checks/sql-check.ts'
 
 /** Options for evaluating the checks of a finished run. */
-export interface Judging {
+export interface RunEvaluationOptions {
   /** The ID of an exercise whose check is also evaluated. */
   readonly exercise?: string | undefined
   /** Executes the queries of SQL checks. */
-  readonly ask?: AskSql | undefined
+  readonly ask?: CheckQueryExecutor | undefined
   /** Called before each check is evaluated. */
-  readonly doing?: (what: Doing) => void
+  readonly doing?: (what: RunActivity) => void
 }
 
 /** The results of a finished run. */
-export interface Outcome {
+export interface FinishedRunOutcome {
   readonly events: number
   readonly virtualMs: number
   readonly checks: readonly CheckResult[]
   readonly metrics: Readonly<Record<string, MetricTotal>>
   readonly series: readonly MetricSeries[]
   readonly truncated: boolean
-  readonly error: Problem | null
-  readonly uncaught: readonly Problem[]
+  readonly error: RunProblem | null
+  readonly uncaught: readonly RunProblem[]
   /** The faults that were not triggered. */
   readonly idleFaults: readonly Fault[]
   readonly remarks: readonly RunWarning[]

@@ -1,51 +1,69 @@
-import type { Databases } from '../engine/database-port.ts'
-import { watchOrders } from '../engine/faults/reordering.ts'
-import { idleFaults } from '../engine/faults/unmatched-faults.ts'
-import type { Instance } from '../engine/instances/instance.ts'
+import type { DatabasePort } from '../engine/database-port.ts'
+import { enableDeliveryOrderLog } from '../engine/faults/reordering.ts'
+import { findUntriggeredFaults } from '../engine/faults/unmatched-faults.ts'
+import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
-import { Recorder } from '../engine/recording/recorder.ts'
+import { TraceRecorder } from '../engine/recording/recorder.ts'
 import type { RecorderOptions, RecorderPorts } from '../engine/recording/recorder-types.ts'
 import { explainQueuedCall } from '../engine/rpc/startup-hints.ts'
 import { Simulation } from '../engine/simulation.ts'
-import type { Plan, ServicePlan, SimulationPorts } from '../engine/simulation-config.ts'
+import type {
+  SimulatedServiceConfig,
+  SimulationConfig,
+  SimulationPorts,
+} from '../engine/simulation-config.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
-import { measuredIn } from '../exercise/targets.ts'
-import { versionsOf } from '../lab/lab-files.ts'
-import type { Problem } from '../protocol/run.ts'
+import { measureTargets } from '../exercise/targets.ts'
+import { listServiceVersions } from '../lab/lab-files.ts'
+import type { RunProblem } from '../protocol/run.ts'
 import type { Check, Fault, Load } from '../sdk/orrery.d.ts'
-import type { Lane } from '../trace/format.ts'
+import type { TraceLane } from '../trace/format.ts'
 import { TraceReader } from '../trace/reader.ts'
-import { type JudgedRun, judge, measured, traceEnd } from './checks/evaluate-check.ts'
-import { type Measures, type RunViewInput, viewRun } from './checks/run-view.ts'
-import type { Rest } from './checks/untraced-request.ts'
-import { enterLab, enterRun, nativeThen } from './globals/install-globals.ts'
-import { endOf, knobsOf, LabError, scenarioOf } from './lab-definition.ts'
-import { loaded } from './load-module.ts'
-import { locate } from './locate-error.ts'
-import { freshTurns } from './loop-budget.ts'
-import { coresOf, databaseOf, hasOwnDisks } from './placement.ts'
+import {
+  type CheckEvaluationContext,
+  evaluateCheck,
+  evaluateRunMeasurement,
+  formatTraceEnd,
+} from './checks/evaluate-check.ts'
+import { createRunView, type RunMetricData, type RunViewInput } from './checks/run-view.ts'
+import type { TruncatedTraceRemainder } from './checks/untraced-request.ts'
+import {
+  enterLabContext,
+  nativePromiseThen,
+  setActiveSimulation,
+} from './globals/install-globals.ts'
+import {
+  getScenarioEndMs,
+  getScenarioSpec,
+  LabError,
+  resolveScenarioKnobs,
+} from './lab-definition.ts'
+import { loadServiceModule } from './load-module.ts'
+import { findErrorSourceLocation } from './locate-error.ts'
+import { resetLabLoopBudget } from './loop-budget.ts'
+import { hasPerInstanceDatabase, resolveServiceCores, resolveServiceDatabase } from './placement.ts'
 import type { RunInputs } from './run-inputs.ts'
-import type { Judging, Outcome } from './run-outcome.ts'
-import { makeWords } from './sdk/create-sdk.ts'
-import { topicsOf } from './topic-config.ts'
-import { checkNames } from './validate-targets.ts'
+import type { FinishedRunOutcome, RunEvaluationOptions } from './run-outcome.ts'
+import { createSdkBindings } from './sdk/create-sdk.ts'
+import { resolveTopicPlans } from './topic-config.ts'
+import { validateRunTargets } from './validate-targets.ts'
 
-export interface SessionInput extends RunInputs {
+export interface RunSessionInput extends RunInputs {
   readonly recording: RecorderOptions
   readonly ports: RecorderPorts
   readonly header: Float64Array
-  readonly databases: ((sim: SimulationContext) => Databases) | null
+  readonly databases: ((sim: SimulationContext) => DatabasePort) | null
   /** Starts only the services, without load or faults. */
   readonly bootOnly?: boolean
   /** Creates the simulation when another host, such as the threads host, executes the run. */
-  readonly make?: (plan: Plan, ports: Omit<SimulationPorts, 'recorder'>) => Simulation
+  readonly make?: (plan: SimulationConfig, ports: Omit<SimulationPorts, 'recorder'>) => Simulation
 }
 
 /**
  * The number of loop iterations and awaits allowed per event, which take about one second of real
  * time. They are counted instead of timed so that the same code ends the same way on every machine.
  */
-export const budgets = { turns: 100_000_000, awaits: 1_000_000 }
+export const perEventBudgets = { turns: 100_000_000, awaits: 1_000_000 }
 
 /**
  * One run inside the realm, from a lab definition and compiled services to check results and
@@ -54,26 +72,26 @@ export const budgets = { turns: 100_000_000, awaits: 1_000_000 }
 export class RunSession {
   readonly sim: Simulation
   readonly knobs: Readonly<Record<string, number | string>>
-  readonly lanes: readonly Lane[]
+  readonly lanes: readonly TraceLane[]
   /** The scenario's faults, followed by the additional faults. */
   readonly faults: readonly Fault[]
   /** Whether a check asked for metrics that this run did not record. Its verdicts are then void. */
   missedMetrics = false
-  readonly #input: SessionInput
+  readonly #input: RunSessionInput
   readonly #endMs: number
 
-  constructor(input: SessionInput) {
+  constructor(input: RunSessionInput) {
     this.#input = input
     const { definition, seed, limits } = input
-    enterRun(null)
-    enterLab(definition)
-    const scenario = scenarioOf(definition, input.scenario)
-    this.knobs = knobsOf(definition, scenario, input.knobs)
-    this.#endMs = endOf(definition, input.scenario, () => this.knobs)
+    setActiveSimulation(null)
+    enterLabContext(definition)
+    const scenario = getScenarioSpec(definition, input.scenario)
+    this.knobs = resolveScenarioKnobs(definition, scenario, input.knobs)
+    this.#endMs = getScenarioEndMs(definition, input.scenario, () => this.knobs)
     const scenarioFaults = input.withoutScenarioFaults
       ? []
       : this.#resolveList<Fault>(scenario.faults)
-    const plan: Plan = {
+    const plan: SimulationConfig = {
       seed,
       endMs: this.#endMs,
       // A run without a fingerprint belongs to a sweep, which shows no charts.
@@ -83,30 +101,35 @@ export class RunSession {
         input.keepsMetrics === true ||
         definition.asksMetrics,
       services: this.#planServices(),
-      topics: topicsOf(definition, this.knobs),
+      topics: resolveTopicPlans(definition, this.knobs),
       links: definition.spec.links ?? [],
       loads: input.bootOnly ? [] : this.#resolveList<Load>(scenario.load),
       faults: input.bootOnly ? [] : [...scenarioFaults, ...input.faults],
       limits,
-      budgets,
+      budgets: perEventBudgets,
     }
-    checkNames(definition.id, plan, input.make !== undefined)
+    validateRunTargets(definition.id, plan, input.make !== undefined)
     this.faults = plan.faults
     const { header, databases } = input
-    const ports = { header, nativeThen, databases, locate }
+    const ports = {
+      header,
+      nativeThen: nativePromiseThen,
+      databases,
+      locate: findErrorSourceLocation,
+    }
     this.sim =
       input.make?.(plan, ports) ??
-      new Simulation(plan, { recorder: new Recorder(input.recording, input.ports), ...ports })
+      new Simulation(plan, { recorder: new TraceRecorder(input.recording, input.ports), ...ports })
     this.lanes = this.sim.recorder.lanes
-    enterRun(this.sim)
+    setActiveSimulation(this.sim)
   }
 
   #resolveList<T>(list: T[] | ((knobs: Record<string, unknown>) => T[]) | undefined): T[] {
-    freshTurns()
+    resetLabLoopBudget()
     return typeof list === 'function' ? list(this.knobs) : (list ?? [])
   }
 
-  #planServices(): ServicePlan[] {
+  #planServices(): SimulatedServiceConfig[] {
     const { definition, services, makeFunction } = this.#input
     return Object.entries(definition.spec.services).map(([name, spec]) => {
       const file = `${definition.id}/services/${name}.ts`
@@ -120,16 +143,16 @@ export class RunSession {
       return {
         name,
         replicas: typeof replicas === 'function' ? replicas(this.knobs) : replicas,
-        database: databaseOf(name, spec, this.knobs),
-        hasOwnDisks: hasOwnDisks(spec, this.knobs),
+        database: resolveServiceDatabase(name, spec, this.knobs),
+        hasOwnDisks: hasPerInstanceDatabase(spec, this.knobs),
         restartAfterUs: restartAfterMs === undefined ? -1 : msToUs(restartAfterMs),
         startUs: msToUs(typeof startMs === 'function' ? startMs(this.knobs) : startMs),
-        cores: coresOf(name, spec, this.knobs),
+        cores: resolveServiceCores(name, spec, this.knobs),
         places,
-        versions: versionsOf(Object.keys(services), name),
-        boot: (instance: Instance) => {
-          const { run, words } = loaded(services[instance.program]!, makeFunction)
-          return run(...makeWords(this.sim, instance, this.knobs, words))
+        versions: listServiceVersions(Object.keys(services), name),
+        boot: (instance: ServiceInstance) => {
+          const { run, words } = loadServiceModule(services[instance.program]!, makeFunction)
+          return run(...createSdkBindings(this.sim, instance, this.knobs, words))
         },
       }
     })
@@ -143,14 +166,14 @@ export class RunSession {
   }
 
   /** Returns a problem for the first instance whose top-level code is still waiting, or null. */
-  #findStartupProblem(): Problem | null {
+  #findStartupProblem(): RunProblem | null {
     for (const { instance, name, service } of this.sim.deployment.replicas.values()) {
       if (instance.ready || !instance.alive) continue
       const file = `${instance.program}.ts`
       const { line } = instance
       // On the threads host, a restarted instance may not have had time to start.
       if (line === 0 && instance.replica.lives > 1) continue
-      if (this.sim.databases?.standsBy(instance)) continue
+      if (this.sim.databases?.isStandby(instance)) continue
       const blocked =
         this.sim.databases?.blockedBy(instance) || explainQueuedCall(this.sim.deployment, instance)
       const explanation = blocked === '' ? '' : ` ${blocked}`
@@ -162,7 +185,7 @@ export class RunSession {
 
   /** Logs each event that became due, and its cause, in `sim.orders`. */
   watchOrders(): void {
-    watchOrders(this.sim)
+    enableDeliveryOrderLog(this.sim)
   }
 
   /** Returns a reader for the recorded trace, or for its first `rows` rows. */
@@ -178,7 +201,7 @@ export class RunSession {
   }
 
   /** Returns the checks that apply to this run. An exercise's check comes first. */
-  asked(exercise?: string): Check[] {
+  listApplicableChecks(exercise?: string): Check[] {
     const { exercises, checks } = this.#input.definition
     const extra = exercises.filter(({ id }) => id === exercise).map(({ check }) => check)
     return [...extra, ...checks].filter(
@@ -188,11 +211,11 @@ export class RunSession {
 
   /** Notes that a check depends on the metrics. See {@link missedMetrics}. */
   noteMetricsRead(): void {
-    this.missedMetrics = !this.sim.metrics.isKept
+    this.missedMetrics = !this.sim.metrics.isEnabled
   }
 
   /** Returns the totals of every metric. Call this after the last event. */
-  totals(): Outcome['metrics'] {
+  totals(): FinishedRunOutcome['metrics'] {
     const { sim } = this
     const endUs = sim.problem === null ? sim.endUs : sim.now
     sim.metrics.advance(endUs)
@@ -202,13 +225,13 @@ export class RunSession {
   /** Builds the input for evaluating checks. */
   #prepareEvaluation(
     tables: RunViewInput['tables'],
-    measures: Measures,
-    ask: Judging['ask'] = undefined,
-  ): JudgedRun {
+    measures: RunMetricData,
+    ask: RunEvaluationOptions['ask'] = undefined,
+  ): CheckEvaluationContext {
     const { sim, knobs } = this
     const reader = this.reader()
-    const rest: Rest = { requests: sim.lateRequests, isMissed: false }
-    const view = viewRun({
+    const rest: TruncatedTraceRemainder = { requests: sim.lateRequests, isMissed: false }
+    const view = createRunView({
       reader,
       tables,
       knobs,
@@ -216,13 +239,13 @@ export class RunSession {
       endMs: this.#endMs,
       measures: () => {
         this.noteMetricsRead()
-        return sim.metrics.isKept ? measures : null
+        return sim.metrics.isEnabled ? measures : null
       },
       rest: sim.recorder.truncated ? rest : null,
     })
     const { count, shown, truncated, isShownWhole } = sim.recorder
-    const cut = truncated ? traceEnd(reader, reader.count, count) : null
-    const cutForSql = isShownWhole ? null : traceEnd(reader, shown, count)
+    const cut = truncated ? formatTraceEnd(reader, reader.count, count) : null
+    const cutForSql = isShownWhole ? null : formatTraceEnd(reader, shown, count)
     return { view, rest, lastEvent: reader.count, cut, cutForSql, ask }
   }
 
@@ -230,34 +253,40 @@ export class RunSession {
    * Returns the value of each of the lab's comparisons by name, or a string that explains why it
    * cannot be measured.
    */
-  measured(tables: RunViewInput['tables']): ReadonlyMap<string, number | string> {
+  measureComparisons(tables: RunViewInput['tables']): ReadonlyMap<string, number | string> {
     const { definition } = this.#input
-    enterLab(definition)
+    enterLabContext(definition)
     const run = this.#prepareEvaluation(tables, {
       totals: this.totals(),
       series: this.sim.metrics.series(),
     })
     return new Map(
-      definition.comparisons.map(({ name, measure }) => [name, measured(measure, run)]),
+      definition.comparisons.map(({ name, measure }) => [
+        name,
+        evaluateRunMeasurement(measure, run),
+      ]),
     )
   }
 
   /** Evaluates the checks against the trace and the final tables. */
-  finish(tables: RunViewInput['tables'], { exercise, ask, doing }: Judging = {}): Outcome {
+  finish(
+    tables: RunViewInput['tables'],
+    { exercise, ask, doing }: RunEvaluationOptions = {},
+  ): FinishedRunOutcome {
     const { sim } = this
-    enterLab(this.#input.definition)
+    enterLabContext(this.#input.definition)
     const endUs = sim.problem === null ? sim.endUs : sim.now
     const metrics = this.totals()
     const series = sim.metrics.series()
     const judged = this.#prepareEvaluation(tables, { totals: metrics, series }, ask)
-    const checks = sim.problem === null ? this.asked(exercise) : []
+    const checks = sim.problem === null ? this.listApplicableChecks(exercise) : []
     const error = sim.problem ?? this.#findStartupProblem() ?? this.#findUncaughtError()
     return {
       events: sim.recorder.count,
       virtualMs: endUs / 1000,
       checks: checks.flatMap((check) => {
         doing?.({ what: `the check “${check.name}”`, file: 'checks.ts' })
-        return judge(check, judged) ?? []
+        return evaluateCheck(check, judged) ?? []
       }),
       metrics,
       series,
@@ -267,8 +296,8 @@ export class RunSession {
       idleFaults: this.#findUntriggeredFaults(),
       remarks: [
         ...sim.warnings.list(),
-        ...sim.messaging.connections.groupRemarks.list(),
-        ...(sim.databases?.remarks(endUs) ?? []),
+        ...sim.messaging.connections.groupWarnings.list(),
+        ...(sim.databases?.listWarnings(endUs) ?? []),
       ],
       ...this.#measureTargets(exercise, judged.view),
     }
@@ -276,14 +305,14 @@ export class RunSession {
 
   #measureTargets(
     id: string | undefined,
-    view: ReturnType<typeof viewRun>,
-  ): Pick<Outcome, 'measured'> {
+    view: ReturnType<typeof createRunView>,
+  ): Pick<FinishedRunOutcome, 'measured'> {
     const { exercises } = this.#input.definition
     const exercise = exercises.find(
       (candidate) => candidate.id === id && candidate.targets !== undefined,
     )
     if (exercise === undefined || this.sim.problem !== null) return {}
-    return { measured: measuredIn(exercise, view) }
+    return { measured: measureTargets(exercise, view) }
   }
 
   /**
@@ -292,7 +321,7 @@ export class RunSession {
    */
   #findUntriggeredFaults(): Fault[] {
     const isComplete = this.sim.problem === null && this.#input.make === undefined
-    return isComplete ? idleFaults(this.sim, this.faults) : []
+    return isComplete ? findUntriggeredFaults(this.sim, this.faults) : []
   }
 
   /**
@@ -301,13 +330,13 @@ export class RunSession {
    * sweep's time.
    */
   release(): void {
-    enterRun(null)
+    setActiveSimulation(null)
     for (const [name, value] of Object.entries(this.sim)) {
       if (typeof value === 'object') Reflect.set(this.sim, name, null)
     }
   }
 
-  #findUncaughtError(): Problem | null {
+  #findUncaughtError(): RunProblem | null {
     for (const { count, thrown: _, ...problem } of this.sim.failures.problems.values()) {
       const countSuffix = count > 1 ? ` (${count} times)` : ''
       return { ...problem, message: problem.message + countSuffix }

@@ -1,6 +1,6 @@
-import type { TopicPlan } from '../engine/broker/partitioned-log.ts'
+import type { LogTopicConfig } from '../engine/broker/partitioned-log.ts'
 import { msToUs } from '../engine/instances/timers.ts'
-import { type Definition, LabError } from './lab-definition.ts'
+import { type LabDefinition, LabError } from './lab-definition.ts'
 
 const maxPartitions = 64
 
@@ -8,10 +8,10 @@ const maxPartitions = 64
  * Resolves the lab's log topics for a run's parameters. Throws a {@link LabError} for an invalid
  * value.
  */
-export function topicsOf(
-  { id, spec }: Definition,
+export function resolveTopicPlans(
+  { id, spec }: LabDefinition,
   knobs: Readonly<Record<string, number | string>>,
-): TopicPlan[] {
+): LogTopicConfig[] {
   return Object.entries(spec.topics ?? {}).map(([name, topic]) => {
     const resolveSetting = (setting: typeof topic.partitions) =>
       typeof setting === 'function' ? setting(knobs) : setting

@@ -3,14 +3,14 @@
  * silently have no effect.
  */
 
-import { checkWish } from '../engine/instances/platform.ts'
-import type { Plan } from '../engine/simulation-config.ts'
+import { validateLaunchOptions } from '../engine/instances/platform.ts'
+import type { SimulationConfig } from '../engine/simulation-config.ts'
 import {
-  databaseNamed,
-  databasePrefix,
-  instanceNames,
-  placePrefix,
-  serviceOf,
+  databaseTargetPrefix,
+  getServiceOfInstance,
+  listInitialInstanceNames,
+  parseDatabaseTarget,
+  placeTargetPrefix,
 } from '../trace/target-names.ts'
 import { LabError } from './lab-definition.ts'
 
@@ -21,16 +21,16 @@ import { LabError } from './lab-definition.ts'
 const maxExtraInstances = 16
 
 /** Returns the names that faults can use to target the databases of a run. */
-const listDatabaseTargets = (services: Plan['services']): string[] => {
+const listDatabaseTargets = (services: SimulationConfig['services']): string[] => {
   const names = services.flatMap(({ name, database, replicas, hasOwnDisks }) => {
-    if (hasOwnDisks) return instanceNames(name, replicas)
+    if (hasOwnDisks) return listInitialInstanceNames(name, replicas)
     return database === null ? [] : [database, name]
   })
-  return [...new Set(names)].map((name) => `${databasePrefix}${name}`)
+  return [...new Set(names)].map((name) => `${databaseTargetPrefix}${name}`)
 }
 
 /** Throws a {@link LabError} for the first invalid target. */
-export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
+export function validateRunTargets(lab: string, plan: SimulationConfig, onThreads: boolean): void {
   const { loads, faults, services, links } = plan
   const file = `${lab}/lab.ts`
   const serviceNames = services.map(({ name }) => name)
@@ -38,7 +38,7 @@ export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
     ...services.flatMap((service) => service.places),
     ...loads.flatMap(({ place }) => place ?? []),
   ]
-  const placeTargets = [...new Set(places)].map((place) => `${placePrefix}${place}`)
+  const placeTargets = [...new Set(places)].map((place) => `${placeTargetPrefix}${place}`)
   const faultTargets = [
     ...serviceNames,
     'broker',
@@ -66,7 +66,7 @@ export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
   for (const load of loads) names.push(load.from ?? 'clients')
   names.push(...placeTargets)
   for (const side of links.flatMap(({ from, to }) => [from, to])) {
-    if (side.startsWith(placePrefix)) requireTarget(side, 'A link', placeTargets)
+    if (side.startsWith(placeTargetPrefix)) requireTarget(side, 'A link', placeTargets)
   }
   for (const fault of faults) {
     if (onThreads && 'when' in fault && 'event' in fault.when) {
@@ -78,7 +78,7 @@ export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
     }
     if ('target' in fault) requireTarget(fault.target, `A ${fault.kind} fault`, faultTargets)
     const losesDisk = fault.kind === 'crash' && fault.losesDisk
-    const targetsDatabase = 'target' in fault && databaseNamed(fault.target) !== null
+    const targetsDatabase = 'target' in fault && parseDatabaseTarget(fault.target) !== null
     if (onThreads && (losesDisk || targetsDatabase)) {
       throw new LabError(
         file,
@@ -86,7 +86,7 @@ export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
       )
     }
     if (losesDisk && !targetsDatabase) {
-      const service = services.find(({ name }) => name === serviceOf(fault.target))
+      const service = services.find(({ name }) => name === getServiceOfInstance(fault.target))
       if (!service?.hasOwnDisks) {
         const advice = "Target a database, or set database: { each: 'instance' } for the service."
         throw new LabError(
@@ -103,7 +103,7 @@ export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
       for (const side of [fault.from, fault.to]) requireTarget(side, `A ${fault.kind} fault`)
     if (fault.kind !== 'start') continue
     try {
-      checkWish(services.find(({ name }) => name === fault.service)!, fault)
+      validateLaunchOptions(services.find(({ name }) => name === fault.service)!, fault)
     } catch (error) {
       throw new LabError(file, (error as TypeError).message)
     }

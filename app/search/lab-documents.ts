@@ -1,15 +1,20 @@
 /** Converts a lab's lesson, exercises, cards, and code into search documents. */
-import type { Card } from '../lab/cards.ts'
-import type { Term } from '../lab/glossary.ts'
+import type { AuthoredFlashcard } from '../lab/cards.ts'
+import type { GlossaryTerm } from '../lab/glossary.ts'
 import { patternVariant } from '../lab/lab-files.ts'
-import type { Note } from '../lab/parse-note.ts'
-import type { Inline } from '../note/inline-types.ts'
-import { type Block, parseBlocks, parseCard, takenOut } from '../note/parse-blocks.ts'
-import { plainText } from '../note/parse-inline.ts'
-import type { Findable } from './search-index.ts'
+import type { ParsedNote } from '../lab/parse-note.ts'
+import type { MarkdownInline } from '../note/inline-types.ts'
+import {
+  extractMarkdownSection,
+  type MarkdownBlock,
+  parseCardMarkdown,
+  parseMarkdownBlocks,
+} from '../note/parse-blocks.ts'
+import { inlinesToPlainText } from '../note/parse-inline.ts'
+import type { SearchDocument } from './search-index.ts'
 
 /** The location that a search hit opens. */
-export type Place =
+export type SearchHitLocation =
   | { readonly kind: 'lab'; readonly lab: string }
   /** A passage of the lesson or of its Exercises section, identified by its text. */
   | {
@@ -23,64 +28,73 @@ export type Place =
   | { readonly kind: 'own note'; readonly lab: string }
   | { readonly kind: 'code'; readonly lab: string; readonly variant: string; readonly file: string }
 
-export interface LabTexts {
+export interface SearchableLab {
   readonly id: string
   /** File contents by path within the lab folder. */
   readonly files: Readonly<Record<string, string>>
-  readonly note: Note
-  readonly cards: readonly Card[]
+  readonly note: ParsedNote
+  readonly cards: readonly AuthoredFlashcard[]
   /** The exercises, if the lab has been described yet. */
   readonly exercises: readonly { readonly id: string; readonly title: string; task: string }[]
 }
 
-type LabDocument = Findable<Place>
+type LabDocument = SearchDocument<SearchHitLocation>
 
 /** Creates the document for a lab's title and summary. */
-export function labText(lab: string, { title, summary, chapter }: Note): LabDocument {
+export function createLabSummaryDocument(
+  lab: string,
+  { title, summary, chapter }: ParsedNote,
+): LabDocument {
   const text = `${summary}\n${chapter}`
   return { kind: 'lab', lab, title, text, place: { kind: 'lab', lab } }
 }
 
 /** Creates the documents for all shipped content of a lab. */
-export function textsOf({
+export function createLabSearchDocuments({
   id: lab,
   files,
   note,
   cards,
   exercises,
-}: LabTexts): readonly LabDocument[] {
+}: SearchableLab): readonly LabDocument[] {
   const { title, markdown } = note
-  const [lesson, tasks] = takenOut(parseBlocks(markdown), 'exercises')
-  const createPassageDocuments = (blocks: readonly Block[], part: 'lesson' | 'exercises') =>
+  const [lesson, tasks] = extractMarkdownSection(parseMarkdownBlocks(markdown), 'exercises')
+  const createPassageDocuments = (blocks: readonly MarkdownBlock[], part: 'lesson' | 'exercises') =>
     splitIntoPassages(blocks, title).map(({ heading, text }): LabDocument => {
       return { kind: 'lesson', lab, title: heading, text, place: { kind: 'text', lab, part, text } }
     })
   return [
-    labText(lab, note),
+    createLabSummaryDocument(lab, note),
     ...createPassageDocuments(lesson, 'lesson'),
     ...createPassageDocuments(tasks, 'exercises'),
     ...exercises.map(({ id, title, task }): LabDocument => {
-      const text = toPlainText(parseBlocks(task))
+      const text = toPlainText(parseMarkdownBlocks(task))
       return { kind: 'exercise', lab, title, text, place: { kind: 'exercise', lab, exercise: id } }
     }),
-    ...cards.map((card) => cardText(lab, card)),
+    ...cards.map((card) => createCardSearchDocument(lab, card)),
     ...createCodeDocuments(lab, files),
   ]
 }
 
 /** Creates the document for a shipped or custom card. */
-export function cardText(lab: string, card: Card): LabDocument {
-  const { question, answer } = parseCard(card)
+export function createCardSearchDocument(lab: string, card: AuthoredFlashcard): LabDocument {
+  const { question, answer } = parseCardMarkdown(card)
   const place = { kind: 'card', lab, question: card.question } as const
-  return { kind: 'card', lab, title: plainText(question), text: toPlainText(answer), place }
+  return {
+    kind: 'card',
+    lab,
+    title: inlinesToPlainText(question),
+    text: toPlainText(answer),
+    place,
+  }
 }
 
 /**
  * Creates a document for each glossary term. It links to the first lesson passage that uses the
  * term, so `texts` must be in reading order.
  */
-export function termsOf(
-  terms: readonly Term[],
+export function createGlossaryDocuments(
+  terms: readonly GlossaryTerm[],
   texts: readonly LabDocument[],
 ): readonly LabDocument[] {
   const lessons = texts.filter(({ kind }) => kind === 'lesson')
@@ -88,13 +102,13 @@ export function termsOf(
     const word = term.toLowerCase()
     const first = lessons.find(({ text }) => text.toLowerCase().includes(word))
     if (first === undefined) return []
-    const text = toPlainText(parseBlocks(meaning))
+    const text = toPlainText(parseMarkdownBlocks(meaning))
     return [{ kind: 'term', lab: null, title: term, text, place: first.place }]
   })
 }
 
 /** Creates the documents for the user's edited files and note. */
-export function ownTextsOf(
+export function createUserSearchDocuments(
   lab: string,
   edits: Readonly<Record<string, string>>,
   ownNote: string,
@@ -109,7 +123,7 @@ export function ownTextsOf(
   ]
 }
 
-function createCodeDocuments(lab: string, files: LabTexts['files']): readonly LabDocument[] {
+function createCodeDocuments(lab: string, files: SearchableLab['files']): readonly LabDocument[] {
   return Object.entries(files).flatMap(([path, text]): readonly LabDocument[] => {
     const [, folder, file] = /^([a-z0-9-]+)\/([^/]+\.ts)$/.exec(path) ?? []
     if (folder === undefined || file === undefined) return []
@@ -119,7 +133,7 @@ function createCodeDocuments(lab: string, files: LabTexts['files']): readonly La
   })
 }
 
-const toPlainText = (blocks: readonly Block[]) => blocks.flatMap(extractLines).join('\n')
+const toPlainText = (blocks: readonly MarkdownBlock[]) => blocks.flatMap(extractLines).join('\n')
 
 interface Passage {
   readonly heading: string
@@ -127,16 +141,16 @@ interface Passage {
 }
 
 /** Returns paragraphs, table cells, and list items as plain text, each with its section heading. */
-function splitIntoPassages(blocks: readonly Block[], title: string): readonly Passage[] {
+function splitIntoPassages(blocks: readonly MarkdownBlock[], title: string): readonly Passage[] {
   let heading = title
   return blocks.flatMap((block): readonly Passage[] => {
-    if (block.kind === 'heading') heading = plainText(block.inside)
+    if (block.kind === 'heading') heading = inlinesToPlainText(block.inside)
     return extractLines(block).map((text) => ({ heading, text }))
   })
 }
 
-function extractLines(block: Block): readonly string[] {
-  const line = (inside: readonly Inline[]) => plainText(inside).trim()
+function extractLines(block: MarkdownBlock): readonly string[] {
+  const line = (inside: readonly MarkdownInline[]) => inlinesToPlainText(inside).trim()
   switch (block.kind) {
     case 'heading':
     case 'paragraph':

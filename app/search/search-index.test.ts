@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { textsOf } from './lab-documents.ts'
-import { type Findable, Finder, type Kind } from './search-index.ts'
-import { sentenceOf, termsIn } from './snippet.ts'
+import { createLabSearchDocuments } from './lab-documents.ts'
+import { type SearchDocument, type SearchDocumentKind, SearchIndex } from './search-index.ts'
+import { extractSearchSnippet, extractSearchTerms } from './snippet.ts'
 
 const createDocument = (
-  kind: Kind,
+  kind: SearchDocumentKind,
   title: string,
   text: string,
   lab = 'retry',
-): Findable<string> => ({
+): SearchDocument<string> => ({
   ...{ kind, lab, title, text, place: title },
 })
-const index = new Finder<string>()
-index.give('retry', [
+const index = new SearchIndex<string>()
+index.setDocuments('retry', [
   createDocument('lab', 'Circuit breaker', 'Stop asking what is down.'),
   createDocument(
     'lesson',
@@ -37,37 +37,40 @@ test('shows a hit in its sentence', () => {
   const [hit] = index.find('opens')
   expect(hit?.sentence).toBe('After some of them the breaker opens.')
   expect(hit?.marks.map(([from, to]) => hit.sentence.slice(from, to))).toEqual(['opens'])
-  const long = sentenceOf(`${'word '.repeat(60)}needle ${'word '.repeat(60)}`, new Set(['needle']))
+  const long = extractSearchSnippet(
+    `${'word '.repeat(60)}needle ${'word '.repeat(60)}`,
+    new Set(['needle']),
+  )
   expect(long.sentence.length).toBeLessThan(170)
   expect(long.marks.map(([from, to]) => long.sentence.slice(from, to))).toEqual(['needle'])
 })
 
 test("ranks exact matches first and replaces an owner's earlier documents", () => {
-  const changing = new Finder<string>()
-  changing.give('a', [
+  const changing = new SearchIndex<string>()
+  changing.setDocuments('a', [
     createDocument('lab', 'Retry', ''),
     createDocument('card', 'What is a retro?', ''),
   ])
   expect(changing.find('retro').map(({ title }) => title)).toEqual(['What is a retro?', 'Retry'])
-  changing.give('a', [createDocument('lab', 'Saga', '')])
+  changing.setDocuments('a', [createDocument('lab', 'Saga', '')])
   expect(changing.find('retro')).toEqual([])
   expect(changing.find('saga')).toHaveLength(1)
 })
 
 test('ranks the visible variant first when a line occurs in several variants', () => {
-  const variants = new Finder<string>()
+  const variants = new SearchIndex<string>()
   const code = ['naive', 'pattern', 'other'].map((name) =>
     createDocument('code', name, 'await commit()'),
   )
-  variants.give('retry', code)
+  variants.setDocuments('retry', code)
   const first = (shown: string) =>
     variants.find('commit', 'retry', (at) => (at === shown ? 3 : 1))[0]?.title
   expect(['pattern', 'other', 'naive'].map(first)).toEqual(['pattern', 'other', 'naive'])
 })
 
 test('ranks code first for a query with punctuation, and lessons first otherwise', () => {
-  const both = new Finder<string>()
-  both.give('retry', [
+  const both = new SearchIndex<string>()
+  both.setDocuments('retry', [
     createDocument('lesson', 'Lesson', 'From Orrery 2 on: import what you need.'),
     createDocument('code', 'Code', "import { call } from 'orrery'"),
   ])
@@ -76,13 +79,13 @@ test('ranks code first for a query with punctuation, and lessons first otherwise
 })
 
 test('splits a word into search terms', () => {
-  expect(termsIn('placeOrder')).toEqual(['placeorder', 'place', 'order'])
-  expect(termsIn('HTTPServer')).toEqual(['httpserver', 'http', 'server'])
-  expect(termsIn('Café')).toEqual(['cafe'])
+  expect(extractSearchTerms('placeOrder')).toEqual(['placeorder', 'place', 'order'])
+  expect(extractSearchTerms('HTTPServer')).toEqual(['httpserver', 'http', 'server'])
+  expect(extractSearchTerms('Café')).toEqual(['cafe'])
 })
 
 test('creates a document with a location for each text in a lab', () => {
-  const texts = textsOf({
+  const texts = createLabSearchDocuments({
     id: 'saga',
     files: { 'services/order.ts': 'a', 'naive/a,order@v2.ts': 'b', 'lab.ts': 'c' },
     note: {

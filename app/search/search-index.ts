@@ -1,9 +1,9 @@
 /** Provides ranked, typo-tolerant full-text search. */
 import MiniSearch, { type SearchResult } from 'minisearch'
-import { sentenceOf, termsIn } from './snippet.ts'
+import { extractSearchSnippet, extractSearchTerms } from './snippet.ts'
 
 /** The document kinds, in the order in which equally ranked hits are shown. */
-export const kinds = [
+export const searchDocumentKinds = [
   'lab',
   'action',
   'setting',
@@ -15,10 +15,10 @@ export const kinds = [
   'own code',
   'code',
 ] as const
-export type Kind = (typeof kinds)[number]
+export type SearchDocumentKind = (typeof searchDocumentKinds)[number]
 
-export interface Findable<Place> {
-  readonly kind: Kind
+export interface SearchDocument<Place> {
+  readonly kind: SearchDocumentKind
   /** The lab that the document belongs to, or null for a global document. */
   readonly lab: string | null
   /** The document's name or section heading. */
@@ -29,8 +29,8 @@ export interface Findable<Place> {
 }
 
 /** A search result and the sentence that contains the match. */
-export interface Hit<Place> {
-  readonly kind: Kind
+export interface SearchHit<Place> {
+  readonly kind: SearchDocumentKind
   readonly lab: string | null
   readonly title: string
   readonly sentence: string
@@ -41,7 +41,7 @@ export interface Hit<Place> {
   readonly isExact: boolean
 }
 
-interface IndexedDocument<Place> extends Findable<Place> {
+interface IndexedDocument<Place> extends SearchDocument<Place> {
   readonly id: number
 }
 
@@ -64,12 +64,12 @@ const isSignificant = (word: string) => word.length > 1 && !stopWords.has(word)
  */
 const getMaxTypos = (term: string) => (term.length < 4 ? 0 : term.length < 6 ? 1 : 2)
 
-export class Finder<Place> {
+export class SearchIndex<Place> {
   readonly #search = new MiniSearch<IndexedDocument<Place>>({
     fields: ['title', 'text'],
     tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u),
-    processTerm: (word) => [...termsIn(word)],
-    searchOptions: { processTerm: (word) => termsIn(word)[0] ?? null },
+    processTerm: (word) => [...extractSearchTerms(word)],
+    searchOptions: { processTerm: (word) => extractSearchTerms(word)[0] ?? null },
   })
   readonly #documents = new Map<number, IndexedDocument<Place>>()
   /** The document IDs of each owner. */
@@ -77,7 +77,7 @@ export class Finder<Place> {
   #lastId = 0
 
   /** Replaces all documents of an owner. */
-  give(owner: string, documents: readonly Findable<Place>[]): void {
+  setDocuments(owner: string, documents: readonly SearchDocument<Place>[]): void {
     for (const id of this.#idsByOwner.get(owner) ?? []) {
       this.#search.discard(id)
       this.#documents.delete(id)
@@ -99,8 +99,10 @@ export class Finder<Place> {
     query: string,
     openLab: string | null = null,
     getBoost: (place: Place) => number = () => 1,
-  ): readonly Hit<Place>[] {
-    const typed = query.split(/[^\p{L}\p{N}]+/u).flatMap((word) => termsIn(word)[0] ?? [])
+  ): readonly SearchHit<Place>[] {
+    const typed = query
+      .split(/[^\p{L}\p{N}]+/u)
+      .flatMap((word) => extractSearchTerms(word)[0] ?? [])
     if (typed.length === 0) return []
     const significant = typed.filter(isSignificant)
     const words = significant.length > 0 ? significant : typed
@@ -118,8 +120,8 @@ export class Finder<Place> {
         return openLabBoost * getBoost(document.place)
       },
     })
-    const counts = new Map<Kind, number>()
-    const hits: Hit<Place>[] = []
+    const counts = new Map<SearchDocumentKind, number>()
+    const hits: SearchHit<Place>[] = []
     const scored = results.map((result) => {
       const isExact = isCode(query) ? this.#containsText(result.id, query) : hasWords(result, words)
       return Object.assign(result, { isExact })
@@ -131,7 +133,7 @@ export class Finder<Place> {
       counts.set(document.kind, count + 1)
       hits.push(createHit(document, result))
     }
-    return inGroups(hits)
+    return groupHitsByKind(hits)
   }
 
   #containsText(id: number, query: string): boolean {
@@ -151,14 +153,20 @@ const hasWords = ({ terms }: SearchResult, words: readonly string[]) =>
 const exactFirst = (a: ScoredResult, b: ScoredResult) =>
   Number(b.isExact) - Number(a.isExact) || b.score - a.score
 
-function createHit<Place>(document: Findable<Place>, { terms, isExact }: ScoredResult): Hit<Place> {
+function createHit<Place>(
+  document: SearchDocument<Place>,
+  { terms, isExact }: ScoredResult,
+): SearchHit<Place> {
   const { kind, lab, title, text, place } = document
-  return { kind, lab, title, place, isExact, ...sentenceOf(text, new Set(terms)) }
+  return { kind, lab, title, place, isExact, ...extractSearchSnippet(text, new Set(terms)) }
 }
 
 /** Groups hits by kind. Kinds with an exact hit come first, and ties keep the default order. */
-export function inGroups<Place>(hits: readonly Hit<Place>[]): readonly Hit<Place>[] {
+export function groupHitsByKind<Place>(
+  hits: readonly SearchHit<Place>[],
+): readonly SearchHit<Place>[] {
   const exact = new Set(hits.flatMap((hit) => (hit.isExact ? [hit.kind] : [])))
-  const rank = ({ kind }: Hit<Place>) => (exact.has(kind) ? 0 : kinds.length) + kinds.indexOf(kind)
+  const rank = ({ kind }: SearchHit<Place>) =>
+    (exact.has(kind) ? 0 : searchDocumentKinds.length) + searchDocumentKinds.indexOf(kind)
   return hits.toSorted((a, b) => rank(a) - rank(b))
 }

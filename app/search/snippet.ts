@@ -7,7 +7,7 @@ const maxSnippetLength = 160
  * Returns the word in lowercase without accents, plus the parts of an identifier such as
  * `placeOrder`.
  */
-export function termsIn(word: string): readonly string[] {
+export function extractSearchTerms(word: string): readonly string[] {
   const cached = termCache.get(word)
   if (cached !== undefined) return cached
   const terms = splitWord(word)
@@ -36,7 +36,7 @@ interface Snippet {
 /**
  * Returns the first sentence or line that contains the most terms, or the first one if none match.
  */
-export function sentenceOf(text: string, terms: ReadonlySet<string>): Snippet {
+export function extractSearchSnippet(text: string, terms: ReadonlySet<string>): Snippet {
   let best: Snippet & { readonly found: number } = { sentence: '', marks: [], found: -1 }
   for (const sentence of text.split(/\n+|(?<=[.!?:])\s+(?=\p{Lu})/u)) {
     const marked = markMatches(sentence.trim(), terms)
@@ -49,7 +49,7 @@ function markMatches(sentence: string, terms: ReadonlySet<string>) {
   const marks: [number, number][] = []
   const found = new Set<string>()
   for (const { 0: word, index } of sentence.matchAll(/[\p{L}\p{N}]+/gu)) {
-    const hit = termsIn(word).find((term) => terms.has(term))
+    const hit = extractSearchTerms(word).find((term) => terms.has(term))
     if (hit === undefined) continue
     found.add(hit)
     marks.push([index, index + word.length])

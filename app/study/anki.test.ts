@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ankiText } from './anki.ts'
+import { formatAnkiExport } from './anki.ts'
 
 /** Parses the file as Anki does, with header lines followed by quoted, tab-separated fields. */
 function parseAnkiFile(text: string): string[][] {
@@ -12,7 +12,7 @@ function parseAnkiFile(text: string): string[][] {
 }
 
 test("exports a card as a tagged two-field note in its lab's deck", () => {
-  const text = ankiText(
+  const text = formatAnkiExport(
     [
       {
         lab: 'retry',
@@ -52,7 +52,7 @@ test("exports a card as a tagged two-field note in its lab's deck", () => {
 
 const exportGuids = (...questions: string[]) => {
   const cards = questions.map((question) => ({ lab: 'retry', question, answer: 'Yes.' }))
-  return parseAnkiFile(ankiText(cards, () => 'Retry')).map(([guid]) => guid)
+  return parseAnkiFile(formatAnkiExport(cards, () => 'Retry')).map(([guid]) => guid)
 }
 
 test('gives different questions different GUIDs', () => {

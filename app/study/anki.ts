@@ -3,10 +3,10 @@
  * replaces the earlier version.
  */
 import { fnv1a } from '../formats/fnv1a.ts'
-import { blocksHtml, inlineHtml } from '../note/html.ts'
-import { slugOf } from '../note/link-syntax.ts'
-import { parseCard } from '../note/parse-blocks.ts'
-import { asAsked } from './schedule.ts'
+import { renderBlocksAsHtml, renderInlinesAsHtml } from '../note/html.ts'
+import { slugify } from '../note/link-syntax.ts'
+import { parseCardMarkdown } from '../note/parse-blocks.ts'
+import { stripQuestionLinks } from './schedule.ts'
 
 export interface LabCard {
   readonly lab: string
@@ -27,14 +27,23 @@ const header = [
 ]
 
 /** Returns the file contents. Each lab becomes a subdeck of `Orrery`. */
-export function ankiText(cards: readonly LabCard[], getLabTitle: (lab: string) => string): string {
+export function formatAnkiExport(
+  cards: readonly LabCard[],
+  getLabTitle: (lab: string) => string,
+): string {
   const questionsByGuid = new Map<string, string>()
   const records = cards.map((card) => {
-    const { question, answer } = parseCard(card)
+    const { question, answer } = parseCardMarkdown(card)
     // Two colons would create a nested deck.
     const deck = `Orrery::${getLabTitle(card.lab).replaceAll('::', ':')}`
     const guid = assignGuid(card, questionsByGuid)
-    return [guid, deck, inlineHtml(question), blocksHtml(answer), `orrery ${card.lab}`]
+    return [
+      guid,
+      deck,
+      renderInlinesAsHtml(question),
+      renderBlocksAsHtml(answer),
+      `orrery ${card.lab}`,
+    ]
   })
   // Quoting prevents a record from being read as a comment and allows tabs and newlines in fields.
   const lines = records.map((fields) => fields.map(quoteField).join('\t'))
@@ -50,8 +59,8 @@ const significantSymbol = /[^\p{L}\p{N}\s?!.,:;'"’“”…`*%/()-]|-\d/u
  * already imported notes with those GUIDs. Otherwise, a hash of the question is appended.
  */
 function assignGuid(card: LabCard, questionsByGuid: Map<string, string>): string {
-  const question = asAsked(card.question)
-  const slug = slugOf(question)
+  const question = stripQuestionLinks(card.question)
+  const slug = slugify(question)
   const plain = `orrery-${card.lab}-${slug}`
   const isTaken = (questionsByGuid.get(plain) ?? question) !== question
   const needsHash = slug === '' || significantSymbol.test(question) || isTaken

@@ -1,19 +1,30 @@
 import { expect, test } from 'vitest'
-import { dueCards, type Grade, intervals, intervalText, memories, type Review } from './schedule.ts'
+import {
+  type CardReview,
+  computeCardMemoryStates,
+  computeReviewIntervals,
+  formatReviewInterval,
+  type ReviewGrade,
+  selectDueCards,
+} from './schedule.ts'
 
 const noon = new Date(2026, 4, 4, 12).getTime()
 const day = 86_400_000
 const card = (question: string, lab = 'retry') => ({ lab, question })
-const createReview = (question: string, grade: Grade, atMs: number): Review => ({
+const createReview = (question: string, grade: ReviewGrade, atMs: number): CardReview => ({
   ...card(question),
   grade,
   at: new Date(atMs).toISOString(),
 })
-const listDue = (cards: ReturnType<typeof card>[], reviews: Review[], nowMs = noon, limit = 20) =>
-  dueCards(cards, reviews, { nowMs, most: limit }).map(({ question }) => question)
+const listDue = (
+  cards: ReturnType<typeof card>[],
+  reviews: CardReview[],
+  nowMs = noon,
+  limit = 20,
+) => selectDueCards(cards, reviews, { nowMs, most: limit }).map(({ question }) => question)
 
 test('schedules a forgotten card within minutes and an easy card after days', () => {
-  const next = intervals(undefined, noon)
+  const next = computeReviewIntervals(undefined, noon)
   expect(next[1]).toBeLessThan(10 * 60_000)
   expect(next[1]).toBeLessThan(next[2])
   expect(next[2]).toBeLessThan(next[3])
@@ -28,12 +39,12 @@ test("keeps a card's history when a link is added to its question", () => {
 })
 
 test('increases the interval after each good review', () => {
-  const reviews: Review[] = []
+  const reviews: CardReview[] = []
   const intervalsMs: number[] = []
   let now = noon
   for (let i = 0; i < 5; i++) {
     reviews.push(createReview('a', 3, now))
-    const due = memories(reviews).get('retry a')!.due.getTime()
+    const due = computeCardMemoryStates(reviews).get('retry a')!.due.getTime()
     intervalsMs.push(due - now)
     now = due
   }
@@ -65,7 +76,7 @@ test('applies a daily limit that does not reset at midnight', () => {
 
 test('formats an interval', () => {
   expect(
-    [60_000, 600_000, 2 * 3_600_000, day, 8 * day, 61 * day, 800 * day].map(intervalText),
+    [60_000, 600_000, 2 * 3_600_000, day, 8 * day, 61 * day, 800 * day].map(formatReviewInterval),
   ).toEqual(['1 min', '10 min', '2 h', '1 day', '8 days', '2 months', '2 years'])
 })
 
@@ -75,7 +86,7 @@ test.each([
   ['ten years from now', noon, 3_650 * day],
 ])('schedules correctly after a review dated %s', (_, nowMs, aheadMs) => {
   const reviews = [createReview('a', 4, nowMs + aheadMs)]
-  const preview = intervals(memories(reviews).get('retry a'), nowMs)
+  const preview = computeReviewIntervals(computeCardMemoryStates(reviews).get('retry a'), nowMs)
   expect(preview[1]).toBeGreaterThan(0)
   expect(preview[1]).toBeLessThan(3_600_000)
 

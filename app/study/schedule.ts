@@ -2,17 +2,17 @@
 import { createEmptyCard, fsrs, type Card as Memory, type Grade as Rating } from 'ts-fsrs'
 
 /** The grades are forgotten, hard, good, and easy. */
-export type Grade = 1 | 2 | 3 | 4
+export type ReviewGrade = 1 | 2 | 3 | 4
 
-export interface Review {
+export interface CardReview {
   readonly lab: string
   readonly question: string
-  readonly grade: Grade
+  readonly grade: ReviewGrade
   /** An ISO timestamp. */
   readonly at: string
 }
 
-export interface Scheduled<Card> {
+export interface ScheduledCard<Card> {
   readonly card: Card
   /** Null before the first review. */
   readonly dueMs: number | null
@@ -24,18 +24,24 @@ const scheduler = fsrs({ enable_fuzz: false })
 const dayMs = 86_400_000
 
 /** Removes links from a question, so that adding a link does not change the card's identity. */
-export const asAsked = (question: string) => question.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
+export const stripQuestionLinks = (question: string) =>
+  question.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
 
 /** Returns a key that is unique across all labs. */
-export const cardKey = ({ lab, question }: { lab: string; question: string }) =>
-  `${lab} ${asAsked(question)}`
+export const getStudyCardKey = ({ lab, question }: { lab: string; question: string }) =>
+  `${lab} ${stripQuestionLinks(question)}`
 
 /** Returns the FSRS state of each reviewed card, by card key. */
-export function memories(reviews: readonly Review[]): ReadonlyMap<string, Memory> {
+export function computeCardMemoryStates(
+  reviews: readonly CardReview[],
+): ReadonlyMap<string, Memory> {
   const states = new Map<string, Memory>()
   for (const review of reviews) {
     const at = new Date(review.at)
-    states.set(cardKey(review), applyReview(states.get(cardKey(review)), at, review.grade))
+    states.set(
+      getStudyCardKey(review),
+      applyReview(states.get(getStudyCardKey(review)), at, review.grade),
+    )
   }
   return states
 }
@@ -45,7 +51,7 @@ export function memories(reviews: readonly Review[]): ReadonlyMap<string, Memory
  * negative elapsed time. Such a review counts as if no time had passed. The card is scheduled from
  * `at`, so that one date far in the future does not hide the card until then.
  */
-function applyReview(memory: Memory | undefined, at: Date, grade: Grade): Memory {
+function applyReview(memory: Memory | undefined, at: Date, grade: ReviewGrade): Memory {
   const card = memory ?? createEmptyCard<Memory>(at)
   const isOutOfOrder = card.last_review !== undefined && card.last_review > at
   return scheduler.next(isOutOfOrder ? { ...card, last_review: at } : card, at, grade as Rating)
@@ -53,13 +59,17 @@ function applyReview(memory: Memory | undefined, at: Date, grade: Grade): Memory
 }
 
 /** Returns the time from `nowMs` until the next review for each grade, in milliseconds. */
-export function intervals(memory: Memory | undefined, nowMs: number): Record<Grade, number> {
-  const after = (grade: Grade) => applyReview(memory, new Date(nowMs), grade).due.getTime() - nowMs
+export function computeReviewIntervals(
+  memory: Memory | undefined,
+  nowMs: number,
+): Record<ReviewGrade, number> {
+  const after = (grade: ReviewGrade) =>
+    applyReview(memory, new Date(nowMs), grade).due.getTime() - nowMs
   return { 1: after(1), 2: after(2), 3: after(3), 4: after(4) }
 }
 
 /** Returns the start of the user's study day. */
-export function dayOf(nowMs: number): number {
+export function getStudyDayStart(nowMs: number): number {
   const day = new Date(nowMs)
   // A study day starts at 4:00 local time.
   if (day.getHours() < 4) day.setTime(nowMs - dayMs)
@@ -67,40 +77,43 @@ export function dayOf(nowMs: number): number {
 }
 
 /** Returns the keys of the cards that were reviewed on the day of `nowMs`. */
-export function answeredToday(reviews: readonly Review[], nowMs: number): ReadonlySet<string> {
-  const today = dayOf(nowMs)
+export function findCardsReviewedToday(
+  reviews: readonly CardReview[],
+  nowMs: number,
+): ReadonlySet<string> {
+  const today = getStudyDayStart(nowMs)
   // A day with a daylight saving change has 23 or 25 hours.
-  const tomorrow = dayOf(today + 1.5 * dayMs)
-  const isToday = ({ at }: Review) => Date.parse(at) >= today && Date.parse(at) < tomorrow
-  return new Set(reviews.filter(isToday).map(cardKey))
+  const tomorrow = getStudyDayStart(today + 1.5 * dayMs)
+  const isToday = ({ at }: CardReview) => Date.parse(at) >= today && Date.parse(at) < tomorrow
+  return new Set(reviews.filter(isToday).map(getStudyCardKey))
 }
 
 /**
  * Returns the cards to review now, with the most overdue first and new cards last, up to a daily
  * total of `most`. A card that repeats within the day counts once.
  */
-export function dueCards<Card extends { lab: string; question: string }>(
+export function selectDueCards<Card extends { lab: string; question: string }>(
   cards: readonly Card[],
-  reviews: readonly Review[],
+  reviews: readonly CardReview[],
   { nowMs, most }: { nowMs: number; most: number },
 ): readonly Card[] {
-  const states = memories(reviews)
-  const reviewedToday = answeredToday(reviews, nowMs)
+  const states = computeCardMemoryStates(reviews)
+  const reviewedToday = findCardsReviewedToday(reviews, nowMs)
   const due = cards
     .flatMap((card) => {
-      const memory = states.get(cardKey(card))
+      const memory = states.get(getStudyCardKey(card))
       return memory && memory.due.getTime() <= nowMs ? [{ card, dueMs: memory.due.getTime() }] : []
     })
     .sort((a, b) => a.dueMs - b.dueMs)
     .map(({ card }) => card)
-  const repeats = due.filter((card) => reviewedToday.has(cardKey(card)))
-  const overdue = due.filter((card) => !reviewedToday.has(cardKey(card)))
-  const newCards = cards.filter((card) => !states.has(cardKey(card)))
+  const repeats = due.filter((card) => reviewedToday.has(getStudyCardKey(card)))
+  const overdue = due.filter((card) => !reviewedToday.has(getStudyCardKey(card)))
+  const newCards = cards.filter((card) => !states.has(getStudyCardKey(card)))
   return [...repeats, ...[...overdue, ...newCards].slice(0, Math.max(0, most - reviewedToday.size))]
 }
 
 /** Formats an interval such as `10 min` or `3 days`. */
-export function intervalText(ms: number): string {
+export function formatReviewInterval(ms: number): string {
   const units = [
     [365 * dayMs, 'year'],
     [30 * dayMs, 'month'],

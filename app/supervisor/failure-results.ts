@@ -3,13 +3,13 @@
  * exited.
  */
 
-import type { ExerciseSubmission, Judged } from '../protocol/exercise.ts'
-import type { Described } from '../protocol/lab-description.ts'
-import type { Limits } from '../protocol/limits.ts'
-import type { Problem, RunDoneReport, RunPosition, RunSpec } from '../protocol/run.ts'
-import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
-import type { Exit } from './ports.ts'
-import type { JobKind, Verdict, Watch } from './watchdog.ts'
+import type { ExerciseSubmission, GradingDoneReport } from '../protocol/exercise.ts'
+import type { LabDescribedReport } from '../protocol/lab-description.ts'
+import type { RunLimits } from '../protocol/limits.ts'
+import type { RunDoneReport, RunPosition, RunProblem, RunSpec } from '../protocol/run.ts'
+import type { SweepDoneReport, SweepSpec } from '../protocol/sweep.ts'
+import type { LabProcessExit } from './ports.ts'
+import type { JobKind, JobWatchdog, WatchdogVerdict } from './watchdog.ts'
 
 const groupDigits = (value: number) => String(value).replace(/\B(?=(\d{3})+$)/g, ',')
 const formatMs = (value: number) => String(Math.round(value * 1_000) / 1_000)
@@ -31,10 +31,10 @@ const getServiceName = (at: RunPosition) => at.instance.split('#')[0]!
 
 /** Creates a problem with the fields that identify where it occurred. */
 function createLocatedProblem(
-  code: Problem['code'],
+  code: RunProblem['code'],
   message: string,
-  { at, doing }: Pick<Watch, 'at' | 'doing'>,
-): Problem {
+  { at, doing }: Pick<JobWatchdog, 'at' | 'doing'>,
+): RunProblem {
   if (doing !== null) {
     const { what: _, ...where } = doing
     return { code, message, ...where }
@@ -55,14 +55,17 @@ const jobNouns = {
 /** The parts of a job that its problem message needs. */
 interface WatchedJob {
   readonly kind: JobKind
-  readonly limits: Limits
-  readonly watch: Watch
+  readonly limits: RunLimits
+  readonly watch: JobWatchdog
 }
 
 const formatSeconds = (ms: number) => groupDigits(Math.round(ms / 1_000))
 
 /** Returns the problem that describes a watchdog verdict. */
-export function problemOf(verdict: Verdict, { kind, limits, watch }: WatchedJob): Problem {
+export function createWatchdogProblem(
+  verdict: WatchdogVerdict,
+  { kind, limits, watch }: WatchedJob,
+): RunProblem {
   const where = describePosition(watch)
   switch (verdict) {
     case 'start':
@@ -96,7 +99,7 @@ export function problemOf(verdict: Verdict, { kind, limits, watch }: WatchedJob)
   }
 }
 
-function createHangProblem(kind: JobKind, where: string, watch: Watch): Problem {
+function createHangProblem(kind: JobKind, where: string, watch: JobWatchdog): RunProblem {
   if (kind === 'describe') {
     return {
       code: 'hang',
@@ -121,14 +124,17 @@ function createHangProblem(kind: JobKind, where: string, watch: Watch): Problem 
 }
 
 /** Describes the service code or other activity that a job is executing. */
-const describePosition = ({ at, doing }: Watch): string =>
+const describePosition = ({ at, doing }: JobWatchdog): string =>
   doing === null ? `${describeCode(at)}${describeTime(at)}` : ` in ${doing.what}`
 
 /** Returns the problem for a process that exited while it had a job. */
-export function exitProblem(exit: Exit, { kind, watch }: WatchedJob): Problem {
+export function createProcessExitProblem(
+  exit: LabProcessExit,
+  { kind, watch }: WatchedJob,
+): RunProblem {
   const where = describePosition(watch)
   const outOfMemory = /heap|memory|invalid size|invalid table size|invalid array length/i
-  if (exit.signal === 'SIGABRT' || exit.code === 134 || outOfMemory.test(exit.said)) {
+  if (exit.signal === 'SIGABRT' || exit.code === 134 || outOfMemory.test(exit.stderr)) {
     return createLocatedProblem(
       'memory',
       `The ${jobNouns[kind]} ran out of memory${where}. Look for an array, map, or string that ` +
@@ -138,7 +144,7 @@ export function exitProblem(exit: Exit, { kind, watch }: WatchedJob): Problem {
   }
   const how = exit.signal === null ? `exit code ${exit.code}` : `signal ${exit.signal}`
   // If no service code ran, the error on stderr is the only available clue.
-  const lastError = /^.*\b\w*Error\b.*$/m.exec(exit.said)?.[0].trim() ?? ''
+  const lastError = /^.*\b\w*Error\b.*$/m.exec(exit.stderr)?.[0].trim() ?? ''
   const last = lastError === '' || where.startsWith(' in ') ? '' : ` Error output: ${lastError}`
   return createLocatedProblem(
     'died',
@@ -148,7 +154,7 @@ export function exitProblem(exit: Exit, { kind, watch }: WatchedJob): Problem {
 }
 
 /** Returns the problem for a job that the user stopped. */
-export function stoppedProblem(kind: JobKind, at: RunPosition | null): Problem {
+export function createStoppedProblem(kind: JobKind, at: RunPosition | null): RunProblem {
   return createLocatedProblem(
     'stopped',
     `The ${jobNouns[kind]} was stopped${describeCode(at)}${describeTime(at)}.`,
@@ -160,12 +166,12 @@ export function stoppedProblem(kind: JobKind, at: RunPosition | null): Problem {
 }
 
 /** Returns the report for a run that ended without one. The trace received so far remains valid. */
-export function brokenRun(
+export function createAbortedRunReport(
   run: number,
   spec: RunSpec,
   at: RunPosition | null,
   wallMs: number,
-  error: Problem,
+  error: RunProblem,
 ): RunDoneReport {
   const result = {
     lab: spec.lab.id,
@@ -191,14 +197,14 @@ export function brokenRun(
 }
 
 /** Returns the report for a sweep that aborted after `schedules` schedules. */
-export function brokenSweep(
+export function createAbortedSweepReport(
   run: number,
   spec: SweepSpec,
   schedules: number,
   violations: number,
   wallMs: number,
-  error: Problem,
-): SweepDone {
+  error: RunProblem,
+): SweepDoneReport {
   const result = {
     lab: spec.base.lab.id,
     variant: spec.base.variant,
@@ -219,12 +225,12 @@ export function brokenSweep(
 }
 
 /** Returns the report for a grading job that aborted after `runs` runs. */
-export function brokenVerdict(
+export function createAbortedGradingReport(
   run: number,
   spec: ExerciseSubmission,
   runs: number,
-  error: Problem,
-): Judged {
+  error: RunProblem,
+): GradingDoneReport {
   const { lab, exercise, variant = '' } = spec
   const none = { solved: false, seeds: 0, measured: [], failed: null }
   const verdict = { lab: lab.id, exercise, variant, runs, ...none, error }
@@ -232,6 +238,6 @@ export function brokenVerdict(
 }
 
 /** Returns the report for a lab whose definition files made the process fail. */
-export function brokenDescription(run: number, error: Problem): Described {
+export function createAbortedDescribeReport(run: number, error: RunProblem): LabDescribedReport {
   return { type: 'described', run, lab: null, error }
 }

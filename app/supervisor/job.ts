@@ -1,46 +1,55 @@
-import type { ExerciseSubmission, Judged } from '../protocol/exercise.ts'
-import type { Described } from '../protocol/lab-description.ts'
-import { defaultLimits, type Limits } from '../protocol/limits.ts'
-import type { Command, Report } from '../protocol/messages.ts'
-import type { LabFiles, Problem, RunDoneReport, RunSpec } from '../protocol/run.ts'
-import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
-import { brokenDescription, brokenRun, brokenSweep, brokenVerdict } from './failure-results.ts'
-import { type JobKind, Watch } from './watchdog.ts'
+import type { ExerciseSubmission, GradingDoneReport } from '../protocol/exercise.ts'
+import type { LabDescribedReport } from '../protocol/lab-description.ts'
+import { defaultLimits, type RunLimits } from '../protocol/limits.ts'
+import type { LabProcessCommand, LabProcessReport } from '../protocol/messages.ts'
+import type { LabFiles, RunDoneReport, RunProblem, RunSpec } from '../protocol/run.ts'
+import type { SweepDoneReport, SweepSpec } from '../protocol/sweep.ts'
+import {
+  createAbortedDescribeReport,
+  createAbortedGradingReport,
+  createAbortedRunReport,
+  createAbortedSweepReport,
+} from './failure-results.ts'
+import { type JobKind, JobWatchdog } from './watchdog.ts'
 
 /** The report that ends a job. */
-export type Final = RunDoneReport | SweepDone | Judged | Described
+export type FinalJobReport =
+  | RunDoneReport
+  | SweepDoneReport
+  | GradingDoneReport
+  | LabDescribedReport
 
-export const isFinal = (report: Report): report is Final =>
+export const isFinalJobReport = (report: LabProcessReport): report is FinalJobReport =>
   /^(done|sweep-done|judged|described)$/.test(report.type)
 
 /** A command that starts a job. */
-export type WorkCommand = Exclude<Command, { type: 'stop' | 'query' }>
+export type JobCommand = Exclude<LabProcessCommand, { type: 'stop' | 'query' }>
 
 /** A job in a lab process, with its command, listener, and progress. */
-export class Job {
+export class LabProcessJob {
   readonly run: number
   readonly kind: JobKind
-  readonly watch: Watch
-  readonly limits: Limits
-  readonly done: Promise<Final>
+  readonly watch: JobWatchdog
+  readonly limits: RunLimits
+  readonly done: Promise<FinalJobReport>
   /** The reason for the stop request, or null if there is none. */
-  stopping: Problem | null = null
-  readonly #command: WorkCommand
-  #listener: (report: Report) => void
-  #resolve: (final: Final) => void = () => {}
+  stopping: RunProblem | null = null
+  readonly #command: JobCommand
+  #listener: (report: LabProcessReport) => void
+  #resolve: (final: FinalJobReport) => void = () => {}
   #startedMs = 0
   #schedules = 0
   #violations = 0
   #ended = false
   #hasEmittedOutput = false
 
-  constructor(command: WorkCommand, listener: (report: Report) => void) {
+  constructor(command: JobCommand, listener: (report: LabProcessReport) => void) {
     this.run = command.run
     this.kind = command.type
     this.#command = command
     this.#listener = listener
     this.limits = { ...defaultLimits, ...getLimits(command) }
-    this.watch = new Watch(command.type, this.limits)
+    this.watch = new JobWatchdog(command.type, this.limits)
     this.done = new Promise((resolve) => {
       this.#resolve = resolve
     })
@@ -51,19 +60,19 @@ export class Job {
   }
 
   /** Whether the listener has received output, in which case the job cannot be restarted. */
-  get hasTold(): boolean {
+  get hasEmittedOutput(): boolean {
     return this.#hasEmittedOutput
   }
 
   /** Records the start time and returns the command to send. */
-  begin(nowMs: number): Command {
+  begin(nowMs: number): LabProcessCommand {
     this.#startedMs = nowMs
-    this.watch.started()
+    this.watch.markStarted()
     return this.#command
   }
 
   /** Forwards a report to the listener. */
-  hear(report: Report): void {
+  forwardReport(report: LabProcessReport): void {
     if (this.#ended) return
     if (report.type === 'sweep-progress') {
       this.#schedules = report.done
@@ -77,7 +86,7 @@ export class Job {
   /**
    * Ends the job with the final report of its process, adding the reason if it was asked to stop.
    */
-  finish(final: Final): void {
+  finish(final: FinalJobReport): void {
     const { stopping } = this
     if (stopping !== null && final.type === 'done' && needsReason(final)) {
       // The run continues briefly after a stop request, so the process knows the last event better
@@ -90,21 +99,30 @@ export class Job {
   }
 
   /** Ends the job without a final report from its process. */
-  abandon(problem: Problem, nowMs: number): void {
+  abandon(problem: RunProblem, nowMs: number): void {
     const { at } = this.watch
     const wallMs = Math.max(0, nowMs - this.#startedMs)
     const command = this.#command
     if (command.type === 'run') {
-      this.#end(brokenRun(this.run, command.spec, at, wallMs, problem))
+      this.#end(createAbortedRunReport(this.run, command.spec, at, wallMs, problem))
     } else if (command.type === 'sweep') {
       const { spec } = command
-      this.#end(brokenSweep(this.run, spec, this.#schedules, this.#violations, wallMs, problem))
+      this.#end(
+        createAbortedSweepReport(
+          this.run,
+          spec,
+          this.#schedules,
+          this.#violations,
+          wallMs,
+          problem,
+        ),
+      )
     } else if (command.type === 'judge') {
-      this.#end(brokenVerdict(this.run, command.spec, this.#schedules, problem))
-    } else this.#end(brokenDescription(this.run, problem))
+      this.#end(createAbortedGradingReport(this.run, command.spec, this.#schedules, problem))
+    } else this.#end(createAbortedDescribeReport(this.run, problem))
   }
 
-  #end(final: Final): void {
+  #end(final: FinalJobReport): void {
     if (this.#ended) return
     this.#ended = true
     this.#listener(final)
@@ -120,7 +138,7 @@ function needsReason(final: RunDoneReport): boolean {
 
 function getLimits(
   command: { spec: RunSpec | SweepSpec | ExerciseSubmission } | { lab: LabFiles },
-): Partial<Limits> {
+): Partial<RunLimits> {
   if (!('spec' in command)) return {}
   return ('base' in command.spec ? command.spec.base.limits : command.spec.limits) ?? {}
 }
@@ -129,12 +147,12 @@ function getLimits(
 const recoverableCodes = /^(syntax|import|lab|boot|uncaught|stopped)$/
 
 /** Returns whether the process can be reused after this report. */
-export function endedCleanly(final: Final): boolean {
+export function didJobEndCleanly(final: FinalJobReport): boolean {
   const error = getProblem(final)
   return error === null || recoverableCodes.test(error.code)
 }
 
-function getProblem(final: Final): Problem | null {
+function getProblem(final: FinalJobReport): RunProblem | null {
   if (final.type === 'described') return final.error
   return final.type === 'judged' ? final.verdict.error : final.result.error
 }

@@ -4,7 +4,7 @@
  */
 
 /** The directories in which a lab process finds programs and stores files. */
-export interface Machine {
+export interface MachineInfo {
   /** The PostgreSQL directory from `ORRERY_POSTGRES`, or an empty string. */
   readonly postgres: string
   /** The directories in `PATH`. */
@@ -18,7 +18,7 @@ export interface Machine {
 const flag = '--machine='
 
 /** Returns the command-line argument that passes the information to a lab process. */
-export const machineWord = (
+export const formatMachineInfoArg = (
   env: Readonly<Record<string, string | undefined>>,
   separator: string,
   temporary: string,
@@ -26,13 +26,13 @@ export const machineWord = (
   const { ORRERY_POSTGRES = '', PATH = '', XDG_CACHE_HOME, LOCALAPPDATA, HOME: home } = env
   const cache = XDG_CACHE_HOME || LOCALAPPDATA
   const folders = PATH.split(separator).filter((folder) => folder !== '')
-  const machine: Machine = { postgres: ORRERY_POSTGRES, folders, temporary, cache, home }
+  const machine: MachineInfo = { postgres: ORRERY_POSTGRES, folders, temporary, cache, home }
   return flag + JSON.stringify(machine)
 }
 
 /** Reads the information from the arguments of a lab process. */
-export function machineIn(args: readonly string[]): Machine {
+export function parseMachineInfoArg(args: readonly string[]): MachineInfo {
   const arg = args.find((candidate) => candidate.startsWith(flag))
   if (arg === undefined) return { postgres: '', folders: [], temporary: '/tmp' }
-  return JSON.parse(arg.slice(flag.length)) as Machine
+  return JSON.parse(arg.slice(flag.length)) as MachineInfo
 }

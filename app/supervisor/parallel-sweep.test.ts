@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Report } from '../protocol/messages.ts'
-import type { SweepDone, SweepResult, SweepSpec, Violation } from '../protocol/sweep.ts'
-import { spreadSweep } from './parallel-sweep.ts'
+import type { LabProcessReport } from '../protocol/messages.ts'
+import type { SweepDoneReport, SweepResult, SweepSpec, SweepViolation } from '../protocol/sweep.ts'
+import { runParallelSweep } from './parallel-sweep.ts'
 import type { Supervisor } from './supervisor.ts'
 
 const spec: SweepSpec = {
@@ -9,7 +9,7 @@ const spec: SweepSpec = {
   mode: 'seeds',
   seeds: 10,
 }
-const violation = (schedule: number, check: string): Violation => {
+const violation = (schedule: number, check: string): SweepViolation => {
   return {
     seed: 1 + schedule,
     faults: [],
@@ -40,14 +40,14 @@ const result = (rest: Partial<SweepResult>): SweepResult => ({
 /** A fake supervisor that lets the test decide when each part finishes. */
 class FakeSupervisor {
   readonly specs: SweepSpec[] = []
-  readonly tell: ((report: Report) => void)[] = []
+  readonly tell: ((report: LabProcessReport) => void)[] = []
   readonly end: ((result: SweepResult) => void)[] = []
   readonly stopped: number[] = []
 
-  sweep(part: SweepSpec, listener: (report: Report) => void = () => {}) {
+  sweep(part: SweepSpec, listener: (report: LabProcessReport) => void = () => {}) {
     const id = this.specs.push(part)
     this.tell.push(listener)
-    const done = new Promise<SweepDone>((resolve) => {
+    const done = new Promise<SweepDoneReport>((resolve) => {
       this.end.push((ended) => resolve({ type: 'sweep-done', run: id, result: ended }))
     })
     return { id, stop: () => void this.stopped.push(id), done }
@@ -55,12 +55,12 @@ class FakeSupervisor {
 }
 function startSweep(parts: number) {
   const fake = new FakeSupervisor()
-  const reports: Report[] = []
+  const reports: LabProcessReport[] = []
   const supervisor = fake as unknown as Supervisor
   return {
     fake,
     heard: reports,
-    work: spreadSweep(supervisor, spec, parts, (report) => reports.push(report)),
+    work: runParallelSweep(supervisor, spec, parts, (report) => reports.push(report)),
   }
 }
 

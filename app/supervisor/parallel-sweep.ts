@@ -2,18 +2,18 @@
  * Divides a sweep among several lab processes. Each runs every n-th schedule, and their findings
  * are merged.
  */
-import type { Report } from '../protocol/messages.ts'
-import type { Problem } from '../protocol/run.ts'
+import type { LabProcessReport } from '../protocol/messages.ts'
+import type { RunProblem } from '../protocol/run.ts'
 import type {
-  SweepDone,
+  SweepDoneReport,
   SweepProgress,
   SweepResult,
   SweepSpec,
-  Unfinished,
-  Violation,
+  SweepViolation,
+  UnfinishedSchedules,
 } from '../protocol/sweep.ts'
-import { joinedComparisons } from '../sweep/comparisons.ts'
-import { joinCoverage } from '../sweep/coverage.ts'
+import { mergeComparisonResults } from '../sweep/comparisons.ts'
+import { mergeSweepCoverage } from '../sweep/coverage.ts'
 import type { JobHandle, Supervisor } from './supervisor.ts'
 
 /**
@@ -21,16 +21,16 @@ import type { JobHandle, Supervisor } from './supervisor.ts'
  * because the first violation is always that of the lowest failing schedule. If a part fails, the
  * others are stopped.
  */
-export function spreadSweep(
+export function runParallelSweep(
   supervisor: Supervisor,
   spec: SweepSpec,
   parts: number,
-  listener: (report: Report) => void = () => {},
-): JobHandle<SweepDone> {
+  listener: (report: LabProcessReport) => void = () => {},
+): JobHandle<SweepDoneReport> {
   if (parts <= 1) return supervisor.sweep(spec, listener)
   const latest: SweepProgress[] = []
-  let failure: Problem | null = null
-  const jobs: JobHandle<SweepDone>[] = Array.from({ length: parts }, (_, index) => {
+  let failure: RunProblem | null = null
+  const jobs: JobHandle<SweepDoneReport>[] = Array.from({ length: parts }, (_, index) => {
     const job = supervisor.sweep({ ...spec, part: { index, of: parts } }, (report) => {
       if (report.type === 'sweep-progress') {
         latest[index] = report
@@ -45,12 +45,12 @@ export function spreadSweep(
     return job
   })
   const run = jobs[0]!.id
-  const done = Promise.all(jobs.map((job) => job.done)).then((reports): SweepDone => {
+  const done = Promise.all(jobs.map((job) => job.done)).then((reports): SweepDoneReport => {
     const results = reports.map(({ result }) => result)
     const result = mergeResults(results, failure)
     const isRecorded = results.some(({ coverage }) => coverage !== undefined)
-    const coverage = isRecorded ? { coverage: joinCoverage(spec, results, result) } : {}
-    const joined: SweepDone = { type: 'sweep-done', run, result: { ...result, ...coverage } }
+    const coverage = isRecorded ? { coverage: mergeSweepCoverage(spec, results, result) } : {}
+    const joined: SweepDoneReport = { type: 'sweep-done', run, result: { ...result, ...coverage } }
     listener(joined)
     return joined
   })
@@ -72,11 +72,11 @@ function mergeProgress(run: number, parts: readonly SweepProgress[]): SweepProgr
   }
 }
 
-function mergeResults(parts: readonly SweepResult[], failure: Problem | null): SweepResult {
+function mergeResults(parts: readonly SweepResult[], failure: RunProblem | null): SweepResult {
   const sum = (getCount: (part: SweepResult) => number) =>
     parts.reduce((total, part) => total + getCount(part), 0)
   const byCheck = new Map<string, number>()
-  const examples = new Map<string, Violation>()
+  const examples = new Map<string, SweepViolation>()
   for (const part of parts) {
     for (const [check, count] of Object.entries(part.byCheck)) {
       byCheck.set(check, (byCheck.get(check) ?? 0) + count)
@@ -103,11 +103,11 @@ function mergeResults(parts: readonly SweepResult[], failure: Problem | null): S
     error: failure,
     ...(parts[0]!.comparisons === undefined
       ? {}
-      : { comparisons: joinedComparisons(parts.map(({ comparisons = [] }) => comparisons)) }),
+      : { comparisons: mergeComparisonResults(parts.map(({ comparisons = [] }) => comparisons)) }),
   }
 }
 
-function mergeUnfinished(parts: readonly SweepResult[]): Unfinished | null {
+function mergeUnfinished(parts: readonly SweepResult[]): UnfinishedSchedules | null {
   const all = parts.flatMap(({ unfinished }) => unfinished ?? [])
   const [first] = all.sort((a, b) => a.schedule - b.schedule)
   return first === undefined

@@ -1,25 +1,25 @@
 /** The process and clock interfaces that a supervisor depends on. */
-import type { Command, Report } from '../protocol/messages.ts'
+import type { LabProcessCommand, LabProcessReport } from '../protocol/messages.ts'
 
-export interface Exit {
+export interface LabProcessExit {
   readonly code: number | null
   readonly signal: string | null
   /** The end of the process's stderr output, which may be empty. */
-  readonly said: string
+  readonly stderr: string
 }
 
 /** The supervisor's handle to a lab process. Node.js and Electron each have an implementation. */
 export interface LabProcess {
-  send(command: Command): void
-  onReport(listener: (report: Report) => void): void
+  send(command: LabProcessCommand): void
+  onReport(listener: (report: LabProcessReport) => void): void
   /** The listener is called once, after the last report. */
-  onExit(listener: (exit: Exit) => void): void
+  onExit(listener: (exit: LabProcessExit) => void): void
   /** Terminates the process immediately. */
   kill(): void
 }
 
 /** A wall clock, which is injected so that tests can control time exactly. */
-export interface Clock {
+export interface SupervisorClock {
   /** Returns monotonic time in milliseconds. */
   now(): number
   /** Calls `task` once after `ms`. Returns a function that cancels the call. */

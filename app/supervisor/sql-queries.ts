@@ -5,16 +5,16 @@
  */
 
 import type { RunDoneReport, RunSpec } from '../protocol/run.ts'
-import type { Answered, SqlAnswer, SqlQuestion } from '../protocol/sql-query.ts'
+import type { SqlQueryDoneReport, SqlQueryRequest, SqlQueryResult } from '../protocol/sql-query.ts'
 import type { LabProcess } from './ports.ts'
 
 /** The supervisor functions that the router needs. */
-export interface QuestionPorts {
+export interface SqlQueryRouterPorts {
   /** Returns a unique job ID. */
-  readonly next: () => number
+  readonly nextJobId: () => number
   /** Returns the process that executed a finished run, or null if it has exited. */
-  readonly holder: (run: number) => LabProcess | null
-  readonly make: (spec: RunSpec) => Promise<RunDoneReport>
+  readonly findProcess: (run: number) => LabProcess | null
+  readonly rerun: (spec: RunSpec) => Promise<RunDoneReport>
 }
 
 /** The maximum number of attempts for a query whose process keeps exiting. */
@@ -22,47 +22,47 @@ const maxAttempts = 3
 
 interface PendingQuery {
   readonly process: LabProcess
-  readonly told: (answer: SqlAnswer | null) => void
+  readonly told: (answer: SqlQueryResult | null) => void
 }
 
 /** Returns a result that contains only an error message. */
-export function onlyProblem(message: string, at = 0): SqlAnswer {
+export function createSqlErrorResult(message: string, at = 0): SqlQueryResult {
   return { columns: [], rows: [], tag: '', at, notes: [], problem: { message }, tookMs: 0 }
 }
 
 /** Tracks pending queries and the runs that replace lost ones. */
-export class Questions {
-  readonly #ports: QuestionPorts
+export class SqlQueryRouter {
+  readonly #ports: SqlQueryRouterPorts
   readonly #pending = new Map<number, PendingQuery>()
   /** Maps the ID of a run to the ID of its latest replacement. */
   readonly #replacements = new Map<number, number>()
   readonly #reruns = new Map<number, Promise<number>>()
 
-  constructor(ports: QuestionPorts) {
+  constructor(ports: SqlQueryRouterPorts) {
     this.#ports = ports
   }
 
   /** Queries run `of`, which was started with `spec`. The promise never rejects. */
-  async ask(of: number, spec: RunSpec, question: SqlQuestion): Promise<SqlAnswer> {
+  async query(of: number, spec: RunSpec, question: SqlQueryRequest): Promise<SqlQueryResult> {
     for (let attempt = 1; ; attempt++) {
       const answer = await this.#send(this.#replacements.get(of) ?? of, question)
       if (answer !== null) return answer
       if (attempt === maxAttempts) break
       await this.#rerun(of, spec)
     }
-    return onlyProblem(
+    return createSqlErrorResult(
       'The query failed because the lab process exited on every attempt. Try a query that needs less memory.',
     )
   }
 
   /** Resolves the query that a process has responded to. */
-  heard({ run, answer }: Answered): void {
+  onResult({ run, answer }: SqlQueryDoneReport): void {
     this.#pending.get(run)?.told(answer)
     this.#pending.delete(run)
   }
 
   /** Resolves the pending queries of an exited process with null, so that they are retried. */
-  lost(process: LabProcess): void {
+  onProcessExit(process: LabProcess): void {
     for (const [run, pending] of this.#pending) {
       if (pending.process !== process) continue
       this.#pending.delete(run)
@@ -70,10 +70,10 @@ export class Questions {
     }
   }
 
-  #send(of: number, question: SqlQuestion): Promise<SqlAnswer | null> {
-    const process = this.#ports.holder(of)
+  #send(of: number, question: SqlQueryRequest): Promise<SqlQueryResult | null> {
+    const process = this.#ports.findProcess(of)
     if (process === null) return Promise.resolve(null)
-    const run = this.#ports.next()
+    const run = this.#ports.nextJobId()
     return new Promise((told) => {
       this.#pending.set(run, { process, told })
       process.send({ type: 'query', run, of, question })
@@ -83,7 +83,7 @@ export class Questions {
   async #rerun(of: number, spec: RunSpec): Promise<void> {
     let rerun = this.#reruns.get(of)
     if (rerun === undefined) {
-      rerun = this.#ports.make(spec).then(({ run }) => run)
+      rerun = this.#ports.rerun(spec).then(({ run }) => run)
       this.#reruns.set(of, rerun)
     }
     this.#replacements.set(of, await rerun)

@@ -1,12 +1,12 @@
 import { describe, expect, test, vi } from 'vitest'
-import type { Command, Report } from '../protocol/messages.ts'
-import type { Progress, RunDoneReport, RunPosition, RunSpec } from '../protocol/run.ts'
-import type { Clock, Exit, LabProcess } from './ports.ts'
-import { onlyProblem } from './sql-queries.ts'
+import type { LabProcessCommand, LabProcessReport } from '../protocol/messages.ts'
+import type { RunDoneReport, RunPosition, RunProgress, RunSpec } from '../protocol/run.ts'
+import type { LabProcess, LabProcessExit, SupervisorClock } from './ports.ts'
+import { createSqlErrorResult } from './sql-queries.ts'
 import { createSupervisor, type SupervisorOptions } from './supervisor.ts'
 
 /** A fake clock that runs tasks in order when the test advances it. */
-class FakeClock implements Clock {
+class FakeClock implements SupervisorClock {
   #nowMs = 0
   #tasks: { atMs: number; task: () => void }[] = []
 
@@ -39,18 +39,18 @@ class FakeClock implements Clock {
 }
 
 class FakeProcess implements LabProcess {
-  readonly sent: Command[] = []
+  readonly sent: LabProcessCommand[] = []
   killed = false
-  report: (report: Report) => void = () => {}
-  exit: (exit: Exit) => void = () => {}
+  report: (report: LabProcessReport) => void = () => {}
+  exit: (exit: LabProcessExit) => void = () => {}
 
-  send(command: Command): void {
+  send(command: LabProcessCommand): void {
     this.sent.push(command)
   }
-  onReport(listener: (report: Report) => void): void {
+  onReport(listener: (report: LabProcessReport) => void): void {
     this.report = listener
   }
-  onExit(listener: (exit: Exit) => void): void {
+  onExit(listener: (exit: LabProcessExit) => void): void {
     this.exit = listener
   }
   kill(): void {
@@ -86,12 +86,12 @@ const position = (run: number, events: number): RunPosition => ({
   handler: 'placeOrder',
   line: 31,
 })
-const alive = (run: number, events: number, memoryMb = 100): Report => ({
+const alive = (run: number, events: number, memoryMb = 100): LabProcessReport => ({
   type: 'alive',
   memoryMb,
   at: position(run, events),
 })
-const progress = (run: number, phase: Progress['phase']): Report => {
+const progress = (run: number, phase: RunProgress['phase']): LabProcessReport => {
   return { type: 'progress', run, phase, virtualMs: 0, endMs: 1, events: 0 }
 }
 function done(run: number, overrides: Partial<RunDoneReport['result']> = {}): RunDoneReport {
@@ -134,7 +134,7 @@ function simulateHang(
     if (process.killed) return
     clock.pass(50)
     const cpuMs = clock.now() * share
-    process.report({ ...alive(run, 1_204), cpuMs } as Report)
+    process.report({ ...alive(run, 1_204), cpuMs } as LabProcessReport)
   }
 }
 
@@ -207,7 +207,7 @@ describe('assigning jobs', () => {
     const pendingQuery = supervisor.query(first.id, spec, question)
     const { run } = processes[0]!.sent.at(-1)!
     expect(processes[0]!.sent.at(-1)).toEqual({ type: 'query', run, of: first.id, question })
-    const answer = { ...onlyProblem('', 3), tag: 'SELECT 1', problem: null }
+    const answer = { ...createSqlErrorResult('', 3), tag: 'SELECT 1', problem: null }
     processes[0]!.report({ type: 'answered', run, answer })
     expect(await pendingQuery).toEqual(answer)
     processes[0]!.report(done(second.id))
@@ -225,7 +225,7 @@ describe('assigning jobs', () => {
       sql: '',
       rows: 1,
     })
-    processes[0]!.exit({ code: null, signal: 'SIGKILL', said: '' })
+    processes[0]!.exit({ code: null, signal: 'SIGKILL', stderr: '' })
     await Promise.resolve()
     processes[1]!.report({ type: 'ready' })
     const [again] = processes[1]!.sent
@@ -234,7 +234,11 @@ describe('assigning jobs', () => {
     await vi.waitFor(() => expect(processes[1]!.sent).toHaveLength(2))
     const query = processes[1]!.sent[1]!
     expect(query).toMatchObject({ type: 'query', of: again!.run })
-    processes[1]!.report({ type: 'answered', run: query.run, answer: onlyProblem('as it is') })
+    processes[1]!.report({
+      type: 'answered',
+      run: query.run,
+      answer: createSqlErrorResult('as it is'),
+    })
     expect((await pendingQuery).problem?.message).toBe('as it is')
   })
 
@@ -246,7 +250,7 @@ describe('assigning jobs', () => {
       processes[i]!.report({ type: 'ready' })
       processes[i]!.report(done(processes[i]!.sent[0]!.run))
       await vi.waitFor(() => expect(processes[i]!.sent).toHaveLength(2))
-      processes[i]!.exit({ code: 134, signal: null, said: '' })
+      processes[i]!.exit({ code: 134, signal: null, stderr: '' })
     }
     expect((await pendingQuery).problem?.message).toMatch(/the lab process exited on every attempt/)
   })
@@ -262,7 +266,7 @@ describe('assigning jobs', () => {
 
   test('ignores reports about other jobs', () => {
     const { processes, supervisor } = setUp()
-    const reports: Report[] = []
+    const reports: LabProcessReport[] = []
     processes[0]!.report({ type: 'ready' })
     const job = supervisor.run(spec, (report) => reports.push(report))
     processes[0]!.report(done(job.id + 1))
@@ -327,7 +331,7 @@ describe('ending failed jobs', () => {
       for (const untilMs = clock.now() + forMs; clock.now() < untilMs; ) {
         const cpuMs = clock.now() * share
         clock.pass(50)
-        processes[0]!.report({ ...alive(job.id, ++events), cpuMs } as Report)
+        processes[0]!.report({ ...alive(job.id, ++events), cpuMs } as LabProcessReport)
       }
     }
     go(20_000, 1 / 8)
@@ -347,10 +351,10 @@ describe('ending failed jobs', () => {
     const { id, done: ended } = supervisor.run(spec)
     processes[0]!.report(alive(id, 1_204))
     const doing = { what: 'the check “no order is lost”', file: 'checks.ts' }
-    processes[0]!.report({ ...progress(id, 'checking'), doing } as Report)
+    processes[0]!.report({ ...progress(id, 'checking'), doing } as LabProcessReport)
     simulateHang(clock, processes[0]!, id, 29_000)
     // Each activity has its own time limit.
-    processes[0]!.report({ ...progress(id, 'checking'), doing } as Report)
+    processes[0]!.report({ ...progress(id, 'checking'), doing } as LabProcessReport)
     simulateHang(clock, processes[0]!, id, 29_000)
     expect(processes[0]!.killed).toBe(false)
     simulateHang(clock, processes[0]!, id, 2_000)
@@ -405,11 +409,19 @@ describe('ending failed jobs', () => {
   })
 
   test('distinguishes running out of memory from other exits', async () => {
-    const exits: [Exit, string, string][] = [
-      [{ code: null, signal: 'SIGABRT', said: '' }, 'memory', 'ran out of memory'],
-      [{ code: 5, signal: null, said: 'Fatal: heap out of memory' }, 'memory', 'ran out of memory'],
-      [{ code: 3, signal: null, said: '' }, 'died', 'exited unexpectedly (exit code 3)'],
-      [{ code: null, signal: 'SIGSEGV', said: '' }, 'died', 'exited unexpectedly (signal SIGSEGV)'],
+    const exits: [LabProcessExit, string, string][] = [
+      [{ code: null, signal: 'SIGABRT', stderr: '' }, 'memory', 'ran out of memory'],
+      [
+        { code: 5, signal: null, stderr: 'Fatal: heap out of memory' },
+        'memory',
+        'ran out of memory',
+      ],
+      [{ code: 3, signal: null, stderr: '' }, 'died', 'exited unexpectedly (exit code 3)'],
+      [
+        { code: null, signal: 'SIGSEGV', stderr: '' },
+        'died',
+        'exited unexpectedly (signal SIGSEGV)',
+      ],
     ]
     for (const [exit, code, fragment] of exits) {
       const { processes, supervisor } = setUp()
@@ -431,7 +443,7 @@ describe('ending failed jobs', () => {
     await first.done
     const second = supervisor.run(spec)
     processes[0]!.report(progress(second.id, 'booting'))
-    const exit: Exit = { code: 70, signal: null, said: 'Error: of long ago' }
+    const exit: LabProcessExit = { code: 70, signal: null, stderr: 'Error: of long ago' }
     processes[0]!.exit(exit)
     clock.pass(200)
     processes[1]!.report({ type: 'ready' })
@@ -444,7 +456,7 @@ describe('ending failed jobs', () => {
     const { processes, supervisor } = setUp()
     const job = supervisor.run(spec)
     const stderr = "node:internal\n\nError: Cannot find module 'x'\n    at y\n"
-    processes[0]!.exit({ code: 1, signal: null, said: stderr })
+    processes[0]!.exit({ code: 1, signal: null, stderr })
     expect((await job.done).result.error?.message).toBe(
       "The lab process exited unexpectedly (exit code 1) before the first event. Error output: Error: Cannot find module 'x'",
     )
@@ -456,7 +468,7 @@ describe('ending failed jobs', () => {
     supervisor.run(spec)
     clock.pass(3_000)
     processes[1]!.report({ type: 'ready' })
-    processes[0]!.exit({ code: 1, signal: null, said: '' })
+    processes[0]!.exit({ code: 1, signal: null, stderr: '' })
     const next = supervisor.run(spec)
     expect(processes[1]!.sent).toEqual([{ type: 'run', run: next.id, spec }])
   })

@@ -4,17 +4,27 @@
  * Electron, because processes and time are injected.
  */
 
-import type { ExerciseSubmission, Judged } from '../protocol/exercise.ts'
-import type { Described } from '../protocol/lab-description.ts'
-import type { Report } from '../protocol/messages.ts'
-import type { LabFiles, Problem, RunDoneReport, RunSpec } from '../protocol/run.ts'
-import type { SqlAnswer, SqlQuestion } from '../protocol/sql-query.ts'
-import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
-import { exitProblem, problemOf, stoppedProblem } from './failure-results.ts'
-import { endedCleanly, type Final, isFinal, Job, type WorkCommand } from './job.ts'
-import type { Clock, Exit, LabProcess } from './ports.ts'
-import { onlyProblem, Questions } from './sql-queries.ts'
-import { tickMs, type Verdict } from './watchdog.ts'
+import type { ExerciseSubmission, GradingDoneReport } from '../protocol/exercise.ts'
+import type { LabDescribedReport } from '../protocol/lab-description.ts'
+import type { LabProcessReport } from '../protocol/messages.ts'
+import type { LabFiles, RunDoneReport, RunProblem, RunSpec } from '../protocol/run.ts'
+import type { SqlQueryRequest, SqlQueryResult } from '../protocol/sql-query.ts'
+import type { SweepDoneReport, SweepSpec } from '../protocol/sweep.ts'
+import {
+  createProcessExitProblem,
+  createStoppedProblem,
+  createWatchdogProblem,
+} from './failure-results.ts'
+import {
+  didJobEndCleanly,
+  type FinalJobReport,
+  isFinalJobReport,
+  type JobCommand,
+  LabProcessJob,
+} from './job.ts'
+import type { LabProcess, LabProcessExit, SupervisorClock } from './ports.ts'
+import { createSqlErrorResult, SqlQueryRouter } from './sql-queries.ts'
+import { type WatchdogVerdict, watchdogTickMs } from './watchdog.ts'
 
 /** The delay before a spare process is replaced, which lets the run use the CPU first. */
 const spareDelayMs = 200
@@ -23,9 +33,9 @@ const firstDelayMs = 3_000
 
 export interface SupervisorOptions {
   readonly fork: () => LabProcess
-  readonly clock: Clock
+  readonly clock: SupervisorClock
   /** Called with every report from every process. */
-  readonly onReport?: (report: Report) => void
+  readonly onReport?: (report: LabProcessReport) => void
   /**
    * The number of idle processes to keep ready. Defaults to 1. With 0, a process starts only for a
    * job.
@@ -47,13 +57,16 @@ export interface JobHandle<T> {
 
 /** Runs labs in separate processes. */
 export interface Supervisor {
-  run(spec: RunSpec, listener?: (report: Report) => void): JobHandle<RunDoneReport>
-  sweep(spec: SweepSpec, listener?: (report: Report) => void): JobHandle<SweepDone>
+  run(spec: RunSpec, listener?: (report: LabProcessReport) => void): JobHandle<RunDoneReport>
+  sweep(spec: SweepSpec, listener?: (report: LabProcessReport) => void): JobHandle<SweepDoneReport>
   /** Grades an exercise submission. Progress is reported as `sweep-progress`. */
-  judge(spec: ExerciseSubmission, listener?: (report: Report) => void): JobHandle<Judged>
-  describe(lab: LabFiles): Promise<Described>
+  judge(
+    spec: ExerciseSubmission,
+    listener?: (report: LabProcessReport) => void,
+  ): JobHandle<GradingDoneReport>
+  describe(lab: LabFiles): Promise<LabDescribedReport>
   /** Queries finished run `of`, which was started with `spec`. The promise always resolves. */
-  query(of: number, spec: RunSpec, question: SqlQuestion): Promise<SqlAnswer>
+  query(of: number, spec: RunSpec, question: SqlQueryRequest): Promise<SqlQueryResult>
   /** Kills every process. Unfinished jobs resolve as stopped. */
   close(): void
 }
@@ -64,7 +77,7 @@ interface ProcessSlot {
   /** Whether the process has finished a job before. */
   isUsed: boolean
   memoryMb: number
-  job: Job | null
+  job: LabProcessJob | null
   /** The IDs of the runs that this process executed. */
   readonly held: Set<number>
   /** A retired process accepts no jobs and remains only to serve queries about its runs. */
@@ -83,10 +96,10 @@ export function createSupervisor(options: SupervisorOptions): Supervisor {
 class ProcessSupervisor implements Supervisor {
   readonly #options: Required<SupervisorOptions>
   readonly #slots = new Set<ProcessSlot>()
-  readonly #queries = new Questions({
-    next: () => this.#nextRun++,
-    holder: (run) => [...this.#slots].find((slot) => slot.held.has(run))?.process ?? null,
-    make: (spec) => this.run(spec).done,
+  readonly #queries = new SqlQueryRouter({
+    nextJobId: () => this.#nextRun++,
+    findProcess: (run) => [...this.#slots].find((slot) => slot.held.has(run))?.process ?? null,
+    rerun: (spec) => this.run(spec).done,
   })
   #nextRun = 1
   #closed = false
@@ -97,38 +110,44 @@ class ProcessSupervisor implements Supervisor {
     this.#addSpares()
   }
 
-  run(spec: RunSpec, listener: (report: Report) => void = () => {}): JobHandle<RunDoneReport> {
+  run(
+    spec: RunSpec,
+    listener: (report: LabProcessReport) => void = () => {},
+  ): JobHandle<RunDoneReport> {
     return this.#submit(
       { type: 'run', run: this.#nextRun++, spec },
       listener,
     ) as JobHandle<RunDoneReport>
   }
 
-  sweep(spec: SweepSpec, listener: (report: Report) => void = () => {}): JobHandle<SweepDone> {
+  sweep(
+    spec: SweepSpec,
+    listener: (report: LabProcessReport) => void = () => {},
+  ): JobHandle<SweepDoneReport> {
     return this.#submit(
       { type: 'sweep', run: this.#nextRun++, spec },
       listener,
-    ) as JobHandle<SweepDone>
+    ) as JobHandle<SweepDoneReport>
   }
 
   judge(
     spec: ExerciseSubmission,
-    listener: (report: Report) => void = () => {},
-  ): JobHandle<Judged> {
+    listener: (report: LabProcessReport) => void = () => {},
+  ): JobHandle<GradingDoneReport> {
     return this.#submit(
       { type: 'judge', run: this.#nextRun++, spec },
       listener,
-    ) as JobHandle<Judged>
+    ) as JobHandle<GradingDoneReport>
   }
 
-  describe(lab: LabFiles): Promise<Described> {
+  describe(lab: LabFiles): Promise<LabDescribedReport> {
     const command = { type: 'describe', run: this.#nextRun++, lab } as const
-    return this.#submit(command, () => {}).done as Promise<Described>
+    return this.#submit(command, () => {}).done as Promise<LabDescribedReport>
   }
 
-  query(of: number, spec: RunSpec, question: SqlQuestion): Promise<SqlAnswer> {
-    if (this.#closed) return Promise.resolve(onlyProblem('Orrery is closing.'))
-    return this.#queries.ask(of, spec, question)
+  query(of: number, spec: RunSpec, question: SqlQueryRequest): Promise<SqlQueryResult> {
+    if (this.#closed) return Promise.resolve(createSqlErrorResult('Orrery is closing.'))
+    return this.#queries.query(of, spec, question)
   }
 
   close(): void {
@@ -137,26 +156,29 @@ class ProcessSupervisor implements Supervisor {
     for (const slot of [...this.#slots]) {
       this.#remove(slot)
       const { job } = slot
-      job?.abandon(stoppedProblem(job.kind, job.watch.at), this.#options.clock.now())
+      job?.abandon(createStoppedProblem(job.kind, job.watch.at), this.#options.clock.now())
     }
   }
 
-  #submit(command: WorkCommand, listener: (report: Report) => void): JobHandle<Final> {
-    const job = new Job(command, listener)
+  #submit(
+    command: JobCommand,
+    listener: (report: LabProcessReport) => void,
+  ): JobHandle<FinalJobReport> {
+    const job = new LabProcessJob(command, listener)
     if (this.#closed) {
       // Windows can still send requests while the app is closing.
-      job.abandon(stoppedProblem(job.kind, null), this.#options.clock.now())
+      job.abandon(createStoppedProblem(job.kind, null), this.#options.clock.now())
       return { id: job.run, stop: () => {}, done: job.done }
     }
     this.#assign(job)
     const stop = () => {
       const slot = [...this.#slots].find((candidate) => candidate.job === job)
-      if (slot !== undefined) this.#stop(slot, job, stoppedProblem(job.kind, job.watch.at))
+      if (slot !== undefined) this.#stop(slot, job, createStoppedProblem(job.kind, job.watch.at))
     }
     return { id: job.run, stop, done: job.done }
   }
 
-  #assign(job: Job): void {
+  #assign(job: LabProcessJob): void {
     const slot = this.#findIdleSlot() ?? this.#addSlot()
     slot.job = job
     if (slot.ready) this.#begin(slot, job)
@@ -193,15 +215,15 @@ class ProcessSupervisor implements Supervisor {
     })
   }
 
-  #begin(slot: ProcessSlot, job: Job): void {
+  #begin(slot: ProcessSlot, job: LabProcessJob): void {
     slot.process.send(job.begin(this.#options.clock.now()))
   }
 
-  #onReport(slot: ProcessSlot, report: Report): void {
+  #onReport(slot: ProcessSlot, report: LabProcessReport): void {
     if (!this.#slots.has(slot)) return
     this.#options.onReport(report)
     if (report.type === 'alive') slot.memoryMb = report.memoryMb
-    if (report.type === 'answered') this.#queries.heard(report)
+    if (report.type === 'answered') this.#queries.onResult(report)
     const { job } = slot
     if (report.type === 'ready') {
       slot.ready = true
@@ -210,15 +232,15 @@ class ProcessSupervisor implements Supervisor {
     }
     // Ignore reports about a job that has ended or that belongs to another process.
     if (job === null || ('run' in report && report.run !== job.run)) return
-    if (isFinal(report)) {
+    if (isFinalJobReport(report)) {
       if (report.type === 'done') slot.held.add(report.run)
-      this.#release(slot, endedCleanly(report))
+      this.#release(slot, didJobEndCleanly(report))
       job.finish(report)
       return
     }
     if (report.type === 'alive' && report.at !== null && report.at.run !== job.run) return
-    const verdict = job.watch.heard(report)
-    job.hear(report)
+    const verdict = job.watch.onReport(report)
+    job.forwardReport(report)
     if (verdict !== null) this.#onVerdict(slot, job, verdict)
   }
 
@@ -249,15 +271,16 @@ class ProcessSupervisor implements Supervisor {
     else slot.isRetired = true
   }
 
-  #onExit(slot: ProcessSlot, exit: Exit): void {
+  #onExit(slot: ProcessSlot, exit: LabProcessExit): void {
     if (!this.#slots.delete(slot)) return
     slot.cancelTick()
-    this.#queries.lost(slot.process)
+    this.#queries.onProcessExit(slot.process)
     const { job } = slot
     // An earlier job may have caused the exit, so a job that has produced no output is restarted.
-    if (job !== null && slot.isUsed && !job.hasTold && job.stopping === null) this.#assign(job)
+    if (job !== null && slot.isUsed && !job.hasEmittedOutput && job.stopping === null)
+      this.#assign(job)
     else if (job !== null) {
-      const problem = job.stopping ?? exitProblem(exit, job)
+      const problem = job.stopping ?? createProcessExitProblem(exit, job)
       job.abandon(problem, this.#options.clock.now())
     }
     // A spare that exits during startup would exit again, so it is not replaced. The next job
@@ -265,8 +288,8 @@ class ProcessSupervisor implements Supervisor {
     if (slot.ready) this.#scheduleSpares()
   }
 
-  #scheduleTick(slot: ProcessSlot, job: Job, lastMs: number): void {
-    slot.cancelTick = this.#options.clock.after(tickMs, () => {
+  #scheduleTick(slot: ProcessSlot, job: LabProcessJob, lastMs: number): void {
+    slot.cancelTick = this.#options.clock.after(watchdogTickMs, () => {
       const nowMs = this.#options.clock.now()
       const verdict = job.watch.tick(nowMs - lastMs)
       if (verdict === null) this.#scheduleTick(slot, job, nowMs)
@@ -278,14 +301,14 @@ class ProcessSupervisor implements Supervisor {
    * A job that reached its CPU limit is stopped and keeps its partial result. For any other
    * verdict, the process is killed.
    */
-  #onVerdict(slot: ProcessSlot, job: Job, verdict: Verdict): void {
-    const problem = problemOf(verdict, job)
+  #onVerdict(slot: ProcessSlot, job: LabProcessJob, verdict: WatchdogVerdict): void {
+    const problem = createWatchdogProblem(verdict, job)
     if (verdict === 'limit') this.#stop(slot, job, problem)
     else this.#kill(slot, job, problem)
   }
 
   /** Asks the process to end the job with its partial result, within a short grace period. */
-  #stop(slot: ProcessSlot, job: Job, problem: Problem): void {
+  #stop(slot: ProcessSlot, job: LabProcessJob, problem: RunProblem): void {
     if (job.ended || job.stopping !== null) return
     job.stopping = problem
     if (!slot.ready) {
@@ -295,12 +318,12 @@ class ProcessSupervisor implements Supervisor {
       job.abandon(problem, this.#options.clock.now())
       return
     }
-    job.watch.stopped()
+    job.watch.markStopping()
     slot.process.send({ type: 'stop', run: job.run })
   }
 
   /** Kills the process and abandons its job. */
-  #kill(slot: ProcessSlot, job: Job, problem: Problem): void {
+  #kill(slot: ProcessSlot, job: LabProcessJob, problem: RunProblem): void {
     this.#remove(slot)
     job.abandon(job.stopping ?? problem, this.#options.clock.now())
     if (!this.#closed) this.#addSpares()
@@ -310,6 +333,6 @@ class ProcessSupervisor implements Supervisor {
     slot.cancelTick()
     this.#slots.delete(slot)
     slot.process.kill()
-    this.#queries.lost(slot.process)
+    this.#queries.onProcessExit(slot.process)
   }
 }

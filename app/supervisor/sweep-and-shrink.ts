@@ -1,29 +1,32 @@
-import type { Report } from '../protocol/messages.ts'
-import type { SweepDone, SweepSpec } from '../protocol/sweep.ts'
-import { joinCoverage } from '../sweep/coverage.ts'
-import { spreadSweep } from './parallel-sweep.ts'
+import type { LabProcessReport } from '../protocol/messages.ts'
+import type { SweepDoneReport, SweepSpec } from '../protocol/sweep.ts'
+import { mergeSweepCoverage } from '../sweep/coverage.ts'
+import { runParallelSweep } from './parallel-sweep.ts'
 import type { JobHandle, Supervisor } from './supervisor.ts'
 
 /**
  * Runs a sweep in `parts` processes, and then shrinks the example of each failed check in one
  * process. The result does not depend on `parts`. A stopped job keeps what it has found so far.
  */
-export function search(
+export function sweepAndShrink(
   supervisor: Supervisor,
   spec: SweepSpec,
   parts: number,
-  listener: (report: Report) => void = () => {},
-): JobHandle<SweepDone> {
+  listener: (report: LabProcessReport) => void = () => {},
+): JobHandle<SweepDoneReport> {
   let stopped = false
-  const sweepJob = spreadSweep(supervisor, spec, parts, (report) => {
+  const sweepJob = runParallelSweep(supervisor, spec, parts, (report) => {
     if (report.type !== 'sweep-done') listener(report)
   })
   let current = sweepJob
   const { id } = sweepJob
-  const runToCompletion = async (): Promise<SweepDone> => {
+  const runToCompletion = async (): Promise<SweepDoneReport> => {
     const { result: found } = await sweepJob.done
-    const result = { ...found, coverage: found.coverage ?? joinCoverage(spec, [found], found) }
-    const finish = (done: SweepDone) => {
+    const result = {
+      ...found,
+      coverage: found.coverage ?? mergeSweepCoverage(spec, [found], found),
+    }
+    const finish = (done: SweepDoneReport) => {
       listener(done)
       return done
     }

@@ -1,8 +1,8 @@
 /** Detects a failing job from the reports of its lab process, or from their absence. */
 
-import type { Limits } from '../protocol/limits.ts'
-import type { Report } from '../protocol/messages.ts'
-import type { Doing, RunPosition } from '../protocol/run.ts'
+import type { RunLimits } from '../protocol/limits.ts'
+import type { LabProcessReport } from '../protocol/messages.ts'
+import type { RunActivity, RunPosition } from '../protocol/run.ts'
 
 export type JobKind = 'run' | 'sweep' | 'judge' | 'describe'
 
@@ -10,26 +10,26 @@ export type JobKind = 'run' | 'sweep' | 'judge' | 'describe'
  * The reason why a job is ended. `silent` means that the main thread has stopped sending
  * heartbeats.
  */
-export type Verdict = 'hang' | 'silent' | 'memory' | 'limit' | 'start'
+export type WatchdogVerdict = 'hang' | 'silent' | 'memory' | 'limit' | 'start'
 
 /** The interval at which {@link JobWatchdog.tick} should be called. */
-export const tickMs = 100
+export const watchdogTickMs = 100
 /**
  * A process that sends nothing for this long is stuck, because its main thread runs no lab code.
  * This timeout uses wall-clock time, because a stuck process cannot report its CPU time.
  */
-export const silenceMs = 30_000
+export const heartbeatTimeoutMs = 30_000
 /** The heartbeat timeout after a stop request. */
 const stoppingHeartbeatTimeoutMs = 2_000
 /** The CPU time that a stopping job may use without progress. `maxStopMs` limits its total. */
 export const stopGraceMs = 300
 const maxStopMs = 5_000
 /** The memory that a lab's databases and compiled code may use before the service code starts. */
-export const loadingMb = 600
+export const loadingMemoryAllowanceMb = 600
 /** The time within which a process must report `ready`. */
-export const startMs = 60_000
+export const processStartTimeoutMs = 60_000
 /** The CPU time allowed for loading a lab's definition files, which normally takes milliseconds. */
-export const describeMs = 5_000
+export const describeTimeoutMs = 5_000
 /** An idle process is charged this fraction of the elapsed time. */
 const idleShare = 1 / 8
 /**
@@ -44,9 +44,9 @@ const maxTickMs = 250
  * idle while that thread is stalled. A busy or slow computer therefore causes no false alarms. A
  * process that waits forever without using the CPU is also detected, but later.
  */
-export class Watch {
+export class JobWatchdog {
   readonly #kind: JobKind
-  readonly #limits: Limits
+  readonly #limits: RunLimits
   #ready = false
   #totalMs = 0
   #silentMs = 0
@@ -68,7 +68,7 @@ export class Watch {
   /** The time charged since the last sign of progress. */
   stillMs = 0
   /** The current activity, if it is not service code. */
-  doing: Doing | null = null
+  doing: RunActivity | null = null
   /** The last reported position, which remains available after the process exits. */
   at: RunPosition | null = null
   /** The last reported resident memory. */
@@ -80,13 +80,13 @@ export class Watch {
   #baseMb: number | null = null
   #memoryPhase: 'loading' | 'first' | 'running' = 'loading'
 
-  constructor(kind: JobKind, limits: Limits) {
+  constructor(kind: JobKind, limits: RunLimits) {
     this.#kind = kind
     this.#limits = limits
   }
 
   /** Records that the command was sent. Until then, only process startup is monitored. */
-  started(): void {
+  markStarted(): void {
     this.#ready = true
     this.#totalMs = 0
     this.#silentMs = 0
@@ -95,7 +95,7 @@ export class Watch {
   }
 
   /** Records a report. Returns a verdict if the report itself shows a failure. */
-  heard(report: Report): Verdict | null {
+  onReport(report: LabProcessReport): WatchdogVerdict | null {
     this.#silentMs = 0
     switch (report.type) {
       case 'alive':
@@ -121,19 +121,20 @@ export class Watch {
   }
 
   /** Advances the watchdog by `elapsedMs` of wall-clock time. */
-  tick(elapsedMs: number): Verdict | null {
+  tick(elapsedMs: number): WatchdogVerdict | null {
     const countedMs = Math.min(elapsedMs, maxTickMs)
     this.#unchargedMs += countedMs
     this.#silentMs += countedMs
     if (this.#hasNewHeartbeat) return this.#charge()
-    if (!this.#ready) return this.#silentMs >= startMs ? 'start' : null
-    return this.#silentMs >= (this.#stoppedAtMs === null ? silenceMs : stoppingHeartbeatTimeoutMs)
+    if (!this.#ready) return this.#silentMs >= processStartTimeoutMs ? 'start' : null
+    return this.#silentMs >=
+      (this.#stoppedAtMs === null ? heartbeatTimeoutMs : stoppingHeartbeatTimeoutMs)
       ? 'silent'
       : null
   }
 
   /** Charges the uncounted elapsed time according to the CPU time that the process used in it. */
-  #charge(): Verdict | null {
+  #charge(): WatchdogVerdict | null {
     const unchargedMs = this.#unchargedMs
     const workedMs = Math.max(
       Math.min(unchargedMs, this.#usedMs ?? unchargedMs),
@@ -147,19 +148,19 @@ export class Watch {
     return this.#verdict()
   }
 
-  #verdict(): Verdict | null {
-    if (!this.#ready) return this.#totalMs >= startMs ? 'start' : null
+  #verdict(): WatchdogVerdict | null {
+    if (!this.#ready) return this.#totalMs >= processStartTimeoutMs ? 'start' : null
     if (this.#stoppedAtMs !== null) {
       const isUnresponsive = this.stillMs >= stopGraceMs
       return isUnresponsive || this.#totalMs - this.#stoppedAtMs >= maxStopMs ? 'hang' : null
     }
-    if (this.#kind === 'describe') return this.#totalMs >= describeMs ? 'hang' : null
+    if (this.#kind === 'describe') return this.#totalMs >= describeTimeoutMs ? 'hang' : null
     if (this.stillMs >= this.#limits.stillMs) return 'hang'
     return this.#kind === 'run' && this.#totalMs >= this.#limits.cpuMs ? 'limit' : null
   }
 
   /** Starts the grace period after a stop request. */
-  stopped(): void {
+  markStopping(): void {
     this.#stoppedAtMs = this.#totalMs
   }
 
@@ -173,10 +174,11 @@ export class Watch {
     if (this.#memoryPhase === 'first') {
       // The baseline is capped so that allocations before the first heartbeat cannot escape the
       // limit.
-      this.#baseMb = Math.min(memoryMb, this.#baseMb + loadingMb)
+      this.#baseMb = Math.min(memoryMb, this.#baseMb + loadingMemoryAllowanceMb)
       this.#memoryPhase = 'running'
     }
-    const allowedMb = this.#limits.memoryMb + (this.#memoryPhase === 'loading' ? loadingMb : 0)
+    const allowedMb =
+      this.#limits.memoryMb + (this.#memoryPhase === 'loading' ? loadingMemoryAllowanceMb : 0)
     return memoryMb - this.#baseMb > allowedMb
   }
 

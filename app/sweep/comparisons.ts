@@ -6,7 +6,7 @@ const hasPassed = ({ judged, held }: ComparisonResult) => judged && held
  * Merges the comparison results of several seeds or sweep parts. Each result shows its first
  * failing seed, or its first seed if none failed.
  */
-export function joinedComparisons(
+export function mergeComparisonResults(
   parts: readonly (readonly ComparisonResult[])[],
 ): readonly ComparisonResult[] {
   const joined = new Map<string, ComparisonResult>()

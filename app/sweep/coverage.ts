@@ -1,15 +1,15 @@
 /** Records what a sweep tried and what it did not try. */
 import type {
-  SkipReason,
   SweepCoverage,
   SweepResult,
+  SweepSkipReason,
   SweepSpec,
   TargetCoverage,
 } from '../protocol/sweep.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { sweepRestartMs } from './crash-points.ts'
-import { type Schedule, type Scope, targetOf } from './schedule.ts'
-import { mostOf, sharesSeeds } from './schedule-sources.ts'
+import { getFaultTargetName, type SweepSchedule, type SweepSeedScope } from './schedule.ts'
+import { doPartsShareSeeds, getMaxSchedules } from './schedule-sources.ts'
 
 /** The kinds of fault that some mode of a sweep injects. */
 const sweptKinds: readonly Fault['kind'][] = [
@@ -40,7 +40,7 @@ export class CoverageRecorder {
   }
 
   /** Records the schedules that one seed offers, including those of the other processes. */
-  addSeed({ targets, available, planned, isTraceTruncated = false }: Scope): void {
+  addSeed({ targets, available, planned, isTraceTruncated = false }: SweepSeedScope): void {
     this.#seeds++
     this.#available = addCounts(this.#available, available)
     this.#planned = addCounts(this.#planned, planned)
@@ -53,9 +53,9 @@ export class CoverageRecorder {
   }
 
   /** Records a schedule that has run. */
-  addRun({ faults }: Schedule): void {
+  addRun({ faults }: SweepSchedule): void {
     for (const { kind } of faults) this.#kinds.add(kind)
-    for (const target of new Set(faults.map(targetOf))) this.#entry(target).runs++
+    for (const target of new Set(faults.map(getFaultTargetName))) this.#entry(target).runs++
   }
 
   #entry(target: string): Mutable<TargetCoverage> {
@@ -82,14 +82,14 @@ export class CoverageRecorder {
  * Combines the coverage of the processes of a sweep. A process that was killed has reported none,
  * and neither has a sweep over comparisons, which injects no faults.
  */
-export function joinCoverage(
+export function mergeSweepCoverage(
   spec: SweepSpec,
   parts: readonly SweepResult[],
   joined: SweepResult,
 ): SweepCoverage {
   const reports = parts.flatMap(({ coverage }) => coverage ?? [])
   // Processes that share their seeds plan the same schedules, so the furthest one knows them all.
-  const isShared = sharesSeeds(spec, parts.length)
+  const isShared = doPartsShareSeeds(spec, parts.length)
   const combine = (a: number | null, b: number | null): number | null =>
     isShared && a !== null && b !== null ? Math.max(a, b) : addCounts(a, b)
   const total = (countOf: (report: SweepCoverage) => number | null): number | null =>
@@ -134,7 +134,7 @@ function summarize(
   const injectsFaults = !isSeeds && mode !== 'comparisons'
   const injectsCrashes = mode === 'crash-points' || mode === 'mix'
   const available = isSeeds ? spec.seeds : counts.available
-  const planned = isSeeds ? Math.min(spec.seeds, mostOf(spec)) : counts.planned
+  const planned = isSeeds ? Math.min(spec.seeds, getMaxSchedules(spec)) : counts.planned
   const maxFaults = mode === 'crash-points' ? 1 : (bound ?? (mode === 'mix' ? 3 : 1))
   return {
     seeds: { first: base.seed, requested: spec.seeds, tried: isSeeds ? runs : counts.seeds },
@@ -159,7 +159,7 @@ function summarize(
   }
 }
 
-function getSkipReason(entry: TargetCoverage, endedEarly: boolean): SkipReason | null {
+function getSkipReason(entry: TargetCoverage, endedEarly: boolean): SweepSkipReason | null {
   if (entry.runs > 0) return null
   const { skipped, points } = entry
   // One seed can offer points on a target that another seed excludes.

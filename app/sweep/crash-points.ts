@@ -1,5 +1,5 @@
 /** Crash points at SDK calls. `crash-targets.ts` adds all other crash points of a sweep. */
-import type { CallSite } from '../engine/faults/crash.ts'
+import type { CrashPointSite } from '../engine/faults/crash.ts'
 import type { Replica } from '../engine/instances/instance.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
@@ -7,7 +7,7 @@ import type { Fault } from '../sdk/orrery.d.ts'
 export const sweepRestartMs = 300
 
 /** Returns one plan for each side of each SDK call that the replica made. */
-export function callCrashes(target: string, { calls }: Replica): (readonly Fault[])[] {
+export function planCrashesAtCalls(target: string, { calls }: Replica): (readonly Fault[])[] {
   return Array.from({ length: calls }, (_, index) => planCrashesAround(target, index + 1)).flat()
 }
 
@@ -16,7 +16,7 @@ export function callCrashes(target: string, { calls }: Replica): (readonly Fault
  * `#1` only if its service still has several instances at the end of the run. Released exercises
  * were graded with this rule, so it must not change.
  */
-export const legacyTargetName = ({ name, service }: Replica): string =>
+export const getLegacyCrashTargetName = ({ name, service }: Replica): string =>
   name === service.name && service.replicas.length > 1 ? `${name}#1` : name
 
 const planCrashesAround = (target: string, call: number) =>
@@ -29,8 +29,8 @@ const planCrashesAround = (target: string, call: number) =>
  * so two calls per site are enough: the first one, when there is no state to lose yet, and one in
  * the middle of the run.
  */
-export function crashSites(sites: readonly CallSite[]): (readonly Fault[])[] {
-  const callsBySite = new Map<string, CallSite[]>()
+export function planCrashesAtCallSites(sites: readonly CrashPointSite[]): (readonly Fault[])[] {
+  const callsBySite = new Map<string, CrashPointSite[]>()
   for (const site of sites) {
     const key = `${site.replica.service.name} ${site.line} ${site.word}`
     const known = callsBySite.get(key)
@@ -40,7 +40,7 @@ export function crashSites(sites: readonly CallSite[]): (readonly Fault[])[] {
   return [...callsBySite.values()].flatMap((calls) => {
     const chosen = new Set([calls[0]!, calls[calls.length >> 1]!])
     return [...chosen].flatMap(({ replica, call }) =>
-      planCrashesAround(legacyTargetName(replica), call),
+      planCrashesAround(getLegacyCrashTargetName(replica), call),
     )
   })
 }

@@ -2,14 +2,14 @@
  * Finds everything in a run that can crash (instances, databases, and the broker) and the points
  * at which a sweep crashes each of them.
  */
-import { isBroker } from '../engine/faults/broker-outage.ts'
+import { isBrokerTarget } from '../engine/faults/broker-outage.ts'
 import type { Replica } from '../engine/instances/instance.ts'
 import type { Simulation } from '../engine/simulation.ts'
-import type { SkipReason, SweepSpec } from '../protocol/sweep.ts'
+import type { SweepSkipReason, SweepSpec } from '../protocol/sweep.ts'
 import type { Fault, When } from '../sdk/orrery.d.ts'
-import { chunkRows, EventKind, endsLife } from '../trace/format.ts'
-import { databasePrefix, ownName } from '../trace/target-names.ts'
-import { callCrashes, legacyTargetName, sweepRestartMs } from './crash-points.ts'
+import { EventKind, terminatesInstance, traceChunkRows } from '../trace/format.ts'
+import { databaseTargetPrefix, getUniqueTargetName } from '../trace/target-names.ts'
+import { getLegacyCrashTargetName, planCrashesAtCalls, sweepRestartMs } from './crash-points.ts'
 
 /** A component and its crash points. */
 export interface CrashTarget {
@@ -17,7 +17,7 @@ export interface CrashTarget {
   readonly target: string
   /** One plan for each crash point. The list is empty if the target is excluded. */
   readonly plans: readonly (readonly Fault[])[]
-  readonly excluded: SkipReason | null
+  readonly excluded: SweepSkipReason | null
 }
 
 /** Every target also crashes at this many evenly spaced times, which covers its idle periods. */
@@ -56,20 +56,22 @@ export function findCrashTargets(
   const activity = readActivity(sim)
   const { lanes } = sim.recorder
   const targets: CrashTarget[] = []
-  const exclude = (target: string, excluded: SkipReason): void =>
+  const exclude = (target: string, excluded: SweepSkipReason): void =>
     void targets.push({ target, plans: [], excluded })
 
   const replicas = [...sim.deployment.replicas.values()]
   for (const replica of replicas) {
-    const target = callsOnly ? legacyTargetName(replica) : ownName(lanes[replica.lane]!, lanes)
-    const plans = callCrashes(target, replica)
+    const target = callsOnly
+      ? getLegacyCrashTargetName(replica)
+      : getUniqueTargetName(lanes[replica.lane]!, lanes)
+    const plans = planCrashesAtCalls(target, replica)
     const points = callsOnly ? [] : instancePoints(activity[replica.lane]!, sim.endUs)
     if (!isSelected(replica.service.name)) exclude(target, 'not-selected')
     else if (plans.length + points.length === 0) {
       exclude(target, callsOnly ? 'calls-only' : 'never-started')
     } else targets.push({ target, plans: plans.concat(plansAt(target, points)), excluded: null })
   }
-  for (const { name, made } of sim.deployment.services.values()) {
+  for (const { name, allReplicas: made } of sim.deployment.services.values()) {
     if (made.length === 0) exclude(name, 'never-started')
   }
 
@@ -81,19 +83,19 @@ export function findCrashTargets(
     const stepsUs = selected.flatMap(({ lane }) => activity[lane]![steps])
     // The engine treats a failed first start as an error in the lab and gives no verdict.
     const startedUs = users
-      .filter((replica) => replica.service.made.indexOf(replica) < replica.service.declared)
+      .filter((replica) => replica.service.allReplicas.indexOf(replica) < replica.service.declared)
       .reduce((latest, { lane }) => Math.max(latest, activity[lane]!.uptimes[0]?.fromUs ?? 0), 0)
     const plans = plansAt(target, aroundTimes(stepsUs, startedUs, sim.endUs))
     targets.push({ target, plans, excluded: null })
   }
   for (const database of new Set(lanes.flatMap((lane) => lane.database ?? []))) {
     const users = replicas.filter(({ lane }) => lanes[lane]!.database === database)
-    addServer(`${databasePrefix}${database}`, users, 'statementsUs')
+    addServer(`${databaseTargetPrefix}${database}`, users, 'statementsUs')
   }
   // A truncated trace does not show who uses the broker later, so every instance counts then.
   const isTruncated = sim.recorder.kept < sim.recorder.count
   const clients = replicas.filter(({ lane }) => isTruncated || activity[lane]!.usesBroker)
-  if (!isBroker(sim, 'broker')) {
+  if (!isBrokerTarget(sim, 'broker')) {
     if (clients.length > 0) exclude('broker (built in)', 'name-taken')
   } else if (clients.length === 0) exclude('broker', 'unused')
   else addServer('broker', clients, 'messagesUs')
@@ -128,8 +130,8 @@ function readActivity({ recorder, messaging }: Simulation): Activity[] {
     }),
   )
   for (let row = 1; row <= recorder.kept; row++) {
-    const chunk = recorder.chunks[Math.floor((row - 1) / chunkRows)]!
-    const index = (row - 1) % chunkRows
+    const chunk = recorder.chunks[Math.floor((row - 1) / traceChunkRows)]!
+    const index = (row - 1) % traceChunkRows
     const kind = chunk.kind[index]!
     if (diagnostics.has(kind)) continue
     const timeUs = chunk.time[index]!
@@ -147,7 +149,7 @@ function readActivity({ recorder, messaging }: Simulation): Activity[] {
     } else if (kind === EventKind.ready) {
       own.rows.push(row)
       own.uptimes.push({ fromUs: timeUs, untilUs: Number.POSITIVE_INFINITY })
-    } else if (endsLife(kind)) {
+    } else if (terminatesInstance(kind)) {
       const uptime = own.uptimes.at(-1)
       if (uptime !== undefined) uptime.untilUs = Math.min(uptime.untilUs, timeUs)
     }

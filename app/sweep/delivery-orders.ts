@@ -20,11 +20,17 @@
  * read the clock and networks with random latency can therefore have more outcomes than there are
  * orders.
  */
-import { type DeliveryReorderer, patienceMs } from '../engine/faults/reordering.ts'
+import { type DeliveryReorderer, defaultOvertakeTimeoutMs } from '../engine/faults/reordering.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { choicesOf } from './order-choices.ts'
+import { findDeliveryOrderChoices } from './order-choices.ts'
 import { groupBy, interleave, sampleGroups } from './sampling.ts'
-import { type Planned, type Scope, type Share, type Source, targetOf } from './schedule.ts'
+import {
+  type FaultPlanSource,
+  getFaultTargetName,
+  type NumberedFaultPlan,
+  type SweepPartition,
+  type SweepSeedScope,
+} from './schedule.ts'
 
 interface Node {
   readonly faults: readonly Fault[]
@@ -44,9 +50,9 @@ interface Branch {
 }
 
 /** Returns whether the sweep varies the order at this destination. */
-export type Concerns = (to: string) => boolean
+export type DestinationFilter = (to: string) => boolean
 
-export interface OrderBounds {
+export interface DeliveryOrderBounds {
   /** The maximum number of overtaken messages in one schedule. */
   readonly bound: number
   /**
@@ -54,18 +60,18 @@ export interface OrderBounds {
    * timeout.
    */
   readonly withinMs?: number
-  readonly concerns: Concerns
+  readonly concerns: DestinationFilter
 }
 
 /**
  * Enumerates the orders within a bound. Branches are independent, so the parts of a sweep need no
  * coordination.
  */
-export class OrderSource implements Source {
+export class DeliveryOrderSource implements FaultPlanSource {
   pruned = 0
   limited = false
-  readonly scope: Scope
-  readonly #bounds: OrderBounds
+  readonly scope: SweepSeedScope
+  readonly #bounds: DeliveryOrderBounds
   readonly #branches: Branch[] = []
   readonly #count: number
   /** The index of the next branch in round-robin order. */
@@ -73,14 +79,19 @@ export class OrderSource implements Source {
   #current: { branch: Branch; node: Node } | null = null
   #isBaselinePending: boolean
 
-  constructor(baseline: DeliveryReorderer, bounds: OrderBounds, share: Share, seed = 1) {
+  constructor(
+    baseline: DeliveryReorderer,
+    bounds: DeliveryOrderBounds,
+    share: SweepPartition,
+    seed = 1,
+  ) {
     this.#bounds = bounds
     const { index, of, limit } = share
     this.#isBaselinePending = index === 0
     const { nodes: all, pruned } = this.#expand({ faults: [], last: -1 }, baseline)
     if (index === 0) this.pruned = pruned
     all.sort((a, b) => getOvertakeCount(a) - getOvertakeCount(b) || a.last - b.last)
-    const byTarget = groupBy(all, ({ faults }) => targetOf(faults[0]!))
+    const byTarget = groupBy(all, ({ faults }) => getFaultTargetName(faults[0]!))
     // The baseline order counts toward the limit.
     this.limited = all.length > limit - 1
     const nodes = this.limited
@@ -115,7 +126,7 @@ export class OrderSource implements Source {
   }
   #baselineCount = 0
 
-  next(): Planned | null {
+  next(): NumberedFaultPlan | null {
     if (this.#isBaselinePending) {
       this.#isBaselinePending = false
       this.#baselineCount = 1
@@ -134,7 +145,7 @@ export class OrderSource implements Source {
     return null
   }
 
-  ran(orders: DeliveryReorderer): void {
+  recordRun(orders: DeliveryReorderer): void {
     const { branch, node } = this.#current!
     // A message that timed out was only delayed and overtaken by fewer messages, so this order is
     // not expanded.
@@ -150,7 +161,10 @@ export class OrderSource implements Source {
   /** Returns the schedules that additionally overtake one delivery after the last overtaken one. */
   #expand(node: Node, orders: DeliveryReorderer): { nodes: Node[]; pruned: number } {
     const { withinMs, concerns } = this.#bounds
-    const choices = choicesOf(orders.log!, (withinMs ?? patienceMs) * 1000)
+    const choices = findDeliveryOrderChoices(
+      orders.log!,
+      (withinMs ?? defaultOvertakeTimeoutMs) * 1000,
+    )
     const timeout = withinMs === undefined ? {} : { withinMs }
     const nodes: Node[] = []
     let pruned = 0

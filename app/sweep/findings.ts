@@ -1,39 +1,39 @@
-import { type CheckResult, isViolated, type Problem } from '../protocol/run.ts'
-import type { Unfinished, Violation } from '../protocol/sweep.ts'
-import type { Schedule } from './schedule.ts'
+import { type CheckResult, isCheckViolated, type RunProblem } from '../protocol/run.ts'
+import type { SweepViolation, UnfinishedSchedules } from '../protocol/sweep.ts'
+import type { SweepSchedule } from './schedule.ts'
 
 /**
  * Collects the counts of a sweep and the first violation of each check. Schedules can be added in
  * any order.
  */
-export class Findings {
+export class SweepFindings {
   schedules = 0
   violations = 0
   /** The violation with the lowest schedule index. */
-  first: Violation | null = null
+  first: SweepViolation | null = null
   readonly byCheck = new Map<string, number>()
-  unfinished: Unfinished | null = null
-  readonly #examples = new Map<string, Violation>()
+  unfinished: UnfinishedSchedules | null = null
+  readonly #examples = new Map<string, SweepViolation>()
 
   /** The first violation of each check, ordered by schedule index. */
-  get examples(): Violation[] {
+  get examples(): SweepViolation[] {
     return [...this.#examples.values()].sort((a, b) => a.schedule - b.schedule)
   }
 
   /** Counts a schedule whose run aborted. */
-  unfinishedBy(schedule: Schedule, { message }: Problem): void {
+  addUnfinished(schedule: SweepSchedule, { message }: RunProblem): void {
     this.schedules++
     this.#recordUnfinished(schedule, message)
   }
 
-  #recordUnfinished({ place }: Schedule, message: string): void {
+  #recordUnfinished({ place }: SweepSchedule, message: string): void {
     const known = this.unfinished
     const count = (known?.count ?? 0) + 1
     const isFirst = known === null || place < known.schedule
     this.unfinished = isFirst ? { count, schedule: place, because: message } : { ...known, count }
   }
 
-  add(schedule: Schedule, checks: readonly CheckResult[]): void {
+  add(schedule: SweepSchedule, checks: readonly CheckResult[]): void {
     const { place, seed, faults } = schedule
     this.schedules++
     const unevaluated = checks.find(({ judged }) => !judged)
@@ -42,7 +42,7 @@ export class Findings {
     let hasViolation = false
     for (const check of checks) {
       // A `sometimes` check must be observed in the shipped scenario, but not in every schedule.
-      if (!isViolated(check)) continue
+      if (!isCheckViolated(check)) continue
       const { name, witness } = check
       hasViolation = true
       this.byCheck.set(name, (this.byCheck.get(name) ?? 0) + 1)

@@ -2,14 +2,17 @@
 import type { Fault } from '../sdk/orrery.d.ts'
 
 /** One direction of a link that carried messages. */
-export interface UsedLink {
+export interface UsedNetworkLink {
   readonly from: string
   readonly to: string
   readonly sent: number
 }
 
 /** Returns the three faults for each message on each link, grouped by message. */
-export function messageFaults(links: readonly UsedLink[], delayMs: number): (readonly Fault[])[] {
+export function listMessageFaults(
+  links: readonly UsedNetworkLink[],
+  delayMs: number,
+): (readonly Fault[])[] {
   return links.flatMap(({ from, to, sent }) =>
     Array.from({ length: sent }, (_, i) => {
       const message = { from, to, nth: i + 1 }
@@ -26,7 +29,7 @@ export function messageFaults(links: readonly UsedLink[], delayMs: number): (rea
  * Yields all plans with one item, then all with two, and so on up to `bound`. A plan takes at most
  * one item from each group, because a message can have only one fault.
  */
-export function* combinations<T>(
+export function* combineAcrossGroups<T>(
   groups: readonly (readonly T[])[],
   bound: number,
 ): Generator<readonly T[]> {
@@ -54,7 +57,7 @@ function* combineOfSize<T>(
  * Returns the number of {@link combineAcrossGroups} results for groups of size `each`, capped at
  * 2⁵³ − 1.
  */
-export function combinationCount(groups: number, each: number, bound: number): number {
+export function countCombinations(groups: number, each: number, bound: number): number {
   let total = 0
   let ways = 1
   for (let size = 1; size <= Math.min(bound, groups); size++) {

@@ -1,17 +1,17 @@
 /** Generates random combinations of faults based on a baseline run. */
-import { Random } from '../engine/random.ts'
+import { SeededRandom } from '../engine/random.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { sweepRestartMs } from './crash-points.ts'
-import type { Choice } from './order-choices.ts'
+import type { DeliveryOrderChoice } from './order-choices.ts'
 
 /** The candidates from which faults are drawn. */
-export interface Vocabulary {
+export interface FaultCandidates {
   /** One plan for each crash point. */
   readonly crashes: readonly (readonly Fault[])[]
   /** The three faults of each message. */
   readonly messages: readonly (readonly Fault[])[]
   /** The deliveries that can be overtaken. */
-  readonly choices: readonly Choice[]
+  readonly choices: readonly DeliveryOrderChoice[]
   readonly instances: readonly string[]
   readonly services: readonly string[]
   readonly endMs: number
@@ -26,18 +26,18 @@ const firstStream = 2_000_000
  * Yields an endless sequence of plans with 1 to `maxFaults` faults. The sequence depends only on
  * the arguments.
  */
-export function* mixedPlans(
-  candidates: Vocabulary,
+export function* generateMixedFaultPlans(
+  candidates: FaultCandidates,
   seed: number,
   maxFaults: number,
 ): Generator<readonly Fault[]> {
-  const draws: ((random: Random) => Fault)[] = []
+  const draws: ((random: SeededRandom) => Fault)[] = []
   const { crashes, messages, choices, instances, services, endMs } = candidates
-  const pick = <T>(random: Random, from: readonly T[]): T => from[random.below(from.length)]!
+  const pick = <T>(random: SeededRandom, from: readonly T[]): T => from[random.below(from.length)]!
   if (crashes.length > 0) draws.push((random) => pick(random, pick(random, crashes)))
   if (messages.length > 0) {
     // Message faults have double weight because they make up most of the candidates.
-    const drawMessageFault = (random: Random) => pick(random, pick(random, messages))
+    const drawMessageFault = (random: SeededRandom) => pick(random, pick(random, messages))
     draws.push(drawMessageFault, drawMessageFault)
   }
   if (choices.length > 0) {
@@ -46,12 +46,12 @@ export function* mixedPlans(
       return { kind: 'overtake', to, nth, by: 1 + random.below(waiting) }
     })
   }
-  const window = (random: Random) => {
+  const window = (random: SeededRandom) => {
     const fromMs = random.below(Math.max(1, Math.round(endMs)))
     return { fromMs, untilMs: fromMs + 1 + random.below(Math.max(1, sweepRestartMs)) }
   }
   if (instances.length > 0) {
-    const target = (random: Random) => pick(random, instances)
+    const target = (random: SeededRandom) => pick(random, instances)
     draws.push(
       (random) => ({ kind: 'pause', target: target(random), ...window(random) }),
       (random) => {
@@ -65,7 +65,7 @@ export function* mixedPlans(
     })
   }
   for (let number = 0; draws.length > 0; number++) {
-    const random = new Random(seed, firstStream + number)
+    const random = new SeededRandom(seed, firstStream + number)
     const size = 1 + random.below(maxFaults)
     yield Array.from({ length: size }, () => pick(random, draws)(random))
   }

@@ -1,8 +1,8 @@
 /** Finds the possible reorderings in the delivery log of a run. */
-import type { OrderLog } from '../engine/faults/delivery-log.ts'
+import type { DeliveryOrderLog } from '../engine/faults/delivery-log.ts'
 
 /** A delivery and the number of deliveries that could have overtaken it. */
-export interface Choice {
+export interface DeliveryOrderChoice {
   readonly to: string
   /** Its 1-based position among the deliveries to this destination. */
   readonly nth: number
@@ -21,7 +21,10 @@ export interface Choice {
  * Returns the choices of a run in the order in which its deliveries were due. A message can be
  * delayed by at most `windowUs`.
  */
-export function choicesOf(log: OrderLog, windowUs: number): Choice[] {
+export function findDeliveryOrderChoices(
+  log: DeliveryOrderLog,
+  windowUs: number,
+): DeliveryOrderChoice[] {
   const { dues, times, causes } = log
   return dues.map((due, at) => {
     const { way, nth, least, step, time } = due

@@ -1,5 +1,5 @@
 /** Chooses which fault plans a sweep runs when there are more plans than its limit allows. */
-import { Random } from '../engine/random.ts'
+import { SeededRandom } from '../engine/random.ts'
 
 /** The number of the random stream that sampling uses. */
 const samplingStream = 1_999_999
@@ -23,7 +23,7 @@ export function sampleGroups<T>(
     quotas[at]!++
     left--
   }
-  const random = new Random(seed, samplingStream)
+  const random = new SeededRandom(seed, samplingStream)
   return groups.map((group, index) => sampleEvenly(group, quotas[index]!, random))
 }
 
@@ -31,7 +31,7 @@ export function sampleGroups<T>(
  * Draws one item from each of `count` equal intervals. A fixed stride would select the same step
  * of every request, because requests repeat the same sequence of calls.
  */
-function sampleEvenly<T>(items: readonly T[], count: number, random: Random): T[] {
+function sampleEvenly<T>(items: readonly T[], count: number, random: SeededRandom): T[] {
   return Array.from({ length: count }, (_, index) => {
     const from = Math.floor((index * items.length) / count)
     const until = Math.floor(((index + 1) * items.length) / count)

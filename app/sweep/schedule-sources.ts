@@ -1,30 +1,35 @@
 /** Creates the fault plans of one seed for each sweep mode. */
-import { databaseOf } from '../engine/database-port.ts'
-import { patienceMs } from '../engine/faults/reordering.ts'
+import { getInstanceDatabaseName } from '../engine/database-port.ts'
+import { defaultOvertakeTimeoutMs } from '../engine/faults/reordering.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { SweepMode, SweepSpec } from '../protocol/sweep.ts'
 import { findCrashTargets } from './crash-targets.ts'
-import { OrderSource } from './delivery-orders.ts'
-import { combinationCount, combinations, messageFaults, type UsedLink } from './message-faults.ts'
-import { mixedPlans } from './mixed-faults.ts'
-import { choicesOf } from './order-choices.ts'
+import { DeliveryOrderSource } from './delivery-orders.ts'
+import {
+  combineAcrossGroups,
+  countCombinations,
+  listMessageFaults,
+  type UsedNetworkLink,
+} from './message-faults.ts'
+import { generateMixedFaultPlans } from './mixed-faults.ts'
+import { findDeliveryOrderChoices } from './order-choices.ts'
 import { groupBy, interleave, sampleGroups } from './sampling.ts'
 import {
-  ListSource,
-  linkName,
-  type ScopeTarget,
-  type Share,
-  type Source,
-  targetOf,
+  type FaultPlanSource,
+  formatLinkName,
+  getFaultTargetName,
+  StaticFaultPlanSource,
+  type SweepPartition,
+  type SweepScopeTarget,
 } from './schedule.ts'
 
 /** The default delay of a message in virtual time. */
-export const defaultDelayMs = 250
+export const defaultMessageDelayMs = 250
 /** The default limit on schedules in modes that have no other limit. */
-export const defaultMax = 1_000
+export const defaultMaxSchedules = 1_000
 
 /** A run without injected faults. Its deliveries are logged if the mode needs them. */
-export interface Undisturbed {
+export interface SweepBaselineRun {
   readonly sim: Simulation
 }
 
@@ -32,42 +37,47 @@ export interface Undisturbed {
  * Returns whether the mode needs a baseline run for each seed. `watched` means that the run must
  * log its deliveries.
  */
-export function needsRun(mode: SweepMode): 'no' | 'yes' | 'watched' {
+export function getBaselineRequirement(mode: SweepMode): 'no' | 'yes' | 'watched' {
   if (mode === 'seeds') return 'no'
   return mode === 'orders' || mode === 'mix' ? 'watched' : 'yes'
 }
 
-export function mostOf({ mode, max }: SweepSpec): number {
+export function getMaxSchedules({ mode, max }: SweepSpec): number {
   const unbounded = mode === 'seeds' || mode === 'crash-points'
-  return max ?? (unbounded ? Number.MAX_SAFE_INTEGER : defaultMax)
+  return max ?? (unbounded ? Number.MAX_SAFE_INTEGER : defaultMaxSchedules)
 }
 
 /**
  * Returns whether all `parts` processes work on every seed instead of dividing the seeds among
  * them.
  */
-export function sharesSeeds({ mode, seeds }: SweepSpec, parts: number): boolean {
-  return needsRun(mode) !== 'no' && seeds < parts * 2
+export function doPartsShareSeeds({ mode, seeds }: SweepSpec, parts: number): boolean {
+  return getBaselineRequirement(mode) !== 'no' && seeds < parts * 2
 }
 
 /** Returns the plans of one seed. `run` is its baseline run, or null if the mode needs none. */
-export function sourceOf(
+export function createFaultPlanSource(
   spec: SweepSpec,
   seed: number,
-  run: Undisturbed | null,
-  share: Share,
-): Source {
-  if (run === null) return new ListSource([[]], { targets: [], available: 1 }, share)
+  run: SweepBaselineRun | null,
+  share: SweepPartition,
+): FaultPlanSource {
+  if (run === null) return new StaticFaultPlanSource([[]], { targets: [], available: 1 }, share)
   const { sim } = run
   if (spec.mode === 'crash-points') return createCrashSource(spec, seed, sim, share)
   if (spec.mode === 'messages') return createMessageSource(spec, seed, sim, share)
   if (spec.mode === 'mix') return createMixSource(spec, seed, sim, share)
   const within = spec.delayMs === undefined ? {} : { withinMs: spec.delayMs }
   const bounds = { bound: spec.bound ?? 1, concerns: createDestinationFilter(spec, sim), ...within }
-  return new OrderSource(sim.orders!, bounds, share, seed)
+  return new DeliveryOrderSource(sim.orders!, bounds, share, seed)
 }
 
-function createCrashSource(spec: SweepSpec, seed: number, sim: Simulation, share: Share): Source {
+function createCrashSource(
+  spec: SweepSpec,
+  seed: number,
+  sim: Simulation,
+  share: SweepPartition,
+): FaultPlanSource {
   const found = findCrashTargets(sim, spec)
   const groups = found.map(({ plans }) => plans)
   const sample = sampleGroups(groups, share.limit, seed)
@@ -82,28 +92,38 @@ function createCrashSource(spec: SweepSpec, seed: number, sim: Simulation, share
     isTraceTruncated: !callsOnly && sim.recorder.kept < sim.recorder.count,
   }
   // The order decides which violation is reported first, and `calls` keeps its released results.
-  return new ListSource(callsOnly ? sample.flat() : interleave(sample), scope, share)
+  return new StaticFaultPlanSource(callsOnly ? sample.flat() : interleave(sample), scope, share)
 }
 
-function createMessageSource(spec: SweepSpec, seed: number, sim: Simulation, share: Share): Source {
+function createMessageSource(
+  spec: SweepSpec,
+  seed: number,
+  sim: Simulation,
+  share: SweepPartition,
+): FaultPlanSource {
   const links = listLinks(spec, sim)
   const bound = spec.bound ?? 1
   const selected = links.filter(({ isSelected }) => isSelected)
-  const messages = messageFaults(selected, spec.delayMs ?? defaultDelayMs)
+  const messages = listMessageFaults(selected, spec.delayMs ?? defaultMessageDelayMs)
   const scope = {
     targets: linkTargets(links),
-    available: combinationCount(messages.length, 3, bound),
+    available: countCombinations(messages.length, 3, bound),
   }
   // Single faults come first, so every link is covered if all single faults fit within the limit.
   if (messages.length * 3 <= share.limit) {
-    return new ListSource(combinations(messages, bound), scope, share)
+    return new StaticFaultPlanSource(combineAcrossGroups(messages, bound), scope, share)
   }
-  const byLink = [...groupBy(messages.flat(), targetOf).values()]
+  const byLink = [...groupBy(messages.flat(), getFaultTargetName).values()]
   const plans = interleave(sampleGroups(byLink, share.limit, seed)).map((fault) => [fault])
-  return new ListSource(plans, scope, share)
+  return new StaticFaultPlanSource(plans, scope, share)
 }
 
-function createMixSource(spec: SweepSpec, seed: number, sim: Simulation, share: Share): Source {
+function createMixSource(
+  spec: SweepSpec,
+  seed: number,
+  sim: Simulation,
+  share: SweepPartition,
+): FaultPlanSource {
   const named = [...sim.deployment.services.values()].filter(
     ({ name }) => spec.services?.includes(name) ?? true,
   )
@@ -112,8 +132,8 @@ function createMixSource(spec: SweepSpec, seed: number, sim: Simulation, share: 
   const selected = links.filter(({ isSelected }) => isSelected)
   const candidates = {
     crashes: crashTargets.flatMap(({ plans }) => plans),
-    messages: messageFaults(selected, spec.delayMs ?? defaultDelayMs),
-    choices: choicesOf(sim.orders!.log!, patienceMs * 1000).filter(
+    messages: listMessageFaults(selected, spec.delayMs ?? defaultMessageDelayMs),
+    choices: findDeliveryOrderChoices(sim.orders!.log!, defaultOvertakeTimeoutMs * 1000).filter(
       ({ to, waiting }) => waiting > 0 && createDestinationFilter(spec, sim)(to),
     ),
     instances: named.flatMap(({ replicas }) => replicas.map(({ name }) => name)),
@@ -123,8 +143,8 @@ function createMixSource(spec: SweepSpec, seed: number, sim: Simulation, share: 
   const targets = [...crashTargets, ...linkTargets(links)].map(({ target, excluded }) => {
     return { target, points: excluded === null ? null : 0, excluded }
   })
-  const plans = mixedPlans(candidates, seed, spec.bound ?? 3)
-  return new ListSource(plans, { targets, available: null }, share)
+  const plans = generateMixedFaultPlans(candidates, seed, spec.bound ?? 3)
+  return new StaticFaultPlanSource(plans, { targets, available: null }, share)
 }
 
 /**
@@ -139,7 +159,7 @@ function createDestinationFilter(
   const instances = [...deployment.replicas.values()].map(({ instance }) => instance)
   const databases = instances
     .filter(({ service }) => services.includes(service.name))
-    .map(databaseOf)
+    .map(getInstanceDatabaseName)
   return (to) => {
     if (to.startsWith('broker/')) return true
     const [, database] = to.split('database/')
@@ -148,7 +168,7 @@ function createDestinationFilter(
   }
 }
 
-interface Link extends UsedLink {
+interface Link extends UsedNetworkLink {
   /** Whether either end belongs to a selected service. */
   readonly isSelected: boolean
 }
@@ -156,16 +176,16 @@ interface Link extends UsedLink {
 /** Returns the links with the number of messages that each carried. */
 function listLinks({ services }: SweepSpec, sim: Simulation): Link[] {
   const lane = (index: number) => sim.recorder.lanes[index]!
-  return sim.network.used().map(({ from, to, sent }) => {
+  return sim.network.listUsedLinks().map(({ from, to, sent }) => {
     const [a, b] = [lane(from), lane(to)]
     const isSelected = services?.some((name) => name === a.service || name === b.service) ?? true
     return { from: a.name, to: b.name, sent, isSelected }
   })
 }
 
-function linkTargets(links: readonly Link[]): ScopeTarget[] {
+function linkTargets(links: readonly Link[]): SweepScopeTarget[] {
   return links.map((link) => ({
-    target: linkName(link),
+    target: formatLinkName(link),
     points: link.isSelected ? link.sent * 3 : 0,
     excluded: link.isSelected ? null : 'not-selected',
   }))

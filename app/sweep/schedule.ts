@@ -2,11 +2,11 @@
  * A schedule is a seed and a list of faults, which is all that differs between the runs of a sweep.
  */
 import type { DeliveryReorderer } from '../engine/faults/reordering.ts'
-import type { SkipReason } from '../protocol/sweep.ts'
+import type { SweepSkipReason } from '../protocol/sweep.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
 /** One run of a sweep. */
-export interface Schedule {
+export interface SweepSchedule {
   /** The index of the schedule across all parts of the sweep. */
   readonly place: number
   readonly seed: number
@@ -15,7 +15,7 @@ export interface Schedule {
 }
 
 /** The next fault plan to run, with its index among the plans of its seed. */
-export interface Planned {
+export interface NumberedFaultPlan {
   readonly number: number
   readonly faults: readonly Fault[]
   /** Whether the run must log its deliveries and pass them to {@link FaultPlanSource.recordRun}. */
@@ -23,15 +23,15 @@ export interface Planned {
 }
 
 /** A target of a sweep and the number of single faults that apply to it. */
-export interface ScopeTarget {
+export interface SweepScopeTarget {
   readonly target: string
   readonly points: number | null
-  readonly excluded: SkipReason | null
+  readonly excluded: SweepSkipReason | null
 }
 
 /** The plans of one seed across all parts of a sweep. A count is null if it is not known ahead. */
-export interface Scope {
-  readonly targets: readonly ScopeTarget[]
+export interface SweepSeedScope {
+  readonly targets: readonly SweepScopeTarget[]
   readonly available: number | null
   /** The number of plans that fit within the limit. */
   readonly planned: number | null
@@ -39,51 +39,61 @@ export interface Scope {
 }
 
 /** Returns the name under which the coverage of a sweep counts a fault. */
-export function targetOf(fault: Fault): string {
+export function getFaultTargetName(fault: Fault): string {
   if ('target' in fault) return fault.target
-  if ('from' in fault) return linkName(fault)
+  if ('from' in fault) return formatLinkName(fault)
   if ('to' in fault) return fault.to
-  return fault.kind === 'partition' ? linkName({ from: fault.a, to: fault.b }) : fault.service
+  return fault.kind === 'partition' ? formatLinkName({ from: fault.a, to: fault.b }) : fault.service
 }
 
 /** Names one direction of a link. */
-export function linkName({ from, to }: { readonly from: string; readonly to: string }): string {
+export function formatLinkName({
+  from,
+  to,
+}: {
+  readonly from: string
+  readonly to: string
+}): string {
   return `${from} → ${to}`
 }
 
 /** Yields the fault plans of one seed that belong to one part of a sweep. */
-export interface Source {
+export interface FaultPlanSource {
   /** The number of plans in this part that are known so far. */
   readonly total: number
   /** The number of order choices skipped because they are equivalent to others. */
   readonly pruned: number
   /** Whether there were more plans than the limit allows. */
   readonly limited: boolean
-  readonly scope: Scope
-  next(): Planned | null
+  readonly scope: SweepSeedScope
+  next(): NumberedFaultPlan | null
   /** Receives the deliveries of the watched plan that {@link next} returned last. */
-  ran(orders: DeliveryReorderer): void
+  recordRun(orders: DeliveryReorderer): void
 }
 
 /** Selects every `of`-th plan of a seed, starting at `index`, from the first `limit` plans. */
-export interface Share {
+export interface SweepPartition {
   readonly index: number
   readonly of: number
   readonly limit: number
 }
 
 /** A source whose plans are known before any of them runs. */
-export class ListSource implements Source {
+export class StaticFaultPlanSource implements FaultPlanSource {
   readonly total: number
   readonly pruned = 0
   readonly limited: boolean
-  readonly scope: Scope
+  readonly scope: SweepSeedScope
   readonly #plans: Iterator<readonly Fault[]>
-  readonly #share: Share
+  readonly #share: SweepPartition
   #number = 0
 
   /** `plans` yields all available plans or, if those exceed the limit, at least that many. */
-  constructor(plans: Iterable<readonly Fault[]>, scope: Omit<Scope, 'planned'>, share: Share) {
+  constructor(
+    plans: Iterable<readonly Fault[]>,
+    scope: Omit<SweepSeedScope, 'planned'>,
+    share: SweepPartition,
+  ) {
     const { index, of, limit } = share
     const count = scope.available ?? limit
     this.scope = { ...scope, planned: Math.min(count, limit) }
@@ -93,7 +103,7 @@ export class ListSource implements Source {
     this.total = Math.max(0, Math.ceil((Math.min(count, limit) - index) / of))
   }
 
-  next(): Planned | null {
+  next(): NumberedFaultPlan | null {
     const { index, of, limit } = this.#share
     for (;;) {
       const number = this.#number++
@@ -103,7 +113,7 @@ export class ListSource implements Source {
     }
   }
 
-  ran(): void {
+  recordRun(): void {
     throw new Error('A static plan source has no watched plans.')
   }
 }

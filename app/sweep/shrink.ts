@@ -9,9 +9,9 @@
  * attempt has an exact result.
  */
 import type { Fault } from '../sdk/orrery.d.ts'
-import { simplerFaults } from './simplify-fault.ts'
+import { listSimplerFaults } from './simplify-fault.ts'
 
-export interface Candidate {
+export interface ShrinkCandidate {
   readonly seed: number
   readonly faults: readonly Fault[]
 }
@@ -23,14 +23,14 @@ const smallSeeds = 10
  * Shrinks a candidate for which `fails` is true. After `maxTries` runs, it returns the smallest one
  * found so far.
  */
-export async function shrink(
-  start: Candidate,
-  fails: (candidate: Candidate) => Promise<boolean>,
+export async function shrinkSchedule(
+  start: ShrinkCandidate,
+  fails: (candidate: ShrinkCandidate) => Promise<boolean>,
   maxTries: number,
-): Promise<{ smallest: Candidate; tries: number }> {
+): Promise<{ smallest: ShrinkCandidate; tries: number }> {
   let tries = 0
   const cache = new Map<string, boolean>()
-  const testCandidate = async (candidate: Candidate) => {
+  const testCandidate = async (candidate: ShrinkCandidate) => {
     const key = JSON.stringify(candidate)
     const cached = cache.get(key)
     if (cached !== undefined) return cached
@@ -90,7 +90,7 @@ async function simplifyFaults(
   let list = [...faults]
   for (let at = 0; at < list.length; ) {
     let better: Fault[] | null = null
-    for (const simpler of simplerFaults(list[at]!)) {
+    for (const simpler of listSimplerFaults(list[at]!)) {
       const tried = list.map((fault, i) => (i === at ? simpler : fault))
       if (await fails(tried)) {
         better = tried

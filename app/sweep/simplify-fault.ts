@@ -5,7 +5,7 @@ import type { Fault } from '../sdk/orrery.d.ts'
  * Returns the simplest version first, or nothing if the fault is minimal. Each result reduces a
  * value to a smaller integer step, so repeated simplification terminates.
  */
-export function simplerFaults(fault: Fault): Fault[] {
+export function listSimplerFaults(fault: Fault): Fault[] {
   switch (fault.kind) {
     case 'crash': {
       const { restartAfterMs, when } = fault

@@ -3,7 +3,7 @@
  * immediately.
  */
 import type { Fault } from '../sdk/orrery.d.ts'
-import { maxThreads } from './trace-memory.ts'
+import { maxRunThreads } from './trace-memory.ts'
 
 // Captured before these globals are removed from the service realm.
 const { add, load, notify, store, sub, wait } = Atomics
@@ -18,15 +18,15 @@ const maxPoints = 64
 const maxUnprocessedMessages = 20_000
 
 const pausedOffset = 0
-const callsOffset = maxThreads
-const sentOffset = 2 * maxThreads
-const processedOffset = 3 * maxThreads
-const countdownOffset = 4 * maxThreads
+const callsOffset = maxRunThreads
+const sentOffset = 2 * maxRunThreads
+const processedOffset = 3 * maxRunThreads
+const countdownOffset = 4 * maxRunThreads
 
 type CrashFault = Extract<Fault, { kind: 'crash' }>
 
 /** The shared memory behind {@link ControlFlags}. `whole` holds the integer flags and counters. */
-export interface LeverMemory {
+export interface ControlFlagMemory {
   readonly whole: SharedArrayBuffer
   readonly slowness: SharedArrayBuffer
   /** The crashes that are bound to SDK calls. The coordinator schedules timed crashes itself. */
@@ -36,7 +36,7 @@ export interface LeverMemory {
 /**
  * Allocates the flags for a run. Throws a RangeError if too many crashes are bound to SDK calls.
  */
-export function allocateLevers(faults: readonly Fault[]): LeverMemory {
+export function allocateControlFlags(faults: readonly Fault[]): ControlFlagMemory {
   const points = faults.filter(
     (fault): fault is CrashFault => fault.kind === 'crash' && !('atMs' in fault.when),
   )
@@ -48,7 +48,7 @@ export function allocateLevers(faults: readonly Fault[]): LeverMemory {
   const numbers = new Int32Array(whole)
   for (const [index, { when }] of points.entries())
     numbers[countdownOffset + index] = 'nth' in when ? when.nth : 1
-  const slowness = new SharedBuffer(8 * maxThreads)
+  const slowness = new SharedBuffer(8 * maxRunThreads)
   new Float64Array(slowness).fill(1)
   return { whole, slowness, points }
 }
@@ -59,7 +59,7 @@ export class ControlFlags {
   readonly #integers: Int32Array
   readonly #slowness: Float64Array
 
-  constructor(memory: LeverMemory) {
+  constructor(memory: ControlFlagMemory) {
     this.points = memory.points
     this.#integers = new Int32Array(memory.whole)
     this.#slowness = new Float64Array(memory.slowness)
@@ -92,12 +92,12 @@ export class ControlFlags {
     return add(this.#integers, callsOffset + lane, 1) + 1
   }
   /** Decrements the counter of a crash point. Returns true for the one call that triggers it. */
-  reached(point: number): boolean {
+  hitCrashPoint(point: number): boolean {
     return sub(this.#integers, countdownOffset + point, 1) === 1
   }
 
   /** Records that `count` messages are about to be sent to the coordinator. */
-  sending(lane: number, count: number): void {
+  recordSent(lane: number, count: number): void {
     add(this.#integers, sentOffset + lane, count)
   }
   /** Returns whether the coordinator still has unprocessed messages from this lane. */
@@ -105,7 +105,7 @@ export class ControlFlags {
     return load(this.#integers, sentOffset + lane) !== load(this.#integers, processedOffset + lane)
   }
   /** Applies backpressure by blocking while the coordinator is too far behind. */
-  waitForHub(lane: number): void {
+  waitForCoordinator(lane: number): void {
     const sent = load(this.#integers, sentOffset + lane)
     for (;;) {
       const taken = load(this.#integers, processedOffset + lane)
@@ -114,12 +114,12 @@ export class ControlFlags {
     }
   }
   /** Records that the coordinator has processed `count` messages. */
-  taken(lane: number, count: number): void {
+  recordProcessed(lane: number, count: number): void {
     add(this.#integers, processedOffset + lane, count)
     notify(this.#integers, processedOffset + lane)
   }
   /** Resets the message counters for a new incarnation. */
-  fresh(lane: number): void {
+  resetCounters(lane: number): void {
     store(this.#integers, sentOffset + lane, 0)
     store(this.#integers, processedOffset + lane, 0)
   }

@@ -3,27 +3,35 @@
  * broker, and instance lifecycles. Service code runs in worker threads, which exchange messages
  * with the coordinator.
  */
-import { databaseOf } from '../engine/database-port.ts'
-import type { Instance, Replica, Service } from '../engine/instances/instance.ts'
-import { sampleLevels } from '../engine/limits.ts'
-import { headerFields, type Plan, type SimulationPorts } from '../engine/simulation-config.ts'
-import type { Problem } from '../protocol/run.ts'
-import { EventKind, type Lane } from '../trace/format.ts'
+import { getInstanceDatabaseName } from '../engine/database-port.ts'
+import type { DeployedService, Replica, ServiceInstance } from '../engine/instances/instance.ts'
+import { sampleEngineGauges } from '../engine/limits.ts'
+import {
+  progressHeaderFields,
+  type SimulationConfig,
+  type SimulationPorts,
+} from '../engine/simulation-config.ts'
+import type { RunProblem } from '../protocol/run.ts'
+import { EventKind, type TraceLane } from '../trace/format.ts'
 import type { ControlFlags } from './control-flags.ts'
-import { Remote } from './instance-proxy.ts'
-import type { Post } from './message-batcher.ts'
-import { type Drain, type WallAgenda, WallSimulation } from './real-time-simulation.ts'
-import type { SharedRecorder } from './shared-recorder.ts'
-import { Unasked } from './stub-databases.ts'
-import { awaitLine } from './trace-memory.ts'
+import { InstanceThreadProxy } from './instance-proxy.ts'
+import type { PostToThread } from './message-batcher.ts'
+import {
+  type DrainMicrotasks,
+  type RealTimeScheduler,
+  RealTimeSimulation,
+} from './real-time-simulation.ts'
+import type { SharedTraceRecorder } from './shared-recorder.ts'
+import { StubDatabases } from './stub-databases.ts'
+import { awaitLineHeaderIndex } from './trace-memory.ts'
 
 /** The description of a service that is sent to instance threads. */
-export type Deployed = Pick<Service, 'name' | 'versions' | 'places'> & {
+export type DeployedServiceInfo = Pick<DeployedService, 'name' | 'versions' | 'places'> & {
   readonly instances: readonly { readonly name: string; readonly place: string }[]
 }
 
 /** Describes one incarnation of an instance, for which the host starts a thread. */
-export interface LifeSpec {
+export interface InstanceThreadSpec {
   readonly service: string
   readonly instance: string
   readonly lane: number
@@ -31,16 +39,16 @@ export interface LifeSpec {
   readonly version: string
   readonly place: string
   readonly database: string | null
-  readonly lanes: readonly Lane[]
+  readonly lanes: readonly TraceLane[]
   /** All services and their instances, for `instances()` and for detecting unknown names. */
-  readonly deployed: readonly Deployed[]
+  readonly deployed: readonly DeployedServiceInfo[]
   readonly declared: number
 }
 
 /** The host's interface for managing the threads of a run. */
-export interface Threads {
+export interface InstanceThreadHost {
   /** Starts a thread and passes its messages to the proxy. */
-  start(life: LifeSpec, proxy: Remote): Post
+  start(life: InstanceThreadSpec, proxy: InstanceThreadProxy): PostToThread
   /** Terminates a thread immediately. `row` is the crash or stop event. */
   end(lane: number, row: number): void
   /** Returns the fraction of time, from 0 to 1, that a thread was busy since the previous call. */
@@ -50,32 +58,32 @@ export interface Threads {
 }
 
 /** The dependencies that a coordinator needs in addition to those of a simulation. */
-export interface HubParts {
-  readonly recorder: SharedRecorder
-  readonly agenda: WallAgenda
-  readonly drain: Drain
+export interface CoordinatorOptions {
+  readonly recorder: SharedTraceRecorder
+  readonly agenda: RealTimeScheduler
+  readonly drain: DrainMicrotasks
   readonly levers: ControlFlags
-  readonly threads: Threads
+  readonly threads: InstanceThreadHost
 }
 
 /**
  * Creates the coordinator of a run. Call {@link ThreadCoordinator.load} to start the instance
  * threads.
  */
-export function makeHub(
-  plan: Plan,
+export function createThreadCoordinator(
+  plan: SimulationConfig,
   ports: Omit<SimulationPorts, 'recorder'>,
-  parts: HubParts,
-): Hub {
-  let coordinator: Hub | null = null
-  const boot = (instance: Instance) => coordinator!.boot(instance)
+  parts: CoordinatorOptions,
+): ThreadCoordinator {
+  let coordinator: ThreadCoordinator | null = null
+  const boot = (instance: ServiceInstance) => coordinator!.boot(instance)
   const services = plan.services.map((service) => ({ ...service, boot }))
-  coordinator = new Hub({ ...plan, services }, ports, parts)
+  coordinator = new ThreadCoordinator({ ...plan, services }, ports, parts)
   return coordinator
 }
 
 /** A run in which each instance has its own thread. */
-export class Hub extends WallSimulation {
+export class ThreadCoordinator extends RealTimeSimulation {
   readonly levers: ControlFlags
   /**
    * The number of messages from all instances since the last sample, for the `messages.rate`
@@ -83,11 +91,15 @@ export class Hub extends WallSimulation {
    */
   messages = 0
   readonly #header: Float64Array
-  readonly #threads: Threads
-  readonly #proxies = new Map<Replica, Remote>()
+  readonly #threads: InstanceThreadHost
+  readonly #proxies = new Map<Replica, InstanceThreadProxy>()
 
-  constructor(plan: Plan, ports: Omit<SimulationPorts, 'recorder'>, parts: HubParts) {
-    super(plan, { ...ports, databases: () => new Unasked() }, parts)
+  constructor(
+    plan: SimulationConfig,
+    ports: Omit<SimulationPorts, 'recorder'>,
+    parts: CoordinatorOptions,
+  ) {
+    super(plan, { ...ports, databases: () => new StubDatabases() }, parts)
     this.levers = parts.levers
     this.#header = ports.header
     this.#threads = parts.threads
@@ -104,25 +116,25 @@ export class Hub extends WallSimulation {
   }
 
   /** Runs an instance's top-level code, and starts its thread first if necessary. */
-  boot(instance: Instance): Promise<unknown> {
+  boot(instance: ServiceInstance): Promise<unknown> {
     const proxy = this.#proxies.get(instance.replica) ?? this.#startThread(instance.replica)
-    proxy.go(this.span)
+    proxy.boot(this.span)
     return proxy.ready
   }
 
-  #startThread(replica: Replica): Remote {
+  #startThread(replica: Replica): InstanceThreadProxy {
     const { instance, service, lane, name } = replica
-    this.levers.fresh(lane)
-    const proxy = new Remote(this, instance)
+    this.levers.resetCounters(lane)
+    const proxy = new InstanceThreadProxy(this, instance)
     this.#proxies.set(replica, proxy)
-    const life: LifeSpec = {
+    const life: InstanceThreadSpec = {
       service: service.name,
       instance: name,
       lane,
       life: replica.lives,
       version: instance.version,
       place: replica.place,
-      database: databaseOf(instance),
+      database: getInstanceDatabaseName(instance),
       lanes: [...this.recorder.lanes],
       deployed: [...this.deployment.services.values()].map(
         ({ name, versions, places, replicas }) => {
@@ -137,7 +149,8 @@ export class Hub extends WallSimulation {
       declared: service.declared,
     }
     proxy.post = this.#threads.start(life, proxy)
-    for (const other of this.#proxies.values()) other.joined(service.name, name, replica.place)
+    for (const other of this.#proxies.values())
+      other.notifyJoined(service.name, name, replica.place)
     return proxy
   }
 
@@ -150,7 +163,7 @@ export class Hub extends WallSimulation {
   /** Advances the metrics and checks for the end of the run, even if no event has occurred. */
   tick(): void {
     const { now } = this
-    this.#header[headerFields.timeUs] = now
+    this.#header[progressHeaderFields.timeUs] = now
     if (now >= this.metrics.nextStep) this.metrics.advance(Math.min(now, this.endUs))
     if (now >= this.endUs) this.finished = true
   }
@@ -179,7 +192,7 @@ export class Hub extends WallSimulation {
   /** Removes a draining instance from the results of `instances()`. */
   #announceDrain(lane: number): void {
     const { name, service } = this.recorder.lanes[lane]!
-    for (const proxy of this.#proxies.values()) proxy.left(service, name)
+    for (const proxy of this.#proxies.values()) proxy.notifyLeft(service, name)
   }
 
   #terminateThread(lane: number, row: number): void {
@@ -190,7 +203,7 @@ export class Hub extends WallSimulation {
   }
 
   #sample(): void {
-    sampleLevels(this)
+    sampleEngineGauges(this)
     const { metrics } = this
     for (const replica of this.#proxies.keys()) {
       metrics.gauge(`${replica.name}.utilisation`, this.#threads.utilisation(replica.lane))
@@ -200,7 +213,7 @@ export class Hub extends WallSimulation {
   }
 
   /** Collects a service error that its thread has already written to the trace. */
-  noteProblem(problem: Problem, thrown: boolean): void {
+  recordProblem(problem: RunProblem, thrown: boolean): void {
     const { file, line, handler, message } = problem
     const key = `${file}:${line}:${handler}:${message.slice(0, 40)}`
     const known = this.failures.problems.get(key)
@@ -212,6 +225,6 @@ export class Hub extends WallSimulation {
   /** Copies each thread's last awaited line when the run ends. */
   close(): void {
     for (const { instance, lane } of this.deployment.replicas.values())
-      instance.line = this.#threads.header(lane)[awaitLine] ?? 0
+      instance.line = this.#threads.header(lane)[awaitLineHeaderIndex] ?? 0
   }
 }

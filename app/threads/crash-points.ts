@@ -1,30 +1,39 @@
 /** Triggers crashes that are bound to SDK calls, in the thread that makes the calls. */
-import { CrashPoints } from '../engine/faults/crash.ts'
-import type { Instance } from '../engine/instances/instance.ts'
+import { SdkCallCrashTriggers } from '../engine/faults/crash.ts'
+import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { ControlFlags } from './control-flags.ts'
 
 /** The details of a crash that are reported to the coordinator. */
-export interface CrashNews {
+export interface ThreadCrashReport {
   readonly because: string
   readonly restartAfterUs: number
   readonly line: number
 }
 
 /** Counts the SDK calls of one instance, using counters that all threads share. */
-export class CrashCalls extends CrashPoints {
+export class ThreadCrashPoints extends SdkCallCrashTriggers {
   readonly #controlFlags: ControlFlags
-  readonly #onCrash: (report: CrashNews) => void
-  #pendingCrash: CrashNews | null = null
+  readonly #onCrash: (report: ThreadCrashReport) => void
+  #pendingCrash: ThreadCrashReport | null = null
 
-  constructor(sim: Simulation, controlFlags: ControlFlags, onCrash: (report: CrashNews) => void) {
+  constructor(
+    sim: Simulation,
+    controlFlags: ControlFlags,
+    onCrash: (report: ThreadCrashReport) => void,
+  ) {
     super(sim)
     this.#controlFlags = controlFlags
     this.#onCrash = onCrash
   }
 
-  override pass(instance: Instance, sdkFunction: string, detail: string, line: number): 0 | 1 | 2 {
+  override countCall(
+    instance: ServiceInstance,
+    sdkFunction: string,
+    detail: string,
+    line: number,
+  ): 0 | 1 | 2 {
     const controlFlags = this.#controlFlags
     const calls = controlFlags.countCall(instance.lane)
     for (const [index, fault] of controlFlags.points.entries()) {
@@ -40,18 +49,18 @@ export class CrashCalls extends CrashPoints {
         const { side, point, nth } = when
         because = nth === 1 ? `${side} ${point}` : `${side} ${point} ${nth}`
       }
-      if (!controlFlags.reached(index)) continue
+      if (!controlFlags.hitCrashPoint(index)) continue
       const { restartAfterMs } = fault
       const restartAfterUs = restartAfterMs === undefined ? -1 : msToUs(restartAfterMs)
       this.#pendingCrash = { because, restartAfterUs, line }
       if (when.side === 'after') return 2
-      this.die(instance)
+      this.crashAfterCall(instance)
       return 1
     }
     return 0
   }
 
-  override die(instance: Instance): void {
+  override crashAfterCall(instance: ServiceInstance): void {
     instance.alive = false
     this.#onCrash(this.#pendingCrash!)
   }

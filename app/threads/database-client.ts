@@ -1,22 +1,22 @@
 /** The database client of an instance thread. It exchanges messages with the database thread. */
 
-import type { Instance } from '../engine/instances/instance.ts'
-import { DbSession, Transaction } from '../postgres/job.ts'
-import type { Ask } from '../postgres/pending-statement.ts'
+import type { ServiceInstance } from '../engine/instances/instance.ts'
+import { DbSession, DbTransaction } from '../postgres/job.ts'
+import type { StatementRequest } from '../postgres/pending-statement.ts'
 import { AmbiguousJsonParam, type EncodedParams } from '../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../postgres/wire/response-parser.ts'
 import { EventKind } from '../trace/format.ts'
 import type { InstanceContext } from './instance-context.ts'
-import { messagesIn, Outbox, type Post } from './message-batcher.ts'
-import { Unasked } from './stub-databases.ts'
+import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
+import { StubDatabases } from './stub-databases.ts'
 
 /** A serialized parameter: text, null, or both encodings of a value that could be JSON. */
 type SentParam = string | null | readonly [text: string, json: string]
 
 /** A statement that is sent to the database thread. */
-export interface SentJob {
+export interface DatabaseThreadRequest {
   readonly id: number
-  readonly control: Ask['control']
+  readonly control: StatementRequest['control']
   readonly sql: string
   readonly params: readonly SentParam[] | null
   /** The transaction number within this incarnation, or 0 outside a transaction. */
@@ -30,7 +30,7 @@ export interface SentJob {
   readonly nameId: number
 }
 /** A response from the database thread. */
-export interface SentAnswer {
+export interface DatabaseThreadResponse {
   readonly id: number
   readonly result: QueryResult | null
   readonly error: DatabaseErrorFields | null
@@ -43,8 +43,8 @@ export interface SentAnswer {
 interface PendingStatement {
   readonly resolve: (result: QueryResult) => void
   readonly reject: (error: DatabaseErrorFields) => void
-  readonly job: SentJob
-  readonly transaction: Transaction | null
+  readonly job: DatabaseThreadRequest
+  readonly transaction: DbTransaction | null
 }
 /** The maximum number of result rows that are stored in the trace. */
 const maxRecordedRows = 1_000
@@ -55,30 +55,30 @@ const serializeParams = (params: EncodedParams | null): readonly SentParam[] | n
   ) ?? null
 
 /** Restores parameters that were serialized for another thread. */
-export const receivedParams = (params: readonly SentParam[] | null): EncodedParams | null =>
+export const deserializeSqlParams = (params: readonly SentParam[] | null): EncodedParams | null =>
   (params?.map((param) =>
     Array.isArray(param) ? new AmbiguousJsonParam(param[0], param[1]) : param,
   ) as EncodedParams | null) ?? null
 
 /** One instance's connection to its database. */
-export class RemoteDatabase extends Unasked {
+export class ThreadDatabaseClient extends StubDatabases {
   readonly #context: InstanceContext
-  readonly #outbox: Outbox
+  readonly #outbox: ThreadMessageBatcher
   readonly #pending = new Map<number, PendingStatement>()
-  readonly #transactions = new Map<Transaction, { number: number; opener: number }>()
+  readonly #transactions = new Map<DbTransaction, { number: number; opener: number }>()
   #lastJobId = 0
   #lastTransactionId = 0
 
-  constructor(context: InstanceContext, post: Post) {
+  constructor(context: InstanceContext, post: PostToThread) {
     super()
     this.#context = context
-    this.#outbox = new Outbox(post)
+    this.#outbox = new ThreadMessageBatcher(post)
   }
 
   /** Sends a statement for the handler that is currently running. */
   ask(
-    { lane }: Instance,
-    { control, sql, params, shown, transaction, line }: Ask,
+    { lane }: ServiceInstance,
+    { control, sql, params, shown, transaction, line }: StatementRequest,
     resolve: PendingStatement['resolve'],
     reject: PendingStatement['reject'],
   ): void {
@@ -89,7 +89,7 @@ export class RemoteDatabase extends Unasked {
     if (shown !== undefined) context.payload(shown)
     const known = transaction === null ? undefined : this.#transactions.get(transaction)
     const id = ++this.#lastJobId
-    const job: SentJob = {
+    const job: DatabaseThreadRequest = {
       id,
       control,
       sql,
@@ -107,21 +107,22 @@ export class RemoteDatabase extends Unasked {
   }
 
   /** Creates a transaction for the handler that is currently running. */
-  begin(instance: Instance, line: number): Transaction {
+  begin(instance: ServiceInstance, line: number): DbTransaction {
     const session = new DbSession(instance.service.name, instance.name)
-    const transaction = new Transaction(session, line)
+    const transaction = new DbTransaction(session, line)
     const opener = this.#context.request
     this.#transactions.set(transaction, { number: ++this.#lastTransactionId, opener })
     return transaction
   }
 
   /** Processes a batch of responses. */
-  hear(bytes: Uint8Array): void {
-    for (const [response] of messagesIn(bytes)) this.#handleResponse(response as SentAnswer)
-    this.#context.rest()
+  receive(bytes: Uint8Array): void {
+    for (const [response] of decodeMessageBatch(bytes))
+      this.#handleResponse(response as DatabaseThreadResponse)
+    this.#context.flushMessages()
   }
 
-  #handleResponse({ id, result, error, row, isOver }: SentAnswer): void {
+  #handleResponse({ id, result, error, row, isOver }: DatabaseThreadResponse): void {
     const pending = this.#pending.get(id)
     if (pending === undefined) return
     this.#pending.delete(id)
@@ -132,7 +133,7 @@ export class RemoteDatabase extends Unasked {
       transaction.state = isOver ? 'over' : 'open'
       if (isOver) this.#transactions.delete(transaction)
     }
-    context.event(row, job.request, () => {
+    context.runEvent(row, job.request, () => {
       if (result !== null) {
         const { rows, rowCount } = result
         context.span = context.record(

@@ -2,40 +2,40 @@
  * Runs a database in its own thread, using the same actor as the simulation. Statements take real
  * time, and the simulation's modeled costs are not added.
  */
-import { type ActorOptions, DatabaseActor } from '../postgres/embedded/actor.ts'
+import { DatabaseActor, type DatabaseActorOptions } from '../postgres/embedded/actor.ts'
 import {
-  type ActorHost,
+  type CommittedRowChange,
+  type DatabaseActorHost,
+  type DatabaseJob,
+  type DatabaseTimeoutHost,
   DbSession,
-  type HistoryRow,
-  type Job,
-  type TimeoutHost,
-  Transaction,
+  DbTransaction,
 } from '../postgres/job.ts'
 import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import type { RunWarning } from '../protocol/run.ts'
-import { EventKind, type RowChange, type TableShape } from '../trace/format.ts'
+import { EventKind, type TableDefinition, type TableRowChange } from '../trace/format.ts'
 import type { ControlFlags } from './control-flags.ts'
-import { receivedParams, type SentJob } from './database-client.ts'
-import { messagesIn, Outbox, type Post } from './message-batcher.ts'
-import type { WallAgenda } from './real-time-simulation.ts'
-import type { SharedRecorder } from './shared-recorder.ts'
+import { type DatabaseThreadRequest, deserializeSqlParams } from './database-client.ts'
+import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
+import type { RealTimeScheduler } from './real-time-simulation.ts'
+import type { SharedTraceRecorder } from './shared-recorder.ts'
 
 /** Identifies an instance's new connection. */
-export interface Opening {
+export interface DatabaseConnectionInfo {
   readonly connection: number
   readonly service: string
   readonly instance: string
   readonly lane: number
 }
-export interface DeskParts {
+export interface DatabaseRuntimeOptions {
   /** The database in its initial state. */
   readonly prepared: PreparedDatabase
   readonly history: boolean
   /** Maps each table in any database to its owning service. Migrations add entries. */
   readonly owners: ReadonlyMap<string, string>
   readonly owns: (service: string, table: string) => void
-  readonly recorder: SharedRecorder
-  readonly agenda: WallAgenda
+  readonly recorder: SharedTraceRecorder
+  readonly agenda: RealTimeScheduler
   readonly levers: ControlFlags
   readonly header: Float64Array
   /** Schedules a task after a delay in milliseconds. */
@@ -46,18 +46,18 @@ export interface DeskParts {
   readonly ended: (message: string, service: string, line: number) => void
 }
 /** The final state of a database after a run. */
-export interface DeskResult {
+export interface DatabaseThreadResult {
   readonly tables: Readonly<Record<string, Readonly<Record<string, readonly unknown[]>>>>
   /** The same tables, formatted for display. */
-  readonly shown: DeskResult['tables']
-  readonly shapes: readonly TableShape[]
-  readonly changes: readonly RowChange[]
+  readonly shown: DatabaseThreadResult['tables']
+  readonly shapes: readonly TableDefinition[]
+  readonly changes: readonly TableRowChange[]
   readonly remarks: readonly RunWarning[]
 }
 
 interface RuntimeJob
-  extends Job,
-    Omit<SentJob, 'params' | 'transaction' | 'control' | 'sql' | 'line'> {
+  extends DatabaseJob,
+    Omit<DatabaseThreadRequest, 'params' | 'transaction' | 'control' | 'sql' | 'line'> {
   readonly request: number
   readonly client: Client
   executed: number
@@ -66,8 +66,8 @@ interface RuntimeJob
 interface Client {
   readonly session: DbSession
   readonly lane: number
-  readonly outbox: Outbox
-  readonly transactions: Map<number, Transaction>
+  readonly outbox: ThreadMessageBatcher
+  readonly transactions: Map<number, DbTransaction>
 }
 
 /** A statement fails after waiting this long for another transaction. */
@@ -78,21 +78,23 @@ const activeTransaction = '25001'
 const zeroCosts = { statementUs: 0, rowUs: 0, commitUs: 0 }
 
 /** Executes statements from several instances sequentially on one PostgreSQL database. */
-export class DatabaseDesk implements ActorHost<RuntimeJob>, TimeoutHost<RuntimeJob> {
-  readonly timers: TimeoutHost<RuntimeJob> = this
-  readonly changes: RowChange[] = []
-  readonly #options: DeskParts
+export class DatabaseThreadRuntime
+  implements DatabaseActorHost<RuntimeJob>, DatabaseTimeoutHost<RuntimeJob>
+{
+  readonly timers: DatabaseTimeoutHost<RuntimeJob> = this
+  readonly changes: TableRowChange[] = []
+  readonly #options: DatabaseRuntimeOptions
   readonly #actor: DatabaseActor<RuntimeJob>
-  readonly #shapes: readonly TableShape[]
+  readonly #shapes: readonly TableDefinition[]
   readonly #clients = new Map<number, Client>()
-  readonly #openers = new Map<Transaction, number>()
+  readonly #openers = new Map<DbTransaction, number>()
   #startedAt = 0
 
-  constructor(parts: DeskParts) {
+  constructor(parts: DatabaseRuntimeOptions) {
     this.#options = parts
     const { prepared, history, owners, owns } = parts
     const { port, services, isShared, state } = prepared
-    const options: ActorOptions = {
+    const options: DatabaseActorOptions = {
       dates: Date,
       services,
       isShared,
@@ -107,19 +109,20 @@ export class DatabaseDesk implements ActorHost<RuntimeJob>, TimeoutHost<RuntimeJ
   }
 
   /** Registers an instance's connection. */
-  open({ connection, service, instance, lane }: Opening, post: Post): void {
+  open({ connection, service, instance, lane }: DatabaseConnectionInfo, post: PostToThread): void {
     this.#clients.set(connection, {
       session: new DbSession(service, instance),
       lane,
-      outbox: new Outbox(post),
+      outbox: new ThreadMessageBatcher(post),
       transactions: new Map(),
     })
   }
 
   /** Processes a batch of statements from a connection. */
-  hear(connection: number, bytes: Uint8Array): void {
+  receive(connection: number, bytes: Uint8Array): void {
     const client = this.#clients.get(connection)!
-    for (const [job] of messagesIn(bytes)) this.#arrive(client, job as SentJob)
+    for (const [job] of decodeMessageBatch(bytes))
+      this.#arrive(client, job as DatabaseThreadRequest)
     this.#flush()
   }
 
@@ -137,21 +140,21 @@ export class DatabaseDesk implements ActorHost<RuntimeJob>, TimeoutHost<RuntimeJ
     this.#flush()
   }
 
-  #arrive(client: Client, sent: SentJob): void {
+  #arrive(client: Client, sent: DatabaseThreadRequest): void {
     const { session, transactions } = client
-    let transaction: Transaction | null = null
+    let transaction: DbTransaction | null = null
     if (sent.transaction !== 0) {
       transaction = transactions.get(sent.transaction) ?? null
       if (transaction === null) {
-        transaction = new Transaction(session, sent.openedAt)
+        transaction = new DbTransaction(session, sent.openedAt)
         transactions.set(sent.transaction, transaction)
         if (sent.opener !== 0) this.#openers.set(transaction, sent.opener)
       }
     }
-    const params = receivedParams(sent.params)
+    const params = deserializeSqlParams(sent.params)
     const outcome = { result: null, error: null, costUs: 0, executed: 0, tookMs: 0 }
     const job: RuntimeJob = { ...sent, ...outcome, params, transaction, session, client }
-    this.#startedAt = this.#options.agenda.fine()
+    this.#startedAt = this.#options.agenda.preciseNowUs()
     this.#publishCurrentJob(job)
     this.#options.turn()
     this.#actor.arrive(job)
@@ -161,7 +164,7 @@ export class DatabaseDesk implements ActorHost<RuntimeJob>, TimeoutHost<RuntimeJ
     const isOwn = holder.session === session && this.#openers.get(holder) === job.request
     this.#options.later(isOwn ? ownLockTimeoutMs : lockTimeoutMs, () => {
       if (this.#actor.blockedBy(job) !== null)
-        this.#actor.giveUp(job, isOwn ? activeTransaction : undefined)
+        this.#actor.failWaitingJob(job, isOwn ? activeTransaction : undefined)
       this.#flush()
     })
   }
@@ -181,14 +184,14 @@ export class DatabaseDesk implements ActorHost<RuntimeJob>, TimeoutHost<RuntimeJ
   }
 
   nowUs(): number {
-    return this.#options.agenda.present()
+    return this.#options.agenda.nowUs()
   }
 
   executed(job: RuntimeJob): void {
     const { recorder, agenda, ended } = this.#options
     const { client, nameId, row, request, result, error } = job
     const rows = result?.rowCount ?? 0
-    const now = agenda.present()
+    const now = agenda.nowUs()
     job.executed = recorder.row(
       now,
       EventKind.execute,
@@ -201,7 +204,7 @@ export class DatabaseDesk implements ActorHost<RuntimeJob>, TimeoutHost<RuntimeJ
       rows,
     )
     if (error !== null) recorder.payload({ code: error.code, message: error.message })
-    const fine = agenda.fine()
+    const fine = agenda.preciseNowUs()
     job.tookMs = (fine - this.#startedAt) / 1000
     this.#startedAt = fine
     if (job.control === 'migrate' && error === null) this.#registerTables(job)
@@ -214,7 +217,7 @@ export class DatabaseDesk implements ActorHost<RuntimeJob>, TimeoutHost<RuntimeJ
       this.#options.owns(client.session.service, table!)
   }
 
-  changed(rows: readonly HistoryRow[], job: RuntimeJob): void {
+  changed(rows: readonly CommittedRowChange[], job: RuntimeJob): void {
     for (const row of rows) this.changes.push({ event: job.executed, ...row })
   }
 
@@ -228,7 +231,7 @@ export class DatabaseDesk implements ActorHost<RuntimeJob>, TimeoutHost<RuntimeJ
     const finish = () => {
       this.#options.turn()
       this.#publishCurrentJob(job)
-      this.#startedAt = this.#options.agenda.fine()
+      this.#startedAt = this.#options.agenda.preciseNowUs()
       this.#actor.finished(job)
       this.#options.turn()
     }
@@ -265,7 +268,7 @@ export class DatabaseDesk implements ActorHost<RuntimeJob>, TimeoutHost<RuntimeJ
   }
 
   /** Returns the rows of every table at the end of the run. */
-  result(): DeskResult {
+  result(): DatabaseThreadResult {
     const common = { changes: this.changes, remarks: this.#actor.remarks(this.nowUs()) }
     if (this.#actor.fatal !== null)
       return { tables: {}, shown: {}, shapes: this.#shapes, ...common }

@@ -3,30 +3,35 @@
  * calls to the thread.
  */
 
-import type { Declaration } from '../engine/broker/declarations.ts'
-import type { Sending } from '../engine/broker/outgoing-message.ts'
+import type { BrokerDeclaration } from '../engine/broker/declarations.ts'
+import type { PublishRequest } from '../engine/broker/outgoing-message.ts'
 import type { MessageInfo } from '../engine/broker/subscriber.ts'
-import { crash } from '../engine/faults/crash.ts'
-import type { Asker, Instance } from '../engine/instances/instance.ts'
-import { launch, retire, type Wish } from '../engine/instances/platform.ts'
+import { crashInstance } from '../engine/faults/crash.ts'
+import type { PlatformRequest, ServiceInstance } from '../engine/instances/instance.ts'
+import { drainReplica, type LaunchOptions, launchReplica } from '../engine/instances/platform.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
-import { send } from '../engine/rpc/send-request.ts'
+import { sendRpcRequest } from '../engine/rpc/send-request.ts'
 import { Deque } from '../engine/scheduler/deque.ts'
-import type { Problem, RunWarning } from '../protocol/run.ts'
-import { type Taking, take } from '../runtime/sdk/messaging.ts'
+import type { RunProblem, RunWarning } from '../protocol/run.ts'
+import { type ConsumerRegistration, registerLocalConsumer } from '../runtime/sdk/messaging.ts'
 import { EventKind } from '../trace/format.ts'
 import type { ControlFlags } from './control-flags.ts'
-import { messagesIn, Outbox, type Post } from './message-batcher.ts'
-import { errorAgain, type ThrownError, toHub, toInstance } from './messages.ts'
-import type { WallSimulation } from './real-time-simulation.ts'
+import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
+import {
+  coordinatorMessageKinds,
+  deserializeThreadError,
+  instanceMessageKinds,
+  type SerializedThreadError,
+} from './messages.ts'
+import type { RealTimeSimulation } from './real-time-simulation.ts'
 
 /** The part of the coordinator that a proxy uses. */
-interface CoordinatorContext extends WallSimulation {
+interface CoordinatorContext extends RealTimeSimulation {
   readonly levers: ControlFlags
   /** The number of messages from all instances since the last sample. */
   messages: number
   /** Collects a service error that its thread has already written to the trace. */
-  noteProblem(problem: Problem, thrown: boolean): void
+  recordProblem(problem: RunProblem, thrown: boolean): void
 }
 
 interface Resolvers {
@@ -36,56 +41,70 @@ interface Resolvers {
 const noLimit = Number.POSITIVE_INFINITY
 
 /** Handles one kind of message from an instance thread. */
-type MessageHandler = (proxy: Remote, message: readonly unknown[]) => void
+type MessageHandler = (proxy: InstanceThreadProxy, message: readonly unknown[]) => void
 const messageHandlers: MessageHandler[] = []
-messageHandlers[toHub.loaded] = (proxy) => proxy.isLoaded.resolve(undefined)
-messageHandlers[toHub.ready] = (proxy) => proxy.isReady.resolve(undefined)
-messageHandlers[toHub.failed] = (proxy, [, error, span]) => {
+messageHandlers[coordinatorMessageKinds.loaded] = (proxy) => proxy.isLoaded.resolve(undefined)
+messageHandlers[coordinatorMessageKinds.ready] = (proxy) => proxy.isReady.resolve(undefined)
+messageHandlers[coordinatorMessageKinds.failed] = (proxy, [, error, span]) => {
   proxy.enter(span, 0)
-  proxy.isReady.reject(errorAgain(error as ThrownError))
+  proxy.isReady.reject(deserializeThreadError(error as SerializedThreadError))
 }
-messageHandlers[toHub.handle] = (proxy, [, method, concurrency, line]) =>
+messageHandlers[coordinatorMessageKinds.handle] = (proxy, [, method, concurrency, line]) =>
   proxy.handle(method as string, concurrency as number, line as number)
-messageHandlers[toHub.take] = (proxy, [, spec, key]) => proxy.take(spec as Taking, key as number)
-messageHandlers[toHub.call] = (proxy, message) => proxy.call(message)
-messageHandlers[toHub.send] = (proxy, [, id, spec, span, request, row, time]) => {
+messageHandlers[coordinatorMessageKinds.take] = (proxy, [, spec, key]) =>
+  proxy.take(spec as ConsumerRegistration, key as number)
+messageHandlers[coordinatorMessageKinds.call] = (proxy, message) => proxy.call(message)
+messageHandlers[coordinatorMessageKinds.send] = (proxy, [, id, spec, span, request, row, time]) => {
   proxy.enter(span, request)
-  proxy.hub.rows.into(row as number, time as number)
-  proxy.send(id as number, spec as Sending)
+  proxy.coordinator.rows.useReservedRow(row as number, time as number)
+  proxy.send(id as number, spec as PublishRequest)
 }
-messageHandlers[toHub.declare] = (proxy, [, id, declaration, line, span, request]) => {
+messageHandlers[coordinatorMessageKinds.declare] = (
+  proxy,
+  [, id, declaration, line, span, request],
+) => {
   proxy.enter(span, request)
-  proxy.declare(id as number, declaration as Declaration, line as number)
+  proxy.declare(id as number, declaration as BrokerDeclaration, line as number)
 }
-messageHandlers[toHub.start] = (proxy, [, id, service, wish, ...at]) => {
-  const { hub: coordinator } = proxy
-  const caller = proxy.asker(id, at)
-  launch(coordinator, coordinator.deployment.service(service as string), wish as Wish, caller)
+messageHandlers[coordinatorMessageKinds.start] = (proxy, [, id, service, wish, ...at]) => {
+  const { coordinator } = proxy
+  const caller = proxy.createPlatformCaller(id, at)
+  launchReplica(
+    coordinator,
+    coordinator.deployment.service(service as string),
+    wish as LaunchOptions,
+    caller,
+  )
 }
-messageHandlers[toHub.stop] = (proxy, [, id, name, drainUs, ...at]) => {
-  const { hub: coordinator } = proxy
-  const caller = proxy.asker(id, at)
-  retire(coordinator, coordinator.deployment.replica(name as string)!, drainUs as number, caller)
+messageHandlers[coordinatorMessageKinds.stop] = (proxy, [, id, name, drainUs, ...at]) => {
+  const { coordinator } = proxy
+  const caller = proxy.createPlatformCaller(id, at)
+  drainReplica(
+    coordinator,
+    coordinator.deployment.replica(name as string)!,
+    drainUs as number,
+    caller,
+  )
 }
-messageHandlers[toHub.done] = (proxy, [, id, value, span]) =>
-  proxy.answered(id, span)?.resolve(value)
-messageHandlers[toHub.threw] = (proxy, [, id, error, span]) =>
-  proxy.answered(id, span)?.reject(errorAgain(error as ThrownError))
-messageHandlers[toHub.crash] = (
-  { hub: coordinator, instance },
+messageHandlers[coordinatorMessageKinds.done] = (proxy, [, id, value, span]) =>
+  proxy.takeInvocation(id, span)?.resolve(value)
+messageHandlers[coordinatorMessageKinds.threw] = (proxy, [, id, error, span]) =>
+  proxy.takeInvocation(id, span)?.reject(deserializeThreadError(error as SerializedThreadError))
+messageHandlers[coordinatorMessageKinds.crash] = (
+  { coordinator, instance },
   [, reason, restartAfterUs, line, span, request],
 ) => {
   coordinator.enter(instance, span as number, request as number)
-  crash(coordinator, instance, reason as string, restartAfterUs as number, line as number)
+  crashInstance(coordinator, instance, reason as string, restartAfterUs as number, line as number)
 }
-messageHandlers[toHub.metric] = ({ hub: coordinator }, [, kind, name, value]) =>
+messageHandlers[coordinatorMessageKinds.metric] = ({ coordinator }, [, kind, name, value]) =>
   coordinator.metrics[kind as 'count' | 'gauge' | 'observe'](name as string, value as number)
-messageHandlers[toHub.problem] = ({ hub: coordinator }, [, problem, thrown]) =>
-  coordinator.noteProblem(problem as Problem, thrown as boolean)
-messageHandlers[toHub.warning] = ({ hub: coordinator }, [, key, warning]) =>
+messageHandlers[coordinatorMessageKinds.problem] = ({ coordinator }, [, problem, thrown]) =>
+  coordinator.recordProblem(problem as RunProblem, thrown as boolean)
+messageHandlers[coordinatorMessageKinds.warning] = ({ coordinator }, [, key, warning]) =>
   coordinator.warnings.add(key as string, () => warning as RunWarning)
-messageHandlers[toHub.end] = ({ hub: coordinator }, [, problem]) =>
-  coordinator.end(problem as Problem)
+messageHandlers[coordinatorMessageKinds.end] = ({ coordinator }, [, problem]) =>
+  coordinator.end(problem as RunProblem)
 
 /** Creates a promise together with the functions that settle it. */
 function createDeferred(): Resolvers & { promise: Promise<unknown> } {
@@ -99,18 +118,18 @@ function createDeferred(): Resolvers & { promise: Promise<unknown> } {
 }
 
 /** The coordinator's proxy for one incarnation of an instance. */
-export class Remote {
-  readonly hub: CoordinatorContext
-  readonly instance: Instance
+export class InstanceThreadProxy {
+  readonly coordinator: CoordinatorContext
+  readonly instance: ServiceInstance
   readonly isLoaded = createDeferred()
   readonly isReady = createDeferred()
-  post: Post = () => {}
-  readonly #outbox = new Outbox((bytes) => this.post(bytes))
+  post: PostToThread = () => {}
+  readonly #outbox = new ThreadMessageBatcher((bytes) => this.post(bytes))
   readonly #invoked = new Map<number, Resolvers & { request: number }>()
   #invocations = 0
 
-  constructor(coordinator: CoordinatorContext, instance: Instance) {
-    this.hub = coordinator
+  constructor(coordinator: CoordinatorContext, instance: ServiceInstance) {
+    this.coordinator = coordinator
     this.instance = instance
   }
 
@@ -123,34 +142,34 @@ export class Remote {
     return this.isReady.promise
   }
 
-  go(span: number): void {
-    this.#outbox.push([toInstance.go, span])
+  boot(span: number): void {
+    this.#outbox.push([instanceMessageKinds.go, span])
   }
   /** Builds the caller context for a platform request from this instance. */
-  asker(id: unknown, at: readonly unknown[]): Asker {
+  createPlatformCaller(id: unknown, at: readonly unknown[]): PlatformRequest {
     const [line, span, request, row, time] = at as number[]
     this.enter(span, request)
-    this.hub.rows.into(row!, time!)
+    this.coordinator.rows.useReservedRow(row!, time!)
     const resolve = (name: string) => this.#sendResult(id, name)
     const reject = (failure: CallFailure) => this.#sendFailure(id, failure)
     const { instance } = this
     return { instance, line: line!, span: span!, request: request!, row: 0, resolve, reject }
   }
-  left(service: string, instance: string): void {
-    this.#outbox.push([toInstance.left, service, instance])
+  notifyLeft(service: string, instance: string): void {
+    this.#outbox.push([instanceMessageKinds.left, service, instance])
   }
-  joined(service: string, instance: string, place: string): void {
-    this.#outbox.push([toInstance.joined, service, instance, place])
+  notifyJoined(service: string, instance: string, place: string): void {
+    this.#outbox.push([instanceMessageKinds.joined, service, instance, place])
   }
   flush(): void {
     this.#outbox.flush()
   }
 
   /** Processes a batch from the thread. Messages from a crashed instance are discarded. */
-  hear(bytes: Uint8Array): void {
-    const { hub: coordinator, instance } = this
-    const messages = messagesIn(bytes)
-    coordinator.levers.taken(instance.lane, messages.length)
+  receive(bytes: Uint8Array): void {
+    const { coordinator, instance } = this
+    const messages = decodeMessageBatch(bytes)
+    coordinator.levers.recordProcessed(instance.lane, messages.length)
     coordinator.messages += messages.length
     for (const message of messages) {
       if (!instance.alive) return
@@ -169,21 +188,26 @@ export class Remote {
 
   /** Reports errors and warnings that arrive after the run has ended. */
   #handleLateMessage([kind, first, second]: readonly unknown[]): void {
-    const { hub: coordinator, instance } = this
-    if (kind === toHub.problem) coordinator.noteProblem(first as Problem, second as boolean)
-    else if (kind === toHub.warning)
+    const { coordinator, instance } = this
+    if (kind === coordinatorMessageKinds.problem)
+      coordinator.recordProblem(first as RunProblem, second as boolean)
+    else if (kind === coordinatorMessageKinds.warning)
       coordinator.warnings.add(first as string, () => second as RunWarning)
-    else if (kind === toHub.end) coordinator.end(first as Problem)
-    else if (kind === toHub.threw)
-      coordinator.failures.thrown(errorAgain(second as ThrownError), instance, '')
+    else if (kind === coordinatorMessageKinds.end) coordinator.end(first as RunProblem)
+    else if (kind === coordinatorMessageKinds.threw)
+      coordinator.failures.thrown(
+        deserializeThreadError(second as SerializedThreadError),
+        instance,
+        '',
+      )
   }
 
   /** Makes this instance current, with `span` as the cause and `request` as the request. */
   enter(span: unknown, request: unknown): void {
-    this.hub.enter(this.instance, span as number, request as number)
+    this.coordinator.enter(this.instance, span as number, request as number)
   }
 
-  answered(id: unknown, span: unknown): Resolvers | undefined {
+  takeInvocation(id: unknown, span: unknown): Resolvers | undefined {
     const pending = this.#invoked.get(id as number)
     this.#invoked.delete(id as number)
     if (pending !== undefined) this.enter(span, pending.request)
@@ -192,7 +216,7 @@ export class Remote {
 
   /** Invokes a handler in the thread and returns a promise of its result. */
   #invoke(kind: number, handlerKey: unknown, payload: unknown, about: unknown): Promise<unknown> {
-    const { span, request } = this.hub
+    const { span, request } = this.coordinator
     const id = ++this.#invocations
     this.#outbox.push([kind, id, handlerKey, payload, about, span, request])
     return new Promise((resolve, reject) => {
@@ -201,15 +225,15 @@ export class Remote {
   }
 
   handle(method: string, concurrency: number, line: number): void {
-    const { hub: coordinator, instance } = this
+    const { coordinator, instance } = this
     instance.lastHandler = null
     instance.handlers.set(method, {
       method,
       name: coordinator.recorder.nameOf(method),
       line,
-      run: (payload, from) => this.#invoke(toInstance.handle, method, payload, from),
+      run: (payload, from) => this.#invoke(instanceMessageKinds.handle, method, payload, from),
       isCoroutine: false,
-      asksWho: true,
+      takesCallerInfo: true,
       concurrency: concurrency < 0 ? noLimit : concurrency,
       active: 0,
       waiting: new Deque(),
@@ -217,17 +241,17 @@ export class Remote {
     })
   }
 
-  take(spec: Taking, key: number): void {
+  take(spec: ConsumerRegistration, key: number): void {
     const run = (payload: unknown, message: MessageInfo) =>
-      this.#invoke(toInstance.take, key, payload, message)
-    take(this.hub, this.instance, { ...spec, run })
+      this.#invoke(instanceMessageKinds.take, key, payload, message)
+    registerLocalConsumer(this.coordinator, this.instance, { ...spec, run })
   }
 
   call(message: readonly unknown[]): void {
     const [, id, target, method, payload, line, timeoutUs, span, request, row, time] = message
-    const { hub: coordinator, instance } = this
+    const { coordinator, instance } = this
     this.enter(span, request)
-    const to = coordinator.deployment.callee(target as string)
+    const to = coordinator.deployment.selectCallee(target as string)
     const call = coordinator.calls.take()
     call.from = instance
     call.fromLane = instance.lane
@@ -241,7 +265,7 @@ export class Remote {
     const peer = to?.lane ?? 0
     const at = line as number
     const { lane } = instance
-    coordinator.rows.into(row as number, time as number)
+    coordinator.rows.useReservedRow(row as number, time as number)
     call.sentRow = coordinator.record(
       EventKind.send,
       lane,
@@ -255,11 +279,11 @@ export class Remote {
     const bytes = coordinator.payload(payload)
     call.resolve = (value) => this.#sendResult(id, value)
     call.reject = (failure) => this.#sendFailure(id, failure)
-    send(coordinator, call, target as string, bytes, timeoutUs as number)
+    sendRpcRequest(coordinator, call, target as string, bytes, timeoutUs as number)
   }
 
-  send(id: number, spec: Sending): void {
-    this.hub.messaging.send(
+  send(id: number, spec: PublishRequest): void {
+    this.coordinator.messaging.send(
       this.instance,
       spec,
       () => this.#sendResult(id, undefined),
@@ -267,10 +291,10 @@ export class Remote {
     )
   }
 
-  declare(id: number, declaration: Declaration, line: number): void {
+  declare(id: number, declaration: BrokerDeclaration, line: number): void {
     const resolve = () => this.#sendResult(id, undefined)
     const reject = (failure: CallFailure) => this.#sendFailure(id, failure)
-    this.hub.messaging.connections.declare(this.instance, {
+    this.coordinator.messaging.connections.declare(this.instance, {
       asked: declaration,
       line,
       resolve,
@@ -279,9 +303,21 @@ export class Remote {
   }
 
   #sendResult(id: unknown, value: unknown): void {
-    this.#outbox.push([toInstance.settled, id, value, this.hub.span, this.hub.request])
+    this.#outbox.push([
+      instanceMessageKinds.settled,
+      id,
+      value,
+      this.coordinator.span,
+      this.coordinator.request,
+    ])
   }
   #sendFailure(id: unknown, failure: unknown): void {
-    this.#outbox.push([toInstance.refused, id, failure, this.hub.span, this.hub.request])
+    this.#outbox.push([
+      instanceMessageKinds.refused,
+      id,
+      failure,
+      this.coordinator.span,
+      this.coordinator.request,
+    ])
   }
 }

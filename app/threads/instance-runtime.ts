@@ -1,46 +1,54 @@
 /** Runs one incarnation of an instance in its own thread, with its own SDK, clock, and CPU. */
 
 import { withSourceLocation } from '../engine/error-location.ts'
-import { Instance, type Replica } from '../engine/instances/instance.ts'
-import { copy } from '../engine/network/clone-payload.ts'
-import { headerFields, type SimulationPorts } from '../engine/simulation-config.ts'
-import type { Compiled } from '../protocol/compiled-module.ts'
+import { type Replica, ServiceInstance } from '../engine/instances/instance.ts'
+import { clonePayload } from '../engine/network/clone-payload.ts'
+import { progressHeaderFields, type SimulationPorts } from '../engine/simulation-config.ts'
+import type { CompiledModule } from '../protocol/compiled-module.ts'
 import { defaultLimits } from '../protocol/limits.ts'
-import type { Problem } from '../protocol/run.ts'
-import { ambient } from '../runtime/load-module.ts'
-import { locate } from '../runtime/locate-error.ts'
-import { budgets } from '../runtime/run-session.ts'
+import type { RunProblem } from '../protocol/run.ts'
+import { ambientServiceNames } from '../runtime/load-module.ts'
+import { findErrorSourceLocation } from '../runtime/locate-error.ts'
+import { perEventBudgets } from '../runtime/run-session.ts'
 import type { ControlFlags } from './control-flags.ts'
-import type { LifeSpec } from './coordinator.ts'
-import { CrashCalls, type CrashNews } from './crash-points.ts'
-import { RemoteDatabase } from './database-client.ts'
-import type { Handler, InstanceContext, Waiting } from './instance-context.ts'
-import { stationWords } from './instance-sdk.ts'
-import { messagesIn, Outbox, type Post } from './message-batcher.ts'
-import { thrownError, toHub, toInstance } from './messages.ts'
-import { Processor } from './processor.ts'
-import { type Drain, type WallAgenda, WallSimulation } from './real-time-simulation.ts'
-import type { SharedRecorder } from './shared-recorder.ts'
-import { awaitLine } from './trace-memory.ts'
+import type { InstanceThreadSpec } from './coordinator.ts'
+import { ThreadCrashPoints, type ThreadCrashReport } from './crash-points.ts'
+import { ThreadDatabaseClient } from './database-client.ts'
+import type {
+  InstanceContext,
+  PendingCoordinatorRequest,
+  ThreadServiceHandler,
+} from './instance-context.ts'
+import { createThreadSdk } from './instance-sdk.ts'
+import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
+import { coordinatorMessageKinds, instanceMessageKinds, serializeThreadError } from './messages.ts'
+import { ThreadCpuWorker } from './processor.ts'
+import {
+  type DrainMicrotasks,
+  type RealTimeScheduler,
+  RealTimeSimulation,
+} from './real-time-simulation.ts'
+import type { SharedTraceRecorder } from './shared-recorder.ts'
+import { awaitLineHeaderIndex } from './trace-memory.ts'
 
-export interface StationParts {
-  readonly life: LifeSpec
+export interface InstanceRuntimeOptions {
+  readonly life: InstanceThreadSpec
   readonly seed: number
   readonly endMs: number
   readonly knobs: Readonly<Record<string, number | string>>
-  readonly module: Compiled
-  readonly recorder: SharedRecorder
-  readonly agenda: WallAgenda
+  readonly module: CompiledModule
+  readonly recorder: SharedTraceRecorder
+  readonly agenda: RealTimeScheduler
   readonly levers: ControlFlags
   readonly header: Float64Array
   readonly nativeThen: SimulationPorts['nativeThen']
-  readonly drain: Drain
+  readonly drain: DrainMicrotasks
   /**
    * Sends to the coordinator. `askDatabase` sends to the database, and is null if the service has
    * none.
    */
-  readonly post: Post
-  readonly askDatabase: Post | null
+  readonly post: PostToThread
+  readonly askDatabase: PostToThread | null
   /** Signals the start or the end of a turn of service code. */
   readonly turn: () => void
   /** Compiles the service into a function that takes the named SDK functions as arguments. */
@@ -50,36 +58,47 @@ export interface StationParts {
 const emptyPlan = { services: [], topics: [], links: [], loads: [], faults: [] }
 
 /** The engine for one instance. All other instances are reached through the coordinator. */
-export class Station extends WallSimulation implements InstanceContext {
-  override readonly crashPoints: CrashCalls
-  readonly outbox: Outbox
-  readonly instance: Instance
-  readonly processor: Processor
-  readonly methods = new Map<string, Handler>()
-  readonly takers: Handler[] = []
-  readonly waiting = new Map<number, Waiting>()
-  readonly #options: StationParts
+export class InstanceThreadRuntime extends RealTimeSimulation implements InstanceContext {
+  override readonly crashPoints: ThreadCrashPoints
+  readonly outbox: ThreadMessageBatcher
+  readonly instance: ServiceInstance
+  readonly processor: ThreadCpuWorker
+  readonly methods = new Map<string, ThreadServiceHandler>()
+  readonly consumers: ThreadServiceHandler[] = []
+  readonly waiting = new Map<number, PendingCoordinatorRequest>()
+  readonly #options: InstanceRuntimeOptions
   #lastRequestId = 0
 
-  constructor(parts: StationParts) {
+  constructor(parts: InstanceRuntimeOptions) {
     const { seed, endMs, header, nativeThen } = parts
-    const plan = { seed, endMs, isCharted: false, ...emptyPlan, limits: defaultLimits, budgets }
+    const plan = {
+      seed,
+      endMs,
+      isCharted: false,
+      ...emptyPlan,
+      limits: defaultLimits,
+      budgets: perEventBudgets,
+    }
     const { askDatabase } = parts
-    const database = (sim: unknown) => new RemoteDatabase(sim as Station, askDatabase!)
+    const database = (sim: unknown) =>
+      new ThreadDatabaseClient(sim as InstanceThreadRuntime, askDatabase!)
     const databases = askDatabase === null ? null : database
-    super(plan, { header, nativeThen, locate, databases }, parts)
+    super(plan, { header, nativeThen, locate: findErrorSourceLocation, databases }, parts)
     this.#options = parts
-    this.outbox = new Outbox(parts.post)
-    this.warnings.onAdded = (key, warning) => this.outbox.push([toHub.warning, key, warning])
+    this.outbox = new ThreadMessageBatcher(parts.post)
+    this.warnings.onAdded = (key, warning) =>
+      this.outbox.push([coordinatorMessageKinds.warning, key, warning])
     this.instance = this.#deploy(parts.life)
-    this.crashPoints = new CrashCalls(this, parts.levers, (report) => this.#reportCrash(report))
-    this.processor = new Processor(this, parts.levers)
-    header[awaitLine] = 0
-    this.outbox.push([toHub.loaded])
+    this.crashPoints = new ThreadCrashPoints(this, parts.levers, (report) =>
+      this.#reportCrash(report),
+    )
+    this.processor = new ThreadCpuWorker(this, parts.levers)
+    header[awaitLineHeaderIndex] = 0
+    this.outbox.push([coordinatorMessageKinds.loaded])
   }
 
   /** Registers the names of all services and instances, but creates only this thread's instance. */
-  #deploy(spec: LifeSpec): Instance {
+  #deploy(spec: InstanceThreadSpec): ServiceInstance {
     const { deployed, service: serviceName, instance: name, lane, life, version, place } = spec
     const { services } = this.deployment
     for (const { instances, ...known } of deployed) {
@@ -89,7 +108,7 @@ export class Station extends WallSimulation implements InstanceContext {
         startUs: 0,
         cores: 1,
         replicas: [],
-        made: [],
+        allReplicas: [],
         turn: 0,
       }
       services.set(known.name, { ...rest, ...known, declared: 1, boot: () => undefined })
@@ -99,7 +118,7 @@ export class Station extends WallSimulation implements InstanceContext {
     Object.assign(service, { database: spec.database, declared: spec.declared })
     const identity = { name, lane, service, version, place }
     const replica = { ...identity, lives: life - 1, calls: 0 } as unknown as Replica
-    replica.instance = new Instance(replica, this.seed)
+    replica.instance = new ServiceInstance(replica, this.seed)
     return replica.instance
   }
 
@@ -119,8 +138,8 @@ export class Station extends WallSimulation implements InstanceContext {
   }
 
   /** The service's database client, or null if it has no database. */
-  get database(): RemoteDatabase | null {
-    return this.databases as RemoteDatabase | null
+  get database(): ThreadDatabaseClient | null {
+    return this.databases as ThreadDatabaseClient | null
   }
 
   /** Returns a new ID for a request to the coordinator. */
@@ -129,46 +148,48 @@ export class Station extends WallSimulation implements InstanceContext {
   }
 
   /** Processes a batch of messages from the coordinator. */
-  hear(bytes: Uint8Array): void {
-    for (const message of messagesIn(bytes)) this.#dispatch(message)
-    this.rest()
+  receive(bytes: Uint8Array): void {
+    for (const message of decodeMessageBatch(bytes)) this.#dispatch(message)
+    this.flushMessages()
   }
 
   #dispatch(message: readonly unknown[]): void {
     const [kind, id, second, third, fourth, span, request] = message as [number, ...unknown[]]
     switch (kind) {
-      case toInstance.go:
-        this.event(id as number, 0, () => this.#boot())
+      case instanceMessageKinds.go:
+        this.runEvent(id as number, 0, () => this.#boot())
         break
-      case toInstance.handle:
-      case toInstance.take: {
-        const isCall = kind === toInstance.handle
-        const handler = isCall ? this.methods.get(second as string) : this.takers[second as number]
+      case instanceMessageKinds.handle:
+      case instanceMessageKinds.take: {
+        const isCall = kind === instanceMessageKinds.handle
+        const handler = isCall
+          ? this.methods.get(second as string)
+          : this.consumers[second as number]
         this.#handle(id, handler!, third, fourth, span as number, request as number)
         break
       }
-      case toInstance.settled:
-      case toInstance.refused:
+      case instanceMessageKinds.settled:
+      case instanceMessageKinds.refused:
         this.#settle(id as number, kind, second, third as number, fourth as number)
         break
-      case toInstance.joined:
+      case instanceMessageKinds.joined:
         this.#addReplica(id as string, second as string, third as string)
         break
-      case toInstance.left:
+      case instanceMessageKinds.left:
         this.#removeReplica(id as string, second as string)
         break
     }
   }
 
   /** Runs service code that `span` triggered for `request`, and then drains the microtask queue. */
-  event(span: number, request: number, run: () => void): void {
+  runEvent(span: number, request: number, run: () => void): void {
     if (!this.instance.alive) return
     const { turn, levers: controlFlags, header } = this.#options
     controlFlags.waitWhilePaused(this.instance.lane)
     this.awaits = 0
     this.turns = 0
     this.enter(this.instance, span, request)
-    header[headerFields.timeUs] = this.now
+    header[progressHeaderFields.timeUs] = this.now
     turn()
     try {
       run()
@@ -181,26 +202,26 @@ export class Station extends WallSimulation implements InstanceContext {
   }
 
   override loops(line: number): void {
-    this.#options.header[headerFields.line] = line
+    this.#options.header[progressHeaderFields.line] = line
   }
 
   /** Sends the buffered messages when the instance becomes idle. */
-  rest(): void {
+  flushMessages(): void {
     const { header, levers: controlFlags } = this.#options
-    header[awaitLine] = this.instance.line
-    controlFlags.sending(this.instance.lane, this.outbox.count)
+    header[awaitLineHeaderIndex] = this.instance.line
+    controlFlags.recordSent(this.instance.lane, this.outbox.count)
     // Statements go first, because the coordinator can terminate this thread as soon as it receives
     // a crash.
     this.database?.flush()
     this.outbox.flush()
-    controlFlags.waitForHub(this.instance.lane)
+    controlFlags.waitForCoordinator(this.instance.lane)
   }
 
   /** Runs the events that are due. Returns the time until the next one in µs. */
   override pump(sliceMs: number): number {
     this.#options.levers.waitWhilePaused(this.instance.lane)
     const dueUs = super.pump(sliceMs)
-    this.rest()
+    this.flushMessages()
     return this.processor.isBusy ? 0 : dueUs
   }
 
@@ -221,15 +242,19 @@ export class Station extends WallSimulation implements InstanceContext {
 
   #boot(): void {
     const { module, evaluate, knobs } = this.#options
-    const sdk = stationWords(this, this.instance, knobs, this.processor.ask)
-    const names = [...module.imports.map((entry) => entry.as), ...ambient]
-    const sdkNames = [...module.imports.map((entry) => entry.name), ...ambient]
+    const sdk = createThreadSdk(this, this.instance, knobs, this.processor.enqueue)
+    const names = [...module.imports.map((entry) => entry.as), ...ambientServiceNames]
+    const sdkNames = [...module.imports.map((entry) => entry.name), ...ambientServiceNames]
     const ready = () => {
       this.instance.ready = true
-      this.outbox.push([toHub.ready])
+      this.outbox.push([coordinatorMessageKinds.ready])
     }
     const failed = (error: unknown) =>
-      this.outbox.push([toHub.failed, thrownError(error, locate), this.span])
+      this.outbox.push([
+        coordinatorMessageKinds.failed,
+        serializeThreadError(error, findErrorSourceLocation),
+        this.span,
+      ])
     this.begins(0, 0)
     try {
       const booting = evaluate(names)(...sdkNames.map((name) => sdk[name]))
@@ -242,7 +267,7 @@ export class Station extends WallSimulation implements InstanceContext {
 
   #handle(
     id: unknown,
-    handler: Handler,
+    handler: ThreadServiceHandler,
     payload: unknown,
     metadata: unknown,
     span: number,
@@ -251,16 +276,21 @@ export class Station extends WallSimulation implements InstanceContext {
     const done = (value: unknown) => {
       if (!this.instance.alive) return
       try {
-        this.outbox.push([toHub.done, id, copy(value), this.span])
+        this.outbox.push([coordinatorMessageKinds.done, id, clonePayload(value), this.span])
       } catch (error) {
         threw(withSourceLocation(error as TypeError, this.instance.program, handler.line))
       }
     }
     const threw = (error: unknown) => {
       if (this.instance.alive)
-        this.outbox.push([toHub.threw, id, thrownError(error, locate), this.span])
+        this.outbox.push([
+          coordinatorMessageKinds.threw,
+          id,
+          serializeThreadError(error, findErrorSourceLocation),
+          this.span,
+        ])
     }
-    this.event(span, request, () => {
+    this.runEvent(span, request, () => {
       try {
         this.begins(this.recorder.nameOf(handler.name), handler.line)
         const result = handler.run(payload, metadata)
@@ -276,24 +306,35 @@ export class Station extends WallSimulation implements InstanceContext {
     const waiting = this.waiting.get(id)
     this.waiting.delete(id)
     if (waiting === undefined) return
-    this.event(span, request, () => {
-      if (kind === toInstance.settled) waiting.resolve(value)
+    this.runEvent(span, request, () => {
+      if (kind === instanceMessageKinds.settled) waiting.resolve(value)
       else waiting.reject(value)
     })
   }
 
-  #reportCrash({ because, restartAfterUs, line }: CrashNews): void {
-    this.outbox.push([toHub.crash, because, restartAfterUs, line, this.span, this.request])
+  #reportCrash({ because, restartAfterUs, line }: ThreadCrashReport): void {
+    this.outbox.push([
+      coordinatorMessageKinds.crash,
+      because,
+      restartAfterUs,
+      line,
+      this.span,
+      this.request,
+    ])
   }
 
-  override uncaught(error: unknown, instance: Instance | null, exitsNode?: boolean): Problem {
+  override uncaught(
+    error: unknown,
+    instance: ServiceInstance | null,
+    exitsNode?: boolean,
+  ): RunProblem {
     const problem = super.uncaught(error, instance, exitsNode)
-    this.outbox.push([toHub.problem, problem, false])
+    this.outbox.push([coordinatorMessageKinds.problem, problem, false])
     return problem
   }
 
   /** Asks the coordinator to end the run because of a problem in service code. */
-  override end(problem: Problem): void {
-    this.outbox.push([toHub.end, problem])
+  override end(problem: RunProblem): void {
+    this.outbox.push([coordinatorMessageKinds.end, problem])
   }
 }

@@ -4,66 +4,66 @@
  */
 
 import { withSourceLocation } from '../engine/error-location.ts'
-import type { Instance } from '../engine/instances/instance.ts'
+import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
-import { copy } from '../engine/network/clone-payload.ts'
+import { clonePayload } from '../engine/network/clone-payload.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
-import { identityWords } from '../runtime/sdk/create-sdk.ts'
-import { databaseWords } from '../runtime/sdk/database.ts'
+import { createInstanceInfoBindings } from '../runtime/sdk/create-sdk.ts'
+import { createDatabaseBindings } from '../runtime/sdk/database.ts'
 import { CallError, DatabaseError, Nack } from '../runtime/sdk/errors.ts'
-import { promisedWords } from '../runtime/sdk/generator-adapter.ts'
-import { guards, requestGuards } from '../runtime/sdk/guards.ts'
+import { createCoroutineAdapters } from '../runtime/sdk/generator-adapter.ts'
+import { createInstanceGuards, createRequestContextGuards } from '../runtime/sdk/guards.ts'
 import {
-  consoleWords,
-  logWords,
-  metricWord,
-  type TakeNumber,
+  createConsoleBindings,
+  createLogBindings,
+  createMetricApi,
+  type MetricValueRecorder,
 } from '../runtime/sdk/log-and-metrics.ts'
-import { messageWords, type Post } from '../runtime/sdk/messaging.ts'
-import { type PlatformDesk, platformWords } from '../runtime/sdk/platform.ts'
-import { tellSecond } from '../runtime/sdk/rpc.ts'
+import { type BrokerClient, createMessagingBindings } from '../runtime/sdk/messaging.ts'
+import { createPlatformBindings, type PlatformClient } from '../runtime/sdk/platform.ts'
+import { reportDuplicateHandler } from '../runtime/sdk/rpc.ts'
 import { pendingForever, withoutSourceLine } from '../runtime/sdk/source-line.ts'
-import { timeWords } from '../runtime/sdk/time.ts'
-import { timerWords } from '../runtime/sdk/timers.ts'
-import { contextWords } from '../runtime/sdk/trace-context.ts'
+import { createSleepAndWorkBindings } from '../runtime/sdk/time.ts'
+import { createTimerBindings } from '../runtime/sdk/timers.ts'
+import { createTraceContextBindings } from '../runtime/sdk/trace-context.ts'
 import { copyArgument } from '../runtime/sdk/validate-arguments.ts'
 import {
   type CallSettings,
-  checkCall,
-  checkHandle,
+  checkCallArguments,
+  checkHandleArguments,
   type HandleSettings,
 } from '../runtime/sdk/validate-rpc-arguments.ts'
 import type { InstanceContext } from './instance-context.ts'
-import { toHub } from './messages.ts'
-import type { Processor } from './processor.ts'
+import { coordinatorMessageKinds } from './messages.ts'
+import type { ThreadCpuWorker } from './processor.ts'
 
 type SdkFunctions = Record<string, unknown>
 type Task = (payload: unknown, metadata: unknown) => unknown
 
 /** Returns all SDK functions for one incarnation of an instance. */
-export function stationWords(
+export function createThreadSdk(
   context: InstanceContext,
-  instance: Instance,
+  instance: ServiceInstance,
   knobs: Readonly<Record<string, unknown>>,
-  work: Processor['ask'],
+  work: ThreadCpuWorker['enqueue'],
 ): SdkFunctions {
   const callSdk = createCallSdk(context, instance)
-  const timeSdk = timeWords(context, instance, work)
+  const timeSdk = createSleepAndWorkBindings(context, instance, work)
   return {
     ...callSdk,
-    ...messageWords(context, instance, createBrokerPort(context)),
+    ...createMessagingBindings(context, instance, createBrokerPort(context)),
     ...timeSdk,
-    ...promisedWords({ ...callSdk, ...timeSdk }),
-    ...timerWords(context, instance),
-    ...contextWords(context, instance),
-    ...logWords(context, instance),
-    ...consoleWords(context, instance),
-    ...platformWords(context, instance, createPlatformPort(context)),
-    ...databaseWords(context, instance),
-    ...requestGuards(context),
-    ...guards(context, instance),
-    ...identityWords(context, instance, { ...knobs }),
-    metric: metricWord(context, instance, createMetricSink(context)),
+    ...createCoroutineAdapters({ ...callSdk, ...timeSdk }),
+    ...createTimerBindings(context, instance),
+    ...createTraceContextBindings(context, instance),
+    ...createLogBindings(context, instance),
+    ...createConsoleBindings(context, instance),
+    ...createPlatformBindings(context, instance, createPlatformPort(context)),
+    ...createDatabaseBindings(context, instance),
+    ...createRequestContextGuards(context),
+    ...createInstanceGuards(context, instance),
+    ...createInstanceInfoBindings(context, instance, { ...knobs }),
+    metric: createMetricApi(context, instance, createMetricSink(context)),
     CallError,
     DatabaseError,
     Nack,
@@ -75,7 +75,7 @@ export function stationWords(
  * it chooses the receiver.
  */
 function reserveRow(context: InstanceContext): [row: number, time: number] {
-  context.outbox.refuseMore()
+  context.outbox.assertWithinLimit()
   return [context.rows.reserve(context.instance.lane), context.now]
 }
 
@@ -97,7 +97,7 @@ function sendRequest(
   return promise
 }
 
-function createCallSdk(context: InstanceContext, instance: Instance): SdkFunctions {
+function createCallSdk(context: InstanceContext, instance: ServiceInstance): SdkFunctions {
   const $call = (
     line: number,
     target: string,
@@ -107,8 +107,8 @@ function createCallSdk(context: InstanceContext, instance: Instance): SdkFunctio
   ) => {
     if (!instance.alive) return pendingForever()
     const site = { sim: context, instance, name: 'call', line }
-    const { method, options } = checkCall(site, target, name, settings)
-    const side = context.crashPoints.pass(instance, 'call', method, line)
+    const { method, options } = checkCallArguments(site, target, name, settings)
+    const side = context.crashPoints.countCall(instance, 'call', method, line)
     if (side === 1) return pendingForever()
     const { deployment, span, request, outbox } = context
     if (deployment.replica(target) === undefined) deployment.service(target)
@@ -116,50 +116,62 @@ function createCallSdk(context: InstanceContext, instance: Instance): SdkFunctio
     const timeoutUs = options?.timeoutMs === undefined ? -1 : msToUs(options.timeoutMs)
     const promise = sendRequest(context, line, (id) =>
       outbox.push([
-        ...[toHub.call, id, target, method, sent, line, timeoutUs, span, request],
+        ...[coordinatorMessageKinds.call, id, target, method, sent, line, timeoutUs, span, request],
         ...reserveRow(context),
       ]),
     )
-    if (side === 2) context.crashPoints.die(instance)
+    if (side === 2) context.crashPoints.crashAfterCall(instance)
     return promise
   }
   const $handle = (line: number, name: string, run: Task, options?: HandleSettings) => {
     const site = { sim: context, instance, name: 'handle', line }
-    const { method, concurrency } = checkHandle(site, name, run, options)
+    const { method, concurrency } = checkHandleArguments(site, name, run, options)
     const first = context.methods.get(method)
-    if (first !== undefined) tellSecond(context, instance, { method, line: first.line }, line)
+    if (first !== undefined)
+      reportDuplicateHandler(context, instance, { method, line: first.line }, line)
     context.methods.set(method, { name: method, line, run })
-    context.outbox.push([toHub.handle, method, concurrency ?? -1, line])
+    context.outbox.push([coordinatorMessageKinds.handle, method, concurrency ?? -1, line])
   }
   return { $call, call: withoutSourceLine($call), $handle, handle: withoutSourceLine($handle) }
 }
 
 /** Forwards broker operations to the coordinator. */
-function createBrokerPort(context: InstanceContext): Post {
-  const { outbox, takers } = context
+function createBrokerPort(context: InstanceContext): BrokerClient {
+  const { outbox, consumers: takers } = context
   return {
     send(spec) {
       const { span, request } = context
-      const sent = { ...spec, payload: copy(spec.payload) }
+      const sent = { ...spec, payload: clonePayload(spec.payload) }
       return sendRequest(context, spec.line, (id) =>
-        outbox.push([toHub.send, id, sent, span, request, ...reserveRow(context)]),
+        outbox.push([
+          coordinatorMessageKinds.send,
+          id,
+          sent,
+          span,
+          request,
+          ...reserveRow(context),
+        ]),
       )
     },
     declare(spec, line) {
       const { span, request } = context
       return sendRequest(context, line, (id) =>
-        outbox.push([toHub.declare, id, spec, line, span, request]),
+        outbox.push([coordinatorMessageKinds.declare, id, spec, line, span, request]),
       )
     },
     take({ run, ...spec }) {
       const { name, line } = spec
-      outbox.push([toHub.take, spec, takers.push({ name, line, run: run as Task }) - 1])
+      outbox.push([
+        coordinatorMessageKinds.take,
+        spec,
+        takers.push({ name, line, run: run as Task }) - 1,
+      ])
     },
   }
 }
 
 /** Forwards platform operations to the coordinator. */
-function createPlatformPort(context: InstanceContext): PlatformDesk {
+function createPlatformPort(context: InstanceContext): PlatformClient {
   const submit = (kind: number, spec: readonly unknown[], line: number) => {
     const { span, request, outbox } = context
     return sendRequest(context, line, (id) =>
@@ -167,14 +179,15 @@ function createPlatformPort(context: InstanceContext): PlatformDesk {
     ) as Promise<string>
   }
   return {
-    start: ({ name }, wish, line) => submit(toHub.start, [name, { ...wish }], line),
-    stop: ({ name }, drainUs, line) => submit(toHub.stop, [name, drainUs], line),
+    start: ({ name }, wish, line) =>
+      submit(coordinatorMessageKinds.start, [name, { ...wish }], line),
+    stop: ({ name }, drainUs, line) => submit(coordinatorMessageKinds.stop, [name, drainUs], line),
   }
 }
 
 /** Forwards a service's metric samples to the coordinator, which holds the run's metrics. */
 const createMetricSink =
-  ({ outbox }: InstanceContext): TakeNumber =>
+  ({ outbox }: InstanceContext): MetricValueRecorder =>
   (kind, name, value) => {
-    outbox.push([toHub.metric, kind, name, value])
+    outbox.push([coordinatorMessageKinds.metric, kind, name, value])
   }

@@ -1,8 +1,8 @@
 /** Encodes messages between threads and sends them in batches. */
-import { PayloadWriter, readSeries } from '../trace/payload.ts'
+import { PayloadWriter, readPayloadSequence } from '../trace/payload.ts'
 
 /** Sends bytes to another thread and transfers their ownership. */
-export type Post = (bytes: Uint8Array<ArrayBuffer>) => void
+export type PostToThread = (bytes: Uint8Array<ArrayBuffer>) => void
 
 const initialBytes = 1 << 13
 /**
@@ -12,20 +12,20 @@ const initialBytes = 1 << 13
 const maxTurnBytes = 8 << 20
 
 /** Buffers the messages for one receiver and sends them as a batch. */
-export class Outbox {
-  readonly #post: Post
+export class ThreadMessageBatcher {
+  readonly #post: PostToThread
   #bytes = new Uint8Array(initialBytes)
   readonly #writer = new PayloadWriter(this.#bytes)
   #length = 0
   /** The number of buffered messages. */
   count = 0
 
-  constructor(post: Post) {
+  constructor(post: PostToThread) {
     this.#post = post
   }
 
   /** Throws a RangeError if this turn has exceeded the size limit. */
-  refuseMore(): void {
+  assertWithinLimit(): void {
     if (this.#length > maxTurnBytes)
       throw new RangeError(
         `More than ${maxTurnBytes >> 20} MB were sent in one go: send less, or await`,
@@ -65,4 +65,5 @@ export class Outbox {
 }
 
 /** Decodes a batch into objects that belong to the receiver's realm. */
-export const messagesIn = (bytes: Uint8Array): unknown[][] => readSeries(bytes) as unknown[][]
+export const decodeMessageBatch = (bytes: Uint8Array): unknown[][] =>
+  readPayloadSequence(bytes) as unknown[][]

@@ -3,7 +3,7 @@
 /**
  * Messages from an instance to the coordinator. Each is an array of its kind and the listed fields.
  */
-export const toHub = {
+export const coordinatorMessageKinds = {
   /** The thread has loaded the service and can start it. */
   loaded: 0,
   /** The top-level code has finished. */
@@ -44,7 +44,7 @@ export const toHub = {
 } as const
 
 /** Messages from the coordinator to an instance. */
-export const toInstance = {
+export const instanceMessageKinds = {
   /** Runs the service's top-level code. Fields: span. */
   go: 0,
   /** Invokes a call handler. Fields: invocation, method, payload, caller, span, request. */
@@ -67,7 +67,7 @@ export const toInstance = {
  * A serialized error. It includes the source location, which only the throwing thread can
  * determine.
  */
-export interface ThrownError {
+export interface SerializedThreadError {
   readonly name: string
   readonly message: string
   readonly fields: Readonly<Record<string, unknown>>
@@ -76,10 +76,10 @@ export interface ThrownError {
 }
 
 /** Serializes a thrown value, using `locate` to find its source location. */
-export function thrownError(
+export function serializeThreadError(
   error: unknown,
   locate: (error: unknown) => { file?: string; line?: number },
-): ThrownError {
+): SerializedThreadError {
   const { file, line } = locate(error)
   const location = { file, line }
   if (error === null || typeof error !== 'object')
@@ -94,7 +94,13 @@ export function thrownError(
 }
 
 /** Restores an error. Its location is non-enumerable, so that only `locate` sees it. */
-export function errorAgain({ name, message, fields, file, line }: ThrownError): object {
+export function deserializeThreadError({
+  name,
+  message,
+  fields,
+  file,
+  line,
+}: SerializedThreadError): object {
   const error = { ...fields, name, message }
   if (file !== undefined && line !== undefined) {
     Object.defineProperty(error, 'file', { value: file, enumerable: false })

@@ -1,7 +1,7 @@
 /** Implements the SDK function `work` by consuming real CPU time. */
 
-import type { Job as AnyJob } from '../engine/instances/cpu.ts'
-import type { Instance } from '../engine/instances/instance.ts'
+import type { CpuJob as AnyJob } from '../engine/instances/cpu.ts'
+import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import { Deque } from '../engine/scheduler/deque.ts'
 import { EventKind } from '../trace/format.ts'
@@ -18,7 +18,7 @@ const sliceUs = 1_000
 const maxGapUs = 50
 
 /** Runs CPU jobs sequentially, in time slices. */
-export class Processor {
+export class ThreadCpuWorker {
   readonly #context: InstanceContext
   readonly #controlFlags: ControlFlags
   readonly #backlog = new Deque<Job>()
@@ -35,9 +35,9 @@ export class Processor {
   }
 
   /** Queues a `work` job. Jobs run in FIFO order. */
-  readonly ask = (
+  readonly enqueue = (
     _: unknown,
-    { lane }: Instance,
+    { lane }: ServiceInstance,
     ms: number,
     line: number,
     waiter: Job['waiter'],
@@ -57,14 +57,14 @@ export class Processor {
   }
 
   /** Runs the current job for one slice, and resumes its caller if the job is complete. */
-  slice(): void {
+  runSlice(): void {
     const job = this.#job
     if (job === null) return
     this.#remainingUs -= this.#spin(Math.min(sliceUs, this.#remainingUs))
     if (this.#remainingUs > 0) return
     const context = this.#context
     const { lane } = context.instance
-    context.event(job.row, job.request, () => {
+    context.runEvent(job.row, job.request, () => {
       context.span = context.record(EventKind.worked, lane, 0, 0, 0, job.row, job.request, 0)
       const next = this.#backlog.shift()
       if (next === undefined) this.#job = null
@@ -78,7 +78,7 @@ export class Processor {
    * descheduled is excluded. Otherwise, two threads could share a core without slowing down.
    */
   #spin(us: number): number {
-    const { fine } = this.#context.wall
+    const { preciseNowUs: fine } = this.#context.wall
     let spent = 0
     let last = fine()
     while (spent < us) {

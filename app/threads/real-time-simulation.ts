@@ -1,10 +1,10 @@
 /** Runs the engine on the wall clock. Events fire when they are due, and rows record real time. */
 
-import { type Awaited, ScheduledEvent } from '../engine/scheduler/event.ts'
-import { Agenda } from '../engine/scheduler/scheduler.ts'
+import { type DeadlineHolder, ScheduledEvent } from '../engine/scheduler/event.ts'
+import { EventScheduler } from '../engine/scheduler/scheduler.ts'
 import { Simulation } from '../engine/simulation.ts'
-import type { Plan, SimulationPorts } from '../engine/simulation-config.ts'
-import type { SharedRecorder } from './shared-recorder.ts'
+import type { SimulationConfig, SimulationPorts } from '../engine/simulation-config.ts'
+import type { SharedTraceRecorder } from './shared-recorder.ts'
 
 /** Returns the fractional microseconds since the run started, or 0 before it starts. */
 export type WallClock = () => number
@@ -13,20 +13,20 @@ const isBefore = (a: ScheduledEvent, b: ScheduledEvent) =>
   a.time < b.time || (a.time === b.time && a.order < b.order)
 
 /** Schedules events in real time. An event can fire late, but never early. */
-export class WallAgenda extends Agenda {
+export class RealTimeScheduler extends EventScheduler {
   /** The underlying clock, with fractional microseconds. */
-  readonly fine: WallClock
+  readonly preciseNowUs: WallClock
   readonly #heap: ScheduledEvent[] = []
   #added = 0
 
   constructor(clock: WallClock) {
     super()
-    this.fine = clock
+    this.preciseNowUs = clock
   }
 
   /** Returns the current time in whole microseconds. */
-  present(): number {
-    return Math.floor(this.fine())
+  nowUs(): number {
+    return Math.floor(this.preciseNowUs())
   }
 
   override get size(): number {
@@ -66,16 +66,16 @@ export class WallAgenda extends Agenda {
     us: number,
     action: number,
     owner: unknown,
-    subject: Awaited,
+    subject: DeadlineHolder,
     span: number,
     request: number,
   ): void {
-    this.add(this.present() + us, action, owner, subject, null, span, request)
+    this.add(this.nowUs() + us, action, owner, subject, null, span, request)
   }
 
   /** Removes the next due event and sets its time to the current time. */
   override take(): ScheduledEvent | null {
-    const present = this.present()
+    const present = this.nowUs()
     const first = this.#heap[0]
     if (first === undefined || first.time > present) return null
     const last = this.#heap.pop()!
@@ -102,18 +102,18 @@ export class WallAgenda extends Agenda {
 }
 
 /** Drains the microtask queue. */
-export type Drain = () => void
+export type DrainMicrotasks = () => void
 
 /** A simulation that is driven by a real clock. */
-export class WallSimulation extends Simulation {
-  readonly wall: WallAgenda
-  readonly rows: SharedRecorder
-  readonly drain: Drain
+export class RealTimeSimulation extends Simulation {
+  readonly wall: RealTimeScheduler
+  readonly rows: SharedTraceRecorder
+  readonly drain: DrainMicrotasks
 
   constructor(
-    plan: Plan,
+    plan: SimulationConfig,
     ports: Omit<SimulationPorts, 'recorder' | 'agenda'>,
-    options: { recorder: SharedRecorder; agenda: WallAgenda; drain: Drain },
+    options: { recorder: SharedTraceRecorder; agenda: RealTimeScheduler; drain: DrainMicrotasks },
   ) {
     super(plan, { ...ports, recorder: options.recorder, agenda: options.agenda })
     this.wall = options.agenda
@@ -122,7 +122,7 @@ export class WallSimulation extends Simulation {
   }
 
   override get now(): number {
-    return (this.agenda as WallAgenda).present()
+    return (this.agenda as RealTimeScheduler).nowUs()
   }
 
   override record(
@@ -135,7 +135,7 @@ export class WallSimulation extends Simulation {
     request: number,
     value: number,
   ): number {
-    this.agenda.now = (this.agenda as WallAgenda).present()
+    this.agenda.now = (this.agenda as RealTimeScheduler).nowUs()
     return super.record(kind, lane, peer, name, line, parent, request, value)
   }
 

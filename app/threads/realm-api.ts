@@ -2,40 +2,45 @@
  * The functions that the lab's realm exposes to the threads host, which create the coordinator and
  * the instance runtimes.
  */
-import type { Plan } from '../engine/simulation-config.ts'
-import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
-import { enterRun, nativeThen } from '../runtime/globals/install-globals.ts'
+import type { SimulationConfig } from '../engine/simulation-config.ts'
+import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
+import { nativePromiseThen, setActiveSimulation } from '../runtime/globals/install-globals.ts'
 import { LabError } from '../runtime/lab-definition.ts'
 import type { RunInputs } from '../runtime/run-inputs.ts'
 import { RunSession } from '../runtime/run-session.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import type { Lane } from '../trace/format.ts'
-import { allocateLevers, ControlFlags, type LeverMemory } from './control-flags.ts'
-import { type Hub, type LifeSpec, makeHub, type Threads } from './coordinator.ts'
-import { Station } from './instance-runtime.ts'
-import type { Post } from './message-batcher.ts'
-import { type Drain, WallAgenda, type WallClock } from './real-time-simulation.ts'
-import { SharedRecorder } from './shared-recorder.ts'
-import { maxThreads, SharedTrace, type TraceMemory } from './trace-memory.ts'
+import type { TraceLane } from '../trace/format.ts'
+import { allocateControlFlags, type ControlFlagMemory, ControlFlags } from './control-flags.ts'
+import {
+  createThreadCoordinator,
+  type InstanceThreadHost,
+  type InstanceThreadSpec,
+  type ThreadCoordinator,
+} from './coordinator.ts'
+import { InstanceThreadRuntime } from './instance-runtime.ts'
+import type { PostToThread } from './message-batcher.ts'
+import { type DrainMicrotasks, RealTimeScheduler, type WallClock } from './real-time-simulation.ts'
+import { SharedTraceRecorder } from './shared-recorder.ts'
+import { maxRunThreads, SharedTrace, type SharedTraceMemory } from './trace-memory.ts'
 
 /**
  * Lane numbers also serve as thread numbers. The last 32 thread numbers are reserved for databases.
  */
-export const mostLanes = maxThreads - 32
+export const maxThreadLanes = maxRunThreads - 32
 
 /** The resources that the host provides for a run. */
-export interface ThreadsSetUp {
-  readonly memory: TraceMemory
+export interface ThreadsRunOptions {
+  readonly memory: SharedTraceMemory
   readonly clock: WallClock
-  readonly drain: Drain
-  readonly threads: Threads
-  readonly joined: (lane: Lane) => void
+  readonly drain: DrainMicrotasks
+  readonly threads: InstanceThreadHost
+  readonly joined: (lane: TraceLane) => void
 }
 /** A run on real threads. The coordinator (`hub`) drives it, and the session evaluates it. */
 export interface ThreadsRun {
   readonly session: RunSession
-  readonly hub: Hub
-  readonly levers: LeverMemory
+  readonly hub: ThreadCoordinator
+  readonly levers: ControlFlagMemory
   readonly endMs: number
 }
 
@@ -56,11 +61,11 @@ const supportedFaults: ReadonlySet<string> = new Set<Fault['kind']>([
  * Creates a run on real threads. Throws a {@link LabError} if the lab needs a simulation-only
  * feature.
  */
-export function makeThreadsRun(parts: RunInputs, options: ThreadsSetUp): ThreadsRun {
+export function createThreadsRun(parts: RunInputs, options: ThreadsRunOptions): ThreadsRun {
   const { memory, clock, drain, threads, joined } = options
   const { definition } = parts
-  let coordinator: Hub | null = null
-  let flagMemory: LeverMemory | null = null
+  let coordinator: ThreadCoordinator | null = null
+  let flagMemory: ControlFlagMemory | null = null
   let endMs = 0
   const session = new RunSession({
     ...parts,
@@ -71,21 +76,27 @@ export function makeThreadsRun(parts: RunInputs, options: ThreadsSetUp): Threads
     make: (plan, ports) => {
       assertSupported(definition.id, plan)
       endMs = plan.endMs
-      flagMemory = allocateLevers(plan.faults)
+      flagMemory = allocateControlFlags(plan.faults)
       const trace = new SharedTrace(memory, 0)
       trace.nameOf('')
-      const recorder = new SharedRecorder(trace, 0, [], joined)
+      const recorder = new SharedTraceRecorder(trace, 0, [], joined)
       recorder.lane({ name: '', service: '', kind: 'service' })
-      const agenda = new WallAgenda(clock)
+      const agenda = new RealTimeScheduler(clock)
       const controlFlags = new ControlFlags(flagMemory)
-      coordinator = makeHub(plan, ports, { recorder, agenda, drain, levers: controlFlags, threads })
+      coordinator = createThreadCoordinator(plan, ports, {
+        recorder,
+        agenda,
+        drain,
+        levers: controlFlags,
+        threads,
+      })
       return coordinator
     },
   })
   return { session, hub: coordinator!, levers: flagMemory!, endMs }
 }
 
-function assertSupported(id: string, { faults, services }: Plan): void {
+function assertSupported(id: string, { faults, services }: SimulationConfig): void {
   const file = `${id}/lab.ts`
   for (const { kind } of faults) {
     if (supportedFaults.has(kind)) continue
@@ -105,36 +116,36 @@ function assertSupported(id: string, { faults, services }: Plan): void {
 }
 
 /** The inputs of one instance thread. */
-export interface StationSetUp {
-  readonly life: LifeSpec
+export interface InstanceThreadOptions {
+  readonly life: InstanceThreadSpec
   readonly seed: number
   readonly endMs: number
   readonly knobs: Readonly<Record<string, number | string>>
-  readonly module: Compiled
-  readonly memory: TraceMemory
-  readonly levers: LeverMemory
+  readonly module: CompiledModule
+  readonly memory: SharedTraceMemory
+  readonly levers: ControlFlagMemory
   readonly clock: WallClock
-  readonly drain: Drain
-  readonly post: Post
-  readonly askDatabase: Post | null
-  readonly makeFunction: MakeFunction
+  readonly drain: DrainMicrotasks
+  readonly post: PostToThread
+  readonly askDatabase: PostToThread | null
+  readonly makeFunction: ModuleFunctionFactory
 }
 
 /** Creates the runtime of one instance. Service code starts when the coordinator requests it. */
-export function makeStation(options: StationSetUp): Station {
+export function createInstanceRuntime(options: InstanceThreadOptions): InstanceThreadRuntime {
   const { life, memory, clock, module, makeFunction } = options
   const { lane } = life
   const trace = new SharedTrace(memory, lane)
-  const runtime = new Station({
+  const runtime = new InstanceThreadRuntime({
     ...options,
-    recorder: new SharedRecorder(trace, lane, [...life.lanes]),
-    agenda: new WallAgenda(clock),
+    recorder: new SharedTraceRecorder(trace, lane, [...life.lanes]),
+    agenda: new RealTimeScheduler(clock),
     levers: new ControlFlags(options.levers),
     header: trace.header(lane),
-    nativeThen,
+    nativeThen: nativePromiseThen,
     turn: () => trace.turn(lane),
     evaluate: (names) => makeFunction(module, names),
   })
-  enterRun(runtime)
+  setActiveSimulation(runtime)
   return runtime
 }

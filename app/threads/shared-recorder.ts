@@ -1,24 +1,29 @@
 /** Writes one thread's rows to the trace that all threads of a run share. */
 import type { RunRecorder } from '../engine/recording/recorder.ts'
-import { type Chunk, chunkRows, type Lane, payloadChunkBytes } from '../trace/format.ts'
+import {
+  payloadChunkBytes,
+  type TraceChunk,
+  type TraceLane,
+  traceChunkRows,
+} from '../trace/format.ts'
 import { PayloadWriter } from '../trace/payload.ts'
 import type { SharedTrace } from './trace-memory.ts'
 
-const rowMask = chunkRows - 1
-const rowBits = Math.log2(chunkRows)
+const rowMask = traceChunkRows - 1
+const rowBits = Math.log2(traceChunkRows)
 
 /**
  * The recorder of one thread. It computes no fingerprint, because real-time runs are not
  * reproducible.
  */
-export class SharedRecorder implements RunRecorder {
-  readonly lanes: Lane[]
+export class SharedTraceRecorder implements RunRecorder {
+  readonly lanes: TraceLane[]
   readonly trace: SharedTrace
   readonly batches: string[] = []
   /** The last row that this thread wrote. */
   #row = 0
   readonly #thread: number
-  readonly #onLaneAdded: (lane: Lane) => void
+  readonly #onLaneAdded: (lane: TraceLane) => void
   readonly #writer = new PayloadWriter(new Uint8Array(0))
   /** The current payload chunk, or -1 if none has been claimed or none is left. */
   #index = -1
@@ -28,8 +33,8 @@ export class SharedRecorder implements RunRecorder {
   constructor(
     trace: SharedTrace,
     thread: number,
-    lanes: Lane[],
-    joined: (lane: Lane) => void = () => {},
+    lanes: TraceLane[],
+    joined: (lane: TraceLane) => void = () => {},
   ) {
     this.trace = trace
     this.#thread = thread
@@ -45,7 +50,7 @@ export class SharedRecorder implements RunRecorder {
     this.trace.readNames()
     return this.trace.names
   }
-  get chunks(): Chunk[] {
+  get chunks(): TraceChunk[] {
     return this.trace.chunks
   }
   get kept(): number {
@@ -58,7 +63,7 @@ export class SharedRecorder implements RunRecorder {
     return !this.truncated
   }
   get truncated(): boolean {
-    return this.trace.isCut
+    return this.trace.isTruncated
   }
   get payloads(): { chunks: Uint8Array[]; end: number } {
     return { chunks: this.trace.payloads, end: 0 }
@@ -69,7 +74,7 @@ export class SharedRecorder implements RunRecorder {
   }
 
   /** Returns the index of a lane, and adds the lane if it is new. */
-  lane(lane: Lane): number {
+  lane(lane: TraceLane): number {
     const known = this.lanes.findIndex(
       (candidate) => candidate.name === lane.name && candidate.kind === lane.kind,
     )
@@ -88,7 +93,7 @@ export class SharedRecorder implements RunRecorder {
   }
 
   /** Directs the next write to a row that the sender reserved, with the sender's timestamp. */
-  into(row: number, time: number): void {
+  useReservedRow(row: number, time: number): void {
     this.#reserved = { row, time }
   }
   #reserved: { readonly row: number; readonly time: number } | null = null

@@ -1,10 +1,10 @@
-import type { Databases } from '../engine/database-port.ts'
+import type { DatabasePort } from '../engine/database-port.ts'
 
 /**
  * A no-op implementation for the threads host, where statements bypass the engine and go directly
  * to the database thread.
  */
-export class Unasked implements Databases {
+export class StubDatabases implements DatabasePort {
   onStatement(): boolean {
     return false
   }
@@ -18,16 +18,16 @@ export class Unasked implements Databases {
     return false
   }
   disconnect(): void {}
-  healthOf(): undefined {}
-  breakOff(): void {}
+  getHealth(): undefined {}
+  abortConnections(): void {}
   wipe(): void {}
   blockedBy(): string {
     return ''
   }
-  standsBy(): boolean {
+  isStandby(): boolean {
     return false
   }
-  remarks(): [] {
+  listWarnings(): [] {
     return []
   }
 }

@@ -3,14 +3,14 @@
  * threads agree on the order and every effect follows its cause. The column layout is the same as
  * in any other trace.
  */
-import { headerFields } from '../engine/simulation-config.ts'
+import { progressHeaderFields } from '../engine/simulation-config.ts'
 import {
-  type Chunk,
-  chunkBytes,
-  chunkOf,
-  chunkRows,
+  createTraceChunkViews,
   EventKind,
   payloadChunkBytes,
+  type TraceChunk,
+  traceChunkBytes,
+  traceChunkRows,
 } from '../trace/format.ts'
 
 // Captured because this code also runs in the service realm, which removes `Atomics` from its
@@ -21,23 +21,23 @@ const { add, compareExchange, load, notify, store, wait } = Atomics
  * The maximum number of concurrent threads in a run, including instances, databases, and the
  * coordinator.
  */
-export const maxThreads = 160
+export const maxRunThreads = 160
 const maxNames = 60_000
 /** The number of recent rows to search for a terminated thread's reservations. */
 const reservationSearchRows = 100_000
 const maxNameChars = 4 << 20
 /** The number of fields in a thread's header. See `headerFields`. */
-export const headerNumbers = 8
+export const threadHeaderLength = 8
 /** The index of the header field that holds the line of the thread's last await. */
-export const awaitLine = 7
+export const awaitLineHeaderIndex = 7
 
 const counterIndex = { rows: 0, payloadChunks: 1, nameLock: 2, names: 3, cut: 4 } as const
 const openRowsOffset = 8
-const turnsOffset = openRowsOffset + maxThreads
-const payloadEndsOffset = turnsOffset + maxThreads
+const turnsOffset = openRowsOffset + maxRunThreads
+const payloadEndsOffset = turnsOffset + maxRunThreads
 
 /** The shared buffers, which can be passed between threads. */
-export interface TraceMemory {
+export interface SharedTraceMemory {
   readonly rows: readonly SharedArrayBuffer[]
   readonly payloads: readonly SharedArrayBuffer[]
   /**
@@ -53,22 +53,22 @@ export interface TraceMemory {
 /**
  * Allocates a trace with the given capacity. Pages use no physical memory until they are written.
  */
-export function allocateTrace(rows: number, payloadBytes: number): TraceMemory {
+export function allocateSharedTrace(rows: number, payloadBytes: number): SharedTraceMemory {
   const allocateBuffers = (count: number, bytes: number) =>
     Array.from({ length: Math.max(1, count) }, () => new SharedArrayBuffer(bytes))
   const payloads = allocateBuffers(Math.floor(payloadBytes / payloadChunkBytes), payloadChunkBytes)
   return {
-    rows: allocateBuffers(Math.ceil(rows / chunkRows), chunkBytes),
+    rows: allocateBuffers(Math.ceil(rows / traceChunkRows), traceChunkBytes),
     payloads,
     counters: new SharedArrayBuffer(4 * (payloadEndsOffset + payloads.length)),
     names: new SharedArrayBuffer(4 * maxNames + 2 * maxNameChars),
-    headers: new SharedArrayBuffer(8 * headerNumbers * maxThreads),
+    headers: new SharedArrayBuffer(8 * threadHeaderLength * maxRunThreads),
   }
 }
 
 /** One thread's view of the shared trace. */
 export class SharedTrace {
-  readonly chunks: Chunk[]
+  readonly chunks: TraceChunk[]
   readonly payloads: Uint8Array[]
   readonly headers: Float64Array
   readonly #counters: Int32Array
@@ -81,9 +81,9 @@ export class SharedTrace {
   readonly #lockId: number
 
   /** `thread` is the number of the thread that owns this view. */
-  constructor(memory: TraceMemory, thread: number) {
+  constructor(memory: SharedTraceMemory, thread: number) {
     this.#lockId = thread + 1
-    this.chunks = memory.rows.map(chunkOf)
+    this.chunks = memory.rows.map(createTraceChunkViews)
     this.payloads = memory.payloads.map((bytes) => new Uint8Array(bytes))
     this.headers = new Float64Array(memory.headers)
     this.#counters = new Int32Array(memory.counters)
@@ -93,20 +93,20 @@ export class SharedTrace {
 
   /** The maximum number of rows that can be stored. */
   get capacity(): number {
-    return this.chunks.length * chunkRows
+    return this.chunks.length * traceChunkRows
   }
   /** The number of rows that all threads have allocated. */
   get count(): number {
     return load(this.#counters, counterIndex.rows)
   }
   /** True if rows or payloads exceeded the capacity. */
-  get isCut(): boolean {
+  get isTruncated(): boolean {
     return this.count > this.capacity || load(this.#counters, counterIndex.cut) !== 0
   }
 
   /** Returns the header in which a thread reports its progress. */
   header(thread: number): Float64Array {
-    return this.headers.subarray(headerNumbers * thread, headerNumbers * (thread + 1))
+    return this.headers.subarray(threadHeaderLength * thread, threadHeaderLength * (thread + 1))
   }
 
   /**
@@ -136,7 +136,7 @@ export class SharedTrace {
     add(this.#counters, turnsOffset + thread, 1)
   }
   /** Returns the number of turn starts plus turn ends. */
-  turnsOf(thread: number): number {
+  getTurnCount(thread: number): number {
     return load(this.#counters, turnsOffset + thread)
   }
 
@@ -144,8 +144,8 @@ export class SharedTrace {
    * Returns a progress counter that changes with every turn, and within a long turn whose loops are
    * counted.
    */
-  stepsOf(thread: number): number {
-    return this.turnsOf(thread) + this.header(thread)[headerFields.events]!
+  getProgress(thread: number): number {
+    return this.getTurnCount(thread) + this.header(thread)[progressHeaderFields.events]!
   }
 
   /** Claims a payload chunk for the calling thread. Returns -1 if none is left. */
@@ -226,13 +226,13 @@ export class SharedTrace {
     let ready = from
     let last = from === 0 ? 0 : this.#timeOf(from - 1)
     for (; ready < limit; ready++) {
-      const chunk = this.chunks[Math.floor(ready / chunkRows)]!
-      const index = ready % chunkRows
+      const chunk = this.chunks[Math.floor(ready / traceChunkRows)]!
+      const index = ready % traceChunkRows
       if (chunk.kind[index] === 0) break
       last = Math.max(last, chunk.time[index]!)
       chunk.time[index] = last
     }
-    for (let thread = 0; thread < maxThreads; thread++) {
+    for (let thread = 0; thread < maxRunThreads; thread++) {
       const open = this.openRow(thread)
       if (open > 0 && open <= ready && !isOver(thread, open)) ready = Math.max(from, open - 1)
     }
@@ -240,27 +240,28 @@ export class SharedTrace {
   }
 
   #timeOf(index: number): number {
-    return this.chunks[Math.floor(index / chunkRows)]!.time[index % chunkRows]!
+    return this.chunks[Math.floor(index / traceChunkRows)]!.time[index % traceChunkRows]!
   }
 
   /** Turns unwritten rows into log rows. Call this after all threads have exited. */
-  settle(): void {
+  finalize(): void {
     const limit = Math.min(this.count, this.capacity)
     for (let ready = 0; ready < limit; ready++) {
       ready = this.readyRows(ready, () => true)
       if (ready < limit)
-        this.chunks[Math.floor(ready / chunkRows)]!.kind[ready % chunkRows] = EventKind.log
+        this.chunks[Math.floor(ready / traceChunkRows)]!.kind[ready % traceChunkRows] =
+          EventKind.log
     }
   }
 
   /** Releases the rows and the lock that a terminated thread held. */
-  forget(thread: number): void {
+  releaseThread(thread: number): void {
     this.closeRow(thread)
     const limit = Math.min(this.count, this.capacity)
     // These rows were reserved for messages that were lost with the thread.
     for (let index = Math.max(0, limit - reservationSearchRows); index < limit; index++) {
-      const chunk = this.chunks[Math.floor(index / chunkRows)]!
-      const offset = index % chunkRows
+      const chunk = this.chunks[Math.floor(index / traceChunkRows)]!
+      const offset = index % traceChunkRows
       if (chunk.kind[offset] === 0 && chunk.instance[offset] === thread)
         chunk.kind[offset] = EventKind.log
     }

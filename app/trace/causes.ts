@@ -4,7 +4,7 @@ import type { TraceReader } from './reader.ts'
  * Returns the causal chain that ends at `row`. A chain that is too long keeps its first row and its
  * most recent rows.
  */
-export function causesOf(trace: TraceReader, row: number, maxLength = 40): number[] {
+export function findCausalChain(trace: TraceReader, row: number, maxLength = 40): number[] {
   const chain: number[] = []
   // A parent is always an earlier row. This check keeps a corrupt trace from hanging the UI.
   for (let current = row; current !== 0; current = trace.parent(current)) {

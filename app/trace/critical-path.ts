@@ -8,19 +8,22 @@
  *   order     stored          ▐━━━━━━━━▌
  *   order       publish                ▐━▌
  */
-import { EventKind, endsLife } from './format.ts'
+import { EventKind, terminatesInstance } from './format.ts'
 import type { TraceReader } from './reader.ts'
-import type { Span } from './spans.ts'
+import type { RequestSpan } from './spans.ts'
 
 /** An interval on the critical path, in virtual microseconds. */
-export interface Wait {
+export interface CriticalPathInterval {
   readonly fromUs: number
   readonly toUs: number
 }
 
 /** Returns the intervals of the critical path, grouped by span. */
-export function criticalPath(trace: TraceReader, spans: readonly Span[]): Map<Span, Wait[]> {
-  const waits = new Map<Span, Wait[]>()
+export function computeCriticalPath(
+  trace: TraceReader,
+  spans: readonly RequestSpan[],
+): Map<RequestSpan, CriticalPathInterval[]> {
+  const waits = new Map<RequestSpan, CriticalPathInterval[]>()
   const first = spans[0]?.row ?? 0
   let row = findLastRow(trace, spans)
   while (row > first) {
@@ -42,16 +45,16 @@ export function criticalPath(trace: TraceReader, spans: readonly Span[]): Map<Sp
  * Returns the row that `row` waited for. For stored work, this is the code that stored it rather
  * than the timer.
  */
-function findCause(trace: TraceReader, spans: readonly Span[], row: number): number {
+function findCause(trace: TraceReader, spans: readonly RequestSpan[], row: number): number {
   if (trace.kind(row) !== EventKind.rejoin) return trace.parent(row)
   return spans.find(({ kind, endRow }) => kind === 'stored' && endRow === row)?.row ?? 0
 }
 
 /** Returns the last row of the request, ignoring crashes that ended a span. */
-function findLastRow(trace: TraceReader, spans: readonly Span[]): number {
+function findLastRow(trace: TraceReader, spans: readonly RequestSpan[]): number {
   let last = 0
   for (const { row, endRow } of spans) {
-    last = Math.max(last, row, endRow > 0 && !endsLife(trace.kind(endRow)) ? endRow : 0)
+    last = Math.max(last, row, endRow > 0 && !terminatesInstance(trace.kind(endRow)) ? endRow : 0)
   }
   return last
 }
@@ -59,10 +62,10 @@ function findLastRow(trace: TraceReader, spans: readonly Span[]): number {
 /** Returns the span that accounts for the time between a row and its cause. */
 function findWaitingSpan(
   trace: TraceReader,
-  spans: readonly Span[],
+  spans: readonly RequestSpan[],
   cause: number,
   row: number,
-): Span | undefined {
+): RequestSpan | undefined {
   // The time that a message waits at the broker is attributed to its delivery.
   if (trace.kind(row) === EventKind.deliver) return spans.findLast((span) => span.row === row)
   return (

@@ -161,27 +161,27 @@ export const EventKind = {
    */
   obeyed: 73,
 } as const
-export type KindName = keyof typeof EventKind
-export type KindCode = (typeof EventKind)[KindName]
+export type EventKindName = keyof typeof EventKind
+export type EventKindCode = (typeof EventKind)[EventKindName]
 
 /** Returns whether an event of this kind terminates its instance. */
-export const endsLife = (kind: number): boolean =>
+export const terminatesInstance = (kind: number): boolean =>
   kind === EventKind.crash || kind === EventKind.stop
 
 /** The event kind names, indexed by code. */
-export const kindNames: readonly string[] = (() => {
+export const eventKindNames: readonly string[] = (() => {
   const names: string[] = []
   for (const [name, code] of Object.entries(EventKind)) names[code] = name
   return names
 })()
 
 /** The number of rows in a chunk. */
-export const chunkRows = 16_384
+export const traceChunkRows = 16_384
 /** The size of a payload chunk. A payload never spans two chunks. */
 export const payloadChunkBytes = 1 << 20
 
 /** The columns in storage order. The widest come first, so that every column is aligned. */
-export const columns = [
+export const traceColumns = [
   /** Virtual time in microseconds. */
   { name: 'time', bytes: 8 },
   { name: 'value', bytes: 8 },
@@ -202,11 +202,11 @@ export const columns = [
 ] as const
 
 /** The size of one row across all columns. */
-export const rowBytes = 39
-export const chunkBytes = rowBytes * chunkRows
+export const traceRowBytes = 39
+export const traceChunkBytes = traceRowBytes * traceChunkRows
 
 /** Typed views of one chunk's columns. */
-export interface Chunk {
+export interface TraceChunk {
   readonly time: Float64Array
   readonly value: Float64Array
   readonly parent: Uint32Array
@@ -220,29 +220,29 @@ export interface Chunk {
 }
 
 /** Creates the column views over a buffer of {@link traceChunkBytes} bytes. */
-export function chunkOf(buffer: ArrayBufferLike): Chunk {
+export function createTraceChunkViews(buffer: ArrayBufferLike): TraceChunk {
   let offset = 0
   const next = (bytes: number) => {
     const start = offset
-    offset += bytes * chunkRows
+    offset += bytes * traceChunkRows
     return start
   }
   return {
-    time: new Float64Array(buffer, next(8), chunkRows),
-    value: new Float64Array(buffer, next(8), chunkRows),
-    parent: new Uint32Array(buffer, next(4), chunkRows),
-    request: new Uint32Array(buffer, next(4), chunkRows),
-    payload: new Uint32Array(buffer, next(4), chunkRows),
-    name: new Uint16Array(buffer, next(2), chunkRows),
-    instance: new Uint16Array(buffer, next(2), chunkRows),
-    peer: new Uint16Array(buffer, next(2), chunkRows),
-    line: new Uint16Array(buffer, next(2), chunkRows),
-    kind: new Uint8Array(buffer, next(1), chunkRows),
+    time: new Float64Array(buffer, next(8), traceChunkRows),
+    value: new Float64Array(buffer, next(8), traceChunkRows),
+    parent: new Uint32Array(buffer, next(4), traceChunkRows),
+    request: new Uint32Array(buffer, next(4), traceChunkRows),
+    payload: new Uint32Array(buffer, next(4), traceChunkRows),
+    name: new Uint16Array(buffer, next(2), traceChunkRows),
+    instance: new Uint16Array(buffer, next(2), traceChunkRows),
+    peer: new Uint16Array(buffer, next(2), traceChunkRows),
+    line: new Uint16Array(buffer, next(2), traceChunkRows),
+    kind: new Uint8Array(buffer, next(1), traceChunkRows),
   }
 }
 
 /** A participant in a trace: an instance, a load, the broker, or a database. Lane 0 means none. */
-export interface Lane {
+export interface TraceLane {
   /**
    * For example, `order`, `server#2`, `broker`, a load's name, or `database/order` once that
    * database fails.
@@ -258,7 +258,7 @@ export interface Lane {
 }
 
 /** A committed change to a table row. Changes are recorded only for runs that will be inspected. */
-export interface RowChange {
+export interface TableRowChange {
   /** The trace row of the statement or commit that made the change visible. */
   readonly event: number
   /** The service that owns the table. */
@@ -270,7 +270,7 @@ export interface RowChange {
   readonly after: readonly (string | null)[] | null
 }
 /** The schema and initial rows of a table that a service created. */
-export interface TableShape {
+export interface TableDefinition {
   readonly service: string
   readonly table: string
   readonly columns: readonly string[]
@@ -310,7 +310,7 @@ export interface MetricSeries {
 /**
  * Schedule information that accompanies a trace. The fields are absent if the run never started.
  */
-export interface Told {
+export interface RunScheduleInfo {
   /** All faults of the run, starting with those of the scenario. */
   readonly faults?: readonly Fault[]
   /** The message log, which `indexes/link-messages.ts` reads. */
@@ -332,6 +332,6 @@ export interface TracePart {
    * row that was already sent.
    */
   readonly names: readonly string[]
-  readonly lanes: readonly Lane[]
+  readonly lanes: readonly TraceLane[]
   readonly late?: { readonly row: number; readonly place: number }
 }

@@ -3,7 +3,7 @@ import { EventKind } from './format.ts'
 import type { TraceReader } from './reader.ts'
 
 /** The lane numbers of a message's sender and receiver, or 0 if unknown. */
-export interface Ends {
+export interface MessageEndpoints {
   readonly from: number
   readonly to: number
 }
@@ -25,7 +25,7 @@ const arrivalKinds = new Set<number>([
 ])
 
 /** Returns the sender and receiver of the message that a row describes. */
-export function endsOf(trace: TraceReader, row: number): Ends {
+export function getMessageEndpoints(trace: TraceReader, row: number): MessageEndpoints {
   const kind = trace.kind(row)
   const instance = trace.instance(row)
   const peer = trace.peer(row)
@@ -44,7 +44,7 @@ function orientEndpoints(
   peer: number,
   kind: 'load' | 'broker',
   sends: boolean,
-): Ends {
+): MessageEndpoints {
   const known = trace.lane(instance).kind === kind ? instance : peer
   const other = known === instance ? peer : instance
   return sends ? { from: known, to: other } : { from: other, to: known }
@@ -88,7 +88,7 @@ const departureKindsByArrival: ReadonlyMap<number, readonly number[]> = new Map<
 /**
  * Returns the row that sent the message that arrives or is lost at `row`, or 0 if there is none.
  */
-export function departureOf(trace: TraceReader, row: number): number {
+export function findDepartureRow(trace: TraceReader, row: number): number {
   const kinds = departureKindsByArrival.get(trace.kind(row))
   if (kinds === undefined) return 0
   const parent = trace.parent(row)
@@ -96,16 +96,18 @@ export function departureOf(trace: TraceReader, row: number): number {
 }
 
 /** The network faults that are recorded in the row directly after a message is sent. */
-export const fates: ReadonlySet<number> = new Set([
+export const messageFaultKinds: ReadonlySet<number> = new Set([
   EventKind.drop,
   EventKind.duplicate,
   EventKind.delay,
 ])
 
 /** Returns whether the message sent at a row was dropped, delayed, or duplicated. */
-export function isBefallen(trace: TraceReader, row: number): boolean {
+export function hasMessageFault(trace: TraceReader, row: number): boolean {
   const next = row + 1
-  return next <= trace.count && fates.has(trace.kind(next)) && trace.parent(next) === row
+  return (
+    next <= trace.count && messageFaultKinds.has(trace.kind(next)) && trace.parent(next) === row
+  )
 }
 
 /**
@@ -120,7 +122,7 @@ export function findRequestRow(trace: TraceReader, row: number): number {
  * Returns the error code of a rejected call (`refused`, `failed`, `timeout`, or `lost`), or '' if
  * it was not recorded.
  */
-export function rejectCode(trace: TraceReader, row: number): string {
+export function getRejectionCode(trace: TraceReader, row: number): string {
   const payload = trace.payload(row)
   if (typeof payload !== 'object' || payload === null) return ''
   const { code } = payload as { code?: unknown }

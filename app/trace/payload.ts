@@ -4,7 +4,7 @@
  * milliseconds, and bigints keep all digits.
  */
 
-import { shortText } from './string-cache.ts'
+import { readCachedString } from './string-cache.ts'
 
 const tag = {
   undefined: 0,
@@ -173,7 +173,7 @@ export class PayloadWriter {
  * The placeholder that {@link readPayload} returns for a value that was too deep or too large to
  * store.
  */
-export const cutMark = '… (too large to keep)'
+export const truncatedPayloadMarker = '… (too large to keep)'
 
 /** Decodes the value that starts at `at`. Throws on an invalid tag. */
 export function readPayload(bytes: Uint8Array, at: number): unknown {
@@ -182,7 +182,7 @@ export function readPayload(bytes: Uint8Array, at: number): unknown {
 }
 
 /** Decodes all consecutive values in `bytes`. */
-export function readSeries(bytes: Uint8Array): unknown[] {
+export function readPayloadSequence(bytes: Uint8Array): unknown[] {
   const cursor = { at: 0 }
   const values: unknown[] = []
   while (cursor.at < bytes.length) values.push(readValue(bytes, cursor))
@@ -229,7 +229,7 @@ function readValue(bytes: Uint8Array, cursor: { at: number }): unknown {
     case tag.double:
       return readDouble(bytes, cursor)
     case tag.shortText:
-      return shortText(bytes, cursor, bytes[cursor.at++]!)
+      return readCachedString(bytes, cursor, bytes[cursor.at++]!)
     case tag.text:
       return readText(bytes, cursor, readCount(bytes, cursor), 1)
     case tag.wideText:
@@ -256,7 +256,7 @@ function readValue(bytes: Uint8Array, cursor: { at: number }): unknown {
     case tag.bigint:
       return BigInt(readValue(bytes, cursor) as string)
     case tag.cut:
-      return cutMark
+      return truncatedPayloadMarker
     default:
       throw new Error(`payload: unknown tag ${kind} at byte ${cursor.at - 1}`)
   }
@@ -265,7 +265,7 @@ function readValue(bytes: Uint8Array, cursor: { at: number }): unknown {
 /**
  * Returns the end of the value that starts at `at`, without decoding it. Throws on an invalid tag.
  */
-export function payloadEnd(bytes: Uint8Array, at: number): number {
+export function findPayloadEnd(bytes: Uint8Array, at: number): number {
   const cursor = { at }
   // Count the values that remain to be skipped. An object entry counts as two.
   for (let remaining = 1; remaining > 0; remaining--) remaining += skipHeader(bytes, cursor)

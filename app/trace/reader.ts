@@ -1,33 +1,33 @@
 /** Reads the rows of a trace that is in shared memory or arrives in parts. */
 import type { TracePart } from './format.ts'
 import {
-  type Chunk,
-  chunkBytes,
-  chunkOf,
-  chunkRows,
-  columns,
-  type KindCode,
-  kindNames,
-  type Lane,
+  createTraceChunkViews,
+  type EventKindCode,
+  eventKindNames,
   payloadChunkBytes,
+  type TraceChunk,
+  type TraceLane,
+  traceChunkBytes,
+  traceChunkRows,
+  traceColumns,
 } from './format.ts'
-import { payloadEnd, readPayload } from './payload.ts'
+import { findPayloadEnd, readPayload } from './payload.ts'
 
-const chunkBits = Math.log2(chunkRows)
-const chunkMask = chunkRows - 1
+const chunkBits = Math.log2(traceChunkRows)
+const chunkMask = traceChunkRows - 1
 
 /** The placeholder for lane 0. */
-export const nobody: Lane = { name: '', service: '', kind: 'service' }
+export const emptyLane: TraceLane = { name: '', service: '', kind: 'service' }
 
 /**
  * Provides random access to a trace. Rows are numbered from 1 to {@link count}, and each accessor
  * costs a few array reads. Times are in virtual microseconds.
  */
 export class TraceReader {
-  readonly chunks: Chunk[] = []
+  readonly chunks: TraceChunk[] = []
   readonly arena: Uint8Array[] = []
   readonly names: string[] = []
-  readonly lanes: Lane[] = []
+  readonly lanes: TraceLane[] = []
   count = 0
 
   time(row: number): number {
@@ -36,11 +36,11 @@ export class TraceReader {
   value(row: number): number {
     return this.#chunk(row).value[(row - 1) & chunkMask]!
   }
-  kind(row: number): KindCode {
-    return this.#chunk(row).kind[(row - 1) & chunkMask]! as KindCode
+  kind(row: number): EventKindCode {
+    return this.#chunk(row).kind[(row - 1) & chunkMask]! as EventKindCode
   }
   kindName(row: number): string {
-    return kindNames[this.kind(row)] ?? 'unknown'
+    return eventKindNames[this.kind(row)] ?? 'unknown'
   }
   /** Returns the row that caused this one, or 0 for none. */
   parent(row: number): number {
@@ -66,15 +66,15 @@ export class TraceReader {
   name(row: number): string {
     return this.names[this.nameIndex(row)] ?? ''
   }
-  lane(index: number): Lane {
-    return this.lanes[index] ?? nobody
+  lane(index: number): TraceLane {
+    return this.lanes[index] ?? emptyLane
   }
   hasPayload(row: number): boolean {
-    const position = this.payloadPlace(row)
+    const position = this.payloadPosition(row)
     return position !== 0 && Math.floor((position - 1) / payloadChunkBytes) < this.arena.length
   }
   /** Returns the one-based position of the payload in {@link arena}, or 0 for none. */
-  payloadPlace(row: number): number {
+  payloadPosition(row: number): number {
     return this.#chunk(row).payload[(row - 1) & chunkMask]!
   }
   /** Decodes the payload on every call. Returns undefined if there is none. */
@@ -89,9 +89,9 @@ export class TraceReader {
   /** Returns the encoded payload size that bandwidth limits use, or 0 for none. */
   payloadBytes(row: number): number {
     if (!this.hasPayload(row)) return 0
-    const position = this.payloadPlace(row) - 1
+    const position = this.payloadPosition(row) - 1
     const at = position % payloadChunkBytes
-    return payloadEnd(this.arena[Math.floor(position / payloadChunkBytes)]!, at) - at
+    return findPayloadEnd(this.arena[Math.floor(position / payloadChunkBytes)]!, at) - at
   }
 
   /** Returns the last row at or before a virtual time, or 0 if there is none. */
@@ -106,7 +106,7 @@ export class TraceReader {
     return low
   }
 
-  #chunk(row: number): Chunk {
+  #chunk(row: number): TraceChunk {
     return this.chunks[(row - 1) >>> chunkBits]!
   }
 
@@ -142,11 +142,12 @@ export class TraceReader {
 
   #storeRows(part: TracePart): void {
     const index = part.from >>> chunkBits
-    if (this.chunks.length <= index) this.chunks.push(chunkOf(new ArrayBuffer(chunkBytes)))
+    if (this.chunks.length <= index)
+      this.chunks.push(createTraceChunkViews(new ArrayBuffer(traceChunkBytes)))
     const target = this.chunks[index]!
     const first = part.from & chunkMask
     let at = 0
-    for (const { name, bytes } of columns) {
+    for (const { name, bytes } of traceColumns) {
       const column = target[name]
       const view = new Uint8Array(column.buffer, column.byteOffset, column.byteLength)
       view.set(part.columns.subarray(at, at + bytes * part.rows), first * bytes)
@@ -157,13 +158,13 @@ export class TraceReader {
 }
 
 /** Packs the zero-based rows `[from, to)` of one chunk into a new byte array. */
-export function packRows(chunk: Chunk, from: number, to: number): Uint8Array {
+export function packTraceRows(chunk: TraceChunk, from: number, to: number): Uint8Array {
   const first = from & chunkMask
   const rows = to - from
-  const width = columns.reduce((sum, column) => sum + column.bytes, 0)
+  const width = traceColumns.reduce((sum, column) => sum + column.bytes, 0)
   const packed = new Uint8Array(width * rows)
   let at = 0
-  for (const { name, bytes } of columns) {
+  for (const { name, bytes } of traceColumns) {
     const column = chunk[name]
     packed.set(new Uint8Array(column.buffer, column.byteOffset + first * bytes, rows * bytes), at)
     at += rows * bytes
@@ -176,8 +177,8 @@ export function packRows(chunk: Chunk, from: number, to: number): Uint8Array {
  * and lanes. Rows appear in shared memory immediately, but new names and lanes arrive later by
  * message.
  */
-export function rowsTold(
-  chunks: readonly Chunk[],
+export function findResolvableRowsEnd(
+  chunks: readonly TraceChunk[],
   from: number,
   to: number,
   known: { readonly names: number; readonly lanes: number },

@@ -8,13 +8,13 @@
  */
 
 import { EventKind } from './format.ts'
-import type { Handlers } from './indexes/handlers.ts'
-import { isDown, type Outages } from './indexes/outages.ts'
+import type { HandlerIndex } from './indexes/handlers.ts'
+import { isDownOutage, type OutageIndex } from './indexes/outages.ts'
 import { findRequestRow } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'
-import { statementRow } from './text/describe-event.ts'
+import { findStatementRow } from './text/describe-event.ts'
 
-export type SpanKind =
+export type RequestSpanKind =
   | 'call'
   | 'handler'
   | 'delivery'
@@ -26,8 +26,8 @@ export type SpanKind =
   | 'work'
 
 /** An interval of work on one lane. Times are in virtual microseconds. */
-export interface Span {
-  readonly kind: SpanKind
+export interface RequestSpan {
+  readonly kind: RequestSpanKind
   readonly row: number
   /** The row that ended the span, or 0 if it is unfinished. */
   readonly endRow: number
@@ -42,7 +42,7 @@ export interface Span {
 }
 
 interface SpanNode {
-  kind: SpanKind
+  kind: RequestSpanKind
   row: number
   endRow: number
   lane: number
@@ -52,26 +52,26 @@ interface SpanNode {
 }
 
 /** The maximum number of spans per request. A larger request is truncated and marked with `cut`. */
-export const mostSpans = 2_000
+export const maxSpansPerRequest = 2_000
 
 /** Returns the spans of one request in display order, with each parent before its children. */
-export function spansOf(
+export function buildRequestSpans(
   trace: TraceReader,
-  handlers: Handlers,
-  outages: Outages,
+  handlers: HandlerIndex,
+  outages: OutageIndex,
   request: number,
-): { spans: Span[]; cut: boolean } {
-  const builder = new SpanBuilder(trace, handlers, mostSpans)
-  const rows = rowsOfRequest(trace, request)
+): { spans: RequestSpan[]; cut: boolean } {
+  const builder = new SpanBuilder(trace, handlers, maxSpansPerRequest)
+  const rows = findRowsOfRequest(trace, request)
   for (const row of rows) builder.add(row)
-  builder.die(outages)
-  const spans: Span[] = []
+  builder.endCrashedSpans(outages)
+  const spans: RequestSpan[] = []
   for (const root of builder.roots) appendSpans(trace, root, 0, spans)
   return { spans, cut: builder.cut }
 }
 
 /** Returns all rows of a request, starting with the request's own row. */
-export function rowsOfRequest(trace: TraceReader, request: number): number[] {
+export function findRowsOfRequest(trace: TraceReader, request: number): number[] {
   const rows: number[] = []
   for (let row = request; row <= trace.count; row++) {
     if (row === request || trace.request(row) === request) rows.push(row)
@@ -80,16 +80,20 @@ export function rowsOfRequest(trace: TraceReader, request: number): number[] {
 }
 
 /** A span with the start row of its parent in `above`, or 0 for a root. */
-export interface PlacedSpan extends Span {
+export interface SpanWithParent extends RequestSpan {
   readonly above: number
 }
 
 /** Returns the spans of a whole trace, with the roots in start order. */
-export function allSpans(trace: TraceReader, handlers: Handlers, outages: Outages): PlacedSpan[] {
+export function buildAllRequestSpans(
+  trace: TraceReader,
+  handlers: HandlerIndex,
+  outages: OutageIndex,
+): SpanWithParent[] {
   const builder = new SpanBuilder(trace, handlers, Number.POSITIVE_INFINITY)
   for (let row = 1; row <= trace.count; row++) builder.add(row)
-  builder.die(outages)
-  const spans: PlacedSpan[] = []
+  builder.endCrashedSpans(outages)
+  const spans: SpanWithParent[] = []
   const visit = (node: SpanNode, depth: number, above: number) => {
     spans.push({ ...toSpan(trace, node, depth), above })
     for (const child of node.below) visit(child, depth + 1, node.row)
@@ -98,12 +102,17 @@ export function allSpans(trace: TraceReader, handlers: Handlers, outages: Outage
   return spans
 }
 
-function appendSpans(trace: TraceReader, node: SpanNode, depth: number, spans: Span[]): void {
+function appendSpans(
+  trace: TraceReader,
+  node: SpanNode,
+  depth: number,
+  spans: RequestSpan[],
+): void {
   spans.push(toSpan(trace, node, depth))
   for (const child of node.below) appendSpans(trace, child, depth + 1, spans)
 }
 
-function toSpan(trace: TraceReader, node: SpanNode, depth: number): Span {
+function toSpan(trace: TraceReader, node: SpanNode, depth: number): RequestSpan {
   const { kind, row, endRow, lane, failed } = node
   return {
     kind,
@@ -120,13 +129,18 @@ function toSpan(trace: TraceReader, node: SpanNode, depth: number): Span {
 }
 
 /** Span kinds that are not indexed by start row, because another span can start at the same row. */
-const handlerSpanKinds: ReadonlySet<SpanKind> = new Set(['handler', 'delivery', 'queued', 'stored'])
+const handlerSpanKinds: ReadonlySet<RequestSpanKind> = new Set([
+  'handler',
+  'delivery',
+  'queued',
+  'stored',
+])
 
 class SpanBuilder {
   readonly roots: SpanNode[] = []
   cut = false
   readonly #trace: TraceReader
-  readonly #handlers: Handlers
+  readonly #handlers: HandlerIndex
   readonly #maxSpans: number
   /**
    * The spans by start row. Handlers are separate, because one row can start both a call and its
@@ -135,7 +149,7 @@ class SpanBuilder {
   readonly #spans = new Map<number, SpanNode>()
   readonly #handling = new Map<number, SpanNode>()
 
-  constructor(trace: TraceReader, handlers: Handlers, maxSpans: number) {
+  constructor(trace: TraceReader, handlers: HandlerIndex, maxSpans: number) {
     this.#trace = trace
     this.#handlers = handlers
     this.#maxSpans = maxSpans
@@ -201,7 +215,7 @@ class SpanBuilder {
       case EventKind.rows:
       case EventKind.refuse:
         this.#end(
-          this.#spans.get(statementRow(trace, row)),
+          this.#spans.get(findStatementRow(trace, row)),
           row,
           trace.kind(row) === EventKind.refuse,
         )
@@ -217,7 +231,7 @@ class SpanBuilder {
     return this.#handling.get(this.#handlers.of(row)) ?? null
   }
 
-  #begin(kind: SpanKind, row: number, above: SpanNode | null): SpanNode {
+  #begin(kind: RequestSpanKind, row: number, above: SpanNode | null): SpanNode {
     const lane = this.#trace.instance(row)
     const node: SpanNode = { kind, row, endRow: 0, lane, failed: false, above, below: [] }
     if (this.#spans.size + this.#handling.size >= this.#maxSpans) {
@@ -260,7 +274,8 @@ class SpanBuilder {
     const failed = kind === EventKind.fail || kind === EventKind.nack
     const handling = this.#handling.get(this.#handlers.of(row))
     this.#end(handling, row, failed)
-    if (this.#handlers.answersAtOnce(row)) this.#end(handling?.above ?? undefined, row, failed)
+    if (this.#handlers.respondsImmediately(row))
+      this.#end(handling?.above ?? undefined, row, failed)
   }
 
   #end(node: SpanNode | undefined, row: number, failed: boolean): void {
@@ -270,8 +285,8 @@ class SpanBuilder {
   }
 
   /** Ends the open spans of each instance at its crash. */
-  die(outages: Outages): void {
-    const crashes = outages.all.filter(({ kind }) => isDown(kind))
+  endCrashedSpans(outages: OutageIndex): void {
+    const crashes = outages.all.filter(({ kind }) => isDownOutage(kind))
     if (crashes.length === 0) return
     for (const node of [...this.#spans.values(), ...this.#handling.values()]) {
       if (node.endRow !== 0) continue

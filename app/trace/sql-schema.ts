@@ -4,7 +4,7 @@
  */
 
 /** A column. `type` is its PostgreSQL type, and `says` is its description. */
-export interface RunColumn {
+export interface RunSqlColumn {
   readonly name: string
   readonly type: 'integer' | 'numeric' | 'double precision' | 'text' | 'boolean' | 'jsonb'
   readonly says: string
@@ -17,21 +17,21 @@ export interface RunColumn {
 }
 
 /** A table. A table without an `event` column describes the whole run. */
-export interface RunTable {
+export interface RunSqlTable {
   readonly name: string
   readonly says: string
-  readonly columns: readonly RunColumn[]
+  readonly columns: readonly RunSqlColumn[]
 }
 
-type ColumnSpec = readonly [name: string, type: RunColumn['type'], says: string]
+type ColumnSpec = readonly [name: string, type: RunSqlColumn['type'], says: string]
 
-const defineColumns = (rows: readonly ColumnSpec[]): RunColumn[] =>
+const defineColumns = (rows: readonly ColumnSpec[]): RunSqlColumn[] =>
   rows.map(([name, type, says]) => ({ name, type, says }))
-const defineLateColumns = (event: string, rows: readonly ColumnSpec[]): RunColumn[] =>
+const defineLateColumns = (event: string, rows: readonly ColumnSpec[]): RunSqlColumn[] =>
   defineColumns(rows).map((column) => ({ ...column, since: event }))
 
 /** The tables of a run. Times are in virtual milliseconds, and `event` is a trace row. */
-export const runTables: readonly RunTable[] = [
+export const runSqlTables: readonly RunSqlTable[] = [
   {
     name: 'events',
     says: 'Every event in the trace.',
@@ -188,10 +188,10 @@ export const runTables: readonly RunTable[] = [
 ]
 
 /** The tables that always show the final result, regardless of the selected point in time. */
-export const wholeRunTables: readonly string[] = ['checks', 'metrics']
+export const wholeRunTableNames: readonly string[] = ['checks', 'metrics']
 
 /** Quotes an SQL identifier if it is a reserved word or contains special characters. */
-export function sqlName(name: string): string {
+export function quoteSqlName(name: string): string {
   return /^[a-z_][a-z0-9_]*$/.test(name) && !reserved.has(name)
     ? name
     : `"${name.replaceAll('"', '""')}"`

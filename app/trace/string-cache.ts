@@ -5,7 +5,11 @@ const cache: string[] = new Array(512).fill('')
 const maxCachedLength = 24
 
 /** Decodes a Latin-1 string at the cursor and advances the cursor. */
-export function shortText(bytes: Uint8Array, cursor: { at: number }, length: number): string {
+export function readCachedString(
+  bytes: Uint8Array,
+  cursor: { at: number },
+  length: number,
+): string {
   const { at } = cursor
   cursor.at += length
   if (length > maxCachedLength) return decodeLatin1(bytes, at, length)

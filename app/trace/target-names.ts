@@ -1,45 +1,48 @@
 /** Resolves the target names that labs, faults, and links use. */
-import type { Lane } from './format.ts'
+import type { TraceLane } from './format.ts'
 
 /** The version with which a service is first deployed. Its file name has no version suffix. */
-export const firstVersion = 'v1'
+export const initialServiceVersion = 'v1'
 
 /** Returns the base file name of a service version, such as `shop` or `shop@v2`. */
-export function programOf(service: string, version: string): string {
-  return version === firstVersion ? service : `${service}@${version}`
+export function getServiceFileStem(service: string, version: string): string {
+  return version === initialServiceVersion ? service : `${service}@${version}`
 }
 
 /** Returns the service of an instance name, such as `store` for `store#2`. */
-export const serviceOf = (instance: string): string => instance.replace(/#\d+$/, '')
+export const getServiceOfInstance = (instance: string): string => instance.replace(/#\d+$/, '')
 
 /** Returns the names of a service's initial instances. A single instance has no number. */
-export const instanceNames = (service: string, count: number): string[] =>
+export const listInitialInstanceNames = (service: string, count: number): string[] =>
   count === 1 ? [service] : Array.from({ length: count }, (_, i) => `${service}#${i + 1}`)
 
 /** The prefix of a target that matches every lane in a location, as in `place:eu`. */
-export const placePrefix = 'place:'
+export const placeTargetPrefix = 'place:'
 
 /** The prefix of a fault target that names a database. */
-export const databasePrefix = 'database/'
+export const databaseTargetPrefix = 'database/'
 
 /** Returns the database name in a target such as `database/order`, or null for other targets. */
-export const databaseNamed = (target: string): string | null =>
-  target.startsWith(databasePrefix) ? target.slice(databasePrefix.length) : null
+export const parseDatabaseTarget = (target: string): string | null =>
+  target.startsWith(databaseTargetPrefix) ? target.slice(databaseTargetPrefix.length) : null
 
 /**
  * Returns whether a target matches a lane by wildcard, service, instance, or location. `order#1`
  * also matches a first instance that has no number.
  */
-export function matchesTarget(name: string, lane: Omit<Lane, 'kind'>): boolean {
+export function matchesTarget(name: string, lane: Omit<TraceLane, 'kind'>): boolean {
   if (name === '*' || name === lane.service || name === lane.name) return true
-  if (name.startsWith(placePrefix)) return name.slice(placePrefix.length) === lane.place
+  if (name.startsWith(placeTargetPrefix)) return name.slice(placeTargetPrefix.length) === lane.place
   return name.endsWith('#1') && lane.name === lane.service && name.slice(0, -2) === lane.name
 }
 
 /** Returns a target name that matches only this instance among the lanes of a run. */
-export function ownName({ name, service }: NamedLane, lanes: readonly NamedLane[]): string {
+export function getUniqueTargetName(
+  { name, service }: NamedLane,
+  lanes: readonly NamedLane[],
+): string {
   const isFirst = name === service && lanes.some((lane) => lane.name === `${service}#2`)
   return isFirst ? `${name}#1` : name
 }
 
-type NamedLane = Pick<Lane, 'name' | 'service'>
+type NamedLane = Pick<TraceLane, 'name' | 'service'>

@@ -7,7 +7,7 @@
  */
 
 /** A part of the timeline in which position is linear in time. */
-export interface Segment {
+export interface TimeScaleSegment {
   readonly fromUs: number
   readonly toUs: number
   readonly from: number
@@ -22,10 +22,10 @@ const minIdleFraction = 0.04
 const foldedWidth = 0.012
 
 /** A piecewise linear mapping between run time and timeline position. */
-export class TimeMap {
-  readonly segments: readonly Segment[]
+export class TimelineScale {
+  readonly segments: readonly TimeScaleSegment[]
 
-  constructor(segments: readonly Segment[]) {
+  constructor(segments: readonly TimeScaleSegment[]) {
     this.segments = segments
   }
 
@@ -60,32 +60,32 @@ export class TimeMap {
  * Idle periods of at least the fraction `least` of the time range are collapsed to the fraction
  * `width` of the timeline.
  */
-export interface Folding {
+export interface IdleFoldingOptions {
   readonly least: number
   readonly width: number
 }
-const defaultFolding: Folding = { least: minIdleFraction, width: foldedWidth }
+const defaultFolding: IdleFoldingOptions = { least: minIdleFraction, width: foldedWidth }
 
 /**
  * Builds the scale from 0 to `endUs`. `occupied` reports whether a bin of `binUs` contains events.
  */
-export function timeMapOf(
+export function createRunTimeScale(
   occupied: (bin: number) => boolean,
   binUs: number,
   endUs: number,
-  { least, width }: Folding = defaultFolding,
-): TimeMap {
-  return windowMapOf(occupied, binUs, 0, endUs, { least, width })
+  { least, width }: IdleFoldingOptions = defaultFolding,
+): TimelineScale {
+  return createRangeTimeScale(occupied, binUs, 0, endUs, { least, width })
 }
 
 /** Builds the scale for part of the run. */
-export function windowMapOf(
+export function createRangeTimeScale(
   occupied: (bin: number) => boolean,
   binUs: number,
   fromUs: number,
   toUs: number,
-  { least, width }: Folding,
-): TimeMap {
+  { least, width }: IdleFoldingOptions,
+): TimelineScale {
   const first = Math.floor(fromUs / binUs)
   const end = Math.max(first + 1, Math.ceil(toUs / binUs))
   const minIdleBins = Math.max(4, Math.ceil((end - first) * least))
@@ -101,9 +101,9 @@ export function windowMapOf(
   const idleUs = idle.reduce((sum, { from, to }) => sum + to - from, 0)
   const busyUs = toUs - fromUs - idleUs
   // A range without events uses a linear scale.
-  if (busyUs <= 0) return new TimeMap([{ fromUs, toUs, from: 0, to: 1, folded: false }])
+  if (busyUs <= 0) return new TimelineScale([{ fromUs, toUs, from: 0, to: 1, folded: false }])
   const busyWidth = 1 - idle.length * width
-  const segments: Segment[] = []
+  const segments: TimeScaleSegment[] = []
   let position = 0
   let timeUs = fromUs
   const add = (untilUs: number, share: number, folded: boolean) => {
@@ -117,5 +117,5 @@ export function windowMapOf(
     add(to, width, true)
   }
   add(toUs, ((toUs - timeUs) / busyUs) * busyWidth, false)
-  return new TimeMap(segments)
+  return new TimelineScale(segments)
 }

@@ -19,20 +19,20 @@ const exactPattern = new RegExp(`^${pattern.source}$`)
 const traceparentLength = 55
 
 /** Formats a row as an 8-byte hexadecimal span ID. */
-export const spanId = (row: number) => row.toString(16).padStart(16, '0')
+export const formatSpanId = (row: number) => row.toString(16).padStart(16, '0')
 
-export const contextText = ({ request, row }: TraceContext) =>
-  `00-${spanId(0)}${spanId(request)}-${spanId(row)}-01`
+export const formatTraceparent = ({ request, row }: TraceContext) =>
+  `00-${formatSpanId(0)}${formatSpanId(request)}-${formatSpanId(row)}-01`
 
 /** Parses a `traceparent` that Orrery generated. Returns null for any other value. */
-export function contextOf(text: unknown): TraceContext | null {
+export function parseTraceparent(text: unknown): TraceContext | null {
   const match = typeof text === 'string' ? exactPattern.exec(text) : null
   if (match === null) return null
   return { request: Number.parseInt(match[1]!, 16), row: Number.parseInt(match[2]!, 16) }
 }
 
 /** Returns the end of the `traceparent` that contains the byte at `at`, or 0 if there is none. */
-export function contextEnd(bytes: Uint8Array, at: number): number {
+export function findTraceparentEnd(bytes: Uint8Array, at: number): number {
   const from = Math.max(0, at - traceparentLength + 1)
   const text = String.fromCharCode(...bytes.subarray(from, at + traceparentLength))
   const match = pattern.exec(text)

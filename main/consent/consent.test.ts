@@ -2,12 +2,16 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, test } from 'vitest'
-import type { Params } from '../../app/contract/api.ts'
-import { type Client, createClient } from '../../app/contract/client.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import { type ApiClient, createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
-import { actedProcess, startTestOrrery, type TestOrrery } from '../../tests/fixtures/orrery.ts'
-import { type App, startApp } from '../create-app.ts'
-import { recordsFile } from './records.ts'
+import {
+  createFakeLabProcess,
+  startTestOrrery,
+  type TestOrrery,
+} from '../../tests/fixtures/orrery.ts'
+import { type OrreryBackend, startBackend } from '../create-app.ts'
+import { getConsentRecordsPath } from './records.ts'
 
 const foreign = "console.log('FOREIGN')"
 const consentFailure = { code: 'consent' }
@@ -16,8 +20,8 @@ const lab = 'outbox'
 const at = '2026-01-01T00:00:00.000Z'
 
 let fixture: TestOrrery
-let app: App
-let client: Client
+let app: OrreryBackend
+let client: ApiClient
 /** Every command that a lab process has received, as JSON. */
 let sent: string[]
 
@@ -32,15 +36,15 @@ function write(files: Readonly<Record<string, string>>): void {
 function launch(): void {
   const { dataFolder, patternsFolder } = fixture
   const fork = () => {
-    const process = actedProcess()
+    const process = createFakeLabProcess()
     const send: typeof process.send = (command) => {
       sent.push(JSON.stringify(command))
       process.send(command)
     }
     return { ...process, send }
   }
-  app = startApp({ version: '0.0.0', host: 'node', dataFolder, patternsFolder, fork })
-  client = createClient(connectInMemory(app.host))
+  app = startBackend({ version: '0.0.0', host: 'node', dataFolder, patternsFolder, fork })
+  client = createApiClient(connectInMemory(app.host))
 }
 
 /** Starts the app on a data folder from a version that had no consent records. */
@@ -66,7 +70,7 @@ afterEach(async () => {
 
 const wasSent = (text: string): boolean => sent.some((command) => command.includes(text))
 
-async function run(params: Partial<Params<'startRun'>> = {}): Promise<number> {
+async function run(params: Partial<ApiParams<'startRun'>> = {}): Promise<number> {
   const done = new Promise((resolve) => client.on('done', resolve))
   const started = await client.startRun({ lab, ...schedule, history: false, ...params })
   await done
@@ -108,13 +112,13 @@ function labFiles(changes: Readonly<Record<string, string>>): Record<string, str
   return Object.fromEntries(all.map(([file, text]) => [`labs/my-outbox/${file}`, String(text)]))
 }
 
-async function approve(params: Params<'reviewCode'>): Promise<void> {
+async function approve(params: ApiParams<'reviewCode'>): Promise<void> {
   const { files } = await client.reviewCode(params)
   await client.approveCode({ lab: params.lab, hashes: files.map(({ hash }) => hash) })
 }
 
 /** Tries every method that runs service code. */
-async function expectBlocked(params: Partial<Params<'startRun'>>): Promise<void> {
+async function expectBlocked(params: Partial<ApiParams<'startRun'>>): Promise<void> {
   const request = { lab, ...schedule, ...params }
   const { code } = params
   const attempts = [
@@ -382,7 +386,7 @@ describe('consent records', () => {
       'workspace/outbox/order.ts': foreign,
       'cards.jsonl': cardLine({ code }),
     })
-    await restart(() => damages[name]!(recordsFile(fixture.dataFolder)))
+    await restart(() => damages[name]!(getConsentRecordsPath(fixture.dataFolder)))
     const notice = new Promise((resolve) => client.on('notice', resolve))
     await run()
     expect(await notice).toMatchObject({ message: expect.stringContaining('missing or damaged') })
@@ -396,7 +400,7 @@ describe('consent records', () => {
 
   test('does not allow reading or importing the records as a data file', async () => {
     await start({ 'notes/outbox.md': 'A note.' })
-    const text = readFileSync(recordsFile(fixture.dataFolder), 'utf8')
+    const text = readFileSync(getConsentRecordsPath(fixture.dataFolder), 'utf8')
     expect(await client.dataFiles()).toMatchObject({ files: ['notes/outbox.md'] })
     for (const file of ['consent/records.json', 'CONSENT/records.json']) {
       await expect(client.readDataFile({ file })).rejects.toMatchObject({ code: 'invalid' })

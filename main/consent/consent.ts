@@ -4,28 +4,28 @@
  * replay or an import is recorded as pending before anything can run it.
  */
 
-import type { Emit } from '../../app/contract/dispatcher.ts'
+import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
-import type { Files } from '../../app/lab/lab-files.ts'
+import type { LabFileMap } from '../../app/lab/lab-files.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
-import { reasonOf } from '../storage/fs-errors.ts'
+import { describeFsError } from '../storage/fs-errors.ts'
 import type { ImportedFile } from '../transfer/import-hook.ts'
 import {
-  backUpRecords,
+  backUpConsentRecords,
   type ConsentRecords,
-  hashText,
-  readRecords,
-  recordsFile,
-  writeRecords,
+  getConsentRecordsPath,
+  hashCodeForConsent,
+  readConsentRecords,
+  writeConsentRecords,
 } from './records.ts'
 import {
-  binLocation,
+  type CodeSource,
+  extractCodeSources,
   extractLabCode,
-  extractSources,
-  labLocation,
-  readSources,
-  type Source,
-  workspaceLocation,
+  getBinConsentLocation,
+  getLabConsentLocation,
+  getWorkspaceConsentLocation,
+  readCodeSources,
 } from './sources.ts'
 
 /**
@@ -40,7 +40,7 @@ export interface ShippedLabs {
   has(id: string): boolean
 }
 
-export class Consent {
+export class ConsentManager {
   readonly #dataFolder: string
   readonly #shippedLabs: ShippedLabs
   readonly #records: ConsentRecords
@@ -49,10 +49,10 @@ export class Consent {
   #shippedHashes: ReadonlySet<string> | null = null
   #isDirty = false
 
-  constructor(dataFolder: string, shippedLabs: ShippedLabs, broadcast: Emit) {
+  constructor(dataFolder: string, shippedLabs: ShippedLabs, broadcast: EmitApiEvent) {
     this.#dataFolder = dataFolder
     this.#shippedLabs = shippedLabs
-    const records = readRecords(dataFolder)
+    const records = readConsentRecords(dataFolder)
     if (typeof records !== 'string') {
       this.#records = records
       return
@@ -60,16 +60,17 @@ export class Consent {
     this.#records = { trusted: new Set(), pending: new Set(), restricted: new Set() }
     this.#isDirty = true
     if (records === 'first-start') {
-      for (const { text } of readSources(dataFolder, ['runs'])) this.#trust(hashText(text))
+      for (const { text } of readCodeSources(dataFolder, ['runs']))
+        this.#trust(hashCodeForConsent(text))
     } else {
       // Without the records, the user's code cannot be told apart from imported code.
-      backUpRecords(dataFolder)
-      for (const source of readSources(dataFolder, userCodePaths)) this.#markPending(source)
+      backUpConsentRecords(dataFolder)
+      for (const source of readCodeSources(dataFolder, userCodePaths)) this.#markPending(source)
       broadcast('notice', {
         message:
           'The record of approved code is missing or damaged. Your files are unchanged, but you ' +
           'must review and approve the code in your data folder again before it runs.',
-        detail: recordsFile(dataFolder),
+        detail: getConsentRecordsPath(dataFolder),
       })
     }
     this.#saveIfPossible()
@@ -85,12 +86,12 @@ export class Consent {
   /** Records the code of an import. Throws `storage` if it cannot, which cancels the import. */
   recordImport(files: readonly ImportedFile[]): void {
     const changed = files.filter(({ text, existingText }) => text !== existingText)
-    const sources = changed.flatMap(({ file, text }) => extractSources(file, text))
+    const sources = changed.flatMap(({ file, text }) => extractCodeSources(file, text))
     if (this.#recordArrival(sources)) this.#save('The import was canceled')
   }
 
   /** Records the code of a replay. `ownTexts` is the user's code, which may still be unsaved. */
-  recordReplay(code: Files, ownTexts: readonly string[] = []): void {
+  recordReplay(code: LabFileMap, ownTexts: readonly string[] = []): void {
     const foreign = Object.values(code).filter((text) => !ownTexts.includes(text))
     this.#recordArrival(foreign.map((text) => ({ text, location: null })))
     // A replay can be viewed on a read-only disk. It is recorded again whenever it is opened.
@@ -98,18 +99,18 @@ export class Consent {
   }
 
   /** Returns whether any of the sources needs approval. */
-  #recordArrival(sources: readonly Source[]): boolean {
+  #recordArrival(sources: readonly CodeSource[]): boolean {
     const unknown = sources.filter(({ text }) => !this.#isTrusted(text))
     if (unknown.length === 0) return false
-    const own = readSources(this.#dataFolder, userCodePaths).filter(
+    const own = readCodeSources(this.#dataFolder, userCodePaths).filter(
       (source) => !this.#isPending(source),
     )
-    const ownHashes = new Set(own.map(({ text }) => hashText(text)))
-    const foreign = unknown.filter(({ text }) => !ownHashes.has(hashText(text)))
+    const ownHashes = new Set(own.map(({ text }) => hashCodeForConsent(text)))
+    const foreign = unknown.filter(({ text }) => !ownHashes.has(hashCodeForConsent(text)))
     const locations = new Set(foreign.flatMap(({ location }) => location ?? []))
     // Only trusted code runs in a restricted lab, so the user's own files there become trusted.
     for (const { text, location } of [...own, ...unknown]) {
-      const hash = hashText(text)
+      const hash = hashCodeForConsent(text)
       if (location !== null && locations.has(location) && ownHashes.has(hash)) this.#trust(hash)
     }
     for (const source of foreign) this.#markPending(source)
@@ -125,22 +126,22 @@ export class Consent {
   }
 
   /** Remembers the code of a run that the user saves, so that the replay opens without a prompt. */
-  recordSavedRun(code: Files): void {
-    for (const text of Object.values(code)) this.#trust(hashText(text))
+  recordSavedRun(code: LabFileMap): void {
+    for (const text of Object.values(code)) this.#trust(hashCodeForConsent(text))
     this.#saveIfPossible()
   }
 
   // ---- Checks ------------------------------------------------------------------------------
 
   /** Returns the files that need approval among files that are not stored in a lab or workspace. */
-  findPending(files: Files): Files {
+  findPending(files: LabFileMap): LabFileMap {
     return filterFiles(files, (_, text) => this.#isPending({ text, location: null }))
   }
 
   /** Returns the code of a lab that needs approval. */
-  findPendingInLab({ id, files }: LabFiles): Files {
+  findPendingInLab({ id, files }: LabFiles): LabFileMap {
     if (!this.hasPending || this.#shippedLabs.has(id)) return {}
-    const location = labLocation(id)
+    const location = getLabConsentLocation(id)
     return filterFiles(extractLabCode(files), (_, text) => this.#isPending({ text, location }))
   }
 
@@ -148,11 +149,11 @@ export class Consent {
    * Returns the names of the files that prevent a lab from running with `code`. If there are none,
    * the caller is about to run the code, and a replay that contains it later needs no approval.
    */
-  admit(lab: LabFiles, code: Files = {}): string[] {
+  admit(lab: LabFiles, code: LabFileMap = {}): string[] {
     const pending = Object.keys({ ...this.findPendingInLab(lab), ...this.findPending(code) })
     if (pending.length > 0) return pending
     for (const text of [...Object.values(lab.files), ...Object.values(code)]) {
-      this.#evaluated.add(hashText(text))
+      this.#evaluated.add(hashCodeForConsent(text))
     }
     return []
   }
@@ -160,9 +161,9 @@ export class Consent {
   // ---- Labs and workspace files as they are stored -----------------------------------------
 
   /** Returns the stored code of a lab that needs approval, and updates the lab's restriction. */
-  inspectLab(lab: LabFiles): Files {
+  inspectLab(lab: LabFiles): LabFileMap {
     const pending = this.findPendingInLab(lab)
-    const location = labLocation(lab.id)
+    const location = getLabConsentLocation(lab.id)
     for (const text of Object.values(pending)) this.#markPending({ text, location })
     if (Object.keys(pending).length === 0) this.#release(location)
     this.#saveIfPossible()
@@ -170,10 +171,10 @@ export class Consent {
   }
 
   /** Returns the stored edits that need approval, and updates the restriction of each. */
-  inspectWorkspace(lab: string, edits: Files): Files {
+  inspectWorkspace(lab: string, edits: LabFileMap): LabFileMap {
     if (!this.hasPending) return {}
     const pending = filterFiles(edits, (file, text) => {
-      const source = { text, location: workspaceLocation(lab, file) }
+      const source = { text, location: getWorkspaceConsentLocation(lab, file) }
       const isPending = this.#isPending(source)
       if (isPending) this.#markPending(source)
       else this.#release(source.location)
@@ -187,15 +188,15 @@ export class Consent {
    * Must be called before an edit is saved. A pending file stays pending with its new text, and a
    * file that the user creates after discarding an imported one is the user's own.
    */
-  beforeSaveEdit(lab: string, file: string, text: string, edits: Files): void {
-    if (!(file in edits)) this.#release(workspaceLocation(lab, file))
+  beforeSaveEdit(lab: string, file: string, text: string, edits: LabFileMap): void {
+    if (!(file in edits)) this.#release(getWorkspaceConsentLocation(lab, file))
     this.inspectWorkspace(lab, edits)
     this.inspectWorkspace(lab, { [file]: text })
   }
 
   /** Must be called before a lab moves into or out of the bin, so that its restriction follows. */
   beforeMoveLab(lab: string, to: 'bin' | 'labs'): void {
-    const [inLabs, inBin] = [labLocation(lab), binLocation(lab)]
+    const [inLabs, inBin] = [getLabConsentLocation(lab), getBinConsentLocation(lab)]
     const { restricted } = this.#records
     if (to === 'bin' && restricted.has(inLabs)) this.#add(restricted, inBin)
     if (to === 'labs' && restricted.has(inBin)) this.#add(restricted, inLabs)
@@ -203,39 +204,39 @@ export class Consent {
   }
 
   afterRestoreLab(lab: string): void {
-    this.#release(binLocation(lab))
+    this.#release(getBinConsentLocation(lab))
     this.#saveIfPossible()
   }
 
   /** Must be called for a new lab, whose ID may have belonged to a discarded one. */
   releaseLab(lab: string): void {
-    this.#release(labLocation(lab))
-    this.#release(binLocation(lab))
+    this.#release(getLabConsentLocation(lab))
+    this.#release(getBinConsentLocation(lab))
     this.#saveIfPossible()
   }
 
   // ---- Records -----------------------------------------------------------------------------
 
-  #isPending({ text, location }: Source): boolean {
+  #isPending({ text, location }: CodeSource): boolean {
     const { pending, restricted } = this.#records
     const isRestricted = location !== null && restricted.has(location)
-    return (isRestricted || pending.has(hashText(text))) && !this.#isTrusted(text)
+    return (isRestricted || pending.has(hashCodeForConsent(text))) && !this.#isTrusted(text)
   }
 
   #isTrusted(text: string): boolean {
     if (text.trim() === '') return true
-    const hash = hashText(text)
+    const hash = hashCodeForConsent(text)
     if (this.#records.trusted.has(hash) || this.#evaluated.has(hash)) return true
     this.#shippedHashes ??= new Set(
       this.#shippedLabs
         .all()
-        .flatMap(({ files }) => Object.values(extractLabCode(files)).map(hashText)),
+        .flatMap(({ files }) => Object.values(extractLabCode(files)).map(hashCodeForConsent)),
     )
     return this.#shippedHashes.has(hash)
   }
 
-  #markPending({ text, location }: Source): void {
-    this.#add(this.#records.pending, hashText(text))
+  #markPending({ text, location }: CodeSource): void {
+    this.#add(this.#records.pending, hashCodeForConsent(text))
     if (location !== null) this.#add(this.#records.restricted, location)
   }
 
@@ -256,14 +257,14 @@ export class Consent {
   #save(consequence: string): void {
     if (!this.#isDirty) return
     try {
-      writeRecords(this.#dataFolder, this.#records)
+      writeConsentRecords(this.#dataFolder, this.#records)
       this.#isDirty = false
     } catch (error) {
-      const cause = `the record of approved code could not be saved: ${reasonOf(error)}`
+      const cause = `the record of approved code could not be saved: ${describeFsError(error)}`
       throw createError(
         'storage',
         `${consequence} because ${cause}.`,
-        recordsFile(this.#dataFolder),
+        getConsentRecordsPath(this.#dataFolder),
       )
     }
   }
@@ -278,6 +279,6 @@ export class Consent {
   }
 }
 
-function filterFiles(files: Files, keep: (file: string, text: string) => boolean): Files {
+function filterFiles(files: LabFileMap, keep: (file: string, text: string) => boolean): LabFileMap {
   return Object.fromEntries(Object.entries(files).filter(([file, text]) => keep(file, text)))
 }

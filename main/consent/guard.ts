@@ -7,11 +7,11 @@ import { createError, type OrreryError } from '../../app/contract/errors.ts'
 import { formatList } from '../../app/lab/suggestions.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import type { Consent } from './consent.ts'
+import type { ConsentManager } from './consent.ts'
 
 const maxNamedFiles = 3
 
-export function consentError(files: readonly string[]): OrreryError {
+export function createConsentError(files: readonly string[]): OrreryError {
   const others = files.length - maxNamedFiles
   const names = others > 0 ? [...files.slice(0, maxNamedFiles), `${others} more`] : files
   return createError(
@@ -21,10 +21,13 @@ export function consentError(files: readonly string[]): OrreryError {
   )
 }
 
-export function guardSupervisor(supervisor: Supervisor, consent: Consent): Supervisor {
+export function guardSupervisorWithConsent(
+  supervisor: Supervisor,
+  consent: ConsentManager,
+): Supervisor {
   const check = ({ lab, code }: Pick<RunSpec, 'lab' | 'code'>): void => {
     const pending = consent.admit(lab, code)
-    if (pending.length > 0) throw consentError(pending)
+    if (pending.length > 0) throw createConsentError(pending)
   }
   return {
     run: (spec, listener) => {
@@ -48,7 +51,7 @@ export function guardSupervisor(supervisor: Supervisor, consent: Consent): Super
     describe: async (lab) => {
       const pending = consent.admit(lab)
       if (pending.length === 0) return supervisor.describe(lab)
-      const { message } = consentError(pending)
+      const { message } = createConsentError(pending)
       return { type: 'described', run: 0, lab: null, error: { code: 'lab', message } }
     },
     close: () => supervisor.close(),

@@ -17,7 +17,7 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
-import { temporaryEnd } from '../storage/atomic-writer.ts'
+import { temporaryFileSuffix } from '../storage/atomic-writer.ts'
 
 export interface ConsentRecords {
   /** Hashes of code that the user wrote or approved. */
@@ -39,19 +39,19 @@ const recordsSchema = z.object({
 })
 
 /** Ignores a byte order mark, because some readers of a file keep it and others remove it. */
-export function hashText(text: string): string {
+export function hashCodeForConsent(text: string): string {
   return createHash('sha256')
     .update(text.replace(/^\uFEFF+/, ''))
     .digest('hex')
 }
 
-export function recordsFile(dataFolder: string): string {
+export function getConsentRecordsPath(dataFolder: string): string {
   return path.join(dataFolder, 'consent', fileName)
 }
 
 /** Returns `first-start` if this data folder has never had consent records. */
-export function readRecords(dataFolder: string): ConsentRecords | 'first-start' | 'damaged' {
-  const file = recordsFile(dataFolder)
+export function readConsentRecords(dataFolder: string): ConsentRecords | 'first-start' | 'damaged' {
+  const file = getConsentRecordsPath(dataFolder)
   if (!existsSync(path.dirname(file))) return 'first-start'
   try {
     const { checksum, trusted, pending, restricted } = recordsSchema.parse(
@@ -66,8 +66,8 @@ export function readRecords(dataFolder: string): ConsentRecords | 'first-start' 
 }
 
 /** Keeps a copy of damaged records if the file exists and can be copied. */
-export function backUpRecords(dataFolder: string): void {
-  const file = recordsFile(dataFolder)
+export function backUpConsentRecords(dataFolder: string): void {
+  const file = getConsentRecordsPath(dataFolder)
   try {
     copyFileSync(file, `${file}.as-it-was-${new Date().toISOString().replace(/[:.]/g, '-')}`)
   } catch {
@@ -76,23 +76,23 @@ export function backUpRecords(dataFolder: string): void {
 }
 
 /** Replaces the records atomically. They are on the disk when this function returns. */
-export function writeRecords(dataFolder: string, records: ConsentRecords): void {
+export function writeConsentRecords(dataFolder: string, records: ConsentRecords): void {
   const trusted = [...records.trusted]
   const pending = [...records.pending]
   const restricted = [...records.restricted]
   const checksum = computeChecksum(trusted, pending, restricted)
   const text = `${JSON.stringify({ format: 1, checksum, trusted, pending, restricted }, null, 2)}\n`
-  const file = recordsFile(dataFolder)
+  const file = getConsentRecordsPath(dataFolder)
   const folder = path.dirname(file)
   if (existsSync(folder)) {
-    const temporary = path.join(folder, `.${fileName}${temporaryEnd}`)
+    const temporary = path.join(folder, `.${fileName}${temporaryFileSuffix}`)
     writeDurably(temporary, text)
     renameSync(temporary, file)
     syncFolder(folder)
     return
   }
   // The folder must appear together with the file, because an empty folder counts as damage.
-  const temporary = path.join(dataFolder, `.consent${temporaryEnd}`)
+  const temporary = path.join(dataFolder, `.consent${temporaryFileSuffix}`)
   mkdirSync(temporary, { recursive: true, mode: 0o700 })
   writeDurably(path.join(temporary, fileName), text)
   syncFolder(temporary)
@@ -101,7 +101,7 @@ export function writeRecords(dataFolder: string, records: ConsentRecords): void 
 }
 
 function computeChecksum(...lists: readonly string[][]): string {
-  return hashText(JSON.stringify(lists))
+  return hashCodeForConsent(JSON.stringify(lists))
 }
 
 function writeDurably(file: string, text: string): void {

@@ -1,27 +1,27 @@
 /** Finds the code in the files of a data folder. Nothing here evaluates it. */
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { Files } from '../../app/lab/lab-files.ts'
+import type { LabFileMap } from '../../app/lab/lab-files.ts'
 import { parseNote } from '../../app/lab/parse-note.ts'
-import { readReplay } from '../../app/replay/parse-replay.ts'
-import { decodeLikeTheApp } from '../transfer/data-import.ts'
+import { parseReplay } from '../../app/replay/parse-replay.ts'
+import { decodeStoredFileText } from '../transfer/data-import.ts'
 
-export interface Source {
+export interface CodeSource {
   readonly text: string
   /** The lab or workspace file that holds it, or null if the user cannot edit it in place. */
   readonly location: string | null
 }
 
 // Locations are lowercase because file names on Windows and macOS ignore case.
-export function labLocation(lab: string): string {
+export function getLabConsentLocation(lab: string): string {
   return `labs/${lab}`.toLowerCase()
 }
 
-export function binLocation(lab: string): string {
+export function getBinConsentLocation(lab: string): string {
   return `bin/${lab}`.toLowerCase()
 }
 
-export function workspaceLocation(lab: string, file: string): string {
+export function getWorkspaceConsentLocation(lab: string, file: string): string {
   return `workspace/${lab}/${file}`.toLowerCase()
 }
 
@@ -29,7 +29,7 @@ export function workspaceLocation(lab: string, file: string): string {
  * Returns the code in each file of a lab. Markdown is not code, but the app runs the SQL queries in
  * the front matter of `note.md` to compute the lesson's numbers.
  */
-export function extractLabCode(files: Files): Files {
+export function extractLabCode(files: LabFileMap): LabFileMap {
   const entries = Object.entries(files).flatMap(([file, text]): [string, string][] => {
     if (file.toLowerCase() === 'note.md') return [[file, extractQueries(text)]]
     return file.toLowerCase().endsWith('.md') ? [] : [[file, text]]
@@ -43,17 +43,17 @@ function extractQueries(markdown: string): string {
 }
 
 /** Returns the code in one file, which is identified by its path in the data folder. */
-export function extractSources(file: string, text: string): Source[] {
+export function extractCodeSources(file: string, text: string): CodeSource[] {
   // The user can move a backup into place by hand, and its hash is then all that identifies it.
   const original = file.replace(/^(?:backups\/[^/]+\/)+/, '')
   if (original !== file) {
-    return extractSources(original, text).map((source) => ({ ...source, location: null }))
+    return extractCodeSources(original, text).map((source) => ({ ...source, location: null }))
   }
   const [top = '', lab = '', ...rest] = file.toLowerCase().split('/')
   const inner = rest.join('/')
-  if (top === 'workspace') return [{ text, location: workspaceLocation(lab, inner) }]
+  if (top === 'workspace') return [{ text, location: getWorkspaceConsentLocation(lab, inner) }]
   if (top === 'labs' || top === 'bin') {
-    const location = top === 'labs' ? labLocation(lab) : binLocation(lab)
+    const location = top === 'labs' ? getLabConsentLocation(lab) : getBinConsentLocation(lab)
     return Object.values(extractLabCode({ [inner]: text })).map((text) => ({ text, location }))
   }
   return extractRunCode(top, text).map((text) => ({ text, location: null }))
@@ -62,7 +62,7 @@ export function extractSources(file: string, text: string): Source[] {
 function extractRunCode(top: string, text: string): string[] {
   if (/^(?:history|cards)\.jsonl/.test(top)) return text.split('\n').flatMap(extractCodeFromLine)
   if (top !== 'runs') return []
-  const replay = readReplay(text)
+  const replay = parseReplay(text)
   return typeof replay === 'string' ? [] : Object.values(replay.code)
 }
 
@@ -79,14 +79,14 @@ function extractCodeFromLine(line: string): string[] {
 }
 
 /** Returns the code in the given top-level files and folders. Unreadable files are skipped. */
-export function readSources(dataFolder: string, names: readonly string[]): Source[] {
+export function readCodeSources(dataFolder: string, names: readonly string[]): CodeSource[] {
   return names
     .flatMap((name) => listFiles(dataFolder, name))
     .flatMap((file) => {
       try {
         // An import hashes the same text. Otherwise, imported code could pass for the user's own.
-        const text = decodeLikeTheApp(file, readFileSync(path.join(dataFolder, file)))
-        return extractSources(file, text)
+        const text = decodeStoredFileText(file, readFileSync(path.join(dataFolder, file)))
+        return extractCodeSources(file, text)
       } catch {
         return []
       }

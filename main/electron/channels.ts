@@ -4,8 +4,8 @@
  */
 
 /** Carries a method name and its parameters from a window to the main process. */
-export const callChannel = 'orrery:call'
+export const ipcCallChannel = 'orrery:call'
 /** Carries an event and its payload from the main process to a window. */
-export const eventChannel = 'orrery:event'
+export const ipcEventChannel = 'orrery:event'
 /** The prefix of the renderer argument that lists the contract's methods. */
-export const methodsArgument = '--orrery-methods='
+export const preloadMethodsArgPrefix = '--orrery-methods='

@@ -16,16 +16,16 @@ import {
   session,
   shell,
 } from 'electron'
-import { methodNames } from '../../app/contract/api.ts'
-import type { Host, Session as ApiConnection } from '../../app/contract/dispatcher.ts'
+import { apiMethodNames } from '../../app/contract/api.ts'
+import type { ApiSession as ApiConnection, ApiServer } from '../../app/contract/dispatcher.ts'
 import { version } from '../../package.json' with { type: 'json' }
-import { type Asset, assetFor, listAssets, securityHeaders } from '../assets.ts'
-import { type App, startApp } from '../create-app.ts'
-import { takeLock } from '../instance-lock.ts'
-import { isReplayWord } from '../pending-replays.ts'
-import { defaultDataFolder, placesFrom } from '../storage/paths.ts'
-import { callChannel, eventChannel, methodsArgument } from './channels.ts'
-import { forkUtility } from './utility-process.ts'
+import { findStaticAsset, indexStaticAssets, type StaticAsset, securityHeaders } from '../assets.ts'
+import { type OrreryBackend, startBackend } from '../create-app.ts'
+import { acquireInstanceLock } from '../instance-lock.ts'
+import { isReplayPath } from '../pending-replays.ts'
+import { defaultDataFolder, resolveInstallPaths } from '../storage/paths.ts'
+import { ipcCallChannel, ipcEventChannel, preloadMethodsArgPrefix } from './channels.ts'
+import { createUtilityProcessFactory } from './utility-process.ts'
 
 const origin = 'app://orrery'
 /** Saving normally takes milliseconds. This timeout stops a stalled disk from blocking the exit. */
@@ -39,7 +39,7 @@ const { values, positionals } = parseArgs({
 })
 const dataFolder = path.resolve(typeof values.data === 'string' ? values.data : defaultDataFolder())
 
-const files = positionals.filter(isReplayWord).map((file) => path.resolve(file))
+const files = positionals.filter(isReplayPath).map((file) => path.resolve(file))
 
 protocol.registerSchemesAsPrivileged([
   {
@@ -67,21 +67,21 @@ start().catch((error: Error) => {
 
 async function start(): Promise<void> {
   await app.whenReady()
-  const lock = await takeLock(dataFolder, files)
+  const lock = await acquireInstanceLock(dataFolder, files)
   if (!lock.held) {
     console.log(lock.url === null ? 'Orrery is open in its window.' : `Orrery is at ${lock.url}`)
     return app.exit(0)
   }
-  const paths = placesFrom(here, app.isPackaged ? process.resourcesPath : undefined)
-  const orrery = startApp({
+  const paths = resolveInstallPaths(here, app.isPackaged ? process.resourcesPath : undefined)
+  const orrery = startBackend({
     version,
     host: 'electron',
     dataFolder,
     patternsFolder: paths.patterns,
     descriptionsFile: paths.descriptions,
-    fork: forkUtility(paths.labProcess),
+    fork: createUtilityProcessFactory(paths.labProcess),
   })
-  hardenSession(session.defaultSession, listAssets(paths.renderer, orrery.theme))
+  hardenSession(session.defaultSession, indexStaticAssets(paths.renderer, orrery.theme))
   Menu.setApplicationMenu(Menu.buildFromTemplate(createMenuTemplate(process.platform)))
   const window = openWindow()
   // On Windows and Linux, the menu exists only for its zoom shortcuts.
@@ -126,7 +126,7 @@ function openWindow(): BrowserWindow {
     show: false,
     webPreferences: {
       preload: path.join(path.dirname(here), 'preload', 'preload.cjs'),
-      additionalArguments: [`${methodsArgument}${methodNames.join(',')}`],
+      additionalArguments: [`${preloadMethodsArgPrefix}${apiMethodNames.join(',')}`],
       sandbox: true,
       contextIsolation: true,
       nodeIntegration: false,
@@ -157,7 +157,7 @@ function openWindow(): BrowserWindow {
 }
 
 /** Restricts the session to loading the app's files and writing to the clipboard. */
-function hardenSession(target: Session, assets: ReadonlyMap<string, Asset>): void {
+function hardenSession(target: Session, assets: ReadonlyMap<string, StaticAsset>): void {
   target.setPermissionRequestHandler((_, permission, decide) =>
     decide(permission === 'clipboard-sanitized-write'),
   )
@@ -170,7 +170,8 @@ function hardenSession(target: Session, assets: ReadonlyMap<string, Asset>): voi
   })
   target.protocol.handle('app', async ({ url, method }) => {
     const { host, pathname } = new URL(url)
-    const asset = host === 'orrery' && method === 'GET' ? assetFor(assets, pathname.slice(1)) : null
+    const asset =
+      host === 'orrery' && method === 'GET' ? findStaticAsset(assets, pathname.slice(1)) : null
     if (!asset) return new Response(null, { status: 404, headers: { ...securityHeaders } })
     const headers = { ...securityHeaders, ...asset.headers }
     return new Response(new Uint8Array(await asset.read()), { headers })
@@ -178,10 +179,10 @@ function hardenSession(target: Session, assets: ReadonlyMap<string, Asset>): voi
 }
 
 /** Opens one API session per page load, so a reload gets a new session. */
-function serveWindow({ webContents }: BrowserWindow, host: Host): void {
+function serveWindow({ webContents }: BrowserWindow, host: ApiServer): void {
   const connect = () =>
     host.connect((event, payload) => {
-      if (!webContents.isDestroyed()) webContents.send(eventChannel, event, payload)
+      if (!webContents.isDestroyed()) webContents.send(ipcEventChannel, event, payload)
     })
   let apiSession: ApiConnection = connect()
   webContents.on('did-start-navigation', ({ isMainFrame, isSameDocument }) => {
@@ -190,7 +191,7 @@ function serveWindow({ webContents }: BrowserWindow, host: Host): void {
     apiSession = connect()
   })
   webContents.once('destroyed', () => apiSession.close())
-  ipcMain.handle(callChannel, ({ senderFrame }, method: unknown, params: unknown) => {
+  ipcMain.handle(ipcCallChannel, ({ senderFrame }, method: unknown, params: unknown) => {
     const isAppOrigin = senderFrame === webContents.mainFrame && senderFrame.origin === origin
     if (!isAppOrigin)
       throw new Error('The call was rejected because it did not come from the app page.')
@@ -201,7 +202,7 @@ function serveWindow({ webContents }: BrowserWindow, host: Host): void {
 /**
  * Shuts down after the windows have closed, when the last keystroke has reached the main process.
  */
-function closeWithWindow(orrery: App, release: () => void): void {
+function closeWithWindow(orrery: OrreryBackend, release: () => void): void {
   app.on('window-all-closed', () => app.quit())
   app.once('will-quit', (event) => {
     event.preventDefault()

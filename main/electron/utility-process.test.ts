@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { Exit } from '../../app/supervisor/ports.ts'
-import { forkUtility } from './utility-process.ts'
+import type { LabProcessExit } from '../../app/supervisor/ports.ts'
+import { createUtilityProcessFactory } from './utility-process.ts'
 
 vi.mock('electron', () => import('../../tests/fake-electron/utility-process.ts'))
 
@@ -18,17 +18,17 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-function runToExit(program: string): Promise<Exit> {
+function runToExit(program: string): Promise<LabProcessExit> {
   const file = path.join(folder, 'program.cjs')
   writeFileSync(file, program)
-  return new Promise((resolve) => forkUtility(file)().onExit(resolve))
+  return new Promise((resolve) => createUtilityProcessFactory(file)().onExit(resolve))
 }
 
 test('reports the signal and the last stderr output of a process that aborts', async () => {
   const output = 'x'.repeat(3_000)
   const exit = await runToExit(`process.stderr.write('${output} last', () => process.abort())`)
   expect(exit).toMatchObject({ code: null, signal: 'SIGABRT' })
-  expect(exit.said).toContain(`${output} last`)
+  expect(exit.stderr).toContain(`${output} last`)
 })
 
 test("reports the exit code, limits the heap, and does not pass on the parent's environment", async () => {

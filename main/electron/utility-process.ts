@@ -7,11 +7,11 @@ import path from 'node:path'
 import type { Readable } from 'node:stream'
 import { setTimeout } from 'node:timers/promises'
 import { utilityProcess } from 'electron'
-import type { Report } from '../../app/protocol/messages.ts'
-import { machineWord } from '../../app/supervisor/machine-info.ts'
-import type { Exit, LabProcess } from '../../app/supervisor/ports.ts'
+import type { LabProcessReport } from '../../app/protocol/messages.ts'
+import { formatMachineInfoArg } from '../../app/supervisor/machine-info.ts'
+import type { LabProcess, LabProcessExit } from '../../app/supervisor/ports.ts'
 import { labProcessFlags } from '../../app/supervisor/v8-flags.ts'
-import { saidLength } from '../../workers/fork-lab-process.ts'
+import { maxStderrTailLength } from '../../workers/fork-lab-process.ts'
 
 /** The maximum wait for stderr to close after a process exits. It normally closes immediately. */
 const stderrDrainMs = 500
@@ -29,7 +29,7 @@ const environment = {
  * Decodes an exit status. On POSIX, a process that was killed by a signal reports the signal
  * number, plus 128 if it dumped core. Lab processes never use these values as exit codes.
  */
-export function exitOf(status: number): Pick<Exit, 'code' | 'signal'> {
+export function decodeExitStatus(status: number): Pick<LabProcessExit, 'code' | 'signal'> {
   const number = status & 127
   const signal = Object.entries(os.constants.signals).find(([, value]) => value === number)
   const isSignal = process.platform !== 'win32' && fatalSignals.has(signal?.[0] ?? '')
@@ -49,11 +49,11 @@ const fatalSignals = new Set([
  * Creates a factory for lab processes, which get a minimal environment and have their stderr
  * captured.
  */
-export function forkUtility(program: string): () => LabProcess {
+export function createUtilityProcessFactory(program: string): () => LabProcess {
   return () => {
     const child = utilityProcess.fork(
       program,
-      [machineWord(process.env, path.delimiter, os.tmpdir())],
+      [formatMachineInfoArg(process.env, path.delimiter, os.tmpdir())],
       {
         serviceName: 'Orrery lab',
         // A utility process accepts Chromium switches instead of Node.js options.
@@ -64,7 +64,7 @@ export function forkUtility(program: string): () => LabProcess {
     )
     let stderrTail = ''
     const appendStderr = (text: Buffer | string) => {
-      stderrTail = (stderrTail + text.toString()).slice(-saidLength)
+      stderrTail = (stderrTail + text.toString()).slice(-maxStderrTailLength)
     }
     const stderr = child.stderr as Readable | null
     stderr?.on('data', appendStderr)
@@ -72,11 +72,12 @@ export function forkUtility(program: string): () => LabProcess {
     child.on('error', (type, location) => appendStderr(`${type}: ${location}\n`))
     return {
       send: (command) => child.postMessage(command),
-      onReport: (listener) => void child.on('message', (report: Report) => listener(report)),
+      onReport: (listener) =>
+        void child.on('message', (report: LabProcessReport) => listener(report)),
       onExit: (listener) =>
         void child.once('exit', async (status) => {
           if (stderr !== null) await drainStderr(stderr, appendStderr)
-          listener({ ...exitOf(status), said: stderrTail })
+          listener({ ...decodeExitStatus(status), stderr: stderrTail })
         }),
       kill: () => {
         // `child.kill` only requests termination, which a hung process ignores.

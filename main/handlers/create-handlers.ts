@@ -1,42 +1,42 @@
 /** Implements every method of the contract, for both the Electron and Node.js hosts. */
-import type { Result } from '../../app/contract/api.ts'
-import type { Handlers } from '../../app/contract/dispatcher.ts'
+import type { ApiResult } from '../../app/contract/api.ts'
+import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { SweepSpec } from '../../app/protocol/sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import type { OwnLabs } from '../labs/custom-labs.ts'
-import { Desk, type DeskOptions } from '../labs/lab-service.ts'
-import { Find } from '../labs/search-service.ts'
-import type { Given } from '../pending-replays.ts'
-import { Runs } from '../run-manager.ts'
+import type { CustomLabStore } from '../labs/custom-labs.ts'
+import { LabService, type LabServiceOptions } from '../labs/lab-service.ts'
+import { SearchService } from '../labs/search-service.ts'
+import type { PendingReplays } from '../pending-replays.ts'
+import { RunManager } from '../run-manager.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
-import type { Replays } from '../storage/replays.ts'
-import type { History } from '../storage/run-history.ts'
-import type { Study } from '../storage/study.ts'
+import type { ReplayStore } from '../storage/replays.ts'
+import type { RunHistoryStore } from '../storage/run-history.ts'
+import type { StudyStore } from '../storage/study.ts'
 import type { UserFiles } from '../storage/user-files.ts'
-import { consentHandlers } from './consent.ts'
-import { ownLabHandlers } from './custom-labs.ts'
-import { exerciseHandlers } from './exercises.ts'
-import { belongingsHandlers } from './import-export.ts'
-import { replayHandlers } from './replays.ts'
-import { studyHandlers } from './study.ts'
+import { createConsentHandlers } from './consent.ts'
+import { createCustomLabHandlers } from './custom-labs.ts'
+import { createExerciseHandlers } from './exercises.ts'
+import { createImportExportHandlers } from './import-export.ts'
+import { createReplayHandlers } from './replays.ts'
+import { createStudyHandlers } from './study.ts'
 
-export interface ServicesOptions extends DeskOptions {
-  readonly ownLabs: OwnLabs
-  readonly replays: Replays
-  readonly history: History
-  readonly given: Given
-  readonly study: Study
+export interface ApiHandlerOptions extends LabServiceOptions {
+  readonly ownLabs: CustomLabStore
+  readonly replays: ReplayStore
+  readonly history: RunHistoryStore
+  readonly given: PendingReplays
+  readonly study: StudyStore
   readonly supervisor: Supervisor
-  readonly about: Result<'about'>
+  readonly about: ApiResult<'about'>
 }
 
-export function createServices(options: ServicesOptions): Handlers {
+export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
   const { files, consent, about } = options
-  const labService = new Desk(options)
-  const runs = new Runs(options.supervisor)
-  const searchService = new Find(options.catalogue, files, options.study)
+  const labService = new LabService(options)
+  const runs = new RunManager(options.supervisor)
+  const searchService = new SearchService(options.catalogue, files, options.study)
   return {
     about: () => about,
     catalogue: () => {
@@ -46,33 +46,36 @@ export function createServices(options: ServicesOptions): Handlers {
     simulationPage: async () => ({ markdown: await options.catalogue.simulationPage() }),
     openLab: ({ lab }) => labService.open(lab),
     ...createWritingHandlers(labService, files),
-    ...ownLabHandlers(labService, files, options.ownLabs, consent),
-    ...consentHandlers(consent, labService, options.catalogue),
+    ...createCustomLabHandlers(labService, files, options.ownLabs, consent),
+    ...createConsentHandlers(consent, labService, options.catalogue),
 
     startRun: async (params, caller) => {
       const { history, exercise, host } = params
       const exerciseOption = exercise === undefined ? {} : { exercise }
       const spec = {
-        ...(await labService.spec(params)),
+        ...(await labService.createRunSpec(params)),
         history,
         ...exerciseOption,
         ...(host && { host }),
       }
-      return runs.start(spec, caller, () => labService.ran(params.lab))
+      return runs.start(spec, caller, () => labService.recordRun(params.lab))
     },
     startSweep: async (params, caller) => {
-      return runs.search(createSweepSpec(await labService.spec(params), params), caller)
+      return runs.startSweep(
+        createSweepSpec(await labService.createRunSpec(params), params),
+        caller,
+      )
     },
     stopRun: ({ run }) => {
       runs.stop(run)
       return {}
     },
     queryTables: ({ run, ...query }, caller) => runs.query(run, query, caller),
-    ...exerciseHandlers(labService, files, runs, options.supervisor, options.study),
-    ...replayHandlers(options, labService, runs),
-    ...studyHandlers(labService, files, options.study),
+    ...createExerciseHandlers(labService, files, runs, options.supervisor, options.study),
+    ...createReplayHandlers(options, labService, runs),
+    ...createStudyHandlers(labService, files, options.study),
     find: (params) => searchService.find(params),
-    ...belongingsHandlers(
+    ...createImportExportHandlers(
       about.dataFolder,
       new AtomicWriter(),
       () =>
@@ -88,35 +91,35 @@ export function createServices(options: ServicesOptions): Handlers {
   }
 }
 
-type WritingHandlers = Pick<Handlers, 'saveFile' | 'resetFile' | 'saveNote' | 'markProgress'>
+type WritingHandlers = Pick<ApiHandlers, 'saveFile' | 'resetFile' | 'saveNote' | 'markProgress'>
 
 /** Creates the handlers that save the user's code, note, and progress. */
-const createWritingHandlers = (labService: Desk, files: UserFiles): WritingHandlers => ({
+const createWritingHandlers = (labService: LabService, files: UserFiles): WritingHandlers => ({
   saveFile: async ({ lab, file, text, baseHash }) => {
-    const { saved } = await labService.inTurn(async () => {
+    const { saved } = await labService.runSerially(async () => {
       const serviceFiles = await labService.serviceFiles(lab)
       if (!serviceFiles.has(file))
         throw createError('not-found', `${lab} has no service file ${file}.`)
       await labService.beforeSaveEdit(lab, file, text)
       const wasEdited = files.isEdited(lab)
       const saved = files.saveEdit(lab, file, text, baseHash)
-      if (!wasEdited) labService.changed(lab)
+      if (!wasEdited) labService.notifyChanged(lab)
       return { saved }
     })
     await saved
     return {}
   },
   resetFile: async ({ lab, file, baseHashes }, { emit }) => {
-    const { removed, saved } = await labService.inTurn(() =>
+    const { removed, saved } = await labService.runSerially(() =>
       files.removeEdits(lab, file, baseHashes),
     )
-    labService.changed(lab)
+    labService.notifyChanged(lab)
     // The edits stay removed in memory even if the files cannot be deleted.
     await saved.catch(({ message, detail }) => emit('notice', { message, detail }))
     return { removed }
   },
   saveNote: async ({ lab, text, baseHash }) => {
-    const { saved } = await labService.inTurn(async () => {
+    const { saved } = await labService.runSerially(async () => {
       await labService.serviceFiles(lab)
       return { saved: files.saveNote(lab, text, baseHash) }
     })
@@ -125,28 +128,31 @@ const createWritingHandlers = (labService: Desk, files: UserFiles): WritingHandl
   },
   markProgress: async ({ lab, progress }) => {
     await labService.lab(lab)
-    labService.raise(lab, progress)
-    return { progress: files.progress.of(lab) }
+    labService.advanceProgress(lab, progress)
+    return { progress: files.progress.getStage(lab) }
   },
 })
 
-type PreferenceHandlers = Pick<Handlers, 'readPreferences' | 'savePreferences'>
+type PreferenceHandlers = Pick<ApiHandlers, 'readPreferences' | 'savePreferences'>
 
 const createPreferenceHandlers = (files: UserFiles): PreferenceHandlers => ({
   readPreferences: (_, { emit }) => {
     // Every window makes this call first, so storage problems are reported here.
-    const storageNotice = files.refusal()
+    const storageNotice = files.checkWritable()
     if (storageNotice !== null) emit('notice', storageNotice)
     return files.preferences.read()
   },
   savePreferences: (changes) =>
     files.preferences.save(changes).catch((error) => {
-      if (!files.isRefused) throw error
+      if (!files.isUnwritable) throw error
       return files.preferences.read()
     }),
 })
 
-function createSweepSpec(base: RunSpec, params: Parameters<Handlers['startSweep']>[0]): SweepSpec {
+function createSweepSpec(
+  base: RunSpec,
+  params: Parameters<ApiHandlers['startSweep']>[0],
+): SweepSpec {
   const { mode, seeds, bound, delayMs, max, services, crashes } = params
   return {
     ...{ base, mode, seeds },

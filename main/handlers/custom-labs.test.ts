@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { createClient } from '../../app/contract/client.ts'
+import { createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { startTestOrrery } from '../../tests/fixtures/orrery.ts'
 
 test('allows editing every file of a custom lab and no file of a shipped lab', async () => {
   const orrery = startTestOrrery()
-  const client = createClient(connectInMemory(orrery.app.host))
+  const client = createApiClient(connectInMemory(orrery.app.host))
   const trySave = (file: string, text: string | null, lab = 'my-outbox') =>
     client.saveLabFile({ lab, file, text }).then(
       () => 'saved',

@@ -1,17 +1,17 @@
-import type { ownLabMethods } from '../../app/contract/custom-labs.ts'
-import type { Handlers } from '../../app/contract/dispatcher.ts'
+import type { customLabMethods } from '../../app/contract/custom-labs.ts'
+import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
-import type { Consent } from '../consent/consent.ts'
-import type { OwnLabs } from '../labs/custom-labs.ts'
-import type { Desk } from '../labs/lab-service.ts'
+import type { ConsentManager } from '../consent/consent.ts'
+import type { CustomLabStore } from '../labs/custom-labs.ts'
+import type { LabService } from '../labs/lab-service.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
-export function ownLabHandlers(
-  labService: Desk,
+export function createCustomLabHandlers(
+  labService: LabService,
   files: UserFiles,
-  customLabs: OwnLabs,
-  consent: Consent,
-): Pick<Handlers, keyof typeof ownLabMethods> {
+  customLabs: CustomLabStore,
+  consent: ConsentManager,
+): Pick<ApiHandlers, keyof typeof customLabMethods> {
   const requireCustomLab = (id: string) => {
     if (customLabs.has(id)) return
     throw createError(
@@ -21,7 +21,7 @@ export function ownLabHandlers(
   }
   return {
     copyLab: ({ lab }) =>
-      labService.inTurn(async () => {
+      labService.runSerially(async () => {
         const original = await labService.lab(lab)
         const edits = await files.edits(lab)
         labService.requireConsent(original, edits)
@@ -29,7 +29,7 @@ export function ownLabHandlers(
         const pending = consent.inspectWorkspace(lab, edits)
         const approved = Object.entries(edits).filter(([file]) => !(file in pending))
         const copy = await customLabs.copy(original.files, Object.fromEntries(approved), (id) =>
-          files.knows(id),
+          files.hasDataFor(id),
         )
         consent.releaseLab(copy.lab)
         return copy
@@ -40,17 +40,17 @@ export function ownLabHandlers(
         throw createError('invalid', `${file} cannot be deleted because every lab requires it.`)
       }
       // Loading the lab restricts it if it holds pending code, so this change stays pending too.
-      if (consent.hasPending) await labService.inTurn(() => labService.lab(lab))
+      if (consent.hasPending) await labService.runSerially(() => labService.lab(lab))
       await customLabs.save(lab, file, text, baseHash)
       // The response does not wait for this, because the file is saved even if it has errors.
-      void labService.describeAnew(lab)
+      void labService.refreshDescription(lab)
       return {}
     },
     renameLab: async ({ lab, title }) => {
       requireCustomLab(lab)
       const { files } = await labService.lab(lab)
       await customLabs.rename(lab, files.files, title)
-      labService.changed(lab)
+      labService.notifyChanged(lab)
       return {}
     },
     removeLab: async ({ lab }) => {

@@ -1,21 +1,21 @@
-import type { Handlers } from '../../app/contract/dispatcher.ts'
+import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
 import type { exerciseMethods } from '../../app/contract/exercises.ts'
-import { changesOf } from '../../app/exercise/solution-diff.ts'
-import { servicesOf } from '../../app/lab/lab-files.ts'
+import { diffExerciseEdits } from '../../app/exercise/solution-diff.ts'
+import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import type { Desk } from '../labs/lab-service.ts'
-import type { Runs } from '../run-manager.ts'
-import type { Study } from '../storage/study.ts'
+import type { LabService } from '../labs/lab-service.ts'
+import type { RunManager } from '../run-manager.ts'
+import type { StudyStore } from '../storage/study.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
-export function exerciseHandlers(
-  labService: Desk,
+export function createExerciseHandlers(
+  labService: LabService,
   files: UserFiles,
-  runs: Runs,
+  runs: RunManager,
   supervisor: Supervisor,
-  { results }: Study,
-): Pick<Handlers, keyof typeof exerciseMethods> {
+  { results }: StudyStore,
+): Pick<ApiHandlers, keyof typeof exerciseMethods> {
   const requireExercise = async (lab: string, exercise: string) => {
     labService.requireConsent(await labService.lab(lab))
     const found = (await labService.exercises(lab)).find(({ id }) => id === exercise)
@@ -25,7 +25,7 @@ export function exerciseHandlers(
   return {
     judgeExercise: async ({ lab, exercise, code, seeds }, caller) => {
       await requireExercise(lab, exercise)
-      const attempt = await labService.attempt(lab, exercise, code)
+      const attempt = await labService.createSubmission(lab, exercise, code)
       const submission = seeds === undefined ? attempt : { ...attempt, seeds }
       return runs.judge(submission, caller, (verdict) => {
         const { solved, error, measured } = verdict
@@ -48,14 +48,17 @@ export function exerciseHandlers(
       if (solution === undefined) {
         throw createError('not-found', error?.message ?? `${exercise} has no solution.`)
       }
-      const changes = changesOf(servicesOf(shipped.files, variant)!, solution.edits)
+      const changes = diffExerciseEdits(
+        resolveVariantFiles(shipped.files, variant)!,
+        solution.edits,
+      )
       return { changes, answer: solution.answer }
     },
     markExercise: ({ lab, exercise, solved }) =>
-      labService.inTurn(async () => {
+      labService.runSerially(async () => {
         await requireExercise(lab, exercise)
         await labService.markExercise(lab, exercise, solved)
-        return { solved: files.progress.solved(lab), progress: files.progress.of(lab) }
+        return { solved: files.progress.solved(lab), progress: files.progress.getStage(lab) }
       }),
   }
 }

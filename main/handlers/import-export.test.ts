@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { isDataFile } from '../../app/contract/import-export.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
-import { belongingsHandlers } from './import-export.ts'
+import { createImportExportHandlers } from './import-export.ts'
 
 const folders: string[] = []
 beforeEach(() => void folders.splice(0))
@@ -20,7 +20,7 @@ function dataFolder(files: Record<string, string | Buffer>) {
     writeFileSync(path.join(folder, file), text)
   }
   // These methods do not use the caller.
-  const handlers = belongingsHandlers(folder, new AtomicWriter(), async () => {})
+  const handlers = createImportExportHandlers(folder, new AtomicWriter(), async () => {})
   const call = <Answer>(method: keyof typeof handlers, params: object) =>
     Promise.resolve((handlers[method] as (params: object) => Answer | Promise<Answer>)(params))
   const read = (file: string) => readFileSync(path.join(folder, file), 'utf8')

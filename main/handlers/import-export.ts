@@ -1,16 +1,16 @@
 /** The handlers that export and import the user's data. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { Caller, Handlers } from '../../app/contract/dispatcher.ts'
+import type { ApiHandlers, CallingWindow } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
-import type { belongingsMethods, SkippedFile } from '../../app/contract/import-export.ts'
+import type { importExportMethods, SkippedFile } from '../../app/contract/import-export.ts'
 import type { AtomicWriter } from '../storage/atomic-writer.ts'
-import { createExport, listDataFiles } from '../transfer/data-export.ts'
+import { createDataExport, listDataFiles } from '../transfer/data-export.ts'
 import { DataImport, type ImportContext } from '../transfer/data-import.ts'
 import {
+  createExportTooLargeError,
   decodeDataFile,
   decodeExport,
-  exportTooLarge,
   maxExportBytes,
 } from '../transfer/export-format.ts'
 import type { ImportHook } from '../transfer/import-hook.ts'
@@ -18,13 +18,13 @@ import type { ImportHook } from '../transfer/import-hook.ts'
 const chunkBytes = 2 << 20
 
 /** `flush` writes the app's unsaved changes, and `afterBatch` runs after files were imported. */
-export function belongingsHandlers(
+export function createImportExportHandlers(
   folder: string,
   writer: AtomicWriter,
   flush: () => Promise<unknown>,
   beforeImport: ImportHook = () => {},
   afterBatch: () => void = () => {},
-): Pick<Handlers, keyof typeof belongingsMethods> {
+): Pick<ApiHandlers, keyof typeof importExportMethods> {
   const context = { folder, writer, flush, beforeImport, afterBatch }
   return {
     ...createSingleFileHandlers(context),
@@ -35,7 +35,7 @@ export function belongingsHandlers(
 
 function createSingleFileHandlers(
   context: ImportContext,
-): Pick<Handlers, 'dataFiles' | 'readDataFile' | 'restoreDataFile'> {
+): Pick<ApiHandlers, 'dataFiles' | 'readDataFile' | 'restoreDataFile'> {
   const { folder, flush } = context
   return {
     dataFiles: async () => {
@@ -77,13 +77,13 @@ function toFailure({ file, reason, detail }: SkippedFile): Error {
 
 function createExportHandlers(
   context: ImportContext,
-): Pick<Handlers, 'startExport' | 'readExport'> {
+): Pick<ApiHandlers, 'startExport' | 'readExport'> {
   // A weak map releases the export of a window that closes during the download.
-  const downloads = new WeakMap<Caller, Buffer>()
+  const downloads = new WeakMap<CallingWindow, Buffer>()
   return {
     startExport: async (_, caller) => {
       await context.flush()
-      const { bytes, omitted } = createExport(context.folder)
+      const { bytes, omitted } = createDataExport(context.folder)
       downloads.set(caller, bytes)
       return { sizeBytes: bytes.length, omitted }
     },
@@ -105,11 +105,11 @@ interface Upload {
 
 function createImportHandlers(
   context: ImportContext,
-): Pick<Handlers, 'uploadImport' | 'previewImport' | 'applyImport' | 'closeImport'> {
-  const imports = new WeakMap<Caller, Upload | DataImport>()
+): Pick<ApiHandlers, 'uploadImport' | 'previewImport' | 'applyImport' | 'closeImport'> {
+  const imports = new WeakMap<CallingWindow, Upload | DataImport>()
   const interrupted = () =>
     createError('not-found', 'The import was interrupted. Choose the file again.')
-  const getUpload = (caller: Caller): Upload => {
+  const getUpload = (caller: CallingWindow): Upload => {
     const upload = imports.get(caller)
     if (upload === undefined || upload instanceof DataImport) throw interrupted()
     return upload
@@ -119,7 +119,7 @@ function createImportHandlers(
       if (offset === 0) imports.set(caller, { chunks: [], sizeBytes: 0 })
       const upload = getUpload(caller)
       if (offset !== upload.sizeBytes) throw interrupted()
-      if (offset + bytes.length > maxExportBytes) throw exportTooLarge()
+      if (offset + bytes.length > maxExportBytes) throw createExportTooLargeError()
       upload.chunks.push(bytes)
       upload.sizeBytes += bytes.length
       return {}

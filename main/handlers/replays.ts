@@ -1,38 +1,38 @@
-import type { Handlers } from '../../app/contract/dispatcher.ts'
+import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
-import type { historyMethods } from '../../app/contract/history.ts'
+import type { runHistoryMethods } from '../../app/contract/history.ts'
 import type { replayMethods } from '../../app/contract/replays.ts'
-import { readReplay } from '../../app/replay/parse-replay.ts'
+import { parseReplay } from '../../app/replay/parse-replay.ts'
 import {
+  createReplay,
+  getReplayFileName,
   labHasChanged,
+  maxReplayCharacters,
   type Replay,
-  replayCharacters,
-  replayName,
-  replayOf,
-  specOf,
-  writeReplay,
+  replayToRunSpec,
+  serializeReplay,
 } from '../../app/replay/replay.ts'
-import type { Consent } from '../consent/consent.ts'
-import type { Desk } from '../labs/lab-service.ts'
-import type { Given } from '../pending-replays.ts'
-import type { Runs } from '../run-manager.ts'
-import type { Replays } from '../storage/replays.ts'
-import type { History } from '../storage/run-history.ts'
+import type { ConsentManager } from '../consent/consent.ts'
+import type { LabService } from '../labs/lab-service.ts'
+import type { PendingReplays } from '../pending-replays.ts'
+import type { RunManager } from '../run-manager.ts'
+import type { ReplayStore } from '../storage/replays.ts'
+import type { RunHistoryStore } from '../storage/run-history.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
-export interface ReplayOptions {
-  readonly replays: Replays
-  readonly history: History
-  readonly given: Given
+export interface ReplayHandlerOptions {
+  readonly replays: ReplayStore
+  readonly history: RunHistoryStore
+  readonly given: PendingReplays
   readonly files: UserFiles
-  readonly consent: Consent
+  readonly consent: ConsentManager
 }
 
-export function replayHandlers(
-  { replays, history, given: pendingReplays, files: userFiles, consent }: ReplayOptions,
-  labService: Desk,
-  runs: Runs,
-): Pick<Handlers, keyof typeof replayMethods | keyof typeof historyMethods> {
+export function createReplayHandlers(
+  { replays, history, given: pendingReplays, files: userFiles, consent }: ReplayHandlerOptions,
+  labService: LabService,
+  runs: RunManager,
+): Pick<ApiHandlers, keyof typeof replayMethods | keyof typeof runHistoryMethods> {
   /** Must finish before a window receives a replay. */
   const recordCode = async ({ lab, code }: Replay): Promise<void> => {
     if (Object.keys(code).length === 0) return
@@ -43,36 +43,39 @@ export function replayHandlers(
   }
   return {
     replayText: ({ run, rows }, caller) => {
-      const { spec, known: identity } = runs.ended(run, caller)
-      const replay = replayOf(spec, identity)
+      const { spec, known: identity } = runs.getFinishedRun(run, caller)
+      const replay = createReplay(spec, identity)
       if (typeof replay === 'string') throw createError('invalid', replay)
       consent.recordSavedRun(replay.code)
-      const textWithRows = writeReplay({ ...replay, rows })
+      const textWithRows = serializeReplay({ ...replay, rows })
       // Rows are optional, so they are omitted if they would make the file too large to read.
-      const text = textWithRows.length > replayCharacters ? writeReplay(replay) : textWithRows
-      return { name: replayName(replay), text }
+      const text =
+        textWithRows.length > maxReplayCharacters ? serializeReplay(replay) : textWithRows
+      return { name: getReplayFileName(replay), text }
     },
-    keepReplay: async ({ text }) => ({ file: await replays.keep(text) }),
+    keepReplay: async ({ text }) => ({ file: await replays.save(text) }),
     keptReplays: () => replays.list(),
     readReplay: async (source) => {
-      const replay = await replays.read('at' in source ? { text: history.text(source.at) } : source)
+      const replay = await replays.read(
+        'at' in source ? { text: history.getReplayText(source.at) } : source,
+      )
       const { files } = await labService.lab(replay.lab)
-      const spec = specOf(replay, files)
+      const spec = replayToRunSpec(replay, files)
       if (typeof spec === 'string') throw createError('invalid', spec)
       await recordCode(replay)
       return { replay, labChanged: labHasChanged(replay, files) }
     },
     pastRuns: ({ lab, most: limit }) => ({ runs: history.list(lab, limit) }),
     keepPastRun: async ({ run, ...summary }, caller) => {
-      const { spec, known: identity } = runs.ended(run, caller)
-      const replay = replayOf(spec, identity)
+      const { spec, known: identity } = runs.getFinishedRun(run, caller)
+      const replay = createReplay(spec, identity)
       // A run that was stopped or that ran on real threads cannot be reproduced.
-      if (typeof replay !== 'string') await history.keep(replay, summary)
+      if (typeof replay !== 'string') await history.record(replay, summary)
       return {}
     },
     takeReplay: async () => {
       const file = pendingReplays.take()
-      const replay = readReplay(file?.text ?? '')
+      const replay = parseReplay(file?.text ?? '')
       if (typeof replay !== 'string') await recordCode(replay)
       return { replay: file }
     },

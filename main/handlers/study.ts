@@ -1,15 +1,15 @@
-import type { Handlers } from '../../app/contract/dispatcher.ts'
+import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import type { studyMethods } from '../../app/contract/study.ts'
-import { cardKey } from '../../app/study/schedule.ts'
-import type { Desk } from '../labs/lab-service.ts'
-import type { Study } from '../storage/study.ts'
+import { getStudyCardKey } from '../../app/study/schedule.ts'
+import type { LabService } from '../labs/lab-service.ts'
+import type { StudyStore } from '../storage/study.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
-export const studyHandlers = (
-  labService: Desk,
+export const createStudyHandlers = (
+  labService: LabService,
   files: UserFiles,
-  { cards, reviews }: Study,
-): Pick<Handlers, keyof typeof studyMethods> => ({
+  { cards, reviews }: StudyStore,
+): Pick<ApiHandlers, keyof typeof studyMethods> => ({
   study: async () => ({
     cards: [...(await labService.cards()), ...cards.all()],
     reviews: reviews.all(),
@@ -20,18 +20,18 @@ export const studyHandlers = (
   },
   undoReview: async () => ({ review: await reviews.remove() }),
   keepCard: async (card) => {
-    await cards.put(card, (existing) => cardKey(existing) === cardKey(card))
+    await cards.put(card, (existing) => getStudyCardKey(existing) === getStudyCardKey(card))
     return {}
   },
   removeCard: async (target) => ({
-    card: await cards.remove((existing) => cardKey(existing) === cardKey(target)),
+    card: await cards.remove((existing) => getStudyCardKey(existing) === getStudyCardKey(target)),
   }),
   saveAnswer: ({ lab, question, answer }) =>
     // The run's outcome is saved right after the user's choice, so the two saves must stay in
     // order.
-    labService.inTurn(async () => {
+    labService.runSerially(async () => {
       await labService.lab(lab)
-      files.progress.answer(lab, question, answer)
+      files.progress.saveAnswer(lab, question, answer)
       return {}
     }),
 })

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { Described, LabDescription } from '../../app/protocol/lab-description.ts'
+import type { LabDescribedReport, LabDescription } from '../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
-import { Catalogue } from './catalogue.ts'
-import { OwnLabs } from './custom-labs.ts'
+import { LabRepository } from './catalogue.ts'
+import { CustomLabStore } from './custom-labs.ts'
 
 let root: string
 let describedIds: string[]
@@ -36,7 +36,7 @@ const cacheFile = () => path.join(root, 'data', 'cache', 'descriptions.json')
 /**
  * Returns a description that contains the text of `lab.ts`, or an error if that text is `broken`.
  */
-async function describe({ id, files }: LabFiles): Promise<Described> {
+async function describe({ id, files }: LabFiles): Promise<LabDescribedReport> {
   describedIds.push(id)
   if (files['lab.ts'] === 'broken') {
     const error = { code: 'lab', message: 'lab.ts is broken.' } as const
@@ -48,20 +48,20 @@ async function describe({ id, files }: LabFiles): Promise<Described> {
   return { type: 'described', run: 1, lab: description, error: null }
 }
 
-const open = () => new Catalogue(path.join(root, 'patterns'), cacheFile(), describe)
-const loadOutbox = async (catalogue: Catalogue) => (await catalogue.lab('outbox'))!
+const open = () => new LabRepository(path.join(root, 'patterns'), cacheFile(), describe)
+const loadOutbox = async (catalogue: LabRepository) => (await catalogue.lab('outbox'))!
 
 test('describes a lab once for concurrent requests', async () => {
   lab('outbox', 'Traffic')
   const catalogue = open()
   const outbox = await loadOutbox(catalogue)
-  expect(catalogue.known(outbox)).toBeNull()
+  expect(catalogue.getCachedDescription(outbox)).toBeNull()
   const [first, second] = await Promise.all([
     catalogue.description(outbox),
     catalogue.description(outbox),
   ])
   expect(first).toBe(second)
-  expect(catalogue.known(outbox)?.services).toEqual(['// lab'])
+  expect(catalogue.getCachedDescription(outbox)?.services).toEqual(['// lab'])
   await catalogue.description(outbox)
   expect(describedIds).toEqual(['outbox'])
 })
@@ -69,14 +69,14 @@ test('describes a lab once for concurrent requests', async () => {
 test("uses the build's description until the lab changes", async () => {
   lab('outbox', 'Traffic')
   const shipped = path.join(root, 'descriptions.json')
-  const build = new Catalogue(path.join(root, 'patterns'), shipped, describe)
+  const build = new LabRepository(path.join(root, 'patterns'), shipped, describe)
   await build.description(await loadOutbox(build))
   await build.flush()
   const first = open()
-  first.learnFrom(shipped)
-  expect(first.known(await loadOutbox(first))?.services).toEqual(['// lab'])
+  first.loadPrebuiltDescriptions(shipped)
+  expect(first.getCachedDescription(await loadOutbox(first))?.services).toEqual(['// lab'])
   write('outbox/lab.ts', '// another')
-  expect(first.known(await loadOutbox(first))).toBeNull()
+  expect(first.getCachedDescription(await loadOutbox(first))).toBeNull()
 })
 
 test('keeps descriptions across a restart while the code is unchanged', async () => {
@@ -86,12 +86,12 @@ test('keeps descriptions across a restart while the code is unchanged', async ()
   await first.flush()
   const second = open()
   write('outbox/note.md', '# Prose is no part of it')
-  expect(second.known(await loadOutbox(second))?.services).toEqual(['// lab'])
+  expect(second.getCachedDescription(await loadOutbox(second))?.services).toEqual(['// lab'])
   write('outbox/lab.ts', '// lab, changed')
-  expect(second.known(await loadOutbox(second))).toBeNull()
+  expect(second.getCachedDescription(await loadOutbox(second))).toBeNull()
   write('outbox/lab.ts', '// lab')
   write('outbox/naive/order.ts', '// a new variant')
-  expect(second.known(await loadOutbox(second))).toBeNull()
+  expect(second.getCachedDescription(await loadOutbox(second))).toBeNull()
 })
 
 test.each(['', '{', 'null', '{"cacheVersion":0,"known":[["a",{}]]}', '{"cacheVersion":1}'])(
@@ -124,7 +124,7 @@ test('lists labs in reading order and skips the template, hidden folders, and lo
   lab('.git', 'Traffic')
   write('README.md', '')
   write('empty/notes.txt', '')
-  const { chapters, labs } = await open().shelf()
+  const { chapters, labs } = await open().listLabs()
   expect(labs.map(({ id, faults }) => [id, faults])).toEqual([
     ['queue', []],
     ['outbox', []],
@@ -139,7 +139,7 @@ test('keeps other labs in order when one lesson is invalid', async () => {
   lab('outbox', 'Workflows and transactions', 'queue')
   lab('queue', 'Messaging and streams')
   write('queue/note.md', 'no head')
-  const { chapters, labs } = await open().shelf()
+  const { chapters, labs } = await open().listLabs()
   expect(chapters).toEqual([
     { title: 'Workflows and transactions', labs: ['outbox'] },
     { title: 'Labs with errors', labs: ['queue'] },
@@ -150,7 +150,7 @@ test('keeps other labs in order when one lesson is invalid', async () => {
 test('lists labs with cyclic prerequisites and reports the cycle', async () => {
   lab('outbox', 'Traffic', 'queue')
   lab('queue', 'Traffic', 'outbox')
-  const { chapters, labs } = await open().shelf()
+  const { chapters, labs } = await open().listLabs()
   expect(chapters).toEqual([{ title: 'Labs with errors', labs: ['outbox', 'queue'] }])
   for (const { faults } of labs) expect(faults.join()).toMatch(/form a cycle/)
 })
@@ -158,12 +158,12 @@ test('lists labs with cyclic prerequisites and reports the cycle', async () => {
 test('lists custom labs in a separate chapter', async () => {
   lab('outbox', 'Traffic')
   const data = path.join(root, 'data')
-  const own = new OwnLabs(data)
-  const catalogue = new Catalogue(path.join(root, 'patterns'), cacheFile(), describe, own)
+  const own = new CustomLabStore(data)
+  const catalogue = new LabRepository(path.join(root, 'patterns'), cacheFile(), describe, own)
   const { files: outbox } = await loadOutbox(catalogue)
   const copy = await own.copy(outbox, { 'order.ts': '// mine' })
   expect((await own.copy(outbox, {})).lab).toBe('my-outbox-2')
-  const { chapters, labs } = await catalogue.shelf()
+  const { chapters, labs } = await catalogue.listLabs()
   expect(chapters.map(({ title, labs }) => [title, ...labs])).toEqual([
     ['Traffic', 'outbox'],
     ['Your labs', 'my-outbox', 'my-outbox-2'],

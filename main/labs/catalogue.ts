@@ -3,24 +3,24 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { parseGlossary, type Term } from '../../app/lab/glossary.ts'
-import { chaptersOf, readingOrder } from '../../app/lab/reading-order.ts'
-import type { Described, LabDescription } from '../../app/protocol/lab-description.ts'
-import type { LabFiles, Problem } from '../../app/protocol/run.ts'
+import { type GlossaryTerm, parseGlossary } from '../../app/lab/glossary.ts'
+import { groupLabsByChapter, sortLabsInReadingOrder } from '../../app/lab/reading-order.ts'
+import type { LabDescribedReport, LabDescription } from '../../app/protocol/lab-description.ts'
+import type { LabFiles, RunProblem } from '../../app/protocol/run.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
-import type { OwnLabs } from './custom-labs.ts'
-import { type Lab, LabFolders, unplaced } from './lab-folders.ts'
+import type { CustomLabStore } from './custom-labs.ts'
+import { invalidLabsChapter, LabFolderReader, type LoadedLab } from './lab-folders.ts'
 
 /** All labs, in reading order. */
-export interface Shelf {
+export interface OrderedLabList {
   readonly chapters: readonly { readonly title: string; readonly labs: readonly string[] }[]
-  readonly labs: readonly Lab[]
+  readonly labs: readonly LoadedLab[]
 }
 
 /** The result of evaluating a lab's definition. */
-export type Description =
+export type LabDescriptionResult =
   | { readonly description: LabDescription; readonly problem: null }
-  | { readonly description: null; readonly problem: Problem }
+  | { readonly description: null; readonly problem: RunProblem }
 
 const customLabsChapter = 'Your labs'
 
@@ -30,18 +30,18 @@ const cacheVersion = 3
 const maxCachedDescriptions = 300
 
 /** Reads labs and caches their descriptions by a hash of their code. */
-export class Catalogue {
+export class LabRepository {
   readonly #folder: string
-  readonly #shippedLabs: LabFolders
-  readonly #customLabs: LabFolders | null
+  readonly #shippedLabs: LabFolderReader
+  readonly #customLabs: LabFolderReader | null
   readonly #cacheFile: string
-  readonly #describe: (lab: LabFiles) => Promise<Described>
+  readonly #describe: (lab: LabFiles) => Promise<LabDescribedReport>
   readonly #writer = new AtomicWriter()
   /** Descriptions by content hash. Failures are not cached, because they may be transient. */
   readonly #cache: Map<string, LabDescription>
   /** The descriptions that the build precomputed, by content hash. */
   #prebuilt: ReadonlyMap<string, LabDescription> = new Map()
-  readonly #inFlight = new Map<string, Promise<Description>>()
+  readonly #inFlight = new Map<string, Promise<LabDescriptionResult>>()
   /** The content hash of the last description of each custom lab. */
   readonly #lastHashByLab = new Map<string, string>()
 
@@ -52,37 +52,37 @@ export class Catalogue {
   constructor(
     folder: string,
     cacheFile: string,
-    describe: (lab: LabFiles) => Promise<Described>,
-    customLabs: OwnLabs | null = null,
+    describe: (lab: LabFiles) => Promise<LabDescribedReport>,
+    customLabs: CustomLabStore | null = null,
   ) {
     this.#folder = folder
-    this.#shippedLabs = new LabFolders(folder, null)
-    this.#customLabs = customLabs && new LabFolders(customLabs.folder, customLabs)
+    this.#shippedLabs = new LabFolderReader(folder, null)
+    this.#customLabs = customLabs && new LabFolderReader(customLabs.folder, customLabs)
     this.#cacheFile = cacheFile
     this.#describe = describe
     this.#cache = readCache(cacheFile)
   }
 
   /** Loads another catalogue's cache file as a read-only source of descriptions. */
-  learnFrom(cacheFile: string): void {
+  loadPrebuiltDescriptions(cacheFile: string): void {
     this.#prebuilt = readCache(cacheFile)
   }
 
   /** Lists all current labs, including those with errors. */
-  async shelf(): Promise<Shelf> {
+  async listLabs(): Promise<OrderedLabList> {
     const customLabs = this.#listCustomLabs()
     // Custom labs are left out of the ordering so that they do not affect the order of shipped
     // labs.
-    const { chapters, labs } = orderLabs(this.#shippedLabs.all())
+    const { chapters, labs } = orderLabs(this.#shippedLabs.readAll())
     if (customLabs.length === 0) return { chapters, labs }
     const customChapter = { title: customLabsChapter, labs: customLabs.map(({ id }) => id) }
     return { chapters: [...chapters, customChapter], labs: [...labs, ...customLabs] }
   }
 
-  #listCustomLabs(): readonly Lab[] {
+  #listCustomLabs(): readonly LoadedLab[] {
     try {
       // A folder with the ID of a shipped lab can never be opened, so it is not listed.
-      return (this.#customLabs?.all() ?? []).filter(({ id }) => this.shipped(id) === null)
+      return (this.#customLabs?.readAll() ?? []).filter(({ id }) => this.shipped(id) === null)
     } catch {
       // The folder does not exist until the first custom lab is created.
       return []
@@ -90,33 +90,33 @@ export class Catalogue {
   }
 
   /** Preloads labs while the window opens, because its first request lists them all. */
-  readAhead(): void {
+  preload(): void {
     // A read error is reported later, when the lab is requested.
-    this.#shippedLabs.readAhead().catch(() => {})
+    this.#shippedLabs.preload().catch(() => {})
   }
 
   /** Returns the lab's current contents, or null if it does not exist. */
-  async lab(id: string): Promise<Lab | null> {
-    return this.#shippedLabs.one(id) ?? this.#customLabs?.one(id) ?? null
+  async lab(id: string): Promise<LoadedLab | null> {
+    return this.#shippedLabs.read(id) ?? this.#customLabs?.read(id) ?? null
   }
 
   /** Returns the shipped lab with this ID, or null if there is none. */
-  shipped(id: string): Lab | null {
-    return this.#shippedLabs.one(id)
+  shipped(id: string): LoadedLab | null {
+    return this.#shippedLabs.read(id)
   }
 
-  allShipped(): Lab[] {
-    return this.#shippedLabs.all()
+  allShipped(): LoadedLab[] {
+    return this.#shippedLabs.readAll()
   }
 
   /** Returns the shipped lab that a custom lab was copied from, judging by the copy's ID. */
-  originalOf(id: string): Lab | null {
+  findOriginal(id: string): LoadedLab | null {
     const name = id.replace(/^my-+/, '')
     return this.shipped(name) ?? this.shipped(name.replace(/-+\d+$/, ''))
   }
 
   /** Returns an empty list if the glossary cannot be read. */
-  async glossary(): Promise<readonly Term[]> {
+  async glossary(): Promise<readonly GlossaryTerm[]> {
     const text = await readFile(path.join(this.#folder, 'glossary.md'), 'utf8').catch(() => '')
     const terms = parseGlossary(text)
     return terms.ok ? terms.value : []
@@ -128,7 +128,7 @@ export class Catalogue {
   }
 
   /** Returns the cached description, if there is one. */
-  known(lab: Lab): LabDescription | null {
+  getCachedDescription(lab: LoadedLab): LabDescription | null {
     const hash = hashLabCode(lab.files)
     return this.#prebuilt.get(hash) ?? this.#cache.get(hash) ?? null
   }
@@ -137,8 +137,8 @@ export class Catalogue {
    * Returns the cached description or requests one from a lab process. Concurrent requests are
    * shared.
    */
-  description(lab: Lab): Promise<Description> {
-    const known = this.known(lab)
+  description(lab: LoadedLab): Promise<LabDescriptionResult> {
+    const known = this.getCachedDescription(lab)
     if (known !== null) return Promise.resolve({ description: known, problem: null })
     const hash = hashLabCode(lab.files)
     const request =
@@ -148,7 +148,7 @@ export class Catalogue {
     return request
   }
 
-  async #requestDescription(lab: Lab, hash: string): Promise<Description> {
+  async #requestDescription(lab: LoadedLab, hash: string): Promise<LabDescriptionResult> {
     const { lab: description, error } = await this.#describe(lab.files)
     if (description === null) {
       const message = `The definition of ${lab.id} could not be loaded.`
@@ -174,11 +174,11 @@ export class Catalogue {
  * Sorts labs in reading order. If that is impossible, keeps their order and adds the error to each
  * lab.
  */
-function orderLabs(labs: readonly Lab[]): Shelf {
-  const broken = labs.filter((lab) => lab.note.chapter === unplaced)
+function orderLabs(labs: readonly LoadedLab[]): OrderedLabList {
+  const broken = labs.filter((lab) => lab.note.chapter === invalidLabsChapter)
   const brokenIds = new Set(broken.map((lab) => lab.id))
   const valid = labs.filter((lab) => !brokenIds.has(lab.id))
-  const ordered = readingOrder(
+  const ordered = sortLabsInReadingOrder(
     valid.map((lab) => {
       // An invalid lesson must not invalidate the labs that depend on it.
       const after = lab.note.after.filter((id) => !brokenIds.has(id))
@@ -186,12 +186,13 @@ function orderLabs(labs: readonly Lab[]): Shelf {
     }),
   )
   if (ordered.ok) {
-    const chapters = [...chaptersOf(ordered.value)]
-    if (broken.length > 0) chapters.push({ title: unplaced, labs: broken.map((lab) => lab.id) })
+    const chapters = [...groupLabsByChapter(ordered.value)]
+    if (broken.length > 0)
+      chapters.push({ title: invalidLabsChapter, labs: broken.map((lab) => lab.id) })
     return { chapters, labs: [...ordered.value.map(({ lab }) => lab), ...broken] }
   }
   return {
-    chapters: [{ title: unplaced, labs: labs.map((lab) => lab.id) }],
+    chapters: [{ title: invalidLabsChapter, labs: labs.map((lab) => lab.id) }],
     labs: labs.map((lab) => ({ ...lab, faults: [...lab.faults, ...ordered.problems] })),
   }
 }

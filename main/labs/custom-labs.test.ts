@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parseNote } from '../../app/lab/parse-note.ts'
-import { OwnLabs } from './custom-labs.ts'
+import { CustomLabStore } from './custom-labs.ts'
 
 let data: string
 beforeEach(() => {
@@ -23,7 +23,7 @@ const readTitle = (lab: string) => {
 }
 
 test('gives concurrent copies distinct IDs that have not been used before', async () => {
-  const store = new OwnLabs(data)
+  const store = new CustomLabStore(data)
   const isKnown = (id: string) => id === 'my-retry-2'
   const copies = await Promise.all([1, 2, 3].map(() => store.copy(retry, {}, isKnown)))
   expect(copies.map(({ lab }) => lab)).toEqual(['my-retry', 'my-retry-3', 'my-retry-4'])
@@ -34,7 +34,7 @@ test('gives concurrent copies distinct IDs that have not been used before', asyn
 test.each(['Patience', 'What "retry" costs: $1, twice', "'tis retried"])(
   'renames a lab to %s',
   async (title) => {
-    const store = new OwnLabs(data)
+    const store = new CustomLabStore(data)
     await store.copy(retry, {})
     const note = readFileSync(path.join(data, 'labs/my-retry/note.md'), 'utf8')
     await store.rename('my-retry', { 'note.md': note }, title)
@@ -43,7 +43,7 @@ test.each(['Patience', 'What "retry" costs: $1, twice', "'tis retried"])(
 )
 
 test('moves a removed lab to the bin without overwriting an older one, and restores it', async () => {
-  const store = new OwnLabs(data)
+  const store = new CustomLabStore(data)
   mkdirSync(path.join(data, 'bin', 'my-retry'), { recursive: true })
   writeFileSync(path.join(data, 'bin', 'my-retry', 'old.txt'), 'old')
   await store.copy({ ...retry, id: 'my-retry' }, {})
@@ -59,7 +59,7 @@ test('moves a removed lab to the bin without overwriting an older one, and resto
 })
 
 test('includes changes that are not on disk yet', async () => {
-  const store = new OwnLabs(data)
+  const store = new CustomLabStore(data)
   await store.copy(retry, {})
   const saving = store.save('my-retry', 'lab.ts', 'newer')
   expect(store.withUnsaved('my-retry', { 'lab.ts': 'lab' })).toEqual({ 'lab.ts': 'newer' })

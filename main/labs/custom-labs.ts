@@ -2,31 +2,33 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import type { Emit } from '../../app/contract/dispatcher.ts'
+import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
-import { labId } from '../../app/protocol/schemas.ts'
-import { AtomicWriter, temporaryEnd } from '../storage/atomic-writer.ts'
+import { labIdSchema } from '../../app/protocol/schemas.ts'
+import { AtomicWriter, temporaryFileSuffix } from '../storage/atomic-writer.ts'
 import { backUpUnlessUtf8 } from '../storage/backup-copies.ts'
-import { reasonOf } from '../storage/fs-errors.ts'
-import { Texts } from '../storage/text-files.ts'
+import { describeFsError } from '../storage/fs-errors.ts'
+import { TextFileStore } from '../storage/text-files.ts'
 
 /** File contents by path within the lab folder. */
 type Files = Readonly<Record<string, string>>
 
 /** Creates, saves, and removes custom labs. A removed lab is moved to `bin/` unchanged. */
-export class OwnLabs {
+export class CustomLabStore {
   /** The parent folder, which has one subfolder per lab. */
   readonly folder: string
   readonly #dataFolder: string
   readonly #writer: AtomicWriter
-  readonly #texts: Texts
-  readonly #broadcast: Emit
+  readonly #texts: TextFileStore
+  readonly #broadcast: EmitApiEvent
 
-  constructor(dataFolder: string, writer = new AtomicWriter(), broadcast: Emit = () => {}) {
+  constructor(dataFolder: string, writer = new AtomicWriter(), broadcast: EmitApiEvent = () => {}) {
     this.folder = path.join(dataFolder, 'labs')
     this.#dataFolder = dataFolder
     this.#writer = writer
-    this.#texts = new Texts(writer, (message, detail) => broadcast('notice', { message, detail }))
+    this.#texts = new TextFileStore(writer, (message, detail) =>
+      broadcast('notice', { message, detail }),
+    )
     this.#broadcast = broadcast
   }
 
@@ -96,7 +98,11 @@ export class OwnLabs {
       await rename(tempFolder, folder)
     } catch (error) {
       rmSync(tempFolder, { recursive: true, force: true })
-      throw createError('storage', `The lab could not be copied: ${reasonOf(error)}.`, folder)
+      throw createError(
+        'storage',
+        `The lab could not be copied: ${describeFsError(error)}.`,
+        folder,
+      )
     }
     return { lab, folder }
   }
@@ -146,23 +152,23 @@ export class OwnLabs {
     } catch (error) {
       throw createError(
         'storage',
-        `${path.basename(from)} could not be moved: ${reasonOf(error)}.`,
+        `${path.basename(from)} could not be moved: ${describeFsError(error)}.`,
         from,
       )
     }
   }
 
   #getLabFolder(id: string): string {
-    return path.join(this.folder, labId.parse(id))
+    return path.join(this.folder, labIdSchema.parse(id))
   }
 
   /** Returns the temporary folder that holds a copy until it is complete. */
   #getTempFolder(id: string): string {
-    return path.join(this.folder, `.${labId.parse(id)}${temporaryEnd}`)
+    return path.join(this.folder, `.${labIdSchema.parse(id)}${temporaryFileSuffix}`)
   }
 
   #getBinFolder(id: string): string {
-    return path.join(this.#dataFolder, 'bin', labId.parse(id))
+    return path.join(this.#dataFolder, 'bin', labIdSchema.parse(id))
   }
 
   /**

@@ -6,19 +6,22 @@ import { chmodSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createSupervisor } from '../../app/supervisor/supervisor.ts'
-import { nodeFork, realClock } from '../../workers/fork-lab-process.ts'
-import { placesFrom } from '../storage/paths.ts'
-import { Catalogue } from './catalogue.ts'
+import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
+import { resolveInstallPaths } from '../storage/paths.ts'
+import { LabRepository } from './catalogue.ts'
 
 // No run follows, so the lab process does not need to warm up.
 process.env.ORRERY_COLD = '1'
-const paths = placesFrom(path.dirname(fileURLToPath(import.meta.url)))
-const supervisor = createSupervisor({ fork: nodeFork(paths.labProcess), clock: realClock })
-const catalogue = new Catalogue(paths.patterns, paths.descriptions, (lab) =>
+const paths = resolveInstallPaths(path.dirname(fileURLToPath(import.meta.url)))
+const supervisor = createSupervisor({
+  fork: createLabProcessForker(paths.labProcess),
+  clock: systemClock,
+})
+const catalogue = new LabRepository(paths.patterns, paths.descriptions, (lab) =>
   supervisor.describe(lab),
 )
 // A lab with an error is skipped. The app reports the error when it lists the lab.
-for (const lab of (await catalogue.shelf()).labs) await catalogue.description(lab)
+for (const lab of (await catalogue.listLabs()).labs) await catalogue.description(lab)
 await catalogue.flush()
 supervisor.close()
 // User files are private, but this file must be readable by users other than the installer.

@@ -3,18 +3,18 @@ import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { isBackupName } from '../../app/contract/data-paths.ts'
-import { type Card, parseCards } from '../../app/lab/cards.ts'
-import { folderProblems, oneForEach } from '../../app/lab/lab-files.ts'
-import { type Note, parseNote } from '../../app/lab/parse-note.ts'
+import { type AuthoredFlashcard, parseCards } from '../../app/lab/cards.ts'
+import { expandSharedServiceFiles, validateLabFolder } from '../../app/lab/lab-files.ts'
+import { type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
-import { labId } from '../../app/protocol/schemas.ts'
-import type { OwnLabs } from './custom-labs.ts'
+import { labIdSchema } from '../../app/protocol/schemas.ts'
+import type { CustomLabStore } from './custom-labs.ts'
 
-export interface Lab {
+export interface LoadedLab {
   readonly id: string
   readonly files: LabFiles
-  readonly note: Note
-  readonly cards: readonly Card[]
+  readonly note: ParsedNote
+  readonly cards: readonly AuthoredFlashcard[]
   /** Errors in the lab's lesson, cards, or folder. A lab with errors is still listed. */
   readonly faults: readonly string[]
   /** True for a custom lab. */
@@ -22,41 +22,41 @@ export interface Lab {
 }
 
 /** The chapter that lists labs whose errors prevent them from being ordered. */
-export const unplaced = 'Labs with errors'
+export const invalidLabsChapter = 'Labs with errors'
 
 /**
  * Reads a lab's files on every request and parses them only if they have changed. The reads are
  * synchronous because the files are small enough that the thread pool would be slower.
  */
-export class LabFolders {
+export class LabFolderReader {
   readonly #folder: string
-  readonly #customLabs: OwnLabs | null
+  readonly #customLabs: CustomLabStore | null
   /** The most recently parsed version of each lab, by ID. */
-  readonly #cache = new Map<string, Lab>()
+  readonly #cache = new Map<string, LoadedLab>()
 
   /** `customLabs` is set if the folder holds custom labs. */
-  constructor(folder: string, customLabs: OwnLabs | null) {
+  constructor(folder: string, customLabs: CustomLabStore | null) {
     this.#folder = folder
     this.#customLabs = customLabs
   }
 
   /** Returns every lab, or throws if the folder cannot be read. */
-  all(): Lab[] {
-    return this.#listIds().flatMap((id) => this.one(id) ?? [])
+  readAll(): LoadedLab[] {
+    return this.#listIds().flatMap((id) => this.read(id) ?? [])
   }
 
   /** Parses the labs in advance, yielding to the event loop between them. */
-  async readAhead(): Promise<void> {
+  async preload(): Promise<void> {
     for (const id of this.#listIds()) {
       await setImmediate()
-      this.one(id)
+      this.read(id)
     }
   }
 
   /** Returns null if the lab does not exist. */
-  one(id: string): Lab | null {
-    const onDisk = readFiles(path.join(this.#folder, labId.parse(id)))
-    const files = oneForEach(this.#customLabs?.withUnsaved(id, onDisk) ?? onDisk)
+  read(id: string): LoadedLab | null {
+    const onDisk = readFiles(path.join(this.#folder, labIdSchema.parse(id)))
+    const files = expandSharedServiceFiles(this.#customLabs?.withUnsaved(id, onDisk) ?? onDisk)
     if (files['lab.ts'] === undefined) return null
     const cached = this.#cache.get(id)
     if (cached !== undefined && isDeepStrictEqual(cached.files.files, files)) return cached
@@ -68,15 +68,15 @@ export class LabFolders {
   #listIds(): string[] {
     const entries = readdirSync(this.#folder, { withFileTypes: true })
     const names = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
-    return names.filter((name) => labId.safeParse(name).success)
+    return names.filter((name) => labIdSchema.safeParse(name).success)
   }
 }
 
-function parseLab({ id, files }: LabFiles, isCustom: boolean): Lab {
+function parseLab({ id, files }: LabFiles, isCustom: boolean): LoadedLab {
   const note = parseNote(files['note.md'] ?? '')
   const cards = parseCards(files['cards.md'] ?? '')
   const faults = [
-    ...folderProblems(files),
+    ...validateLabFolder(files),
     ...(note.ok || !('note.md' in files)
       ? []
       : note.problems.map((problem) => `note.md: ${problem}`)),
@@ -94,10 +94,10 @@ function parseLab({ id, files }: LabFiles, isCustom: boolean): Lab {
   }
 }
 
-const blankNote: Note = {
+const blankNote: ParsedNote = {
   title: '',
   summary: 'This lab has errors.',
-  chapter: unplaced,
+  chapter: invalidLabsChapter,
   after: [],
   sources: [],
   models: [],

@@ -1,46 +1,46 @@
-import type { LabContents, LabProgress, LabSummary, Result } from '../../app/contract/api.ts'
-import { definitionParts } from '../../app/contract/custom-labs.ts'
-import type { Emit, Handlers } from '../../app/contract/dispatcher.ts'
+import type { ApiResult, LabContents, LabProgress, LabSummary } from '../../app/contract/api.ts'
+import { labDefinitionFiles } from '../../app/contract/custom-labs.ts'
+import type { ApiHandlers, EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
 import type { StudyCard } from '../../app/contract/study.ts'
 import {
   describeUnusedEdits,
-  differingFiles,
-  servicesOf,
-  variantsOf,
+  listVariantNames,
+  listVariantOverrides,
+  resolveVariantFiles,
 } from '../../app/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../app/protocol/exercise.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
-import type { Consent } from '../consent/consent.ts'
-import { consentError } from '../consent/guard.ts'
+import type { ConsentManager } from '../consent/consent.ts'
+import { createConsentError } from '../consent/guard.ts'
 import type { UserFiles } from '../storage/user-files.ts'
-import type { Catalogue, Description } from './catalogue.ts'
-import type { Lab } from './lab-folders.ts'
+import type { LabDescriptionResult, LabRepository } from './catalogue.ts'
+import type { LoadedLab } from './lab-folders.ts'
 
 /** The name of the variant that consists of the user's edited files. */
-export const mine = 'mine'
+export const userVariantId = 'mine'
 
 /** The parameters that runs and sweeps have in common. */
-type RunParams = Omit<Parameters<Handlers['startRun']>[0], 'history' | 'exercise' | 'host'>
+type RunParams = Omit<Parameters<ApiHandlers['startRun']>[0], 'history' | 'exercise' | 'host'>
 
 /** File contents by name. */
 type FileContents = Readonly<Record<string, string>>
 
-export interface DeskOptions {
-  readonly catalogue: Catalogue
+export interface LabServiceOptions {
+  readonly catalogue: LabRepository
   readonly files: UserFiles
-  readonly consent: Consent
+  readonly consent: ConsentManager
   /** Sends an event to every window. */
-  readonly broadcast: Emit
+  readonly broadcast: EmitApiEvent
 }
 
 /** Combines the shipped labs with the user's edits, notes, and progress. */
-export class Desk {
-  readonly #catalogue: Catalogue
+export class LabService {
+  readonly #catalogue: LabRepository
   readonly #files: UserFiles
-  readonly #consent: Consent
-  readonly #broadcast: Emit
+  readonly #consent: ConsentManager
+  readonly #broadcast: EmitApiEvent
   /** The labs that are queued to be described, so that each is requested only once. */
   readonly #describing = new Set<string>()
   readonly #serviceFiles = new Map<string, ReadonlySet<string>>()
@@ -49,7 +49,7 @@ export class Desk {
   #orderById: ReadonlyMap<string, number> = new Map()
   #queueTail: Promise<unknown> = Promise.resolve()
 
-  constructor({ catalogue, files, consent, broadcast }: DeskOptions) {
+  constructor({ catalogue, files, consent, broadcast }: LabServiceOptions) {
     this.#catalogue = catalogue
     this.#files = files
     this.#consent = consent
@@ -58,29 +58,32 @@ export class Desk {
 
   /** Returns the cards of all labs in reading order. */
   async cards(): Promise<StudyCard[]> {
-    const { labs } = await this.#catalogue.shelf()
+    const { labs } = await this.#catalogue.listLabs()
     const all = labs.flatMap(({ id, cards }) => cards.map((card) => ({ lab: id, ...card })))
     // A copied lab has the same cards as its original, so duplicates are removed.
     const first = new Map(all.toReversed().map((card) => [card.question, card]))
     return all.filter((card) => first.get(card.question) === card)
   }
 
-  async lab(id: string): Promise<Lab> {
+  async lab(id: string): Promise<LoadedLab> {
     const lab = await this.#catalogue.lab(id)
     if (lab === null) throw createError('not-found', `There is no lab “${id}”.`)
-    this.#serviceFiles.set(id, new Set(Object.keys(servicesOf(lab.files.files, 'pattern') ?? {})))
+    this.#serviceFiles.set(
+      id,
+      new Set(Object.keys(resolveVariantFiles(lab.files.files, 'pattern') ?? {})),
+    )
     // A lab that holds pending code must be restricted before any change to it is saved or run.
     if (lab.own) this.#consent.inspectLab(lab.files)
     return lab
   }
 
   /** Returns the user's edits of a lab that were imported and are not approved. */
-  async pendingEdits(lab: Lab): Promise<FileContents> {
+  async pendingEdits(lab: LoadedLab): Promise<FileContents> {
     return this.#consent.hasPending ? this.#pendingAmong(lab, await this.#files.edits(lab.id)) : {}
   }
 
-  #pendingAmong({ id, files }: Lab, edits: FileContents): FileContents {
-    const services = servicesOf(files.files, 'pattern') ?? {}
+  #pendingAmong({ id, files }: LoadedLab, edits: FileContents): FileContents {
+    const services = resolveVariantFiles(files.files, 'pattern') ?? {}
     return filterToServices(services, this.#consent.inspectWorkspace(id, edits))
   }
 
@@ -88,12 +91,12 @@ export class Desk {
    * Throws `consent` if the stored lab or the stored edits are not approved. The supervisor's own
    * check cannot replace this one, because an unsaved change hides a pending file from it.
    */
-  requireConsent(lab: Lab, edits: FileContents = {}): void {
+  requireConsent(lab: LoadedLab, edits: FileContents = {}): void {
     const pending = this.#pendingFiles(lab, edits)
-    if (pending.length > 0) throw consentError(pending)
+    if (pending.length > 0) throw createConsentError(pending)
   }
 
-  #pendingFiles(lab: Lab, edits: FileContents): string[] {
+  #pendingFiles(lab: LoadedLab, edits: FileContents): string[] {
     const inLab = this.#consent.findPendingInLab(lab.files)
     return Object.keys({ ...inLab, ...this.#pendingAmong(lab, edits) })
   }
@@ -105,12 +108,12 @@ export class Desk {
   }
 
   /** Builds a run specification from the request and the current files. */
-  async spec(params: RunParams): Promise<RunSpec> {
+  async createRunSpec(params: RunParams): Promise<RunSpec> {
     const lab = await this.lab(params.lab)
-    const variant = params.variant === mine ? (params.base ?? 'pattern') : params.variant
-    const services = servicesOf(lab.files.files, variant)
+    const variant = params.variant === userVariantId ? (params.base ?? 'pattern') : params.variant
+    const services = resolveVariantFiles(lab.files.files, variant)
     if (services === null) throw createError('not-found', `${lab.id} has no variant ${variant}.`)
-    const edits = params.variant === mine ? await this.#files.edits(lab.id) : {}
+    const edits = params.variant === userVariantId ? await this.#files.edits(lab.id) : {}
     this.requireConsent(lab, edits)
     const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = params
     const code = filterToServices(services, { ...edits, ...params.code })
@@ -132,16 +135,16 @@ export class Desk {
    * each task takes. To release the queue early, a task returns its remaining promise inside an
    * object.
    */
-  inTurn<T>(task: () => Promise<T>): Promise<T> {
+  runSerially<T>(task: () => Promise<T>): Promise<T> {
     const next = this.#queueTail.then(task)
     this.#queueTail = next.catch(() => {})
     return next
   }
 
-  async catalogue(): Promise<Result<'catalogue'>> {
-    const { chapters, labs } = await this.#catalogue.shelf()
+  async catalogue(): Promise<ApiResult<'catalogue'>> {
+    const { chapters, labs } = await this.#catalogue.listLabs()
     this.#orderById = new Map(labs.map((lab, i) => [lab.id, i]))
-    const unknown = labs.filter((lab) => this.#catalogue.known(lab) === null)
+    const unknown = labs.filter((lab) => this.#catalogue.getCachedDescription(lab) === null)
     void this.#describeAll(unknown)
     return {
       chapters: chapters.map(({ title, labs: ids }) => ({ title, labs: [...ids] })),
@@ -152,7 +155,7 @@ export class Desk {
   async open(id: string): Promise<LabContents> {
     const lab = await this.lab(id)
     if (this.#orderById.size === 0) await this.catalogue()
-    this.raise(id, 'opened')
+    this.advanceProgress(id, 'opened')
     const [description, edits, ownNote, glossary] = await Promise.all([
       this.#catalogue.description(lab),
       this.#files.edits(id),
@@ -160,7 +163,7 @@ export class Desk {
       this.#catalogue.glossary(),
     ])
     const all = lab.files.files
-    const variants = variantsOf(all)
+    const variants = listVariantNames(all)
     return {
       summary: this.#summary(lab, description),
       note: {
@@ -170,10 +173,14 @@ export class Desk {
         doesNotModel: [...lab.note.doesNotModel],
         figures: { ...lab.note.figures },
       },
-      variants: Object.fromEntries(variants.map((name) => [name, { ...servicesOf(all, name) }])),
-      differs: Object.fromEntries(variants.map((name) => [name, [...differingFiles(all, name)]])),
+      variants: Object.fromEntries(
+        variants.map((name) => [name, { ...resolveVariantFiles(all, name) }]),
+      ),
+      differs: Object.fromEntries(
+        variants.map((name) => [name, [...listVariantOverrides(all, name)]]),
+      ),
       // Of a lab that ships, the exercises would tell their solutions.
-      definition: pick(all, lab.own ? definitionParts : ['lab.ts', 'checks.ts']),
+      definition: pick(all, lab.own ? labDefinitionFiles : ['lab.ts', 'checks.ts']),
       edits,
       unsaved: this.#files.unsaved(id),
       needsConsent: this.#pendingFiles(lab, edits).length > 0,
@@ -185,16 +192,16 @@ export class Desk {
     }
   }
 
-  raise(lab: string, progress: LabProgress): void {
-    if (this.#files.progress.raise(lab, progress)) this.changed(lab)
+  advanceProgress(lab: string, progress: LabProgress): void {
+    if (this.#files.progress.advance(lab, progress)) this.notifyChanged(lab)
   }
 
   /**
    * Records a run. The home page runs a lab that the user may not have opened, which is not
    * progress.
    */
-  ran(lab: string): void {
-    if (this.#files.progress.of(lab) !== 'new') this.raise(lab, 'run')
+  recordRun(lab: string): void {
+    if (this.#files.progress.getStage(lab) !== 'new') this.advanceProgress(lab, 'run')
   }
 
   async exercises(id: string): Promise<LabDescription['exercises']> {
@@ -203,7 +210,7 @@ export class Desk {
   }
 
   /** Builds an exercise submission from the user's files, including unsaved changes. */
-  async attempt(
+  async createSubmission(
     id: string,
     exercise: string,
     unsaved: FileContents = {},
@@ -212,7 +219,7 @@ export class Desk {
     const edits = await this.#files.edits(id)
     this.requireConsent(stored, edits)
     const lab = stored.files
-    const services = servicesOf(lab.files, 'pattern') ?? {}
+    const services = resolveVariantFiles(lab.files, 'pattern') ?? {}
     const code = filterToServices(services, { ...edits, ...unsaved })
     // The user's files always override the pattern variant, whichever variant they started from.
     // Without user files, the exercise's starting code is graded.
@@ -224,17 +231,17 @@ export class Desk {
    * Records an exercise's status immediately. Solving the last exercise marks the lab as passed.
    */
   async markExercise(id: string, exercise: string, isSolved: boolean): Promise<void> {
-    if (!this.#files.progress.mark(id, exercise, isSolved)) return
+    if (!this.#files.progress.markExercise(id, exercise, isSolved)) return
     const solved = this.#files.progress.solved(id)
     const all = await this.exercises(id)
-    if (all.every((item) => solved.includes(item.id))) this.#files.progress.raise(id, 'passed')
-    this.changed(id)
+    if (all.every((item) => solved.includes(item.id))) this.#files.progress.advance(id, 'passed')
+    this.notifyChanged(id)
   }
 
   /**
    * Describes a changed lab again and notifies every window. Only the latest refresh is broadcast.
    */
-  async describeAnew(id: string): Promise<void> {
+  async refreshDescription(id: string): Promise<void> {
     const refreshId = (this.#refreshCounts.get(id) ?? 0) + 1
     this.#refreshCounts.set(id, refreshId)
     const lab = await this.lab(id).catch(() => null)
@@ -246,11 +253,11 @@ export class Desk {
   }
 
   /** Broadcasts a lab's updated summary. */
-  changed(id: string): void {
+  notifyChanged(id: string): void {
     this.#catalogue.lab(id).then(
       (lab) => {
         // A custom lab is described again so that its summary still includes any error.
-        if (lab?.own) void this.describeAnew(id)
+        if (lab?.own) void this.refreshDescription(id)
         else if (lab) this.#broadcast('labChanged', this.#summary(lab))
       },
       // The lab has been deleted, which the next catalogue request reflects.
@@ -262,7 +269,7 @@ export class Desk {
    * Describes labs sequentially so that a run that the user starts is not queued behind all of
    * them.
    */
-  async #describeAll(labs: readonly Lab[]): Promise<void> {
+  async #describeAll(labs: readonly LoadedLab[]): Promise<void> {
     const queued = labs.filter((lab) => !this.#describing.has(lab.id))
     for (const lab of queued) this.#describing.add(lab.id)
     for (const lab of queued) {
@@ -272,7 +279,7 @@ export class Desk {
     }
   }
 
-  #summary(lab: Lab, description?: Description): LabSummary {
+  #summary(lab: LoadedLab, description?: LabDescriptionResult): LabSummary {
     return {
       id: lab.id,
       title: lab.note.title,
@@ -280,9 +287,11 @@ export class Desk {
       summary: lab.note.summary,
       order: this.#orderById.get(lab.id) ?? 0,
       after: [...lab.note.after],
-      description: description ? description.description : this.#catalogue.known(lab),
+      description: description
+        ? description.description
+        : this.#catalogue.getCachedDescription(lab),
       problem: description?.problem ?? null,
-      progress: this.#files.progress.of(lab.id),
+      progress: this.#files.progress.getStage(lab.id),
       solved: this.#files.progress.solved(lab.id),
       edited: this.#files.isEdited(lab.id),
       own: lab.own,
@@ -291,9 +300,12 @@ export class Desk {
 }
 
 /** Applies the editor's unsaved definition files to a custom lab. */
-function withDefinition({ files, own }: Lab, definition: FileContents | undefined): Lab['files'] {
+function withDefinition(
+  { files, own }: LoadedLab,
+  definition: FileContents | undefined,
+): LoadedLab['files'] {
   if (!own || definition === undefined) return files
-  return { ...files, files: { ...files.files, ...pick(definition, definitionParts) } }
+  return { ...files, files: { ...files.files, ...pick(definition, labDefinitionFiles) } }
 }
 
 /**

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { createClient } from '../../app/contract/client.ts'
+import { createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { startTestOrrery } from '../../tests/fixtures/orrery.ts'
 
 test('finds text that was written after the previous search started', async () => {
   const orrery = startTestOrrery({ 'notes/queue.md': 'Ask Mira on Tuesday.' })
-  const client = createClient(connectInMemory(orrery.app.host))
+  const client = createApiClient(connectInMemory(orrery.app.host))
   const search = async (query: string): Promise<string[]> => {
     const { hits, isWhole } = await client.find({ query, lab: null })
     if (!isWhole && query !== '') return search(query)

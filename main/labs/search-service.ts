@@ -1,36 +1,36 @@
 import { createHash } from 'node:crypto'
 import { setImmediate, setTimeout } from 'node:timers/promises'
-import type { Params, Result } from '../../app/contract/api.ts'
+import type { ApiParams, ApiResult } from '../../app/contract/api.ts'
 import {
-  cardText,
-  labText,
-  ownTextsOf,
-  type Place,
-  termsOf,
-  textsOf,
+  createCardSearchDocument,
+  createGlossaryDocuments,
+  createLabSearchDocuments,
+  createLabSummaryDocument,
+  createUserSearchDocuments,
+  type SearchHitLocation,
 } from '../../app/search/lab-documents.ts'
-import { type Findable, Finder } from '../../app/search/search-index.ts'
-import type { Study } from '../storage/study.ts'
+import { type SearchDocument, SearchIndex } from '../../app/search/search-index.ts'
+import type { StudyStore } from '../storage/study.ts'
 import type { UserFiles } from '../storage/user-files.ts'
-import type { Catalogue } from './catalogue.ts'
-import type { Lab } from './lab-folders.ts'
+import type { LabRepository } from './catalogue.ts'
+import type { LoadedLab } from './lab-folders.ts'
 
 /** How long a search waits for the initial indexing before it returns partial results. */
 const initialIndexWaitMs = 150
 /** The delay before indexing starts, which lets the window paint and open its first lab. */
 const indexDelayMs = 3_000
 
-type Documents = readonly Findable<Place>[]
+type Documents = readonly SearchDocument<SearchHitLocation>[]
 
 /**
  * Searches all labs and user content. Labs are indexed incrementally in the background and again
  * when a search starts. Unchanged content is not parsed again.
  */
-export class Find {
-  readonly #catalogue: Catalogue
+export class SearchService {
+  readonly #catalogue: LabRepository
   readonly #files: UserFiles
-  readonly #study: Study
-  readonly #index = new Finder<Place>()
+  readonly #study: StudyStore
+  readonly #index = new SearchIndex<SearchHitLocation>()
   /** The documents of each owner and a hash of their source. */
   readonly #indexed = new Map<string, { readonly from: string; readonly texts: Documents }>()
   /** The initial indexing of all labs. */
@@ -41,7 +41,7 @@ export class Find {
   /** The indexing of user content, which starts with each search. */
   #userIndexing: Promise<void> | null = null
 
-  constructor(catalogue: Catalogue, files: UserFiles, study: Study) {
+  constructor(catalogue: LabRepository, files: UserFiles, study: StudyStore) {
     this.#catalogue = catalogue
     this.#files = files
     this.#study = study
@@ -65,7 +65,7 @@ export class Find {
     return this.#initialIndexing
   }
 
-  async find({ query, lab, shown }: Params<'find'>): Promise<Result<'find'>> {
+  async find({ query, lab, shown }: ApiParams<'find'>): Promise<ApiResult<'find'>> {
     const isFirst = this.#initialIndexing === null
     const labs = this.prepare()
     if (query.trim() === '') {
@@ -77,7 +77,7 @@ export class Find {
     }
     this.#userIndexing ??= this.#indexUserContent()
     await Promise.all([this.#userIndexing, Promise.race([labs, setTimeout(initialIndexWaitMs)])])
-    const getBoost = (place: Place) => {
+    const getBoost = (place: SearchHitLocation) => {
       if (place.kind !== 'code' || place.variant !== shown?.variant) return 1
       return place.file === shown.file ? 9 : 3
     }
@@ -88,14 +88,17 @@ export class Find {
     if (this.#isIndexing) return
     this.#isIndexing = true
     try {
-      const { labs } = await this.#catalogue.shelf()
+      const { labs } = await this.#catalogue.listLabs()
       // Titles are indexed first so that they are searchable immediately.
       if (!this.#isComplete)
-        for (const { id, note } of labs) this.#index.give(`lab ${id}`, [labText(id, note)])
-      const documents: Findable<Place>[] = []
+        for (const { id, note } of labs)
+          this.#index.setDocuments(`lab ${id}`, [createLabSummaryDocument(id, note)])
+      const documents: SearchDocument<SearchHitLocation>[] = []
       for (const lab of labs) documents.push(...(await this.#indexLab(lab)))
       const terms = await this.#catalogue.glossary()
-      await this.#updateIndex('terms', JSON.stringify(terms), () => termsOf(terms, documents))
+      await this.#updateIndex('terms', JSON.stringify(terms), () =>
+        createGlossaryDocuments(terms, documents),
+      )
       await this.#removeStale('lab ', new Set(labs.map(({ id }) => id)))
       this.#isComplete = true
     } finally {
@@ -103,25 +106,28 @@ export class Find {
     }
   }
 
-  #indexLab(lab: Lab): Promise<Documents> {
+  #indexLab(lab: LoadedLab): Promise<Documents> {
     const { id, files, note, cards } = lab
-    const exercises = this.#catalogue.known(lab)?.exercises ?? []
+    const exercises = this.#catalogue.getCachedDescription(lab)?.exercises ?? []
     const source = JSON.stringify([files.files, exercises.length])
-    const createDocuments = () => textsOf({ id, files: files.files, note, cards, exercises })
+    const createDocuments = () =>
+      createLabSearchDocuments({ id, files: files.files, note, cards, exercises })
     return this.#updateIndex(`lab ${id}`, source, createDocuments)
   }
 
   async #indexUserContent(): Promise<void> {
-    const labs = this.#files.written()
+    const labs = this.#files.listLabsWithUserContent()
     for (const lab of labs) {
       const [edits, note] = await Promise.all([this.#files.edits(lab), this.#files.note(lab)])
       const source = JSON.stringify([edits, note])
-      await this.#updateIndex(`own ${lab}`, source, () => ownTextsOf(lab, edits, note))
+      await this.#updateIndex(`own ${lab}`, source, () =>
+        createUserSearchDocuments(lab, edits, note),
+      )
     }
     await this.#removeStale('own ', new Set(labs))
     const cards = this.#study.cards.all()
     await this.#updateIndex('cards', JSON.stringify(cards), () =>
-      cards.map((card) => cardText(card.lab, card)),
+      cards.map((card) => createCardSearchDocument(card.lab, card)),
     )
   }
 
@@ -145,7 +151,7 @@ export class Find {
     await setImmediate()
     const documents = createDocuments()
     await setImmediate()
-    this.#index.give(owner, documents)
+    this.#index.setDocuments(owner, documents)
     this.#indexed.set(owner, { from: sourceHash, texts: documents })
     return documents
   }

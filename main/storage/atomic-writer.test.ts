@@ -26,7 +26,7 @@ class FakeClock implements WriterClock {
       this.due = this.due.filter((other) => other !== entry)
     }
   }
-  pass(ms: number): void {
+  advance(ms: number): void {
     this.nowMs += ms
     const due = this.due.filter(({ atMs }) => atMs <= this.nowMs)
     this.due = this.due.filter((entry) => !due.includes(entry))
@@ -41,13 +41,13 @@ test('writes once, 250 ms after the last change', async () => {
   const writer = new AtomicWriter(clock)
   const saves = ['a', 'ab', 'abc'].map((text) => {
     const save = writer.save(file, text)
-    clock.pass(100)
+    clock.advance(100)
     return save
   })
-  clock.pass(149)
+  clock.advance(149)
   expect(readdirSync(folder)).toEqual([])
   expect(writer.unsaved(file)).toBe('abc')
-  clock.pass(1)
+  clock.advance(1)
   await Promise.all(saves)
   expect(content()).toBe('abc')
   expect(writer.unsaved(file)).toBeUndefined()
@@ -59,7 +59,7 @@ test('writes within 500 ms of the first change during continuous typing', async 
   const writer = new AtomicWriter(clock)
   const first = writer.save(file, '0')
   for (let i = 1; i <= 5; i++) {
-    clock.pass(100)
+    clock.advance(100)
     void writer.save(file, String(i)).catch(() => {})
   }
   await first
@@ -72,12 +72,12 @@ test('keeps a change that is made during a write', async () => {
   const clock = new FakeClock()
   const writer = new AtomicWriter(clock)
   const first = writer.save(file, 'first')
-  clock.pass(300)
+  clock.advance(300)
   const second = writer.save(file, 'second')
   expect(writer.unsaved(file)).toBe('second')
   await first
   expect(writer.unsaved(file)).toBe('second')
-  clock.pass(300)
+  clock.advance(300)
   await second
   expect(content()).toBe('second')
 })

@@ -15,8 +15,8 @@ import {
 import { mkdir, open, rename, rm } from 'node:fs/promises'
 import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
-import { realClock } from '../../workers/fork-lab-process.ts'
-import { reasonOf } from './fs-errors.ts'
+import { systemClock } from '../../workers/fork-lab-process.ts'
+import { describeFsError } from './fs-errors.ts'
 
 /** The delay between the last change and the write. */
 const debounceMs = 250
@@ -29,16 +29,16 @@ const maxDelayMs = 500
 const retryDelayMs = 5_000
 
 /** The suffix of temporary files. A leftover temporary file can be deleted safely. */
-export const temporaryEnd = '.writing'
+export const temporaryFileSuffix = '.writing'
 
 /** Called right before a file is replaced or removed. If it throws, the write fails. */
-export type BeforeReplace = (text: string | null) => void
+export type BeforeReplaceHook = (text: string | null) => void
 
 /** A change that is not on disk yet. */
 interface PendingWrite {
   /** Null deletes the file. */
   text: string | null
-  beforeReplace?: BeforeReplace | undefined
+  beforeReplace?: BeforeReplaceHook | undefined
   firstMs: number
   /** True if a write has failed and is being retried. */
   refused: boolean
@@ -67,7 +67,7 @@ export class AtomicWriter {
   /** The writes in progress, which a later write to the same file waits for. */
   readonly #writing = new Map<string, Promise<void>>()
 
-  constructor(clock: WriterClock = realClock) {
+  constructor(clock: WriterClock = systemClock) {
     this.#clock = clock
   }
 
@@ -75,7 +75,7 @@ export class AtomicWriter {
    * Schedules a write, or a deletion if `text` is null. Resolves when this text or a later one is
    * on disk. If the write fails, rejects with `storage`, keeps the text, and continues to retry.
    */
-  save(file: string, text: string | null, beforeReplace?: BeforeReplace): Promise<void> {
+  save(file: string, text: string | null, beforeReplace?: BeforeReplaceHook): Promise<void> {
     const now = this.#clock.now()
     const pending = this.#pending.get(file) ?? createPendingWrite(now)
     pending.text = text
@@ -94,7 +94,7 @@ export class AtomicWriter {
   }
 
   /** Returns whether a pending write of this file has failed. */
-  isRefused(file: string): boolean {
+  hasWriteFailed(file: string): boolean {
     return this.#pending.get(file)?.refused === true
   }
 
@@ -128,7 +128,7 @@ export class AtomicWriter {
    */
   writeNow(file: string, bytes: Uint8Array): void {
     // The file's own name can be too long to be part of another name.
-    replaceNow(file, bytes, path.join(path.dirname(file), temporaryEnd))
+    replaceNow(file, bytes, path.join(path.dirname(file), temporaryFileSuffix))
     syncFolderNow(path.dirname(file))
   }
 
@@ -157,7 +157,7 @@ export class AtomicWriter {
         for (const { resolve } of waiters) resolve()
       },
       (error: Error) => {
-        const message = `${path.basename(file)} could not be saved: ${reasonOf(error)}.`
+        const message = `${path.basename(file)} could not be saved: ${describeFsError(error)}.`
         pending.refused = true
         for (const { reject } of waiters) reject(createError('storage', message, file))
         // A change that was made during the write has its own timer.
@@ -180,9 +180,13 @@ function createPendingWrite(firstMs: number): PendingWrite {
  * synchronous and asynchronous writes, which can overlap while the process exits.
  */
 const getTemporaryPath = (file: string, mode: 'later' | 'now') =>
-  path.join(path.dirname(file), `.${path.basename(file)}.${mode}${temporaryEnd}`)
+  path.join(path.dirname(file), `.${path.basename(file)}.${mode}${temporaryFileSuffix}`)
 
-async function replace(file: string, text: string | null, before?: BeforeReplace): Promise<void> {
+async function replace(
+  file: string,
+  text: string | null,
+  before?: BeforeReplaceHook,
+): Promise<void> {
   if (text === null) {
     before?.(text)
     await rm(file, { force: true })

@@ -3,14 +3,15 @@ import { isUtf8 } from 'node:buffer'
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
-import { isMissing, reasonOf } from './fs-errors.ts'
+import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 
 /** Formats a time for use in a file name on every platform. */
-export const formatTimestamp = (date: Date): string => date.toISOString().replace(/[:.]/g, '-')
+export const formatFileNameTimestamp = (date: Date): string =>
+  date.toISOString().replace(/[:.]/g, '-')
 
 /** Appends the current time to a path, and a counter if that path is already taken. */
 export function findUnusedPath(prefix: string): string {
-  const first = `${prefix}${formatTimestamp(new Date())}`
+  const first = `${prefix}${formatFileNameTimestamp(new Date())}`
   let candidate = first
   for (let count = 2; existsSync(candidate); count++) candidate = `${first}-${count}`
   return candidate
@@ -31,8 +32,8 @@ export function backUpUnlessUtf8(file: string): void {
   try {
     if (!isUtf8(readFileSync(file))) backUpFile(file)
   } catch (error) {
-    if (isMissing(error)) return
-    const reason = `the existing file could not be backed up (${reasonOf(error)})`
+    if (isFileNotFoundError(error)) return
+    const reason = `the existing file could not be backed up (${describeFsError(error)})`
     throw createError('storage', `${path.basename(file)} could not be saved: ${reason}.`, file)
   }
 }

@@ -2,11 +2,11 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { OwnLabs } from '../labs/custom-labs.ts'
-import { LabFolders } from '../labs/lab-folders.ts'
+import { CustomLabStore } from '../labs/custom-labs.ts'
+import { LabFolderReader } from '../labs/lab-folders.ts'
 import { AtomicWriter } from './atomic-writer.ts'
-import { Entries } from './json-file.ts'
-import { History } from './run-history.ts'
+import { JsonObjectFile } from './json-file.ts'
+import { RunHistoryStore } from './run-history.ts'
 
 let folder: string
 beforeEach(() => {
@@ -27,7 +27,7 @@ test.each([
 ])('damaged JSON: %s leaves the other entries intact', async (_, bytes) => {
   const file = path.join(folder, 'answers.json')
   writeFileSync(file, bytes)
-  const entries = new Entries(file, new AtomicWriter(), () => {})
+  const entries = new JsonObjectFile(file, new AtomicWriter(), () => {})
   await entries.change({ added: 3 })
   expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual({ 'Größe “x”': 1, added: 3 })
   expect(readBackups(folder)).toEqual([bytes])
@@ -39,7 +39,7 @@ test('damaged history: a truncated character hides only its own run', () => {
   const line = Buffer.from(`${JSON.stringify(entry)}\n`)
   const truncated = line.subarray(0, line.indexOf('ö') + 1)
   writeFileSync(path.join(folder, 'history.jsonl'), Buffer.concat([line, truncated]))
-  expect(new History(folder).list()).toMatchObject([{ title: 'Köln' }])
+  expect(new RunHistoryStore(folder).list()).toMatchObject([{ title: 'Köln' }])
 })
 
 test('damaged lab: saving over a Latin-1 file keeps a copy that is not part of the lab', async () => {
@@ -47,10 +47,10 @@ test('damaged lab: saving over a Latin-1 file keeps a copy that is not part of t
   mkdirSync(lab, { recursive: true })
   const original = Buffer.from('// Köln', 'latin1')
   writeFileSync(path.join(lab, 'lab.ts'), original)
-  const own = new OwnLabs(folder)
+  const own = new CustomLabStore(folder)
   await own.save('my-retry', 'lab.ts', '// first')
   await own.save('my-retry', 'lab.ts', '// second')
   expect(readBackups(lab)).toEqual([original])
-  const { files } = new LabFolders(own.folder, own).one('my-retry')!
+  const { files } = new LabFolderReader(own.folder, own).read('my-retry')!
   expect(files.files).toEqual({ 'lab.ts': '// second' })
 })

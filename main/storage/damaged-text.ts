@@ -1,10 +1,10 @@
 /** Decodes files of which only a part is valid text, so that the damage stays in its line. */
 import { isUtf8 } from 'node:buffer'
-import { encodingOf, textOfFile } from '../../app/formats/decode-text.ts'
-import { type LooseJson, readLooseJson } from '../../app/formats/lenient-json.ts'
+import { decodeTextFile, detectTextEncoding } from '../../app/formats/decode-text.ts'
+import { type LenientJsonResult, parseLenientJson } from '../../app/formats/lenient-json.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
 
-export interface Line {
+export interface DecodedLine {
   /** The first line of a file is line 1. */
   readonly number: number
   /** A damaged line has one character per byte, so writing it as Latin-1 keeps it as it is. */
@@ -16,9 +16,9 @@ export interface Line {
 const isIntact = (bytes: Buffer): boolean => isUtf8(bytes) && !bytes.includes(0)
 
 /** Returns the lines that are not blank. */
-export function decodeLines(content: Buffer): Line[] {
+export function decodeFileLines(content: Buffer): DecodedLine[] {
   const bytes = toUtf8(content)
-  const lines: Line[] = []
+  const lines: DecodedLine[] = []
   for (let start = 0, number = 1; start < bytes.length; number++) {
     const newline = bytes.indexOf(0x0a, start)
     const line = bytes.subarray(start, newline < 0 ? bytes.length : newline)
@@ -32,16 +32,16 @@ export function decodeLines(content: Buffer): Line[] {
 
 /** Converts UTF-16 to UTF-8. A character that cannot be decoded becomes NUL and stays damaged. */
 function toUtf8(bytes: Buffer): Buffer {
-  const encoding = encodingOf(bytes)
+  const encoding = detectTextEncoding(bytes)
   // A NUL among the first bytes suggests UTF-16, but it can also be damage to a UTF-8 file.
   if (encoding === 'utf-8' || bytes.includes('":"')) return bytes
-  const text = textOfFile(bytes)
+  const text = decodeTextFile(bytes)
   return Buffer.from(text ?? new TextDecoder(encoding).decode(bytes).replaceAll('\uFFFD', '\0'))
 }
 
 /** Returns the lines of a JSON Lines file that the app reads, each followed by a line feed. */
 export function decodeIntactLines(bytes: Buffer): string {
-  const intact = decodeLines(bytes).filter(({ isDamaged }) => !isDamaged)
+  const intact = decodeFileLines(bytes).filter(({ isDamaged }) => !isDamaged)
   return intact.map(({ text }) => `${text}\n`).join('')
 }
 
@@ -54,13 +54,13 @@ export const isJsonObject = (value: unknown): value is JsonObject =>
 const utf8Sequence = /[\xC2-\xDF][\x80-\xBF]|[\xE0-\xEF][\x80-\xBF]{2}|[\xF0-\xF4][\x80-\xBF]{3}/g
 
 /** Reads as much of a JSON file as possible. Bytes that are not valid UTF-8 count as Latin-1. */
-export function decodeLooseJson(bytes: Buffer): LooseJson & { readonly isText: boolean } {
-  const text = textOfFile(bytes)
-  return { ...readLooseJson(text ?? decodeMixedText(bytes)), isText: text !== null }
+export function decodeLooseJson(bytes: Buffer): LenientJsonResult & { readonly isText: boolean } {
+  const text = decodeTextFile(bytes)
+  return { ...parseLenientJson(text ?? decodeMixedText(bytes)), isText: text !== null }
 }
 
 function decodeMixedText(bytes: Buffer): string {
-  const encoding = encodingOf(bytes)
+  const encoding = detectTextEncoding(bytes)
   if (encoding !== 'utf-8') return new TextDecoder(encoding).decode(bytes)
   return bytes
     .toString('latin1')

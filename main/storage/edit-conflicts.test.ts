@@ -11,29 +11,29 @@ import {
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { FileConflict } from '../../app/contract/api.ts'
-import type { Emit } from '../../app/contract/dispatcher.ts'
+import type { FileConflictEvent } from '../../app/contract/api.ts'
+import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
-import { OwnLabs } from '../labs/custom-labs.ts'
+import { CustomLabStore } from '../labs/custom-labs.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { UserFiles } from './user-files.ts'
 
 let folder: string
 let writer: AtomicWriter
 let files: UserFiles
-let labs: OwnLabs
-let conflicts: FileConflict[]
+let labs: CustomLabStore
+let conflicts: FileConflictEvent[]
 
 beforeEach(() => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-conflicts-'))
   conflicts = []
-  const broadcast: Emit = (event, payload) => {
-    if (event === 'fileConflict') conflicts.push(payload as FileConflict)
+  const broadcast: EmitApiEvent = (event, payload) => {
+    if (event === 'fileConflict') conflicts.push(payload as FileConflictEvent)
   }
   // The clock never fires, so a write stays pending until the test flushes it.
   writer = new AtomicWriter({ now: () => 0, after: () => () => {} })
   files = new UserFiles(folder, broadcast, writer)
-  labs = new OwnLabs(folder, writer, broadcast)
+  labs = new CustomLabStore(folder, writer, broadcast)
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 

@@ -12,13 +12,13 @@ const reasons = new Map([
 ])
 
 /** Returns a clause such as `the disk is full`, or the system's message for an unknown code. */
-export function reasonOf(error: unknown): string {
+export function describeFsError(error: unknown): string {
   const { code = '', message, syscall } = error as NodeJS.ErrnoException
   // Node.js reports this error for a recursive `mkdir` on a read-only disk.
   if (code === 'ENOENT' && syscall === 'mkdir') return 'the folder could not be created'
   return reasons.get(code) ?? message
 }
 
-export function isMissing(error: unknown): boolean {
+export function isFileNotFoundError(error: unknown): boolean {
   return (error as NodeJS.ErrnoException).code === 'ENOENT'
 }

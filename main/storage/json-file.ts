@@ -8,18 +8,18 @@ import { createError } from '../../app/contract/errors.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
 import { decodeLooseJson, isJsonObject } from './damaged-text.ts'
-import { isMissing, reasonOf } from './fs-errors.ts'
+import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 
 /** Shows the user a message about a file, with details for a bug report. */
-export type Say = (message: string, detail: string) => void
+export type NotifyUser = (message: string, detail: string) => void
 
 /** New values by key. An undefined value removes the key. */
-export type Changes = Readonly<Record<string, Json | undefined>>
+export type JsonFileChanges = Readonly<Record<string, Json | undefined>>
 
-export class Entries {
+export class JsonObjectFile {
   readonly #file: string
   readonly #writer: AtomicWriter
-  readonly #notify: Say
+  readonly #notify: NotifyUser
   #entries: ReadonlyMap<string, Json> = new Map()
   /** Identifies the last version that was read, in order to detect changes on disk. */
   #stamp = ''
@@ -30,7 +30,7 @@ export class Entries {
    */
   #needsBackup = false
 
-  constructor(file: string, writer: AtomicWriter, notify: Say) {
+  constructor(file: string, writer: AtomicWriter, notify: NotifyUser) {
     this.#file = file
     this.#writer = writer
     this.#notify = notify
@@ -46,7 +46,7 @@ export class Entries {
   /**
    * Resolves when the changes are on disk. They still apply in memory if it rejects with `storage`.
    */
-  async change(changes: Changes): Promise<void> {
+  async change(changes: JsonFileChanges): Promise<void> {
     const entries = new Map(this.all())
     for (const [key, value] of Object.entries(changes)) {
       if (value === undefined) entries.delete(key)
@@ -82,8 +82,8 @@ export class Entries {
     try {
       this.#read(readFileSync(this.#file))
     } catch (error) {
-      if (isMissing(error)) return
-      this.#readError = reasonOf(error)
+      if (isFileNotFoundError(error)) return
+      this.#readError = describeFsError(error)
       this.#notify(`${this.#name} could not be read: ${this.#readError}.`, this.#file)
     }
   }
@@ -123,6 +123,6 @@ function getFileStamp(file: string): string {
     const { mtimeMs, size, ino } = statSync(file)
     return `${mtimeMs} ${size} ${ino}`
   } catch (error) {
-    return reasonOf(error)
+    return describeFsError(error)
   }
 }

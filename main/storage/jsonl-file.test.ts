@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { Review } from '../../app/study/schedule.ts'
-import { Study } from './study.ts'
+import type { CardReview } from '../../app/study/schedule.ts'
+import { StudyStore } from './study.ts'
 
 let folder: string
 let file: string
@@ -13,8 +13,8 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-const openReviews = () => new Study(folder).reviews
-const createReview = (question: string): Review => ({
+const openReviews = () => new StudyStore(folder).reviews
+const createReview = (question: string): CardReview => ({
   ...{ lab: 'retry', question, grade: 3, at: '2026-05-04T12:00:00.000Z' },
 })
 
@@ -57,7 +57,7 @@ test.each([
   const original = Buffer.concat(parts)
   writeFileSync(file, original)
   const notices: string[] = []
-  const { reviews } = new Study(folder, undefined, (message) => notices.push(message))
+  const { reviews } = new StudyStore(folder, undefined, (message) => notices.push(message))
   expect(reviews.all()).toEqual([createReview('Größe?')])
   expect(readFileSync(file)).toEqual(original)
   await reviews.add(createReview('How?'))
@@ -82,15 +82,18 @@ test('does not overwrite a file that cannot be opened', () => {
 })
 
 test('replaces a custom card that has the same question', async () => {
-  const { cards } = new Study(folder)
+  const { cards } = new StudyStore(folder)
   const card = (question: string, answer: string) => ({ lab: 'retry', question, answer })
   await cards.add(card('Why?', 'So.'))
   await cards.add(card('How?', 'Thus.'))
   await cards.put(card('Why?', 'Because.'), ({ question }) => question === 'Why?')
-  expect(new Study(folder).cards.all()).toEqual([card('Why?', 'Because.'), card('How?', 'Thus.')])
+  expect(new StudyStore(folder).cards.all()).toEqual([
+    card('Why?', 'Because.'),
+    card('How?', 'Thus.'),
+  ])
   expect(await cards.remove(({ question }) => question === 'Who?')).toBeNull()
   expect(await cards.remove(({ question }) => question === 'Why?')).toEqual(
     card('Why?', 'Because.'),
   )
-  expect(new Study(folder).cards.all()).toEqual([card('How?', 'Thus.')])
+  expect(new StudyStore(folder).cards.all()).toEqual([card('How?', 'Thus.')])
 })

@@ -6,30 +6,30 @@ import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { backUpFile } from './backup-copies.ts'
-import { decodeLines } from './damaged-text.ts'
-import { isMissing, reasonOf } from './fs-errors.ts'
-import type { Say } from './json-file.ts'
+import { decodeFileLines } from './damaged-text.ts'
+import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
+import type { NotifyUser } from './json-file.ts'
 
-export interface Entry<Value> {
+export interface JsonLinesEntryType<Value> {
   /** The name of the file's contents in error messages, such as `Your card reviews`. */
-  readonly called: string
+  readonly label: string
   isValid(value: unknown): value is Value
 }
 
 /** The file is read again for every operation because the user may edit it. */
-export class Lines<Value extends object> {
+export class JsonLinesFile<Value extends object> {
   readonly #file: string
-  readonly #entryType: Entry<Value>
+  readonly #entryType: JsonLinesEntryType<Value>
   readonly #writer: AtomicWriter
-  readonly #notify: Say
+  readonly #notify: NotifyUser
   /** The numbers of the lines that the last read could not decode. */
   #damagedLines: readonly number[] = []
 
   constructor(
     file: string,
-    entryType: Entry<Value>,
+    entryType: JsonLinesEntryType<Value>,
     writer = new AtomicWriter(),
-    notify: Say = () => {},
+    notify: NotifyUser = () => {},
   ) {
     this.#notify = notify
     this.#file = file
@@ -59,7 +59,7 @@ export class Lines<Value extends object> {
    * Appends an entry and removes the last matching one. If a limit is exceeded, the oldest entries
    * are evicted, but never the new one.
    */
-  addLast(
+  appendBounded(
     value: Value,
     matches: (value: Value) => boolean,
     limits: { readonly entries: number; readonly characters: number },
@@ -135,7 +135,7 @@ export class Lines<Value extends object> {
       this.#damagedLines = []
       this.#notify(`The damaged ${name} was backed up as ${path.basename(copy)}.`, copy)
     } catch (error) {
-      const reason = `it is damaged, and a backup copy could not be written (${reasonOf(error)})`
+      const reason = `it is damaged, and a backup copy could not be written (${describeFsError(error)})`
       throw createError('storage', `${name} could not be saved: ${reason}.`, this.#file)
     }
   }
@@ -146,12 +146,12 @@ export class Lines<Value extends object> {
     try {
       bytes = readFileSync(this.#file)
     } catch (error) {
-      if (!isMissing(error)) {
-        const message = `${this.#entryType.called} could not be read: ${reasonOf(error)}.`
+      if (!isFileNotFoundError(error)) {
+        const message = `${this.#entryType.label} could not be read: ${describeFsError(error)}.`
         throw createError('storage', message, this.#file)
       }
     }
-    const lines = decodeLines(bytes)
+    const lines = decodeFileLines(bytes)
     const damaged = lines.filter(({ isDamaged }) => isDamaged).map(({ number }) => number)
     if (damaged.length > 0 && String(damaged) !== String(this.#damagedLines)) {
       const where = `line ${damaged[0]} of ${path.basename(this.#file)}`

@@ -1,14 +1,14 @@
 /** Merges an imported file with the existing file of the same name. */
 import { isDeepStrictEqual } from 'node:util'
-import { isCard } from '../../app/contract/study.ts'
-import { type Json, progress } from '../../app/protocol/schemas.ts'
-import { cardKey } from '../../app/study/schedule.ts'
+import { isStudyCard } from '../../app/contract/study.ts'
+import { type Json, labProgressSchema } from '../../app/protocol/schemas.ts'
+import { getStudyCardKey } from '../../app/study/schedule.ts'
 import {
-  decodeLines,
+  type DecodedLine,
+  decodeFileLines,
   decodeLooseJson,
   isJsonObject,
   type JsonObject,
-  type Line,
 } from './damaged-text.ts'
 
 /** Returns the readable part of a file that should hold a JSON object, or null if there is none. */
@@ -19,7 +19,7 @@ export function readJsonObject(bytes: Buffer): JsonObject | null {
 }
 
 /** Returns the merged content, or null if the imported object changes nothing. */
-export function mergeObjects(
+export function mergeImportedJsonObject(
   file: string,
   existing: JsonObject,
   imported: JsonObject,
@@ -29,7 +29,7 @@ export function mergeObjects(
   return Buffer.from(`${JSON.stringify(merged, null, 2)}\n`)
 }
 
-const stages: readonly Json[] = progress.options
+const stages: readonly Json[] = labProgressSchema.options
 
 /** The imported value wins, unless it has the wrong shape or would lower the progress of a lab. */
 function mergeValues(existing: Json, imported: Json, isProgress: boolean): Json {
@@ -47,17 +47,21 @@ function mergeValues(existing: Json, imported: Json, isProgress: boolean): Json 
 }
 
 /** Returns the imported lines that the existing file does not have, each one once. */
-export function findNewLines(existing: Buffer | null, imported: Buffer): Line[] {
-  const known = new Set(existing === null ? [] : decodeLines(existing).map(({ text }) => text))
-  return decodeLines(imported).filter(({ text }) => !known.has(text) && known.add(text))
+export function findNewImportedLines(existing: Buffer | null, imported: Buffer): DecodedLine[] {
+  const known = new Set(existing === null ? [] : decodeFileLines(existing).map(({ text }) => text))
+  return decodeFileLines(imported).filter(({ text }) => !known.has(text) && known.add(text))
 }
 
 /**
  * Adds lines to a JSON Lines file and sorts the entries by date. Damaged lines go to the end, where
  * they cannot affect the detection of the file's encoding.
  */
-export function mergeLines(file: string, existing: Buffer, added: readonly Line[]): Buffer {
-  let kept = decodeLines(existing)
+export function mergeImportedJsonLines(
+  file: string,
+  existing: Buffer,
+  added: readonly DecodedLine[],
+): Buffer {
+  let kept = decodeFileLines(existing)
   if (file === 'cards.jsonl') {
     // A lab has one card per question, so an imported card replaces the existing one.
     const replaced = new Set(added.map(getCardKey).filter((key) => key !== null))
@@ -76,7 +80,7 @@ export function mergeLines(file: string, existing: Buffer, added: readonly Line[
 }
 
 /** Returns the object in a line, or an empty object if the line does not hold one. */
-export function parseLine({ text, isDamaged }: Line): JsonObject {
+export function parseJsonLineObject({ text, isDamaged }: DecodedLine): JsonObject {
   try {
     const value: unknown = isDamaged ? null : JSON.parse(text)
     return isJsonObject(value) ? value : {}
@@ -85,12 +89,12 @@ export function parseLine({ text, isDamaged }: Line): JsonObject {
   }
 }
 
-function getDate(line: Line): string {
-  const { at } = parseLine(line)
+function getDate(line: DecodedLine): string {
+  const { at } = parseJsonLineObject(line)
   return typeof at === 'string' ? at : ''
 }
 
-function getCardKey(line: Line): string | null {
-  const card = parseLine(line)
-  return isCard(card) ? cardKey(card) : null
+function getCardKey(line: DecodedLine): string | null {
+  const card = parseJsonLineObject(line)
+  return isStudyCard(card) ? getStudyCardKey(card) : null
 }

@@ -1,16 +1,16 @@
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { defaultDataFolder, placesFrom } from './paths.ts'
+import { defaultDataFolder, resolveInstallPaths } from './paths.ts'
 
 test('finds build output next to the entry point in a clone and outside the archive in a packaged app', () => {
-  expect(placesFrom(path.join('/clone', 'out', 'main'))).toEqual({
+  expect(resolveInstallPaths(path.join('/clone', 'out', 'main'))).toEqual({
     renderer: '/clone/out/renderer',
     labProcess: '/clone/out/workers/lab.process.js',
     patterns: '/clone/patterns',
     descriptions: '/clone/out/main/descriptions.json',
   })
   const archive = path.join('/app', 'resources', 'app.asar')
-  const paths = placesFrom(path.join(archive, 'out', 'main'), '/app/resources')
+  const paths = resolveInstallPaths(path.join(archive, 'out', 'main'), '/app/resources')
   expect(paths.renderer).toBe('/app/resources/app.asar/out/renderer')
   expect(paths.labProcess).toBe('/app/resources/app.asar.unpacked/out/workers/lab.process.js')
 })

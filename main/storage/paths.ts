@@ -19,7 +19,7 @@ export function defaultDataFolder(): string {
 }
 
 /** The paths that a host derives from its own location in `out/main`. */
-export interface Places {
+export interface InstallPaths {
   /** The built renderer. */
   readonly renderer: string
   /** The entry point of a lab process. */
@@ -33,7 +33,7 @@ export interface Places {
  * Resolves the build output from the entry point's folder. `resources` is the packaged app's
  * resources folder. Programs that run as separate processes are stored outside the archive.
  */
-export function placesFrom(entryFolder: string, resources?: string): Places {
+export function resolveInstallPaths(entryFolder: string, resources?: string): InstallPaths {
   const out = path.dirname(entryFolder)
   const unpacked = out.replace(`app.asar${path.sep}`, `app.asar.unpacked${path.sep}`)
   const shipped = resources === undefined ? '' : path.join(resources, 'patterns')

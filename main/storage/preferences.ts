@@ -1,18 +1,18 @@
 import path from 'node:path'
-import { type Preferences, preferences } from '../../app/contract/preferences.ts'
+import { type Preferences, preferencesSchema } from '../../app/contract/preferences.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
-import { Entries, type Say } from './json-file.ts'
+import { JsonObjectFile, type NotifyUser } from './json-file.ts'
 
 const schemas: Readonly<Record<string, { safeParse(value: unknown): { success: boolean } }>> =
-  preferences.shape
+  preferencesSchema.shape
 
 /** Stores `preferences.json`. Keys without a schema accept any value. */
 export class PreferencesFile {
-  readonly #entries: Entries
+  readonly #entries: JsonObjectFile
 
-  constructor(folder: string, writer: AtomicWriter, notify: Say) {
-    this.#entries = new Entries(path.join(folder, 'preferences.json'), writer, notify)
+  constructor(folder: string, writer: AtomicWriter, notify: NotifyUser) {
+    this.#entries = new JsonObjectFile(path.join(folder, 'preferences.json'), writer, notify)
   }
 
   /** Returns the preferences whose values are valid. */
@@ -22,7 +22,7 @@ export class PreferencesFile {
   }
 
   /** Describes the preferences whose values are not recognized. */
-  unknown(): string[] {
+  describeUnknownEntries(): string[] {
     const entries = [...this.#entries.all()].filter(([key, value]) => !isKnown(key, value))
     return entries.map(([key, value]) => `the ${key} ${JSON.stringify(value).slice(0, 40)}`)
   }

@@ -2,34 +2,39 @@
  * Stores the user's progress, which consists of each lab's stage, solved exercises, and answers.
  */
 import path from 'node:path'
-import { type LessonAnswer, lessonAnswer } from '../../app/contract/study.ts'
+import { type LessonAnswer, lessonAnswerSchema } from '../../app/contract/study.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
-import { type LabProgress, progress as stage } from '../../app/protocol/schemas.ts'
+import { type LabProgress, labProgressSchema as stage } from '../../app/protocol/schemas.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
-import { type Changes, Entries, type Say } from './json-file.ts'
+import { type JsonFileChanges, JsonObjectFile, type NotifyUser } from './json-file.ts'
 
 /** Manages `progress.json`, `exercises.json`, and `answers.json`. */
 export class ProgressFiles {
   /** The stage of each lab. */
-  readonly #labs: Entries
+  readonly #labs: JsonObjectFile
   /** The ISO timestamp at which each exercise was solved, by lab and exercise. */
-  readonly #exercises: Entries
+  readonly #exercises: JsonObjectFile
   /** The user's answers, by lab and question. */
-  readonly #answers: Entries
-  readonly #notify: Say
+  readonly #answers: JsonObjectFile
+  readonly #notify: NotifyUser
   /** Returns whether the user has already been notified that nothing can be saved. */
   readonly #isUnwritable: () => boolean
 
-  constructor(folder: string, writer: AtomicWriter, notify: Say, isUnwritable: () => boolean) {
-    this.#labs = new Entries(path.join(folder, 'progress.json'), writer, notify)
-    this.#exercises = new Entries(path.join(folder, 'exercises.json'), writer, notify)
-    this.#answers = new Entries(path.join(folder, 'answers.json'), writer, notify)
+  constructor(
+    folder: string,
+    writer: AtomicWriter,
+    notify: NotifyUser,
+    isUnwritable: () => boolean,
+  ) {
+    this.#labs = new JsonObjectFile(path.join(folder, 'progress.json'), writer, notify)
+    this.#exercises = new JsonObjectFile(path.join(folder, 'exercises.json'), writer, notify)
+    this.#answers = new JsonObjectFile(path.join(folder, 'answers.json'), writer, notify)
     this.#notify = notify
     this.#isUnwritable = isUnwritable
   }
 
   /** Describes the entries that this version does not recognize. */
-  unknown(): string[] {
+  describeUnknownEntries(): string[] {
     const preview = (value: Json) => JSON.stringify(value).slice(0, 40)
     return [
       ...[...this.#labs.all()].flatMap(([lab, value]) =>
@@ -44,7 +49,7 @@ export class ProgressFiles {
     ]
   }
 
-  of(lab: string): LabProgress {
+  getStage(lab: string): LabProgress {
     const value = this.#labs.all().get(lab)
     if (value === undefined) return 'new'
     // An unrecognized stage still shows that the lab was opened.
@@ -54,7 +59,7 @@ export class ProgressFiles {
   /**
    * Advances a lab's stage, or resets all its progress for `new`. Returns whether anything changed.
    */
-  raise(lab: string, newStage: LabProgress): boolean {
+  advance(lab: string, newStage: LabProgress): boolean {
     const before = this.#labs.all().get(lab)
     if (newStage === 'new') {
       const filesWithProgress = [
@@ -66,7 +71,7 @@ export class ProgressFiles {
       return filesWithProgress.length > 0
     }
     const isRecognized = before === undefined || isStage(before)
-    const isHigher = stage.options.indexOf(newStage) > stage.options.indexOf(this.of(lab))
+    const isHigher = stage.options.indexOf(newStage) > stage.options.indexOf(this.getStage(lab))
     if (!isRecognized || !isHigher) return false
     this.#save(this.#labs, { [lab]: newStage })
     return true
@@ -78,7 +83,7 @@ export class ProgressFiles {
   }
 
   /** Marks an exercise as solved or unsolved. Returns whether anything changed. */
-  mark(lab: string, exercise: string, isSolved: boolean): boolean {
+  markExercise(lab: string, exercise: string, isSolved: boolean): boolean {
     const before = this.#exercises.all().get(lab)
     const existing = asObject(before ?? {})
     if (existing === null || Object.hasOwn(existing, exercise) === isSolved) return false
@@ -86,7 +91,7 @@ export class ProgressFiles {
     const solved = isSolved ? { ...others, [exercise]: new Date().toISOString() } : others
     this.#save(this.#exercises, { [lab]: solved })
     // A lab is passed only while all of its exercises are solved.
-    if (!isSolved && this.of(lab) === 'passed') this.#save(this.#labs, { [lab]: 'run' })
+    if (!isSolved && this.getStage(lab) === 'passed') this.#save(this.#labs, { [lab]: 'run' })
     return true
   }
 
@@ -95,14 +100,14 @@ export class ProgressFiles {
     const existing = Object.entries(asObject(this.#answers.all().get(lab)) ?? {})
     return Object.fromEntries(
       existing.flatMap(([question, value]) => {
-        const { data } = lessonAnswer.safeParse(value)
+        const { data } = lessonAnswerSchema.safeParse(value)
         return data === undefined ? [] : [[question, data]]
       }),
     )
   }
 
   /** Saves an answer. Null removes it. */
-  answer(lab: string, question: string, answer: LessonAnswer | null): void {
+  saveAnswer(lab: string, question: string, answer: LessonAnswer | null): void {
     const existing = asObject(this.#answers.all().get(lab) ?? {})
     if (existing === null) return
     const { [question]: _, ...others } = existing
@@ -111,7 +116,7 @@ export class ProgressFiles {
   }
 
   /** Callers do not await the write, so a failure is reported as a notice. */
-  #save(entries: Entries, changes: Changes): void {
+  #save(entries: JsonObjectFile, changes: JsonFileChanges): void {
     entries.change(changes).catch(({ message, detail }) => {
       if (!this.#isUnwritable()) this.#notify(message, detail)
     })

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { type Replay, writeReplay } from '../../app/replay/replay.ts'
+import { type Replay, serializeReplay } from '../../app/replay/replay.ts'
 import { AtomicWriter } from './atomic-writer.ts'
-import { Replays } from './replays.ts'
+import { ReplayStore } from './replays.ts'
 
 const replay: Replay = {
   lab: 'outbox',
@@ -23,11 +23,11 @@ const replay: Replay = {
   batches: [],
   rows: [],
 }
-const text = writeReplay(replay)
+const text = serializeReplay(replay)
 const file = `${replay.fingerprint}.orrery`
 
 let folder: string
-let replays: Replays
+let replays: ReplayStore
 beforeEach(() => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-runs-'))
   // These tests do not need the write delay.
@@ -35,14 +35,14 @@ beforeEach(() => {
     queueMicrotask(task)
     return () => {}
   }
-  replays = new Replays(folder, new AtomicWriter({ now: () => 0, after }))
+  replays = new ReplayStore(folder, new AtomicWriter({ now: () => 0, after }))
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const onDisk = () => readdirSync(path.join(folder, 'runs')).sort()
 
 test('saves a replay by fingerprint, reads it, removes it, and saves it again', async () => {
-  expect(await replays.keep(text)).toBe(file)
-  expect(await replays.keep(text)).toBe(file)
+  expect(await replays.save(text)).toBe(file)
+  expect(await replays.save(text)).toBe(file)
   expect(onDisk()).toEqual([file])
   expect(readFileSync(path.join(folder, 'runs', file), 'utf8')).toBe(text)
   expect(await replays.read({ file })).toEqual(replay)
@@ -51,19 +51,19 @@ test('saves a replay by fingerprint, reads it, removes it, and saves it again', 
   expect(unread).toEqual([])
   const removed = await replays.remove(file)
   expect(onDisk()).toEqual([])
-  expect(await replays.keep(removed)).toBe(file)
+  expect(await replays.save(removed)).toBe(file)
 })
 
 test('does not overwrite a different replay with the same fingerprint', async () => {
-  await replays.keep(text)
+  await replays.save(text)
   const edited = { ...replay, code: { 'order.ts': '// mine' } }
-  const secondFile = await replays.keep(writeReplay(edited))
+  const secondFile = await replays.save(serializeReplay(edited))
   expect(secondFile).toBe(`${replay.fingerprint}-2.orrery`)
   expect(await replays.read({ file })).toEqual(replay)
   expect(await replays.read({ file: secondFile })).toEqual(edited)
   // Rows and batches are optional, so the same run with them replaces its own file.
   const withRows = { ...replay, rows: ['AAAA'] }
-  expect(await replays.keep(writeReplay(withRows))).toBe(file)
+  expect(await replays.save(serializeReplay(withRows))).toBe(file)
   expect(await replays.read({ file })).toEqual(withRows)
 })
 
@@ -75,9 +75,9 @@ test('reports an unreadable file and leaves it unchanged', async () => {
   writeFileSync(path.join(folder, 'runs', 'notes.txt'), 'x')
   expect(await replays.list()).toEqual({ replays: [], unread: [file, 'cut.orrery'].sort() })
   await expect(replays.read({ file })).rejects.toThrow('This is not a replay file')
-  expect(await replays.keep(text)).toBe(`${replay.fingerprint}-2.orrery`)
+  expect(await replays.save(text)).toBe(`${replay.fingerprint}-2.orrery`)
   expect(readFileSync(path.join(folder, 'runs', file), 'utf8')).toBe('half a f')
-  await expect(replays.keep('{}')).rejects.toThrow('This is not a replay file')
+  await expect(replays.save('{}')).rejects.toThrow('This is not a replay file')
   await expect(replays.remove(`${'0'.repeat(64)}.orrery`)).rejects.toThrow(
     'was not found in the saved runs',
   )
@@ -85,7 +85,7 @@ test('reports an unreadable file and leaves it unchanged', async () => {
 
 test('reads a file that the user added, regardless of its name and encoding', async () => {
   const edited = { ...replay, code: { 'order.ts': '// für “dich”' } }
-  const windows = `\uFEFF${writeReplay(edited).replaceAll('\n', '\r\n')}`
+  const windows = `\uFEFF${serializeReplay(edited).replaceAll('\n', '\r\n')}`
   mkdirSync(path.join(folder, 'runs'))
   writeFileSync(path.join(folder, 'runs', 'Für Ada (2).orrery'), Buffer.from(windows, 'utf16le'))
   const { replays: listed, unread } = await replays.list()

@@ -2,12 +2,12 @@
 import { readdir, readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
-import { isReplayFile, type KeptReplay } from '../../app/contract/replays.ts'
-import { textOfFile } from '../../app/formats/decode-text.ts'
-import { readReplay } from '../../app/replay/parse-replay.ts'
-import { type Replay, replayCharacters, writeReplay } from '../../app/replay/replay.ts'
+import { isReplayFileName, type SavedReplaySummary } from '../../app/contract/replays.ts'
+import { decodeTextFile } from '../../app/formats/decode-text.ts'
+import { parseReplay } from '../../app/replay/parse-replay.ts'
+import { maxReplayCharacters, type Replay, serializeReplay } from '../../app/replay/replay.ts'
 import { AtomicWriter } from './atomic-writer.ts'
-import { isMissing, reasonOf } from './fs-errors.ts'
+import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 
 /**
  * The limit on different replays with one fingerprint, such as those whose code edits had no
@@ -16,7 +16,7 @@ import { isMissing, reasonOf } from './fs-errors.ts'
 const maxReplaysPerFingerprint = 100
 
 /** Manages the `runs/` folder. */
-export class Replays {
+export class ReplayStore {
   readonly #folder: string
   readonly #writer: AtomicWriter
 
@@ -26,14 +26,14 @@ export class Replays {
   }
 
   /** Saves a replay in canonical form. Saving the same replay twice produces one file. */
-  async keep(text: string): Promise<string> {
+  async save(text: string): Promise<string> {
     const replay = parseOrThrow(text)
     const serializeSettings = (candidate: Replay) =>
-      writeReplay({ ...candidate, rows: [], batches: [] })
+      serializeReplay({ ...candidate, rows: [], batches: [] })
     for (let suffix = 1; suffix <= maxReplaysPerFingerprint; suffix++) {
       const file = `${replay.fingerprint}${suffix === 1 ? '' : `-${suffix}`}.orrery`
       const existingText = await this.#readText(file)
-      const other = existingText === null ? null : readReplay(existingText)
+      const other = existingText === null ? null : parseReplay(existingText)
       // An unreadable file is not overwritten, because the user may be able to repair it.
       if (
         other !== null &&
@@ -41,7 +41,7 @@ export class Replays {
       ) {
         continue
       }
-      await this.#writer.save(path.join(this.#folder, file), writeReplay(replay))
+      await this.#writer.save(path.join(this.#folder, file), serializeReplay(replay))
       return file
     }
     throw createError(
@@ -51,13 +51,13 @@ export class Replays {
   }
 
   /** Lists the saved replays, newest first. */
-  async list(): Promise<{ replays: KeptReplay[]; unread: string[] }> {
-    const replays: KeptReplay[] = []
+  async list(): Promise<{ replays: SavedReplaySummary[]; unread: string[] }> {
+    const replays: SavedReplaySummary[] = []
     const unread: string[] = []
     for (const file of await this.#listFileNames()) {
       const text = await this.#readText(file).catch(() => null)
-      const replay = text === null ? '' : readReplay(text)
-      if (typeof replay === 'string' || !isReplayFile(file)) {
+      const replay = text === null ? '' : parseReplay(text)
+      if (typeof replay === 'string' || !isReplayFileName(file)) {
         unread.push(file)
         continue
       }
@@ -79,10 +79,10 @@ export class Replays {
       return (await readdir(this.#folder)).filter((name) => /^[^.].*\.orrery$/i.test(name))
     } catch (error) {
       // The folder does not exist until the first replay is saved.
-      if (isMissing(error)) return []
+      if (isFileNotFoundError(error)) return []
       throw createError(
         'storage',
-        `The saved runs could not be read: ${reasonOf(error)}.`,
+        `The saved runs could not be read: ${describeFsError(error)}.`,
         this.#folder,
       )
     }
@@ -122,17 +122,17 @@ export class Replays {
     if (unsaved !== undefined) return unsaved
     try {
       // A file that is too large to be a replay is rejected without being read.
-      if ((await stat(file)).size > 4 * replayCharacters) return ''
-      return textOfFile(await readFile(file)) ?? ''
+      if ((await stat(file)).size > 4 * maxReplayCharacters) return ''
+      return decodeTextFile(await readFile(file)) ?? ''
     } catch (error) {
-      if (isMissing(error)) return null
-      throw createError('storage', `${name} could not be read: ${reasonOf(error)}.`, file)
+      if (isFileNotFoundError(error)) return null
+      throw createError('storage', `${name} could not be read: ${describeFsError(error)}.`, file)
     }
   }
 }
 
 function parseOrThrow(text: string): Replay {
-  const replay = readReplay(text)
+  const replay = parseReplay(text)
   if (typeof replay === 'string') throw createError('invalid', replay)
   return replay
 }

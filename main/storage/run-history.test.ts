@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { readReplay } from '../../app/replay/parse-replay.ts'
+import { parseReplay } from '../../app/replay/parse-replay.ts'
 import type { Replay } from '../../app/replay/replay.ts'
-import { History } from './run-history.ts'
+import { RunHistoryStore } from './run-history.ts'
 
 let folder: string
 beforeEach(() => {
@@ -22,19 +22,19 @@ const run = (seed: number, overrides: Partial<Replay> = {}): Replay => ({
 const createSummary = (title: string) => ({ title, verdict: '2 held, 1 failed', failed: true })
 
 test('persists runs and replaces an earlier entry for the same run', async () => {
-  const history = new History(folder)
-  await history.keep(run(1), createSummary('first'))
-  await history.keep(run(2, { lab: 'saga' }), createSummary('second'))
-  await history.keep(run(1), createSummary('first again'))
-  const later = new History(folder)
+  const history = new RunHistoryStore(folder)
+  await history.record(run(1), createSummary('first'))
+  await history.record(run(2, { lab: 'saga' }), createSummary('second'))
+  await history.record(run(1), createSummary('first again'))
+  const later = new RunHistoryStore(folder)
   expect(later.list().map(({ title, lab }) => [title, lab])).toEqual([
     ['first again', 'retry'],
     ['second', 'saga'],
   ])
   const [only, ...none] = later.list('saga')
   expect([only!.title, only!.edited, none]).toEqual(['second', false, []])
-  expect(readReplay(later.text(only!.at))).toEqual(run(2, { lab: 'saga', batches: [] }))
-  expect(() => later.text('2020-01-01T00:00:00.000Z')).toThrow('no longer in the history')
+  expect(parseReplay(later.getReplayText(only!.at))).toEqual(run(2, { lab: 'saga', batches: [] }))
+  expect(() => later.getReplayText('2020-01-01T00:00:00.000Z')).toThrow('no longer in the history')
 })
 
 test('evicts the oldest runs at the limits and preserves unrecognized lines', async () => {
@@ -49,12 +49,15 @@ test('evicts the oldest runs at the limits and preserves unrecognized lines', as
   }
   const lines = [unknownLine, ...Array.from({ length: 1_000 }, (_, seed) => old(seed))]
   writeFileSync(path.join(folder, 'history.jsonl'), lines.join('\n'))
-  const history = new History(folder)
-  await history.keep(run(7, { code: { 'order.ts': 'x'.repeat(600_000) } }), createSummary('large'))
+  const history = new RunHistoryStore(folder)
+  await history.record(
+    run(7, { code: { 'order.ts': 'x'.repeat(600_000) } }),
+    createSummary('large'),
+  )
   expect(history.list()).toHaveLength(1_000)
   expect(history.list().at(-1)!.title).toBe('1')
   for (const seed of [8, 9, 10]) {
-    await history.keep(
+    await history.record(
       run(seed, { code: { 'order.ts': 'y'.repeat(600_000) } }),
       createSummary(`${seed}`),
     )

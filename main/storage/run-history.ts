@@ -1,33 +1,37 @@
 /** Stores the inputs that reproduce each of the user's runs in `history.jsonl`. */
 import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
-import { isPastEntry, type PastEntry, type PastRun } from '../../app/contract/history.ts'
-import { type Replay, writeReplay } from '../../app/replay/replay.ts'
+import {
+  isRunHistoryEntry,
+  type PastRun,
+  type RunHistoryEntry,
+} from '../../app/contract/history.ts'
+import { type Replay, serializeReplay } from '../../app/replay/replay.ts'
 import { AtomicWriter } from './atomic-writer.ts'
-import type { Say } from './json-file.ts'
-import { Lines } from './jsonl-file.ts'
+import type { NotifyUser } from './json-file.ts'
+import { JsonLinesFile } from './jsonl-file.ts'
 
 /** These limits hold about a year of study, or a month if many runs contain user code. */
 const limits = { entries: 1_000, characters: 2_000_000 }
 
 /** The display fields that are stored with a run. */
-export type Told = Pick<PastRun, 'title' | 'verdict' | 'failed'>
+export type RunHistorySummary = Pick<PastRun, 'title' | 'verdict' | 'failed'>
 
-export class History {
-  readonly #lines: Lines<PastEntry>
+export class RunHistoryStore {
+  readonly #lines: JsonLinesFile<RunHistoryEntry>
 
-  constructor(folder: string, writer = new AtomicWriter(), notify?: Say) {
-    const entry = { called: 'The run history', isValid: isPastEntry }
-    this.#lines = new Lines(path.join(folder, 'history.jsonl'), entry, writer, notify)
+  constructor(folder: string, writer = new AtomicWriter(), notify?: NotifyUser) {
+    const entry = { label: 'The run history', isValid: isRunHistoryEntry }
+    this.#lines = new JsonLinesFile(path.join(folder, 'history.jsonl'), entry, writer, notify)
   }
 
   /** Records a run and removes any earlier entry for the same run. */
-  keep(replay: Replay, summary: Told): Promise<void> {
+  record(replay: Replay, summary: RunHistorySummary): Promise<void> {
     // Rows and batch hashes are omitted because they are larger than the run's inputs.
-    const run = JSON.parse(writeReplay({ ...replay, rows: [], batches: [] }))
+    const run = JSON.parse(serializeReplay({ ...replay, rows: [], batches: [] }))
     const at = new Date().toISOString()
     const serializedRun = JSON.stringify(run)
-    return this.#lines.addLast(
+    return this.#lines.appendBounded(
       { at, ...summary, run },
       (existing) => existing.at === at || JSON.stringify(existing.run) === serializedRun,
       limits,
@@ -50,7 +54,7 @@ export class History {
   }
 
   /** Returns the run with this timestamp as replay text. Throws `not-found`. */
-  text(at: string): string {
+  getReplayText(at: string): string {
     const entry = this.#lines.all().find((existing) => existing.at === at)
     if (entry === undefined) throw createError('not-found', 'This run is no longer in the history.')
     return JSON.stringify(entry.run)

@@ -1,21 +1,20 @@
 import { setTimeout } from 'node:timers/promises'
 import { expect, test, vi } from 'vitest'
-import { createClient } from '../../app/contract/client.ts'
+import { createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { startTestOrrery } from '../../tests/fixtures/orrery.ts'
-import { Catalogue } from '../labs/catalogue.ts'
+import { LabRepository } from '../labs/catalogue.ts'
 
 test('keeps the later of two concurrent answers even if its lab lookup finishes first', async () => {
   const orrery = startTestOrrery()
-  const client = createClient(connectInMemory(orrery.app.host))
-  const { lab } = Catalogue.prototype
-  const slowLookup = vi.spyOn(Catalogue.prototype, 'lab').mockImplementationOnce(async function (
-    this: Catalogue,
-    id,
-  ) {
-    await setTimeout(50)
-    return lab.call(this, id)
-  })
+  const client = createApiClient(connectInMemory(orrery.app.host))
+  const { lab } = LabRepository.prototype
+  const slowLookup = vi
+    .spyOn(LabRepository.prototype, 'lab')
+    .mockImplementationOnce(async function (this: LabRepository, id) {
+      await setTimeout(50)
+      return lab.call(this, id)
+    })
   try {
     const question = 'Who hears of it?'
     const answers = [null, 'Nobody'].map((shown) => ({ said: 'Everybody', shown }))

@@ -1,31 +1,31 @@
 import path from 'node:path'
-import { type ExerciseResult, isResult } from '../../app/contract/exercises.ts'
-import { isCard, isReview, type StudyCard } from '../../app/contract/study.ts'
-import type { Review } from '../../app/study/schedule.ts'
+import { type ExerciseResult, isExerciseResult } from '../../app/contract/exercises.ts'
+import { isCardReview, isStudyCard, type StudyCard } from '../../app/contract/study.ts'
+import type { CardReview } from '../../app/study/schedule.ts'
 import { AtomicWriter } from './atomic-writer.ts'
-import type { Say } from './json-file.ts'
-import { type Entry, Lines } from './jsonl-file.ts'
+import type { NotifyUser } from './json-file.ts'
+import { type JsonLinesEntryType, JsonLinesFile } from './jsonl-file.ts'
 
 /** Stores card reviews, custom cards, and exercise results in JSON Lines files. */
-export class Study {
-  readonly reviews: Lines<Review>
-  readonly cards: Lines<StudyCard>
-  readonly results: Lines<ExerciseResult>
+export class StudyStore {
+  readonly reviews: JsonLinesFile<CardReview>
+  readonly cards: JsonLinesFile<StudyCard>
+  readonly results: JsonLinesFile<ExerciseResult>
 
   readonly #writer: AtomicWriter
 
-  constructor(folder: string, writer = new AtomicWriter(), notify?: Say) {
-    const openFile = <Value extends object>(file: string, entryType: Entry<Value>) =>
-      new Lines(path.join(folder, file), entryType, writer, notify)
+  constructor(folder: string, writer = new AtomicWriter(), notify?: NotifyUser) {
+    const openFile = <Value extends object>(file: string, entryType: JsonLinesEntryType<Value>) =>
+      new JsonLinesFile(path.join(folder, file), entryType, writer, notify)
     this.#writer = writer
     this.reviews = openFile('reviews.jsonl', {
-      called: 'Your card reviews',
-      isValid: isReview,
+      label: 'Your card reviews',
+      isValid: isCardReview,
     })
-    this.cards = openFile('cards.jsonl', { called: 'Your custom cards', isValid: isCard })
+    this.cards = openFile('cards.jsonl', { label: 'Your custom cards', isValid: isStudyCard })
     this.results = openFile('results.jsonl', {
-      called: 'Your exercise results',
-      isValid: isResult,
+      label: 'Your exercise results',
+      isValid: isExerciseResult,
     })
   }
 

@@ -5,14 +5,14 @@ import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'no
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
-import { textOfFile } from '../../app/formats/decode-text.ts'
+import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
-import { isMissing, reasonOf } from './fs-errors.ts'
-import type { Say } from './json-file.ts'
+import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
+import type { NotifyUser } from './json-file.ts'
 
 /** How a save deals with a version of the file that its author has not seen. */
-export interface SaveOptions {
+export interface TextFileSaveOptions {
   /**
    * The hash of the text that the edit started from, or null if the file did not exist. If it is
    * omitted, the save replaces whatever the file contains at the time of the call.
@@ -29,15 +29,15 @@ interface Version {
   readonly content: string | Buffer
 }
 
-export class Texts {
+export class TextFileStore {
   readonly #writer: AtomicWriter
-  readonly #notify: Say
+  readonly #notify: NotifyUser
   /** Files that exist but could not be read. They are renamed instead of overwritten. */
   readonly #unreadable = new Set<string>()
   /** For each file with a pending write, the hashes of the versions that the write may replace. */
   readonly #replaceable = new Map<string, readonly (string | undefined)[]>()
 
-  constructor(writer: AtomicWriter, notify: Say) {
+  constructor(writer: AtomicWriter, notify: NotifyUser) {
     this.#writer = writer
     this.#notify = notify
   }
@@ -48,14 +48,14 @@ export class Texts {
     if (unsaved !== undefined) return unsaved
     let reason = 'it is not UTF-8 or UTF-16 text. Save it as UTF-8'
     try {
-      const text = textOfFile(await readFile(file))
+      const text = decodeTextFile(await readFile(file))
       if (text !== null) {
         this.#unreadable.delete(file)
         return text
       }
     } catch (error) {
-      if (isMissing(error)) return null
-      reason = reasonOf(error)
+      if (isFileNotFoundError(error)) return null
+      reason = describeFsError(error)
     }
     this.#unreadable.add(file)
     this.#notify(
@@ -69,7 +69,7 @@ export class Texts {
    * Saves a text, or removes the file for null, and resolves when the change is on disk. The last
    * save wins, but any version that its author has not seen is first kept in a copy.
    */
-  async save(file: string, text: string | null, options: SaveOptions): Promise<void> {
+  async save(file: string, text: string | null, options: TextFileSaveOptions): Promise<void> {
     if (this.#unreadable.has(file)) this.#moveToBackup(file)
     const pending = this.#writer.unsaved(file)
     const current = pending === undefined ? this.#readVersion(file) : createVersion(pending)
@@ -82,7 +82,7 @@ export class Texts {
       try {
         saveConflictCopy(file, current, options)
       } catch (error) {
-        const reason = `it was changed elsewhere, and that version could not be copied: ${reasonOf(error)}`
+        const reason = `it was changed elsewhere, and that version could not be copied: ${describeFsError(error)}`
         throw createError('storage', `${path.basename(file)} could not be saved: ${reason}.`, file)
       }
     }
@@ -91,7 +91,7 @@ export class Texts {
   }
 
   /** The writer delays each write, and an external editor can change the file during the delay. */
-  #beforeReplace(file: string, text: string | null, options: SaveOptions): void {
+  #beforeReplace(file: string, text: string | null, options: TextFileSaveOptions): void {
     const onDisk = this.#readVersion(file)
     const hash = createVersion(text)?.hash
     const replaceable = [...(this.#replaceable.get(file) ?? []), hash]
@@ -105,7 +105,7 @@ export class Texts {
   #readVersion(file: string): Version | null {
     try {
       const content = readFileSync(file)
-      return { content, hash: hashText(textOfFile(content) ?? content.toString('utf8')) }
+      return { content, hash: hashText(decodeTextFile(content) ?? content.toString('utf8')) }
     } catch {
       if (isFile(file)) this.#moveToBackup(file)
       return null
@@ -119,8 +119,8 @@ export class Texts {
       renameSync(file, path.join(path.dirname(file), backupName))
       this.#notify(`The unreadable ${name} was renamed to ${backupName}.`, file)
     } catch (error) {
-      const reason = `the existing file is unreadable and could not be renamed: ${reasonOf(error)}`
-      if (!isMissing(error))
+      const reason = `the existing file is unreadable and could not be renamed: ${describeFsError(error)}`
+      if (!isFileNotFoundError(error))
         throw createError('storage', `${name} could not be saved: ${reason}.`, file)
     }
     this.#unreadable.delete(file)
@@ -143,7 +143,7 @@ function getBackupName(name: string): string {
   return `${name}.as-it-was-${new Date().toISOString().replace(/[:.]/g, '-')}`
 }
 
-function saveConflictCopy(file: string, { content }: Version, options: SaveOptions): void {
+function saveConflictCopy(file: string, { content }: Version, options: TextFileSaveOptions): void {
   const name = getBackupName(options.copyPrefix ?? file)
   let copy = name
   for (let number = 2; isFile(copy); number++) copy = `${name}-${number}`

@@ -10,12 +10,12 @@ import {
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { Emit } from '../../app/contract/dispatcher.ts'
+import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { UserFiles } from './user-files.ts'
 
 let folder: string
 const events: unknown[] = []
-const broadcast: Emit = (event, payload) => void events.push([event, payload])
+const broadcast: EmitApiEvent = (event, payload) => void events.push([event, payload])
 const open = () => new UserFiles(folder, broadcast)
 const dataPath = (...parts: string[]) => path.join(folder, ...parts)
 
@@ -67,19 +67,19 @@ test('persists notes, preferences, and progress across a restart', async () => {
   void files.saveNote('outbox', '# Mine')
   void files.preferences.save({ theme: 'dark', layout: { left: 20 }, lastLab: 'outbox' })
   void files.preferences.save({ lastLab: null, zoom: 1.2 })
-  expect(files.progress.raise('outbox', 'run')).toBe(true)
-  expect(files.progress.raise('outbox', 'opened')).toBe(false)
-  files.progress.answer('outbox', 'Who hears?', { said: 'All', shown: null })
+  expect(files.progress.advance('outbox', 'run')).toBe(true)
+  expect(files.progress.advance('outbox', 'opened')).toBe(false)
+  files.progress.saveAnswer('outbox', 'Who hears?', { said: 'All', shown: null })
   await files.flush()
   const again = open()
   expect(await again.note('outbox')).toBe('# Mine')
   expect(again.preferences.read()).toEqual({ theme: 'dark', layout: { left: 20 }, zoom: 1.2 })
-  expect(again.progress.of('outbox')).toBe('run')
+  expect(again.progress.getStage('outbox')).toBe('run')
   expect(again.progress.answers('outbox')).toEqual({ 'Who hears?': { said: 'All', shown: null } })
-  again.progress.answer('outbox', 'Who hears?', null)
+  again.progress.saveAnswer('outbox', 'Who hears?', null)
   expect(again.progress.answers('outbox')).toEqual({})
-  expect(again.progress.raise('outbox', 'new')).toBe(true)
-  expect(again.progress.of('outbox')).toBe('new')
+  expect(again.progress.advance('outbox', 'new')).toBe(true)
+  expect(again.progress.getStage('outbox')).toBe('new')
   void again.saveNote('outbox', '')
   await again.flush()
   expect(existsSync(dataPath('notes', 'outbox.md'))).toBe(false)
@@ -102,7 +102,7 @@ test('preserves unrecognized entries and still reads the others', async () => {
   )
   const files = open()
   expect(files.preferences.read()).toEqual({ zoom: 1.5, layout: { left: 20 }, tabs: ['a'] })
-  expect(['cqrs', 'retry'].map((lab) => files.progress.of(lab))).toEqual(['opened', 'run'])
+  expect(['cqrs', 'retry'].map((lab) => files.progress.getStage(lab))).toEqual(['opened', 'run'])
   expect(['cqrs', 'retry'].map((lab) => files.progress.solved(lab))).toEqual([['split'], []])
   expect(events).toEqual([
     notice(
@@ -110,12 +110,12 @@ test('preserves unrecognized entries and still reads the others', async () => {
     ),
   ])
   expect(files.progress.answers('cqrs')).toEqual({ 'Who?': { said: null, shown: null } })
-  files.progress.answer('cqrs', 'Who?', null)
+  files.progress.saveAnswer('cqrs', 'Who?', null)
   // Using a lab must not overwrite a stage that this version does not recognize.
-  expect(files.progress.raise('cqrs', 'run')).toBe(false)
-  expect(files.progress.raise('retry', 'passed')).toBe(true)
-  expect(files.progress.mark('retry', 'jitter', true)).toBe(false)
-  expect(files.progress.mark('cqrs', 'rebuild', true)).toBe(true)
+  expect(files.progress.advance('cqrs', 'run')).toBe(false)
+  expect(files.progress.advance('retry', 'passed')).toBe(true)
+  expect(files.progress.markExercise('retry', 'jitter', true)).toBe(false)
+  expect(files.progress.markExercise('cqrs', 'rebuild', true)).toBe(true)
   void files.preferences.save({ zoom: 2 })
   await files.flush()
   const json = (name: string) => JSON.parse(readFileSync(dataPath(name), 'utf8'))
@@ -228,8 +228,8 @@ test('opens an unwritable folder for reading and reports the problem', async () 
   const message = expect.stringMatching(
     /^Nothing can be saved in .*orrery-files-.*: a part of its path/,
   )
-  expect(files.refusal()).toMatchObject({ message })
-  expect(files.progress.of('cqrs')).toBe('run')
+  expect(files.checkWritable()).toMatchObject({ message })
+  expect(files.progress.getStage('cqrs')).toBe('run')
   const saved = expect(files.saveEdit('outbox', 'order.ts', 'mine')).rejects.toMatchObject({
     message: 'order.ts could not be saved: a part of its path is not a folder.',
   })
@@ -237,7 +237,7 @@ test('opens an unwritable folder for reading and reports the problem', async () 
   expect(await files.edits('outbox')).toEqual({ 'order.ts': 'mine' })
   expect(files.unsaved('outbox')).toEqual(['order.ts'])
   rmSync(dataPath('workspace'))
-  expect(files.refusal()).toBeNull()
+  expect(files.checkWritable()).toBeNull()
   await files.flush()
   expect(files.unsaved('outbox')).toEqual([])
   expect(await open().edits('outbox')).toEqual({ 'order.ts': 'mine' })
@@ -254,7 +254,7 @@ test('removes temporary files that a crash left behind', async () => {
   expect(files.isEdited('outbox')).toBe(false)
   // Another window can check the folder while a write is in progress.
   writeFileSync(dataPath('.progress.json.later.writing'), '{')
-  expect(files.refusal()).toBeNull()
+  expect(files.checkWritable()).toBeNull()
   expect(readdirSync(folder)).toContain('.progress.json.later.writing')
 })
 

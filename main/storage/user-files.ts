@@ -5,16 +5,16 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
-import type { FileSaved, Payload } from '../../app/contract/api.ts'
-import type { Emit } from '../../app/contract/dispatcher.ts'
+import type { ApiEventPayload, FileSavedEvent } from '../../app/contract/api.ts'
+import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
-import { expandFileName, oneForEach } from '../../app/lab/lab-files.ts'
-import { fileName, labId } from '../../app/protocol/schemas.ts'
-import { AtomicWriter, temporaryEnd } from './atomic-writer.ts'
-import { isMissing, reasonOf } from './fs-errors.ts'
+import { expandSharedFileName, expandSharedServiceFiles } from '../../app/lab/lab-files.ts'
+import { labIdSchema, serviceFileNameSchema } from '../../app/protocol/schemas.ts'
+import { AtomicWriter, temporaryFileSuffix } from './atomic-writer.ts'
+import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 import { PreferencesFile } from './preferences.ts'
 import { ProgressFiles } from './progress.ts'
-import { Texts } from './text-files.ts'
+import { TextFileStore } from './text-files.ts'
 
 /** The size of the test write, which is one block so that it fails on a full disk. */
 const probeBytes = 4_096
@@ -22,14 +22,14 @@ const probeBytes = 4_096
 const maxListedEntries = 4
 
 const isEditName = (file: string): boolean =>
-  expandFileName(file).every((name) => fileName.safeParse(name).success)
+  expandSharedFileName(file).every((name) => serviceFileNameSchema.safeParse(name).success)
 
 /** The user's files in one data folder. No other instance writes to the folder concurrently. */
 export class UserFiles {
   readonly #folder: string
-  readonly #broadcast: Emit
+  readonly #broadcast: EmitApiEvent
   readonly #writer: AtomicWriter
-  readonly #texts: Texts
+  readonly #texts: TextFileStore
   readonly preferences: PreferencesFile
   readonly progress: ProgressFiles
   /** The labs that are known to have edits. */
@@ -39,19 +39,19 @@ export class UserFiles {
    * keystroke.
    */
   readonly #shownMessages = new Set<string>()
-  #storageNotice: Payload<'notice'> | null = null
+  #storageNotice: ApiEventPayload<'notice'> | null = null
   #isCleared = false
 
   /** An unwritable or unreadable folder is used as far as possible. See {@link checkWritable}. */
-  constructor(folder: string, broadcast: Emit, writer = new AtomicWriter()) {
+  constructor(folder: string, broadcast: EmitApiEvent, writer = new AtomicWriter()) {
     this.#folder = folder
     this.#broadcast = broadcast
     this.#writer = writer
     const notify = (message: string, detail: string) => this.#notifyOnce(message, detail)
-    this.#texts = new Texts(writer, notify)
+    this.#texts = new TextFileStore(writer, notify)
     this.preferences = new PreferencesFile(folder, writer, notify)
     this.progress = new ProgressFiles(folder, writer, notify, () => this.#storageNotice !== null)
-    this.refusal()
+    this.checkWritable()
     this.findEditedLabs()
     this.#reportUnknownEntries()
   }
@@ -63,7 +63,7 @@ export class UserFiles {
   }
 
   /** True if {@link checkWritable} found that nothing can be saved. */
-  get isRefused(): boolean {
+  get isUnwritable(): boolean {
     return this.#storageNotice !== null
   }
 
@@ -71,7 +71,7 @@ export class UserFiles {
    * Creates the folders, removes leftover temporary files, and tests a write. Returns a notice for
    * the user if nothing can be saved, or null otherwise.
    */
-  refusal(): Payload<'notice'> | null {
+  checkWritable(): ApiEventPayload<'notice'> | null {
     this.#storageNotice = null
     try {
       for (const name of ['workspace', 'notes']) {
@@ -80,11 +80,11 @@ export class UserFiles {
       // This is safe only at startup. Later, a temporary file may belong to a write in progress.
       if (!this.#isCleared) clearTemporaries(this.#folder)
       this.#isCleared = true
-      const probe = path.join(this.#folder, `.probe${temporaryEnd}`)
+      const probe = path.join(this.#folder, `.probe${temporaryFileSuffix}`)
       writeFileSync(probe, Buffer.alloc(probeBytes))
       rmSync(probe)
     } catch (error) {
-      const problem = `Nothing can be saved in ${this.#folder}: ${reasonOf(error)}.`
+      const problem = `Nothing can be saved in ${this.#folder}: ${describeFsError(error)}.`
       const message = `${problem} Your changes will be lost when you close Orrery.`
       this.#storageNotice = { message, detail: String(error) }
     }
@@ -99,7 +99,10 @@ export class UserFiles {
 
   /** Reports unrecognized entries, which were written by hand or by a later version. */
   #reportUnknownEntries(): void {
-    const unknown = [...this.preferences.unknown(), ...this.progress.unknown()]
+    const unknown = [
+      ...this.preferences.describeUnknownEntries(),
+      ...this.progress.describeUnknownEntries(),
+    ]
     const more =
       unknown.length > maxListedEntries ? ` and ${unknown.length - maxListedEntries} more` : ''
     if (unknown.length === 0) return
@@ -115,13 +118,13 @@ export class UserFiles {
   /** Returns the names of a lab's edited files that could not be written. */
   unsaved(lab: string): string[] {
     const folder = this.#labFolder(lab)
-    const failed = this.#writer.unsavedFiles().filter((file) => this.#writer.isRefused(file))
+    const failed = this.#writer.unsavedFiles().filter((file) => this.#writer.hasWriteFailed(file))
     return failed.flatMap((file) => (path.dirname(file) === folder ? path.basename(file) : []))
   }
 
   /** Returns the user's edited service files of a lab, by name. */
   async edits(lab: string): Promise<Record<string, string>> {
-    return oneForEach(await this.#storedEdits(lab))
+    return expandSharedServiceFiles(await this.#storedEdits(lab))
   }
 
   /** The edits by the names that they have on the disk, where `a,b.ts` supplies two services. */
@@ -149,9 +152,12 @@ export class UserFiles {
       }
       return names.filter(isEditName)
     } catch (error) {
-      if (!isMissing(error)) {
+      if (!isFileNotFoundError(error)) {
         const name = path.basename(folder)
-        this.#notifyOnce(`Your edits to ${name} could not be read: ${reasonOf(error)}.`, folder)
+        this.#notifyOnce(
+          `Your edits to ${name} could not be read: ${describeFsError(error)}.`,
+          folder,
+        )
       }
       return []
     }
@@ -168,7 +174,7 @@ export class UserFiles {
   async #save(
     target: string,
     text: string | null,
-    subject: FileSaved,
+    subject: FileSavedEvent,
     baseHash: string | null | undefined,
   ): Promise<void> {
     const onConflict = (copy: string): void => this.#broadcast('fileConflict', { ...subject, copy })
@@ -186,19 +192,19 @@ export class UserFiles {
     baseHashes?: Readonly<Record<string, string>>,
   ): Promise<{ removed: Record<string, string>; saved: Promise<unknown> }> {
     const stored = await this.#storedEdits(lab)
-    const edits = oneForEach(stored)
+    const edits = expandSharedServiceFiles(stored)
     const names = file === undefined ? Object.keys(edits) : [file].filter((name) => name in edits)
     const isAffected = (name: string) =>
-      expandFileName(name).some((service) => names.includes(service))
+      expandSharedFileName(name).some((service) => names.includes(service))
     const obsolete = Object.keys(stored).filter(isAffected)
     // A shared file's other services get files of their own before that file is removed.
-    const kept = obsolete.flatMap(expandFileName).filter((name) => !names.includes(name))
+    const kept = obsolete.flatMap(expandSharedFileName).filter((name) => !names.includes(name))
     await Promise.all(kept.map((name) => this.saveEdit(lab, name, edits[name]!)))
     const folder = this.#labFolder(lab)
     const saved = obsolete.map((name) => {
       // A window knows a shared file under the names of its services.
       const hash = hashText(stored[name]!)
-      const isSeen = expandFileName(name).some((service) => baseHashes?.[service] === hash)
+      const isSeen = expandSharedFileName(name).some((service) => baseHashes?.[service] === hash)
       const baseHash = baseHashes && (isSeen ? hash : null)
       return this.#save(path.join(folder, name), null, { lab, file: name }, baseHash)
     })
@@ -212,19 +218,21 @@ export class UserFiles {
   }
 
   /** Returns the IDs of the labs that have edits or a note. */
-  written(): string[] {
+  listLabsWithUserContent(): string[] {
     const folder = path.join(this.#folder, 'notes')
     const files = listNames(folder).map((name) => path.join(folder, name))
     const unsaved = this.#writer.unsavedFiles().filter((file) => path.dirname(file) === folder)
     const notes = [...files, ...unsaved].map((file) => path.parse(file))
-    const noted = notes.filter(({ name, ext }) => ext === '.md' && labId.safeParse(name).success)
+    const noted = notes.filter(
+      ({ name, ext }) => ext === '.md' && labIdSchema.safeParse(name).success,
+    )
     return [...new Set([...this.#edited, ...noted.map(({ name }) => name)])]
   }
 
   /** Returns whether any user data exists for this lab ID, even if the lab itself does not. */
-  knows(lab: string): boolean {
+  hasDataFor(lab: string): boolean {
     const paths = [this.#labFolder(lab), this.#notePath(lab)]
-    return this.progress.of(lab) !== 'new' || paths.some((file) => existsSync(file))
+    return this.progress.getStage(lab) !== 'new' || paths.some((file) => existsSync(file))
   }
 
   // ---- Notes -------------------------------------------------------------------------------
@@ -258,19 +266,19 @@ export class UserFiles {
   // Names are validated at the API boundary and again here, where they become paths.
 
   #labFolder(lab: string): string {
-    return path.join(this.#folder, 'workspace', labId.parse(lab))
+    return path.join(this.#folder, 'workspace', labIdSchema.parse(lab))
   }
 
   #editPath(lab: string, file: string): string {
-    return path.join(this.#labFolder(lab), fileName.parse(file))
+    return path.join(this.#labFolder(lab), serviceFileNameSchema.parse(file))
   }
 
   #notePath(lab: string): string {
-    return path.join(this.#folder, 'notes', `${labId.parse(lab)}.md`)
+    return path.join(this.#folder, 'notes', `${labIdSchema.parse(lab)}.md`)
   }
 
   #hasEdits(lab: string): boolean {
-    if (!labId.safeParse(lab).success) return false
+    if (!labIdSchema.safeParse(lab).success) return false
     return listNames(this.#labFolder(lab)).some(isEditName)
   }
 }
@@ -282,7 +290,8 @@ export class UserFiles {
 function clearTemporaries(folder: string): void {
   for (const name of listNames(folder)) {
     const file = path.join(folder, name)
-    if (name.startsWith('.') && name.endsWith(temporaryEnd)) rmSync(file, { recursive: true })
+    if (name.startsWith('.') && name.endsWith(temporaryFileSuffix))
+      rmSync(file, { recursive: true })
     else if (statSync(file, { throwIfNoEntry: false })?.isDirectory()) clearTemporaries(file)
   }
 }

@@ -1,15 +1,20 @@
 /** Collects the user's files for an export. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { dataFolders, findPathProblem, jsonObjectFiles } from '../../app/contract/data-paths.ts'
+import { dataFolders, findDataPathProblem, jsonObjectFiles } from '../../app/contract/data-paths.ts'
 import { createError } from '../../app/contract/errors.ts'
-import type { SkippedFile, SkipReason } from '../../app/contract/import-export.ts'
-import { temporaryEnd } from '../storage/atomic-writer.ts'
-import { formatTimestamp } from '../storage/backup-copies.ts'
-import { reasonOf } from '../storage/fs-errors.ts'
+import type { FileSkipReason, SkippedFile } from '../../app/contract/import-export.ts'
+import { temporaryFileSuffix } from '../storage/atomic-writer.ts'
+import { formatFileNameTimestamp } from '../storage/backup-copies.ts'
+import { describeFsError } from '../storage/fs-errors.ts'
 import { readJsonObject } from '../storage/merge-files.ts'
-import { encodeExport, exportTooLarge, maxExportBytes, maxFileBytes } from './export-format.ts'
-import { findCollisions } from './name-collisions.ts'
+import {
+  createExportTooLargeError,
+  encodeExport,
+  maxExportBytes,
+  maxFileBytes,
+} from './export-format.ts'
+import { findFileNameCollisions } from './name-collisions.ts'
 
 /** These entries belong to one installation. They are not user data, so they are not reported. */
 const localEntries = ['cache', 'consent', 'electron', 'instance.json', 'lock']
@@ -20,14 +25,14 @@ const maxDepth = 10
 export function listDataFiles(folder: string): { files: string[]; omitted: SkippedFile[] } {
   const found: string[] = []
   const omitted: SkippedFile[] = []
-  const omit = (file: string, reason: SkipReason, detail = '') => {
+  const omit = (file: string, reason: FileSkipReason, detail = '') => {
     omitted.push({ file, reason, detail })
   }
   const visit = (names: readonly string[]): void => {
     const file = names.join('/')
     const name = names.at(-1) ?? ''
     if (localEntries.includes(file) || name === '.DS_Store') return
-    if (name.startsWith('.') && name.endsWith(temporaryEnd)) return
+    if (name.startsWith('.') && name.endsWith(temporaryFileSuffix)) return
     try {
       const stats = statSync(path.join(folder, file))
       if (stats.isDirectory()) {
@@ -36,25 +41,29 @@ export function listDataFiles(folder: string): { files: string[]; omitted: Skipp
         else for (const child of readdirSync(path.join(folder, file))) visit([...names, child])
         return
       }
-      const problem = stats.isFile() ? findPathProblem(file) : 'unknown-file'
+      const problem = stats.isFile() ? findDataPathProblem(file) : 'unknown-file'
       if (problem !== null) omit(file, problem)
       else if (stats.size > maxFileBytes) omit(file, 'too-large')
       else found.push(file)
     } catch (error) {
-      omit(file, 'unreadable', reasonOf(error))
+      omit(file, 'unreadable', describeFsError(error))
     }
   }
   try {
     for (const name of readdirSync(folder)) visit([name])
   } catch (error) {
-    throw createError('storage', `The data folder could not be read: ${reasonOf(error)}.`, folder)
+    throw createError(
+      'storage',
+      `The data folder could not be read: ${describeFsError(error)}.`,
+      folder,
+    )
   }
-  const collisions = findCollisions(found)
+  const collisions = findFileNameCollisions(found)
   for (const [file, other] of collisions) omit(file, 'name-collision', other)
   return { files: found.filter((file) => !collisions.has(file)).sort(), omitted }
 }
 
-export function createExport(folder: string): { bytes: Buffer; omitted: SkippedFile[] } {
+export function createDataExport(folder: string): { bytes: Buffer; omitted: SkippedFile[] } {
   const { files, omitted } = listDataFiles(folder)
   const contents = new Map<string, Buffer>()
   let totalBytes = 0
@@ -64,9 +73,9 @@ export function createExport(folder: string): { bytes: Buffer; omitted: SkippedF
       totalBytes += bytes.length
       contents.set(chooseExportedName(folder, file, bytes), bytes)
     } catch (error) {
-      omitted.push({ file, reason: 'unreadable', detail: reasonOf(error) })
+      omitted.push({ file, reason: 'unreadable', detail: describeFsError(error) })
     }
-    if (totalBytes > maxExportBytes) throw exportTooLarge()
+    if (totalBytes > maxExportBytes) throw createExportTooLargeError()
   }
   omitted.sort((a, b) => (a.file < b.file ? -1 : 1))
   return { bytes: encodeExport(contents), omitted }
@@ -75,5 +84,5 @@ export function createExport(folder: string): { bytes: Buffer; omitted: SkippedF
 /** An import rejects a JSON file that holds no object, so such a file travels as a backup copy. */
 function chooseExportedName(folder: string, file: string, bytes: Buffer): string {
   if (!jsonObjectFiles.includes(file) || readJsonObject(bytes) !== null) return file
-  return `${file}.as-it-was-${formatTimestamp(statSync(path.join(folder, file)).mtime)}`
+  return `${file}.as-it-was-${formatFileNameTimestamp(statSync(path.join(folder, file)).mtime)}`
 }

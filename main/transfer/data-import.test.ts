@@ -10,9 +10,9 @@ import {
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
-import type { Caller } from '../../app/contract/dispatcher.ts'
+import type { CallingWindow } from '../../app/contract/dispatcher.ts'
 import type { ImportSummary } from '../../app/contract/import-export.ts'
-import { belongingsHandlers } from '../handlers/import-export.ts'
+import { createImportExportHandlers } from '../handlers/import-export.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { ImportHook } from './import-hook.ts'
 
@@ -54,8 +54,8 @@ function createFolder(files: Files = {}, hook?: ImportHook) {
   }
   // The timers of this writer never fire, so an import that waited for one would never finish.
   const writer = new AtomicWriter({ now: () => 0, after: () => () => {} })
-  const handlers = belongingsHandlers(folder, writer, () => writer.flush(), hook)
-  const caller: Caller = { emit: () => {}, onGone: () => {} }
+  const handlers = createImportExportHandlers(folder, writer, () => writer.flush(), hook)
+  const caller: CallingWindow = { emit: () => {}, onDisconnect: () => {} }
   const preview = async (bytes: Buffer) => {
     await handlers.uploadImport({ offset: 0, bytes }, caller)
     return handlers.previewImport({}, caller)

@@ -1,17 +1,21 @@
 /** One import: its preview, and then its writes in batches. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { findPathProblem, jsonLinesFiles } from '../../app/contract/data-paths.ts'
-import type { FileChange, ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
-import { textOfFile } from '../../app/formats/decode-text.ts'
+import { findDataPathProblem, jsonLinesFiles } from '../../app/contract/data-paths.ts'
+import type {
+  ImportedFileChange,
+  ImportSummary,
+  SkippedFile,
+} from '../../app/contract/import-export.ts'
+import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import { type AtomicWriter, hasUnsavedChanges } from '../storage/atomic-writer.ts'
 import { findBackupPath, findUnusedPath } from '../storage/backup-copies.ts'
 import { decodeIntactLines } from '../storage/damaged-text.ts'
-import { isMissing, reasonOf } from '../storage/fs-errors.ts'
+import { describeFsError, isFileNotFoundError } from '../storage/fs-errors.ts'
 import { type DataFiles, maxFileBytes } from './export-format.ts'
 import type { ImportedFile, ImportHook } from './import-hook.ts'
-import { type FilePlan, planFile } from './import-plan.ts'
-import { findCollisions } from './name-collisions.ts'
+import { type FileImportPlan, planFileImport } from './import-plan.ts'
+import { findFileNameCollisions } from './name-collisions.ts'
 
 export interface ImportContext {
   readonly folder: string
@@ -23,7 +27,7 @@ export interface ImportContext {
   readonly afterBatch: () => void
 }
 
-export interface BatchResult extends ImportSummary {
+export interface ImportBatchResult extends ImportSummary {
   readonly remaining: number
   readonly backupFolder: string | null
 }
@@ -49,12 +53,12 @@ export class DataImport {
     this.#files = files
     this.#backups = backups
     const paths = [...files.keys()].sort()
-    const known = paths.filter((file) => findPathProblem(file) === null)
-    const collisions = findCollisions(known, context.folder)
+    const known = paths.filter((file) => findDataPathProblem(file) === null)
+    const collisions = findFileNameCollisions(known, context.folder)
     for (const file of paths) {
       const detail = collisions.get(file)
-      const reason = detail === undefined ? findPathProblem(file) : 'name-collision'
-      const outcome: FilePlan | SkippedFile =
+      const reason = detail === undefined ? findDataPathProblem(file) : 'name-collision'
+      const outcome: FileImportPlan | SkippedFile =
         reason === null ? this.#plan(file) : { file, reason, detail: detail ?? '' }
       if ('reason' in outcome) this.preview.rejected.push(outcome)
       else this.preview.files.push(outcome.change)
@@ -64,7 +68,7 @@ export class DataImport {
   }
 
   /** A file that cannot be written is reported, and the import continues with the next one. */
-  async writeBatch(): Promise<BatchResult> {
+  async writeBatch(): Promise<ImportBatchResult> {
     const { flush, afterBatch, folder } = this.#context
     this.#hookResult ??= this.#callHook()
     await this.#hookResult
@@ -90,8 +94,8 @@ export class DataImport {
       const existing = 'reason' in outcome ? null : outcome.existing
       return {
         file,
-        text: decodeLikeTheApp(file, this.#files.get(file)!),
-        existingText: existing === null ? null : decodeLikeTheApp(file, existing),
+        text: decodeStoredFileText(file, this.#files.get(file)!),
+        existingText: existing === null ? null : decodeStoredFileText(file, existing),
       }
     })
     await this.#context.beforeImport(files)
@@ -107,7 +111,7 @@ export class DataImport {
     return queue.splice(0, end)
   }
 
-  #plan(file: string): (FilePlan & { readonly existing: Buffer | null }) | SkippedFile {
+  #plan(file: string): (FileImportPlan & { readonly existing: Buffer | null }) | SkippedFile {
     const imported = this.#files.get(file)!
     if (imported.length > maxFileBytes) return { file, reason: 'too-large', detail: '' }
     let existing: Buffer | null = null
@@ -115,14 +119,15 @@ export class DataImport {
       existing = readFileSync(path.join(this.#context.folder, file))
     } catch (error) {
       // A file that cannot be read cannot be backed up, so it must stay.
-      if (!isMissing(error)) return { file, reason: 'unreadable', detail: reasonOf(error) }
+      if (!isFileNotFoundError(error))
+        return { file, reason: 'unreadable', detail: describeFsError(error) }
     }
-    const plan = planFile(file, imported, existing)
+    const plan = planFileImport(file, imported, existing)
     return plan === null ? { file, reason: 'malformed', detail: '' } : { ...plan, existing }
   }
 
   /** Plans the file again, because it can have changed since the preview. */
-  #write(file: string): FileChange | SkippedFile {
+  #write(file: string): ImportedFileChange | SkippedFile {
     const target = path.join(this.#context.folder, file)
     if (hasUnsavedChanges(target)) {
       return { file, reason: 'write-failed', detail: 'it has changes that are not saved yet' }
@@ -136,7 +141,7 @@ export class DataImport {
       this.#context.writer.writeNow(target, content)
       return change
     } catch (error) {
-      return { file, reason: 'write-failed', detail: reasonOf(error) }
+      return { file, reason: 'write-failed', detail: describeFsError(error) }
     }
   }
 
@@ -153,8 +158,8 @@ export class DataImport {
 }
 
 /** The files of a lab are always read as UTF-8, and all other files in their own encoding. */
-export function decodeLikeTheApp(file: string, bytes: Buffer): string {
+export function decodeStoredFileText(file: string, bytes: Buffer): string {
   if (jsonLinesFiles.includes(file)) return decodeIntactLines(bytes)
-  const text = /^(?:labs|bin)\//.test(file) ? null : textOfFile(bytes)
+  const text = /^(?:labs|bin)\//.test(file) ? null : decodeTextFile(bytes)
   return text ?? bytes.toString()
 }

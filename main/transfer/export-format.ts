@@ -1,7 +1,7 @@
 /** Writes and reads the export file, `orrery-data-….json`. `docs/files.md` describes the format. */
 import { jsonLinesFiles } from '../../app/contract/data-paths.ts'
 import { createError } from '../../app/contract/errors.ts'
-import { encodingOf, textOfFile } from '../../app/formats/decode-text.ts'
+import { decodeTextFile, detectTextEncoding } from '../../app/formats/decode-text.ts'
 import { decodeIntactLines } from '../storage/damaged-text.ts'
 import { JsonSyntaxError, type JsonValue, parseStrictJson } from './strict-json.ts'
 
@@ -19,7 +19,7 @@ const formatVersion = 1
 
 /** Returns the text of a data file, the intact lines of a damaged JSON Lines file, or null. */
 export function decodeDataFile(file: string, bytes: Buffer): string | null {
-  return textOfFile(bytes) ?? (jsonLinesFiles.includes(file) ? decodeIntactLines(bytes) : null)
+  return decodeTextFile(bytes) ?? (jsonLinesFiles.includes(file) ? decodeIntactLines(bytes) : null)
 }
 
 /**
@@ -45,11 +45,12 @@ export function encodeExport(files: DataFiles): Buffer {
     ...(binaries.length === 0 ? [] : [Buffer.from('\n },\n "base64": {'), ...binaries]),
     Buffer.from('\n }\n}\n'),
   ]
-  if (parts.reduce((sum, { length }) => sum + length, 0) > maxExportBytes) throw exportTooLarge()
+  if (parts.reduce((sum, { length }) => sum + length, 0) > maxExportBytes)
+    throw createExportTooLargeError()
   return Buffer.concat(parts)
 }
 
-export function exportTooLarge(): Error {
+export function createExportTooLargeError(): Error {
   return createError(
     'invalid',
     'An export cannot exceed 2 GB. Copy the data folder itself instead.',
@@ -99,10 +100,10 @@ function parse(bytes: Buffer): JsonValue {
 
 /** Editors on Windows can add a byte order mark or save the export as UTF-16. */
 function toUtf8(bytes: Buffer): Buffer {
-  if (encodingOf(bytes) === 'utf-8') {
+  if (detectTextEncoding(bytes) === 'utf-8') {
     return bytes.toString('utf8', 0, 3) === '\uFEFF' ? bytes.subarray(3) : bytes
   }
-  const text = textOfFile(bytes)
+  const text = decodeTextFile(bytes)
   if (text === null) throw damaged('it is neither UTF-8 nor UTF-16 text')
   return Buffer.from(text)
 }

@@ -1,45 +1,49 @@
 /** Decides what an import does with one file, without touching the disk. */
 
 import { jsonLinesFiles, jsonObjectFiles } from '../../app/contract/data-paths.ts'
-import type { FileChange } from '../../app/contract/import-export.ts'
+import type { ImportedFileChange } from '../../app/contract/import-export.ts'
 import { parseNote } from '../../app/lab/parse-note.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
 import { isJsonObject } from '../storage/damaged-text.ts'
 import {
-  findNewLines,
-  mergeLines,
-  mergeObjects,
-  parseLine,
+  findNewImportedLines,
+  mergeImportedJsonLines,
+  mergeImportedJsonObject,
+  parseJsonLineObject,
   readJsonObject,
 } from '../storage/merge-files.ts'
 
-export interface FilePlan {
-  readonly change: FileChange
+export interface FileImportPlan {
+  readonly change: ImportedFileChange
   /** The bytes to write, or null if the file stays as it is. */
   readonly content: Buffer | null
 }
 
 /** `existing` is null if there is no such file. Returns null if the imported file is malformed. */
-export function planFile(file: string, imported: Buffer, existing: Buffer | null): FilePlan | null {
-  const plan = (action: FileChange['action'], content: Buffer | null, hasCode = false) => ({
+export function planFileImport(
+  file: string,
+  imported: Buffer,
+  existing: Buffer | null,
+): FileImportPlan | null {
+  const plan = (action: ImportedFileChange['action'], content: Buffer | null, hasCode = false) => ({
     change: { file, action, hasCode },
     content,
   })
   const unchanged = plan('unchanged', null)
   if (existing?.equals(imported)) return unchanged
   if (jsonLinesFiles.includes(file)) {
-    const lines = findNewLines(existing, imported)
-    const hasCode = lines.some((line) => runHasCode(parseLine(line).run))
+    const lines = findNewImportedLines(existing, imported)
+    const hasCode = lines.some((line) => runHasCode(parseJsonLineObject(line).run))
     if (existing === null) return plan('added', imported, hasCode)
     if (lines.length === 0) return unchanged
-    return plan('merged', mergeLines(file, existing, lines), hasCode)
+    return plan('merged', mergeImportedJsonLines(file, existing, lines), hasCode)
   }
   if (jsonObjectFiles.includes(file)) {
     const importedObject = readJsonObject(imported)
     if (importedObject === null) return null
     const existingObject = existing === null ? null : readJsonObject(existing)
     if (existingObject !== null) {
-      const merged = mergeObjects(file, existingObject, importedObject)
+      const merged = mergeImportedJsonObject(file, existingObject, importedObject)
       return merged === null ? unchanged : plan('merged', merged)
     }
   }

@@ -9,7 +9,10 @@ const foldName = (name: string): string => name.normalize('NFC').toUpperCase().t
  * Maps each path that must be left out to the path that it collides with. A name that is already in
  * `folder` takes precedence, and otherwise a lowercase name does, because the app uses those.
  */
-export function findCollisions(files: readonly string[], folder?: string): Map<string, string> {
+export function findFileNameCollisions(
+  files: readonly string[],
+  folder?: string,
+): Map<string, string> {
   /** Maps a parent path to its folded names, and each of those to its accepted spellings. */
   const parents = new Map<string, Map<string, string[]>>()
   const getSpellings = (parent: string) => {

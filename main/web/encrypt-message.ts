@@ -5,7 +5,7 @@
 import { createCipheriv, randomBytes } from 'node:crypto'
 
 /** `key` is 32 bytes in hexadecimal, and `challenge` is used as additional authenticated data. */
-export function seal(text: string, key: string, challenge: string): string {
+export function encryptChallengeResponse(text: string, key: string, challenge: string): string {
   const iv = randomBytes(12)
   const cipher = createCipheriv('aes-256-gcm', Buffer.from(key, 'hex'), iv)
   cipher.setAAD(Buffer.from(challenge))

@@ -13,16 +13,16 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Duplex } from 'node:stream'
-import type { Host } from '../../app/contract/dispatcher.ts'
-import { type Asset, assetFor, securityHeaders } from '../assets.ts'
-import { seal } from './encrypt-message.ts'
-import { serveSockets } from './websocket-server.ts'
+import type { ApiServer } from '../../app/contract/dispatcher.ts'
+import { findStaticAsset, type StaticAsset, securityHeaders } from '../assets.ts'
+import { encryptChallengeResponse } from './encrypt-message.ts'
+import { createApiSocketServer } from './websocket-server.ts'
 
 /** The lifetime of a ticket. */
 const ticketMs = 60_000
 const maxConnections = 64
 
-export interface Loopback {
+export interface LoopbackServer {
   /** The URL, including the token that grants access. */
   readonly url: string
   /**
@@ -34,9 +34,9 @@ export interface Loopback {
 }
 
 /** Port 0 selects a free port. */
-export interface LoopbackOptions {
-  readonly assets: ReadonlyMap<string, Asset>
-  readonly host: Host
+export interface LoopbackServerOptions {
+  readonly assets: ReadonlyMap<string, StaticAsset>
+  readonly host: ApiServer
   readonly port?: number
   /** The key with which pages recognize the server after a restart. Defaults to a new key. */
   readonly key?: string
@@ -46,7 +46,7 @@ export interface LoopbackOptions {
 const expiredPageMessage = 'This page has expired. Start Orrery again to open a new one.\n'
 
 /** Starts the server. Rejects if the port is in use. */
-export async function serveLoopback(options: LoopbackOptions): Promise<Loopback> {
+export async function startLoopbackServer(options: LoopbackServerOptions): Promise<LoopbackServer> {
   const http = createServer({
     maxHeaderSize: 8 << 10,
     headersTimeout: 3_000,
@@ -57,7 +57,7 @@ export async function serveLoopback(options: LoopbackOptions): Promise<Loopback>
   })
   http.maxConnections = maxConnections
   const guard = new RequestGuard(options)
-  const sockets = serveSockets(options.host)
+  const sockets = createApiSocketServer(options.host)
   http.on('request', (request, response) => guard.answer(request, response))
   http.on('clientError', (_, socket) => rejectSocket(socket, 400))
   http.on('upgrade', (request, socket, head) => {
@@ -97,13 +97,13 @@ function rejectSocket(socket: Duplex, status: number): void {
 /** Authorizes and routes requests. */
 class RequestGuard {
   authority = ''
-  readonly #assets: ReadonlyMap<string, Asset>
+  readonly #assets: ReadonlyMap<string, StaticAsset>
   readonly #prefix = `/t/${randomBytes(32).toString('base64url')}/`
   /** The expiration time of each ticket, in `performance.now()` milliseconds. */
   readonly #tickets = new Map<string, number>()
   readonly #key: string
 
-  constructor({ assets, key = randomBytes(32).toString('hex') }: LoopbackOptions) {
+  constructor({ assets, key = randomBytes(32).toString('hex') }: LoopbackServerOptions) {
     this.#assets = assets
     this.#key = key
   }
@@ -132,7 +132,8 @@ class RequestGuard {
   /** A request without the token gets only an expiration notice or the encrypted URL. */
   #handleUnauthorized({ url = '', headers }: IncomingMessage, response: ServerResponse): void {
     const challenge = /^\/where\/([0-9a-f]{32})$/.exec(url)?.[1]
-    if (challenge !== undefined) response.end(seal(this.url, this.#key, challenge))
+    if (challenge !== undefined)
+      response.end(encryptChallengeResponse(this.url, this.#key, challenge))
     else if (headers['sec-fetch-dest'] === 'document')
       response.writeHead(403).end(expiredPageMessage)
     else response.writeHead(403).end()
@@ -176,7 +177,7 @@ class RequestGuard {
     if (!pathname.startsWith(this.#prefix)) return void response.writeHead(403).end()
     const file = pathname.slice(this.#prefix.length)
     if (file === 'key') return void response.end(this.#key)
-    const asset = assetFor(this.#assets, file)
+    const asset = findStaticAsset(this.#assets, file)
     if (asset === undefined) return void response.writeHead(404).end()
     asset.read().then(
       (bytes) => response.writeHead(200, asset.headers).end(bytes),

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync }
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { addressBefore, keepAddress } from './last-address.ts'
+import { readLastServerAddress, saveLastServerAddress } from './last-address.ts'
 
 let folder: string
 beforeEach(() => {
@@ -11,10 +11,10 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 test('persists the address in a file that only its owner can read', () => {
-  const first = addressBefore(folder)
+  const first = readLastServerAddress(folder)
   expect(first).toEqual({ port: 0, key: expect.stringMatching(/^[0-9a-f]{64}$/) })
-  keepAddress(folder, { ...first, port: 4_711 })
-  expect(addressBefore(folder)).toEqual({ ...first, port: 4_711 })
+  saveLastServerAddress(folder, { ...first, port: 4_711 })
+  expect(readLastServerAddress(folder)).toEqual({ ...first, port: 4_711 })
   const file = path.join(folder, 'cache', 'address.json')
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o077).toBe(0)
   expect(readFileSync(file, 'utf8')).toContain(first.key)
@@ -25,11 +25,11 @@ test.each(['', '{', 'null', '{"port":0,"key":"ab"}', '{"port":80}'])(
   (text) => {
     mkdirSync(path.join(folder, 'cache'))
     writeFileSync(path.join(folder, 'cache', 'address.json'), text)
-    expect(addressBefore(folder).port).toBe(0)
+    expect(readLastServerAddress(folder).port).toBe(0)
   },
 )
 
 test('does not throw if the folder is unwritable', () => {
   writeFileSync(path.join(folder, 'file'), '')
-  keepAddress(path.join(folder, 'file', 'below'), { port: 1, key: '' })
+  saveLastServerAddress(path.join(folder, 'file', 'below'), { port: 1, key: '' })
 })

@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 
-export interface Address {
+export interface LastServerAddress {
   readonly port: number
   /** 32 bytes in hexadecimal. */
   readonly key: string
@@ -16,9 +16,11 @@ export interface Address {
 const getAddressPath = (dataFolder: string) => path.join(dataFolder, 'cache', 'address.json')
 
 /** Returns the previous address, or port 0 and a new key if none can be read. */
-export function addressBefore(dataFolder: string): Address {
+export function readLastServerAddress(dataFolder: string): LastServerAddress {
   try {
-    const { port, key } = JSON.parse(readFileSync(getAddressPath(dataFolder), 'utf8')) as Address
+    const { port, key } = JSON.parse(
+      readFileSync(getAddressPath(dataFolder), 'utf8'),
+    ) as LastServerAddress
     const isPort = Number.isInteger(port) && port > 0 && port <= 65_535
     if (isPort && /^[0-9a-f]{64}$/.test(key)) return { port, key }
   } catch {
@@ -30,7 +32,7 @@ export function addressBefore(dataFolder: string): Address {
 /**
  * Saves the address for the next launch. If this fails, open tabs cannot reconnect after a restart.
  */
-export function keepAddress(dataFolder: string, address: Address): void {
+export function saveLastServerAddress(dataFolder: string, address: LastServerAddress): void {
   try {
     const file = getAddressPath(dataFolder)
     mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })

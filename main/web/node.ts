@@ -6,14 +6,18 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { version } from '../../package.json' with { type: 'json' }
-import { nodeFork } from '../../workers/fork-lab-process.ts'
-import { listAssets } from '../assets.ts'
-import { type App, startApp } from '../create-app.ts'
-import { type Held, takeLock } from '../instance-lock.ts'
-import { isReplayWord } from '../pending-replays.ts'
-import { defaultDataFolder, placesFrom } from '../storage/paths.ts'
-import { type Loopback, type LoopbackOptions, serveLoopback } from './http-server.ts'
-import { addressBefore, keepAddress } from './last-address.ts'
+import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
+import { indexStaticAssets } from '../assets.ts'
+import { type OrreryBackend, startBackend } from '../create-app.ts'
+import { type AcquiredInstanceLock, acquireInstanceLock } from '../instance-lock.ts'
+import { isReplayPath } from '../pending-replays.ts'
+import { defaultDataFolder, resolveInstallPaths } from '../storage/paths.ts'
+import {
+  type LoopbackServer,
+  type LoopbackServerOptions,
+  startLoopbackServer,
+} from './http-server.ts'
+import { readLastServerAddress, saveLastServerAddress } from './last-address.ts'
 import { openBrowser } from './open-browser.ts'
 
 const usage = `Usage: npm start -- [--web] [--port N] [--data DIR] [--no-open] [FILE.orrery]
@@ -45,7 +49,7 @@ function parseSettings(args: string[]): Settings {
     },
     allowPositionals: true,
   })
-  const unknown = positionals.find((arg) => !isReplayWord(arg))
+  const unknown = positionals.find((arg) => !isReplayPath(arg))
   if (unknown !== undefined) throw new TypeError(`${unknown} is not an .orrery file.`)
   const port = Number(values.port ?? 0)
   if (!Number.isInteger(port) || port < 0 || port > 65_535) {
@@ -58,21 +62,21 @@ function parseSettings(args: string[]): Settings {
 }
 
 async function start(settings: Settings): Promise<void> {
-  const lock = await takeLock(settings.dataFolder, settings.files)
+  const lock = await acquireInstanceLock(settings.dataFolder, settings.files)
   if (!lock.held) {
     console.log(lock.url === null ? 'Orrery is open in its window.' : `Orrery is at ${lock.url}`)
     return
   }
-  const paths = placesFrom(path.dirname(fileURLToPath(import.meta.url)))
-  const app = startApp({
+  const paths = resolveInstallPaths(path.dirname(fileURLToPath(import.meta.url)))
+  const app = startBackend({
     version,
     host: 'node',
     dataFolder: settings.dataFolder,
     patternsFolder: paths.patterns,
     descriptionsFile: paths.descriptions,
-    fork: nodeFork(paths.labProcess, process.env.ORRERY_COLD ? 'cold' : 'warm'),
+    fork: createLabProcessForker(paths.labProcess, process.env.ORRERY_COLD ? 'cold' : 'warm'),
   })
-  const assets = listAssets(paths.renderer, app.theme)
+  const assets = indexStaticAssets(paths.renderer, app.theme)
   const loopback = await serve(settings, { assets, host: app.host })
   const show = () => void (settings.opens && openBrowser(loopback.ticket()))
   app.open(settings.files)
@@ -83,17 +87,24 @@ async function start(settings: Settings): Promise<void> {
 }
 
 /** Reuses the previous port if possible, so that open tabs can reconnect. */
-async function serve({ port, dataFolder }: Settings, options: LoopbackOptions): Promise<Loopback> {
-  const { port: lastPort, key } = addressBefore(dataFolder)
-  const listenOn = (port: number) => serveLoopback({ ...options, port, key })
+async function serve(
+  { port, dataFolder }: Settings,
+  options: LoopbackServerOptions,
+): Promise<LoopbackServer> {
+  const { port: lastPort, key } = readLastServerAddress(dataFolder)
+  const listenOn = (port: number) => startLoopbackServer({ ...options, port, key })
   const loopback = await (port === null
     ? listenOn(lastPort).catch(() => listenOn(0))
     : listenOn(port))
-  keepAddress(dataFolder, { port: Number(new URL(loopback.url).port), key })
+  saveLastServerAddress(dataFolder, { port: Number(new URL(loopback.url).port), key })
   return loopback
 }
 
-function closeOnSignals(app: App, loopback: Loopback, lock: Held): void {
+function closeOnSignals(
+  app: OrreryBackend,
+  loopback: LoopbackServer,
+  lock: AcquiredInstanceLock,
+): void {
   let isClosing = false
   const close = (code: number) => {
     if (isClosing) return

@@ -2,10 +2,10 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
-import type { Event } from '../../app/contract/api.ts'
-import { pack, unpack } from '../../app/contract/codec.ts'
-import type { Host } from '../../app/contract/dispatcher.ts'
-import { type Failure, failureOf } from '../../app/contract/errors.ts'
+import type { ApiEventName } from '../../app/contract/api.ts'
+import { decodeMessageFrame, encodeMessageFrame } from '../../app/contract/codec.ts'
+import type { ApiServer } from '../../app/contract/dispatcher.ts'
+import { type ApiFailure, toApiFailure } from '../../app/contract/errors.ts'
 
 /** The required WebSocket subprotocol. */
 const protocol = 'orrery.1'
@@ -22,15 +22,15 @@ const maxCallsPerSecond = 1_000
 const maxBufferedBytes = 512 << 20
 /** Above this much buffered data, events that the next event supersedes are dropped. */
 const busyBytes = 4 << 20
-const replaceable: ReadonlySet<Event> = new Set(['progress', 'alive'])
+const replaceable: ReadonlySet<ApiEventName> = new Set(['progress', 'alive'])
 
-export interface Sockets {
+export interface ApiSocketServer {
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void
   /** Closes each socket after its pending messages and resolves when all are closed. */
   close(): Promise<void>
 }
 
-export function serveSockets(host: Host): Sockets {
+export function createApiSocketServer(host: ApiServer): ApiSocketServer {
   const server = new WebSocketServer({
     noServer: true,
     maxPayload: maxFrameBytes,
@@ -58,8 +58,8 @@ export function serveSockets(host: Host): Sockets {
   }
 }
 
-function serveWindow(host: Host, socket: WebSocket): void {
-  const send = (message: unknown, toErrorMessage: (failure: Failure) => unknown) => {
+function serveWindow(host: ApiServer, socket: WebSocket): void {
+  const send = (message: unknown, toErrorMessage: (failure: ApiFailure) => unknown) => {
     if (socket.readyState !== socket.OPEN) return
     if (socket.bufferedAmount > maxBufferedBytes) return socket.terminate()
     socket.send(encodeOrReport(message, toErrorMessage))
@@ -84,18 +84,18 @@ function serveWindow(host: Host, socket: WebSocket): void {
 /** Encodes a message. If that fails, such as for deeply nested rows, encodes the error instead. */
 function encodeOrReport(
   message: unknown,
-  toErrorMessage: (failure: Failure) => unknown,
+  toErrorMessage: (failure: ApiFailure) => unknown,
 ): Uint8Array {
   try {
-    return pack(message)
+    return encodeMessageFrame(message)
   } catch (error) {
-    return pack(toErrorMessage(failureOf(error)))
+    return encodeMessageFrame(toErrorMessage(toApiFailure(error)))
   }
 }
 
 function decodeCall(data: Buffer): { id: number; method: unknown; params: unknown } | undefined {
   try {
-    const call = unpack(data)
+    const call = decodeMessageFrame(data)
     if (typeof call !== 'object' || call === null || !('id' in call)) return undefined
     const { id, method, params } = call as { id: unknown; method?: unknown; params?: unknown }
     return Number.isSafeInteger(id) ? { id: id as number, method, params } : undefined

@@ -1,7 +1,7 @@
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore } from '../store/lab.ts'
-import { chaptersOf } from './chapters.ts'
+import { listChaptersWithLabs } from './chapters.ts'
 import { LabGrid, LabLinks } from './LabGrid.tsx'
 
 /** A compact list of chapters for the first launch. Each chapter expands to show its labs. */
@@ -9,7 +9,7 @@ export function ChapterList() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   // `LabGrid` shows the error if the catalogue failed to load.
   if (catalogue === null) return <LabGrid />
-  const chapters = chaptersOf(catalogue)
+  const chapters = listChaptersWithLabs(catalogue)
   const half = Math.ceil(chapters.length / 2)
   return (
     <nav className="lab-grid chapter-list" aria-label={t('catalogue.labs')} data-pane="labs">

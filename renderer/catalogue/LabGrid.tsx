@@ -1,11 +1,11 @@
 import type { LabProgress, LabSummary } from '../../app/contract/api.ts'
-import { Empty } from '../controls/Empty.tsx'
+import { EmptyState } from '../controls/Empty.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore, labStore } from '../store/lab.ts'
-import { printAddress } from '../store/url-state.ts'
-import { chaptersOf, type ShownChapter } from './chapters.ts'
+import { formatLabUrlHash } from '../store/url-state.ts'
+import { type ChapterWithLabs, listChaptersWithLabs } from './chapters.ts'
 import './catalogue.css'
 
 /**
@@ -18,7 +18,7 @@ export function LabGrid(props: { onChoose?: () => void; bright?: ReadonlySet<str
   if (problem !== null) {
     return (
       <nav aria-label={t('catalogue.labs')}>
-        <Empty>{t('catalogue.theLabsCantBe', { problem })}</Empty>
+        <EmptyState>{t('catalogue.theLabsCantBe', { problem })}</EmptyState>
       </nav>
     )
   }
@@ -26,14 +26,14 @@ export function LabGrid(props: { onChoose?: () => void; bright?: ReadonlySet<str
     // biome-ignore lint/a11y/useKeyWithClickEvents: this only handles clicks that bubble up from links
     <nav className="lab-grid" aria-label={t('catalogue.labs')} data-pane="labs" onClick={onChoose}>
       {catalogue &&
-        chaptersOf(catalogue).map((chapter) => (
+        listChaptersWithLabs(catalogue).map((chapter) => (
           <Chapter key={chapter.title} chapter={chapter} bright={bright} />
         ))}
     </nav>
   )
 }
 
-function Chapter(props: { chapter: ShownChapter; bright: ReadonlySet<string> | undefined }) {
+function Chapter(props: { chapter: ChapterWithLabs; bright: ReadonlySet<string> | undefined }) {
   const { chapter, bright } = props
   const { title, labs, done } = chapter
   return (
@@ -61,7 +61,7 @@ export function LabLinks(props: {
       {labs.map((lab) => (
         <li key={lab.id}>
           <a
-            href={printAddress({ lab: lab.id })}
+            href={formatLabUrlHash({ lab: lab.id })}
             title={lab.summary}
             className={bright ? (bright.has(lab.id) ? 'bright' : 'dimmed') : lab.progress}
             {...(lab.id === openLabId ? { 'aria-current': 'page' as const } : {})}

@@ -1,13 +1,13 @@
 import { useMemo } from 'react'
-import { type Course, courses } from '../../patterns/courses.ts'
-import { Segments } from '../controls/Segments.tsx'
+import { courses, type SourceCourse } from '../../patterns/courses.ts'
+import { SegmentedControl } from '../controls/Segments.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore } from '../store/lab.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
-import { printAddress } from '../store/url-state.ts'
+import { formatLabUrlHash } from '../store/url-state.ts'
 import { LabGrid, ProgressDot } from './LabGrid.tsx'
-import { courseName, type Held, type Part, partsOf } from './outline.ts'
+import { buildOutlineTree, formatCourseName, type OutlineLab, type OutlineNode } from './outline.ts'
 import './outline.css'
 
 const byChapter = 'chapters'
@@ -18,20 +18,20 @@ const maxIdLength = 20
  * Selects the course by which labs are grouped, or grouping by chapter. Each course shows its
  * number of labs.
  */
-function CourseSelector({ chosen }: { chosen: Course | undefined }) {
+function CourseSelector({ chosen }: { chosen: SourceCourse | undefined }) {
   const options = courses.map(({ id, title, outline }) => ({
     value: id,
     tip: title,
     label: (
       <>
-        {courseName(id.length > maxIdLength ? id.replace(/-[^-]+$/, '') : id)}{' '}
+        {formatCourseName(id.length > maxIdLength ? id.replace(/-[^-]+$/, '') : id)}{' '}
         <span className="num">{new Set(outline.flatMap(({ labs }) => labs)).size}</span>
       </>
     ),
   }))
   return (
     <div className="courses">
-      <Segments
+      <SegmentedControl
         label={t('catalogue.course')}
         value={chosen?.id ?? byChapter}
         options={[{ value: byChapter, label: t('catalogue.allCourses') }, ...options]}
@@ -58,9 +58,9 @@ export function LabsByCourse() {
   )
 }
 
-function Sections({ course }: { course: Course }) {
+function Sections({ course }: { course: SourceCourse }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
-  const parts = useMemo(() => partsOf(course.outline, catalogue), [course, catalogue])
+  const parts = useMemo(() => buildOutlineTree(course.outline, catalogue), [course, catalogue])
   return (
     <section className="outline" aria-label={course.title}>
       <p className="dim">
@@ -81,7 +81,7 @@ function Sections({ course }: { course: Course }) {
   )
 }
 
-function Subsections({ parts }: { parts: readonly Part[] }) {
+function Subsections({ parts }: { parts: readonly OutlineNode[] }) {
   if (parts.length === 0) return null
   return (
     <ul>
@@ -96,13 +96,13 @@ function Subsections({ parts }: { parts: readonly Part[] }) {
   )
 }
 
-function SectionLabs({ labs }: { labs: readonly Held[] }) {
+function SectionLabs({ labs }: { labs: readonly OutlineLab[] }) {
   if (labs.length === 0) return null
   return (
     <span className="held">
       {labs.map(({ id, summary }) =>
         summary ? (
-          <a key={id} href={printAddress({ lab: id })} title={summary.summary}>
+          <a key={id} href={formatLabUrlHash({ lab: id })} title={summary.summary}>
             <ProgressDot progress={summary.progress} />
             {summary.title}
           </a>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Catalogue } from '../../app/contract/api.ts'
-import { chapterOf, chaptersOf, titleOf } from './chapters.ts'
+import type { LabCatalogue } from '../../app/contract/api.ts'
+import { findChapterTitle, getLabTitle, listChaptersWithLabs } from './chapters.ts'
 
 const lab = (id: string, progress: string) => ({ id, title: id.toUpperCase(), progress })
 const catalogue = {
@@ -10,10 +10,10 @@ const catalogue = {
     { title: 'Resilience', labs: ['c', 'gone'] },
   ],
   labs: [lab('a', 'passed'), lab('b', 'run'), lab('c', 'new')],
-} as unknown as Catalogue
+} as unknown as LabCatalogue
 
 test('preserves lab order, counts passed labs, and omits empty chapters', () => {
-  const shown = chaptersOf(catalogue).map(({ title, labs, done }) => [
+  const shown = listChaptersWithLabs(catalogue).map(({ title, labs, done }) => [
     title,
     labs.map(({ id }) => id).join(' '),
     done,
@@ -25,7 +25,7 @@ test('preserves lab order, counts passed labs, and omits empty chapters', () => 
 })
 
 test('finds the title and chapter of a lab', () => {
-  expect(chapterOf(catalogue, 'a')).toBe('Traffic')
-  expect(titleOf(catalogue, 'a')).toBe('A')
-  expect(titleOf(null, 'a')).toBe('a')
+  expect(findChapterTitle(catalogue, 'a')).toBe('Traffic')
+  expect(getLabTitle(catalogue, 'a')).toBe('A')
+  expect(getLabTitle(null, 'a')).toBe('a')
 })

@@ -1,7 +1,7 @@
-import type { Catalogue, LabSummary } from '../../app/contract/api.ts'
+import type { LabCatalogue, LabSummary } from '../../app/contract/api.ts'
 
 /** A chapter with its labs in reading order. */
-export interface ShownChapter {
+export interface ChapterWithLabs {
   readonly title: string
   readonly labs: readonly LabSummary[]
   /** The number of passed labs. */
@@ -9,7 +9,7 @@ export interface ShownChapter {
 }
 
 /** Returns the chapters that have at least one lab. */
-export function chaptersOf(catalogue: Catalogue): ShownChapter[] {
+export function listChaptersWithLabs(catalogue: LabCatalogue): ChapterWithLabs[] {
   const byId = new Map(catalogue.labs.map((lab) => [lab.id, lab]))
   return catalogue.chapters.flatMap(({ title, labs: ids }) => {
     const labs = ids.flatMap((id) => byId.get(id) ?? [])
@@ -18,11 +18,11 @@ export function chaptersOf(catalogue: Catalogue): ShownChapter[] {
   })
 }
 
-export function chapterOf(catalogue: Catalogue, id: string): string | undefined {
+export function findChapterTitle(catalogue: LabCatalogue, id: string): string | undefined {
   return catalogue.chapters.find(({ labs }) => labs.includes(id))?.title
 }
 
 /** Falls back to the ID if the lab is not in the catalogue. */
-export function titleOf(catalogue: Catalogue | null, id: string): string {
+export function getLabTitle(catalogue: LabCatalogue | null, id: string): string {
   return catalogue?.labs.find((lab) => lab.id === id)?.title ?? id
 }

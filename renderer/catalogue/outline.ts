@@ -2,36 +2,39 @@
  * Builds the course outline on the home page, which maps course sections to the labs that cover
  * them.
  */
-import type { Catalogue, LabSummary } from '../../app/contract/api.ts'
-import type { Section } from '../../patterns/courses.ts'
+import type { LabCatalogue, LabSummary } from '../../app/contract/api.ts'
+import type { CourseSection } from '../../patterns/courses.ts'
 
 /** Formats a course ID for display. For example, `cloud-patterns` becomes "Cloud patterns". */
-export function courseName(id: string): string {
+export function formatCourseName(id: string): string {
   const words = id.replaceAll('-', ' ')
   return words.slice(0, 1).toUpperCase() + words.slice(1)
 }
 
 /** A lab that covers a section. `summary` is null if the lab does not exist yet. */
-export interface Held {
+export interface OutlineLab {
   readonly id: string
   readonly summary: LabSummary | null
 }
 
-export interface Part {
+export interface OutlineNode {
   readonly heading: string
   /** Empty if the labs are the same as those of the parent section. */
-  readonly labs: readonly Held[]
-  readonly parts: readonly Part[]
+  readonly labs: readonly OutlineLab[]
+  readonly parts: readonly OutlineNode[]
 }
 
 /**
  * Nests a flat outline by heading level. A section lists its labs only if they differ from its
  * parent's.
  */
-export function partsOf(outline: readonly Section[], catalogue: Catalogue | null): readonly Part[] {
+export function buildOutlineTree(
+  outline: readonly CourseSection[],
+  catalogue: LabCatalogue | null,
+): readonly OutlineNode[] {
   const byId = new Map(catalogue?.labs.map((lab) => [lab.id, lab]))
-  const buildLevel = (from: number, to: number, parentLabs: readonly string[]): Part[] => {
-    const parts: Part[] = []
+  const buildLevel = (from: number, to: number, parentLabs: readonly string[]): OutlineNode[] => {
+    const parts: OutlineNode[] = []
     for (let at = from; at < to; ) {
       const { heading, level, labs } = outline[at]!
       const next = outline.findIndex((section, index) => index > at && section.level <= level)
@@ -53,7 +56,7 @@ export function partsOf(outline: readonly Section[], catalogue: Catalogue | null
  * Suggests the first unstarted lab whose prerequisites have all been started. Labs that build on
  * `after` take priority, especially those in the same chapter.
  */
-export function nextLab(catalogue: Catalogue, after: string): LabSummary | null {
+export function suggestNextLab(catalogue: LabCatalogue, after: string): LabSummary | null {
   const started = new Set(
     catalogue.labs.flatMap(({ id, progress }) => (progress === 'new' ? [] : [id])),
   )

@@ -1,15 +1,15 @@
 import { Dialog } from '../controls/Dialog.tsx'
-import { Switch } from '../controls/Switch.tsx'
+import { ToggleSwitch } from '../controls/Switch.tsx'
 import { t } from '../i18n/translate.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
-import { printChord } from './chord.ts'
-import { onMac } from './command-registry.ts'
-import { actions } from './command-table.ts'
+import { formatKeyChord } from './chord.ts'
+import { isMacOS } from './command-registry.ts'
+import { commandTable } from './command-table.ts'
 
 const groups = ['Run', 'Time', 'Code', 'Window', 'Help'] as const
 
 /** A dialog that lists every keyboard shortcut in the command table. */
-export function KeySheet({ open, onClose }: { open: boolean; onClose: () => void }) {
+export function KeyboardShortcutsDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const singleKeys = usePreference('singleKeys')
   return (
     <Dialog open={open} onClose={onClose} title={t('keys.keys')} className="key-sheet">
@@ -19,13 +19,13 @@ export function KeySheet({ open, onClose }: { open: boolean; onClose: () => void
           <section key={group}>
             <h3>{t(`groups.${group}`)}</h3>
             <dl>
-              {actions.map((action) =>
+              {commandTable.map((action) =>
                 action.group === group && action.keys.length > 0 ? (
                   <div key={action.id}>
                     <dt>{t(`actions.${action.id}`)}</dt>
                     <dd>
                       {action.keys.map((chord) => (
-                        <kbd key={chord}>{printChord(chord, onMac)}</kbd>
+                        <kbd key={chord}>{formatKeyChord(chord, isMacOS)}</kbd>
                       ))}
                     </dd>
                   </div>
@@ -35,9 +35,9 @@ export function KeySheet({ open, onClose }: { open: boolean; onClose: () => void
           </section>
         ))}
       </section>
-      <Switch checked={singleKeys} onChange={(on) => updatePreferences({ singleKeys: on })}>
+      <ToggleSwitch checked={singleKeys} onChange={(on) => updatePreferences({ singleKeys: on })}>
         {t('keys.singleKeysActOutside')}
-      </Switch>
+      </ToggleSwitch>
     </Dialog>
   )
 }

@@ -1,10 +1,10 @@
 /** Converts keyboard events to chords such as `Mod+K`, and formats chords for display. */
 
 import { t } from '../i18n/translate.ts'
-import type { Action } from './command-table.ts'
+import type { CommandDefinition } from './command-table.ts'
 
 /** The fields of a keyboard event that determine a chord. */
-export interface Press {
+export interface KeyPress {
   key: string
   ctrlKey: boolean
   metaKey: boolean
@@ -16,7 +16,7 @@ export interface Press {
  * Returns the chord for a key press, such as `Mod+Shift+Enter`. Letters are uppercase when a
  * modifier is held.
  */
-export function chordOf(press: Press, mac: boolean): string {
+export function keyPressToChord(press: KeyPress, mac: boolean): string {
   const mod = mac ? press.metaKey : press.ctrlKey
   // No shortcut uses Ctrl on macOS or Meta elsewhere, so holding that key must prevent a match.
   const hasUnusedModifier = mac ? press.ctrlKey : press.metaKey
@@ -51,7 +51,7 @@ const keyNames = {
 } as const
 
 /** Formats a chord for display: `Ctrl K`, or `⌘K` on macOS. */
-export function printChord(chord: string, mac: boolean): string {
+export function formatKeyChord(chord: string, mac: boolean): string {
   const [first = '', second] = chord.split(' ').map((part) => {
     const keys = part.split(/\+(?=.)/).map((key) => {
       if (mac && key in macKeySymbols) return macKeySymbols[key]
@@ -68,7 +68,7 @@ export function printChord(chord: string, mac: boolean): string {
 /**
  * Returns whether the chord is a single printable character. The user can disable these shortcuts.
  */
-export function isSingleKey(chord: string): boolean {
+export function isSingleKeyShortcut(chord: string): boolean {
   return [...chord].length === 1
 }
 
@@ -76,14 +76,14 @@ export function isSingleKey(chord: string): boolean {
  * Finds the command that a chord triggers. `typing` means that a text field has focus, and `taken`
  * means that a control has already handled the key.
  */
-export function actionFor(
-  table: readonly Action[],
+export function findCommandForChord(
+  table: readonly CommandDefinition[],
   chord: string,
   context: { typing: boolean; taken: boolean; singleKeys: boolean },
-): Action | undefined {
+): CommandDefinition | undefined {
   const action = table.find(({ keys, where }) => where !== 'told' && keys.includes(chord))
   if (!action) return undefined
   if (action.where === 'anywhere') return action
   if (context.typing || context.taken) return undefined
-  return isSingleKey(chord) && !context.singleKeys ? undefined : action
+  return isSingleKeyShortcut(chord) && !context.singleKeys ? undefined : action
 }

@@ -2,13 +2,13 @@
 import { useEffect, useRef } from 'react'
 import { createStore } from '../create-store.ts'
 import { preferencesStore } from '../store/preferences.ts'
-import { actionFor, chordOf, printChord } from './chord.ts'
-import { type ActionId, actionOf, actions } from './command-table.ts'
+import { findCommandForChord, formatKeyChord, keyPressToChord } from './chord.ts'
+import { type CommandId, commandTable, getCommandDefinition } from './command-table.ts'
 
-export type Doers = Partial<Record<ActionId, () => void>>
+export type CommandHandlers = Partial<Record<CommandId, () => void>>
 
 /** The handlers of the commands that are currently available. The command palette lists these. */
-export const doersStore = createStore<{ doers: ReadonlyMap<ActionId, () => void> }>({
+export const commandHandlersStore = createStore<{ doers: ReadonlyMap<CommandId, () => void> }>({
   doers: new Map(),
 })
 
@@ -16,17 +16,19 @@ export const doersStore = createStore<{ doers: ReadonlyMap<ActionId, () => void>
  * Registers handlers while the component is mounted. The most recent registration for a command
  * wins.
  */
-export function useActions(handlers: Doers): void {
+export function useCommandHandlers(handlers: CommandHandlers): void {
   const latest = useRef(handlers)
   latest.current = handlers
   const ids = Object.keys(handlers).join(' ')
   useEffect(() => {
-    const registered = new Map<ActionId, () => void>()
-    for (const id of (ids === '' ? [] : ids.split(' ')) as ActionId[])
+    const registered = new Map<CommandId, () => void>()
+    for (const id of (ids === '' ? [] : ids.split(' ')) as CommandId[])
       registered.set(id, () => latest.current[id]?.())
-    doersStore.set(({ doers: handlers }) => ({ doers: new Map([...handlers, ...registered]) }))
+    commandHandlersStore.set(({ doers: handlers }) => ({
+      doers: new Map([...handlers, ...registered]),
+    }))
     return () => {
-      doersStore.set(({ doers: handlers }) => ({
+      commandHandlersStore.set(({ doers: handlers }) => ({
         doers: new Map([...handlers].filter(([id, run]) => registered.get(id) !== run)),
       }))
     }
@@ -34,19 +36,19 @@ export function useActions(handlers: Doers): void {
 }
 
 /** Runs a command, and returns false if it has no handler. */
-export function runCommand(id: ActionId): boolean {
-  const run = doersStore.get().doers.get(id)
+export function runCommand(id: CommandId): boolean {
+  const run = commandHandlersStore.get().doers.get(id)
   run?.()
   return run !== undefined
 }
 
 /** True on macOS, where shortcuts use Cmd instead of Ctrl. */
-export const onMac = typeof navigator !== 'undefined' && /Mac/.test(navigator.platform)
+export const isMacOS = typeof navigator !== 'undefined' && /Mac/.test(navigator.platform)
 
 /** Formats a command's primary shortcut, or returns undefined if it has none. */
-export function formatShortcut(id: ActionId): string | undefined {
-  const chord = actionOf(id).keys[0]
-  return chord === undefined ? undefined : printChord(chord, onMac)
+export function formatShortcut(id: CommandId): string | undefined {
+  const chord = getCommandDefinition(id).keys[0]
+  return chord === undefined ? undefined : formatKeyChord(chord, isMacOS)
 }
 
 const textInputSelector =
@@ -56,20 +58,20 @@ const navigableControlSelector =
   '[role=slider], [role=tab], [role=menu], [role=listbox], [role=separator], [role=grid]'
 
 /** Handles keyboard shortcuts until the returned function is called. */
-export function listenToKeys(): () => void {
+export function listenForShortcuts(): () => void {
   const handleKeyDown = (event: KeyboardEvent, isCapturePhase: boolean) => {
-    const chord = chordOf(event, onMac)
+    const chord = keyPressToChord(event, isMacOS)
     const target = event.target instanceof Element ? event.target : document.body
     // A field can reserve chords in `data-chords`, which overrides even global shortcuts.
     const reservedChords = target.closest('[data-chords]')?.getAttribute('data-chords')?.split(' ')
     if (reservedChords?.includes(chord)) return
-    const action = actionFor(actions, chord, {
+    const action = findCommandForChord(commandTable, chord, {
       typing: target.closest(textInputSelector) !== null,
       taken: event.defaultPrevented || isHandledByControl(target, chord),
       singleKeys: preferencesStore.get().singleKeys,
     })
     if (!action || event.isComposing || (action.where === 'anywhere') !== isCapturePhase) return
-    if (runCommand(action.id as ActionId)) {
+    if (runCommand(action.id as CommandId)) {
       event.preventDefault()
       event.stopPropagation()
     }

@@ -2,8 +2,8 @@
  * Defines every command. Keyboard shortcuts, the command palette, and the shortcuts dialog all use
  * this table.
  */
-import { saveActions } from './save-actions.ts'
-import { studyActions } from './study-actions.ts'
+import { exportCommands } from './save-actions.ts'
+import { studyCommands } from './study-actions.ts'
 
 /**
  * Where a shortcut is active.
@@ -11,19 +11,19 @@ import { studyActions } from './study-actions.ts'
  * - `window`: outside text fields, the editor, and controls that handle the key themselves.
  * - `told`: listed in the shortcuts dialog, but handled elsewhere.
  */
-export type Where = 'anywhere' | 'window' | 'told'
+export type ShortcutScope = 'anywhere' | 'window' | 'told'
 
 /** A command. Its label is the translation of `actions.<id>`. */
-export interface Action {
+export interface CommandDefinition {
   id: string
   group: 'Run' | 'Time' | 'Code' | 'Window' | 'Help'
   /** `Mod` is Ctrl, or Cmd on macOS. The first chord is the one displayed next to the command. */
   keys: readonly string[]
-  where: Where
+  where: ShortcutScope
 }
 
 /** Handlers are registered under these IDs. */
-export const actions = [
+export const commandTable = [
   { id: 'run', group: 'Run', keys: ['Mod+Enter'], where: 'anywhere' },
   { id: 'stop', group: 'Run', keys: ['Mod+Shift+Enter'], where: 'anywhere' },
   { id: 'new-seed', group: 'Run', keys: ['n'], where: 'window' },
@@ -198,8 +198,8 @@ export const actions = [
     where: 'told',
   },
 
-  ...saveActions,
-  ...studyActions,
+  ...exportCommands,
+  ...studyCommands,
 
   {
     id: 'whole',
@@ -256,12 +256,12 @@ export const actions = [
   },
   { id: 'tour', group: 'Help', keys: [], where: 'window' },
   { id: 'about', group: 'Help', keys: [], where: 'window' },
-] as const satisfies readonly Action[]
+] as const satisfies readonly CommandDefinition[]
 
-export type ActionId = (typeof actions)[number]['id']
+export type CommandId = (typeof commandTable)[number]['id']
 
-const byId = new Map<string, Action>(actions.map((action) => [action.id, action]))
+const byId = new Map<string, CommandDefinition>(commandTable.map((action) => [action.id, action]))
 
-export function actionOf(id: ActionId): Action {
+export function getCommandDefinition(id: CommandId): CommandDefinition {
   return byId.get(id)!
 }

@@ -1,9 +1,14 @@
 import { expect, test } from 'vitest'
 import { t } from '../i18n/translate.ts'
-import { actionFor, chordOf, isSingleKey, printChord } from './chord.ts'
-import { type Action, actions } from './command-table.ts'
+import {
+  findCommandForChord,
+  formatKeyChord,
+  isSingleKeyShortcut,
+  keyPressToChord,
+} from './chord.ts'
+import { type CommandDefinition, commandTable } from './command-table.ts'
 
-const table: readonly Action[] = actions
+const table: readonly CommandDefinition[] = commandTable
 const noModifiers = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false }
 const idleContext = { typing: false, taken: false, singleKeys: true }
 
@@ -12,7 +17,7 @@ test('has no duplicate chords, command IDs, or labels', () => {
   expect(chords.filter((chord, index) => chords.indexOf(chord) !== index)).toEqual([])
   const ids = table.map(({ id }) => id)
   expect(new Set(ids).size).toBe(ids.length)
-  const labels = actions.map(({ id }) => t(`actions.${id}`))
+  const labels = commandTable.map(({ id }) => t(`actions.${id}`))
   expect(new Set(labels).size).toBe(ids.length)
 })
 
@@ -30,38 +35,42 @@ test('defines only chords that a key press can produce', () => {
   }
   for (const { keys, where } of table) {
     if (where === 'told') continue
-    for (const chord of keys) expect(chordOf(toKeyPress(chord), false)).toBe(chord)
+    for (const chord of keys) expect(keyPressToChord(toKeyPress(chord), false)).toBe(chord)
   }
 })
 
 test('never uses a printable character as a global shortcut', () => {
-  const bad = table.filter(({ where, keys }) => where === 'anywhere' && keys.some(isSingleKey))
+  const bad = table.filter(
+    ({ where, keys }) => where === 'anywhere' && keys.some(isSingleKeyShortcut),
+  )
   expect(bad).toEqual([])
 })
 
 test('maps Mod to Cmd on macOS and to Ctrl elsewhere, and marks the other modifier as foreign', () => {
-  expect(chordOf({ ...noModifiers, key: 'k', ctrlKey: true }, false)).toBe('Mod+K')
-  expect(chordOf({ ...noModifiers, key: 'k', metaKey: true }, true)).toBe('Mod+K')
-  expect(chordOf({ ...noModifiers, key: 'k', ctrlKey: true }, true)).toBe('Foreign+K')
-  expect(chordOf({ ...noModifiers, key: '?', shiftKey: true }, false)).toBe('?')
-  expect(chordOf({ ...noModifiers, key: 'F6', shiftKey: true }, false)).toBe('Shift+F6')
+  expect(keyPressToChord({ ...noModifiers, key: 'k', ctrlKey: true }, false)).toBe('Mod+K')
+  expect(keyPressToChord({ ...noModifiers, key: 'k', metaKey: true }, true)).toBe('Mod+K')
+  expect(keyPressToChord({ ...noModifiers, key: 'k', ctrlKey: true }, true)).toBe('Foreign+K')
+  expect(keyPressToChord({ ...noModifiers, key: '?', shiftKey: true }, false)).toBe('?')
+  expect(keyPressToChord({ ...noModifiers, key: 'F6', shiftKey: true }, false)).toBe('Shift+F6')
 })
 
 test("formats a chord with the platform's key names", () => {
-  expect(printChord('Mod+Shift+Enter', false)).toBe('Ctrl Shift ↵')
-  expect(printChord('Mod+K', true)).toBe('⌘K')
-  expect(printChord('Escape Tab', false)).toBe('Esc then Tab')
-  expect(printChord('Mod++', false)).toBe('Ctrl +')
+  expect(formatKeyChord('Mod+Shift+Enter', false)).toBe('Ctrl Shift ↵')
+  expect(formatKeyChord('Mod+K', true)).toBe('⌘K')
+  expect(formatKeyChord('Escape Tab', false)).toBe('Esc then Tab')
+  expect(formatKeyChord('Mod++', false)).toBe('Ctrl +')
 })
 
 test('ignores a window shortcut while the user is typing or after a control handled the key', () => {
-  expect(actionFor(table, 'Space', idleContext)?.id).toBe('play')
-  expect(actionFor(table, 'Space', { ...idleContext, typing: true })).toBeUndefined()
-  expect(actionFor(table, 'ArrowRight', { ...idleContext, taken: true })).toBeUndefined()
-  expect(actionFor(table, 'Mod+Enter', { ...idleContext, typing: true })?.id).toBe('run')
+  expect(findCommandForChord(table, 'Space', idleContext)?.id).toBe('play')
+  expect(findCommandForChord(table, 'Space', { ...idleContext, typing: true })).toBeUndefined()
+  expect(findCommandForChord(table, 'ArrowRight', { ...idleContext, taken: true })).toBeUndefined()
+  expect(findCommandForChord(table, 'Mod+Enter', { ...idleContext, typing: true })?.id).toBe('run')
 })
 
 test('keeps other shortcuts active when single-key shortcuts are disabled', () => {
-  expect(actionFor(table, 'n', { ...idleContext, singleKeys: false })).toBeUndefined()
-  expect(actionFor(table, 'F8', { ...idleContext, singleKeys: false })?.id).toBe('next-failed')
+  expect(findCommandForChord(table, 'n', { ...idleContext, singleKeys: false })).toBeUndefined()
+  expect(findCommandForChord(table, 'F8', { ...idleContext, singleKeys: false })?.id).toBe(
+    'next-failed',
+  )
 })

@@ -2,7 +2,7 @@
 
 const withoutShortcut = { group: 'Run', keys: [], where: 'window' } as const
 
-export const saveActions = [
+export const exportCommands = [
   {
     id: 'save-view',
     group: 'Run',

@@ -1,7 +1,7 @@
 /**
  * The commands for flashcards, user data, and custom labs. They are included in the command table.
  */
-export const studyActions = [
+export const studyCommands = [
   { id: 'cards', group: 'Window', keys: ['a'], where: 'window' },
   {
     id: 'make-card',

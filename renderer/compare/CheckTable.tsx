@@ -1,14 +1,14 @@
-import { type CheckResult, isViolated, verdictWord } from '../../app/protocol/run.ts'
+import { type CheckResult, getCheckResultLabel, isCheckViolated } from '../../app/protocol/run.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { signOf } from '../current-run/check-labels.ts'
+import { getCheckIcon } from '../current-run/check-labels.ts'
 import { t } from '../i18n/translate.ts'
-import type { Comparable, RunDiff } from './compute-comparison.ts'
-import type { Names } from './run-labels.ts'
+import type { ComparableRun, RunDiff } from './compute-comparison.ts'
+import type { ComparedRunNames } from './run-labels.ts'
 
 /** Lists the checks of both runs, starting with those whose outcomes differ. */
-export function CheckTable(props: {
+export function CheckComparisonTable(props: {
   found: RunDiff
-  names: Names
+  names: ComparedRunNames
   /** Navigates to a line of the aligned event list. */
   onSeek: (line: number) => void
 }) {
@@ -64,9 +64,9 @@ export function CheckTable(props: {
   )
 }
 
-const formatOutcome = (check: CheckResult | undefined) => check && verdictWord(check)
+const formatOutcome = (check: CheckResult | undefined) => check && getCheckResultLabel(check)
 
-function findCheck({ result }: Comparable, name: string): CheckResult | undefined {
+function findCheck({ result }: ComparableRun, name: string): CheckResult | undefined {
   return result.checks.find((check) => check.name === name)
 }
 
@@ -79,11 +79,11 @@ function Verdict(props: {
   const { check, rows, onSeek } = props
   if (check === undefined) return <span className="dim">{t('compare.notChecked')}</span>
   const { held, kind, witness } = check
-  const label = t('checks.verdict', { word: verdictWord(check) })
+  const label = t('checks.verdict', { word: getCheckResultLabel(check) })
   const event = Math.min(witness?.event ?? 0, rows)
   return (
-    <span className={isViolated(check) ? 'compare-verdict failed' : 'compare-verdict'}>
-      <Icon name={signOf(check)} size={13} />
+    <span className={isCheckViolated(check) ? 'compare-verdict failed' : 'compare-verdict'}>
+      <Icon name={getCheckIcon(check)} size={13} />
       {event > 0 && !(held && kind !== 'sometimes') ? (
         <button
           type="button"

@@ -1,21 +1,21 @@
 import { useEffect, useState } from 'react'
-import { partingText } from '../../app/compare/format-diff.ts'
-import { formatShortcut, useActions } from '../commands/command-registry.ts'
+import { describeRunDivergence } from '../../app/compare/format-diff.ts'
+import { formatShortcut, useCommandHandlers } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
-import { Empty } from '../controls/Empty.tsx'
+import { EmptyState } from '../controls/Empty.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { Segments } from '../controls/Segments.tsx'
+import { SegmentedControl } from '../controls/Segments.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { measuredReason } from '../run-settings/threads-notice.ts'
-import { CheckTable } from './CheckTable.tsx'
-import { CostTable } from './CostTable.tsx'
-import { comparison } from './comparison-store.ts'
-import { type RunDiff, scheduleDifferences } from './compute-comparison.ts'
-import { Events } from './Events.tsx'
-import { ChooseOther, VariantButtons } from './RunPicker.tsx'
-import { namesOf } from './run-labels.ts'
+import { getNotReproducibleMessage } from '../run-settings/threads-notice.ts'
+import { CheckComparisonTable } from './CheckTable.tsx'
+import { CostComparisonTable } from './CostTable.tsx'
+import { runComparison } from './comparison-store.ts'
+import { listScheduleDifferences, type RunDiff } from './compute-comparison.ts'
+import { AlignedEventList } from './Events.tsx'
+import { CompareWithVariantButtons, ComparisonTargetPicker } from './RunPicker.tsx'
+import { getComparedRunNames } from './run-labels.ts'
 import './compare.css'
 
 type Section = 'events' | 'costs' | 'checks'
@@ -24,9 +24,9 @@ type Section = 'events' | 'costs' | 'checks'
  * Compares the current run with another: the point of divergence, aligned traces, costs, and
  * checks.
  */
-export function Compare() {
-  const { found: diff } = useStore(comparison.store, (state) => state)
-  useEffect(() => comparison.follow(), [])
+export function RunComparisonPane() {
+  const { found: diff } = useStore(runComparison.store, (state) => state)
+  useEffect(() => runComparison.follow(), [])
   return (
     <section className="col" aria-label={t('compare.comparison')}>
       {diff === null ? <ComparisonPlaceholder /> : <ComparisonResult found={diff} />}
@@ -36,12 +36,12 @@ export function Compare() {
 
 /** Shows the comparison's progress, or explains how to start one. */
 function ComparisonPlaceholder() {
-  const { phase, problem, choice } = useStore(comparison.store, (state) => state)
+  const { phase, problem, choice } = useStore(runComparison.store, (state) => state)
   const run = useRun((state) => state.phase)
   const isMeasured = useRun(({ result }) => result?.host === 'threads')
   if (phase === 'running' || phase === 'aligning') {
     return (
-      <Empty>
+      <EmptyState>
         <p role="status">
           {phase === 'aligning'
             ? t('compare.layingTheEventsOf')
@@ -50,37 +50,37 @@ function ComparisonPlaceholder() {
               })}
         </p>
         <p>
-          <Button icon="stop" onClick={() => comparison.choose(null)}>
+          <Button icon="stop" onClick={() => runComparison.choose(null)}>
             {t('compare.stopComparing')}
           </Button>
         </p>
-      </Empty>
+      </EmptyState>
     )
   }
   if (run === 'idle' || run === 'starting' || run === 'running') {
     return (
-      <Empty>
+      <EmptyState>
         <p>{t('compare.twoRunsOfOne')}</p>
         {run === 'idle' && (
           <p>{t('compare.pressRunThen', { keys: formatShortcut('run') ?? '' })}</p>
         )}
-      </Empty>
+      </EmptyState>
     )
   }
   if (isMeasured) {
     return (
-      <Empty>
-        <p>{measuredReason()}</p>
-      </Empty>
+      <EmptyState>
+        <p>{getNotReproducibleMessage()}</p>
+      </EmptyState>
     )
   }
   return (
-    <Empty>
+    <EmptyState>
       {phase === 'failed' && <p className="compare-problem">{problem}</p>}
       {phase === 'same' && <p>{t('compare.theShownRunIs')}</p>}
       <p>{t('compare.chooseWhatTheShown')}</p>
-      <VariantButtons />
-    </Empty>
+      <CompareWithVariantButtons />
+    </EmptyState>
   )
 }
 
@@ -91,17 +91,17 @@ function ComparisonResult({ found: diff }: { found: RunDiff }) {
     move()
   }
   const moves = {
-    parting: inEventsSection(() => comparison.goToParting()),
-    'next-difference': inEventsSection(() => comparison.goToDifference(1)),
-    'previous-difference': inEventsSection(() => comparison.goToDifference(-1)),
+    parting: inEventsSection(() => runComparison.goToDivergence()),
+    'next-difference': inEventsSection(() => runComparison.goToDifference(1)),
+    'previous-difference': inEventsSection(() => runComparison.goToDifference(-1)),
   }
-  useActions(moves)
-  const names = namesOf(diff)
+  useCommandHandlers(moves)
+  const names = getComparedRunNames(diff)
   return (
     <>
       <div className="log-bar compare-head">
-        <ChooseOther />
-        <Segments
+        <ComparisonTargetPicker />
+        <SegmentedControl
           label={t('compare.partOfTheComparison')}
           value={section}
           onChange={setSection}
@@ -117,18 +117,18 @@ function ComparisonResult({ found: diff }: { found: RunDiff }) {
       <DivergenceSummary
         found={diff}
         onGo={moves.parting}
-        onRequest={inEventsSection(() => comparison.go(diff.requestParting))}
+        onRequest={inEventsSection(() => runComparison.selectLine(diff.requestParting))}
       />
       <div className="rest">
         {section === 'events' ? (
-          <Events found={diff} names={names} />
+          <AlignedEventList found={diff} names={names} />
         ) : section === 'costs' ? (
-          <CostTable found={diff} names={names} />
+          <CostComparisonTable found={diff} names={names} />
         ) : (
-          <CheckTable
+          <CheckComparisonTable
             found={diff}
             names={names}
-            onSeek={(line) => inEventsSection(() => comparison.go(line))()}
+            onSeek={(line) => inEventsSection(() => runComparison.selectLine(line))()}
           />
         )}
       </div>
@@ -171,18 +171,18 @@ function DifferenceNavigation(props: {
 function DivergenceSummary(props: { found: RunDiff; onGo: () => void; onRequest: () => void }) {
   const { found: diff, onGo, onRequest } = props
   const { alignment, divergence, requestParting, a, b } = diff
-  const names = namesOf(diff)
-  const otherDifferences = scheduleDifferences(a.spec, b.spec)
+  const names = getComparedRunNames(diff)
+  const otherDifferences = listScheduleDifferences(a.spec, b.spec)
   return (
     <p className="compare-parting">
-      {partingText(alignment, divergence, names)}{' '}
+      {describeRunDivergence(alignment, divergence, names)}{' '}
       {divergence !== null && (
         <button type="button" className="link" onClick={onGo}>
           {t('compare.goThere')}
           <Icon name="jump" size={12} />
         </button>
       )}
-      {requestParting > alignment.nextParting(-1) && (
+      {requestParting > alignment.nextDifferingLine(-1) && (
         <>
           {' '}
           <button type="button" className="link" onClick={onRequest}>

@@ -1,12 +1,22 @@
 import { Fragment } from 'react'
-import type { CostLine } from '../../app/compare/cost-table.ts'
-import { costText, differenceText, shareText } from '../../app/compare/format-cost.ts'
+import type { CostTableRow } from '../../app/compare/cost-table.ts'
+import {
+  formatCostDifference,
+  formatCostValue,
+  formatRelativeCostChange,
+} from '../../app/compare/format-cost.ts'
 import { t } from '../i18n/translate.ts'
 import type { RunDiff } from './compute-comparison.ts'
-import type { Names } from './run-labels.ts'
+import type { ComparedRunNames } from './run-labels.ts'
 
 /** Shows the costs of both runs side by side. */
-export function CostTable({ found: diff, names }: { found: RunDiff; names: Names }) {
+export function CostComparisonTable({
+  found: diff,
+  names,
+}: {
+  found: RunDiff
+  names: ComparedRunNames
+}) {
   const { costs: lines, a, b } = diff
   const isTruncated = a.result.truncated || b.result.truncated
   const isMeasured = a.result.host === 'threads' || b.result.host === 'threads'
@@ -52,8 +62,8 @@ export function CostTable({ found: diff, names }: { found: RunDiff; names: Names
   )
 }
 
-function CostRow({ line }: { line: CostLine }) {
-  const difference = differenceText(line)
+function CostRow({ line }: { line: CostTableRow }) {
+  const difference = formatCostDifference(line)
   const isPart = line.of !== '' && line.label !== 'Sent' && line.group !== 'Seen by loads'
   return (
     <tr className={`${difference === '=' ? 'equal' : ''} ${isPart ? 'part' : ''}`}>
@@ -70,10 +80,10 @@ function CostRow({ line }: { line: CostLine }) {
         )}
         {line.unit !== '' && <span className="dim"> {line.unit}</span>}
       </th>
-      <td>{costText(line.a)}</td>
-      <td>{costText(line.b)}</td>
+      <td>{formatCostValue(line.a)}</td>
+      <td>{formatCostValue(line.b)}</td>
       <td className="cost-difference">{difference}</td>
-      <td className="dim">{shareText(line)}</td>
+      <td className="dim">{formatRelativeCostChange(line)}</td>
     </tr>
   )
 }

@@ -1,43 +1,53 @@
 import { memo, useMemo, useState } from 'react'
-import { type Alignment, Match, type MatchCode } from '../../app/compare/alignment.ts'
-import { countUpTo } from '../../app/compare/binary-search.ts'
-import { differenceWordsOf, signs } from '../../app/compare/format-diff.ts'
-import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
+import {
+  AlignmentMatch,
+  type AlignmentMatchCode,
+  type RunAlignment,
+} from '../../app/compare/alignment.ts'
+import { countSortedAtMost } from '../../app/compare/binary-search.ts'
+import { diffLineMarkers, formatRowDifferences } from '../../app/compare/format-diff.ts'
+import { listTraceServices } from '../../app/trace/indexes/lane-order.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { describeEventDetail, partnersOf } from '../../app/trace/text/describe-event.ts'
+import { describeEventDetail, formatEventPeer } from '../../app/trace/text/describe-event.ts'
 import { formatCount, formatDuration, formatTimestamp } from '../../app/trace/text/format-value.ts'
-import { Switch } from '../controls/Switch.tsx'
-import { LongList } from '../controls/VirtualList.tsx'
+import { ToggleSwitch } from '../controls/Switch.tsx'
+import { VirtualList } from '../controls/VirtualList.tsx'
 import { useStore } from '../create-store.ts'
-import { RequestChip } from '../current-run/RequestChip.tsx'
+import { RequestFilterChip } from '../current-run/RequestChip.tsx'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { laneColour } from '../theme/colours.ts'
-import { comparison } from './comparison-store.ts'
+import { getLaneColor } from '../theme/colours.ts'
+import { runComparison } from './comparison-store.ts'
 import type { RunDiff } from './compute-comparison.ts'
-import { shownLines } from './lines.ts'
-import type { Names } from './run-labels.ts'
+import { filterAlignedLines } from './lines.ts'
+import type { ComparedRunNames } from './run-labels.ts'
 
-const getMatchLabels = (): Readonly<Record<MatchCode, string>> => ({
-  [Match.same]: t('compare.theSame'),
-  [Match.moved]: t('compare.atAnotherTime'),
-  [Match.changed]: 'differs',
-  [Match.onlyA]: t('compare.onlyInA'),
-  [Match.onlyB]: t('compare.onlyInB'),
-  [Match.apartA]: t('compare.inAnotherOrder'),
-  [Match.apartB]: t('compare.inAnotherOrder'),
+const getMatchLabels = (): Readonly<Record<AlignmentMatchCode, string>> => ({
+  [AlignmentMatch.same]: t('compare.theSame'),
+  [AlignmentMatch.moved]: t('compare.atAnotherTime'),
+  [AlignmentMatch.changed]: 'differs',
+  [AlignmentMatch.onlyA]: t('compare.onlyInA'),
+  [AlignmentMatch.onlyB]: t('compare.onlyInB'),
+  [AlignmentMatch.apartA]: t('compare.inAnotherOrder'),
+  [AlignmentMatch.apartB]: t('compare.inAnotherOrder'),
 })
 
 /**
  * Lists both traces aligned. Matching events share a line, and an event that occurs in only one run
  * has its own line.
  */
-export function Events({ found: diff, names }: { found: RunDiff; names: Names }) {
+export function AlignedEventList({
+  found: diff,
+  names,
+}: {
+  found: RunDiff
+  names: ComparedRunNames
+}) {
   const [onlyDifferences, setOnlyDifferences] = useState(false)
   const request = useRun((run) => run.filter.request)
   const { alignment } = diff
   const lines = useMemo(
-    () => shownLines(alignment, { onlyDifferences, request }),
+    () => filterAlignedLines(alignment, { onlyDifferences, request }),
     [alignment, onlyDifferences, request],
   )
   return (
@@ -51,11 +61,11 @@ export function Events({ found: diff, names }: { found: RunDiff; names: Names })
           B {names.b}
         </b>
         <span className="compare-tools">
-          <RequestChip />
+          <RequestFilterChip />
           <span className="dim num">{t('compare.lines', { count: lines.length })}</span>
-          <Switch checked={onlyDifferences} onChange={setOnlyDifferences}>
+          <ToggleSwitch checked={onlyDifferences} onChange={setOnlyDifferences}>
             {t('compare.onlyDifferences')}
-          </Switch>
+          </ToggleSwitch>
         </span>
       </div>
       <AlignedLineList alignment={alignment} lines={lines} />
@@ -63,38 +73,38 @@ export function Events({ found: diff, names }: { found: RunDiff; names: Names })
   )
 }
 
-function AlignedLineList({ alignment, lines }: { alignment: Alignment; lines: Int32Array }) {
-  useStore(comparison.store, (state) => state.chosen)
-  const line = comparison.lineAt(useRun((run) => run.cursorRow))
-  const cursor = countUpTo(lines, line) - 1
+function AlignedLineList({ alignment, lines }: { alignment: RunAlignment; lines: Int32Array }) {
+  useStore(runComparison.store, (state) => state.chosen)
+  const line = runComparison.lineAt(useRun((run) => run.cursorRow))
+  const cursor = countSortedAtMost(lines, line) - 1
   const isAt = cursor >= 0 && lines[cursor] === line
   const coloursA = useLaneColors(alignment.a)
   const coloursB = useLaneColors(alignment.b)
   return (
-    <LongList
+    <VirtualList
       label={t('compare.eventsOfBothRuns')}
       count={lines.length}
       cursor={cursor}
       isAt={isAt}
-      onGo={(index) => comparison.go(lines[index]!)}
+      onGo={(index) => runComparison.selectLine(lines[index]!)}
       classOf={(index) =>
         `compare-line match-${alignment.match(lines[index]!)}${isAt && index === cursor ? ' now' : ''}`
       }
     >
       {(index) => <AlignedLine {...{ alignment, line: lines[index]!, coloursA, coloursB }} />}
-    </LongList>
+    </VirtualList>
   )
 }
 
 function useLaneColors(trace: TraceReader): readonly string[] {
   return useMemo(() => {
-    const services = servicesOf(trace)
-    return trace.lanes.map((lane) => laneColour(services, lane))
+    const services = listTraceServices(trace)
+    return trace.lanes.map((lane) => getLaneColor(services, lane))
   }, [trace])
 }
 
 const AlignedLine = memo(function AlignedLine(props: {
-  alignment: Alignment
+  alignment: RunAlignment
   line: number
   coloursA: readonly string[]
   coloursB: readonly string[]
@@ -105,7 +115,7 @@ const AlignedLine = memo(function AlignedLine(props: {
   return (
     <>
       <span className="compare-sign" aria-hidden="true">
-        {signs[match]}
+        {diffLineMarkers[match]}
       </span>
       <span className="hidden-text">{getMatchLabels()[match]}</span>
       <EventCell
@@ -138,7 +148,7 @@ function EventCell(props: {
       <span className="compare-time">{formatTimestamp(trace.time(row))}</span>
       <i className="swatch" style={{ background: colours[lane] ?? 'var(--s0)' }} />
       <span className="cut compare-text">
-        {trace.lane(lane).name} <b>{trace.kindName(row)}</b> {partnersOf(trace, row)}{' '}
+        {trace.lane(lane).name} <b>{trace.kindName(row)}</b> {formatEventPeer(trace, row)}{' '}
         {describeEventDetail(trace, row)}
       </span>
       {note !== '' && <span className="compare-note">{note}</span>}
@@ -146,24 +156,24 @@ function EventCell(props: {
   )
 }
 
-function formatNoteA(alignment: Alignment, line: number): string {
-  if (alignment.match(line) !== Match.apartA) return ''
-  return t('compare.bEvent', { event: formatCount(alignment.mateOfA(alignment.rowA(line))) })
+function formatNoteA(alignment: RunAlignment, line: number): string {
+  if (alignment.match(line) !== AlignmentMatch.apartA) return ''
+  return t('compare.bEvent', { event: formatCount(alignment.matchOfA(alignment.rowA(line))) })
 }
 
 /** Describes how the event in run B differs from the one in run A. */
-function formatNoteB(alignment: Alignment, line: number): string {
+function formatNoteB(alignment: RunAlignment, line: number): string {
   const rowA = alignment.rowA(line)
   const rowB = alignment.rowB(line)
   switch (alignment.match(line)) {
-    case Match.moved: {
+    case AlignmentMatch.moved: {
       const us = alignment.b.time(rowB) - alignment.a.time(rowA)
       return `${us > 0 ? '+' : '−'}${formatDuration(Math.abs(us))}`
     }
-    case Match.changed:
-      return differenceWordsOf(alignment.differences(line))
-    case Match.apartB:
-      return t('compare.aEvent', { event: formatCount(alignment.mateOfB(rowB)) })
+    case AlignmentMatch.changed:
+      return formatRowDifferences(alignment.differences(line))
+    case AlignmentMatch.apartB:
+      return t('compare.aEvent', { event: formatCount(alignment.matchOfB(rowB)) })
     default:
       return ''
   }

@@ -1,18 +1,19 @@
-import type { Count } from '../../app/compare/costs.ts'
-import { isViolated } from '../../app/protocol/run.ts'
+import type { CostCounter } from '../../app/compare/costs.ts'
+import { isCheckViolated } from '../../app/protocol/run.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../i18n/translate.ts'
 import type { RunDiff } from './compute-comparison.ts'
-import { namesOf } from './run-labels.ts'
+import { getComparedRunNames } from './run-labels.ts'
 
 /**
  * The header above the lanes of a compared run. It shows the run's name, failed checks, and costs.
  */
-export function RunHead({ found: diff, of }: { found: RunDiff; of: 'a' | 'b' }) {
+export function ComparedRunHeader({ found: diff, of }: { found: RunDiff; of: 'a' | 'b' }) {
   const { checks } = diff[of].result
-  const failed = checks.filter(isViolated).map(({ name }) => name)
+  const failed = checks.filter(isCheckViolated).map(({ name }) => name)
   const { counts } = diff.costsOf[of]
-  const sum = (count: Count) => [...(counts.get(count)?.values() ?? [])].reduce((a, b) => a + b, 0)
+  const sum = (count: CostCounter) =>
+    [...(counts.get(count)?.values() ?? [])].reduce((a, b) => a + b, 0)
   const costs = [
     ['compare.statements', sum('statements')],
     ['compare.messages', sum('publishes')],
@@ -20,7 +21,7 @@ export function RunHead({ found: diff, of }: { found: RunDiff; of: 'a' | 'b' }) 
   ] as const
   return (
     <p className="run-head">
-      <b className="cut">{namesOf(diff)[of]}</b>
+      <b className="cut">{getComparedRunNames(diff)[of]}</b>
       <span className={failed.length > 0 ? 'cut failed' : 'cut'}>
         <Icon name={failed.length > 0 ? 'cross' : 'check'} size={12} />
         {failed.length > 0 ? failed.join(', ') : t('compare.everyCheckHeld')}

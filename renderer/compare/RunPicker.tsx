@@ -1,16 +1,16 @@
-import type { Params } from '../../app/contract/api.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { Menu, MenuChoice } from '../controls/Menu.tsx'
+import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { finishedRuns, type RunRecord } from '../run-history/finished-runs.ts'
-import { verdictText } from '../run-history/tree.ts'
+import { formatCheckSummary } from '../run-history/tree.ts'
 import { labStore } from '../store/lab.ts'
 import { runCacheKey } from '../store/settings.ts'
-import { pattern, userVariant, variantsOf } from '../store/variant-files.ts'
-import { type Choice, comparison, withVariant } from './comparison-store.ts'
+import { listLabVariants, patternVariantName, userVariant } from '../store/variant-files.ts'
+import { type ComparisonTarget, replaceRunVariant, runComparison } from './comparison-store.ts'
 
 /**
  * Returns the variants, including the user's code, that would produce a run other than the current
@@ -23,10 +23,10 @@ function useVariants(): readonly string[] {
   if (contents === null || spec === null || contents.summary.id !== spec.lab) return []
   const currentKey = runCacheKey(spec)
   const hasEdits = Object.keys(edits).length > 0
-  const isOther = (variant: string, request: Params<'startRun'>) =>
-    runCacheKey(withVariant(request, variant, edits)) !== currentKey
+  const isOther = (variant: string, request: ApiParams<'startRun'>) =>
+    runCacheKey(replaceRunVariant(request, variant, edits)) !== currentKey
   // The most common comparison targets come first.
-  const all = [...new Set([pattern, userVariant, ...variantsOf(contents)])]
+  const all = [...new Set([patternVariantName, userVariant, ...listLabVariants(contents)])]
   return all.filter((variant) => isOther(variant, spec) && (variant !== userVariant || hasEdits))
 }
 
@@ -37,16 +37,16 @@ function useEarlierRuns(): readonly RunRecord[] {
   return runs.filter((run) => run.result !== result && run.result.host === 'simulation')
 }
 
-const serializeTarget = (choice: Choice) =>
+const serializeTarget = (choice: ComparisonTarget) =>
   choice.kind === 'variant' ? `variant ${choice.variant}` : `kept ${choice.id}`
 
-function parseTarget(text: string): Choice {
+function parseTarget(text: string): ComparisonTarget {
   const [kind, rest] = text.split(' ') as [string, string]
   return kind === 'kept' ? { kind, id: Number(rest) } : { kind: 'variant', variant: rest }
 }
 
 /** Offers the comparison targets as a row of buttons before one is selected. */
-export function VariantButtons() {
+export function CompareWithVariantButtons() {
   const variants = useVariants()
   const earlier = useEarlierRuns()
   return (
@@ -55,7 +55,7 @@ export function VariantButtons() {
         <Button
           key={variant}
           icon="compare"
-          onClick={() => comparison.choose({ kind: 'variant', variant })}
+          onClick={() => runComparison.choose({ kind: 'variant', variant })}
         >
           {t('compare.with', { other: variant === userVariant ? t('compare.myCode') : variant })}
         </Button>
@@ -68,10 +68,10 @@ export function VariantButtons() {
 }
 
 /** Shows the current comparison target in a menu that lets the user change it. */
-export function ChooseOther() {
+export function ComparisonTargetPicker() {
   const variants = useVariants()
   const earlier = useEarlierRuns()
-  const choice = useStore(comparison.store, (state) => state.choice)
+  const choice = useStore(runComparison.store, (state) => state.choice)
   const selectedRun = earlier.find(({ id }) => choice?.kind === 'kept' && id === choice.id)
   const label =
     choice?.kind === 'variant' ? choice.variant : (selectedRun?.title ?? t('compare.anotherRun'))
@@ -89,7 +89,7 @@ function TargetMenu(props: {
   earlier: readonly RunRecord[]
 }) {
   const { label, variants, earlier } = props
-  const choice = useStore(comparison.store, (state) => state.choice)
+  const choice = useStore(runComparison.store, (state) => state.choice)
   return (
     <Menu
       side="top"
@@ -101,9 +101,9 @@ function TargetMenu(props: {
         </Button>
       }
     >
-      <MenuChoice
+      <MenuRadioGroup
         value={choice === null ? '' : serializeTarget(choice)}
-        onChange={(text) => comparison.choose(parseTarget(text))}
+        onChange={(text) => runComparison.choose(parseTarget(text))}
         options={[
           ...variants.map((variant) => ({
             value: serializeTarget({ kind: 'variant', variant }),
@@ -114,7 +114,7 @@ function TargetMenu(props: {
           ...earlier.map((run) => ({
             value: serializeTarget({ kind: 'kept', id: run.id }),
             label: run.title,
-            about: t('compare.anEarlierRun', { verdict: verdictText(run.result.checks) }),
+            about: t('compare.anEarlierRun', { verdict: formatCheckSummary(run.result.checks) }),
           })),
         ]}
       />

@@ -1,14 +1,14 @@
 import { beforeEach, expect, test } from 'vitest'
-import { aligned } from '../../app/compare/alignment.ts'
-import type { Params } from '../../app/contract/api.ts'
-import type { Client } from '../../app/contract/client.ts'
+import { alignRuns } from '../../app/compare/alignment.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import type { ApiClient } from '../../app/contract/client.ts'
 import type { RunDoneReport, RunResult } from '../../app/protocol/run.ts'
-import { drawn, drawnBy } from '../../tests/fixtures/trace.ts'
+import { parseTestTrace, parseTestTraceToWriter } from '../../tests/fixtures/trace.ts'
 import { RunStore } from '../current-run/run-store.ts'
-import { KeptRuns } from '../run-history/finished-runs.ts'
-import { Comparison } from './comparison-store.ts'
-import { scheduleDifferences } from './compute-comparison.ts'
-import { shownLines } from './lines.ts'
+import { FinishedRunCache } from '../run-history/finished-runs.ts'
+import { RunComparisonStore } from './comparison-store.ts'
+import { listScheduleDifferences } from './compute-comparison.ts'
+import { filterAlignedLines } from './lines.ts'
 
 const createRequest = (variant: string, seed = 1) =>
   ({
@@ -19,7 +19,7 @@ const createRequest = (variant: string, seed = 1) =>
     knobs: {},
     faults: [],
     history: true,
-  }) as unknown as Params<'startRun'>
+  }) as unknown as ApiParams<'startRun'>
 
 const naive = `
   load shop
@@ -38,12 +38,12 @@ const pattern = `
 /** Two run stores that share a fake main process, with manually triggered frames. */
 class Fixture {
   frames: ((nowMs: number) => void)[] = []
-  started: Params<'startRun'>[] = []
+  started: ApiParams<'startRun'>[] = []
   stopped: number[] = []
   listeners = new Map<string, ((payload: never) => void)[]>()
   edits: Record<string, string> = {}
   client = {
-    startRun: async (params: Params<'startRun'>) => ({ run: this.started.push(params) }),
+    startRun: async (params: ApiParams<'startRun'>) => ({ run: this.started.push(params) }),
     stopRun: async ({ run }: { run: number }) => {
       this.stopped.push(run)
       return {}
@@ -51,7 +51,7 @@ class Fixture {
     on: (event: string, listener: (payload: never) => void) => {
       this.listeners.set(event, [...(this.listeners.get(event) ?? []), listener])
     },
-  } as unknown as Client
+  } as unknown as ApiClient
   ports = {
     client: () => this.client,
     frames: {
@@ -60,8 +60,8 @@ class Fixture {
     },
   }
   runs = new RunStore(this.ports)
-  kept = new KeptRuns(this.runs)
-  comparison = new Comparison({
+  kept = new FinishedRunCache(this.runs)
+  comparison = new RunComparisonStore({
     runs: this.runs,
     other: new RunStore(this.ports),
     kept: this.kept,
@@ -71,7 +71,7 @@ class Fixture {
 
   constructor() {
     this.kept.open('outbox')
-    this.kept.follow()
+    this.kept.watch()
     this.comparison.follow()
   }
   get state() {
@@ -89,14 +89,15 @@ class Fixture {
   async end(run: number, traceText: string, error: RunResult['error'] = null): Promise<void> {
     await Promise.resolve()
     await Promise.resolve()
-    for (const part of drawnBy(traceText).parts()) this.send('trace', { ...part, run })
+    for (const part of parseTestTraceToWriter(traceText).parts())
+      this.send('trace', { ...part, run })
     const result = { fingerprint: `f${run}`, checks: [], metrics: {}, events: 5, error }
     const done = { type: 'done', run, result, series: [], shapes: [], changes: [] }
     this.send('done', done as unknown as RunDoneReport)
     this.settle()
   }
   /** Starts and completes a run, which becomes the current run. */
-  async show(request: Params<'startRun'>, traceText: string): Promise<void> {
+  async show(request: ApiParams<'startRun'>, traceText: string): Promise<void> {
     void this.runs.start(request)
     await this.end(this.started.length, traceText)
   }
@@ -187,7 +188,7 @@ test('keeps the shared cursor and the selected line in sync', async () => {
   fixture.comparison.choose({ kind: 'variant', variant: 'pattern' })
   await fixture.end(2, pattern)
   const { comparison, runs } = fixture
-  comparison.goToParting()
+  comparison.goToDivergence()
   // B begins a transaction where A inserts immediately, so A's cursor stays on the preceding event.
   expect([runs.state.cursorRow, comparison.lineAt(runs.state.cursorRow)]).toEqual([2, 2])
   comparison.goToDifference(-1)
@@ -202,9 +203,9 @@ test('keeps the shared cursor and the selected line in sync', async () => {
 })
 
 test('filters aligned lines by difference and by request', () => {
-  const alignment = aligned(drawn(naive), drawn(pattern))
+  const alignment = alignRuns(parseTestTrace(naive), parseTestTrace(pattern))
   const lines = (onlyDifferences: boolean, request: number) => [
-    ...shownLines(alignment, { onlyDifferences, request }),
+    ...filterAlignedLines(alignment, { onlyDifferences, request }),
   ]
   expect(lines(false, 0)).toEqual([0, 1, 2, 3, 4])
   expect(lines(true, 0)).toEqual([2])
@@ -214,14 +215,14 @@ test('filters aligned lines by difference and by request', () => {
 
 test('lists the schedule settings that differ between two runs', () => {
   const baseline = createRequest('naive')
-  expect(scheduleDifferences(baseline, createRequest('pattern'))).toEqual([])
+  expect(listScheduleDifferences(baseline, createRequest('pattern'))).toEqual([])
   const other = { ...createRequest('naive', 2), scenario: 'calm', knobs: { rate: 2 } }
-  expect(scheduleDifferences(baseline, other)).toEqual([
+  expect(listScheduleDifferences(baseline, other)).toEqual([
     'another scenario',
     'another seed',
     'other knobs',
   ])
-  expect(scheduleDifferences(baseline, { ...baseline, withoutScenarioFaults: true })).toEqual([
+  expect(listScheduleDifferences(baseline, { ...baseline, withoutScenarioFaults: true })).toEqual([
     'other faults',
   ])
 })

@@ -3,27 +3,27 @@
  * different code on the same schedule. This store owns the comparison target, the resulting diff,
  * and the selected line.
  */
-import type { Params } from '../../app/contract/api.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
 import { createStore, type Store } from '../create-store.ts'
-import { type Frames, windowFrames } from '../current-run/frames.ts'
-import { endedOf } from '../current-run/run-state.ts'
+import { browserFrameScheduler, type FrameScheduler } from '../current-run/frames.ts'
+import { toFinishedRun } from '../current-run/run-state.ts'
 import { RunStore, runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { finishedRuns, type KeptRuns } from '../run-history/finished-runs.ts'
-import { measuredReason } from '../run-settings/threads-notice.ts'
-import { client } from '../store/client.ts'
+import { type FinishedRunCache, finishedRuns } from '../run-history/finished-runs.ts'
+import { getNotReproducibleMessage } from '../run-settings/threads-notice.ts'
+import { getRpcClient } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'
 import { runCacheKey } from '../store/settings.ts'
-import { type Files, userVariant } from '../store/variant-files.ts'
-import { type Comparable, comparing, type RunDiff } from './compute-comparison.ts'
+import { type FileTextsByName, userVariant } from '../store/variant-files.ts'
+import { type ComparableRun, computeRunDiff, type RunDiff } from './compute-comparison.ts'
 
 /** The variant or finished run that the current run is compared with. */
-export type Choice =
+export type ComparisonTarget =
   | { readonly kind: 'variant'; readonly variant: string }
   | { readonly kind: 'kept'; readonly id: number }
 
-export interface CompareState {
-  readonly choice: Choice | null
+export interface RunComparisonState {
+  readonly choice: ComparisonTarget | null
   /**
    * `waiting` means that the current run has not ended. `same` means that B would be identical to
    * A.
@@ -36,15 +36,15 @@ export interface CompareState {
   readonly chosen: { readonly line: number; readonly row: number } | null
 }
 
-export interface ComparisonPorts {
+export interface RunComparisonDependencies {
   /** The store of the current run. */
   readonly runs: RunStore
   /** The store that executes run B when no finished run matches. */
   readonly other: RunStore
-  readonly kept: KeptRuns
-  readonly frames: Frames
+  readonly kept: FinishedRunCache
+  readonly frames: FrameScheduler
   /** Returns the user's current edits. */
-  readonly edits: () => Files
+  readonly edits: () => FileTextsByName
 }
 
 /** The maximum time to spend comparing in one frame. */
@@ -53,24 +53,24 @@ const budgetMs = 6
 const emptyResult = { found: null, problem: null, chosen: null } as const
 
 /** Updates the comparison whenever the current run or the comparison target changes. */
-export class Comparison {
-  readonly store: Store<CompareState> = createStore<CompareState>({
+export class RunComparisonStore {
+  readonly store: Store<RunComparisonState> = createStore<RunComparisonState>({
     choice: null,
     phase: 'none',
     ...emptyResult,
   })
-  readonly #ports: ComparisonPorts
+  readonly #ports: RunComparisonDependencies
   /** The last inputs, which are retained so that the same pair is not compared twice. */
   #lastResult: unknown = null
-  #lastTarget: Choice | null = null
-  #pendingRequest: Params<'startRun'> | null = null
+  #lastTarget: ComparisonTarget | null = null
+  #pendingRequest: ApiParams<'startRun'> | null = null
   #diffTask: Generator<undefined, RunDiff> | null = null
 
-  constructor(ports: ComparisonPorts) {
+  constructor(ports: RunComparisonDependencies) {
     this.#ports = ports
   }
 
-  get state(): CompareState {
+  get state(): RunComparisonState {
     return this.store.get()
   }
 
@@ -89,7 +89,7 @@ export class Comparison {
   }
 
   /** Sets the comparison target. Null ends the comparison. */
-  choose(choice: Choice | null): void {
+  choose(choice: ComparisonTarget | null): void {
     this.store.set({ choice })
     this.#update()
   }
@@ -112,14 +112,14 @@ export class Comparison {
     void this.#ports.other.stop()
   }
 
-  #begin(choice: Choice): void {
+  #begin(choice: ComparisonTarget): void {
     const a = this.#getCurrentRun()
     if (a === null) {
       this.store.set({ phase: 'waiting', ...emptyResult })
       return
     }
     if (a.result.host === 'threads') {
-      this.store.set({ phase: 'failed', ...emptyResult, problem: measuredReason() })
+      this.store.set({ phase: 'failed', ...emptyResult, problem: getNotReproducibleMessage() })
       return
     }
     const { kept: history } = this.#ports
@@ -130,37 +130,37 @@ export class Comparison {
       // The current run is now the same as the comparison target.
       this.store.set({ phase: 'same', ...emptyResult })
     } else if (b?.result.host === 'threads') {
-      this.store.set({ phase: 'failed', ...emptyResult, problem: measuredReason() })
+      this.store.set({ phase: 'failed', ...emptyResult, problem: getNotReproducibleMessage() })
     } else if (b !== undefined) this.#compare(a, b)
     else if (request === null) this.store.set({ choice: null, phase: 'none', ...emptyResult })
     else this.#startOtherRun(request)
   }
 
-  #createRequest({ spec }: Comparable, variant: string): Params<'startRun'> {
-    return withVariant(spec, variant, this.#ports.edits())
+  #createRequest({ spec }: ComparableRun, variant: string): ApiParams<'startRun'> {
+    return replaceRunVariant(spec, variant, this.#ports.edits())
   }
 
   /** Finds a finished run with the same code and schedule. */
-  #findFinishedRun(request: Params<'startRun'>): Comparable | undefined {
+  #findFinishedRun(request: ApiParams<'startRun'>): ComparableRun | undefined {
     const cacheKey = runCacheKey(request)
     return this.#ports.kept.state.runs.find(
       ({ spec }) => runCacheKey(spec) === cacheKey && spec.exercise === request.exercise,
     )
   }
 
-  #startOtherRun(request: Params<'startRun'>): void {
+  #startOtherRun(request: ApiParams<'startRun'>): void {
     this.#pendingRequest = request
     this.store.set({ phase: 'running', ...emptyResult })
     void this.#ports.other.start(request)
   }
 
-  #getCurrentRun(): Comparable | null {
+  #getCurrentRun(): ComparableRun | null {
     const { state } = this.#ports.runs
     const { phase, spec, result } = state
     // While a run is starting, the previous result is still displayed but does not match the new
     // settings.
     const hasEnded = phase === 'done' || phase === 'failed'
-    return hasEnded && spec && result ? { ...endedOf(state), spec, result } : null
+    return hasEnded && spec && result ? { ...toFinishedRun(state), spec, result } : null
   }
 
   #onOtherRunChange(): void {
@@ -177,8 +177,8 @@ export class Comparison {
     } else this.#compare(a, b)
   }
 
-  #compare(a: Comparable, b: Comparable): void {
-    const work = comparing(a, b)
+  #compare(a: ComparableRun, b: ComparableRun): void {
+    const work = computeRunDiff(a, b)
     this.#diffTask = work
     this.store.set({ phase: 'aligning', ...emptyResult })
     const frame = (nowMs: number) => {
@@ -207,7 +207,7 @@ export class Comparison {
   }
 
   /** Selects a line and moves the shared cursor to the corresponding row of A. */
-  go(line: number): void {
+  selectLine(line: number): void {
     const { found: diff } = this.state
     const { runs } = this.#ports
     if (diff === null || line < 0) return
@@ -218,7 +218,7 @@ export class Comparison {
   }
 
   /** Selects the first event at which the runs diverge. */
-  goToParting(): void {
+  goToDivergence(): void {
     const { found: diff } = this.state
     if (diff === null || diff.divergence === null) return
     const { row } = diff.divergence
@@ -227,7 +227,7 @@ export class Comparison {
       ...(row <= a.readings.trace.count ? [alignment.lineOfA(row)] : []),
       ...(row <= b.readings.trace.count ? [alignment.lineOfB(row)] : []),
     ]
-    this.go(Math.min(...lines))
+    this.selectLine(Math.min(...lines))
   }
 
   /** Selects the next or previous line that differs. */
@@ -236,26 +236,28 @@ export class Comparison {
     if (diff === null) return
     const line = this.lineAt(this.#ports.runs.state.cursorRow)
     const { alignment } = diff
-    this.go(direction === 1 ? alignment.nextParting(line) : alignment.partingBefore(line))
+    this.selectLine(
+      direction === 1 ? alignment.nextDifferingLine(line) : alignment.previousDifferingLine(line),
+    )
   }
 }
 
 /** Returns a run request with the same schedule and a different variant. */
-export function withVariant(
-  spec: Params<'startRun'>,
+export function replaceRunVariant(
+  spec: ApiParams<'startRun'>,
   variant: string,
-  edits: Files,
-): Params<'startRun'> {
+  edits: FileTextsByName,
+): ApiParams<'startRun'> {
   const { code: _, base: __, ...schedule } = spec
   return variant === userVariant
     ? { ...schedule, variant, code: { ...edits } }
     : { ...schedule, variant }
 }
 
-export const comparison = new Comparison({
+export const runComparison = new RunComparisonStore({
   runs: runStore,
-  other: new RunStore({ client, frames: windowFrames }),
+  other: new RunStore({ client: getRpcClient, frames: browserFrameScheduler }),
   kept: finishedRuns,
-  frames: windowFrames,
+  frames: browserFrameScheduler,
   edits: () => labStore.get().edits,
 })

@@ -1,6 +1,6 @@
-import { type Alignment, Match } from '../../app/compare/alignment.ts'
+import { AlignmentMatch, type RunAlignment } from '../../app/compare/alignment.ts'
 
-export interface LineFilter {
+export interface AlignedLineFilter {
   /** Omits events that are identical or that differ only in time or order. */
   readonly onlyDifferences: boolean
   /** The row in A of the only request to list, for both runs. 0 lists all requests. */
@@ -8,10 +8,10 @@ export interface LineFilter {
 }
 
 /** Returns the numbers of the lines that pass the filter, in ascending order. */
-export function shownLines(alignment: Alignment, filter: LineFilter): Int32Array {
+export function filterAlignedLines(alignment: RunAlignment, filter: AlignedLineFilter): Int32Array {
   const { a, b } = alignment
   const { onlyDifferences, request } = filter
-  const requestB = request === 0 || request > a.count ? 0 : alignment.mateOfA(request)
+  const requestB = request === 0 || request > a.count ? 0 : alignment.matchOfA(request)
   const lines = new Int32Array(alignment.length)
   let count = 0
   for (let line = 0; line < alignment.length; line++) {
@@ -30,5 +30,9 @@ export function shownLines(alignment: Alignment, filter: LineFilter): Int32Array
 }
 
 function isDifference(match: number): boolean {
-  return match === Match.changed || match === Match.onlyA || match === Match.onlyB
+  return (
+    match === AlignmentMatch.changed ||
+    match === AlignmentMatch.onlyA ||
+    match === AlignmentMatch.onlyB
+  )
 }

@@ -4,7 +4,12 @@ import { Dialog } from '../controls/Dialog.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { approve, type ConsentRequest, consentStore, watchImportedCode } from './consent.ts'
+import {
+  approveConsentRequest,
+  type ConsentRequest,
+  consentStore,
+  watchImportedCode,
+} from './consent.ts'
 import { FileDiff } from './FileDiff.tsx'
 import './consent.css'
 
@@ -53,7 +58,9 @@ function DecisionButtons({ request }: { request: ConsentRequest }) {
   const { kind, onDeclined } = request
   return (
     <>
-      <Button onClick={() => void approve(request)}>{t('consent.approve', { kind })}</Button>
+      <Button onClick={() => void approveConsentRequest(request)}>
+        {t('consent.approve', { kind })}
+      </Button>
       {onDeclined && (
         <Button weight="quiet" onClick={onDeclined}>
           {t('consent.decline', { kind })}

@@ -1,10 +1,10 @@
-import type { PendingFile } from '../../app/contract/consent.ts'
+import type { FileAwaitingApproval } from '../../app/contract/consent.ts'
 import { t } from '../i18n/translate.ts'
-import { toBlocks } from './diff-blocks.ts'
+import { groupDiffLines } from './diff-blocks.ts'
 
 const classNames = { '+': 'added', '-': 'removed', ' ': 'same' } as const
 
-export function FileDiff({ file: { file, origin, changes } }: { file: PendingFile }) {
+export function FileDiff({ file: { file, origin, changes } }: { file: FileAwaitingApproval }) {
   const isLesson = origin === 'lab' && file.toLowerCase() === 'note.md'
   return (
     <section aria-label={file}>
@@ -12,7 +12,7 @@ export function FileDiff({ file: { file, origin, changes } }: { file: PendingFil
       {changes.map(({ line, lines }) => (
         <pre key={line}>
           <span className="dim">{t('consent.line', { line })}</span>
-          {toBlocks(lines).map(({ sign, text }, index) => (
+          {groupDiffLines(lines).map(({ sign, text }, index) => (
             <code key={index} className={classNames[sign]}>
               {text}
             </code>

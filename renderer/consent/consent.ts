@@ -1,17 +1,17 @@
 /** Asks the user to approve code from a replay, a card, or an import. */
-import type { Params } from '../../app/contract/api.ts'
-import type { PendingFile } from '../../app/contract/consent.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import type { FileAwaitingApproval } from '../../app/contract/consent.ts'
 import { createStore } from '../create-store.ts'
-import { followingStore } from '../current-run/follow-mode.ts'
-import { removeOwn } from '../custom-labs/own-lab.ts'
+import { followModeStore } from '../current-run/follow-mode.ts'
+import { removeCustomLab } from '../custom-labs/own-lab.ts'
 import { t } from '../i18n/translate.ts'
-import { client, showError, showNotice } from '../store/client.ts'
+import { getRpcClient, showError, showNotice } from '../store/client.ts'
 import { labStore, openLab } from '../store/lab.ts'
 
 export interface ConsentRequest {
   readonly kind: 'replay' | 'card' | 'lab' | 'workspace'
   readonly lab: string
-  readonly files: readonly PendingFile[]
+  readonly files: readonly FileAwaitingApproval[]
   /** Continues with whatever needed the approval. */
   readonly onApproved?: () => void
   /** Closes or discards the code. */
@@ -28,38 +28,42 @@ export const consentStore = createStore<{
 /** Counts requests, so that a late response cannot restore a request that was withdrawn. */
 let generation = 0
 
-export function showRequest(request: ConsentRequest): void {
+export function showConsentRequest(request: ConsentRequest): void {
   generation += 1
   consentStore.set({ ofRun: request })
 }
 
-export function withdrawRequest(kind: 'replay' | 'card'): void {
+export function withdrawConsentRequest(kind: 'replay' | 'card'): void {
   if (kind === 'card') generation += 1
   if (consentStore.get().ofRun?.kind === kind) consentStore.set({ ofRun: null })
 }
 
 /** Calls `start` as soon as the code of a card's run is approved, which it usually already is. */
-export function whenCardApproved(run: Params<'reviewCode'>, start: () => void): void {
+export function whenCardApproved(run: ApiParams<'reviewCode'>, start: () => void): void {
   const { lab, variant, code = {}, definition = {} } = run
   const requestGeneration = ++generation
   const onApproved = () => {
     // A card shows its run only while the lesson controls the panes.
-    followingStore.set({ isLeading: true })
+    followModeStore.set({ isLeading: true })
     start()
   }
-  client()
+  getRpcClient()
     .reviewCode({ lab, code, definition, ...(variant === undefined ? {} : { variant }) })
     .then(({ files }) => {
       if (requestGeneration !== generation) return
       if (files.length === 0) start()
-      else showRequest({ kind: 'card', lab, files, onApproved })
+      else showConsentRequest({ kind: 'card', lab, files, onApproved })
     }, showError)
 }
 
-export async function approve({ lab, files, onApproved }: ConsentRequest): Promise<void> {
+export async function approveConsentRequest({
+  lab,
+  files,
+  onApproved,
+}: ConsentRequest): Promise<void> {
   const hashes = files.map(({ hash }) => hash)
   // If the approval cannot be saved, it still applies until the app closes.
-  await client().approveCode({ lab, hashes }).catch(showError)
+  await getRpcClient().approveCode({ lab, hashes }).catch(showError)
   if (labStore.get().id !== lab) return
   consentStore.set({ ofRun: null })
   if (labStore.get().contents?.needsConsent) await openLab({ lab })
@@ -80,7 +84,7 @@ export function watchImportedCode(): () => void {
     reviewed = lab
     consentStore.set({ ofLab: null })
     if (lab === null || contents === null) return
-    client()
+    getRpcClient()
       .reviewCode({ lab })
       .then(({ files }) => {
         if (reviewed !== lab || files.length === 0) return
@@ -94,23 +98,25 @@ export function watchImportedCode(): () => void {
 function createLabRequest(
   lab: string,
   title: string,
-  files: readonly PendingFile[],
+  files: readonly FileAwaitingApproval[],
 ): ConsentRequest {
   if (files.some(({ origin }) => origin === 'lab')) {
-    return { kind: 'lab', lab, files, onDeclined: () => void removeOwn(lab, title) }
+    return { kind: 'lab', lab, files, onDeclined: () => void removeCustomLab(lab, title) }
   }
   const onDeclined = () => void discardEdits(lab, files).catch(showError)
   return { kind: 'workspace', lab, files, onDeclined }
 }
 
-async function discardEdits(lab: string, files: readonly PendingFile[]): Promise<void> {
-  const results = await Promise.all(files.map(({ file }) => client().resetFile({ lab, file })))
+async function discardEdits(lab: string, files: readonly FileAwaitingApproval[]): Promise<void> {
+  const results = await Promise.all(
+    files.map(({ file }) => getRpcClient().resetFile({ lab, file })),
+  )
   const removed = results.flatMap((result) => Object.entries(result.removed))
   const reopen = async () => {
     if (labStore.get().id === lab) await openLab({ lab })
   }
   const undo = async () => {
-    await Promise.all(removed.map(([file, text]) => client().saveFile({ lab, file, text })))
+    await Promise.all(removed.map(([file, text]) => getRpcClient().saveFile({ lab, file, text })))
     await reopen()
   }
   await reopen()

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { toBlocks } from './diff-blocks.ts'
+import { groupDiffLines } from './diff-blocks.ts'
 
 test('escapes characters that can hide code and leaves ordinary text unchanged', () => {
-  const blocks = toBlocks([
+  const blocks = groupDiffLines([
     { sign: ' ', text: '\tconst größe = 1\r' },
     { sign: '+', text: '// comment\rfirst()' },
     { sign: '+', text: '// comment\u2028second() \u202e' },

@@ -1,7 +1,7 @@
 /** Prepares a diff of unapproved code for display. */
-import type { PendingFile } from '../../app/contract/consent.ts'
+import type { FileAwaitingApproval } from '../../app/contract/consent.ts'
 
-type DiffLine = PendingFile['changes'][number]['lines'][number]
+type DiffLine = FileAwaitingApproval['changes'][number]['lines'][number]
 
 /**
  * Characters that can make code look different from what it does: line terminators other than a
@@ -10,7 +10,7 @@ type DiffLine = PendingFile['changes'][number]['lines'][number]
 const invisible = /(?!\t)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 
 /** Joins neighboring lines with the same sign, which keeps the DOM small for a long file. */
-export function toBlocks(lines: readonly DiffLine[]): DiffLine[] {
+export function groupDiffLines(lines: readonly DiffLine[]): DiffLine[] {
   const blocks: DiffLine[] = []
   for (const { sign, text } of lines) {
     const line = `${sign} ${text.replace(/\r$/, '').replace(invisible, escapeCharacter)}\n`

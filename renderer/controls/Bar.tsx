@@ -2,7 +2,7 @@ import { Toolbar } from '@base-ui/react/toolbar'
 import type { ReactNode } from 'react'
 
 /** A toolbar that is a single tab stop. The arrow keys move between its controls. */
-export function Bar(props: { label: string; className?: string; children: ReactNode }) {
+export function ControlToolbar(props: { label: string; className?: string; children: ReactNode }) {
   return (
     <Toolbar.Root className={props.className ?? 'bar'} aria-label={props.label}>
       {props.children}
@@ -10,6 +10,6 @@ export function Bar(props: { label: string; className?: string; children: ReactN
   )
 }
 
-export function BarLine() {
+export function ToolbarSeparator() {
   return <Toolbar.Separator className="bar-line" />
 }

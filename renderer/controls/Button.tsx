@@ -2,13 +2,13 @@ import { Button as Base } from '@base-ui/react/button'
 import { Toolbar } from '@base-ui/react/toolbar'
 import type { ComponentProps, ReactNode } from 'react'
 import { Icon, type IconName } from './Icon.tsx'
-import { Tip } from './Tooltip.tsx'
+import { WithTooltip } from './Tooltip.tsx'
 
 /** A button's visual emphasis. `primary` is reserved for Run, and `bad` indicates a failure. */
-export type Weight = 'plain' | 'quiet' | 'primary' | 'bad'
+export type ButtonEmphasis = 'plain' | 'quiet' | 'primary' | 'bad'
 
 export interface ButtonProps extends ComponentProps<'button'> {
-  weight?: Weight
+  weight?: ButtonEmphasis
   icon?: IconName
   /** The tooltip shown on hover and focus, followed by the shortcut in `keys`. */
   tip?: ReactNode
@@ -39,9 +39,9 @@ export function Button(props: ButtonProps) {
   )
   if (!tip) return button
   return (
-    <Tip label={tip} keys={keys}>
+    <WithTooltip label={tip} keys={keys}>
       {button}
-    </Tip>
+    </WithTooltip>
   )
 }
 
@@ -58,7 +58,7 @@ export interface IconButtonProps extends Omit<ComponentProps<'button'>, 'classNa
 export function IconButton({ icon, label, keys, size, inBar, ...rest }: IconButtonProps) {
   const iconElement = <Icon name={icon} size={size ?? 16} />
   return (
-    <Tip label={label} keys={keys}>
+    <WithTooltip label={label} keys={keys}>
       {inBar ? (
         <Toolbar.Button className="icon-btn" aria-label={label} {...rest}>
           {iconElement}
@@ -68,6 +68,6 @@ export function IconButton({ icon, label, keys, size, inBar, ...rest }: IconButt
           {iconElement}
         </Base>
       )}
-    </Tip>
+    </WithTooltip>
   )
 }

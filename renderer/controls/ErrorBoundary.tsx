@@ -1,10 +1,10 @@
 import { Component, type ReactNode } from 'react'
 import { t } from '../i18n/translate.ts'
 import { Button } from './Button.tsx'
-import { Empty } from './Empty.tsx'
+import { EmptyState } from './Empty.tsx'
 
 /** Confines a rendering error to one pane and offers a retry button. */
-export class Boundary extends Component<
+export class ErrorBoundary extends Component<
   { name: string; children: ReactNode },
   { error: Error | null }
 > {
@@ -18,7 +18,7 @@ export class Boundary extends Component<
     const { error } = this.state
     if (!error) return this.props.children
     return (
-      <Empty>
+      <EmptyState>
         <p>{t('controls.failedWhichIsA', { name: this.props.name })}</p>
         <p>
           <code>{error.message}</code>
@@ -26,7 +26,7 @@ export class Boundary extends Component<
         <p>
           <Button onClick={() => this.setState({ error: null })}>{t('controls.tryAgain')}</Button>
         </p>
-      </Empty>
+      </EmptyState>
     )
   }
 }

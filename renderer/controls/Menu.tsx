@@ -37,7 +37,7 @@ export function Menu(props: {
 }
 
 /** A menu without a trigger that opens at `at`, in viewport pixels. Null closes it. */
-export function MenuAt(props: {
+export function ContextMenu(props: {
   at: { x: number; y: number } | null
   label: string
   onClose: () => void
@@ -61,7 +61,7 @@ export function MenuAt(props: {
 }
 
 /** A heading for the items below it. */
-export function MenuHead({ children }: { children: ReactNode }) {
+export function MenuHeading({ children }: { children: ReactNode }) {
   return <div className="menu-head">{children}</div>
 }
 
@@ -86,7 +86,7 @@ export function MenuItem(props: {
   )
 }
 
-export function MenuSwitch(props: {
+export function MenuCheckboxItem(props: {
   checked: boolean
   onChange: (checked: boolean) => void
   children: ReactNode
@@ -108,7 +108,7 @@ export function MenuSwitch(props: {
 }
 
 /** A group of mutually exclusive menu items. */
-export function MenuChoice<Value extends string>(props: {
+export function MenuRadioGroup<Value extends string>(props: {
   value: Value
   onChange: (value: Value) => void
   options: readonly { value: Value; label: ReactNode; about?: ReactNode }[]
@@ -139,6 +139,6 @@ export function MenuChoice<Value extends string>(props: {
   )
 }
 
-export function MenuLine() {
+export function MenuSeparator() {
   return <Base.Separator className="menu-line" />
 }

@@ -1,10 +1,10 @@
 import { Toggle } from '@base-ui/react/toggle'
 import { ToggleGroup } from '@base-ui/react/toggle-group'
 import type { ReactNode } from 'react'
-import { Tip } from './Tooltip.tsx'
+import { WithTooltip } from './Tooltip.tsx'
 
 /** A single-choice control that shows all of its options. */
-export function Segments<Value extends string>(props: {
+export function SegmentedControl<Value extends string>(props: {
   label: string
   value: Value
   options: readonly { value: Value; label: ReactNode; tip?: string }[]
@@ -24,9 +24,9 @@ export function Segments<Value extends string>(props: {
           </Toggle>
         )
         return tip ? (
-          <Tip key={value} label={tip}>
+          <WithTooltip key={value} label={tip}>
             {toggle}
-          </Tip>
+          </WithTooltip>
         ) : (
           toggle
         )

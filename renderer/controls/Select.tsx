@@ -2,7 +2,7 @@ import { Select as Base } from '@base-ui/react/select'
 import type { ReactNode } from 'react'
 import { Icon } from './Icon.tsx'
 
-export interface Choice<Value extends string> {
+export interface SelectOption<Value extends string> {
   value: Value
   label: ReactNode
 }
@@ -11,7 +11,7 @@ export interface Choice<Value extends string> {
 export function Select<Value extends string>(props: {
   label: string
   value: Value
-  options: readonly Choice<Value>[]
+  options: readonly SelectOption<Value>[]
   onChange: (value: Value) => void
   quiet?: boolean
   disabled?: boolean

@@ -9,7 +9,7 @@ import {
 import { preferencesStore, updatePreferences } from '../store/preferences.ts'
 
 /** A pane in a split layout. Sizes are in pixels along the split axis. */
-export interface Pane {
+export interface SplitPaneConfig {
   id: string
   /** The accessible name of the pane's divider, such as `Note width`. */
   label: string
@@ -24,10 +24,10 @@ export interface Pane {
  * under `id` in pixels, so a side pane keeps its width when the window grows. Clearing the saved
  * sizes restores the defaults.
  */
-export function Split(props: {
+export function SplitPanes(props: {
   id: string
   orientation: 'horizontal' | 'vertical'
-  panes: readonly Pane[]
+  panes: readonly SplitPaneConfig[]
 }) {
   const { id, panes } = props
   const handles = useRef(new Map<string, PanelImperativeHandle>())
@@ -89,7 +89,7 @@ export function Split(props: {
  */
 function useSavedSizes(
   id: string,
-  panes: readonly Pane[],
+  panes: readonly SplitPaneConfig[],
   handles: ReadonlyMap<string, PanelImperativeHandle>,
 ): void {
   const latest = useRef(panes)
@@ -117,7 +117,7 @@ function useSavedSizes(
  */
 function useDefaultSizes(
   id: string,
-  panes: readonly Pane[],
+  panes: readonly SplitPaneConfig[],
   handles: ReadonlyMap<string, PanelImperativeHandle>,
 ): void {
   const latest = useRef(panes)

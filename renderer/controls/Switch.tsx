@@ -2,7 +2,7 @@ import { Switch as Base } from '@base-ui/react/switch'
 import type { ReactNode } from 'react'
 
 /** An on/off switch with a label. */
-export function Switch(props: {
+export function ToggleSwitch(props: {
   checked: boolean
   onChange: (checked: boolean) => void
   children: ReactNode

@@ -5,7 +5,7 @@ import type { ReactElement, ReactNode } from 'react'
  * Opens descendant tooltips after 500 ms, or immediately when the pointer moves from one to the
  * next.
  */
-export function TipProvider({ children }: { children: ReactNode }) {
+export function TooltipProvider({ children }: { children: ReactNode }) {
   return <Tooltip.Provider delay={500}>{children}</Tooltip.Provider>
 }
 
@@ -13,7 +13,7 @@ export function TipProvider({ children }: { children: ReactNode }) {
  * Shows a label and shortcut for its child on hover and focus. The child needs its own accessible
  * name, because the tooltip only repeats it.
  */
-export function Tip(props: {
+export function WithTooltip(props: {
   label: ReactNode
   keys?: string | undefined
   side?: 'top' | 'bottom' | 'left' | 'right'

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useId } from 'react'
-import { useWindow } from './use-virtual-list.ts'
+import { useVirtualList } from './use-virtual-list.ts'
 
 const rowPx = 20
 
@@ -17,10 +17,10 @@ interface VirtualListProps {
 }
 
 /** A list of any length with keyboard and mouse navigation. Only the visible lines are rendered. */
-export function LongList(props: VirtualListProps) {
+export function VirtualList(props: VirtualListProps) {
   const { count, cursor, isAt, onGo, onContextMenu } = props
   const id = useId()
-  const list = useWindow(count, rowPx, cursor)
+  const list = useVirtualList(count, rowPx, cursor)
   const onKeyDown = (event: KeyboardEvent) => {
     const page = Math.max(1, list.shown - 2)
     const moves: Record<string, number> = {

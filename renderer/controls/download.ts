@@ -13,7 +13,7 @@ const mimeTypes = {
   txt: 'text/plain;charset=utf-8',
 } as const
 
-export type Ending = keyof typeof mimeTypes
+export type DownloadFileExtension = keyof typeof mimeTypes
 
 /** The maximum time to spend building a file before yielding to the UI. */
 const timeSliceMs = 12
@@ -21,7 +21,10 @@ const timeSliceMs = 12
 const batchChars = 1 << 20
 
 /** Joins text chunks into a blob, yielding periodically so that the UI stays responsive. */
-export async function gathered(chunks: Iterable<string>, extension: Ending): Promise<Blob> {
+export async function chunksToBlob(
+  chunks: Iterable<string>,
+  extension: DownloadFileExtension,
+): Promise<Blob> {
   const parts: Blob[] = []
   let text = ''
   let sliceStartMs = performance.now()
@@ -42,8 +45,8 @@ export async function gathered(chunks: Iterable<string>, extension: Ending): Pro
  * Starts a download. In a browser, it also shows a notice; the desktop app shows a save dialog
  * instead.
  */
-export function download(name: string, content: Blob | readonly BlobPart[]): void {
-  const extension = name.slice(name.lastIndexOf('.') + 1) as Ending
+export function downloadFile(name: string, content: Blob | readonly BlobPart[]): void {
+  const extension = name.slice(name.lastIndexOf('.') + 1) as DownloadFileExtension
   const blob =
     content instanceof Blob ? content : new Blob([...content], { type: mimeTypes[extension] })
   const url = URL.createObjectURL(blob)

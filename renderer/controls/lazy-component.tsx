@@ -2,7 +2,7 @@ import type { ComponentType, ReactNode } from 'react'
 import { createStore, useStore } from '../create-store.ts'
 
 /** A component whose code is loaded separately from the main bundle. */
-export interface Later<Props> {
+export interface LazyComponent<Props> {
   /** Renders `meanwhile` until the code has loaded, and throws if loading fails. */
   (props: Props & { meanwhile?: ReactNode }): ReactNode
   /** Starts loading the code before the first render. */
@@ -13,9 +13,9 @@ export interface Later<Props> {
  * Replaces React's `lazy`, whose fallback stays for 300 ms no matter how quickly the code loads.
  * That delay would occur twice: once for the simulation view and again for the editor inside it.
  */
-export function later<Props extends object>(
+export function createLazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
-): Later<Props> {
+): LazyComponent<Props> {
   const store = createStore<{ Come: ComponentType<Props> | null; error: unknown }>({
     Come: null,
     error: null,

@@ -1,7 +1,7 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 
 /** Tracks an element's inner size in pixels. Both dimensions are 0 until it is measured. */
-export function useSize<Element extends HTMLElement>(): {
+export function useElementSize<Element extends HTMLElement>(): {
   ref: RefObject<Element | null>
   widthPx: number
   heightPx: number

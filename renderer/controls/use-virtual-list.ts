@@ -1,12 +1,17 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
-import { useSize } from './use-size.ts'
-import { firstFor, rowAtScroll, scrollOf, scrollToRow } from './virtual-scroll.ts'
+import { useElementSize } from './use-size.ts'
+import {
+  computeFirstVisibleRow,
+  computeScrollMetrics,
+  getRowAtScrollTop,
+  getScrollTopForRow,
+} from './virtual-scroll.ts'
 
 /** How long the scroll bar lags behind the list while the cursor moves. */
 const scrollBarDelayMs = 80
 
 /** The visible range of a virtual list. */
-export interface Windowed {
+export interface VirtualListWindow {
   /** Attach this to the scroll container. */
   readonly ref: RefObject<HTMLDivElement | null>
   readonly onScroll: () => void
@@ -35,13 +40,13 @@ export interface Windowed {
  * Virtualizes a list of `count` rows, rendering at most `maxRows` visible ones. The list scrolls to
  * keep the cursor's row at a fixed position, but the user can scroll away from it.
  */
-export function useWindow(
+export function useVirtualList(
   count: number,
   rowPx: number,
   cursor: number,
   maxRows = Number.POSITIVE_INFINITY,
-): Windowed {
-  const { ref, widthPx, heightPx } = useSize<HTMLDivElement>()
+): VirtualListWindow {
+  const { ref, widthPx, heightPx } = useElementSize<HTMLDivElement>()
   const [position, setPosition] = useState({ top: 0, offsetPx: 0 })
   const [followed, setFollowed] = useState({ cursor: -1, heightPx: 0 })
   /** The scroll position that follows the cursor, or -1 after the user scrolls. */
@@ -54,7 +59,7 @@ export function useWindow(
   /** The cursor at the time that a row was clicked. */
   const cursorAtClick = useRef(-2)
   const fullRows = Math.max(1, Math.floor(heightPx / rowPx))
-  const scroll = scrollOf(count, rowPx, heightPx)
+  const scroll = computeScrollMetrics(count, rowPx, heightPx)
 
   // The position is updated during rendering, because an effect would render twice per frame and
   // make seeking half as smooth.
@@ -64,10 +69,10 @@ export function useWindow(
     const keepsPosition = cursorAtClick.current === followed.cursor && isVisible
     setFollowed({ cursor, heightPx })
     if (!keepsPosition) {
-      top = firstFor(Math.max(0, cursor), fullRows, count)
+      top = computeFirstVisibleRow(Math.max(0, cursor), fullRows, count)
       offsetPx = 0
       setPosition({ top, offsetPx })
-      targetScrollTop.current = scrollToRow(scroll, top, rowPx)
+      targetScrollTop.current = getScrollTopForRow(scroll, top, rowPx)
     }
   }
   top = Math.max(0, Math.min(top, count - 1))
@@ -79,7 +84,7 @@ export function useWindow(
     if (Math.abs(scrollTop - appliedScrollTop.current) < 1) return
     targetScrollTop.current = -1
     appliedScrollTop.current = -1
-    setPosition(rowAtScroll(scroll, scrollTop, rowPx))
+    setPosition(getRowAtScrollTop(scroll, scrollTop, rowPx))
   }
 
   return {

@@ -3,7 +3,7 @@
 /** A height that every browser renders correctly. Firefox's limit is about 17 million pixels. */
 const maxHeightPx = 8_000_000
 
-export interface Scroll {
+export interface VirtualScrollMetrics {
   /** The height of the scrollable content. */
   readonly spacerPx: number
   /**
@@ -12,7 +12,11 @@ export interface Scroll {
   readonly ratio: number
 }
 
-export function scrollOf(count: number, rowPx: number, viewPx: number): Scroll {
+export function computeScrollMetrics(
+  count: number,
+  rowPx: number,
+  viewPx: number,
+): VirtualScrollMetrics {
   const totalPx = count * rowPx
   if (totalPx <= maxHeightPx) return { spacerPx: Math.max(totalPx, viewPx), ratio: 1 }
   return { spacerPx: maxHeightPx, ratio: (totalPx - viewPx) / (maxHeightPx - viewPx) }
@@ -21,8 +25,8 @@ export function scrollOf(count: number, rowPx: number, viewPx: number): Scroll {
 /**
  * Returns the first row at a scroll position, and how many of its pixels are above the viewport.
  */
-export function rowAtScroll(
-  scroll: Scroll,
+export function getRowAtScrollTop(
+  scroll: VirtualScrollMetrics,
   scrollTop: number,
   rowPx: number,
 ): { top: number; offsetPx: number } {
@@ -34,7 +38,11 @@ export function rowAtScroll(
 }
 
 /** Returns the scroll position that puts a row at the top. */
-export function scrollToRow(scroll: Scroll, row: number, rowPx: number): number {
+export function getScrollTopForRow(
+  scroll: VirtualScrollMetrics,
+  row: number,
+  rowPx: number,
+): number {
   return (row * rowPx) / scroll.ratio
 }
 
@@ -42,7 +50,7 @@ export function scrollToRow(scroll: Scroll, row: number, rowPx: number): number 
  * Returns the first row to render so that the cursor is 42% down the pane, with both past and
  * future rows visible.
  */
-export function firstFor(cursor: number, visible: number, count: number): number {
+export function computeFirstVisibleRow(cursor: number, visible: number, count: number): number {
   const idealFirstRow = cursor - Math.floor(visible * 0.42)
   return Math.max(0, Math.min(idealFirstRow, count - visible))
 }

@@ -3,7 +3,7 @@ import { t } from '../i18n/translate.ts'
 import { useRun, useRunStore } from './use-run.ts'
 
 /** Indicates that the view is filtered to one request, and clears the filter when clicked. */
-export function RequestChip() {
+export function RequestFilterChip() {
   const store = useRunStore()
   const request = useRun((run) => run.filter.request)
   if (request === 0) return null

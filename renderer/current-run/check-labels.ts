@@ -1,21 +1,24 @@
-import { type CheckResult, isViolated, verdictWord } from '../../app/protocol/run.ts'
+import { type CheckResult, getCheckResultLabel, isCheckViolated } from '../../app/protocol/run.ts'
 import { t } from '../i18n/translate.ts'
 
 /** Returns the icon for a check's outcome. Only a violated check gets a cross. */
-export function signOf(check: CheckResult): 'check' | 'cross' | 'minus' {
+export function getCheckIcon(check: CheckResult): 'check' | 'cross' | 'minus' {
   if (check.held) return 'check'
-  return isViolated(check) ? 'cross' : 'minus'
+  return isCheckViolated(check) ? 'cross' : 'minus'
 }
 
 /**
  * Describes a check's outcome. `link` is the label of the link to its witness, or '' if there is
  * none.
  */
-export function verdictOf(check: CheckResult, events: number): { words: string; link: string } {
+export function describeCheckOutcome(
+  check: CheckResult,
+  events: number,
+): { words: string; link: string } {
   const { kind, judged, held, witness, count } = check
   if (!judged)
     return {
-      words: `${t('checks.verdict', { word: verdictWord(check) })}: ${witness?.because}`,
+      words: `${t('checks.verdict', { word: getCheckResultLabel(check) })}: ${witness?.because}`,
       link: '',
     }
   if (kind === 'sometimes') {

@@ -9,10 +9,10 @@ import { panesStore } from '../store/panes.ts'
 import { runStore } from './run-store.ts'
 
 /** `isLeading` is true while the lesson controls the simulation view. */
-export const followingStore = createStore<{ isLeading: boolean }>({ isLeading: true })
+export const followModeStore = createStore<{ isLeading: boolean }>({ isLeading: true })
 
 /** Gives the user control of the simulation view. */
-export const takeStage = (): void => followingStore.set({ isLeading: false })
+export const exitFollowMode = (): void => followModeStore.set({ isLeading: false })
 
 /** The labs that the user left while follow mode was on. */
 const labsLeftInFollowMode = new Set<string | null>()
@@ -21,7 +21,7 @@ const labsLeftInFollowMode = new Set<string | null>()
  * Returns whether a lab was left in follow mode. If so, its lesson restarts and its last run is not
  * restored.
  */
-export const wasLed = (lab: string | null): boolean => labsLeftInFollowMode.has(lab)
+export const wasLeftInFollowMode = (lab: string | null): boolean => labsLeftInFollowMode.has(lab)
 
 /** True while the lesson is changing the run. */
 let isLessonAction = false
@@ -32,7 +32,7 @@ let lessonRow = -1
  * Runs an action on behalf of the lesson without ending follow mode. `row` is where the action
  * leaves the cursor.
  */
-export function asText(row: number, action: () => void): void {
+export function runAsLessonAction(row: number, action: () => void): void {
   isLessonAction = true
   lessonRow = row
   action()
@@ -43,12 +43,12 @@ export function asText(row: number, action: () => void): void {
 const ignoredKeys = /^(Tab|Escape|F6|Shift|Control|Alt|Meta)$/
 
 /** Installs the listeners that turn follow mode on and off. Call this once. */
-export function watchStage(): void {
+export function installFollowModeListeners(): void {
   const onInteraction = ({ target }: Event) => {
     const isInSimulationView =
       target instanceof Element && target.closest('[data-pane=run]') !== null
     if (isInSimulationView && !(target as Element).closest('[role=separator], [data-text]'))
-      takeStage()
+      exitFollowMode()
   }
   addEventListener('pointerdown', onInteraction, { capture: true })
   addEventListener(
@@ -68,19 +68,19 @@ export function watchStage(): void {
     // Answering a prediction resumes playback, which does not count as the user moving the cursor.
     const isRevealing = last.cover?.isLifting === true
     const isMoved = state.phase === 'done' && state.cursorRow !== last.cursorRow
-    if (isNewRun || (isMoved && !isRevealing && state.cursorRow !== lessonRow)) takeStage()
+    if (isNewRun || (isMoved && !isRevealing && state.cursorRow !== lessonRow)) exitFollowMode()
   })
   // A lesson never opens a tool, so an open tool means that the user is configuring a run, possibly
   // by keyboard. Follow mode ends so that the next paragraph does not replace that run.
-  panesStore.subscribe(() => void (panesStore.get().tool !== null && takeStage()))
+  panesStore.subscribe(() => void (panesStore.get().tool !== null && exitFollowMode()))
   let { id } = labStore.get()
   labStore.subscribe(() => {
     if (labStore.get().id === id) return
-    if (followingStore.get().isLeading) labsLeftInFollowMode.add(id)
+    if (followModeStore.get().isLeading) labsLeftInFollowMode.add(id)
     else labsLeftInFollowMode.delete(id)
     id = labStore.get().id
     // The open tool was configuring a run of the previous lab.
     panesStore.set({ tool: null })
-    followingStore.set({ isLeading: true })
+    followModeStore.set({ isLeading: true })
   })
 }

@@ -2,7 +2,7 @@
  * Schedules work for the next frame. A hidden window gets no animation frames, but it must still
  * process its run.
  */
-export interface Frames {
+export interface FrameScheduler {
   /** Calls the callback once, before the next paint, with the current time. */
   next(callback: (nowMs: number) => void): void
   nowMs(): number
@@ -13,7 +13,7 @@ export interface Frames {
  */
 const hiddenIntervalMs = 250
 
-export const windowFrames: Frames = {
+export const browserFrameScheduler: FrameScheduler = {
   next: (callback) => {
     let called = false
     const once = () => {

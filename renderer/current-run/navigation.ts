@@ -1,11 +1,11 @@
-import { failuresOf, nextFailure } from './failures.ts'
+import { findNextFailureRow, locateFailedChecks } from './failures.ts'
 import type { RunState } from './run-state.ts'
 
 /**
  * Navigates a run by event, visible step, time, or failed check. The subclass owns the cursor and
  * its limits.
  */
-export abstract class Winding {
+export abstract class RunNavigator {
   abstract get state(): RunState
   /** Moves the cursor to a row in every pane. */
   abstract seek(row: number): void
@@ -41,6 +41,6 @@ export abstract class Winding {
     const { result, rows, cursorRow } = this.state
     if (result === null) return
     this.pause()
-    this.seek(nextFailure(failuresOf(result.checks, rows), cursorRow))
+    this.seek(findNextFailureRow(locateFailedChecks(result.checks, rows), cursorRow))
   }
 }

@@ -1,35 +1,43 @@
 /** The state of the current run, and the pure functions that update it. */
 
-import type { Params } from '../../app/contract/api.ts'
-import type { Problem, Progress, RunDoneReport, RunResult } from '../../app/protocol/run.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import type { RunDoneReport, RunProblem, RunProgress, RunResult } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import type { MetricSeries, RowChange, TableShape, TracePart } from '../../app/trace/format.ts'
+import type {
+  MetricSeries,
+  TableDefinition,
+  TableRowChange,
+  TracePart,
+} from '../../app/trace/format.ts'
 import { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
-import { Messages } from '../../app/trace/indexes/link-messages.ts'
-import { type StepFilter, usualShow } from '../../app/trace/indexes/sequence-steps.ts'
+import { LinkMessageIndex } from '../../app/trace/indexes/link-messages.ts'
+import {
+  defaultStepFilterFlags,
+  type SequenceStepFilter,
+} from '../../app/trace/indexes/sequence-steps.ts'
 import type { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { usualSpeed } from './playback.ts'
-import type { Arrival } from './run-ports.ts'
+import { defaultPlaybackSpeed } from './playback.ts'
+import type { RunUpdateMessage } from './run-ports.ts'
 
 /** `failed` means that the run ended with an error. Its partial trace can still be inspected. */
 export type RunPhase = 'idle' | 'starting' | 'running' | 'done' | 'failed'
 
 /** A run that could not start, for example because its code does not compile. */
-export interface Refused {
-  readonly spec: Params<'startRun'>
-  readonly problem: Problem
+export interface RunStartFailure {
+  readonly spec: ApiParams<'startRun'>
+  readonly problem: RunProblem
 }
 
 export interface RunState {
   readonly phase: RunPhase
   readonly run: number | null
   /** The most recent run request. */
-  readonly spec: Params<'startRun'> | null
+  readonly spec: ApiParams<'startRun'> | null
   /** True while the new run has no rows and the previous run is still displayed. */
   readonly isWaiting: boolean
   /** The request that produced the displayed rows. */
-  readonly ran: Params<'startRun'> | null
+  readonly ran: ApiParams<'startRun'> | null
   readonly readings: IndexedTrace
   readonly reader: TraceReader
   /**
@@ -37,13 +45,13 @@ export interface RunState {
    * panes render again.
    */
   readonly rows: number
-  readonly progress: Progress | null
+  readonly progress: RunProgress | null
   /** Describes where the run has stalled on one event, or is '' while it makes progress. */
   readonly standing: string
   readonly result: RunResult | null
   readonly series: readonly MetricSeries[]
-  readonly shapes: readonly TableShape[]
-  readonly changes: readonly RowChange[]
+  readonly shapes: readonly TableDefinition[]
+  readonly changes: readonly TableRowChange[]
   /** See `RunDoneReport.batches`. */
   readonly batches: readonly string[]
   /** The table contents at any row. Null until the run has ended and its changes are indexed. */
@@ -51,10 +59,10 @@ export interface RunState {
   /** All of the run's faults, starting with the scenario's. Available after the run ends. */
   readonly faults: readonly Fault[]
   /** The position of each message on its link. Available after the run ends. */
-  readonly messages: Messages
-  readonly problem: Problem | null
+  readonly messages: LinkMessageIndex
+  readonly problem: RunProblem | null
   /** Set when the last request failed to start and the previous run is still displayed. */
-  readonly refused: Refused | null
+  readonly refused: RunStartFailure | null
   /** The row that all panes show, or 0 before the first event. */
   readonly cursorRow: number
   /** The virtual time of the playhead. During playback, it can be later than the cursor's row. */
@@ -63,13 +71,13 @@ export interface RunState {
   /** The ratio of virtual time to real time. */
   readonly speed: number
   /** Selects the visible steps. */
-  readonly filter: StepFilter
+  readonly filter: SequenceStepFilter
   /** Set while only the beginning of the run is shown and its result is hidden. */
-  readonly cover: Cover | null
+  readonly cover: SpoilerCover | null
 }
 
 /** Hides the rest of a run, so that it does not give away the answer to a prediction. */
-export interface Cover {
+export interface SpoilerCover {
   readonly run: FinishedRun
   /** The last row that can be shown. During the reveal, the row at which the cover is removed. */
   readonly row: number
@@ -95,15 +103,15 @@ export type FinishedRun = Pick<
   | 'problem'
 >
 
-export type RunChange = { -readonly [Key in keyof RunState]?: RunState[Key] }
+export type RunStatePatch = { -readonly [Key in keyof RunState]?: RunState[Key] }
 
 /**
  * Returns the state change for a progress, stall, or error message. Progress can include metrics.
  */
-export function heard(
+export function reduceRunUpdate(
   state: RunState,
-  message: Exclude<Arrival, TracePart | RunDoneReport>,
-): RunChange {
+  message: Exclude<RunUpdateMessage, TracePart | RunDoneReport>,
+): RunStatePatch {
   if (message.type === 'problem') return { problem: message.problem }
   if (message.type === 'standing') return { standing: message.standing }
   const { series } = message
@@ -111,7 +119,7 @@ export function heard(
   return isForDisplayedRun ? { progress: message, series } : { progress: message }
 }
 
-export function blankRun(): RunState {
+export function createEmptyRunState(): RunState {
   const readings = new IndexedTrace()
   return {
     phase: 'idle',
@@ -131,41 +139,49 @@ export function blankRun(): RunState {
     batches: [],
     tables: null,
     faults: [],
-    messages: new Messages(readings.trace, new Uint8Array(0)),
+    messages: new LinkMessageIndex(readings.trace, new Uint8Array(0)),
     problem: null,
     refused: null,
     cursorRow: 0,
     nowUs: 0,
     playing: false,
-    speed: usualSpeed,
-    filter: { show: usualShow, request: 0 },
+    speed: defaultPlaybackSpeed,
+    filter: { show: defaultStepFilterFlags, request: 0 },
     cover: null,
   }
 }
 
 /** Returns an empty state that keeps the previous playback speed and step kinds. */
-export function blankAfter({ speed, filter }: RunState): RunState {
-  const blank = blankRun()
-  blank.readings.choose({ show: filter.show, request: 0 })
+export function resetRunState({ speed, filter }: RunState): RunState {
+  const blank = createEmptyRunState()
+  blank.readings.setStepFilter({ show: filter.show, request: 0 })
   return { ...blank, speed, filter: blank.readings.steps.filter }
 }
 
 /** Returns the virtual time of a row, or 0 before the first event. */
-export function timeAt({ reader }: RunState, row: number): number {
+export function getRowTimeUs({ reader }: RunState, row: number): number {
   return row === 0 ? 0 : reader.time(row)
 }
 
 /** Builds the state that displays a finished run again. */
-export function shownAgain(displayed: FinishedRun, speed: number): RunState {
-  const ended = endedOf(displayed)
+export function restoreFinishedRun(displayed: FinishedRun, speed: number): RunState {
+  const ended = toFinishedRun(displayed)
   const { readings } = displayed
   const { rows, steps, trace } = readings
   const { filter } = steps
-  return { ...blankRun(), ...ended, ran: displayed.spec, reader: trace, rows, filter, speed }
+  return {
+    ...createEmptyRunState(),
+    ...ended,
+    ran: displayed.spec,
+    reader: trace,
+    rows,
+    filter,
+    speed,
+  }
 }
 
 /** Extracts the fields that are needed to display a run again. */
-export function endedOf<Run extends FinishedRun>(state: Run): Pick<Run, keyof FinishedRun> {
+export function toFinishedRun<Run extends FinishedRun>(state: Run): Pick<Run, keyof FinishedRun> {
   const { phase, run, spec, readings, result, series, shapes, changes, problem } = state
   const { faults, messages } = state
   const outputs = { series, shapes, changes, faults, messages }
@@ -176,12 +192,16 @@ export function endedOf<Run extends FinishedRun>(state: Run): Pick<Run, keyof Fi
  * Returns the state change for a run that has ended. `change` holds the other changes from the same
  * frame.
  */
-export function endOf(state: RunState, change: RunChange, done: RunDoneReport): RunChange {
+export function reduceRunDone(
+  state: RunState,
+  change: RunStatePatch,
+  done: RunDoneReport,
+): RunStatePatch {
   const { result, series, shapes, changes, faults = [], batches = [] } = done
   const phase = result.error === null ? 'done' : 'failed'
   const problem = result.error ?? change.problem ?? state.problem
   // The positions are empty if the host does not report them.
-  const messages = new Messages(state.reader, done.messages ?? new Uint8Array(0))
+  const messages = new LinkMessageIndex(state.reader, done.messages ?? new Uint8Array(0))
   return { phase, problem, result, series, shapes, changes, faults, batches, messages }
 }
 
@@ -189,9 +209,9 @@ export function endOf(state: RunState, change: RunChange, done: RunDoneReport): 
  * Returns the state change for a new run request. The displayed run stays if it belongs to the same
  * lab.
  */
-export function asked(state: RunState, spec: Params<'startRun'>): RunChange {
+export function reduceRunRequested(state: RunState, spec: ApiParams<'startRun'>): RunStatePatch {
   const isWaiting = state.rows > 0 && state.ran?.lab === spec.lab
-  const displayed = isWaiting ? {} : { ...blankAfter(state), ran: spec }
+  const displayed = isWaiting ? {} : { ...resetRunState(state), ran: spec }
   const cleared = { run: null, progress: null, standing: '', problem: null, refused: null }
   return { ...displayed, ...cleared, isWaiting, phase: 'starting', spec }
 }
@@ -200,16 +220,20 @@ export function asked(state: RunState, spec: Params<'startRun'>): RunChange {
  * Returns the state when the requested run delivers its first rows, which replace those of the
  * previous run.
  */
-export function begun(state: RunState): RunState {
+export function reduceRunStarted(state: RunState): RunState {
   const { phase, run, spec, progress, standing } = state
-  return { ...blankAfter(state), phase, run, spec, ran: spec, progress, standing }
+  return { ...resetRunState(state), phase, run, spec, ran: spec, progress, standing }
 }
 
 /**
  * Returns the latest state in which a run of the lab had ended: either the current state or the
  * previous one.
  */
-export function endedIn(state: RunState, lab: string, previous: RunState | null): RunState | null {
+export function findLastFinishedState(
+  state: RunState,
+  lab: string,
+  previous: RunState | null,
+): RunState | null {
   const isEnded = state.phase === 'done' || state.phase === 'failed'
   if (state.spec?.lab === lab && isEnded && state.rows > 0) return state
   return previous?.spec?.lab === lab ? previous : null
@@ -219,7 +243,11 @@ export function endedIn(state: RunState, lab: string, previous: RunState | null)
  * Restores the previous run after a request fails to start, keeping any cursor movement made in the
  * meantime.
  */
-export function refusedAfter(state: RunState, previous: RunState, problem: Problem): RunState {
+export function reduceRunStartFailed(
+  state: RunState,
+  previous: RunState,
+  problem: RunProblem,
+): RunState {
   const { phase, run, spec, progress, problem: previousProblem } = previous
   const displayed = state.readings === previous.readings ? state : previous
   const refused = { spec: state.spec!, problem }

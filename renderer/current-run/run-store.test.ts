@@ -1,13 +1,13 @@
 import { beforeEach, expect, test } from 'vitest'
-import type { Params } from '../../app/contract/api.ts'
-import type { Client } from '../../app/contract/client.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import type { ApiClient } from '../../app/contract/client.ts'
 import type { CheckResult, RunDoneReport, RunResult } from '../../app/protocol/run.ts'
-import { drawnBy, type TraceWriter } from '../../tests/fixtures/trace.ts'
-import { failuresOf, nextFailure } from './failures.ts'
-import { nextSpeed, playedTo, speedText } from './playback.ts'
+import { parseTestTraceToWriter, type TestTraceWriter } from '../../tests/fixtures/trace.ts'
+import { findNextFailureRow, locateFailedChecks } from './failures.ts'
+import { advancePlaybackTime, formatPlaybackSpeed, stepPlaybackSpeed } from './playback.ts'
 import { RunStore } from './run-store.ts'
 
-const spec = { lab: 'outbox', variant: 'naive' } as Params<'startRun'>
+const spec = { lab: 'outbox', variant: 'naive' } as ApiParams<'startRun'>
 
 /** A fake main process that assigns run IDs on demand, and a manually advanced clock. */
 class Fixture {
@@ -32,7 +32,7 @@ class Fixture {
     on: (event: string, listener: (payload: never) => void) => {
       this.listeners.set(event, listener)
     },
-  } as unknown as Client
+  } as unknown as ApiClient
 
   /** Runs frames 16 ms apart until no more are requested, up to 100 frames. */
   settle(): void {
@@ -53,10 +53,10 @@ class Fixture {
 }
 
 let fixture: Fixture
-let writer: TraceWriter
+let writer: TestTraceWriter
 beforeEach(() => {
   fixture = new Fixture()
-  writer = drawnBy(`
+  writer = parseTestTraceToWriter(`
     load shop
     1000    shop   arrive  →order placeOrder #0
     1500    order  query   commit <1 #1
@@ -191,7 +191,7 @@ test('keeps the previous run and reports the error when a run cannot start', asy
   await fixture.begin(4)
   expect(fixture.store.state).toMatchObject({ phase: 'running', rows: 5, refused: null })
   fixture.store.seek(2)
-  const next = drawnBy('1 order log', 4)
+  const next = parseTestTraceToWriter('1 order log', 4)
   for (const part of next.parts()) fixture.send('trace', part)
   fixture.settle()
   // The cursor position that the user chose in the previous run carries over.
@@ -261,7 +261,7 @@ test('hides covered rows until playback reaches them', async () => {
   store.nextFailed()
   expect(store.state.cursorRow).toBe(2)
   expect(store.state.readings.outages.all).toEqual([])
-  store.playOn(5)
+  store.revealUpTo(5)
   // Playing from 1.5 ms to 900 ms takes at most 2.5 s, which is a little under half of real-time
   // speed.
   fixture.frame(10)
@@ -280,7 +280,7 @@ test('uncovers the whole run when the reveal is paused', async () => {
   fixture.settle()
   const { store } = fixture
   store.cover(2)
-  store.playOn(5)
+  store.revealUpTo(5)
   store.togglePlay()
   expect(store.state).toMatchObject({ rows: 5, cursorRow: 2, cover: null, playing: false })
 })
@@ -300,17 +300,17 @@ test('recomputes the steps for a new filter without moving the cursor', async ()
 test('cycles through failed checks in trace order', () => {
   const check = (event: number, held = false) =>
     ({ judged: true, held, witness: { event, because: '' } }) as unknown as CheckResult
-  const failures = failuresOf([check(40), check(7), check(3, true), check(9_999)], 100)
+  const failures = locateFailedChecks([check(40), check(7), check(3, true), check(9_999)], 100)
   expect(failures.map(({ row }) => row)).toEqual([7, 40, 100])
-  expect([1, 7, 50, 100].map((row) => nextFailure(failures, row))).toEqual([7, 40, 100, 7])
-  expect(nextFailure([], 5)).toBe(5)
+  expect([1, 7, 50, 100].map((row) => findNextFailureRow(failures, row))).toEqual([7, 40, 100, 7])
+  expect(findNextFailureRow([], 5)).toBe(5)
 })
 
 test('formats speeds as ratios and shortens long idle gaps', () => {
-  expect([10, 1, 0.1, 0.0001].map(speedText)).toEqual(['10×', '1×', '1/10×', '1/10000×'])
-  expect(nextSpeed(0.01, -1)).toBe(0.1)
-  expect(nextSpeed(10, -1)).toBe(10)
-  expect(nextSpeed(0.0001, 1)).toBe(0.0001)
-  expect(playedTo(0, 10, 1, 5_000)).toBe(10_000)
-  expect(playedTo(0, 10, 1, 5_000_000)).toBe(5_000_000 - 200_000 + 10_000)
+  expect([10, 1, 0.1, 0.0001].map(formatPlaybackSpeed)).toEqual(['10×', '1×', '1/10×', '1/10000×'])
+  expect(stepPlaybackSpeed(0.01, -1)).toBe(0.1)
+  expect(stepPlaybackSpeed(10, -1)).toBe(10)
+  expect(stepPlaybackSpeed(0.0001, 1)).toBe(0.0001)
+  expect(advancePlaybackTime(0, 10, 1, 5_000)).toBe(10_000)
+  expect(advancePlaybackTime(0, 10, 1, 5_000_000)).toBe(5_000_000 - 200_000 + 10_000)
 })

@@ -2,45 +2,54 @@
  * Owns the current run and its cursor. The trace is indexed for a few milliseconds per frame, so
  * even a long run does not block the UI.
  */
-import type { Params } from '../../app/contract/api.ts'
-import type { Client } from '../../app/contract/client.ts'
-import { failureOf } from '../../app/contract/errors.ts'
-import type { Problem, RunDoneReport } from '../../app/protocol/run.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import type { ApiClient } from '../../app/contract/client.ts'
+import { toApiFailure } from '../../app/contract/errors.ts'
+import type { RunDoneReport, RunProblem } from '../../app/protocol/run.ts'
 import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
-import type { StepFilter } from '../../app/trace/indexes/sequence-steps.ts'
+import type { SequenceStepFilter } from '../../app/trace/indexes/sequence-steps.ts'
 import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { createStore, type Store } from '../create-store.ts'
-import { client } from '../store/client.ts'
-import { failuresOf } from './failures.ts'
-import { windowFrames } from './frames.ts'
-import { Winding } from './navigation.ts'
-import { type Arrival, listenTo, type RunPorts } from './run-ports.ts'
+import { getRpcClient } from '../store/client.ts'
+import { locateFailedChecks } from './failures.ts'
+import { browserFrameScheduler } from './frames.ts'
+import { RunNavigator } from './navigation.ts'
 import {
-  asked,
-  begun,
-  blankAfter,
-  blankRun,
-  endedIn,
-  endOf,
+  type RunStoreDependencies,
+  type RunUpdateMessage,
+  subscribeToRunUpdates,
+} from './run-ports.ts'
+import {
+  createEmptyRunState,
   type FinishedRun,
-  heard,
-  type RunChange,
+  findLastFinishedState,
+  getRowTimeUs,
   type RunState,
-  refusedAfter,
-  shownAgain,
-  timeAt,
+  type RunStatePatch,
+  reduceRunDone,
+  reduceRunRequested,
+  reduceRunStarted,
+  reduceRunStartFailed,
+  reduceRunUpdate,
+  resetRunState,
+  restoreFinishedRun,
 } from './run-state.ts'
-import { covered, lifting, played, uncovered } from './spoiler-cover.ts'
+import {
+  applySpoilerCover,
+  reducePlaybackFrame,
+  removeSpoilerCover,
+  startSpoilerReveal,
+} from './spoiler-cover.ts'
 
 /** The maximum time to spend indexing in one frame. */
 const budgetMs = 6
 const changesPerSlice = 2_000
 
-export class RunStore extends Winding {
-  readonly #ports: RunPorts
-  readonly store: Store<RunState> = createStore(blankRun())
-  #pendingMessages: Arrival[] = []
-  #subscribedClient: Client | null = null
+export class RunStore extends RunNavigator {
+  readonly #ports: RunStoreDependencies
+  readonly store: Store<RunState> = createStore(createEmptyRunState())
+  #pendingMessages: RunUpdateMessage[] = []
+  #subscribedClient: ApiClient | null = null
   #isFrameRequested = false
   /** True if Stop was pressed before the main process assigned a run ID. */
   #isStopRequested = false
@@ -53,7 +62,7 @@ export class RunStore extends Winding {
   /** The last finished run, which is kept or restored if the new run cannot start. */
   #previousRun: RunState | null = null
 
-  constructor(ports: RunPorts) {
+  constructor(ports: RunStoreDependencies) {
     super()
     this.#ports = ports
   }
@@ -67,14 +76,14 @@ export class RunStore extends Winding {
    * Stops the current run and starts a new one. The old run stays displayed until the new one has
    * rows. This method never rejects; errors are reported in the state.
    */
-  async start(spec: Params<'startRun'>): Promise<void> {
+  async start(spec: ApiParams<'startRun'>): Promise<void> {
     this.pause()
-    const previousRun = endedIn(this.state, spec.lab, this.#previousRun)
+    const previousRun = findLastFinishedState(this.state, spec.lab, this.#previousRun)
     this.#abandonRun()
     this.#previousRun = previousRun
     this.#listen()
     this.#targetRow = 'end'
-    this.store.set(asked(this.state, spec))
+    this.store.set(reduceRunRequested(this.state, spec))
     try {
       const { run } = await this.#ports.client().startRun(spec)
       // If a later start has superseded this one, this run is stopped.
@@ -83,19 +92,19 @@ export class RunStore extends Winding {
       if (this.#isStopRequested) void this.stop()
       this.#requestFrame()
     } catch (error) {
-      const { message } = failureOf(error)
+      const { message } = toApiFailure(error)
       if (this.state.spec === spec) this.#handleStartFailure({ code: 'died', message })
     }
   }
 
   /** Handles a run that could not start by restoring the previous run, if there is one. */
-  #handleStartFailure(problem: Problem): void {
+  #handleStartFailure(problem: RunProblem): void {
     const previousRun = this.#previousRun
     this.#targetRow = null
     this.#tables =
       previousRun &&
       (previousRun.tables ?? new TableHistory(previousRun.shapes, previousRun.changes))
-    const change = previousRun && refusedAfter(this.state, previousRun, problem)
+    const change = previousRun && reduceRunStartFailed(this.state, previousRun, problem)
     this.store.set(change ?? { phase: 'failed', problem })
     this.#requestFrame()
   }
@@ -113,7 +122,7 @@ export class RunStore extends Winding {
   clear(): void {
     this.#abandonRun()
     this.#tables = null
-    this.store.set(blankAfter(this.state))
+    this.store.set(resetRunState(this.state))
   }
 
   /** Stops the run and keeps what it has recorded. */
@@ -136,7 +145,7 @@ export class RunStore extends Winding {
   show(finishedRun: FinishedRun, row: number): void {
     this.clear()
     this.#tables = new TableHistory(finishedRun.shapes, finishedRun.changes)
-    this.store.set(shownAgain(finishedRun, this.state.speed))
+    this.store.set(restoreFinishedRun(finishedRun, this.state.speed))
     this.seek(Math.min(row, finishedRun.readings.trace.count))
     this.#requestFrame()
   }
@@ -145,7 +154,7 @@ export class RunStore extends Winding {
     const client = this.#ports.client()
     if (this.#subscribedClient === client) return
     this.#subscribedClient = client
-    listenTo(client, (message) => {
+    subscribeToRunUpdates(client, (message) => {
       // The same stall is reported repeatedly.
       if (message.type === 'standing' && message.standing === this.state.standing) return
       this.#pendingMessages.push(message)
@@ -167,7 +176,7 @@ export class RunStore extends Winding {
     const change = this.state.phase === 'starting' ? {} : this.#processMessages()
     const { readings } = this.state
     const isOverBudget = () => this.#ports.frames.nowMs() - nowMs > budgetMs
-    const isTraceIndexed = readings.fold(isOverBudget)
+    const isTraceIndexed = readings.indexRows(isOverBudget)
     change.rows = readings.rows
     const areTablesIndexed = this.#indexTables(change, isOverBudget)
     this.#moveToTarget(change)
@@ -176,13 +185,13 @@ export class RunStore extends Winding {
     if (!isTraceIndexed || !areTablesIndexed || this.state.playing) this.#requestFrame()
   }
 
-  #processMessages(): RunChange {
+  #processMessages(): RunStatePatch {
     const { run } = this.state
-    const change: RunChange = {}
+    const change: RunStatePatch = {}
     for (const message of this.#pendingMessages.splice(0)) {
       if (message.run !== run) continue
       if (message.type === 'trace') this.#switchToNewRun().trace.append(message)
-      else if (message.type !== 'done') Object.assign(change, heard(this.state, message))
+      else if (message.type !== 'done') Object.assign(change, reduceRunUpdate(this.state, message))
       else {
         const { error } = message.result
         const hasRows = !this.state.isWaiting && this.state.reader.count > 0
@@ -204,31 +213,31 @@ export class RunStore extends Winding {
   #switchToNewRun(): IndexedTrace {
     if (this.state.isWaiting) {
       this.#tables = null
-      this.store.set(begun(this.state))
+      this.store.set(reduceRunStarted(this.state))
     }
     return this.state.readings
   }
 
-  #finish(change: RunChange, done: RunDoneReport): void {
+  #finish(change: RunStatePatch, done: RunDoneReport): void {
     const { checks } = done.result
-    Object.assign(change, endOf(this.state, change, done))
+    Object.assign(change, reduceRunDone(this.state, change, done))
     this.#tables = new TableHistory(done.shapes, done.changes)
     if (this.#targetRow !== 'end') return
     // The cursor goes to the first failed check, which is what the user most wants to see.
     const { count } = this.state.reader
-    this.#targetRow = failuresOf(checks, count)[0]?.row ?? count
+    this.#targetRow = locateFailedChecks(checks, count)[0]?.row ?? count
   }
 
-  #indexTables(change: RunChange, isOverBudget: () => boolean): boolean {
+  #indexTables(change: RunStatePatch, isOverBudget: () => boolean): boolean {
     const tables = this.#tables
     if (tables === null) return true
-    while (tables.left > 0 && !isOverBudget()) tables.extend(changesPerSlice)
-    if (tables.left > 0) return false
+    while (tables.remaining > 0 && !isOverBudget()) tables.extend(changesPerSlice)
+    if (tables.remaining > 0) return false
     change.tables = tables
     return true
   }
 
-  #moveToTarget(change: RunChange): void {
+  #moveToTarget(change: RunStatePatch): void {
     if (this.state.isWaiting) return
     const { rows } = this.state.readings
     if (this.#targetRow === 'end') change.cursorRow = rows
@@ -236,12 +245,12 @@ export class RunStore extends Winding {
       change.cursorRow = this.#targetRow
       this.#targetRow = null
     }
-    if (change.cursorRow !== undefined) change.nowUs = timeAt(this.state, change.cursorRow)
+    if (change.cursorRow !== undefined) change.nowUs = getRowTimeUs(this.state, change.cursorRow)
   }
 
-  #advancePlayback(change: RunChange, nowMs: number): void {
+  #advancePlayback(change: RunStatePatch, nowMs: number): void {
     const { readings, cover } = this.state
-    Object.assign(change, played(this.state, nowMs - this.#playedAtMs))
+    Object.assign(change, reducePlaybackFrame(this.state, nowMs - this.#playedAtMs))
     this.#playedAtMs = nowMs
     if (cover?.isLifting) readings.until = change.cursorRow!
   }
@@ -251,19 +260,19 @@ export class RunStore extends Winding {
     const { cursorRow } = this.state
     this.pause()
     const endMs = this.#ports.frames.nowMs() + budgetMs
-    this.store.set(covered(this.state, row, () => this.#ports.frames.nowMs() > endMs))
+    this.store.set(applySpoilerCover(this.state, row, () => this.#ports.frames.nowMs() > endMs))
     this.seek(cursorRow)
   }
 
   /** Shows the whole run again. */
   uncover(): void {
-    this.store.set(uncovered(this.state))
+    this.store.set(removeSpoilerCover(this.state))
     this.#requestFrame()
   }
 
   /** Plays up to a row, revealing rows as they are played. Pausing reveals the whole run. */
-  playOn(row: number): void {
-    this.store.set(lifting(this.state, row))
+  revealUpTo(row: number): void {
+    this.store.set(startSpoilerReveal(this.state, row))
     this.play()
   }
 
@@ -277,7 +286,7 @@ export class RunStore extends Winding {
   }
 
   #setCursor(cursorRow: number): void {
-    this.store.set({ cursorRow, nowUs: timeAt(this.state, cursorRow) })
+    this.store.set({ cursorRow, nowUs: getRowTimeUs(this.state, cursorRow) })
   }
 
   /** Starts playback, from the beginning if the cursor is at the end. */
@@ -296,12 +305,12 @@ export class RunStore extends Winding {
   }
   setSpeed = (speed: number) => this.store.set({ speed })
 
-  setFilter(change: Partial<StepFilter>): void {
+  setFilter(change: Partial<SequenceStepFilter>): void {
     const filter = { ...this.state.filter, ...change }
-    this.state.readings.choose(filter)
+    this.state.readings.setStepFilter(filter)
     this.store.set({ filter })
     this.#requestFrame()
   }
 }
 
-export const runStore = new RunStore({ client, frames: windowFrames })
+export const runStore = new RunStore({ client: getRpcClient, frames: browserFrameScheduler })

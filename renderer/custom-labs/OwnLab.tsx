@@ -5,12 +5,12 @@ import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
-import { filesOf } from '../store/variant-files.ts'
-import { addService, removeOwn, removeService, renameOwn } from './own-lab.ts'
+import { listServiceFiles } from '../store/variant-files.ts'
+import { addServiceFile, removeCustomLab, removeServiceFile, renameCustomLab } from './own-lab.ts'
 import './own-lab.css'
 
 /** A dialog for renaming a custom lab, managing its services, and removing it. */
-export function OwnLab({ open, onClose }: { open: boolean; onClose: () => void }) {
+export function CustomLabDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const contents = useStore(labStore, (state) => state.contents)
   return (
     <Dialog open={open} onClose={onClose} title={t('own.yourLab')} className="own-lab">
@@ -29,10 +29,13 @@ function DialogContent({ contents, onClose }: { contents: LabContents; onClose: 
         button="Rename"
         isFirst
         isRight={(name) => name.trim() !== '' && name !== title}
-        onDone={(name) => void renameOwn(id, name)}
+        onDone={(name) => void renameCustomLab(id, name)}
       />
       <Services contents={contents} onClose={onClose} />
-      <RemoveLabFooter title={title} onRemove={() => void removeOwn(id, title).then(onClose)} />
+      <RemoveLabFooter
+        title={title}
+        onRemove={() => void removeCustomLab(id, title).then(onClose)}
+      />
     </>
   )
 }
@@ -75,7 +78,7 @@ function Field(props: {
 const isServiceName = (name: string) => /^[a-z][a-z0-9-]{0,62}$/.test(name)
 
 function Services({ contents, onClose }: { contents: LabContents; onClose: () => void }) {
-  const files = filesOf(contents)
+  const files = listServiceFiles(contents)
   return (
     <section aria-label={t('own.services')}>
       <ul>
@@ -87,7 +90,7 @@ function Services({ contents, onClose }: { contents: LabContents; onClose: () =>
               size={12}
               label={t('own.takeOutOfThe', { file })}
               disabled={files.length === 1}
-              onClick={() => void removeService(file)}
+              onClick={() => void removeServiceFile(file)}
             />
           </li>
         ))}
@@ -97,7 +100,7 @@ function Services({ contents, onClose }: { contents: LabContents; onClose: () =>
         begun=""
         button={t('own.addIt')}
         isRight={(name) => isServiceName(name) && !files.includes(`${name}.ts`)}
-        onDone={(name) => void addService(name).then(onClose)}
+        onDone={(name) => void addServiceFile(name).then(onClose)}
       />
     </section>
   )

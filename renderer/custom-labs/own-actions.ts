@@ -1,18 +1,18 @@
-import { useActions } from '../commands/command-registry.ts'
+import { useCommandHandlers } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
 import { labStore } from '../store/lab.ts'
-import { viewStore } from '../store/view.ts'
+import { windowViewStore } from '../store/view.ts'
 import { copyOpenLab } from './own-lab.ts'
 
 /**
  * Registers the commands for custom labs. They are separate from the simulation view's commands
  * because the lesson offers them even when that view is absent or still loading.
  */
-export function useOwnLabActions(): void {
+export function useCustomLabCommands(): void {
   const isOpen = useStore(labStore, ({ contents }) => contents !== null)
   const isCustom = useStore(labStore, ({ contents }) => contents?.summary.own === true)
-  useActions({
+  useCommandHandlers({
     ...(isOpen ? { 'copy-lab': () => void copyOpenLab() } : {}),
-    ...(isCustom ? { 'own-lab': () => viewStore.set({ dialog: 'own-lab' }) } : {}),
+    ...(isCustom ? { 'own-lab': () => windowViewStore.set({ dialog: 'own-lab' }) } : {}),
   })
 }

@@ -1,10 +1,10 @@
 /** Operations that create, rename, and remove custom labs and their services. */
 
 import { t } from '../i18n/translate.ts'
-import { client, showError, showNotice } from '../store/client.ts'
-import { hashOf } from '../store/drafts.ts'
-import { reloadFiles } from '../store/file-sync.ts'
-import { catalogueStore, flushEdits, labStore, openLab, showFile } from '../store/lab.ts'
+import { getRpcClient, showError, showNotice } from '../store/client.ts'
+import { hashFileContent } from '../store/drafts.ts'
+import { reloadLabFiles } from '../store/file-sync.ts'
+import { catalogueStore, flushEdits, labStore, openLab, showLabFile } from '../store/lab.ts'
 
 /** Copies the open lab, including the user's edits, and opens the copy. */
 export async function copyOpenLab(): Promise<void> {
@@ -12,7 +12,7 @@ export async function copyOpenLab(): Promise<void> {
   if (id === null) return
   await flushEdits()
   try {
-    const { lab, folder } = await client().copyLab({ lab: id })
+    const { lab, folder } = await getRpcClient().copyLab({ lab: id })
     await reloadCatalogue()
     await openLab({ lab })
     showNotice(t('own.thisCopyIsYours', { folder }))
@@ -22,12 +22,12 @@ export async function copyOpenLab(): Promise<void> {
 }
 
 async function reloadCatalogue(): Promise<void> {
-  catalogueStore.set({ catalogue: await client().catalogue() })
+  catalogueStore.set({ catalogue: await getRpcClient().catalogue() })
 }
 
-export async function renameOwn(lab: string, title: string): Promise<void> {
+export async function renameCustomLab(lab: string, title: string): Promise<void> {
   try {
-    await client().renameLab({ lab, title })
+    await getRpcClient().renameLab({ lab, title })
   } catch (error) {
     showError(error)
   }
@@ -37,10 +37,10 @@ export async function renameOwn(lab: string, title: string): Promise<void> {
  * Moves a lab to the trash and goes to the home page. The user can undo this from the notice, or
  * later recover the lab from its folder.
  */
-export async function removeOwn(lab: string, title: string): Promise<void> {
+export async function removeCustomLab(lab: string, title: string): Promise<void> {
   await flushEdits()
   try {
-    const { folder } = await client().removeLab({ lab })
+    const { folder } = await getRpcClient().removeLab({ lab })
     location.hash = '#/'
     await reloadCatalogue()
     showNotice(t('own.isRemovedItIs', { title, folder }), {
@@ -53,7 +53,7 @@ export async function removeOwn(lab: string, title: string): Promise<void> {
 
 async function restoreCustomLab(lab: string): Promise<void> {
   try {
-    await client().restoreLab({ lab })
+    await getRpcClient().restoreLab({ lab })
     await reloadCatalogue()
     await openLab({ lab })
   } catch (error) {
@@ -70,15 +70,15 @@ handle('greet', (name: string) => \`${service} greets \${name}\`)
  * Adds a service file to the open lab and shows it. The service runs only after it is listed in
  * `lab.ts`.
  */
-export async function addService(service: string): Promise<void> {
+export async function addServiceFile(service: string): Promise<void> {
   const file = `${service}.ts`
   if (!(await saveServiceFile(file, createServiceTemplate(service)))) return
-  showFile(file)
+  showLabFile(file)
   showNotice(t('own.isThere', { file, entry: `services: { ${service}: {}, … }` }))
 }
 
 /** Removes a service file from the open lab. */
-export async function removeService(file: string): Promise<void> {
+export async function removeServiceFile(file: string): Promise<void> {
   const text = labStore.get().contents?.variants.pattern?.[file]
   if (text === undefined || !(await saveServiceFile(file, null))) return
   showNotice(t('own.isTakenOutOf', { file }), {
@@ -93,11 +93,11 @@ export async function removeService(file: string): Promise<void> {
 async function saveServiceFile(file: string, text: string | null): Promise<boolean> {
   const { id, contents } = labStore.get()
   if (id === null) return false
-  const baseHash = hashOf(contents?.variants.pattern?.[file])
+  const baseHash = hashFileContent(contents?.variants.pattern?.[file])
   await flushEdits()
   try {
-    await client().saveLabFile({ lab: id, file: `services/${file}`, text, baseHash })
-    await reloadFiles()
+    await getRpcClient().saveLabFile({ lab: id, file: `services/${file}`, text, baseHash })
+    await reloadLabFiles()
     return labStore.get().id === id
   } catch (error) {
     showError(error)

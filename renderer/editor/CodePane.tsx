@@ -1,35 +1,35 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import { useActions } from '../commands/command-registry.ts'
-import { Empty } from '../controls/Empty.tsx'
-import { later } from '../controls/lazy-component.tsx'
+import { useCommandHandlers } from '../commands/command-registry.ts'
+import { EmptyState } from '../controls/Empty.tsx'
+import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { footnoteAt } from '../note/footnotes.ts'
-import { showFootnote } from '../note/note-navigation.ts'
+import { findFootnoteForLine } from '../note/footnotes.ts'
+import { showFootnoteInLesson } from '../note/note-navigation.ts'
 import { showError, showNotice } from '../store/client.ts'
 import {
+  canEditCurrentFile,
   editFile,
   flushEdits,
   type LabState,
   labStore,
-  mayEdit,
-  reset,
+  resetUserEdits,
   showNextVariant,
   undoReset,
 } from '../store/lab.ts'
-import { isLocked } from '../store/locked-code.ts'
-import { filesOf, textOf, userVariant } from '../store/variant-files.ts'
-import { isCompared, toggleComparison, useRunsOf } from './compared-code.ts'
-import { marksOf } from './decorations.ts'
-import { useExecuting } from './executing.ts'
-import { useFollowing } from './follow.ts'
-import { Problems } from './Problems.tsx'
+import { isCodeLocked } from '../store/locked-code.ts'
+import { getVariantFileText, listServiceFiles, userVariant } from '../store/variant-files.ts'
+import { isFileCompared, toggleCodeComparison, useVariantRunComparison } from './compared-code.ts'
+import { computeLineMarks } from './decorations.ts'
+import { useExecutionPosition } from './executing.ts'
+import { useEditorFollowsRun } from './follow.ts'
+import { CodeProblemList } from './Problems.tsx'
 import { useRunProblems } from './problems.ts'
 import './editor.css'
 
-const Editor = later(async () => (await import('./Editor.tsx')).Editor)
-const Merged = later(async () => (await import('./InlineDiff.tsx')).Merged)
+const Editor = createLazyComponent(async () => (await import('./Editor.tsx')).CodeEditor)
+const Merged = createLazyComponent(async () => (await import('./InlineDiff.tsx')).InlineDiff)
 
 /** Shows the selected file in the editor or as a diff, with its problems below. */
 export function CodePane() {
@@ -39,11 +39,11 @@ export function CodePane() {
       {state.contents ? (
         <OpenCode state={state} contents={state.contents} />
       ) : (
-        <Empty>
+        <EmptyState>
           {state.id
             ? (state.problem ?? t('editor.theLabsFilesAre'))
             : t('editor.theServiceFilesOf')}
-        </Empty>
+        </EmptyState>
       )}
     </section>
   )
@@ -51,14 +51,14 @@ export function CodePane() {
 
 function OpenCode({ state, contents }: { state: LabState; contents: LabContents }) {
   useCodeCommands(state)
-  useFollowing()
-  useRunsOf(state)
+  useEditorFollowsRun()
+  useVariantRunComparison(state)
   return (
     <>
       <div className="rest">
         <Code state={state} contents={contents} />
       </div>
-      <Problems />
+      <CodeProblemList />
     </>
   )
 }
@@ -71,14 +71,14 @@ function handleEdit(_: string, file: string, text: string): number {
 function Code({ state, contents }: { state: LabState; contents: LabContents }) {
   const { variant, file, edits, against, revision } = state
   const definition = file in contents.definition
-  const text = textOf(contents, edits, variant, file) ?? ''
-  const executing = useExecuting(contents)
+  const text = getVariantFileText(contents, edits, variant, file) ?? ''
+  const executing = useExecutionPosition(contents)
   const runProblems = useRunProblems()
   const problems = useMemo(
     () => runProblems.filter((problem) => problem.file === file),
     [runProblems, file],
   )
-  const editable = mayEdit(state)
+  const editable = canEditCurrentFile(state)
   const footnotes = useMemo(() => findFootnoteNumbers(contents.note.markdown), [contents])
   const shown = useMemo(
     () => ({
@@ -89,7 +89,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
       revision,
       readOnly: editable ? null : getReadOnlyReason(definition, variant),
       isShipped: !definition && variant !== userVariant,
-      marks: marksOf(file, text, footnotes, executing),
+      marks: computeLineMarks(file, text, footnotes, executing),
       problems,
     }),
     [definition, variant, file, text, revision, editable, footnotes, executing, problems],
@@ -97,10 +97,10 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
   // All files are type-checked, including those that are not open.
   const siblings = useMemo(
     () =>
-      filesOf(contents).map((name) => ({
+      listServiceFiles(contents).map((name) => ({
         variant,
         file: name,
-        text: textOf(contents, edits, variant, name) ?? '',
+        text: getVariantFileText(contents, edits, variant, name) ?? '',
         revision,
       })),
     [contents, edits, variant, revision],
@@ -109,14 +109,14 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
     () => ({
       variant: against ?? variant,
       file,
-      text: textOf(contents, edits, against ?? variant, file) ?? '',
+      text: getVariantFileText(contents, edits, against ?? variant, file) ?? '',
       revision,
     }),
     [contents, edits, against, variant, file, revision],
   )
   const { id } = contents.summary
-  const meanwhile = <Empty>{t('editor.theEditorIsLoading')}</Empty>
-  if (isCompared(state)) {
+  const meanwhile = <EmptyState>{t('editor.theEditorIsLoading')}</EmptyState>
+  if (isFileCompared(state)) {
     return (
       <Merged
         lab={id}
@@ -141,13 +141,13 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
 }
 
 function showFootnoteForLine(source: string, line: number): void {
-  const number = footnoteAt(source, line)
+  const number = findFootnoteForLine(source, line)
   if (number === undefined) showNotice(t('editor.noFootnoteStandsAbove'))
-  else showFootnote(number)
+  else showFootnoteInLesson(number)
 }
 
 function getReadOnlyReason(definition: boolean, variant: string): string {
-  if (isLocked(labStore.get())) return t('consent.readOnly')
+  if (isCodeLocked(labStore.get())) return t('consent.readOnly')
   if (definition) return t('editor.whatTheLabIs')
   return t('editor.thisIsAsShipped', { variant })
 }
@@ -158,14 +158,14 @@ function findFootnoteNumbers(markdown: string): ReadonlySet<number> {
 
 function useCodeCommands(state: LabState): void {
   const { file, edits } = state
-  useActions({
+  useCommandHandlers({
     'next-variant': showNextVariant,
-    compare: toggleComparison,
+    compare: toggleCodeComparison,
     'reset-file': () =>
       file in edits
-        ? void reset(file).catch(showError)
+        ? void resetUserEdits(file).catch(showError)
         : showNotice(t('editor.isNotEditedThere', { file })),
-    'reset-lab': () => void reset().catch(showError),
+    'reset-lab': () => void resetUserEdits().catch(showError),
     'undo-reset': undoReset,
     save: () => void flushEdits(),
   })

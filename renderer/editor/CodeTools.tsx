@@ -2,29 +2,42 @@ import type { LabContents } from '../../app/contract/api.ts'
 import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { Menu, MenuChoice, MenuItem, MenuLine, MenuSwitch } from '../controls/Menu.tsx'
+import {
+  Menu,
+  MenuCheckboxItem,
+  MenuItem,
+  MenuRadioGroup,
+  MenuSeparator,
+} from '../controls/Menu.tsx'
 import { Select } from '../controls/Select.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { showError } from '../store/client.ts'
-import { placeStore } from '../store/editor-position.ts'
-import { compareWith, type LabState, labStore, reset, showFile, undoReset } from '../store/lab.ts'
+import { editorPositionStore } from '../store/editor-position.ts'
+import {
+  type LabState,
+  labStore,
+  resetUserEdits,
+  setComparedVariant,
+  showLabFile,
+  undoReset,
+} from '../store/lab.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
 import {
-  definitionOf,
-  differingFiles,
-  filesOf,
-  serviceOf,
-  variantsOf,
+  getServiceNameForFile,
+  listDefinitionFiles,
+  listDifferingFiles,
+  listLabVariants,
+  listServiceFiles,
 } from '../store/variant-files.ts'
-import { colourOf } from '../theme/colours.ts'
-import { isCompared, toggleComparison } from './compared-code.ts'
-import { VariantChoice } from './VariantChoice.tsx'
+import { getServiceColorByName } from '../theme/colours.ts'
+import { isFileCompared, toggleCodeComparison } from './compared-code.ts'
+import { VariantSelector } from './VariantChoice.tsx'
 
 /**
  * The toolbar above the code, with the save status and the file, variant, and comparison selectors.
  */
-export function CodeTools() {
+export function CodeToolbar() {
   const state = useStore(labStore, (all) => all)
   const { contents } = state
   if (!contents) return null
@@ -32,8 +45,8 @@ export function CodeTools() {
     <div className="tools">
       <EditorStatus saving={state.saving} />
       <FileSelector state={state} contents={contents} />
-      <VariantChoice contents={contents} variant={state.variant} />
-      {isCompared(state) && <ComparisonSelector state={state} contents={contents} />}
+      <VariantSelector contents={contents} variant={state.variant} />
+      {isFileCompared(state) && <ComparisonSelector state={state} contents={contents} />}
       <EditActions state={state} />
     </div>
   )
@@ -47,7 +60,7 @@ const getSaveLabels = () =>
  * keyboard.
  */
 function EditorStatus({ saving }: { saving: LabState['saving'] }) {
-  const { line, column, focused } = useStore(placeStore, (state) => state)
+  const { line, column, focused } = useStore(editorPositionStore, (state) => state)
   return (
     <span className="code-place num">
       {focused && <span title={t('editor.escThenTabLeaves')}>{t('editor.escTabLeaves')}</span>}
@@ -65,8 +78,8 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
   const { file, edits, variant, against } = state
   const { own, description } = contents.summary
   const services = description?.services ?? []
-  const getColor = (name: string) => colourOf(services, serviceOf(name))
-  const differing = against === null ? [] : differingFiles(contents, edits, against, variant)
+  const getColor = (name: string) => getServiceColorByName(services, getServiceNameForFile(name))
+  const differing = against === null ? [] : listDifferingFiles(contents, edits, against, variant)
   const renderLabel = (name: string) => (
     <>
       <i className="swatch" style={{ background: getColor(name) }} />
@@ -75,7 +88,7 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
       {differing.includes(name) && <small className="dim"> {t('editor.differs')}</small>}
     </>
   )
-  const files = [...filesOf(contents), ...(file in contents.definition ? [file] : [])]
+  const files = [...listServiceFiles(contents), ...(file in contents.definition ? [file] : [])]
   return (
     <Menu
       align="end"
@@ -87,14 +100,14 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
         </Button>
       }
     >
-      <MenuChoice
+      <MenuRadioGroup
         value={file}
-        onChange={showFile}
+        onChange={showLabFile}
         options={files.map((name) => ({ value: name, label: renderLabel(name) }))}
       />
-      <MenuLine />
-      {definitionOf(contents).map((name) => (
-        <MenuItem key={name} onSelect={() => showFile(name)}>
+      <MenuSeparator />
+      {listDefinitionFiles(contents).map((name) => (
+        <MenuItem key={name} onSelect={() => showLabFile(name)}>
           {own ? t('editor.edit') : t('editor.read')} {name}
         </MenuItem>
       ))}
@@ -108,7 +121,7 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
 /** Selects the variant to compare with. */
 function ComparisonSelector({ state, contents }: { state: LabState; contents: LabContents }) {
   const { variant, against } = state
-  const others = variantsOf(contents).filter((name) => name !== variant)
+  const others = listLabVariants(contents).filter((name) => name !== variant)
   return (
     <>
       {/* A legend for the diff signs of the two variants. */}
@@ -117,7 +130,7 @@ function ComparisonSelector({ state, contents }: { state: LabState; contents: La
         label={t('editor.comparedWith')}
         value={against!}
         options={others.map((value) => ({ value, label: value }))}
-        onChange={compareWith}
+        onChange={setComparedVariant}
         quiet
       />
     </>
@@ -136,7 +149,7 @@ function EditActions({ state }: { state: LabState }) {
         tip={t(against === null ? 'editor.compareTip' : 'editor.endComparison')}
         keys={formatShortcut('compare')}
         {...(against === null ? { 'aria-label': t('editor.compare') } : {})}
-        onClick={toggleComparison}
+        onClick={toggleCodeComparison}
       >
         {against !== null && t('editor.done')}
       </Button>
@@ -146,22 +159,22 @@ function EditActions({ state }: { state: LabState }) {
           changed ? t('editor.resetToThePattern', { file }) : t('editor.isNotEdited', { file })
         }
         disabled={!changed}
-        onClick={() => void reset(file).catch(showError)}
+        onClick={() => void resetUserEdits(file).catch(showError)}
       />
       <Menu align="end" trigger={<IconButton icon="more" label={t('editor.moreAboutTheCode')} />}>
         <MenuItem
           disabled={Object.keys(edits).length === 0}
-          onSelect={() => void reset().catch(showError)}
+          onSelect={() => void resetUserEdits().catch(showError)}
         >
           {t('editor.resetAllFiles')}
         </MenuItem>
         <MenuItem disabled={!removed} onSelect={undoReset}>
           {t('editor.undoTheReset')}
         </MenuItem>
-        <MenuLine />
-        <MenuSwitch checked={follow} onChange={(on) => updatePreferences({ follow: on })}>
+        <MenuSeparator />
+        <MenuCheckboxItem checked={follow} onChange={(on) => updatePreferences({ follow: on })}>
           {t('editor.followTheRun')}
-        </MenuSwitch>
+        </MenuCheckboxItem>
       </Menu>
     </>
   )

@@ -1,46 +1,46 @@
 import { useEffect, useRef, useState } from 'react'
-import { useActions } from '../commands/command-registry.ts'
+import { useCommandHandlers } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
-import { placeStore } from '../store/editor-position.ts'
-import { CodeView, type Shown, type Told } from './code-view.ts'
-import { fileOfModel, modelOf, modelsFor, type Text } from './models.ts'
+import { editorPositionStore } from '../store/editor-position.ts'
+import { type CodeViewListener, type DisplayedFile, MonacoCodeView } from './code-view.ts'
+import { type FileRevision, getEditorModel, parseModelUri, switchModelsToLab } from './models.ts'
 import { monaco } from './monaco.ts'
 import { typeProblemStore } from './problems.ts'
 
 /** Edits one file. When `lab` changes, the models of the previous lab are disposed. */
-export function Editor(props: {
+export function CodeEditor(props: {
   lab: string
-  shown: Shown
+  shown: DisplayedFile
   /** All service files of the displayed variant. */
-  siblings: readonly Text[]
-  onEdit: Told['edited']
-  onFootnote: Told['footnote']
+  siblings: readonly FileRevision[]
+  onEdit: CodeViewListener['onEdit']
+  onFootnote: CodeViewListener['onFootnoteClick']
 }) {
   const { lab, shown, siblings } = props
   const element = useRef<HTMLDivElement>(null)
   const latest = useRef(props)
   latest.current = props
-  const [view, setView] = useState<CodeView | null>(null)
+  const [view, setView] = useState<MonacoCodeView | null>(null)
   useEffect(() => {
-    const created = new CodeView(element.current!, {
-      edited: (...edit) => latest.current.onEdit(...edit),
-      moved: (line, column) => placeStore.set({ line, column }),
-      focused: (focused) => placeStore.set({ focused }),
-      footnote: (line) => latest.current.onFootnote(line),
+    const created = new MonacoCodeView(element.current!, {
+      onEdit: (...edit) => latest.current.onEdit(...edit),
+      onCursorMove: (line, column) => editorPositionStore.set({ line, column }),
+      onFocusChange: (focused) => editorPositionStore.set({ focused }),
+      onFootnoteClick: (line) => latest.current.onFootnote(line),
     })
     setView(created)
     return () => created.dispose()
   }, [])
   useEffect(() => {
-    modelsFor(lab)
+    switchModelsToLab(lab)
     // The view must be updated first. Otherwise, it would treat reloaded text in its model as user
     // input.
     view?.show(shown)
-    for (const sibling of siblings) modelOf(sibling)
+    for (const sibling of siblings) getEditorModel(sibling)
   }, [view, lab, shown, siblings])
   useTypeProblems(shown.variant)
   useRevealRequest(view, shown.file)
-  useActions({
+  useCommandHandlers({
     format: () => view?.format(),
     'to-note': () => view && props.onFootnote(view.line),
   })
@@ -48,8 +48,8 @@ export function Editor(props: {
 }
 
 /** Reveals the line that another pane requested, once its file is displayed. */
-function useRevealRequest(view: CodeView | null, file: string): void {
-  const wanted = useStore(placeStore, (state) => state.wanted)
+function useRevealRequest(view: MonacoCodeView | null, file: string): void {
+  const wanted = useStore(editorPositionStore, (state) => state.wanted)
   useEffect(() => {
     if (view && wanted?.file === file) view.reveal(wanted.line, wanted.focus)
   }, [view, wanted, file])
@@ -61,7 +61,7 @@ function useTypeProblems(variant: string): void {
     const publish = () => {
       const markers = monaco.editor.getModelMarkers({ owner: 'typescript' })
       const problems = markers.flatMap((marker) => {
-        const source = fileOfModel(marker.resource)
+        const source = parseModelUri(marker.resource)
         if (source?.variant !== variant || marker.severity !== monaco.MarkerSeverity.Error)
           return []
         const { startLineNumber: line, startColumn: column, message } = marker

@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState } from 'react'
-import { decorationsOf, type Shown } from './code-view.ts'
-import { executingNote } from './decorations.ts'
-import { LineNote } from './line-note.ts'
-import { modelOf, modelsFor, setRevision, type Text } from './models.ts'
+import { type DisplayedFile, toMonacoDecorations } from './code-view.ts'
+import { findExecutingAnnotation } from './decorations.ts'
+import { LineAnnotation } from './line-note.ts'
+import { type FileRevision, getEditorModel, setModelRevision, switchModelsToLab } from './models.ts'
 import { editorOptions, monaco } from './monaco.ts'
 
 /** Shows two variants of a file as an inline diff. */
-export function Merged(props: {
+export function InlineDiff(props: {
   lab: string
-  before: Text
-  after: Shown
+  before: FileRevision
+  after: DisplayedFile
   /** Whether `after` can be edited. `before` is always read-only. */
   editable: boolean
   onEdit: (variant: string, file: string, text: string) => number
@@ -23,13 +23,13 @@ export function Merged(props: {
     const created = new InlineDiffView(element.current!, (text) => {
       const { variant, file } = latest.current.after
       if (!latest.current.editable) return
-      setRevision(variant, file, latest.current.onEdit(variant, file, text))
+      setModelRevision(variant, file, latest.current.onEdit(variant, file, text))
     })
     setView(created)
     return () => created.dispose()
   }, [])
   useEffect(() => {
-    modelsFor(lab)
+    switchModelsToLab(lab)
     view?.show(before, after, editable)
   }, [view, lab, before, after, editable])
   return <div ref={element} className="code-view" />
@@ -40,7 +40,7 @@ class InlineDiffView {
   readonly #editor: monaco.editor.IStandaloneDiffEditor
   readonly #marks: monaco.editor.IEditorDecorationsCollection
   readonly #inlineChanges: monaco.editor.IEditorDecorationsCollection
-  readonly #note: LineNote
+  readonly #note: LineAnnotation
   /** The executing line, or 0 if there is none. */
   #line = 0
   /** True until the diff of the current models has been computed. */
@@ -58,18 +58,18 @@ class InlineDiffView {
     const after = this.#editor.getModifiedEditor()
     this.#marks = after.createDecorationsCollection()
     this.#inlineChanges = after.createDecorationsCollection()
-    this.#note = new LineNote(after)
+    this.#note = new LineAnnotation(after)
     this.#editor.onDidUpdateDiff(() => this.#onDiffUpdated())
     // Deleted lines are laid out later than the other lines, which moves the executing line.
     after.onDidContentSizeChange((size) => size.contentHeightChanged && this.#revealExecutingLine())
     after.onDidChangeModelContent(() => onEdit(after.getValue()))
   }
 
-  show(before: Text, after: Shown, editable: boolean): void {
-    const original = modelOf(before)
-    const modified = modelOf(after)
+  show(before: FileRevision, after: DisplayedFile, editable: boolean): void {
+    const original = getEditorModel(before)
+    const modified = getEditorModel(after)
     this.#editor.updateOptions({ readOnly: !editable })
-    const formatLabel = ({ file, variant }: Text) => `${file}, ${variant}`
+    const formatLabel = ({ file, variant }: FileRevision) => `${file}, ${variant}`
     this.#editor.getOriginalEditor().updateOptions({ ariaLabel: formatLabel(before) })
     this.#editor.getModifiedEditor().updateOptions({ ariaLabel: formatLabel(after) })
     const shown = this.#editor.getModel()
@@ -80,8 +80,8 @@ class InlineDiffView {
       this.#isDiffPending = true
     }
     const marks = after.marks.filter(({ kind }) => kind !== 'footnote')
-    this.#marks.set(marks.flatMap(decorationsOf))
-    this.#note.show(executingNote(marks))
+    this.#marks.set(marks.flatMap(toMonacoDecorations))
+    this.#note.show(findExecutingAnnotation(marks))
     const line = marks.find(({ kind }) => kind === 'executing')?.line ?? 0
     const isMoved = line !== this.#line
     this.#line = line

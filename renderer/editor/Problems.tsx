@@ -2,18 +2,18 @@ import { useState } from 'react'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { showPlace } from '../store/editor-position.ts'
-import type { PlacedProblem } from './decorations.ts'
+import { revealSourceLocation } from '../store/editor-position.ts'
+import type { LocatedProblem } from './decorations.ts'
 import { typeProblemStore, useRunProblems } from './problems.ts'
 
 const maxVisible = 50
 
 /** Removes the source location from a message, because the list shows it in a separate column. */
-const stripLocation = ({ file, line, message }: PlacedProblem) =>
+const stripLocation = ({ file, line, message }: LocatedProblem) =>
   message.replace(`${file}, line ${line}: `, '').replace(/^[a-z0-9-]+\/\w+\.ts: /, '')
 
 /** Lists problems below the code. Only the first is shown until the list is expanded. */
-export function Problems() {
+export function CodeProblemList() {
   const typeProblems = useStore(typeProblemStore, (state) => state.problems)
   const runProblems = useRunProblems()
   const [open, setOpen] = useState(false)
@@ -30,7 +30,7 @@ export function Problems() {
             key={`${problem.source} ${problem.file} ${problem.line} ${problem.message}`}
             className="row"
           >
-            <button type="button" onClick={() => showPlace(problem, true)}>
+            <button type="button" onClick={() => revealSourceLocation(problem, true)}>
               <Icon
                 name={problem.source === 'run' && !problem.isRemark ? 'cross' : 'warning'}
                 size={13}

@@ -1,14 +1,14 @@
 import type { LabContents } from '../../app/contract/api.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { Menu, MenuChoice } from '../controls/Menu.tsx'
+import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { t } from '../i18n/translate.ts'
 import { showVariant } from '../store/lab.ts'
-import { userVariant, variantsOf } from '../store/variant-files.ts'
+import { listLabVariants, userVariant } from '../store/variant-files.ts'
 
 /** Selects a built-in variant or the user's variant. */
-export function VariantChoice({ contents, variant }: { contents: LabContents; variant: string }) {
-  const options = variantsOf(contents).map((name) => ({
+export function VariantSelector({ contents, variant }: { contents: LabContents; variant: string }) {
+  const options = listLabVariants(contents).map((name) => ({
     value: name,
     label: name,
     ...(name === userVariant ? { about: t('editor.yourOwnCodeOver') } : {}),
@@ -23,7 +23,7 @@ export function VariantChoice({ contents, variant }: { contents: LabContents; va
         </Button>
       }
     >
-      <MenuChoice value={variant} options={options} onChange={showVariant} />
+      <MenuRadioGroup value={variant} options={options} onChange={showVariant} />
     </Menu>
   )
 }

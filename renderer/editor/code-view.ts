@@ -1,51 +1,58 @@
-import { meantCode } from '../../app/formats/pasted-code.ts'
+import { cleanPastedCode } from '../../app/formats/pasted-code.ts'
 import { t } from '../i18n/translate.ts'
-import { executingNote, type Mark, type PlacedProblem } from './decorations.ts'
-import { LineNote } from './line-note.ts'
-import { keepView, modelOf, replace, setRevision, type Text, viewOf } from './models.ts'
+import { type EditorLineMark, findExecutingAnnotation, type LocatedProblem } from './decorations.ts'
+import { LineAnnotation } from './line-note.ts'
+import {
+  type FileRevision,
+  getEditorModel,
+  getEditorViewState,
+  replaceModelText,
+  saveEditorViewState,
+  setModelRevision,
+} from './models.ts'
 import { editorOptions, monaco } from './monaco.ts'
 
-export interface Shown extends Text {
+export interface DisplayedFile extends FileRevision {
   /** The reason that the file is read-only, or null if it is editable. */
   readonly readOnly: string | null
   /** True for built-in code. Typing in it edits the user's copy and leaves this text unchanged. */
   readonly isShipped: boolean
-  readonly marks: readonly Mark[]
-  readonly problems: readonly PlacedProblem[]
+  readonly marks: readonly EditorLineMark[]
+  readonly problems: readonly LocatedProblem[]
 }
 
-export interface Told {
+export interface CodeViewListener {
   /** Returns the store revision after the edit. */
-  edited(variant: string, file: string, text: string): number
-  moved(line: number, column: number): void
-  focused(focused: boolean): void
+  onEdit(variant: string, file: string, text: string): number
+  onCursorMove(line: number, column: number): void
+  onFocusChange(focused: boolean): void
   /** Called when the user clicks the footnote marker on a line. */
-  footnote(line: number): void
+  onFootnoteClick(line: number): void
 }
 
 const owner = 'orrery'
 
 /** Wraps a Monaco editor. It displays file models and reports edits and cursor movement. */
-export class CodeView {
+export class MonacoCodeView {
   readonly #editor: monaco.editor.IStandaloneCodeEditor
   readonly #marks: monaco.editor.IEditorDecorationsCollection
-  readonly #note: LineNote
-  readonly #listener: Told
-  #shown: Shown | null = null
+  readonly #note: LineAnnotation
+  readonly #listener: CodeViewListener
+  #shown: DisplayedFile | null = null
   /** The built-in file from which the user's copy was last started. */
-  #forkedFrom: Shown | null = null
+  #forkedFrom: DisplayedFile | null = null
 
-  constructor(element: HTMLElement, listener: Told) {
+  constructor(element: HTMLElement, listener: CodeViewListener) {
     this.#listener = listener
     this.#editor = monaco.editor.create(element, { ...editorOptions, model: null })
     this.#marks = this.#editor.createDecorationsCollection()
-    this.#note = new LineNote(this.#editor)
+    this.#note = new LineAnnotation(this.#editor)
     this.#editor.onDidChangeCursorPosition(({ position }) => {
-      listener.moved(position.lineNumber, position.column)
+      listener.onCursorMove(position.lineNumber, position.column)
     })
-    this.#editor.onDidFocusEditorText(() => listener.focused(true))
+    this.#editor.onDidFocusEditorText(() => listener.onFocusChange(true))
     this.#editor.onDidBlurEditorText(() => {
-      listener.focused(false)
+      listener.onFocusChange(false)
       this.#editor.updateOptions({ tabFocusMode: false })
     })
     this.#editor.onMouseDown(({ target }) => this.#onMouseDown(target))
@@ -55,15 +62,15 @@ export class CodeView {
   }
 
   /** Displays a file. The model and options are updated only if they changed. */
-  show(shown: Shown): void {
+  show(shown: DisplayedFile): void {
     const before = this.#shown
     this.#shown = shown
-    const model = modelOf(shown)
+    const model = getEditorModel(shown)
     if (this.#editor.getModel() !== model) {
       const old = this.#editor.getModel()
-      if (old) keepView(old, this.#editor.saveViewState())
+      if (old) saveEditorViewState(old, this.#editor.saveViewState())
       this.#editor.setModel(model)
-      this.#editor.restoreViewState(viewOf(model))
+      this.#editor.restoreViewState(getEditorViewState(model))
     }
     if (before?.readOnly !== shown.readOnly || before.file !== shown.file) {
       this.#editor.updateOptions({
@@ -72,8 +79,8 @@ export class CodeView {
         ariaLabel: t('editor.escapeThenTabLeaves', { file: shown.file, variant: shown.variant }),
       })
     }
-    this.#marks.set(shown.marks.flatMap(decorationsOf))
-    this.#note.show(executingNote(shown.marks))
+    this.#marks.set(shown.marks.flatMap(toMonacoDecorations))
+    this.#note.show(findExecutingAnnotation(shown.marks))
     monaco.editor.setModelMarkers(model, owner, shown.problems.map(toMarker))
   }
 
@@ -105,7 +112,7 @@ export class CodeView {
 
   dispose(): void {
     const model = this.#editor.getModel()
-    if (model) keepView(model, this.#editor.saveViewState())
+    if (model) saveEditorViewState(model, this.#editor.saveViewState())
     this.#editor.dispose()
   }
 
@@ -119,12 +126,12 @@ export class CodeView {
       this.#forkToUserVariant(shown, model, event)
     }
     const edited = shown.isShipped ? 'mine' : shown.variant
-    setRevision(edited, shown.file, this.#listener.edited(shown.variant, shown.file, text))
+    setModelRevision(edited, shown.file, this.#listener.onEdit(shown.variant, shown.file, text))
   }
 
   /** Moves an edit of built-in code to the user's copy and restores the built-in text. */
   #forkToUserVariant(
-    shown: Shown,
+    shown: DisplayedFile,
     model: monaco.editor.ITextModel,
     { changes }: monaco.editor.IModelContentChangedEvent,
   ): void {
@@ -133,10 +140,10 @@ export class CodeView {
     // A paste reports its indentation in a second event, which must not be applied to the built-in
     // text.
     const text = isFirst ? shown.text : model.getValue()
-    const userModel = modelOf({ ...shown, variant: 'mine', text })
-    replace(userModel, text)
+    const userModel = getEditorModel({ ...shown, variant: 'mine', text })
+    replaceModelText(userModel, text)
     if (isFirst) userModel.pushEditOperations([], [...changes], () => null)
-    keepView(userModel, this.#editor.saveViewState())
+    saveEditorViewState(userModel, this.#editor.saveViewState())
     // Deferred because Monaco is still notifying other listeners of this change.
     queueMicrotask(() => model.setValue(shown.text))
   }
@@ -146,7 +153,7 @@ export class CodeView {
     const line = target.position?.lineNumber
     if (!gutter || line === undefined) return
     const marked = this.#shown?.marks.some((mark) => mark.kind === 'footnote' && mark.line === line)
-    if (marked) this.#listener.footnote(line)
+    if (marked) this.#listener.onFootnoteClick(line)
   }
 
   /**
@@ -155,7 +162,7 @@ export class CodeView {
    */
   #paste(event: ClipboardEvent): void {
     const copied = event.clipboardData?.getData('text/plain') ?? ''
-    const text = meantCode(copied)
+    const text = cleanPastedCode(copied)
     if (text === copied || !this.#editor.hasTextFocus()) return
     event.preventDefault()
     event.stopPropagation()
@@ -178,12 +185,12 @@ export class CodeView {
 /**
  * Converts a mark to Monaco decorations. Whole-line decorations cover every row of a wrapped line.
  */
-export function decorationsOf({
+export function toMonacoDecorations({
   line,
   kind,
   hover,
   colour,
-}: Mark): monaco.editor.IModelDeltaDecoration[] {
+}: EditorLineMark): monaco.editor.IModelDeltaDecoration[] {
   const range = new monaco.Range(line, 1, line, 1)
   const toDecorations = (...all: monaco.editor.IModelDecorationOptions[]) =>
     all.map((options) => ({ range, options }))
@@ -199,7 +206,7 @@ export function decorationsOf({
   )
 }
 
-function toMarker({ line, column, message, isRemark }: PlacedProblem): monaco.editor.IMarkerData {
+function toMarker({ line, column, message, isRemark }: LocatedProblem): monaco.editor.IMarkerData {
   return {
     severity: isRemark ? monaco.MarkerSeverity.Info : monaco.MarkerSeverity.Error,
     startLineNumber: line,

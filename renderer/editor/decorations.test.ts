@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest'
-import { colourWord, type Executing, marksOf, placedProblems } from './decorations.ts'
+import {
+  computeLineMarks,
+  type ExecutionPosition,
+  getServiceColorClass,
+  locateProblems,
+} from './decorations.ts'
 
 const source = 'a\n// [1] why\nb // [2]\nc\n'
-const executing: Executing = {
+const executing: ExecutionPosition = {
   file: 'order.ts',
   line: 4,
   ran: [3, 4],
@@ -12,34 +17,34 @@ const executing: Executing = {
 }
 
 test('marks a footnote only if the lesson refers to it', () => {
-  expect(marksOf('order.ts', source, new Set([1]), null)).toEqual([
+  expect(computeLineMarks('order.ts', source, new Set([1]), null)).toEqual([
     { line: 2, kind: 'footnote', hover: '[1] in the note' },
   ])
 })
 
 test('marks the executing line in its service color, or in the failure color if it failed', () => {
-  const marks = marksOf('order.ts', source, new Set(), executing)
+  const marks = computeLineMarks('order.ts', source, new Set(), executing)
   expect(marks).toEqual([
     { line: 3, kind: 'ran', colour: 's2' },
     { line: 4, kind: 'executing', colour: 's2', text: 'commit' },
   ])
-  const failed = marksOf('order.ts', source, new Set(), { ...executing, failed: true })
+  const failed = computeLineMarks('order.ts', source, new Set(), { ...executing, failed: true })
   expect(failed.map(({ colour }) => colour)).toEqual(['s2', 'fail'])
 })
 
 test('marks nothing in another file or past the end of edited code', () => {
-  expect(marksOf('stock.ts', source, new Set(), executing)).toEqual([])
-  expect(marksOf('order.ts', 'one line', new Set(), executing)).toEqual([])
+  expect(computeLineMarks('stock.ts', source, new Set(), executing)).toEqual([])
+  expect(computeLineMarks('order.ts', 'one line', new Set(), executing)).toEqual([])
 })
 
 test('reuses colors from the ninth service on, and uses gray for no service', () => {
-  expect([-1, 0, 7, 8].map(colourWord)).toEqual(['s0', 's1', 's8', 's1'])
+  expect([-1, 0, 7, 8].map(getServiceColorClass)).toEqual(['s0', 's1', 's8', 's1'])
 })
 
 test('locates only problems that name a lab file and a line', () => {
   const problem = { code: 'uncaught' as const, message: 'It threw.' }
   expect(
-    placedProblems(
+    locateProblems(
       [
         { ...problem, file: 'services/order.ts', line: 3 },
         { ...problem, file: 'lab.ts', line: 3 },
@@ -50,7 +55,7 @@ test('locates only problems that name a lab file and a line', () => {
     ),
   ).toEqual([{ file: 'order.ts', line: 3, column: 1, message: 'It threw.' }])
   const warning = { message: 'It waits.', file: 'order.ts', line: 5, service: 'order' }
-  expect(placedProblems([warning], ['order.ts'])).toEqual([
+  expect(locateProblems([warning], ['order.ts'])).toEqual([
     { file: 'order.ts', line: 5, column: 1, message: 'It waits.', isRemark: true },
   ])
 })

@@ -1,10 +1,10 @@
 /** Computes editor decorations for footnotes, the executing line, and problems. */
-import type { Problem, RunWarning } from '../../app/protocol/run.ts'
+import type { RunProblem, RunWarning } from '../../app/protocol/run.ts'
 import { t } from '../i18n/translate.ts'
-import { footnotesIn } from '../note/footnotes.ts'
+import { parseCodeFootnotes } from '../note/footnotes.ts'
 
 /** The execution position in a file at the selected event. */
-export interface Executing {
+export interface ExecutionPosition {
   readonly file: string
   /** The 1-based line of the selected event. */
   readonly line: number
@@ -17,7 +17,7 @@ export interface Executing {
   readonly failed: boolean
 }
 
-export interface Mark {
+export interface EditorLineMark {
   readonly line: number
   readonly kind: 'footnote' | 'executing' | 'ran'
   /** Displayed after the code on the line. */
@@ -27,29 +27,29 @@ export interface Mark {
 }
 
 /** Returns the CSS class for a service index: `s1` to `s8`, or `s0` for no service. */
-export function colourWord(service: number): string {
+export function getServiceColorClass(service: number): string {
   return service < 0 ? 's0' : `s${(service % 8) + 1}`
 }
 
 /** `footnotes` contains the footnote numbers that the lesson refers to. */
-export function marksOf(
+export function computeLineMarks(
   file: string,
   source: string,
   footnotes: ReadonlySet<number>,
-  executing: Executing | null,
-): Mark[] {
+  executing: ExecutionPosition | null,
+): EditorLineMark[] {
   const lineCount = source.split('\n').length
-  const marks: Mark[] = []
-  for (const { number, line } of footnotesIn(source)) {
+  const marks: EditorLineMark[] = []
+  for (const { number, line } of parseCodeFootnotes(source)) {
     if (!footnotes.has(number)) continue
     marks.push({ line, kind: 'footnote', hover: t('editor.inTheNote', { number }) })
   }
   // The code may have been edited since the run, so the line may no longer exist.
   if (!executing || executing.file !== file || executing.line > lineCount) return marks
-  const colour = executing.failed ? 'fail' : colourWord(executing.service)
+  const colour = executing.failed ? 'fail' : getServiceColorClass(executing.service)
   for (const line of executing.ran) {
     if (line !== executing.line && line <= lineCount) {
-      marks.push({ line, kind: 'ran', colour: colourWord(executing.service) })
+      marks.push({ line, kind: 'ran', colour: getServiceColorClass(executing.service) })
     }
   }
   marks.push({ line: executing.line, kind: 'executing', colour, text: executing.text })
@@ -57,15 +57,15 @@ export function marksOf(
 }
 
 /** Returns the annotation for the executing line, or null if there is none. */
-export function executingNote(
-  marks: readonly Mark[],
+export function findExecutingAnnotation(
+  marks: readonly EditorLineMark[],
 ): { line: number; text: string; colour: string } | null {
   const mark = marks.find(({ kind, text }) => kind === 'executing' && text)
   return mark ? { line: mark.line, text: mark.text!, colour: mark.colour! } : null
 }
 
 /** A problem with a source location that the user can navigate to. */
-export interface PlacedProblem {
+export interface LocatedProblem {
   readonly file: string
   readonly line: number
   readonly column: number
@@ -75,11 +75,11 @@ export interface PlacedProblem {
 }
 
 /** Returns the problems that have a location in one of `files`, without duplicates. */
-export function placedProblems(
-  problems: readonly (Problem | RunWarning)[],
+export function locateProblems(
+  problems: readonly (RunProblem | RunWarning)[],
   files: readonly string[],
-): PlacedProblem[] {
-  const located = new Map<string, PlacedProblem>()
+): LocatedProblem[] {
+  const located = new Map<string, LocatedProblem>()
   for (const problem of problems) {
     const { file, line, message } = problem
     const name = file?.split('/').at(-1)

@@ -1,7 +1,7 @@
 /** Finds the source line that is executing at the run's cursor. */
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import { causesOf } from '../../app/trace/causes.ts'
+import { findCausalChain } from '../../app/trace/causes.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import { describeEventDetail } from '../../app/trace/text/describe-event.ts'
@@ -9,8 +9,14 @@ import { useStore } from '../create-store.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { labStore } from '../store/lab.ts'
-import { type Files, filesOf, pattern, textOf, userVariant } from '../store/variant-files.ts'
-import type { Executing } from './decorations.ts'
+import {
+  type FileTextsByName,
+  getVariantFileText,
+  listServiceFiles,
+  patternVariantName,
+  userVariant,
+} from '../store/variant-files.ts'
+import type { ExecutionPosition } from './decorations.ts'
 
 const failureKinds: ReadonlySet<number> = new Set([
   EventKind.crash,
@@ -25,17 +31,17 @@ const maxTextLength = 80
  * Returns the execution position in a file at a trace row, or null if its service has not run yet
  * or has no line.
  */
-export function executingAt(
+export function findExecutionPosition(
   readings: IndexedTrace,
   services: readonly string[],
   file: string,
   row: number,
-): Executing | null {
+): ExecutionPosition | null {
   if (row === 0) return null
   const trace = readings.trace
   const position = readings.lines.ofFile(file, row)
   if (!position || position.line === 0) return null
-  const causes = causesOf(trace, position.row)
+  const causes = findCausalChain(trace, position.row)
   const ran = causes
     .filter((cause) => trace.instance(cause) === position.lane)
     .map((cause) => trace.line(cause))
@@ -57,29 +63,30 @@ export function executingAt(
  * Returns true if the run used exactly this file content. Otherwise, its line numbers would not
  * match the editor. Built-in code cannot change, so it always matches.
  */
-export function ranAs(
+export function runMatchesFile(
   spec: RunState['spec'],
   contents: LabContents,
-  edits: Files,
+  edits: FileTextsByName,
   variant: string,
   file: string,
 ): boolean {
   if (spec?.lab !== contents.summary.id || spec.variant !== variant) return false
   if (variant !== userVariant) return true
-  const ran = spec.code?.[file] ?? contents.variants[pattern]?.[file]
-  return ran === textOf(contents, edits, userVariant, file)
+  const ran = spec.code?.[file] ?? contents.variants[patternVariantName]?.[file]
+  return ran === getVariantFileText(contents, edits, userVariant, file)
 }
 
-export function useExecuting(contents: LabContents): Executing | null {
+export function useExecutionPosition(contents: LabContents): ExecutionPosition | null {
   const file = useStore(labStore, (state) => state.file)
   const variant = useStore(labStore, (state) => state.variant)
   const { description } = contents.summary
   const edits = useStore(labStore, (state) => state.edits)
-  const matchesRun = useRun((run) => ranAs(run.ran, contents, edits, variant, file))
+  const matchesRun = useRun((run) => runMatchesFile(run.ran, contents, edits, variant, file))
   const row = useRun((run) => run.cursorRow)
   const readings = useRun((run) => run.readings)
   return useMemo(
-    () => (matchesRun ? executingAt(readings, description?.services ?? [], file, row) : null),
+    () =>
+      matchesRun ? findExecutionPosition(readings, description?.services ?? [], file, row) : null,
     [matchesRun, readings, description, file, row],
   )
 }
@@ -88,7 +95,7 @@ export function useExecuting(contents: LabContents): Executing | null {
  * Returns the source location of the instance that owns the selected event, or undefined if it has
  * none in the displayed code.
  */
-export function fileAt(
+export function findCursorSourceLocation(
   contents: LabContents,
   run: RunState,
 ): { file: string; line: number } | undefined {
@@ -96,8 +103,8 @@ export function fileAt(
   const { variant, edits } = labStore.get()
   if (cursorRow === 0) return undefined
   const position = readings.lines.at(reader.instance(cursorRow), cursorRow)
-  if (!position || position.line === 0 || !filesOf(contents).includes(position.file))
+  if (!position || position.line === 0 || !listServiceFiles(contents).includes(position.file))
     return undefined
-  if (!ranAs(run.ran, contents, edits, variant, position.file)) return undefined
+  if (!runMatchesFile(run.ran, contents, edits, variant, position.file)) return undefined
   return { file: position.file, line: position.line }
 }

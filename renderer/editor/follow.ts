@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
 import { runStore } from '../current-run/run-store.ts'
-import { placeStore } from '../store/editor-position.ts'
-import { labStore, showFile } from '../store/lab.ts'
+import { editorPositionStore } from '../store/editor-position.ts'
+import { labStore, showLabFile } from '../store/lab.ts'
 import { preferencesStore } from '../store/preferences.ts'
-import { fileAt } from './executing.ts'
+import { findCursorSourceLocation } from './executing.ts'
 
 /** Debounces cursor movement, so that files do not flicker past while the cursor is dragged. */
 const debounceMs = 90
@@ -12,7 +12,7 @@ const debounceMs = 90
  * Makes the editor follow the run's cursor while the component is mounted and the user is not
  * typing.
  */
-export function useFollowing(): void {
+export function useEditorFollowsRun(): void {
   useEffect(() => {
     let previousKey = ''
     let timer: ReturnType<typeof setTimeout> | undefined
@@ -35,10 +35,10 @@ function follow(): void {
   const { playing, phase } = runStore.state
   const { contents, against } = labStore.get()
   const isRunning = playing || phase === 'starting' || phase === 'running'
-  const busy = isRunning || placeStore.get().focused || against !== null
+  const busy = isRunning || editorPositionStore.get().focused || against !== null
   if (!contents || busy || !preferencesStore.get().follow) return
-  const location = fileAt(contents, runStore.state)
+  const location = findCursorSourceLocation(contents, runStore.state)
   if (!location) return
-  showFile(location.file)
-  placeStore.set({ wanted: { ...location, focus: false } })
+  showLabFile(location.file)
+  editorPositionStore.set({ wanted: { ...location, focus: false } })
 }

@@ -10,7 +10,7 @@ const rowPx = 20
 /** With less space than this after the code, the annotation overlaps the line or moves below it. */
 const minWidthPx = 200
 
-export class LineNote {
+export class LineAnnotation {
   readonly #editor: monaco.editor.ICodeEditor
   readonly #node = document.createElement('div')
   #line = 0

@@ -10,7 +10,7 @@ let lab: string | null = null
 const getKey = (variant: string, file: string) => `${variant}/${file}`
 
 /** Disposes the previous lab's models. Call this before requesting a model for another lab. */
-export function modelsFor(id: string): void {
+export function switchModelsToLab(id: string): void {
   if (lab === id) return
   for (const { model } of models.values()) model.dispose()
   models.clear()
@@ -22,7 +22,7 @@ export function modelsFor(id: string): void {
  * A file as the stores hold it. `revision` distinguishes text typed in the editor from text set
  * elsewhere.
  */
-export interface Text {
+export interface FileRevision {
   readonly variant: string
   readonly file: string
   readonly text: string
@@ -33,11 +33,11 @@ export interface Text {
  * Returns the model of a file, creating it if necessary. `text` is applied only if the revision
  * differs, because the model is ahead of the stores while the user types and must not be reverted.
  */
-export function modelOf({ variant, file, text, revision }: Text): Model {
+export function getEditorModel({ variant, file, text, revision }: FileRevision): Model {
   const key = getKey(variant, file)
   const entry = models.get(key)
   if (entry) {
-    if (entry.revision !== revision) replace(entry.model, text)
+    if (entry.revision !== revision) replaceModelText(entry.model, text)
     entry.revision = revision
     return entry.model
   }
@@ -48,28 +48,31 @@ export function modelOf({ variant, file, text, revision }: Text): Model {
 }
 
 /** Records that a model already contains the text of a revision. */
-export function setRevision(variant: string, file: string, revision: number): void {
+export function setModelRevision(variant: string, file: string, revision: number): void {
   const entry = models.get(getKey(variant, file))
   if (entry) entry.revision = revision
 }
 
-export function fileOfModel(uri: monaco.Uri): { variant: string; file: string } | null {
+export function parseModelUri(uri: monaco.Uri): { variant: string; file: string } | null {
   const [, , variant, file] = uri.path.split('/')
   return variant && file ? { variant, file } : null
 }
 
 /** Replaces the text as one undoable edit. Does nothing if the text is unchanged. */
-export function replace(model: Model, text: string): void {
+export function replaceModelText(model: Model, text: string): void {
   if (model.getValue() === text) return
   model.pushStackElement()
   model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null)
   model.pushStackElement()
 }
 
-export function keepView(model: Model, view: monaco.editor.ICodeEditorViewState | null): void {
+export function saveEditorViewState(
+  model: Model,
+  view: monaco.editor.ICodeEditorViewState | null,
+): void {
   viewStates.set(model.uri.path, view)
 }
 
-export function viewOf(model: Model): monaco.editor.ICodeEditorViewState | null {
+export function getEditorViewState(model: Model): monaco.editor.ICodeEditorViewState | null {
   return viewStates.get(model.uri.path) ?? null
 }

@@ -7,7 +7,7 @@ import * as ts from 'monaco-editor/languages/features/typescript/register'
 import TypeScriptWorker from 'monaco-editor/languages/features/typescript/ts.worker?worker'
 import globals from '../../app/sdk/globals.d.ts?raw'
 import sdk from '../../app/sdk/orrery.d.ts?raw'
-import { isDark, onScheme, tokenHex } from '../theme/scheme.ts'
+import { isDarkTheme, onColorSchemeChange, resolveColorTokenHex } from '../theme/scheme.ts'
 
 /** A lab's first run is normally visible after this delay. */
 const typeWorkerDelayMs = 2_000
@@ -102,28 +102,31 @@ const colors: readonly [part: string, token: string][] = [
 const transparent = '#00000000'
 
 function defineTheme(): void {
-  const dark = isDark()
+  const dark = isDarkTheme()
   monaco.editor.defineTheme('orrery', {
     base: dark ? 'vs-dark' : 'vs',
     inherit: true,
-    rules: tokens.map(([token, name]) => ({ token, foreground: tokenHex(name).slice(1) })),
+    rules: tokens.map(([token, name]) => ({
+      token,
+      foreground: resolveColorTokenHex(name).slice(1),
+    })),
     colors: {
-      ...Object.fromEntries(colors.map(([part, name]) => [part, tokenHex(name)])),
+      ...Object.fromEntries(colors.map(([part, name]) => [part, resolveColorTokenHex(name)])),
       'editor.lineHighlightBackground': transparent,
       'editor.lineHighlightBorder': transparent,
       'editorBracketMatch.background': transparent,
       'editorOverviewRuler.border': transparent,
       'scrollbar.shadow': transparent,
       'diffEditor.insertedTextBackground': transparent,
-      'diffEditor.insertedLineBackground': `${tokenHex('s7')}0c`,
+      'diffEditor.insertedLineBackground': `${resolveColorTokenHex('s7')}0c`,
       'diffEditor.removedTextBackground': transparent,
-      'diffEditor.removedLineBackground': `${tokenHex('s2')}0c`,
+      'diffEditor.removedLineBackground': `${resolveColorTokenHex('s2')}0c`,
     },
   })
   monaco.editor.setTheme('orrery')
 }
 defineTheme()
-onScheme(defineTheme)
+onColorSchemeChange(defineTheme)
 // Monaco measures characters once and wraps lines accordingly, but the font may load later.
 for (const face of document.fonts) {
   if (face.family.includes('Mono')) face.load().then(monaco.editor.remeasureFonts, () => {})

@@ -1,25 +1,25 @@
 /** Collects problems from the type checker and from the last run. */
 import { useMemo } from 'react'
-import type { Problem } from '../../app/protocol/run.ts'
+import type { RunProblem } from '../../app/protocol/run.ts'
 import { createStore, useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { labStore } from '../store/lab.ts'
-import { type Files, filesOf } from '../store/variant-files.ts'
-import { type PlacedProblem, placedProblems } from './decorations.ts'
-import { ranAs } from './executing.ts'
+import { type FileTextsByName, listServiceFiles } from '../store/variant-files.ts'
+import { type LocatedProblem, locateProblems } from './decorations.ts'
+import { runMatchesFile } from './executing.ts'
 
 /** The latest type errors in the displayed variant. */
-export const typeProblemStore = createStore<{ problems: readonly PlacedProblem[] }>({
+export const typeProblemStore = createStore<{ problems: readonly LocatedProblem[] }>({
   problems: [],
 })
 
-const none: readonly PlacedProblem[] = []
+const none: readonly LocatedProblem[] = []
 
 /**
  * Guesses the line of a definition error that has no location, by searching for the text that its
  * message quotes.
  */
-function guessLine({ file = '', message }: Problem, definition: Files): number {
+function guessLine({ file = '', message }: RunProblem, definition: FileTextsByName): number {
   const [, quoted] = /'([^']+)'/.exec(message) ?? []
   const lines = definition[file.split('/').at(-1)!]?.split('\n') ?? []
   return quoted === undefined ? 1 : lines.findIndex((line) => line.includes(quoted)) + 1 || 1
@@ -29,7 +29,7 @@ function guessLine({ file = '', message }: Problem, definition: Files): number {
  * Returns the problem in the lab definition, followed by the last run's problems if that run used
  * the displayed code.
  */
-export function useRunProblems(): readonly PlacedProblem[] {
+export function useRunProblems(): readonly LocatedProblem[] {
   const contents = useStore(labStore, (state) => state.contents)
   const variant = useStore(labStore, (state) => state.variant)
   const edits = useStore(labStore, (state) => state.edits)
@@ -44,10 +44,12 @@ export function useRunProblems(): readonly PlacedProblem[] {
       labProblem === null
         ? []
         : [{ line: guessLine(labProblem, contents.definition), ...labProblem }]
-    const labProblems = placedProblems(known, Object.keys(contents.definition))
+    const labProblems = locateProblems(known, Object.keys(contents.definition))
     if (!spec) return labProblems
-    const files = filesOf(contents).filter((file) => ranAs(spec, contents, edits, variant, file))
+    const files = listServiceFiles(contents).filter((file) =>
+      runMatchesFile(spec, contents, edits, variant, file),
+    )
     const all = [...(problem ? [problem] : []), ...(uncaught ?? []), ...(warnings ?? [])]
-    return [...labProblems, ...placedProblems(all, files)]
+    return [...labProblems, ...locateProblems(all, files)]
   }, [contents, edits, variant, spec, problem, uncaught, warnings])
 }

@@ -1,23 +1,34 @@
 import { useMemo, useState } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import { parseBlocks } from '../../app/note/parse-blocks.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { type LessonContext, Prose } from '../note/Prose.tsx'
+import { type LessonContext, MarkdownBlocks } from '../note/Prose.tsx'
 import { setUpExercise } from '../run-settings/actions.ts'
-import { answersStore, answerTo, isTried, stopTrying, tryAnswer } from './grading-store.ts'
-import { MoreSeeds, Results, Stars, useResults } from './Results.tsx'
-import { Solution } from './Solution.tsx'
-import { Verdict } from './Verdict.tsx'
+import {
+  cancelGrading,
+  findGradingAttempt,
+  gradingStore,
+  isBeingGraded,
+  submitExercise,
+} from './grading-store.ts'
+import {
+  ExerciseResultsTable,
+  ExerciseStars,
+  TryMoreSeedsButton,
+  useExerciseResults,
+} from './Results.tsx'
+import { ExerciseSolutionView } from './Solution.tsx'
+import { ExerciseVerdictView } from './Verdict.tsx'
 import './exercise.css'
 
 type Exercise = LabDescription['exercises'][number]
 
 /** Lists the lab's exercises, each with its task and grading results. */
-export function Exercises({ contents, world }: { contents: LabContents; world: LessonContext }) {
+export function ExerciseList({ contents, world }: { contents: LabContents; world: LessonContext }) {
   const { id, description, solved } = contents.summary
   const exercises = description?.exercises ?? []
   if (exercises.length === 0) return null
@@ -46,11 +57,11 @@ function ExerciseCard(props: {
   const { lab, exercise, isSolved, world } = props
   const [isHintVisible, setHintVisible] = useState(false)
   const [isSolutionVisible, setSolutionVisible] = useState(false)
-  const task = useMemo(() => parseBlocks(exercise.task), [exercise.task])
-  const hint = useMemo(() => parseBlocks(exercise.hint), [exercise.hint])
-  const answer = useStore(answersStore, (state) => answerTo(state, lab, exercise.id))
-  const busy = answer !== null && isTried(answer)
-  const results = useResults(lab, exercise.id, answer?.verdict ?? null)
+  const task = useMemo(() => parseMarkdownBlocks(exercise.task), [exercise.task])
+  const hint = useMemo(() => parseMarkdownBlocks(exercise.hint), [exercise.hint])
+  const answer = useStore(gradingStore, (state) => findGradingAttempt(state, lab, exercise.id))
+  const busy = answer !== null && isBeingGraded(answer)
+  const results = useExerciseResults(lab, exercise.id, answer?.verdict ?? null)
   const hasTried = isSolved || isSolutionVisible || answer?.verdict
   return (
     <div className="exercise" data-exercise={exercise.id}>
@@ -62,16 +73,16 @@ function ExerciseCard(props: {
             {t('exercise.solved')}
           </span>
         )}
-        <Stars results={results} />
+        <ExerciseStars results={results} />
       </h3>
-      <Prose blocks={task} world={world} />
+      <MarkdownBlocks blocks={task} world={world} />
       {isHintVisible && (
         <div className="hint">
-          <Prose blocks={hint} world={world} />
+          <MarkdownBlocks blocks={hint} world={world} />
         </div>
       )}
-      <Verdict answer={answer} />
-      <Results results={results} />
+      <ExerciseVerdictView answer={answer} />
+      <ExerciseResultsTable results={results} />
       <footer>
         {/*
          * One button both starts and stops grading, because replacing the button would lose the
@@ -79,14 +90,14 @@ function ExerciseCard(props: {
          */}
         <Button
           icon={busy ? 'stop' : 'check'}
-          onClick={() => (busy ? stopTrying(answer) : void tryAnswer(exercise.id))}
+          onClick={() => (busy ? cancelGrading(answer) : void submitExercise(exercise.id))}
         >
           {busy ? t('exercise.stopChecking') : t('exercise.checkMySolution')}
         </Button>
-        <MoreSeeds
+        <TryMoreSeedsButton
           isSolved={answer?.verdict?.solved === true}
           results={results}
-          onTry={(seeds) => void tryAnswer(exercise.id, seeds)}
+          onTry={(seeds) => void submitExercise(exercise.id, seeds)}
         />
         <Button weight="quiet" onClick={() => setUpExercise(exercise.id)}>
           {t('exercise.goToTheCode')}
@@ -110,7 +121,7 @@ function ExerciseCard(props: {
           </Button>
         )}
       </footer>
-      {isSolutionVisible && <Solution lab={lab} exercise={exercise} world={world} />}
+      {isSolutionVisible && <ExerciseSolutionView lab={lab} exercise={exercise} world={world} />}
     </div>
   )
 }

@@ -1,25 +1,29 @@
 import { useEffect, useState } from 'react'
 import type { ExerciseResult } from '../../app/contract/exercises.ts'
-import { bestOf, isReached } from '../../app/exercise/targets.ts'
+import { findBestMeasurement, isTargetReached } from '../../app/exercise/targets.ts'
 import type { TargetMeasurement } from '../../app/protocol/exercise.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
-import { client, showError } from '../store/client.ts'
-import type { Verdict } from './grading-store.ts'
+import { getRpcClient, showError } from '../store/client.ts'
+import type { GradingOutcome } from './grading-store.ts'
 
 /** The number of seeds that a solution must pass for each star. */
 const stars = [1, 50, 500] as const
 /** The maximum number of earlier results to show. */
 const maxEarlierResults = 6
 
-type Results = readonly ExerciseResult[]
+type ExerciseResultsTable = readonly ExerciseResult[]
 
 /** Loads the user's results for an exercise, and reloads them after each verdict. */
-export function useResults(lab: string, exercise: string, verdict: Verdict | null): Results {
-  const [results, setResults] = useState<Results>([])
+export function useExerciseResults(
+  lab: string,
+  exercise: string,
+  verdict: GradingOutcome | null,
+): ExerciseResultsTable {
+  const [results, setResults] = useState<ExerciseResultsTable>([])
   useEffect(() => {
     let isCurrent = true
-    client()
+    getRpcClient()
       .exerciseResults({ lab })
       .then((response) => {
         if (isCurrent) setResults(response.results.filter((result) => result.exercise === exercise))
@@ -31,13 +35,13 @@ export function useResults(lab: string, exercise: string, verdict: Verdict | nul
   return results
 }
 
-const countStars = (results: Results) => {
+const countStars = (results: ExerciseResultsTable) => {
   const maxSeeds = Math.max(0, ...results.map(({ solved, seeds }) => (solved ? seeds : 0)))
   return stars.filter((seeds) => maxSeeds >= seeds).length
 }
 
 /** Shows one star for a solution and more if it passes with more seeds. */
-export function Stars({ results }: { results: Results }) {
+export function ExerciseStars({ results }: { results: ExerciseResultsTable }) {
   const count = countStars(results)
   if (count === 0) return null
   const passedSeeds = Math.max(...results.map(({ solved, seeds }) => (solved ? seeds : 0)))
@@ -50,9 +54,9 @@ export function Stars({ results }: { results: Results }) {
 }
 
 /** A button that grades a passing solution on enough seeds for the next star. */
-export function MoreSeeds(props: {
+export function TryMoreSeedsButton(props: {
   isSolved: boolean
-  results: Results
+  results: ExerciseResultsTable
   onTry: (seeds: number) => void
 }) {
   const next = stars[countStars(props.results)]
@@ -65,7 +69,7 @@ export function MoreSeeds(props: {
 }
 
 /** Shows the latest, best, and earlier measurements for each target of the exercise. */
-export function Results({ results }: { results: Results }) {
+export function ExerciseResultsTable({ results }: { results: ExerciseResultsTable }) {
   const measured = results.filter((result) => result.measured.length > 0)
   const last = measured.at(-1)
   if (last === undefined) return null
@@ -84,14 +88,14 @@ export function Results({ results }: { results: Results }) {
           const all = measured.flatMap((result) =>
             result.measured.filter(({ title }) => title === latest.title),
           )
-          const best = bestOf(measured, latest.title)
+          const best = findBestMeasurement(measured, latest.title)
           const before = all.slice(0, -1).slice(-maxEarlierResults).reverse()
           return (
             <tr key={latest.title}>
               <th>
                 {latest.title} <small>{formatLimits(latest)}</small>
               </th>
-              <td className={`num ${isReached(latest) ? 'reached' : 'missed'}`}>
+              <td className={`num ${isTargetReached(latest) ? 'reached' : 'missed'}`}>
                 {formatMeasurement(latest)}
               </td>
               <td className="num">{best === null ? '–' : formatMeasurement(best)}</td>

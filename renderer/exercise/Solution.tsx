@@ -1,31 +1,31 @@
 import { useEffect, useMemo, useState } from 'react'
-import type { Result } from '../../app/contract/api.ts'
-import { parseBlocks } from '../../app/note/parse-blocks.ts'
+import type { ApiResult } from '../../app/contract/api.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { t } from '../i18n/translate.ts'
-import { type LessonContext, Prose } from '../note/Prose.tsx'
-import { client, showError } from '../store/client.ts'
-import { showPlace } from '../store/editor-position.ts'
+import { type LessonContext, MarkdownBlocks } from '../note/Prose.tsx'
+import { getRpcClient, showError } from '../store/client.ts'
+import { revealSourceLocation } from '../store/editor-position.ts'
 
-type SolutionData = Result<'exerciseSolution'>
+type SolutionData = ApiResult<'exerciseSolution'>
 type Change = SolutionData['changes'][number]
 
 /** Shows the answer to an exercise's question and a reference solution as a diff. */
-export function Solution(props: {
+export function ExerciseSolutionView(props: {
   lab: string
   exercise: LabDescription['exercises'][number]
   world: LessonContext
 }) {
   const { lab, exercise, world } = props
   const [solution, setSolution] = useState<SolutionData | null>(null)
-  const answer = useMemo(() => parseBlocks(solution?.answer ?? ''), [solution])
+  const answer = useMemo(() => parseMarkdownBlocks(solution?.answer ?? ''), [solution])
   useEffect(() => {
-    client().exerciseSolution({ lab, exercise: exercise.id }).then(setSolution, showError)
+    getRpcClient().exerciseSolution({ lab, exercise: exercise.id }).then(setSolution, showError)
   }, [lab, exercise.id])
   return (
     <div className="solution" aria-live="polite">
       {solution === null && <i className="busy-line" />}
-      <Prose blocks={answer} world={world} />
+      <MarkdownBlocks blocks={answer} world={world} />
       {solution?.changes.map((change) => (
         <Diff key={`${change.file}:${change.line}`} change={change} variant={exercise.variant} />
       ))}
@@ -45,7 +45,7 @@ function Diff({ change, variant }: { change: Change; variant: string }) {
           type="button"
           className="link"
           aria-label={t('exercise.showItInThe', { place: location })}
-          onClick={() => showPlace({ variant, file, line })}
+          onClick={() => revealSourceLocation({ variant, file, line })}
         >
           {location}
         </button>

@@ -1,30 +1,34 @@
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { faultText } from '../run-settings/fault-text.ts'
-import { showPlace } from '../store/editor-position.ts'
+import { formatFaultDescription } from '../run-settings/fault-text.ts'
+import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
 import { userVariant } from '../store/variant-files.ts'
 import {
-  type Answer,
-  isTried,
-  type Verdict as GradingVerdict,
-  showFailure,
+  type GradingAttempt,
+  type GradingOutcome as GradingVerdict,
+  isBeingGraded,
+  showGradingFailure,
 } from './grading-store.ts'
 
 type Failed = NonNullable<GradingVerdict['failed']>
 
 /** Shows the grading progress or result, with a link to the failure. */
-export function Verdict({ answer }: { answer: Answer | null }) {
+export function ExerciseVerdictView({ answer }: { answer: GradingAttempt | null }) {
   return (
     <div className="verdict" role="status">
       {answer &&
-        (isTried(answer) ? <GradingProgress answer={answer} /> : <GradingResult answer={answer} />)}
+        (isBeingGraded(answer) ? (
+          <GradingProgress answer={answer} />
+        ) : (
+          <GradingResult answer={answer} />
+        ))}
     </div>
   )
 }
 
-function GradingProgress({ answer: { progress } }: { answer: Answer }) {
+function GradingProgress({ answer: { progress } }: { answer: GradingAttempt }) {
   return (
     <p>
       {progress === null
@@ -35,7 +39,7 @@ function GradingProgress({ answer: { progress } }: { answer: Answer }) {
   )
 }
 
-function GradingResult({ answer }: { answer: Answer }) {
+function GradingResult({ answer }: { answer: GradingAttempt }) {
   const { verdict, problem, code } = answer
   const edits = useStore(labStore, (state) => state.edits)
   const isStale = JSON.stringify(edits) !== JSON.stringify(code)
@@ -59,7 +63,7 @@ function GradingResult({ answer }: { answer: Answer }) {
       {failed && <FailureDetails failed={failed} runs={runs} />}
       <p>
         {failed && (
-          <button type="button" className="link" onClick={() => showFailure(answer)}>
+          <button type="button" className="link" onClick={() => showGradingFailure(answer)}>
             {failed.event > 0 ? t('exercise.showWhereItFails') : t('exercise.showThisRun')}
             <Icon name="jump" size={12} />
           </button>
@@ -68,7 +72,7 @@ function GradingResult({ answer }: { answer: Answer }) {
           <button
             type="button"
             className="link"
-            onClick={() => showPlace({ variant: userVariant, file, line }, true)}
+            onClick={() => revealSourceLocation({ variant: userVariant, file, line }, true)}
           >
             {file}:{line}
             <Icon name="jump" size={12} />
@@ -97,7 +101,7 @@ function FailureDetails({ failed, runs }: { failed: Failed; runs: number }) {
   const settings = [
     t('exercise.seed', { seed }),
     ...Object.entries(knobs).map(([id, value]) => `${id} ${value}`),
-    ...faults.map(faultText),
+    ...faults.map(formatFaultDescription),
   ]
   return (
     <p className="dim">

@@ -1,10 +1,10 @@
 /** The dialog for the preview, progress, and result of an import, and for an incomplete export. */
 import { type ReactNode, useEffect, useRef } from 'react'
 import type {
-  FileChange,
+  FileSkipReason,
+  ImportedFileChange,
   ImportSummary,
   SkippedFile,
-  SkipReason,
 } from '../../app/contract/import-export.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
@@ -12,25 +12,30 @@ import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import {
   applyImport,
-  closeTransfer,
+  closeDataTransferDialog,
+  type DataTransferStep,
+  dataTransferStore,
   type ImportResult,
-  type Transfer,
-  transferStore,
 } from './import-export.ts'
 import './import-dialog.css'
 
-export function DataDialog() {
-  const transfer = useStore(transferStore, (state) => state.transfer)
-  const fileName = useStore(transferStore, (state) => state.fileName)
+export function DataTransferDialog() {
+  const transfer = useStore(dataTransferStore, (state) => state.transfer)
+  const fileName = useStore(dataTransferStore, (state) => state.fileName)
   const title = transfer?.step === 'exported' ? t('data.exportTitle') : t('data.importTitle')
   return (
-    <Dialog open={transfer !== null} onClose={closeTransfer} title={title} className="data-dialog">
+    <Dialog
+      open={transfer !== null}
+      onClose={closeDataTransferDialog}
+      title={title}
+      className="data-dialog"
+    >
       {transfer && <Step key={transfer.step} transfer={transfer} fileName={fileName} />}
     </Dialog>
   )
 }
 
-function Step({ transfer, fileName }: { transfer: Transfer; fileName: string }) {
+function Step({ transfer, fileName }: { transfer: DataTransferStep; fileName: string }) {
   switch (transfer.step) {
     case 'reading':
     case 'writing': {
@@ -75,7 +80,7 @@ function Page(props: { closeLabel: string; action?: ReactNode; children: ReactNo
     <>
       <div className="data-body">{props.children}</div>
       <div className="data-actions">
-        <Button ref={close} data-first-focus onClick={closeTransfer}>
+        <Button ref={close} data-first-focus onClick={closeDataTransferDialog}>
           {props.closeLabel}
         </Button>
         {props.action}
@@ -134,7 +139,7 @@ function Result({ result }: { result: ImportResult }) {
 }
 
 function Summary({ summary }: { summary: ImportSummary }) {
-  const labels: readonly (readonly [FileChange['action'], string])[] = [
+  const labels: readonly (readonly [ImportedFileChange['action'], string])[] = [
     ['replaced', t('data.replaced')],
     ['merged', t('data.merged')],
     ['added', t('data.added')],
@@ -162,7 +167,7 @@ function SkippedList({ label, files }: { label: string; files: readonly SkippedF
   return <FileList label={label} isOpen rows={rows} />
 }
 
-function explain(reason: SkipReason, detail: string): string {
+function explain(reason: FileSkipReason, detail: string): string {
   switch (reason) {
     case 'unknown-file':
       return t('data.unknownFile')

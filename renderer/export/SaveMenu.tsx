@@ -1,9 +1,9 @@
 import { useRef } from 'react'
-import type { TraceFormat } from '../../app/formats/trace-files.ts'
+import type { TraceExportFormat } from '../../app/formats/trace-files.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
-import { comparison } from '../compare/comparison-store.ts'
+import { runComparison } from '../compare/comparison-store.ts'
 import { IconButton } from '../controls/Button.tsx'
-import { Menu, MenuItem, MenuLine, MenuSwitch } from '../controls/Menu.tsx'
+import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../controls/Menu.tsx'
 import { createStore, useStore } from '../create-store.ts'
 import type { RunStore } from '../current-run/run-store.ts'
 import { useRun, useRunStore } from '../current-run/use-run.ts'
@@ -11,25 +11,29 @@ import { t } from '../i18n/translate.ts'
 import { showError } from '../store/client.ts'
 import { sqlQueryStore } from '../viewer/tables/query-store.ts'
 import {
-  saveAnswer,
-  saveMetrics,
-  saveSeries,
-  saveTables,
-  saveTrace,
-  tableNames,
+  listExportableTables,
+  saveMetricSeriesCsv,
+  saveMetricsZip,
+  saveQueryResultCsv,
+  saveTablesAsCsv,
+  saveTraceFile,
 } from './export-data.ts'
-import { type PictureAs, pictureStore, savePicture } from './export-image.ts'
-import { type PicturedView, viewName } from './views.ts'
+import { exportViewImage, type ImageExportFormat, imageExportOptionsStore } from './export-image.ts'
+import { type ExportableView, getViewDisplayName } from './views.ts'
 
 /** Tracks which view's export menu is open. */
-export const saveMenuStore = createStore<{ open: PicturedView | null }>({ open: null })
+export const exportMenuStore = createStore<{ open: ExportableView | null }>({ open: null })
 
-const getImageItems = (): readonly { as: PictureAs; label: string; ofTimeBar: string }[] => [
+const getImageItems = (): readonly {
+  as: ImageExportFormat
+  label: string
+  ofTimeBar: string
+}[] => [
   { as: 'svg', label: t('save.pictureAsSvg'), ofTimeBar: t('save.timeBarAsSvg') },
   { as: 'png', label: t('save.pictureAsPng'), ofTimeBar: t('save.timeBarAsPng') },
   { as: 'copy', label: t('save.copyThePicture'), ofTimeBar: t('save.copyTheTimeBar') },
 ]
-const getTraceItems = (): readonly { format: TraceFormat; label: string }[] => [
+const getTraceItems = (): readonly { format: TraceExportFormat; label: string }[] => [
   { format: 'otlp', label: t('save.traceAsOtlpJson') },
   { format: 'chrome', label: t('save.traceForPerfettoAnd') },
   { format: 'json', label: t('save.traceAsJson') },
@@ -38,17 +42,17 @@ const getTraceItems = (): readonly { format: TraceFormat; label: string }[] => [
 const maxTables = 12
 
 /** The menu that exports a view as an image or as its underlying data. */
-export function SaveMenu({ view, inBar }: { view: PicturedView; inBar?: boolean }) {
-  const hasNoComparison = useStore(comparison.store, ({ found }) => found === null)
+export function ExportViewMenu({ view, inBar }: { view: ExportableView; inBar?: boolean }) {
+  const hasNoComparison = useStore(runComparison.store, ({ found }) => found === null)
   const empty = useRun((run) => run.rows === 0) || (view === 'compare' && hasNoComparison)
-  const open = useStore(saveMenuStore, (state) => state.open === view)
-  const name = view === 'time-bar' ? t('save.theRun') : viewName(view)
+  const open = useStore(exportMenuStore, (state) => state.open === view)
+  const name = view === 'time-bar' ? t('save.theRun') : getViewDisplayName(view)
   return (
     <Menu
       align="end"
       side="top"
       open={open}
-      onOpenChange={(isOpen) => saveMenuStore.set({ open: isOpen ? view : null })}
+      onOpenChange={(isOpen) => exportMenuStore.set({ open: isOpen ? view : null })}
       trigger={
         <IconButton
           icon="save"
@@ -66,12 +70,12 @@ export function SaveMenu({ view, inBar }: { view: PicturedView; inBar?: boolean 
 }
 
 /** Returns whether the view is a tab. The save shortcut applies to the active tab. */
-function isTabbedView(view: PicturedView): boolean {
+function isTabbedView(view: ExportableView): boolean {
   return view !== 'time-bar' && view !== 'tables' && view !== 'checks'
 }
 
 /** The menu that exports a single chart. */
-export function ChartSaveMenu({ title }: { title: string }) {
+export function ExportChartMenu({ title }: { title: string }) {
   const ref = useRef<HTMLSpanElement>(null)
   return (
     <span ref={ref} data-picture="none">
@@ -86,27 +90,32 @@ export function ChartSaveMenu({ title }: { title: string }) {
   )
 }
 
-function ImageItems({ view, part }: { view: PicturedView; part?: () => HTMLElement | null }) {
+function ImageItems({ view, part }: { view: ExportableView; part?: () => HTMLElement | null }) {
   const store = useRunStore()
-  const light = useStore(pictureStore, (state) => state.light)
+  const light = useStore(imageExportOptionsStore, (state) => state.light)
   return (
     <>
       {getImageItems().map(({ as, label, ofTimeBar }) => (
         <MenuItem
           key={as}
-          onSelect={() => showErrorOnFailure(savePicture(view, store, as, part?.() ?? undefined))}
+          onSelect={() =>
+            showErrorOnFailure(exportViewImage(view, store, as, part?.() ?? undefined))
+          }
         >
           {view === 'time-bar' ? ofTimeBar : label}
         </MenuItem>
       ))}
-      <MenuSwitch checked={light} onChange={(checked) => pictureStore.set({ light: checked })}>
+      <MenuCheckboxItem
+        checked={light}
+        onChange={(checked) => imageExportOptionsStore.set({ light: checked })}
+      >
         {t('save.picturesOnWhiteFor')}
-      </MenuSwitch>
+      </MenuCheckboxItem>
     </>
   )
 }
 
-function DataItems({ view }: { view: PicturedView }) {
+function DataItems({ view }: { view: ExportableView }) {
   const store = useRunStore()
   switch (view) {
     case 'sequence':
@@ -116,8 +125,8 @@ function DataItems({ view }: { view: PicturedView }) {
     case 'charts':
       return (
         <>
-          <MenuLine />
-          <MenuItem onSelect={() => showErrorOnFailure(saveSeries(store.state))}>
+          <MenuSeparator />
+          <MenuItem onSelect={() => showErrorOnFailure(saveMetricSeriesCsv(store.state))}>
             {t('save.numbersAsCsv')}
           </MenuItem>
         </>
@@ -128,17 +137,17 @@ function DataItems({ view }: { view: PicturedView }) {
       return (
         <>
           <TraceItems store={store} />
-          <MenuLine />
-          <MenuItem onSelect={() => showErrorOnFailure(saveTrace(store.state, 'otlp-metrics'))}>
+          <MenuSeparator />
+          <MenuItem onSelect={() => showErrorOnFailure(saveTraceFile(store.state, 'otlp-metrics'))}>
             {t('save.metricsAsOtlpJson')}
           </MenuItem>
-          <MenuItem onSelect={() => showErrorOnFailure(saveTrace(store.state, 'otlp-logs'))}>
+          <MenuItem onSelect={() => showErrorOnFailure(saveTraceFile(store.state, 'otlp-logs'))}>
             {t('save.logAsOtlpJson')}
           </MenuItem>
-          <MenuItem onSelect={() => showErrorOnFailure(saveMetrics(store.state))}>
+          <MenuItem onSelect={() => showErrorOnFailure(saveMetricsZip(store.state))}>
             {t('save.metricsAsCsvZip')}
           </MenuItem>
-          <MenuItem onSelect={() => showErrorOnFailure(saveTables(store.state, null))}>
+          <MenuItem onSelect={() => showErrorOnFailure(saveTablesAsCsv(store.state, null))}>
             {t('save.allTablesAsCsv')}
           </MenuItem>
         </>
@@ -151,9 +160,12 @@ function DataItems({ view }: { view: PicturedView }) {
 function TraceItems({ store }: { store: RunStore }) {
   return (
     <>
-      <MenuLine />
+      <MenuSeparator />
       {getTraceItems().map(({ format, label }) => (
-        <MenuItem key={format} onSelect={() => showErrorOnFailure(saveTrace(store.state, format))}>
+        <MenuItem
+          key={format}
+          onSelect={() => showErrorOnFailure(saveTraceFile(store.state, format))}
+        >
           {label}
         </MenuItem>
       ))}
@@ -163,25 +175,28 @@ function TraceItems({ store }: { store: RunStore }) {
 
 /** Menu items that export the tables at the cursor, and the query result if there is one. */
 function TableItems({ store }: { store: RunStore }) {
-  const names = tableNames(store.state)
+  const names = listExportableTables(store.state)
   const queryResult = useStore(sqlQueryStore, (state) => (state.open ? state.answer : null))
   const hasQueryResult = queryResult !== null && queryResult.columns.length > 0
   if (names.length === 0 && !hasQueryResult) return null
   return (
     <>
-      <MenuLine />
+      <MenuSeparator />
       {hasQueryResult && (
-        <MenuItem onSelect={() => showErrorOnFailure(saveAnswer(store.state, queryResult))}>
+        <MenuItem onSelect={() => showErrorOnFailure(saveQueryResultCsv(store.state, queryResult))}>
           {t('save.theQuerysAnswerAs')}
         </MenuItem>
       )}
       {names.slice(0, maxTables).map((name) => (
-        <MenuItem key={name} onSelect={() => showErrorOnFailure(saveTables(store.state, name))}>
+        <MenuItem
+          key={name}
+          onSelect={() => showErrorOnFailure(saveTablesAsCsv(store.state, name))}
+        >
           {t('save.asCsv', { name })}
         </MenuItem>
       ))}
       {names.length > 1 && (
-        <MenuItem onSelect={() => showErrorOnFailure(saveTables(store.state, null))}>
+        <MenuItem onSelect={() => showErrorOnFailure(saveTablesAsCsv(store.state, null))}>
           {t('save.allTablesAsCsv')}
         </MenuItem>
       )}

@@ -4,7 +4,11 @@ import type { RunState } from '../current-run/run-state.ts'
  * Builds a portable file name that identifies the run, such as
  * `outbox-naive-crash-between-seed7-sequence.svg`.
  */
-export function fileNameOf({ result, spec }: RunState, suffix: string, extension: string): string {
+export function buildExportFileName(
+  { result, spec }: RunState,
+  suffix: string,
+  extension: string,
+): string {
   const { lab, variant, scenario, seed } = result ?? spec ?? {}
   const parts = [lab, variant, scenario, `seed${seed}`, suffix]
   const name = parts

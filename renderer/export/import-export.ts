@@ -1,14 +1,14 @@
 /** Exports the user's data as one file, and imports such a file. */
 
-import { failureOf } from '../../app/contract/errors.ts'
+import { toApiFailure } from '../../app/contract/errors.ts'
 import type { ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
 import { chooseFile } from '../controls/choose-file.ts'
-import { download } from '../controls/download.ts'
+import { downloadFile } from '../controls/download.ts'
 import { createStore } from '../create-store.ts'
-import { client, showError } from '../store/client.ts'
-import { saveAll } from '../store/flush-on-leave.ts'
+import { getRpcClient, showError } from '../store/client.ts'
+import { flushPendingSaves } from '../store/flush-on-leave.ts'
 import { flushEdits } from '../store/lab.ts'
-import { viewStore } from '../store/view.ts'
+import { windowViewStore } from '../store/view.ts'
 
 export interface ImportResult extends ImportSummary {
   readonly step: 'result'
@@ -20,14 +20,17 @@ export interface ImportResult extends ImportSummary {
 }
 
 /** What the data dialog shows. */
-export type Transfer =
+export type DataTransferStep =
   | { readonly step: 'reading' | 'writing'; readonly done: number; readonly total: number }
   | { readonly step: 'invalid'; readonly message: string }
   | ({ readonly step: 'preview' } & ImportSummary)
   | ImportResult
   | { readonly step: 'exported'; readonly omitted: readonly SkippedFile[] }
 
-export const transferStore = createStore<{ fileName: string; transfer: Transfer | null }>({
+export const dataTransferStore = createStore<{
+  fileName: string
+  transfer: DataTransferStep | null
+}>({
   fileName: '',
   transfer: null,
 })
@@ -38,31 +41,31 @@ const chunkBytes = 2 << 20
 /** Cancels the upload or the writes that are in progress. */
 let cancellation = new AbortController()
 
-const show = (transfer: Transfer | null) => transferStore.set({ transfer })
+const show = (transfer: DataTransferStep | null) => dataTransferStore.set({ transfer })
 
-function openDialog(fileName: string, transfer: Transfer): void {
-  viewStore.set({ dialog: null })
-  transferStore.set({ fileName, transfer })
+function openDialog(fileName: string, transfer: DataTransferStep): void {
+  windowViewStore.set({ dialog: null })
+  dataTransferStore.set({ fileName, transfer })
 }
 
 /** Sends what the user has typed, so that an export contains it and an import backs it up. */
 async function saveTypedText(): Promise<void> {
-  await Promise.all([flushEdits(), saveAll()])
+  await Promise.all([flushEdits(), flushPendingSaves()])
 }
 
 /** Downloads the export, and names any files that it leaves out. */
-export async function saveBelongings(): Promise<void> {
+export async function exportUserData(): Promise<void> {
   try {
     await saveTypedText()
-    const { sizeBytes, omitted } = await client().startExport({})
+    const { sizeBytes, omitted } = await getRpcClient().startExport({})
     const chunks: Blob[] = []
     for (let offset = 0; offset < sizeBytes; ) {
-      const { bytes } = await client().readExport({ offset })
+      const { bytes } = await getRpcClient().readExport({ offset })
       chunks.push(new Blob([bytes as Uint8Array<ArrayBuffer>]))
       offset += bytes.length
     }
     const fileName = `orrery-data-${new Date().toISOString().slice(0, 10)}.json`
-    download(fileName, chunks)
+    downloadFile(fileName, chunks)
     if (omitted.length > 0) openDialog(fileName, { step: 'exported', omitted })
   } catch (error) {
     showError(error)
@@ -70,7 +73,7 @@ export async function saveBelongings(): Promise<void> {
 }
 
 /** Asks for an export file and shows its preview. Nothing is written until the user confirms. */
-export function restoreBelongings(): void {
+export function startUserDataImport(): void {
   chooseFile('.json,application/json', (file) => void previewImport(file))
 }
 
@@ -85,18 +88,18 @@ async function previewImport(file: File): Promise<void> {
     do {
       const bytes = new Uint8Array(await file.slice(offset, offset + chunkBytes).arrayBuffer())
       signal.throwIfAborted()
-      await client().uploadImport({ offset, bytes })
+      await getRpcClient().uploadImport({ offset, bytes })
       signal.throwIfAborted()
       offset = Math.min(offset + chunkBytes, file.size)
       show({ step: 'reading', done: offset, total: file.size })
     } while (offset < file.size)
-    const preview = await client().previewImport({})
+    const preview = await getRpcClient().previewImport({})
     signal.throwIfAborted()
     show({ step: 'preview', ...preview })
   } catch (error) {
     if (signal.aborted) return
     // The browser throws this if the file was moved or changed after the user chose it.
-    const { message } = error instanceof DOMException ? error : failureOf(error)
+    const { message } = error instanceof DOMException ? error : toApiFailure(error)
     show({ step: 'invalid', message })
   }
 }
@@ -113,21 +116,21 @@ export async function applyImport(preview: ImportSummary): Promise<void> {
   try {
     while (remaining > 0 && !signal.aborted) {
       show({ step: 'writing', done: total - remaining, total })
-      const batch = await client().applyImport({})
+      const batch = await getRpcClient().applyImport({})
       files.push(...batch.files)
       rejected.push(...batch.rejected)
       remaining = batch.remaining
       backupFolder = batch.backupFolder
     }
   } catch (thrown) {
-    error = failureOf(thrown).message
+    error = toApiFailure(thrown).message
   }
   show({ step: 'result', files, rejected, remaining, backupFolder, error })
 }
 
 /** Closes the dialog. During the writes, it stops the import and leaves the result to be shown. */
-export function closeTransfer(): void {
-  const { transfer } = transferStore.get()
+export function closeDataTransferDialog(): void {
+  const { transfer } = dataTransferStore.get()
   cancellation.abort()
   if (transfer?.step === 'writing') return
   if (transfer?.step === 'result') {
@@ -137,7 +140,7 @@ export function closeTransfer(): void {
   }
   show(null)
   // If the connection is lost, the main process has already discarded the upload.
-  client()
+  getRpcClient()
     .closeImport({})
     .catch(() => {})
 }

@@ -2,10 +2,10 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import type { RunStore } from '../current-run/run-store.ts'
 import { RunContext } from '../current-run/use-run.ts'
-import { mostDrawn } from '../viewer/sequence/columns.ts'
-import { Sequence } from '../viewer/sequence/Sequence.tsx'
-import { Waterfall } from '../viewer/waterfall/Waterfall.tsx'
-import type { PicturedView } from './views.ts'
+import { maxRenderedSteps } from '../viewer/sequence/columns.ts'
+import { SequenceDiagramPane } from '../viewer/sequence/Sequence.tsx'
+import { RequestWaterfall } from '../viewer/waterfall/Waterfall.tsx'
+import type { ExportableView } from './views.ts'
 
 /** The height of the header, which holds the lane names or the request name. */
 const headerPx = 40
@@ -15,8 +15,8 @@ const linePx = 22
  * Renders the list for a single request offscreen at its full height and passes it to `use`. A list
  * that is too long or covers several requests is passed as it appears on screen.
  */
-export async function withWhole<Result>(
-  view: PicturedView,
+export async function withFullHeightView<Result>(
+  view: ExportableView,
   element: HTMLElement,
   store: RunStore,
   use: (element: HTMLElement) => Promise<Result>,
@@ -26,7 +26,7 @@ export async function withWhole<Result>(
   )
   const isSingleRequest =
     view === 'trace' || (view === 'sequence' && store.state.filter.request !== 0)
-  if (!isSingleRequest || lineCount > mostDrawn) return use(element)
+  if (!isSingleRequest || lineCount > maxRenderedSteps) return use(element)
   const host = document.createElement('div')
   host.className = 'beside-window'
   host.style.width = `${element.getBoundingClientRect().width}px`
@@ -38,7 +38,7 @@ export async function withWhole<Result>(
     flushSync(() => {
       root.render(
         <RunContext.Provider value={store}>
-          {view === 'trace' ? <Waterfall /> : <Sequence />}
+          {view === 'trace' ? <RequestWaterfall /> : <SequenceDiagramPane />}
         </RunContext.Provider>,
       )
     })

@@ -1,28 +1,28 @@
-import { useActions } from '../commands/command-registry.ts'
+import { useCommandHandlers } from '../commands/command-registry.ts'
 import { useRunStore } from '../current-run/use-run.ts'
-import { frontOf, panesStore, views } from '../store/panes.ts'
-import { saveMetrics, saveTables, saveTrace } from './export-data.ts'
-import { savePicture } from './export-image.ts'
-import { saveMenuStore, showErrorOnFailure } from './SaveMenu.tsx'
+import { getActiveRunView, panesStore, runViewIds } from '../store/panes.ts'
+import { saveMetricsZip, saveTablesAsCsv, saveTraceFile } from './export-data.ts'
+import { exportViewImage } from './export-image.ts'
+import { exportMenuStore, showErrorOnFailure } from './SaveMenu.tsx'
 
 /** Registers the export commands for the active view and the run while the viewer is mounted. */
-export function useSaveActions(): void {
+export function useExportCommands(): void {
   const store = useRunStore()
-  const exportableViews = views.filter((view) => view !== 'code')
-  const view = () => frontOf(panesStore.get().recent, exportableViews)
-  useActions({
-    'save-view': () => saveMenuStore.set({ open: view() }),
-    'save-svg': () => showErrorOnFailure(savePicture(view(), store, 'svg')),
-    'save-png': () => showErrorOnFailure(savePicture(view(), store, 'png')),
-    'copy-picture': () => showErrorOnFailure(savePicture(view(), store, 'copy')),
-    'save-time-bar': () => showErrorOnFailure(savePicture('time-bar', store, 'svg')),
-    'save-otlp': () => showErrorOnFailure(saveTrace(store.state, 'otlp')),
-    'save-otlp-metrics': () => showErrorOnFailure(saveTrace(store.state, 'otlp-metrics')),
-    'save-otlp-logs': () => showErrorOnFailure(saveTrace(store.state, 'otlp-logs')),
-    'save-chrome': () => showErrorOnFailure(saveTrace(store.state, 'chrome')),
-    'save-json': () => showErrorOnFailure(saveTrace(store.state, 'json')),
-    'save-csv': () => showErrorOnFailure(saveTrace(store.state, 'csv')),
-    'save-metrics': () => showErrorOnFailure(saveMetrics(store.state)),
-    'save-tables': () => showErrorOnFailure(saveTables(store.state, null)),
+  const exportableViews = runViewIds.filter((view) => view !== 'code')
+  const view = () => getActiveRunView(panesStore.get().recent, exportableViews)
+  useCommandHandlers({
+    'save-view': () => exportMenuStore.set({ open: view() }),
+    'save-svg': () => showErrorOnFailure(exportViewImage(view(), store, 'svg')),
+    'save-png': () => showErrorOnFailure(exportViewImage(view(), store, 'png')),
+    'copy-picture': () => showErrorOnFailure(exportViewImage(view(), store, 'copy')),
+    'save-time-bar': () => showErrorOnFailure(exportViewImage('time-bar', store, 'svg')),
+    'save-otlp': () => showErrorOnFailure(saveTraceFile(store.state, 'otlp')),
+    'save-otlp-metrics': () => showErrorOnFailure(saveTraceFile(store.state, 'otlp-metrics')),
+    'save-otlp-logs': () => showErrorOnFailure(saveTraceFile(store.state, 'otlp-logs')),
+    'save-chrome': () => showErrorOnFailure(saveTraceFile(store.state, 'chrome')),
+    'save-json': () => showErrorOnFailure(saveTraceFile(store.state, 'json')),
+    'save-csv': () => showErrorOnFailure(saveTraceFile(store.state, 'csv')),
+    'save-metrics': () => showErrorOnFailure(saveMetricsZip(store.state)),
+    'save-tables': () => showErrorOnFailure(saveTablesAsCsv(store.state, null)),
   })
 }

@@ -3,29 +3,33 @@ import { formatCount, formatTime } from '../../app/trace/text/format-value.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { t } from '../i18n/translate.ts'
 import type { RunView } from '../store/panes.ts'
-import { linesInSight } from './svg/picture.ts'
+import { getVisibleListLines } from './svg/picture.ts'
 
 /** A view that can be exported as an image: a run view or the timeline. */
-export type PicturedView = RunView | 'time-bar'
+export type ExportableView = RunView | 'time-bar'
 
-export const viewName = (view: PicturedView) => t(`views.${view}`)
+export const getViewDisplayName = (view: ExportableView) => t(`views.${view}`)
 
 /** Selectors for views that are exported without their side panels and toolbars. */
-const contentSelectors: Partial<Record<PicturedView, string>> = {
+const contentSelectors: Partial<Record<ExportableView, string>> = {
   sequence: '.seq',
   log: '.log-lines',
 }
 
 /** Returns the element to export, or null if the view is empty or not rendered. */
-export function picturedElement(view: PicturedView): HTMLElement | null {
+export function findExportableElement(view: ExportableView): HTMLElement | null {
   if (view === 'time-bar') return document.querySelector<HTMLElement>('.stage .time-bar')
   const frame = document.querySelector<HTMLElement>(`[data-pictured="${view}"]`)
   return frame?.querySelector<HTMLElement>(contentSelectors[view] ?? ':scope > *') ?? null
 }
 
 /** Describes the visible part of the run, such as `Sequence, steps 12–40 of 312`. */
-export function titleOf(view: PicturedView, element: HTMLElement, state: RunState): string {
-  const name = viewName(view)
+export function formatImageTitle(
+  view: ExportableView,
+  element: HTMLElement,
+  state: RunState,
+): string {
+  const name = getViewDisplayName(view)
   switch (view) {
     case 'charts':
       return element.matches('figure')
@@ -66,7 +70,7 @@ function formatRequestFilter({ filter }: RunState): string {
 
 /** Describes the visible range of a list, using the ARIA position of each line. */
 function formatVisibleRange(element: HTMLElement, what: 'step' | 'span' | 'line'): string {
-  const visibleLines = linesInSight(element)
+  const visibleLines = getVisibleListLines(element)
   const positions = visibleLines.map((line) => Number(line.getAttribute('aria-posinset')))
   const total = Number(visibleLines[0]?.getAttribute('aria-setsize') ?? 0)
   const [first, last] = [Math.min(...positions), Math.max(...positions)]

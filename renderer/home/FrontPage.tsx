@@ -1,38 +1,40 @@
 import { useEffect, useRef, useState } from 'react'
 import { ChapterList } from '../catalogue/ChapterList.tsx'
-import { chaptersOf, titleOf } from '../catalogue/chapters.ts'
+import { getLabTitle, listChaptersWithLabs } from '../catalogue/chapters.ts'
 import { LabGrid } from '../catalogue/LabGrid.tsx'
-import { nextLab } from '../catalogue/outline.ts'
+import { suggestNextLab } from '../catalogue/outline.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { later } from '../controls/lazy-component.tsx'
+import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { resumeAt } from '../note/reading-position.ts'
-import { LastRuns } from '../run-history/PastRuns.tsx'
+import { resumeLessonAt } from '../note/reading-position.ts'
+import { RecentRunList } from '../run-history/PastRuns.tsx'
 import { catalogueStore } from '../store/lab.ts'
-import { type LastPlace, usePreference } from '../store/preferences.ts'
-import { printAddress } from '../store/url-state.ts'
-import { Due } from '../study/Due.tsx'
-import { PlaceSketch } from './PlaceSketch.tsx'
+import { type SavedReadingPosition, usePreference } from '../store/preferences.ts'
+import { formatLabUrlHash } from '../store/url-state.ts'
+import { DueCardsSummary } from '../study/Due.tsx'
+import { TimelineThumbnailView } from './PlaceSketch.tsx'
 import './front.css'
 
 // The code that renders a run is half of the bundle, so it loads lazily and the text appears first.
-const LabsByCourse = later(async () => (await import('../catalogue/Outline.tsx')).LabsByCourse)
-const Shop = later(async () => (await import('./Shop.tsx')).Shop)
+const LabsByCourse = createLazyComponent(
+  async () => (await import('../catalogue/Outline.tsx')).LabsByCourse,
+)
+const Shop = createLazyComponent(async () => (await import('./Shop.tsx')).DemoShop)
 
 /**
  * The home page. It shows an introduction on first launch, and afterward the last lab and the
  * catalogue.
  */
-export function FrontPage() {
+export function HomePage() {
   const lastLab = usePreference('lastLab')
   if (lastLab === null) return <FirstLaunch />
   return (
     <div className="front">
       <section className="front-text scroll">
         <ContinueReading lab={lastLab} />
-        <Due />
-        <LastRuns />
+        <DueCardsSummary />
+        <RecentRunList />
       </section>
       <section className="front-labs scroll">
         <Labs />
@@ -48,7 +50,7 @@ function FirstLaunch() {
       <section className="front-text scroll">
         <h1>{t('front.oneOfTheseOrders')}</h1>
         <p>{t('front.theShopBesideThis')}</p>
-        <PrimaryLink href={printAddress({ lab: 'transactional-outbox' })}>
+        <PrimaryLink href={formatLabUrlHash({ lab: 'transactional-outbox' })}>
           {t('front.findTheLostOrder')}
         </PrimaryLink>
         <p className="front-about">{t('front.orreryIsAStudy')}</p>
@@ -67,20 +69,20 @@ function ContinueReading({ lab }: { lab: string }) {
   const summary = catalogue?.labs.find(({ id }) => id === lab)
   const position = last?.lab === lab ? last : null
   const isDone = summary?.progress === 'passed'
-  const next = catalogue && nextLab(catalogue, lab)
+  const next = catalogue && suggestNextLab(catalogue, lab)
   return (
     <>
       <p className="eyebrow">{isDone ? t('front.youHaveDone') : t('front.youWereReading')}</p>
-      <h1>{titleOf(catalogue, lab)}</h1>
-      {position?.sketch && <PlaceSketch sketch={position.sketch} />}
+      <h1>{getLabTitle(catalogue, lab)}</h1>
+      {position?.sketch && <TimelineThumbnailView sketch={position.sketch} />}
       {position?.words ? (
         <blockquote className="last-place">{position.words}</blockquote>
       ) : (
         summary && <p>{summary.summary}</p>
       )}
       <PrimaryLink
-        href={position?.address ?? printAddress({ lab })}
-        onClick={() => position && resumeAt(lab, position.moment)}
+        href={position?.address ?? formatLabUrlHash({ lab })}
+        onClick={() => position && resumeLessonAt(lab, position.moment)}
       >
         {t('front.readOn')}
       </PrimaryLink>
@@ -88,7 +90,7 @@ function ContinueReading({ lab }: { lab: string }) {
       {next && (
         <p className="next-lab">
           {isDone ? t('front.next') : t('front.orBegin')}:{' '}
-          <a href={printAddress({ lab: next.id })} title={next.summary}>
+          <a href={formatLabUrlHash({ lab: next.id })} title={next.summary}>
             {next.title}
           </a>
         </p>
@@ -98,7 +100,7 @@ function ContinueReading({ lab }: { lab: string }) {
 }
 
 /** Formats a position such as `Moment 3 of 14 · 0.937 s`, omitting unknown parts. */
-function formatPosition({ moment, moments, instant }: LastPlace): string {
+function formatPosition({ moment, moments, instant }: SavedReadingPosition): string {
   const at = moments && t('note.momentOf', { at: moment + 1, count: moments })
   return [at, instant].filter(Boolean).join(' · ')
 }
@@ -128,7 +130,7 @@ function Chapters() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const course = usePreference('course')
   const [isByCourse, setByCourse] = useState(course !== null)
-  const chapters = catalogue ? chaptersOf(catalogue) : []
+  const chapters = catalogue ? listChaptersWithLabs(catalogue) : []
   const count = chapters.reduce((sum, { labs }) => sum + labs.length, 0)
   return (
     <>
@@ -153,7 +155,7 @@ function Chapters() {
 
 function Labs() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
-  const labs = catalogue ? chaptersOf(catalogue).flatMap((chapter) => chapter.labs) : []
+  const labs = catalogue ? listChaptersWithLabs(catalogue).flatMap((chapter) => chapter.labs) : []
   const done = labs.filter(({ progress }) => progress === 'passed').length
   const begun = labs.filter(({ progress }) => progress === 'run' || progress === 'opened').length
   const progressLabels = [

@@ -1,12 +1,12 @@
 import { t } from '../i18n/translate.ts'
-import { type Sketch, sketchSize } from '../store/timeline-thumbnail.ts'
-import { serviceColour } from '../theme/colours.ts'
+import { type TimelineThumbnail, timelineThumbnailSize } from '../store/timeline-thumbnail.ts'
+import { getServiceColorByIndex } from '../theme/colours.ts'
 
 const pitchPx = 18
-const { columns } = sketchSize
+const { columns } = timelineThumbnailSize
 
 /** A thumbnail of the timeline as the user left it, with activity, outages, and the cursor. */
-export function PlaceSketch({ sketch: { lanes, now } }: { sketch: Sketch }) {
+export function TimelineThumbnailView({ sketch: { lanes, now } }: { sketch: TimelineThumbnail }) {
   const height = lanes.length * pitchPx
   const toPercent = (column: number) => `${(100 * column) / columns}%`
   const names = lanes.map(({ name }) => name).join(', ')
@@ -15,7 +15,7 @@ export function PlaceSketch({ sketch: { lanes, now } }: { sketch: Sketch }) {
       <div>
         {lanes.map(({ name, service }, laneIndex) => (
           <span key={laneIndex} className="row">
-            <i className="swatch" style={{ background: serviceColour(service) }} />
+            <i className="swatch" style={{ background: getServiceColorByIndex(service) }} />
             <span className="cut">{name}</span>
           </span>
         ))}
@@ -28,7 +28,7 @@ export function PlaceSketch({ sketch: { lanes, now } }: { sketch: Sketch }) {
               <rect
                 key={index}
                 className={run.startsWith('x') ? 'sketch-down' : undefined}
-                fill={serviceColour(service)}
+                fill={getServiceColorByIndex(service)}
                 x={toPercent(index)}
                 y={-5}
                 width={toPercent(run.length)}

@@ -1,17 +1,17 @@
 import { useEffect, useState } from 'react'
 import { EventKind } from '../../app/trace/format.ts'
 import { IconButton } from '../controls/Button.tsx'
-import { windowFrames } from '../current-run/frames.ts'
+import { browserFrameScheduler } from '../current-run/frames.ts'
 import { RunStore } from '../current-run/run-store.ts'
 import { RunContext, useRun, useRunStore } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { client } from '../store/client.ts'
-import { runParams } from '../store/settings.ts'
-import { CodeContext } from '../viewer/map/code-line.ts'
+import { getRpcClient } from '../store/client.ts'
+import { createRunRequest } from '../store/settings.ts'
+import { RunSourceCodeContext } from '../viewer/map/code-line.ts'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
-import { Timeline } from '../viewer/timeline/Timeline.tsx'
-import { ShopCode } from './ShopCode.tsx'
-import { shop, shopCode } from './shop-code.ts'
+import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
+import { DemoShopCodeView } from './ShopCode.tsx'
+import { demoShopFiles, demoShopRun } from './shop-code.ts'
 
 /** The pause at the end of the run before playback restarts. */
 const loopPauseMs = 3_000
@@ -19,13 +19,15 @@ const loopPauseMs = 3_000
 /**
  * Runs the demo shop once and plays it in a loop. With reduced motion, it shows the crash instead.
  */
-export function Shop() {
-  const [store] = useState(() => new RunStore({ client, frames: windowFrames }))
+export function DemoShop() {
+  const [store] = useState(
+    () => new RunStore({ client: getRpcClient, frames: browserFrameScheduler }),
+  )
   useEffect(() => {
-    const settings = { scenario: shop.scenario, seed: 1, knobs: {}, faults: [] }
-    const params = runParams(
-      shop.lab,
-      shop.variant,
+    const settings = { scenario: demoShopRun.scenario, seed: 1, knobs: {}, faults: [] }
+    const params = createRunRequest(
+      demoShopRun.lab,
+      demoShopRun.variant,
       {},
       { ...settings, withoutScenarioFaults: false },
     )
@@ -38,14 +40,14 @@ export function Shop() {
   }, [store])
   return (
     <RunContext.Provider value={store}>
-      <CodeContext.Provider value={shopCode}>
+      <RunSourceCodeContext.Provider value={demoShopFiles}>
         <div className="shop-map">
           <SystemMap />
         </div>
-        <ShopCode />
-        <Timeline />
+        <DemoShopCodeView />
+        <RunTimeline />
         <PlaybackControls />
-      </CodeContext.Provider>
+      </RunSourceCodeContext.Provider>
     </RunContext.Provider>
   )
 }

@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useRef } from 'react'
 import { useRun } from '../current-run/use-run.ts'
-import { executingAt } from '../editor/executing.ts'
+import { findExecutionPosition } from '../editor/executing.ts'
 import { t } from '../i18n/translate.ts'
-import { shopCode } from './shop-code.ts'
+import { demoShopFiles } from './shop-code.ts'
 
 const file = 'order.ts'
-const lines = shopCode[file]!.trimEnd().split('\n')
+const lines = demoShopFiles[file]!.trimEnd().split('\n')
 /** The line on which the handler starts. The types and tables above it are not shown. */
 const first = lines.findIndex((line) => line.startsWith('handle('))
 const shown = lines.slice(first)
@@ -13,10 +13,13 @@ const linePx = 20
 const padPx = 10
 
 /** Shows the order handler of the demo shop and its executing line. */
-export function ShopCode() {
+export function DemoShopCodeView() {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
-  const position = useMemo(() => executingAt(readings, ['order'], file, row), [readings, row])
+  const position = useMemo(
+    () => findExecutionPosition(readings, ['order'], file, row),
+    [readings, row],
+  )
   const isInHandler = position !== null && position.line > first
   const colour = position?.failed ? 'fail' : ''
   const top = position === null ? 0 : (position.line - first - 1) * linePx + padPx

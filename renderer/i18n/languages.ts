@@ -3,19 +3,22 @@
  * `en.json`.
  */
 import { createStore } from '../create-store.ts'
-import { type SomeWords, say } from './translate.ts'
+import { type PartialUiMessages, setTranslationLanguage } from './translate.ts'
 
-const files = import.meta.glob<SomeWords>(['./*.json', '!./en.json'], { import: 'default' })
+const files = import.meta.glob<PartialUiMessages>(['./*.json', '!./en.json'], { import: 'default' })
 const parseLanguageTag = (file: string) => file.slice('./'.length, -'.json'.length)
 
 /** The BCP 47 tags of the available languages, with English first. */
-export const languages: readonly string[] = ['en', ...Object.keys(files).map(parseLanguageTag)]
+export const availableLanguages: readonly string[] = [
+  'en',
+  ...Object.keys(files).map(parseLanguageTag),
+]
 
 /** The current language. The UI renders again when it changes. */
 export const languageStore = createStore({ language: 'en' })
 
 /** Returns a language's name in that language, such as `Deutsch`. */
-export function nameOf(language: string): string {
+export function getLanguageName(language: string): string {
   return new Intl.DisplayNames([language], { type: 'language' }).of(language) ?? language
 }
 
@@ -23,10 +26,10 @@ export function nameOf(language: string): string {
  * Selects the user's chosen language, then the first available system language, and then English. A
  * regional tag such as `de-AT` falls back to `de`.
  */
-export function languageFor(
+export function selectLanguage(
   chosen: string | null,
   system: readonly string[],
-  available: readonly string[] = languages,
+  available: readonly string[] = availableLanguages,
 ): string {
   const wanted = chosen === null ? system : [chosen, ...system]
   const matches = wanted.map((tag) => {
@@ -43,8 +46,8 @@ let pendingSwitch = Promise.resolve()
 /**
  * Switches to the best language for the user. The promise resolves when its messages are loaded.
  */
-export function speak(chosen: string | null): Promise<void> {
-  const language = languageFor(chosen, navigator.languages)
+export function switchLanguage(chosen: string | null): Promise<void> {
+  const language = selectLanguage(chosen, navigator.languages)
   if (language === wanted) return pendingSwitch
   wanted = language
   pendingSwitch = loadLanguage(language)
@@ -55,7 +58,7 @@ async function loadLanguage(language: string): Promise<void> {
   const messages = (await files[`./${language}.json`]?.()) ?? {}
   // Another language was selected while this one was loading.
   if (wanted !== language) return
-  say(language, messages)
+  setTranslationLanguage(language, messages)
   document.documentElement.lang = language
   languageStore.set({ language })
 }

@@ -6,22 +6,23 @@ import { createTranslator } from 'use-intl/core'
 import english from './en.json' with { type: 'json' }
 
 /** All UI strings, grouped by the part of the UI that shows them. */
-export type Words = typeof english
+export type UiMessages = typeof english
 
 /** A translation, which can omit strings. */
-export type SomeWords = { readonly [Part in keyof Words]?: Partial<Words[Part]> }
+export type PartialUiMessages = { readonly [Part in keyof UiMessages]?: Partial<UiMessages[Part]> }
 
 /** Fills the gaps in a translation with the English strings. */
-export function completed(messages: SomeWords): Words {
+export function withEnglishFallback(messages: PartialUiMessages): UiMessages {
   const translated: Readonly<Record<string, object | undefined>> = messages
   const parts = Object.entries(english).map(([part, all]) => [
     part,
     { ...all, ...translated[part] },
   ])
-  return Object.fromEntries(parts) as Words
+  return Object.fromEntries(parts) as UiMessages
 }
 
-const buildTranslator = (locale: string, messages: Words) => createTranslator({ locale, messages })
+const buildTranslator = (locale: string, messages: UiMessages) =>
+  createTranslator({ locale, messages })
 
 /**
  * `t('front.labs')` returns a string, `t('front.done', { done: 3 })` fills in values, and `t.rich`
@@ -31,6 +32,6 @@ const buildTranslator = (locale: string, messages: Words) => createTranslator({ 
 export let t = buildTranslator('en', english)
 
 /** Switches {@link t} to the language with the given BCP 47 tag. */
-export function say(language: string, messages: SomeWords): void {
-  t = buildTranslator(language, completed(messages))
+export function setTranslationLanguage(language: string, messages: PartialUiMessages): void {
+  t = buildTranslator(language, withEnglishFallback(messages))
 }

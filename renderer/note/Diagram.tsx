@@ -1,6 +1,6 @@
 import { useId, useMemo } from 'react'
-import { type PlacedNode, placeGraph } from './diagram/layout.ts'
-import { parseGraph } from './diagram/parse.ts'
+import { layOutDiagram, type PositionedDiagramNode } from './diagram/layout.ts'
+import { parseMermaidDiagram } from './diagram/parse.ts'
 
 /** At a smaller scale, the 11.5 px labels would be hard to read. */
 const minScale = 0.96
@@ -8,10 +8,10 @@ const minScale = 0.96
 const textPx = 396
 
 /** Renders a static Mermaid flowchart or state diagram. Unsupported source is shown as code. */
-export function Drawing({ source }: { source: string }) {
+export function MermaidDiagram({ source }: { source: string }) {
   const graph = useMemo(() => {
-    const parsed = parseGraph(source)
-    return parsed && parsed.nodes.length > 0 ? placeGraph(parsed) : null
+    const parsed = parseMermaidDiagram(source)
+    return parsed && parsed.nodes.length > 0 ? layOutDiagram(parsed) : null
   }, [source])
   const id = useId()
   // A wide diagram scrolls, so it must be focusable.
@@ -80,7 +80,7 @@ export function Drawing({ source }: { source: string }) {
   )
 }
 
-function Node({ node }: { node: PlacedNode }) {
+function Node({ node }: { node: PositionedDiagramNode }) {
   const { x, y, width, height, lines } = node
   const first = y + 4.5 - ((lines.length - 1) * 16) / 2
   return (
@@ -101,7 +101,7 @@ function Node({ node }: { node: PlacedNode }) {
   )
 }
 
-function NodeShape({ node: { x, y, width, height, shape } }: { node: PlacedNode }) {
+function NodeShape({ node: { x, y, width, height, shape } }: { node: PositionedDiagramNode }) {
   const [left, top, right, bottom] = [x - width / 2, y - height / 2, x + width / 2, y + height / 2]
   if (shape === 'point') return <circle cx={x} cy={y} r="5" fill="var(--ink2)" />
   if (shape === 'choice') {

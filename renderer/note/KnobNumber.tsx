@@ -3,16 +3,16 @@ import type { ResolvedRun } from '../../app/note/resolve-run.ts'
 import { Button } from '../controls/Button.tsx'
 import { Popover } from '../controls/Popover.tsx'
 import { t } from '../i18n/translate.ts'
-import { runAsMeant } from '../run-settings/actions.ts'
-import { Knob } from '../run-settings/Knob.tsx'
-import type { KnobOf } from '../store/settings.ts'
+import { startPresetRun } from '../run-settings/actions.ts'
+import { KnobControl } from '../run-settings/Knob.tsx'
+import type { KnobDescription } from '../store/settings.ts'
 
 /**
  * Renders a link such as `[1 s](=openMs)`, which shows a knob's value and opens a control to change
  * it.
  */
-export function KnobNumber(props: {
-  knob: KnobOf
+export function InlineKnobValue(props: {
+  knob: KnobDescription
   meant: ResolvedRun
   /** The value in the current run, or else in the run that the lesson refers to. */
   value: number | string
@@ -26,7 +26,7 @@ export function KnobNumber(props: {
   const run = () => {
     setOpen(false)
     const { [knob.id]: _, ...others } = target.knobs
-    runAsMeant({
+    startPresetRun({
       ...target,
       knobs: chosen === defaultValue ? others : { ...others, [knob.id]: chosen },
     })
@@ -49,7 +49,7 @@ export function KnobNumber(props: {
         </button>
       }
     >
-      <Knob
+      <KnobControl
         knob={knob}
         value={chosen}
         turned={chosen !== defaultValue}

@@ -1,26 +1,26 @@
 import { useMemo } from 'react'
-import type { Block } from '../../app/note/parse-blocks.ts'
+import type { MarkdownBlock } from '../../app/note/parse-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
-import { type LessonContext, Prose } from './Prose.tsx'
-import { useIsDeciding } from './QuestionBox.tsx'
-import { questionKey, saidStore } from './quiz-answers.ts'
-import { type TextPart, textParts } from './spoilers.ts'
+import { type LessonContext, MarkdownBlocks } from './Prose.tsx'
+import { useIsEvaluatingAnswer } from './QuestionBox.tsx'
+import { getQuestionKey, predictionAnswerStore } from './quiz-answers.ts'
+import { type GatedLessonPart, splitLessonAtQuestions } from './spoilers.ts'
 
 /**
  * Renders a lesson. Text that would reveal the answer to a question is hidden until the user
  * answers or skips it.
  */
 export function LessonText(props: {
-  blocks: readonly Block[]
+  blocks: readonly MarkdownBlock[]
   lab: LabDescription | null
   world: LessonContext
 }) {
   const { blocks, lab, world } = props
-  const parts = useMemo(() => textParts(blocks, lab), [blocks, lab])
+  const parts = useMemo(() => splitLessonAtQuestions(blocks, lab), [blocks, lab])
   return parts.map((part, index) =>
     part.after.length === 0 ? (
-      <Prose key={index} blocks={part.blocks} world={world} />
+      <MarkdownBlocks key={index} blocks={part.blocks} world={world} />
     ) : (
       <SpoilerSection key={index} part={part} lab={lab!.id} world={world} />
     ),
@@ -32,13 +32,15 @@ function SpoilerSection({
   lab,
   world,
 }: {
-  part: TextPart
+  part: GatedLessonPart
   lab: string
   world: LessonContext
 }) {
-  const keys = part.after.map((question) => questionKey(lab, question))
-  const isUnanswered = useStore(saidStore, ({ said }) => keys.some((key) => !said.has(key)))
-  const isDeciding = useIsDeciding(keys)
+  const keys = part.after.map((question) => getQuestionKey(lab, question))
+  const isUnanswered = useStore(predictionAnswerStore, ({ said }) =>
+    keys.some((key) => !said.has(key)),
+  )
+  const isDeciding = useIsEvaluatingAnswer(keys)
   return (
     // The element is focusable because skipping a question and navigating to a search result move
     // the focus here.
@@ -48,7 +50,7 @@ function SpoilerSection({
       hidden={isUnanswered || isDeciding}
       data-after={part.after.map((question) => world.moments.get(question)).join(' ')}
     >
-      <Prose blocks={part.blocks} world={world} />
+      <MarkdownBlocks blocks={part.blocks} world={world} />
     </div>
   )
 }

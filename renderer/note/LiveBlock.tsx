@@ -1,12 +1,12 @@
 import type { LabContents } from '../../app/contract/api.ts'
-import { meantRun } from '../../app/note/resolve-run.ts'
-import type { Live } from '../../app/note/run-context.ts'
+import { resolveRunReference } from '../../app/note/resolve-run.ts'
+import type { LiveMarkdownBlock } from '../../app/note/run-context.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../i18n/translate.ts'
-import { InstantLink } from './InstantLink.tsx'
+import { LessonEventLink } from './InstantLink.tsx'
 
 interface Props {
-  readonly block: Live
+  readonly block: LiveMarkdownBlock
   readonly contents: LabContents
   /** The block's index among the lesson's moments. */
   readonly moment: number | undefined
@@ -16,19 +16,19 @@ interface Props {
  * Renders a directive such as `{run …}` or `{table …}` as a link that shows a run in the matching
  * pane.
  */
-export function LiveBlock({ block, contents, moment }: Props) {
+export function LessonRunDirective({ block, contents, moment }: Props) {
   const { description } = contents.summary
   if (description === null || block.at.run === null) return null
-  const run = meantRun(block.at.run, description)
+  const run = resolveRunReference(block.at.run, description)
   if (typeof run === 'string') return <p className="fault">{run}</p>
   const scenario = description.scenarios.find(({ id }) => id === run.scenario)
   return (
     <p className="live" data-moment={moment}>
       <Icon name="play" size={12} />
       <span>
-        <InstantLink at={block.at} contents={contents}>
+        <LessonEventLink at={block.at} contents={contents}>
           {scenario?.title}
-        </InstantLink>{' '}
+        </LessonEventLink>{' '}
         <small>{[run.variant, ...describeContent(block)].join(' · ')}</small>
       </span>
     </p>
@@ -36,7 +36,7 @@ export function LiveBlock({ block, contents, moment }: Props) {
 }
 
 /** Describes what the directive shows in addition to the system map. */
-function describeContent({ name, settings }: Live): readonly string[] {
+function describeContent({ name, settings }: LiveMarkdownBlock): readonly string[] {
   if (name === 'run') return [settings.show ?? 'latency']
   if (name === 'sequence') return [t('note.messageByMessage')]
   return name === 'table' ? [[settings.service, settings.name].filter(Boolean).join('.')] : []

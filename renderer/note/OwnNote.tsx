@@ -1,17 +1,17 @@
 import { useEffect, useState } from 'react'
-import { parseBlocks } from '../../app/note/parse-blocks.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
-import { useSavedOnLeaving } from '../store/flush-on-leave.ts'
-import { keepOwnNote } from '../store/lab.ts'
+import { useSaveOnLeave } from '../store/flush-on-leave.ts'
+import { updateCachedUserNote } from '../store/lab.ts'
 import { editNote, flushNotes, noteDrafts } from '../store/own-note.ts'
-import { Prose, plainWorld } from './Prose.tsx'
+import { MarkdownBlocks, plainLessonContext } from './Prose.tsx'
 
 /** Edits the user's Markdown note on a lab and saves it automatically. */
-export function OwnNote({ lab, text: savedText }: { lab: string; text: string }) {
+export function UserNoteEditor({ lab, text: savedText }: { lab: string; text: string }) {
   const [text, setText] = useState(savedText)
   const [isPreview, setPreview] = useState(false)
-  useSavedOnLeaving(flushNotes)
+  useSaveOnLeave(flushNotes)
   // `savedText` also changes when the note is reloaded from disk.
   useEffect(() => {
     if (!noteDrafts.hasUnsent(lab)) setText(savedText)
@@ -22,7 +22,7 @@ export function OwnNote({ lab, text: savedText }: { lab: string; text: string })
       <div className="own-note">
         {isPreview ? (
           <div className="own-note-text">
-            <Prose blocks={parseBlocks(text)} world={plainWorld} />
+            <MarkdownBlocks blocks={parseMarkdownBlocks(text)} world={plainLessonContext} />
           </div>
         ) : (
           <textarea
@@ -32,7 +32,7 @@ export function OwnNote({ lab, text: savedText }: { lab: string; text: string })
             placeholder={t('note.whatYouWantTo')}
             onChange={({ target: { value } }) => {
               setText(value)
-              editNote(lab, value, () => keepOwnNote(lab, value))
+              editNote(lab, value, () => updateCachedUserNote(lab, value))
             }}
           />
         )}

@@ -1,11 +1,11 @@
 import { Fragment, type ReactNode } from 'react'
-import type { Inline } from '../../app/note/inline-types.ts'
-import type { Block, Question } from '../../app/note/parse-blocks.ts'
+import type { MarkdownInline } from '../../app/note/inline-types.ts'
+import type { MarkdownBlock, ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-instant.ts'
-import type { Live } from '../../app/note/run-context.ts'
-import { Tip } from '../controls/Tooltip.tsx'
+import type { LiveMarkdownBlock } from '../../app/note/run-context.ts'
+import { WithTooltip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'
-import { Drawing } from './Diagram.tsx'
+import { MermaidDiagram } from './Diagram.tsx'
 
 /** The lab-specific data and renderers that lesson text needs. */
 export interface LessonContext {
@@ -13,40 +13,46 @@ export interface LessonContext {
   readonly meanings: ReadonlyMap<string, string>
   onFootnote(number: number): void
   /** Renders a number link, such as `[21](=stillOut)`. */
-  number(part: Inline & { kind: 'number' }): ReactNode
+  number(part: MarkdownInline & { kind: 'number' }): ReactNode
   /** Renders an event link, such as `[killed](@crash:order)`, around its text. */
   instant(at: EventLink, children: ReactNode): ReactNode
   /** Renders a prediction question. */
-  question(question: Question, world: LessonContext): ReactNode
+  question(question: ParsedPredictionQuestion, world: LessonContext): ReactNode
   /** Renders a directive, such as `{run …}`. */
-  live(block: Live, moment: number | undefined): ReactNode
+  live(block: LiveMarkdownBlock, moment: number | undefined): ReactNode
   /** The footnotes that exist in the code. Any other footnote is rendered as plain text. */
   readonly footnotes: ReadonlySet<number>
   /** Maps each block that controls the simulation view to its moment index. */
-  readonly moments: ReadonlyMap<Block, number>
+  readonly moments: ReadonlyMap<MarkdownBlock, number>
 }
 
 /** The context for text that belongs to no lab and therefore has no code or runs. */
-export const plainWorld: LessonContext = {
+export const plainLessonContext: LessonContext = {
   meanings: new Map(),
   footnotes: new Set(),
   moments: new Map(),
   onFootnote: () => {},
   number: ({ text }) => text,
   instant: (_at, children) => children,
-  question: (question, world) => <Quotation question={question} world={world} />,
+  question: (question, world) => <StaticQuestion question={question} world={world} />,
   live: () => null,
 }
 
 /** Renders a question that no run can decide as an ordinary block quote. */
-export function Quotation({ question, world }: { question: Question; world: LessonContext }) {
+export function StaticQuestion({
+  question,
+  world,
+}: {
+  question: ParsedPredictionQuestion
+  world: LessonContext
+}) {
   return (
     <blockquote>
-      <Prose blocks={question.asked} world={world} />
+      <MarkdownBlocks blocks={question.asked} world={world} />
       <ol>
         {question.answers.map(({ inside }, index) => (
           <li key={index}>
-            <Text inside={inside} world={world} />
+            <InlineMarkdown inside={inside} world={world} />
           </li>
         ))}
       </ol>
@@ -55,30 +61,36 @@ export function Quotation({ question, world }: { question: Question; world: Less
 }
 
 /** Renders Markdown blocks. Raw HTML in the source is never passed through. */
-export function Prose({ blocks, world }: { blocks: readonly Block[]; world: LessonContext }) {
+export function MarkdownBlocks({
+  blocks,
+  world,
+}: {
+  blocks: readonly MarkdownBlock[]
+  world: LessonContext
+}) {
   return blocks.map((block, index) => <Fragment key={index}>{renderBlock(block, world)}</Fragment>)
 }
 
-function renderBlock(block: Block, world: LessonContext): ReactNode {
+function renderBlock(block: MarkdownBlock, world: LessonContext): ReactNode {
   switch (block.kind) {
     case 'heading': {
       // The pane's title is the only h1.
       const Heading = block.level <= 2 ? 'h2' : 'h3'
       return (
         <Heading id={`note-${block.id}`}>
-          <Text inside={block.inside} world={world} />
+          <InlineMarkdown inside={block.inside} world={world} />
         </Heading>
       )
     }
     case 'paragraph':
       return (
         <p data-moment={world.moments.get(block)}>
-          <Text inside={block.inside} world={world} />
+          <InlineMarkdown inside={block.inside} world={world} />
         </p>
       )
     case 'code':
       return block.language === 'mermaid' ? (
-        <Drawing source={block.text} />
+        <MermaidDiagram source={block.text} />
       ) : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: long lines must be scrollable by keyboard
         <pre tabIndex={0}>
@@ -88,7 +100,7 @@ function renderBlock(block: Block, world: LessonContext): ReactNode {
     case 'list': {
       const items = block.items.map((item, index) => (
         <li key={index}>
-          <Prose blocks={item} world={world} />
+          <MarkdownBlocks blocks={item} world={world} />
         </li>
       ))
       return block.ordered ? <ol start={block.start}>{items}</ol> : <ul>{items}</ul>
@@ -96,7 +108,7 @@ function renderBlock(block: Block, world: LessonContext): ReactNode {
     case 'quote':
       return (
         <blockquote>
-          <Prose blocks={block.blocks} world={world} />
+          <MarkdownBlocks blocks={block.blocks} world={world} />
         </blockquote>
       )
     case 'question':
@@ -110,11 +122,17 @@ function renderBlock(block: Block, world: LessonContext): ReactNode {
   }
 }
 
-function Table({ block, world }: { block: Block & { kind: 'table' }; world: LessonContext }) {
-  const renderCells = (row: readonly (readonly Inline[])[], Cell: 'th' | 'td') =>
+function Table({
+  block,
+  world,
+}: {
+  block: MarkdownBlock & { kind: 'table' }
+  world: LessonContext
+}) {
+  const renderCells = (row: readonly (readonly MarkdownInline[])[], Cell: 'th' | 'td') =>
     row.map((inside, index) => (
       <Cell key={index}>
-        <Text inside={inside} world={world} />
+        <InlineMarkdown inside={inside} world={world} />
       </Cell>
     ))
   return (
@@ -135,30 +153,36 @@ function Table({ block, world }: { block: Block & { kind: 'table' }; world: Less
 }
 
 /** Renders inline Markdown. */
-export function Text({ inside, world }: { inside: readonly Inline[]; world: LessonContext }) {
+export function InlineMarkdown({
+  inside,
+  world,
+}: {
+  inside: readonly MarkdownInline[]
+  world: LessonContext
+}) {
   return inside.map((part, index) => <Fragment key={index}>{renderInline(part, world)}</Fragment>)
 }
 
-function renderInline(part: Inline, world: LessonContext): ReactNode {
+function renderInline(part: MarkdownInline, world: LessonContext): ReactNode {
   switch (part.kind) {
     case 'text':
       return part.text
     case 'strong':
       return (
         <strong>
-          <Text inside={part.inside} world={world} />
+          <InlineMarkdown inside={part.inside} world={world} />
         </strong>
       )
     case 'emphasis':
       return (
         <em>
-          <Text inside={part.inside} world={world} />
+          <InlineMarkdown inside={part.inside} world={world} />
         </em>
       )
     case 'struck':
       return (
         <s>
-          <Text inside={part.inside} world={world} />
+          <InlineMarkdown inside={part.inside} world={world} />
         </s>
       )
     case 'code':
@@ -169,21 +193,21 @@ function renderInline(part: Inline, world: LessonContext): ReactNode {
           href={part.href}
           {...(part.href.startsWith('#') ? {} : { target: '_blank', rel: 'noreferrer' })}
         >
-          <Text inside={part.inside} world={world} />
+          <InlineMarkdown inside={part.inside} world={world} />
         </a>
       )
     case 'number':
       return world.number(part)
     case 'instant':
-      return world.instant(part.at, <Text inside={part.inside} world={world} />)
+      return world.instant(part.at, <InlineMarkdown inside={part.inside} world={world} />)
     case 'footnote':
       return <Footnote number={part.number} world={world} />
     case 'term':
       return (
-        <Tip label={world.meanings.get(part.term) ?? part.term}>
+        <WithTooltip label={world.meanings.get(part.term) ?? part.term}>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the definition also opens on focus */}
           <dfn tabIndex={0}>{part.text}</dfn>
-        </Tip>
+        </WithTooltip>
       )
     case 'break':
       return <br />

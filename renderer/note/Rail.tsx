@@ -1,21 +1,27 @@
 import { type KeyboardEvent, useMemo } from 'react'
-import type { Block } from '../../app/note/parse-blocks.ts'
+import type { MarkdownBlock } from '../../app/note/parse-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { questionKey, saidStore } from './quiz-answers.ts'
-import { type Stop, stopFor, stopsIn } from './rail-stops.ts'
+import { getQuestionKey, predictionAnswerStore } from './quiz-answers.ts'
+import { computeRailStops, findRailStopForKey, type LessonRailStop } from './rail-stops.ts'
 import { goToMoment, readingPositionStore } from './reading-position.ts'
 import './rail.css'
 
 /** A navigation rail next to the lesson, with one dot for each moment. */
-export function Rail({ blocks, lab }: { blocks: readonly Block[]; lab: LabDescription }) {
-  const stops = useMemo(() => stopsIn(blocks, lab), [blocks, lab])
+export function LessonProgressRail({
+  blocks,
+  lab,
+}: {
+  blocks: readonly MarkdownBlock[]
+  lab: LabDescription
+}) {
+  const stops = useMemo(() => computeRailStops(blocks, lab), [blocks, lab])
   const at = useStore(readingPositionStore, (state) => (state.lab?.id === lab.id ? state.at : -1))
-  const answers = useStore(saidStore, (state) => state.said)
+  const answers = useStore(predictionAnswerStore, (state) => state.said)
   if (stops.length < 2) return null
-  const isWithheld = ({ after }: Stop) =>
-    after.some((question) => !answers.has(questionKey(lab.id, question)))
+  const isWithheld = ({ after }: LessonRailStop) =>
+    after.some((question) => !answers.has(getQuestionKey(lab.id, question)))
   const formatLabel = (index: number) => {
     const position = t('note.momentOf', { at: index + 1, count: stops.length })
     const section = stops[index]?.section
@@ -23,7 +29,7 @@ export function Rail({ blocks, lab }: { blocks: readonly Block[]; lab: LabDescri
   }
   const handleKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return
-    const to = stopFor(event.key, at, stops, isWithheld)
+    const to = findRailStopForKey(event.key, at, stops, isWithheld)
     if (to === undefined) return
     event.preventDefault()
     if (to >= 0) goToMoment(to)

@@ -1,27 +1,33 @@
 import { useEffect, useState } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Inline } from '../../app/note/inline-types.ts'
-import { writtenAs } from '../../app/note/number-format.ts'
-import { numberOf } from '../../app/note/resolve-number.ts'
-import { type ResolvedRun, runInWords } from '../../app/note/resolve-run.ts'
+import type { MarkdownInline } from '../../app/note/inline-types.ts'
+import { formatLiveNumber } from '../../app/note/number-format.ts'
+import { resolveLiveNumber } from '../../app/note/resolve-number.ts'
+import { formatResolvedRun, type ResolvedRun } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { Tip } from '../controls/Tooltip.tsx'
+import { WithTooltip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'
 import { showError } from '../store/client.ts'
-import { type KnobOf, knobValue } from '../store/settings.ts'
-import { differenceOf, isAsMeant, type StageRun, useMeantRun, useStageRun } from './current-run.ts'
-import { KnobNumber } from './KnobNumber.tsx'
+import { type KnobDescription, resolveKnobValue } from '../store/settings.ts'
+import {
+  describeRunDifference,
+  isExactLessonRun,
+  type QueryableRun,
+  useMatchingRun,
+  useResolvedRun,
+} from './current-run.ts'
+import { InlineKnobValue } from './KnobNumber.tsx'
 
-type NumberLink = Inline & { kind: 'number' }
+type NumberLink = MarkdownInline & { kind: 'number' }
 
 /**
  * Renders a number link, such as `[21](=stillOut)`. The value comes from the current run if that is
  * the lesson's run or a variation of it. Otherwise, the number in the lesson source is shown.
  */
-export function RunNumber({ part, contents }: { part: NumberLink; contents: LabContents }) {
+export function InlineRunValue({ part, contents }: { part: NumberLink; contents: LabContents }) {
   const { description, id } = contents.summary
-  const target = useMeantRun(part.run, description)
-  const run = useStageRun(target, id)
+  const target = useResolvedRun(part.run, description)
+  const run = useMatchingRun(target, id)
   const shown = useRunValue(part, run, contents)
   if (target === null || description === null) return part.text
   const knob = findKnob(part.source, contents)
@@ -30,43 +36,43 @@ export function RunNumber({ part, contents }: { part: NumberLink; contents: LabC
       target.knobs[knob.id] ?? getScenarioValue(knob, target.scenario, description)
     const value = run?.result.knobs[knob.id] ?? defaultValue
     return (
-      <KnobNumber {...{ knob, meant: target, usual: defaultValue, value }}>
-        {writtenAs(
+      <InlineKnobValue {...{ knob, meant: target, usual: defaultValue, value }}>
+        {formatLiveNumber(
           part.text,
-          { is: value, unit: knob.unit },
+          { value, unit: knob.unit },
           value === defaultValue ? 'as many' : 'all',
         )}
-      </KnobNumber>
+      </InlineKnobValue>
     )
   }
-  const isVariation = run !== null && shown !== undefined && !isAsMeant(run, target)
+  const isVariation = run !== null && shown !== undefined && !isExactLessonRun(run, target)
   if (!isVariation) {
     return (
-      <Tip label={t('note.measured', { meant: runInWords(target) })}>
+      <WithTooltip label={t('note.measured', { meant: formatResolvedRun(target) })}>
         <span className="run-number">{shown ?? part.text}</span>
-      </Tip>
+      </WithTooltip>
     )
   }
   const label = describeVariation(part.text, shown, run, target)
   return (
-    <Tip label={label}>
+    <WithTooltip label={label}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the tooltip that identifies the run also opens on focus */}
       <span className="run-number own" tabIndex={0}>
         {shown ?? part.text}
         <span className="hidden-text"> ({label})</span>
       </span>
-    </Tip>
+    </WithTooltip>
   )
 }
 
 /** A figure in the front matter takes precedence over a knob with the same name. */
-function findKnob(source: string, { note, summary }: LabContents): KnobOf | undefined {
+function findKnob(source: string, { note, summary }: LabContents): KnobDescription | undefined {
   if (Object.hasOwn(note.figures, source)) return undefined
   return summary.description?.knobs.find(({ id }) => id === source)
 }
 
-const getScenarioValue = (knob: KnobOf, scenario: string, { scenarios }: LabDescription) =>
-  knobValue(
+const getScenarioValue = (knob: KnobDescription, scenario: string, { scenarios }: LabDescription) =>
+  resolveKnobValue(
     knob,
     scenarios.find(({ id }) => id === scenario),
     {},
@@ -78,15 +84,15 @@ const getScenarioValue = (knob: KnobOf, scenario: string, { scenarios }: LabDesc
  */
 function useRunValue(
   { source, text }: NumberLink,
-  run: StageRun | null,
+  run: QueryableRun | null,
   { note, summary: { description } }: LabContents,
 ): string | null | undefined {
-  const [read, setRead] = useState<{ run: StageRun; shown: string | null }>()
+  const [read, setRead] = useState<{ run: QueryableRun; shown: string | null }>()
   useEffect(() => {
     if (run === null || description === null) return
     let isCurrent = true
-    numberOf(source, note.figures, description, run).then((reading) => {
-      const shown = 'problem' in reading ? null : writtenAs(text, reading)
+    resolveLiveNumber(source, note.figures, description, run).then((reading) => {
+      const shown = 'problem' in reading ? null : formatLiveNumber(text, reading)
       if (isCurrent) setRead({ run, shown })
     }, showError)
     return () => {
@@ -99,13 +105,13 @@ function useRunValue(
 function describeVariation(
   text: string,
   shown: string | null,
-  run: StageRun,
+  run: QueryableRun,
   target: ResolvedRun,
 ): string {
-  const difference = differenceOf(run, target)
+  const difference = describeRunDifference(run, target)
   const prefix =
     shown === null
       ? t('note.notInThisRun', { whose: difference })
       : t('note.with', { whose: difference })
-  return t('note.theTextsRunHas', { own: prefix, meant: runInWords(target), text })
+  return t('note.theTextsRunHas', { own: prefix, meant: formatResolvedRun(target), text })
 }

@@ -1,10 +1,10 @@
 import type { LabContents } from '../../app/contract/api.ts'
-import { courseName } from '../catalogue/outline.ts'
+import { formatCourseName } from '../catalogue/outline.ts'
 import { runCommand } from '../commands/command-registry.ts'
 import { t } from '../i18n/translate.ts'
 
 /** Lists what the lab does and does not model, and the course sections that it covers. */
-export function Sources({ contents }: { contents: LabContents }) {
+export function LabScopeAndSources({ contents }: { contents: LabContents }) {
   const { models, doesNotModel, sources } = contents.note
   return (
     <section className="sources" aria-label={t('note.aboutThisLab')}>
@@ -29,7 +29,7 @@ export function Sources({ contents }: { contents: LabContents }) {
       )}
       <TitledList
         title={t('note.itCovers')}
-        items={sources.map(({ course, section }) => `${courseName(course)}: ${section}`)}
+        items={sources.map(({ course, section }) => `${formatCourseName(course)}: ${section}`)}
       />
     </section>
   )

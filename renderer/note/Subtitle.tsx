@@ -5,29 +5,29 @@ import { IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
-import { captionsIn } from './captions.ts'
-import { useLesson, useWorld } from './lesson-context.tsx'
-import { Prose, Text } from './Prose.tsx'
-import { captionRead, openLesson, readingPositionStore } from './reading-position.ts'
+import { extractCaptions } from './captions.ts'
+import { useLessonBlocks, useLessonContext } from './lesson-context.tsx'
+import { InlineMarkdown, MarkdownBlocks } from './Prose.tsx'
+import { findCurrentCaptionIndex, openLesson, readingPositionStore } from './reading-position.ts'
 import './note.css'
 import './moments.css'
 
 /** Shows the lesson one sentence at a time above the panes when all panes are open. */
-export function Subtitle() {
+export function LessonCaptionBar() {
   const contents = useStore(labStore, (state) => state.contents)
   return contents?.summary.description ? <CaptionLine contents={contents} /> : null
 }
 
 function CaptionLine({ contents }: { contents: LabContents }) {
-  const [blocks] = useLesson(contents)
-  const world = useWorld(contents)
+  const [blocks] = useLessonBlocks(contents)
+  const world = useLessonContext(contents)
   const { description } = contents.summary
   useEffect(() => {
     if (description !== null) openLesson(description, blocks)
   }, [description, blocks])
   const reading = useStore(readingPositionStore, (state) => state)
-  const captions = useMemo(() => captionsIn(reading.moments), [reading.moments])
-  const at = captionRead(captions, reading)
+  const captions = useMemo(() => extractCaptions(reading.moments), [reading.moments])
+  const at = findCurrentCaptionIndex(captions, reading)
   const caption = captions[at]
   if (captions.length === 0) return null
   return (
@@ -50,10 +50,10 @@ function CaptionLine({ contents }: { contents: LabContents }) {
       <div className="prose" aria-live="polite">
         {caption?.inside ? (
           <p>
-            <Text inside={caption.inside} world={world} />
+            <InlineMarkdown inside={caption.inside} world={world} />
           </p>
         ) : caption ? (
-          <Prose blocks={[reading.moments[caption.at]!.block]} world={world} />
+          <MarkdownBlocks blocks={[reading.moments[caption.at]!.block]} world={world} />
         ) : (
           <p className="dim">{contents.summary.summary}</p>
         )}

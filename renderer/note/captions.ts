@@ -1,10 +1,10 @@
 /** Splits a lesson into captions, each of which is a sentence that links to an event. */
-import type { Inline } from '../../app/note/inline-types.ts'
-import { linksIn } from '../../app/note/links.ts'
+import type { MarkdownInline } from '../../app/note/inline-types.ts'
+import { iterateLessonLinks } from '../../app/note/links.ts'
 import type { EventLink } from '../../app/note/resolve-instant.ts'
-import type { Moment } from './moments.ts'
+import type { LessonMoment } from './moments.ts'
 
-export interface Caption {
+export interface LessonCaption {
   /** The index of the caption's moment. */
   readonly at: number
   /** The event that the caption seeks to. */
@@ -12,15 +12,15 @@ export interface Caption {
   /**
    * The sentence, or null for a question or a run directive, which is rendered as a whole block.
    */
-  readonly inside: readonly Inline[] | null
+  readonly inside: readonly MarkdownInline[] | null
 }
 
 /** Returns the captions in reading order. Sentences without an event link are omitted. */
-export function captionsIn(moments: readonly Moment[]): readonly Caption[] {
-  return moments.flatMap(({ block, instants }, at): readonly Caption[] => {
+export function extractCaptions(moments: readonly LessonMoment[]): readonly LessonCaption[] {
+  return moments.flatMap(({ block, instants }, at): readonly LessonCaption[] => {
     if (block.kind !== 'paragraph') return [{ at, instant: instants[0]!, inside: null }]
     return splitSentences(block.inside).flatMap((inside) => {
-      const first = [...linksIn(inside)].find(({ kind }) => kind === 'instant')
+      const first = [...iterateLessonLinks(inside)].find(({ kind }) => kind === 'instant')
       return first?.kind === 'instant' ? [{ at, instant: first.at, inside }] : []
     })
   })
@@ -28,8 +28,8 @@ export function captionsIn(moments: readonly Moment[]): readonly Caption[] {
 
 const sentenceEnd = /(?<=[.!?:]["”)]?)\s+(?=["“(]?\p{Lu})/u
 
-function splitSentences(inside: readonly Inline[]): readonly (readonly Inline[])[] {
-  const sentences: Inline[][] = [[]]
+function splitSentences(inside: readonly MarkdownInline[]): readonly (readonly MarkdownInline[])[] {
+  const sentences: MarkdownInline[][] = [[]]
   for (const part of inside) {
     if (part.kind !== 'text') {
       sentences.at(-1)!.push(part)

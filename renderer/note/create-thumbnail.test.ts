@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
-import { drawnBy } from '../../tests/fixtures/trace.ts'
-import { isSketch } from '../store/timeline-thumbnail.ts'
-import { sketchOf } from './create-thumbnail.ts'
+import { parseTestTraceToWriter } from '../../tests/fixtures/trace.ts'
+import { isTimelineThumbnail } from '../store/timeline-thumbnail.ts'
+import { createTimelineThumbnail } from './create-thumbnail.ts'
 
 const whole = new IndexedTrace()
-const run = drawnBy(`
+const run = parseTestTraceToWriter(`
   load shop · service order · service stock
   100   shop   arrive  →order place
   300   order  crash   'at 300'
@@ -14,7 +14,7 @@ const run = drawnBy(`
   1000  stock  receive →order take <4
 `)
 for (const part of run.parts()) whole.trace.append(part)
-whole.fold(() => false)
+whole.indexRows(() => false)
 
 /** Each column represents 10 µs. */
 const span = { fromUs: 0, toUs: 1_200 }
@@ -22,7 +22,7 @@ const summarizeMarks = (marks: string) =>
   [...marks.matchAll(/\|+|x+/g)].map(({ 0: run, index }) => `${run[0]} ${index}+${run.length}`)
 
 test('records activity, outages, and the cursor position', () => {
-  const sketch = sketchOf(whole, span, 300)
+  const sketch = createTimelineThumbnail(whole, span, 300)
   expect(
     sketch.lanes.map(({ name, service, marks }) => [name, service, summarizeMarks(marks)]),
   ).toEqual([
@@ -31,13 +31,13 @@ test('records activity, outages, and the cursor position', () => {
     ['stock', 1, ['| 90+1', '| 100+1']],
   ])
   expect(sketch.now).toBe(0.25)
-  expect(isSketch(JSON.parse(JSON.stringify(sketch)))).toBe(true)
+  expect(isTimelineThumbnail(JSON.parse(JSON.stringify(sketch)))).toBe(true)
 })
 
 test('omits events that a question hides', () => {
   const covered = new IndexedTrace(whole.trace, 2)
-  covered.fold(() => false)
-  const { lanes } = sketchOf(covered, span, 300)
+  covered.indexRows(() => false)
+  const { lanes } = createTimelineThumbnail(covered, span, 300)
   expect(lanes.flatMap(({ marks }) => summarizeMarks(marks))).toEqual([
     '| 10+1',
     '| 10+1',

@@ -1,9 +1,9 @@
 import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
-import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
-import { type Sketch, sketchSize } from '../store/timeline-thumbnail.ts'
-import type { Span } from '../viewer/timeline/time-window.ts'
+import { listTraceServices } from '../../app/trace/indexes/lane-order.ts'
+import { type TimelineThumbnail, timelineThumbnailSize } from '../store/timeline-thumbnail.ts'
+import type { TimeRangeUs } from '../viewer/timeline/time-window.ts'
 
-const { columns } = sketchSize
+const { columns } = timelineThumbnailSize
 /** A span with more rows than this is sampled. */
 const maxRows = 20_000
 
@@ -11,11 +11,15 @@ const maxRows = 20_000
  * Summarizes activity and outages in a time span. It uses only indexed rows, so hidden events do
  * not appear.
  */
-export function sketchOf(readings: IndexedTrace, { fromUs, toUs }: Span, nowUs: number): Sketch {
+export function createTimelineThumbnail(
+  readings: IndexedTrace,
+  { fromUs, toUs }: TimeRangeUs,
+  nowUs: number,
+): TimelineThumbnail {
   const { trace, rows, outages } = readings
   const toFraction = (us: number) => Math.max(0, Math.min(1, (us - fromUs) / (toUs - fromUs)))
   const toColumn = (us: number) => Math.min(columns - 1, Math.floor(toFraction(us) * columns))
-  const services = servicesOf(trace)
+  const services = listTraceServices(trace)
   const participants = new Map<string, { name: string; service: number; marks: string[] }>()
   const marksByLane = new Map<number, string[]>()
   for (const number of readings.lanes.shown) {
@@ -47,7 +51,9 @@ export function sketchOf(readings: IndexedTrace, { fromUs, toUs }: Span, nowUs: 
   // If there are too many lanes, those with outages or the most activity are included.
   const getWeight = ({ marks }: { marks: string }) =>
     marks.includes('x') ? columns + 1 : marks.replaceAll('.', '').length
-  const included = all.toSorted((a, b) => getWeight(b) - getWeight(a)).slice(0, sketchSize.lanes)
+  const included = all
+    .toSorted((a, b) => getWeight(b) - getWeight(a))
+    .slice(0, timelineThumbnailSize.lanes)
   const now = Math.round(toFraction(nowUs) * 1_000) / 1_000
   return { lanes: all.filter((lane) => included.includes(lane)), now }
 }

@@ -1,6 +1,12 @@
 /** Links `[1]` in a lesson with `// [1]` in the code, in both directions. */
 import type { LabContents } from '../../app/contract/api.ts'
-import { type Files, filesOf, pattern, textOf, variantsOf } from '../store/variant-files.ts'
+import {
+  type FileTextsByName,
+  getVariantFileText,
+  listLabVariants,
+  listServiceFiles,
+  patternVariantName,
+} from '../store/variant-files.ts'
 
 /** A footnote in a source file. Lines are 1-based. */
 export interface CodeFootnote {
@@ -9,7 +15,7 @@ export interface CodeFootnote {
 }
 
 /** Returns the footnotes in a file's comments, in order. */
-export function footnotesIn(source: string): CodeFootnote[] {
+export function parseCodeFootnotes(source: string): CodeFootnote[] {
   return source.split('\n').flatMap((text, index) => {
     const comment = /\/\/(.*)$/.exec(text)?.[1] ?? ''
     return [...comment.matchAll(/\[(\d{1,3})\]/g)].map(([, number]) => ({
@@ -20,11 +26,11 @@ export function footnotesIn(source: string): CodeFootnote[] {
 }
 
 /** Returns the number of the footnote on a line or, if it has none, the nearest one above it. */
-export function footnoteAt(source: string, line: number): number | undefined {
-  return footnotesIn(source).findLast((footnote) => footnote.line <= line)?.number
+export function findFootnoteForLine(source: string, line: number): number | undefined {
+  return parseCodeFootnotes(source).findLast((footnote) => footnote.line <= line)?.number
 }
 
-export interface FootnotePlace {
+export interface FootnoteLocation {
   readonly variant: string
   readonly file: string
   readonly line: number
@@ -34,16 +40,20 @@ export interface FootnotePlace {
  * Finds a footnote in the code. Searches the displayed variant, then `pattern`, then the other
  * variants.
  */
-export function placeOf(
+export function findFootnoteLocation(
   contents: LabContents,
-  edits: Files,
+  edits: FileTextsByName,
   currentVariant: string,
   number: number,
-): FootnotePlace | undefined {
-  for (const variant of new Set([currentVariant, pattern, ...variantsOf(contents)])) {
-    for (const file of filesOf(contents)) {
-      const text = textOf(contents, edits, variant, file) ?? ''
-      const footnote = footnotesIn(text).find((note) => note.number === number)
+): FootnoteLocation | undefined {
+  for (const variant of new Set([
+    currentVariant,
+    patternVariantName,
+    ...listLabVariants(contents),
+  ])) {
+    for (const file of listServiceFiles(contents)) {
+      const text = getVariantFileText(contents, edits, variant, file) ?? ''
+      const footnote = parseCodeFootnotes(text).find((note) => note.number === number)
       if (footnote) return { variant, file, line: footnote.line }
     }
   }
@@ -51,6 +61,6 @@ export function placeOf(
 }
 
 /** Returns the element ID of the first `[n]` in the lesson. */
-export function anchorOf(number: number): string {
+export function getFootnoteAnchorId(number: number): string {
   return `footnote-${number}`
 }

@@ -1,53 +1,70 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import { type Block, parseBlocks, parseInline, takenOut } from '../../app/note/parse-blocks.ts'
-import { plainText } from '../../app/note/parse-inline.ts'
-import { showPlace } from '../store/editor-position.ts'
+import {
+  extractMarkdownSection,
+  type MarkdownBlock,
+  parseInlineMarkdown,
+  parseMarkdownBlocks,
+} from '../../app/note/parse-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
+import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
-import { filesOf, textOf, variantsOf } from '../store/variant-files.ts'
-import { footnotesIn, placeOf } from './footnotes.ts'
-import { InstantLink } from './InstantLink.tsx'
-import { LiveBlock } from './LiveBlock.tsx'
-import { withoutRepeats } from './moments.ts'
+import { getVariantFileText, listLabVariants, listServiceFiles } from '../store/variant-files.ts'
+import { findFootnoteLocation, parseCodeFootnotes } from './footnotes.ts'
+import { LessonEventLink } from './InstantLink.tsx'
+import { LessonRunDirective } from './LiveBlock.tsx'
+import { removeRedundantDirectives } from './moments.ts'
 import type { LessonContext } from './Prose.tsx'
-import { QuestionBox } from './QuestionBox.tsx'
-import { RunNumber } from './RunNumber.tsx'
+import { PredictionQuestion } from './QuestionBox.tsx'
+import { InlineRunValue } from './RunNumber.tsx'
 
 /** Parses a lab's `note.md` into the lesson and its exercises section. */
-export function useLesson({ summary, note, glossary }: LabContents) {
-  return useMemo((): readonly [lesson: readonly Block[], tasks: readonly Block[]] => {
+export function useLessonBlocks({ summary, note, glossary }: LabContents) {
+  return useMemo((): readonly [
+    lesson: readonly MarkdownBlock[],
+    tasks: readonly MarkdownBlock[],
+  ] => {
     const terms = glossary.map(({ term }) => term).filter((term) => term !== summary.title)
-    const [lesson, tasks] = takenOut(parseBlocks(note.markdown, terms), 'exercises')
-    return [withoutRepeats(lesson), tasks]
+    const [lesson, tasks] = extractMarkdownSection(
+      parseMarkdownBlocks(note.markdown, terms),
+      'exercises',
+    )
+    return [removeRedundantDirectives(lesson), tasks]
   }, [note, glossary, summary.title])
 }
 
-export function useWorld(contents: LabContents): LessonContext {
+export function useLessonContext(contents: LabContents): LessonContext {
   return useMemo(() => {
     const numbers = Object.keys(contents.variants).flatMap((variant) =>
-      filesOf(contents).flatMap((file) =>
-        footnotesIn(textOf(contents, {}, variant, file) ?? '').map(({ number }) => number),
+      listServiceFiles(contents).flatMap((file) =>
+        parseCodeFootnotes(getVariantFileText(contents, {}, variant, file) ?? '').map(
+          ({ number }) => number,
+        ),
       ),
     )
     return {
       meanings: new Map(
-        contents.glossary.map(({ term, meaning }) => [term, plainText(parseInline(meaning))]),
+        contents.glossary.map(({ term, meaning }) => [
+          term,
+          inlinesToPlainText(parseInlineMarkdown(meaning)),
+        ]),
       ),
       footnotes: new Set(numbers),
       moments: new Map(),
       onFootnote: (number) => {
         const { edits, variant } = labStore.get()
-        const location = placeOf(contents, edits, variant, number)
-        if (location && variantsOf(contents).includes(location.variant)) showPlace(location)
+        const location = findFootnoteLocation(contents, edits, variant, number)
+        if (location && listLabVariants(contents).includes(location.variant))
+          revealSourceLocation(location)
       },
-      number: (part) => <RunNumber part={part} contents={contents} />,
+      number: (part) => <InlineRunValue part={part} contents={contents} />,
       instant: (at, children) => (
-        <InstantLink at={at} contents={contents}>
+        <LessonEventLink at={at} contents={contents}>
           {children}
-        </InstantLink>
+        </LessonEventLink>
       ),
-      question: (question, world) => <QuestionBox {...{ question, contents, world }} />,
-      live: (block, moment) => <LiveBlock {...{ block, contents, moment }} />,
+      question: (question, world) => <PredictionQuestion {...{ question, contents, world }} />,
+      live: (block, moment) => <LessonRunDirective {...{ block, contents, moment }} />,
     }
   }, [contents])
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { parseBlocks } from '../../app/note/parse-blocks.ts'
-import { plainText } from '../../app/note/parse-inline.ts'
-import { captionsIn } from './captions.ts'
-import { momentsIn, questionAhead, withoutRepeats } from './moments.ts'
-import { readingLine, scrollFor } from './reading-line.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
+import { extractCaptions } from './captions.ts'
+import { extractLessonMoments, findUpcomingQuestion, removeRedundantDirectives } from './moments.ts'
+import { computeReadingLinePx, computeScrollForReadingLine } from './reading-line.ts'
 
-const lesson = parseBlocks(`
+const lesson = parseMarkdownBlocks(`
 The shop [opens](@rush/naive/call:buy). Nothing is wrong yet.
 
 Here nothing is shown.
@@ -20,7 +20,7 @@ The cure [holds](@rush/pattern/end).
 `)
 
 test('extracts moments in reading order, each with the links of one run', () => {
-  const summary = momentsIn(lesson).map(({ instants, question }) => [
+  const summary = extractLessonMoments(lesson).map(({ instants, question }) => [
     ...instants.map(({ what }) => what),
     ...(question ? ['?'] : []),
   ])
@@ -34,8 +34,8 @@ test('extracts moments in reading order, each with the links of one run', () => 
 })
 
 test('finds an unanswered question from the first moment that refers to its run', () => {
-  const moments = momentsIn(lesson)
-  const ahead = (at: number, open = true) => questionAhead(moments, at, () => open)
+  const moments = extractLessonMoments(lesson)
+  const ahead = (at: number, open = true) => findUpcomingQuestion(moments, at, () => open)
   expect([0, 1, 2].map((at) => ahead(at))).toEqual([moments[2], moments[2], moments[2]])
   expect(ahead(3)).toBeNull()
   expect(ahead(0, false)).toBeNull()
@@ -44,7 +44,7 @@ test('finds an unanswered question from the first moment that refers to its run'
 test('removes a directive that repeats the current run and pane', () => {
   const text = `A server [dies](@rush/naive "errors").\n\n{run scenario=rush variant=naive show=errors}
 {run scenario=rush variant=naive show=latency}`
-  const blocks = withoutRepeats(parseBlocks(text))
+  const blocks = removeRedundantDirectives(parseMarkdownBlocks(text))
   expect(blocks.map((block) => (block.kind === 'live' ? block.settings.show : block.kind))).toEqual(
     ['paragraph', 'latency'],
   )
@@ -52,10 +52,12 @@ test('removes a directive that repeats the current run and pane', () => {
 
 test('creates a caption for each sentence that links to an event', () => {
   const text =
-    parseBlocks(`First [one call](@rush/naive/call:buy). It waits 1.5 s. Then [it ends](@end),
+    parseMarkdownBlocks(`First [one call](@rush/naive/call:buy). It waits 1.5 s. Then [it ends](@end),
 and [another run](@quiet/naive) begins: "Well." Nothing [more](@end) is said.`)
-  const captions = captionsIn(momentsIn(text))
-  const sentences = captions.map(({ inside }) => plainText(inside ?? []).replace(/\s+/g, ' '))
+  const captions = extractCaptions(extractLessonMoments(text))
+  const sentences = captions.map(({ inside }) =>
+    inlinesToPlainText(inside ?? []).replace(/\s+/g, ' '),
+  )
   expect(sentences).toEqual([
     'First one call.',
     'Then it ends, and another run begins:',
@@ -66,14 +68,18 @@ and [another run](@quiet/naive) begins: "Well." Nothing [more](@end) is said.`)
 
 test('lets the reading line reach the first and last lines and any position between', () => {
   const [scrollRange, height] = [5_000, 800]
-  expect([0, 2_500, scrollRange].map((px) => readingLine(px, scrollRange, height))).toEqual([
-    96, 320, 704,
-  ])
+  expect(
+    [0, 2_500, scrollRange].map((px) => computeReadingLinePx(px, scrollRange, height)),
+  ).toEqual([96, 320, 704])
   for (const position of [100, 500, 2_000, 5_600]) {
-    const scroll = scrollFor(position, scrollRange, height)
-    expect(Math.abs(scroll + readingLine(scroll, scrollRange, height) - position)).toBeLessThan(4)
+    const scroll = computeScrollForReadingLine(position, scrollRange, height)
+    expect(
+      Math.abs(scroll + computeReadingLinePx(scroll, scrollRange, height) - position),
+    ).toBeLessThan(4)
   }
   // The line also traverses text that barely scrolls.
-  expect([0, 50, 100].map((px) => Math.round(readingLine(px, 100, height)))).toEqual([96, 400, 704])
-  expect(readingLine(0, 0, height)).toBe(96)
+  expect([0, 50, 100].map((px) => Math.round(computeReadingLinePx(px, 100, height)))).toEqual([
+    96, 400, 704,
+  ])
+  expect(computeReadingLinePx(0, 0, height)).toBe(96)
 })

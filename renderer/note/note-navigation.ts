@@ -1,33 +1,39 @@
 /** Tracks the open tab of the lesson pane and the element to scroll to. */
 import { createStore } from '../create-store.ts'
-import { showView } from '../store/view.ts'
+import { showWindowView } from '../store/view.ts'
 
 /** The tabs in display order. */
-export const noteParts = ['lesson', 'exercises', 'cards', 'own', 'sources'] as const
-export type NotePart = (typeof noteParts)[number]
+export const lessonTabIds = ['lesson', 'exercises', 'cards', 'own', 'sources'] as const
+export type LessonTabId = (typeof lessonTabIds)[number]
 
 /**
  * Identifies the element to reveal, by selector or as the innermost element that contains some
  * text.
  */
-export type Wanted =
+export type LessonScrollTarget =
   | { readonly selector: string; readonly focus?: boolean }
   | { readonly text: string }
 
 /** The open tab and its scroll target. Setting a new target object repeats the scroll. */
-export const notePlaceStore = createStore<{ part: NotePart; wanted: Wanted | null }>({
+export const lessonNavigationStore = createStore<{
+  part: LessonTabId
+  wanted: LessonScrollTarget | null
+}>({
   part: 'lesson',
   wanted: null,
 })
 
 /** Opens a tab and optionally scrolls to a target in it. */
-export function showNotePart(part: NotePart, target: Wanted | null = null): void {
-  showView('note')
-  notePlaceStore.set({ part, wanted: target })
+export function showLessonTab(part: LessonTabId, target: LessonScrollTarget | null = null): void {
+  showWindowView('note')
+  lessonNavigationStore.set({ part, wanted: target })
 }
 
 /** Returns the target element, or null if it is not rendered. */
-export function findWanted(container: ParentNode, target: Wanted): HTMLElement | null {
+export function findScrollTarget(
+  container: ParentNode,
+  target: LessonScrollTarget,
+): HTMLElement | null {
   if ('selector' in target) return container.querySelector<HTMLElement>(target.selector)
   const letters = extractLetters(target.text)
   const elements = [
@@ -46,6 +52,6 @@ export function findWanted(container: ParentNode, target: Wanted): HTMLElement |
 const extractLetters = (text: string) => text.replace(/[^\p{L}]+/gu, '').slice(0, 400)
 
 /** Scrolls to a footnote in the lesson and focuses it. */
-export function showFootnote(number: number): void {
-  showNotePart('lesson', { selector: `[data-footnote="${number}"]`, focus: true })
+export function showFootnoteInLesson(number: number): void {
+  showLessonTab('lesson', { selector: `[data-footnote="${number}"]`, focus: true })
 }

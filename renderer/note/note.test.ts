@@ -1,10 +1,15 @@
 import { expect, test } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Inline } from '../../app/note/inline-types.ts'
-import { liveFrom, parseBlocks, parseInline, takenOut } from '../../app/note/parse-blocks.ts'
-import { footnoteAt, footnotesIn, placeOf } from './footnotes.ts'
+import type { MarkdownInline } from '../../app/note/inline-types.ts'
+import {
+  extractMarkdownSection,
+  parseInlineMarkdown,
+  parseLiveBlock,
+  parseMarkdownBlocks,
+} from '../../app/note/parse-blocks.ts'
+import { findFootnoteForLine, findFootnoteLocation, parseCodeFootnotes } from './footnotes.ts'
 
-const inlineToText = (inside: readonly Inline[]): string =>
+const inlineToText = (inside: readonly MarkdownInline[]): string =>
   inside
     .map((part) => {
       if (part.kind === 'footnote') return `[${part.number}]`
@@ -14,7 +19,7 @@ const inlineToText = (inside: readonly Inline[]): string =>
     .join('')
 
 test('parses headings, paragraphs, lists, code, and tables into blocks', () => {
-  const blocks = parseBlocks(
+  const blocks = parseMarkdownBlocks(
     '# One *two*\n\nText.\n\n- a\n- b\n  1. c\n\n```ts\nlet x\n```\n\n| h | i |\n|---|---|\n| 1 | 2 |\n\n> said\n\n---\n',
   )
   expect(blocks.map(({ kind }) => kind)).toEqual([
@@ -32,7 +37,7 @@ test('parses headings, paragraphs, lists, code, and tables into blocks', () => {
 })
 
 test('recognizes a directive on any line of a paragraph', () => {
-  const blocks = parseBlocks(
+  const blocks = parseMarkdownBlocks(
     'Before it.\n{run scenario="crash-between" variant="naive" show="latency"}\nAfter it.\n\n{topology}\n',
   )
   expect(blocks.map(({ kind }) => kind)).toEqual(['paragraph', 'live', 'paragraph', 'live'])
@@ -44,20 +49,20 @@ test('recognizes a directive on any line of a paragraph', () => {
 })
 
 test('leaves an invalid directive as text', () => {
-  expect(liveFrom('{table service=order name="orders"}')?.settings).toEqual({
+  expect(parseLiveBlock('{table service=order name="orders"}')?.settings).toEqual({
     service: 'order',
     name: 'orders',
   })
-  expect(liveFrom('{ id: 1 }')).toBeNull()
-  expect(liveFrom('{chart x="1"}')).toBeNull()
-  expect(liveFrom('{run scenario=}')).toBeNull()
-  expect(parseBlocks('The shape is {run} here.')[0]).toMatchObject({ kind: 'paragraph' })
+  expect(parseLiveBlock('{ id: 1 }')).toBeNull()
+  expect(parseLiveBlock('{chart x="1"}')).toBeNull()
+  expect(parseLiveBlock('{run scenario=}')).toBeNull()
+  expect(parseMarkdownBlocks('The shape is {run} here.')[0]).toMatchObject({ kind: 'paragraph' })
 })
 
 test('finds footnotes in text but not in inline code', () => {
-  const [paragraph] = parseBlocks('The row [1] and `a[2]` and **later [3]**.')
+  const [paragraph] = parseMarkdownBlocks('The row [1] and `a[2]` and **later [3]**.')
   const found: number[] = []
-  const walk = (inside: readonly Inline[]) => {
+  const walk = (inside: readonly MarkdownInline[]) => {
     for (const part of inside) {
       if (part.kind === 'footnote') found.push(part.number)
       if ('inside' in part) walk(part.inside)
@@ -68,14 +73,14 @@ test('finds footnotes in text but not in inline code', () => {
 })
 
 test('escapes HTML and removes script links', () => {
-  const blocks = parseBlocks(
+  const blocks = parseMarkdownBlocks(
     '<img src=x onerror=alert(1)>\n\n[a](javascript:alert(1)) [b](https://x.org) <b>c</b>',
   )
   expect(blocks[0]).toEqual({
     kind: 'paragraph',
     inside: [{ kind: 'text', text: '<img src=x onerror=alert(1)>' }],
   })
-  const links = (blocks[1] as { inside: readonly Inline[] }).inside.filter(
+  const links = (blocks[1] as { inside: readonly MarkdownInline[] }).inside.filter(
     ({ kind }) => kind === 'link',
   )
   expect(links).toEqual([
@@ -84,7 +89,7 @@ test('escapes HTML and removes script links', () => {
 })
 
 test('marks a glossary term once, as a whole word, in singular or plural, preferring the longest', () => {
-  const blocks = parseBlocks(
+  const blocks = parseMarkdownBlocks(
     '## Outbox\n\nAn outbox holds events. The circuit breakers of one circuit: outbox, inboxes.',
     ['Outbox', 'Circuit', 'Circuit breaker', 'Inbox', 'vent'],
   )
@@ -97,14 +102,14 @@ test('marks a glossary term once, as a whole word, in singular or plural, prefer
 })
 
 test('extracts a section with its subsections', () => {
-  const blocks = parseBlocks('## One\n\na\n\n### Sub\n\nb\n\n## Two\n\nc\n')
-  const [others, section] = takenOut(blocks, 'one')
+  const blocks = parseMarkdownBlocks('## One\n\na\n\n### Sub\n\nb\n\n## Two\n\nc\n')
+  const [others, section] = extractMarkdownSection(blocks, 'one')
   expect([others.length, section.length]).toEqual([2, 4])
-  expect(takenOut(blocks, 'three')).toEqual([blocks, []])
+  expect(extractMarkdownSection(blocks, 'three')).toEqual([blocks, []])
 })
 
 test('parses inline text without a surrounding paragraph', () => {
-  expect(parseInline('Wake the `relay`')).toEqual([
+  expect(parseInlineMarkdown('Wake the `relay`')).toEqual([
     { kind: 'text', text: 'Wake the ' },
     { kind: 'code', text: 'relay' },
   ])
@@ -121,7 +126,7 @@ const contents = {
 } as unknown as LabContents
 
 test('finds code footnotes only in comments and reports their lines', () => {
-  expect(footnotesIn("const a = b[3]\n// [1] one\nb('[9]') // [2], [5]\n")).toEqual([
+  expect(parseCodeFootnotes("const a = b[3]\n// [1] one\nb('[9]') // [2], [5]\n")).toEqual([
     { number: 1, line: 2 },
     { number: 2, line: 3 },
     { number: 5, line: 3 },
@@ -130,24 +135,29 @@ test('finds code footnotes only in comments and reports their lines', () => {
 
 test('assigns a line to the nearest footnote above it', () => {
   const source = 'a\n// [1] one\nb\n// [2] two\nc'
-  expect([1, 2, 3, 5].map((line) => footnoteAt(source, line))).toEqual([undefined, 1, 1, 2])
+  expect([1, 2, 3, 5].map((line) => findFootnoteForLine(source, line))).toEqual([
+    undefined,
+    1,
+    1,
+    2,
+  ])
 })
 
 test('looks for a footnote in the displayed variant and then in the pattern', () => {
-  expect(placeOf(contents, {}, 'naive', 1)).toEqual({
+  expect(findFootnoteLocation(contents, {}, 'naive', 1)).toEqual({
     variant: 'naive',
     file: 'order.ts',
     line: 1,
   })
-  expect(placeOf(contents, {}, 'naive', 2)).toEqual({
+  expect(findFootnoteLocation(contents, {}, 'naive', 2)).toEqual({
     variant: 'pattern',
     file: 'order.ts',
     line: 3,
   })
-  expect(placeOf(contents, { 'order.ts': '\n\n\n// [2]' }, 'mine', 2)).toMatchObject({
+  expect(findFootnoteLocation(contents, { 'order.ts': '\n\n\n// [2]' }, 'mine', 2)).toMatchObject({
     variant: 'mine',
     line: 4,
   })
-  expect(placeOf(contents, {}, 'naive', 4)).toMatchObject({ file: 'shipping.ts' })
-  expect(placeOf(contents, {}, 'naive', 9)).toBeUndefined()
+  expect(findFootnoteLocation(contents, {}, 'naive', 4)).toMatchObject({ file: 'shipping.ts' })
+  expect(findFootnoteLocation(contents, {}, 'naive', 9)).toBeUndefined()
 })

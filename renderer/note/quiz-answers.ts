@@ -1,13 +1,13 @@
 /** Stores the user's answers to prediction questions, including those saved earlier. */
 import type { LessonAnswer } from '../../app/contract/study.ts'
-import type { Question } from '../../app/note/parse-blocks.ts'
-import { wordsOf } from '../../app/note/questions.ts'
+import type { ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
+import { getQuestionText } from '../../app/note/questions.ts'
 import { createStore } from '../create-store.ts'
-import { client, showError } from '../store/client.ts'
+import { getRpcClient, showError } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'
 
 /** The user's answer and its verdict. Answers are identified by their text. */
-export interface Said {
+export interface PredictionAnswer {
   readonly chosen: string
   /** Null while the run is executing, and if it did not finish. */
   readonly verdict: {
@@ -23,35 +23,43 @@ export interface Said {
 }
 
 /** The answers by question key. `'passed'` means that the user skipped the question. */
-export const saidStore = createStore<{
-  said: ReadonlyMap<string, Said | 'passed'>
+export const predictionAnswerStore = createStore<{
+  said: ReadonlyMap<string, PredictionAnswer | 'passed'>
   /** The most recently answered question. Its run may still be playing toward the result. */
   last: string | null
 }>({ said: new Map(), last: null })
 
 /** Returns a key that is unique across labs. */
-export function questionKey(lab: string, question: Question): string {
-  return `${lab} ${wordsOf(question)}`
+export function getQuestionKey(lab: string, question: ParsedPredictionQuestion): string {
+  return `${lab} ${getQuestionText(question)}`
 }
 
 /** Records and saves an answer. Null resets the question. */
-export function say(lab: string, question: Question, answer: Said | 'passed' | null): void {
-  const key = questionKey(lab, question)
-  saidStore.set(({ said }) => {
+export function recordPredictionAnswer(
+  lab: string,
+  question: ParsedPredictionQuestion,
+  answer: PredictionAnswer | 'passed' | null,
+): void {
+  const key = getQuestionKey(lab, question)
+  predictionAnswerStore.set(({ said }) => {
     const others = [...said].filter(([other]) => other !== key)
     return { said: new Map(answer === null ? others : [...others, [key, answer]]), last: key }
   })
-  const saved = { lab, question: wordsOf(question), answer: answer && toSavedAnswer(answer) }
-  client().saveAnswer(saved).catch(showError)
+  const saved = {
+    lab,
+    question: getQuestionText(question),
+    answer: answer && toSavedAnswer(answer),
+  }
+  getRpcClient().saveAnswer(saved).catch(showError)
 }
 
 /** Returns true if the question has been neither answered nor skipped. */
-export function isOpen(lab: string, question: Question): boolean {
-  return !saidStore.get().said.has(questionKey(lab, question))
+export function isQuestionUnanswered(lab: string, question: ParsedPredictionQuestion): boolean {
+  return !predictionAnswerStore.get().said.has(getQuestionKey(lab, question))
 }
 
 /** Loads the saved answers whenever a lab opens. Call this once. */
-export function recallAnswers(): void {
+export function loadSavedAnswersOnLabOpen(): void {
   let loadedLab: string | null = null
   labStore.subscribe(() => {
     const { contents } = labStore.get()
@@ -62,11 +70,11 @@ export function recallAnswers(): void {
       ([question, answer]) => [`${loadedLab} ${question}`, fromSavedAnswer(answer)] as const,
     )
     // Answers in memory take precedence because they have more detail.
-    saidStore.set(({ said }) => ({ said: new Map([...saved, ...said]) }))
+    predictionAnswerStore.set(({ said }) => ({ said: new Map([...saved, ...said]) }))
   })
 }
 
-function toSavedAnswer(answer: Said | 'passed'): LessonAnswer {
+function toSavedAnswer(answer: PredictionAnswer | 'passed'): LessonAnswer {
   if (answer === 'passed') return { said: null, shown: null }
   const { chosen, verdict } = answer
   // A verdict from the user's variation is not saved, because it does not apply to the lesson's
@@ -75,7 +83,7 @@ function toSavedAnswer(answer: Said | 'passed'): LessonAnswer {
   return { said: chosen, shown: isShown ? verdict.right[0]! : null }
 }
 
-function fromSavedAnswer({ said, shown }: LessonAnswer): Said | 'passed' {
+function fromSavedAnswer({ said, shown }: LessonAnswer): PredictionAnswer | 'passed' {
   if (said === null) return 'passed'
   const verdict = shown === null ? null : { right: [shown], difference: '', because: '' }
   return { chosen: said, verdict }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { parseBlocks } from '../../app/note/parse-blocks.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { momentsIn } from './moments.ts'
-import { type Stop, stopFor, stopsIn } from './rail-stops.ts'
+import { extractLessonMoments } from './moments.ts'
+import { computeRailStops, findRailStopForKey, type LessonRailStop } from './rail-stops.ts'
 
 const scenarios = [{ id: 'crash', title: '', about: '', variant: 'naive', seed: 1, knobs: {} }]
 const lab = { scenarios, variants: ['naive'], knobs: [], checks: [] } as unknown as LabDescription
 
-const lesson = parseBlocks(`
+const lesson = parseMarkdownBlocks(`
 > The service [dies](@crash/naive/crash:order). **Who learns of it?**
 > 1. Shipping
 > 2. [Nobody](@check:announced)
@@ -25,10 +25,10 @@ A paragraph without a moment.
 
 It [dies](@crash/naive/crash:order) again.
 `)
-const stops = stopsIn(lesson, lab)
+const stops = computeRailStops(lesson, lab)
 
 test('creates a stop for each moment, with its heading and the questions that hide it', () => {
-  expect(stops).toHaveLength(momentsIn(lesson).length)
+  expect(stops).toHaveLength(extractLessonMoments(lesson).length)
   expect(stops.map(({ section, isFirst, after }) => [section, isFirst, after.length])).toEqual([
     ['', false, 0],
     ['', false, 1],
@@ -39,11 +39,11 @@ test('creates a stop for each moment, with its heading and the questions that hi
 })
 
 test('navigates by moment and section, skips hidden stops, and stops at both ends', () => {
-  const isWithheld = ({ after }: Stop) => after.length > 0
+  const isWithheld = ({ after }: LessonRailStop) => after.length > 0
   const from = (at: number, keys: string) =>
-    keys.split(' ').map((key) => stopFor(key, at, stops, isWithheld))
+    keys.split(' ').map((key) => findRailStopForKey(key, at, stops, isWithheld))
   expect(from(0, 'ArrowDown ArrowUp PageDown End')).toEqual([2, 0, 2, 4])
   expect(from(2, 'ArrowDown ArrowUp PageDown PageUp Home')).toEqual([3, 0, 4, 0, 0])
   expect(from(4, 'ArrowDown PageDown PageUp j')).toEqual([4, 4, 2, undefined])
-  expect(stopFor('ArrowDown', 0, stops, () => false)).toBe(1)
+  expect(findRailStopForKey('ArrowDown', 0, stops, () => false)).toBe(1)
 })

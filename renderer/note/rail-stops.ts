@@ -1,30 +1,33 @@
 /** Computes the stops on the lesson's navigation rail. */
 
-import type { Block, Question } from '../../app/note/parse-blocks.ts'
-import { plainText } from '../../app/note/parse-inline.ts'
+import type { MarkdownBlock, ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { momentsIn } from './moments.ts'
-import { textParts } from './spoilers.ts'
+import { extractLessonMoments } from './moments.ts'
+import { splitLessonAtQuestions } from './spoilers.ts'
 
 /** A moment on the rail. It omits the moment's text, which could reveal an answer. */
-export interface Stop {
+export interface LessonRailStop {
   /** The preceding heading. Empty before the first heading. */
   readonly section: string
   /** True for the first moment after a heading. */
   readonly isFirst: boolean
   /** The questions that must be answered or skipped before the moment is visible. */
-  readonly after: readonly Question[]
+  readonly after: readonly ParsedPredictionQuestion[]
 }
 
 /** Returns one stop for each moment, in reading order. */
-export function stopsIn(blocks: readonly Block[], lab: LabDescription | null): readonly Stop[] {
-  const stops: Stop[] = []
+export function computeRailStops(
+  blocks: readonly MarkdownBlock[],
+  lab: LabDescription | null,
+): readonly LessonRailStop[] {
+  const stops: LessonRailStop[] = []
   let section = ''
   let isFirst = false
-  for (const { blocks: partBlocks, after } of textParts(blocks, lab)) {
+  for (const { blocks: partBlocks, after } of splitLessonAtQuestions(blocks, lab)) {
     for (const block of partBlocks) {
-      if (block.kind === 'heading') [section, isFirst] = [plainText(block.inside), true]
-      for (const _moment of momentsIn([block])) {
+      if (block.kind === 'heading') [section, isFirst] = [inlinesToPlainText(block.inside), true]
+      for (const _moment of extractLessonMoments([block])) {
         stops.push({ section, isFirst, after })
         isFirst = false
       }
@@ -37,11 +40,11 @@ export function stopsIn(blocks: readonly Block[], lab: LabDescription | null): r
  * Returns the stop that a key navigates to, skipping hidden stops, or undefined if the key is not
  * handled.
  */
-export function stopFor(
+export function findRailStopForKey(
   key: string,
   at: number,
-  stops: readonly Stop[],
-  isWithheld: (stop: Stop) => boolean,
+  stops: readonly LessonRailStop[],
+  isWithheld: (stop: LessonRailStop) => boolean,
 ): number | undefined {
   const visible = stops.flatMap((stop, index) => (isWithheld(stop) ? [] : [index]))
   const sectionStarts = visible.filter((index) => stops[index]!.isFirst)

@@ -10,7 +10,11 @@ const [startFraction, middleFraction, endFraction] = [0.12, 0.4, 0.88] as const
  * Returns the position of the reading line. A fixed line would never reach the first or last
  * screenful, so it slides down from the top at the start and toward the bottom at the end.
  */
-export function readingLine(scrollPx: number, scrollRangePx: number, heightPx: number): number {
+export function computeReadingLinePx(
+  scrollPx: number,
+  scrollRangePx: number,
+  heightPx: number,
+): number {
   const slide = (endFraction - startFraction) * heightPx
   if (scrollRangePx <= slide)
     return startFraction * heightPx + (scrollRangePx <= 0 ? 0 : (slide * scrollPx) / scrollRangePx)
@@ -20,12 +24,16 @@ export function readingLine(scrollPx: number, scrollRangePx: number, heightPx: n
 }
 
 /** Returns the scroll offset at which the reading line reaches a position in the text. */
-export function scrollFor(positionPx: number, scrollRangePx: number, heightPx: number): number {
+export function computeScrollForReadingLine(
+  positionPx: number,
+  scrollRangePx: number,
+  heightPx: number,
+): number {
   // Binary search works because the line never moves backward as the user scrolls down.
   let [from, to] = [0, Math.max(0, scrollRangePx)]
   while (to - from > 1) {
     const middle = (from + to) / 2
-    if (middle + readingLine(middle, scrollRangePx, heightPx) < positionPx) from = middle
+    if (middle + computeReadingLinePx(middle, scrollRangePx, heightPx) < positionPx) from = middle
     else to = middle
   }
   return to

@@ -2,36 +2,40 @@
 import { type RefObject, useEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Block, Question } from '../../app/note/parse-blocks.ts'
+import type { MarkdownBlock, ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-instant.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { createStore, useStore } from '../create-store.ts'
-import { followingStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
-import { showView } from '../store/view.ts'
-import { type Caption, captionsIn } from './captions.ts'
-import { isCardOpen, leadByCard } from './card.ts'
-import { type Moment, momentsIn, questionAhead } from './moments.ts'
-import { isOpen, saidStore, say } from './quiz-answers.ts'
-import { readingLine, scrollFor } from './reading-line.ts'
-import { lead } from './seek-to-moment.ts'
-import { decidingRun } from './spoilers.ts'
+import { showWindowView } from '../store/view.ts'
+import { extractCaptions, type LessonCaption } from './captions.ts'
+import { isFlashcardOpen, seekToFlashcard } from './card.ts'
+import { extractLessonMoments, findUpcomingQuestion, type LessonMoment } from './moments.ts'
+import {
+  isQuestionUnanswered,
+  predictionAnswerStore,
+  recordPredictionAnswer,
+} from './quiz-answers.ts'
+import { computeReadingLinePx, computeScrollForReadingLine } from './reading-line.ts'
+import { seekToMoment } from './seek-to-moment.ts'
+import { findRunForQuestion } from './spoilers.ts'
 
 /** The view updates only after scrolling has paused for this long. */
 const debounceMs = 150
 
-export interface Reading {
+export interface LessonReadingPosition {
   readonly lab: LabDescription | null
   /** The moments of the open lesson. */
-  readonly moments: readonly Moment[]
+  readonly moments: readonly LessonMoment[]
   /** The index of the current moment, or -1 before the first. */
   readonly at: number
   /** The event link that the user chose in that moment, if any. */
   readonly chosen: EventLink | null
 }
 
-export const readingPositionStore = createStore<Reading>({
+export const readingPositionStore = createStore<LessonReadingPosition>({
   lab: null,
   moments: [],
   at: -1,
@@ -49,52 +53,52 @@ let chosenPx = -1
 let pendingResume: { readonly lab: string; readonly moment: number } | null = null
 
 /** Makes a lab's lesson open at a given moment the next time only. */
-export function resumeAt(lab: string, moment: number): void {
+export function resumeLessonAt(lab: string, moment: number): void {
   pendingResume = { lab, moment }
 }
 
 /** The question whose answer is currently hidden. */
-let coveredQuestion: Moment | null = null
+let coveredQuestion: LessonMoment | null = null
 
 /** Sets the current moment. In follow mode, the view seeks to it. */
-export function readAt(at: number): void {
+export function setCurrentMoment(at: number): void {
   const { at: before } = readingPositionStore.get()
   readingPositionStore.set({ at, chosen: null })
-  if (at !== before && followingStore.get().isLeading) showMoment(at)
+  if (at !== before && followModeStore.get().isLeading) showMoment(at)
 }
 
 /** Turns follow mode back on. */
-export function followAgain(): void {
-  followingStore.set({ isLeading: true })
-  if (!leadByCard()) showMoment(readingPositionStore.get().at)
+export function resumeFollowMode(): void {
+  followModeStore.set({ isLeading: true })
+  if (!seekToFlashcard()) showMoment(readingPositionStore.get().at)
 }
 
 /** Returns the view to the lesson after a card closes, unless the user has left follow mode. */
-export function leadAgain(): void {
-  if (followingStore.get().isLeading) showMoment(readingPositionStore.get().at)
+export function syncViewToLesson(): void {
+  if (followModeStore.get().isLeading) showMoment(readingPositionStore.get().at)
 }
 
 /** Seeks to an event link that the user chose. */
-export function leadTo(instant: EventLink): void {
+export function seekToEventLink(instant: EventLink): void {
   chosenPx = scrollArea?.scrollTop ?? -1
   const { moments, at } = readingPositionStore.get()
   const momentIndex = moments.findIndex(({ links }) => links.includes(instant))
   readingPositionStore.set({ at: momentIndex < 0 ? at : momentIndex, chosen: instant })
-  followingStore.set({ isLeading: true })
-  if (momentIndex >= 0 || !leadByCard(instant))
+  followModeStore.set({ isLeading: true })
+  if (momentIndex >= 0 || !seekToFlashcard(instant))
     showMoment(momentIndex < 0 ? at : momentIndex, instant)
-  showView('run')
+  showWindowView('run')
 }
 
 /** Moves to the next or previous caption. Moving past a question skips it. */
-export function readOn(by: 1 | -1): void {
+export function stepCaption(by: 1 | -1): void {
   const reading = readingPositionStore.get()
-  const captions = captionsIn(reading.moments)
-  const next = captions[captionRead(captions, reading) + by]
+  const captions = extractCaptions(reading.moments)
+  const next = captions[findCurrentCaptionIndex(captions, reading) + by]
   if (next === undefined) return
-  for (const question of findUnanswered(Math.max(0, reading.at), next.at)) goOn(question)
+  for (const question of findUnanswered(Math.max(0, reading.at), next.at)) skipQuestion(question)
   if (scrollArea !== null) scrollToMoment(scrollArea, next.at)
-  leadTo(next.instant)
+  seekToEventLink(next.instant)
 }
 
 /** Scrolls a moment to the reading line and seeks to it. */
@@ -102,71 +106,74 @@ export function goToMoment(at: number): void {
   if (scrollArea !== null) scrollToMoment(scrollArea, at)
   chosenPx = scrollArea?.scrollTop ?? -1
   readingPositionStore.set({ at, chosen: null })
-  followAgain()
+  resumeFollowMode()
 }
 
 /** Returns the index of the current caption, or -1 before the first. */
-export function captionRead(captions: readonly Caption[], { at, chosen }: Reading): number {
+export function findCurrentCaptionIndex(
+  captions: readonly LessonCaption[],
+  { at, chosen }: LessonReadingPosition,
+): number {
   const exact = captions.findIndex(({ instant }) => instant === chosen)
   return exact < 0 ? captions.findIndex((caption) => caption.at === at) : exact
 }
 
 /** Opens a lesson. The reading position is preserved if the lab is the same. */
-export function openLesson(lab: LabDescription, blocks: readonly Block[]): void {
+export function openLesson(lab: LabDescription, blocks: readonly MarkdownBlock[]): void {
   const { lab: before, at } = readingPositionStore.get()
   const isSame = before?.id === lab.id
   readingPositionStore.set({
     lab,
-    moments: momentsIn(blocks),
+    moments: extractLessonMoments(blocks),
     ...(isSame ? {} : { at: -1, chosen: null }),
   })
   // There is no scroll container when all panes are open.
-  if (scrollArea === null && (!isSame || at < 0)) readAt(0)
+  if (scrollArea === null && (!isSame || at < 0)) setCurrentMoment(0)
 }
 
 /**
  * Skips a question. The default is the question whose answer is hidden, or else the next one. The
  * text that it hid is rendered before this function returns.
  */
-export function goOn(
+export function skipQuestion(
   question = coveredQuestion?.question ?? findUnanswered(readingPositionStore.get().at)[0],
 ): void {
-  if (isCardOpen()) {
+  if (isFlashcardOpen()) {
     runStore.uncover()
     return
   }
   const { lab } = readingPositionStore.get()
-  if (lab === null || question === undefined || !isOpen(lab.id, question)) return
-  flushSync(() => say(lab.id, question, 'passed'))
+  if (lab === null || question === undefined || !isQuestionUnanswered(lab.id, question)) return
+  flushSync(() => recordPredictionAnswer(lab.id, question, 'passed'))
   if (question !== coveredQuestion?.question) return
   coveredQuestion = null
   runStore.uncover()
 }
 
 /** Resets a question and hides its answer again. */
-export function askAgain(question: Question): void {
+export function resetQuestion(question: ParsedPredictionQuestion): void {
   const { lab, moments } = readingPositionStore.get()
   if (lab === null) return
-  say(lab.id, question, null)
+  recordPredictionAnswer(lab.id, question, null)
   const at = moments.findIndex((moment) => moment.question === question)
   readingPositionStore.set({ at, chosen: null })
-  followAgain()
+  resumeFollowMode()
 }
 
 /** Skips the questions that hide an element of the lesson. */
-export function readPast(element: HTMLElement): void {
+export function skipQuestionsHiding(element: HTMLElement): void {
   const after = element.closest<HTMLElement>('[data-after]')?.dataset.after ?? ''
   for (const at of after.split(' ')) {
-    for (const question of findUnanswered(Number(at), Number(at) + 1)) goOn(question)
+    for (const question of findUnanswered(Number(at), Number(at) + 1)) skipQuestion(question)
   }
 }
 
 /** Returns the unanswered questions from moment `from` up to, but not including, moment `to`. */
-function findUnanswered(from: number, to?: number): readonly Question[] {
+function findUnanswered(from: number, to?: number): readonly ParsedPredictionQuestion[] {
   const { lab, moments } = readingPositionStore.get()
   return moments.slice(Math.max(0, from), to).flatMap(({ question }) => {
-    const isUnanswered = question !== null && lab !== null && isOpen(lab.id, question)
-    return isUnanswered && decidingRun(question, lab) !== null ? [question] : []
+    const isUnanswered = question !== null && lab !== null && isQuestionUnanswered(lab.id, question)
+    return isUnanswered && findRunForQuestion(question, lab) !== null ? [question] : []
   })
 }
 
@@ -177,17 +184,19 @@ function showMoment(at: number, chosen?: EventLink): void {
   if (lab === null || lab.id !== labStore.get().id) return
   const isInMoment = chosen === undefined || moment?.instants.includes(chosen)
   if (moment === undefined || !isInMoment) {
-    if (chosen !== undefined) lead({ instants: [chosen] }, null, lab, chosen)
+    if (chosen !== undefined) seekToMoment({ instants: [chosen] }, null, lab, chosen)
     return
   }
-  coveredQuestion = questionAhead(moments, at, (question) => isOpen(lab.id, question))
-  lead(moment, coveredQuestion, lab, chosen)
+  coveredQuestion = findUpcomingQuestion(moments, at, (question) =>
+    isQuestionUnanswered(lab.id, question),
+  )
+  seekToMoment(moment, coveredQuestion, lab, chosen)
 }
 
 /** Updates the reading position as `area` scrolls, and highlights the current paragraph. */
-export function useReading(
+export function useLessonScrollSync(
   area: RefObject<HTMLElement | null>,
-  blocks: readonly Block[],
+  blocks: readonly MarkdownBlock[],
   { summary: { description } }: LabContents,
 ): void {
   const isFirstRender = useRef(true)
@@ -216,7 +225,7 @@ export function useReading(
         chosenPx = -1
         const at = findCurrentMoment(element)
         lastScroll = { at, scrollTop: element.scrollTop }
-        if (at >= 0) readAt(at)
+        if (at >= 0) setCurrentMoment(at)
       }, debounceMs)
     }
     scheduleUpdate()
@@ -229,7 +238,7 @@ export function useReading(
   }, [area, blocks, description])
   const at = useStore(readingPositionStore, (state) => state.at)
   // An answer can reveal the current paragraph, so it must trigger a render.
-  useStore(saidStore, ({ said }) => said)
+  useStore(predictionAnswerStore, ({ said }) => said)
   useEffect(() => {
     for (const element of area.current ? queryMoments(area.current) : []) {
       element.classList.toggle('current', element.dataset.moment === String(at))
@@ -243,7 +252,7 @@ const getRelativeTop = (area: HTMLElement, element: HTMLElement) =>
 
 function findCurrentMoment(area: HTMLElement): number {
   const { scrollTop, scrollHeight, clientHeight } = area
-  const line = readingLine(scrollTop, scrollHeight - clientHeight, clientHeight)
+  const line = computeReadingLinePx(scrollTop, scrollHeight - clientHeight, clientHeight)
   const all = queryMoments(area).filter((element) => element.closest('[hidden]') === null)
   const current =
     all.findLast((element) => getRelativeTop(area, element) <= line) ??
@@ -257,5 +266,9 @@ function scrollToMoment(area: HTMLElement, at: number): void {
   if (element === undefined) return
   const { scrollTop, scrollHeight, clientHeight } = area
   const positionPx = scrollTop + getRelativeTop(area, element)
-  area.scrollTop = scrollFor(positionPx + 4, scrollHeight - clientHeight, clientHeight)
+  area.scrollTop = computeScrollForReadingLine(
+    positionPx + 4,
+    scrollHeight - clientHeight,
+    clientHeight,
+  )
 }

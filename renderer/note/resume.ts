@@ -1,15 +1,15 @@
 /** Saves the reading position so that the home page can offer to resume it. */
 
-import { plainText } from '../../app/note/parse-inline.ts'
+import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
 import { formatTime } from '../../app/trace/text/format-value.ts'
-import { followingStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
-import { type LastPlace, updatePreferences } from '../store/preferences.ts'
-import type { Sketch } from '../store/timeline-thumbnail.ts'
+import { type SavedReadingPosition, updatePreferences } from '../store/preferences.ts'
+import type { TimelineThumbnail } from '../store/timeline-thumbnail.ts'
 import { timeWindowStore } from '../viewer/timeline/time-window.ts'
-import { sketchOf } from './create-thumbnail.ts'
-import type { Moment } from './moments.ts'
+import { createTimelineThumbnail } from './create-thumbnail.ts'
+import type { LessonMoment } from './moments.ts'
 import { readingPositionStore } from './reading-position.ts'
 
 /** The position is saved after it has been unchanged for this long. */
@@ -17,7 +17,7 @@ const debounceMs = 1_000
 const maxExcerptLength = 160
 
 /** Saves the reading position whenever it changes. Call this once. */
-export function watchPlace(): void {
+export function autosaveReadingPosition(): void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const scheduleSave = () => {
     clearTimeout(timer)
@@ -27,11 +27,11 @@ export function watchPlace(): void {
     }, debounceMs)
   }
   readingPositionStore.subscribe(scheduleSave)
-  followingStore.subscribe(scheduleSave)
+  followModeStore.subscribe(scheduleSave)
   runStore.subscribe(scheduleSave)
 }
 
-function capturePosition(): LastPlace | null {
+function capturePosition(): SavedReadingPosition | null {
   const { id, contents } = labStore.get()
   const { lab, at, moments } = readingPositionStore.get()
   if (id === null || contents === null || lab?.id !== id || at < 0) return null
@@ -51,23 +51,23 @@ function capturePosition(): LastPlace | null {
         : excerpt,
     instant: phase === 'done' ? formatTime(nowUs) : '',
     // Outside follow mode, the full URL restores the view. In follow mode, the lesson restores it.
-    address: followingStore.get().isLeading ? `#${id}` : location.hash,
+    address: followModeStore.get().isLeading ? `#${id}` : location.hash,
   }
 }
 
 /**
  * Returns the excerpt from the source, because the lesson is not rendered when all panes are open.
  */
-function getExcerpt(moment: Moment | undefined): string {
+function getExcerpt(moment: LessonMoment | undefined): string {
   const block = moment?.question?.asked[0] ?? moment?.block
-  return block?.kind === 'paragraph' ? plainText(block.inside) : ''
+  return block?.kind === 'paragraph' ? inlinesToPlainText(block.inside) : ''
 }
 
 /** Creates a thumbnail of the zoomed time span, or else of the part of the run that has events. */
-function captureThumbnail(): Sketch {
+function captureThumbnail(): TimelineThumbnail {
   const { readings, cover, reader, nowUs } = runStore.state
   const { span, run } = timeWindowStore.get()
   const whole = { fromUs: 0, toUs: Math.max(1, nowUs, reader.time(readings.rows)) }
   const isZoomed = span !== null && run === (cover?.run.readings ?? readings)
-  return sketchOf(readings, isZoomed ? span : whole, nowUs)
+  return createTimelineThumbnail(readings, isZoomed ? span : whole, nowUs)
 }

@@ -1,35 +1,35 @@
 /** Seeks the simulation view to the events that a lesson links to. */
-import type { Params } from '../../app/contract/api.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
 import type { EventLink } from '../../app/note/resolve-instant.ts'
-import { checkOf } from '../../app/note/resolve-number.ts'
-import { meantRun, type ResolvedRun } from '../../app/note/resolve-run.ts'
+import { findCheckByPrefix } from '../../app/note/resolve-number.ts'
+import { type ResolvedRun, resolveRunReference } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { CheckResult } from '../../app/protocol/run.ts'
-import { asText, followingStore } from '../current-run/follow-mode.ts'
+import { followModeStore, runAsLessonAction } from '../current-run/follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
-import { keptOrMade } from '../run-history/background-runs.ts'
+import { getOrExecuteRun } from '../run-history/background-runs.ts'
 import { finishedRuns } from '../run-history/finished-runs.ts'
-import { adopt } from '../run-history/select-run.ts'
-import { showOnly } from '../store/panes.ts'
-import { runParams } from '../store/settings.ts'
-import { showWholeTime } from '../viewer/timeline/time-window.ts'
-import { placeIn, type StageRun, stageRun } from './current-run.ts'
-import type { Moment } from './moments.ts'
+import { applyRunSettings } from '../run-history/select-run.ts'
+import { showOnlyRunView } from '../store/panes.ts'
+import { createRunRequest } from '../store/settings.ts'
+import { resetTimelineZoom } from '../viewer/timeline/time-window.ts'
+import { findEventLinkRow, getMatchingRun, type QueryableRun } from './current-run.ts'
+import type { LessonMoment } from './moments.ts'
 
-type MomentLinks = Pick<Moment, 'instants'>
+type MomentLinks = Pick<LessonMoment, 'instants'>
 
 /** Counts requests, so that only the latest one takes effect. */
 let latestRequestId = 0
 
 /** Calls `action` once the lesson's run is displayed. See `withDisplayedRun`. */
-export function withRun(
+export function withLessonRun(
   target: ResolvedRun,
   lab: LabDescription,
-  action: (run: StageRun) => void,
+  action: (run: QueryableRun) => void,
 ): Promise<void> {
   const settings = { ...target, faults: [], withoutScenarioFaults: false }
-  const spec = runParams(lab.id, target.variant, {}, settings)
-  return withSpec(spec, () => stageRun(runStore.state, target, lab.id), action)
+  const spec = createRunRequest(lab.id, target.variant, {}, settings)
+  return withDisplayedRun(spec, () => getMatchingRun(runStore.state, target, lab.id), action)
 }
 
 /**
@@ -37,21 +37,21 @@ export function withRun(
  * background while the current run stays visible. It is not shown if the user leaves follow mode in
  * the meantime.
  */
-export async function withSpec(
-  spec: Params<'startRun'>,
-  getCurrentRun: () => StageRun | null,
-  action: (run: StageRun) => void,
+export async function withDisplayedRun(
+  spec: ApiParams<'startRun'>,
+  getCurrentRun: () => QueryableRun | null,
+  action: (run: QueryableRun) => void,
 ): Promise<void> {
   latestRequestId += 1
   const requestId = latestRequestId
   const shown = getCurrentRun()
   if (shown !== null) return action(shown)
-  const record = await keptOrMade(spec)
-  const isCurrent = requestId === latestRequestId && followingStore.get().isLeading
+  const record = await getOrExecuteRun(spec)
+  const isCurrent = requestId === latestRequestId && followModeStore.get().isLeading
   if (record === null || !isCurrent || finishedRuns.get(record.id) === undefined) return
   const rows = record.readings.trace.count
-  asText(rows, () => {
-    adopt(record.spec)
+  runAsLessonAction(rows, () => {
+    applyRunSettings(record.spec)
     finishedRuns.show(record.id, rows)
   })
   const run = getCurrentRun()
@@ -65,10 +65,10 @@ export async function withSpec(
 let pendingAnswers = 0
 
 /** Like `withLessonRun`, but scrolling cannot supersede the request. */
-export async function withRunOfAnswer(...args: Parameters<typeof withRun>): Promise<void> {
+export async function withRunForAnswer(...args: Parameters<typeof withLessonRun>): Promise<void> {
   pendingAnswers += 1
   try {
-    await withRun(...args)
+    await withLessonRun(...args)
   } finally {
     pendingAnswers -= 1
   }
@@ -78,7 +78,7 @@ export async function withRunOfAnswer(...args: Parameters<typeof withRun>): Prom
  * Seeks to `chosen`, or to the moment's first event that occurs. Events that would answer the
  * question `ahead` stay hidden.
  */
-export function lead(
+export function seekToMoment(
   moment: MomentLinks,
   ahead: MomentLinks | null,
   lab: LabDescription,
@@ -86,28 +86,36 @@ export function lead(
 ): void {
   if (pendingAnswers > 0 && chosen === undefined) return
   const [first] = moment.instants
-  const target = first?.run ? meantRun(first.run, lab) : null
+  const target = first?.run ? resolveRunReference(first.run, lab) : null
   if (target === null || typeof target === 'string') return
-  void withRun(target, lab, (run) => {
+  void withLessonRun(target, lab, (run) => {
     const instants = chosen === undefined ? moment.instants : [chosen]
-    const shown = instants.find((link) => typeof placeIn(run, link, lab) === 'number')
+    const shown = instants.find((link) => typeof findEventLinkRow(run, link, lab) === 'number')
     // In the user's variation, none of the events may occur. The view is then left unchanged.
     if (shown === undefined) return
     const links = [...moment.instants, ...(ahead?.instants ?? [])]
-    stand(run, placeIn(run, shown, lab) as number, ahead && lastOf(links, run, lab))
+    seekAndHideAfter(
+      run,
+      findEventLinkRow(run, shown, lab) as number,
+      ahead && findLastLinkedRow(links, run, lab),
+    )
     showPaneForLink(shown)
   })
 }
 
 /** Returns the last row that the links refer to. Rows up to it need not be hidden. */
-export function lastOf(links: readonly EventLink[], run: StageRun, lab: LabDescription): number {
-  const rows = links.map((link) => placeIn(run, link, lab))
+export function findLastLinkedRow(
+  links: readonly EventLink[],
+  run: QueryableRun,
+  lab: LabDescription,
+): number {
+  const rows = links.map((link) => findEventLinkRow(run, link, lab))
   return Math.max(1, ...rows.filter((row) => typeof row === 'number'))
 }
 
 /** Seeks to a row. Unless `covered` is null, the rows after `covered` are hidden. */
-export function stand(run: StageRun, row: number, covered: number | null): void {
-  asText(row, () => {
+export function seekAndHideAfter(run: QueryableRun, row: number, covered: number | null): void {
+  runAsLessonAction(row, () => {
     runStore.pause()
     const { cover } = runStore.state
     if (covered === null || covered >= run.trace.count) runStore.uncover()
@@ -120,49 +128,54 @@ export function stand(run: StageRun, row: number, covered: number | null): void 
  * Reveals the answer to a question by playing the run from the question to the event that decides
  * it.
  */
-export function decide(
+export function playToAnswer(
   question: MomentLinks,
   answer: EventLink,
-  run: StageRun,
+  run: QueryableRun,
   lab: LabDescription,
 ): void {
-  const from = lastOf(question.instants, run, lab)
-  const row = placeIn(run, answer, lab)
-  const check = checkMeant(answer, run, lab)
+  const from = findLastLinkedRow(question.instants, run, lab)
+  const row = findEventLinkRow(run, answer, lab)
+  const check = findLinkedCheck(answer, run, lab)
   // An `eventually` check is decided at the end of the run.
   const isLate = check?.kind === 'eventually' || typeof row !== 'number' || row <= from
-  playTo(run, from, isLate ? run.trace.count : row, () => showPaneForLink(answer))
+  playRunToRow(run, from, isLate ? run.trace.count : row, () => showPaneForLink(answer))
 }
 
 /**
  * Plays the run up to a row in the appropriate pane. With reduced motion, it seeks there directly.
  */
-export function playTo(run: StageRun, from: number, row: number, showPane: () => void): void {
-  if (runStore.state.cover === null) stand(run, from, from)
-  asText(row, () => {
+export function playRunToRow(
+  run: QueryableRun,
+  from: number,
+  row: number,
+  showPane: () => void,
+): void {
+  if (runStore.state.cover === null) seekAndHideAfter(run, from, from)
+  runAsLessonAction(row, () => {
     showPane()
-    showWholeTime()
+    resetTimelineZoom()
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) {
       runStore.uncover()
       runStore.seek(row)
-    } else runStore.playOn(row)
+    } else runStore.revealUpTo(row)
   })
 }
 
 /** Returns the result of the check that a link refers to, or null if there is none. */
-export function checkMeant(
+export function findLinkedCheck(
   { what }: EventLink,
-  { result }: StageRun,
+  { result }: QueryableRun,
   lab: LabDescription,
 ): CheckResult | null {
   if (!what.startsWith('check:')) return null
-  const check = checkOf(what.slice('check:'.length), lab, result)
+  const check = findCheckByPrefix(what.slice('check:'.length), lab, result)
   return typeof check === 'string' ? null : check
 }
 
 /** Shows the pane that best displays a linked event. */
 function showPaneForLink({ pane, what }: EventLink): void {
-  if (pane === null) showOnly(what.startsWith('check:') ? 'checks' : 'code')
-  else if (pane === 'sequence' || pane === 'tables' || pane === 'checks') showOnly(pane)
-  else showOnly('charts', pane)
+  if (pane === null) showOnlyRunView(what.startsWith('check:') ? 'checks' : 'code')
+  else if (pane === 'sequence' || pane === 'tables' || pane === 'checks') showOnlyRunView(pane)
+  else showOnlyRunView('charts', pane)
 }

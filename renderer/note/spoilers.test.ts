@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { parseBlocks } from '../../app/note/parse-blocks.ts'
-import { wordsOf } from '../../app/note/questions.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { getQuestionText } from '../../app/note/questions.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { textParts } from './spoilers.ts'
+import { splitLessonAtQuestions } from './spoilers.ts'
 
 const scenario = { id: 'crash', title: '', about: '', variant: 'naive', seed: 1, knobs: {} }
 const lab = {
@@ -13,7 +13,7 @@ const lab = {
   checks: [],
 } as unknown as LabDescription
 
-const lesson = parseBlocks(`
+const lesson = parseMarkdownBlocks(`
 An order is stored.
 
 > The service [dies](@crash/naive/crash:order). **Who learns of it?**
@@ -40,9 +40,9 @@ The end.
 `)
 
 test('hides the text between a question and the next heading', () => {
-  const summary = textParts(lesson, lab).map(({ blocks, after }) => [
+  const summary = splitLessonAtQuestions(lesson, lab).map(({ blocks, after }) => [
     blocks.map(({ kind }) => kind).join(' '),
-    after.map(wordsOf),
+    after.map(getQuestionText),
   ])
   expect(summary).toEqual([
     ['paragraph question', []],
@@ -51,5 +51,5 @@ test('hides the text between a question and the next heading', () => {
     ['heading paragraph question paragraph', []],
   ])
   // Without a lab, no question can be decided, so nothing is hidden.
-  expect(textParts(lesson, null)).toEqual([{ blocks: lesson, after: [] }])
+  expect(splitLessonAtQuestions(lesson, null)).toEqual([{ blocks: lesson, after: [] }])
 })

@@ -1,21 +1,31 @@
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { Finder, type Hit, inGroups, type Kind } from '../../app/search/search-index.ts'
-import { titleOf } from '../catalogue/chapters.ts'
-import { doersStore, formatShortcut } from '../commands/command-registry.ts'
+import {
+  groupHitsByKind,
+  type SearchDocumentKind,
+  type SearchHit,
+  SearchIndex,
+} from '../../app/search/search-index.ts'
+import { getLabTitle } from '../catalogue/chapters.ts'
+import { commandHandlersStore, formatShortcut } from '../commands/command-registry.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { client, showError } from '../store/client.ts'
+import { getRpcClient, showError } from '../store/client.ts'
 import { catalogueStore, labStore } from '../store/lab.ts'
-import { actionEntries, type Goal, labEntries, languageEntries } from './entries.ts'
-import { go } from './navigate.ts'
+import {
+  getCommandPaletteEntries,
+  getLabPaletteEntries,
+  getLanguagePaletteEntries,
+  type PaletteTarget,
+} from './entries.ts'
+import { openPaletteTarget } from './navigate.ts'
 import './palette.css'
 
-type PaletteHit = Hit<Goal>
+type PaletteHit = SearchHit<PaletteTarget>
 
 /** Searches all content and commands, and navigates to the chosen result. */
-export function Palette({ open, onClose }: { open: boolean; onClose: () => void }) {
+export function CommandPalette({ open, onClose }: { open: boolean; onClose: () => void }) {
   return (
     <Dialog open={open} onClose={onClose} title={t('palette.find')} bare className="palette">
       <Search onDone={onClose} />
@@ -29,7 +39,7 @@ function Search({ onDone }: { onDone: () => void }) {
   const choose = ({ place, sentence }: PaletteHit) => {
     onDone()
     // The dialog restores the focus first, so that the destination can then take it.
-    requestAnimationFrame(() => void go(place, sentence).catch(showError))
+    requestAnimationFrame(() => void openPaletteTarget(place, sentence).catch(showError))
   }
   // If Enter is pressed before the results arrive, the first new result is chosen instead of a
   // stale one.
@@ -85,7 +95,7 @@ function Search({ onDone }: { onDone: () => void }) {
 const getHitKey = ({ kind, lab, title, sentence, place }: PaletteHit) =>
   JSON.stringify([kind, lab, title, sentence, place])
 
-const getKindLabels = (): Readonly<Record<Kind, string>> => ({
+const getKindLabels = (): Readonly<Record<SearchDocumentKind, string>> => ({
   lab: t('palette.lab'),
   action: '',
   setting: t('palette.setting'),
@@ -98,7 +108,7 @@ const getKindLabels = (): Readonly<Record<Kind, string>> => ({
   code: t('palette.code'),
 })
 /** For these kinds, the title is the main text. For the others, the matching sentence is. */
-const titledKinds: ReadonlySet<Kind> = new Set([
+const titledKinds: ReadonlySet<SearchDocumentKind> = new Set([
   'lab',
   'action',
   'setting',
@@ -112,7 +122,7 @@ function HitContent({ hit }: { hit: PaletteHit }) {
   const { kind, lab, title, place } = hit
   const sentence = <HighlightedSentence hit={hit} />
   const isNamed = titledKinds.has(kind)
-  const from = lab === null || kind === 'lab' ? '' : titleOf(catalogue, lab)
+  const from = lab === null || kind === 'lab' ? '' : getLabTitle(catalogue, lab)
   const where = isNamed ? from : [from, title].filter(Boolean).join(' · ')
   return (
     <>
@@ -149,11 +159,11 @@ function useSearchResults(query: string): { items: readonly PaletteHit[]; isCurr
     const { id, variant, file } = labStore.get()
     const request = { query, lab: id, shown: { variant, file } }
     const search = () =>
-      client()
+      getRpcClient()
         .find(request)
         .then(({ hits, isWhole }) => {
           if (!isActive) return
-          const items = inGroups([...finder.find(query), ...hits])
+          const items = groupHitsByKind([...finder.find(query), ...hits])
           // An empty result is final only after all labs have been indexed.
           if (isWhole || items.length > 0) setFound({ query, items })
           if (!isWhole) timer = setTimeout(search, pollMs)
@@ -173,18 +183,18 @@ const none: readonly PaletteHit[] = []
 const pollMs = 400
 
 /** Returns a search index of local commands, and the list to show for an empty query. */
-function useLocalEntries(): { finder: Finder<Goal>; all: readonly PaletteHit[] } {
+function useLocalEntries(): { finder: SearchIndex<PaletteTarget>; all: readonly PaletteHit[] } {
   const contents = useStore(labStore, (state) => state.contents)
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
-  const handlers = useStore(doersStore, (state) => state.doers)
+  const handlers = useStore(commandHandlersStore, (state) => state.doers)
   return useMemo(() => {
     const entries = [
-      ...actionEntries((id) => handlers.has(id)),
-      ...languageEntries(),
-      ...(contents ? labEntries(contents) : []),
+      ...getCommandPaletteEntries((id) => handlers.has(id)),
+      ...getLanguagePaletteEntries(),
+      ...(contents ? getLabPaletteEntries(contents) : []),
     ]
-    const finder = new Finder<Goal>()
-    finder.give('window', entries)
+    const finder = new SearchIndex<PaletteTarget>()
+    finder.setDocuments('window', entries)
     const labs = (catalogue?.labs ?? []).map(({ id, title, summary }) => {
       const place = { kind: 'lab', lab: id } as const
       return { kind: 'lab', lab: id, title, text: summary, place } as const

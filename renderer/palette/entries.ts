@@ -1,34 +1,34 @@
 /** The palette entries that the renderer provides: commands and the open lab's settings. */
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Place } from '../../app/search/lab-documents.ts'
-import type { Findable } from '../../app/search/search-index.ts'
-import { type ActionId, actions } from '../commands/command-table.ts'
-import { languages, nameOf } from '../i18n/languages.ts'
+import type { SearchHitLocation } from '../../app/search/lab-documents.ts'
+import type { SearchDocument } from '../../app/search/search-index.ts'
+import { type CommandId, commandTable } from '../commands/command-table.ts'
+import { availableLanguages, getLanguageName } from '../i18n/languages.ts'
 import { t } from '../i18n/translate.ts'
-import { variantsOf } from '../store/variant-files.ts'
+import { listLabVariants } from '../store/variant-files.ts'
 
 /** A location in a lab to navigate to, or an action to perform. */
-export type Goal =
-  | Place
-  | { readonly kind: 'action'; readonly action: ActionId }
+export type PaletteTarget =
+  | SearchHitLocation
+  | { readonly kind: 'action'; readonly action: CommandId }
   | { readonly kind: 'language'; readonly language: string | null }
   | { readonly kind: 'variant'; readonly variant: string }
   | { readonly kind: 'scenario'; readonly scenario: string }
 
-type Entry = Findable<Goal>
+type Entry = SearchDocument<PaletteTarget>
 
 /** Returns the commands that currently have a handler, except the one that opens the palette. */
-export function actionEntries(hasHandler: (id: ActionId) => boolean): readonly Entry[] {
-  return actions.flatMap(({ id }): readonly Entry[] => {
+export function getCommandPaletteEntries(hasHandler: (id: CommandId) => boolean): readonly Entry[] {
+  return commandTable.flatMap(({ id }): readonly Entry[] => {
     if (id === 'palette' || !hasHandler(id)) return []
     return [{ ...createEntry('action', t(`actions.${id}`)), place: { kind: 'action', action: id } }]
   })
 }
 
-export function languageEntries(): readonly Entry[] {
+export function getLanguagePaletteEntries(): readonly Entry[] {
   const system = { title: t('palette.languageAsTheSystem'), language: null }
-  const others = languages.map((language) => {
-    return { title: t('palette.language', { name: nameOf(language) }), language }
+  const others = availableLanguages.map((language) => {
+    return { title: t('palette.language', { name: getLanguageName(language) }), language }
   })
   return [system, ...others].map(({ title, language }) => {
     return { ...createEntry('action', title), place: { kind: 'language', language } }
@@ -36,10 +36,10 @@ export function languageEntries(): readonly Entry[] {
 }
 
 /** Returns entries for the lab's variants, scenarios, and knobs. */
-export function labEntries(contents: LabContents): readonly Entry[] {
+export function getLabPaletteEntries(contents: LabContents): readonly Entry[] {
   const { scenarios = [], knobs = [] } = contents.summary.description ?? {}
   return [
-    ...variantsOf(contents).map((variant): Entry => {
+    ...listLabVariants(contents).map((variant): Entry => {
       return {
         ...createEntry('action', t('palette.show', { variant })),
         place: { kind: 'variant', variant },

@@ -1,20 +1,20 @@
-import type { Place } from '../../app/search/lab-documents.ts'
+import type { SearchHitLocation } from '../../app/search/lab-documents.ts'
 import { runCommand } from '../commands/command-registry.ts'
-import { takeStage } from '../current-run/follow-mode.ts'
-import { showNotePart } from '../note/note-navigation.ts'
+import { exitFollowMode } from '../current-run/follow-mode.ts'
+import { showLessonTab } from '../note/note-navigation.ts'
 import { chooseScenario } from '../run-settings/scenario.ts'
-import { showPlace } from '../store/editor-position.ts'
+import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore, openLab, showVariant } from '../store/lab.ts'
 import { updatePreferences } from '../store/preferences.ts'
-import { textOf } from '../store/variant-files.ts'
-import { showView } from '../store/view.ts'
-import { showCard } from '../study/study.ts'
-import type { Goal } from './entries.ts'
+import { getVariantFileText } from '../store/variant-files.ts'
+import { showWindowView } from '../store/view.ts'
+import { showFlashcard } from '../study/study.ts'
+import type { PaletteTarget } from './entries.ts'
 
 /**
  * Runs a command or opens a location in a lab. `sentence` is the excerpt that the result displayed.
  */
-export async function go(target: Goal, sentence: string): Promise<void> {
+export async function openPaletteTarget(target: PaletteTarget, sentence: string): Promise<void> {
   switch (target.kind) {
     case 'action':
       runCommand(target.action)
@@ -25,9 +25,9 @@ export async function go(target: Goal, sentence: string): Promise<void> {
     case 'variant':
       // Leaves follow mode, so that a lesson run that is still executing does not switch the
       // variant back.
-      takeStage()
+      exitFollowMode()
       showVariant(target.variant)
-      showView('code')
+      showWindowView('code')
       return
     case 'scenario':
       chooseScenario(target.scenario)
@@ -37,32 +37,35 @@ export async function go(target: Goal, sentence: string): Promise<void> {
   }
 }
 
-async function openLocation(location: Place, sentence: string): Promise<void> {
-  if (location.kind === 'card') return showCard(location)
+async function openLocation(location: SearchHitLocation, sentence: string): Promise<void> {
+  if (location.kind === 'card') return showFlashcard(location)
   if (labStore.get().id !== location.lab) await openLab({ lab: location.lab })
   switch (location.kind) {
     case 'lab':
-      showNotePart('lesson')
+      showLessonTab('lesson')
       return
     case 'text':
-      showNotePart(location.part, { text: location.text })
+      showLessonTab(location.part, { text: location.text })
       return
     case 'exercise':
-      showNotePart('exercises', { selector: `[data-exercise="${CSS.escape(location.exercise)}"]` })
+      showLessonTab('exercises', { selector: `[data-exercise="${CSS.escape(location.exercise)}"]` })
       return
     case 'own note':
-      showNotePart('own', { selector: '.own-note textarea, .own-note button', focus: true })
+      showLessonTab('own', { selector: '.own-note textarea, .own-note button', focus: true })
       return
     case 'code':
-      takeStage()
-      showPlace({ ...location, line: findLine(location, sentence) }, true)
+      exitFollowMode()
+      revealSourceLocation({ ...location, line: findLine(location, sentence) }, true)
   }
 }
 
 /** Returns the 1-based line that contains an excerpt. */
-function findLine({ variant, file }: Place & { kind: 'code' }, sentence: string): number {
+function findLine(
+  { variant, file }: SearchHitLocation & { kind: 'code' },
+  sentence: string,
+): number {
   const { contents, edits } = labStore.get()
-  const text = (contents && textOf(contents, edits, variant, file)) ?? ''
+  const text = (contents && getVariantFileText(contents, edits, variant, file)) ?? ''
   const excerpt = sentence.replace(/^… | …$/g, '')
   return text.split('\n').findIndex((line) => line.includes(excerpt)) + 1 || 1
 }

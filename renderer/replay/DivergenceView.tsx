@@ -1,21 +1,21 @@
-import type { Verdict } from '../../app/replay/verdict.ts'
+import type { ReplayVerdict } from '../../app/replay/verdict.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { describeEventDetail, partnersOf } from '../../app/trace/text/describe-event.ts'
+import { describeEventDetail, formatEventPeer } from '../../app/trace/text/describe-event.ts'
 import { formatCount, formatTimestamp } from '../../app/trace/text/format-value.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import type { Replaying } from './replay-store.ts'
+import type { ReplayStatus } from './replay-store.ts'
 
 /** The number of rows to list before and after the first difference. */
 const rowsBefore = 5
 const rowsAfter = 500
 
 /** Shows the recorded and the replayed events side by side around a divergence. */
-export function Sides(props: {
-  replaying: Replaying
-  parted: Extract<Verdict, { kind: 'diverged' }>
+export function DivergenceView(props: {
+  replaying: ReplayStatus
+  parted: Extract<ReplayVerdict, { kind: 'diverged' }>
   onClose: () => void
 }) {
   const { replaying, parted: divergence, onClose } = props
@@ -83,7 +83,7 @@ function TraceColumn(props: { title: string; trace: TraceReader; event: number; 
             <b>{trace.lane(trace.instance(row)).name}</b>
             <span>{trace.kindName(row)}</span>
             <span className="cut" title={describeEventDetail(trace, row)}>
-              {partnersOf(trace, row)} {describeEventDetail(trace, row, 120)}
+              {formatEventPeer(trace, row)} {describeEventDetail(trace, row, 120)}
             </span>
           </li>
         ))}

@@ -1,17 +1,17 @@
-import { verdictText } from '../../app/replay/verdict.ts'
+import { formatReplayVerdict } from '../../app/replay/verdict.ts'
 import { formatCount } from '../../app/trace/text/format-value.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
-import { shortFingerprint } from '../current-run/format-fingerprint.ts'
+import { formatShortFingerprint } from '../current-run/format-fingerprint.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { Sides } from './DivergenceView.tsx'
-import { type Replaying, replayStore } from './replay-store.ts'
+import { DivergenceView } from './DivergenceView.tsx'
+import { type ReplayStatus, replayStore } from './replay-store.ts'
 import './replay.css'
 
 /** Shows the status of a replay below the time bar. */
-export function ReplayLine() {
+export function ReplayStatusBar() {
   const { replaying, sides } = useStore(replayStore, (state) => state)
   if (replaying === null) return null
   const { verdict, source, labChanged, reason } = replaying
@@ -25,13 +25,13 @@ export function ReplayLine() {
           ? t('replay.notReplayed', { verdict })
           : verdict === null
             ? formatPendingStatus(replaying)
-            : verdictText(verdict, formatCount)}
+            : formatReplayVerdict(verdict, formatCount)}
       </span>
       <span
         className="dim cut"
         title={t('replay.fingerprint', { source, fingerprint: replaying.fingerprint })}
       >
-        {source} · <span className="num">{shortFingerprint(replaying.fingerprint)}</span>
+        {source} · <span className="num">{formatShortFingerprint(replaying.fingerprint)}</span>
       </span>
       {reason && (
         <span className="cut" title={reason}>
@@ -61,7 +61,7 @@ export function ReplayLine() {
         onClick={() => replayStore.set({ replaying: null, sides: false })}
       />
       {divergence && sides && (
-        <Sides
+        <DivergenceView
           replaying={replaying}
           parted={divergence}
           onClose={() => replayStore.set({ sides: false })}
@@ -71,12 +71,12 @@ export function ReplayLine() {
   )
 }
 
-function formatPendingStatus({ isViewOnly, expected }: Replaying): string {
+function formatPendingStatus({ isViewOnly, expected }: ReplayStatus): string {
   if (!isViewOnly) return t('replay.replaying')
   return expected === null ? t('consent.noRecording') : t('consent.recording')
 }
 
-function VerdictIcon({ verdict }: { verdict: Replaying['verdict'] }) {
+function VerdictIcon({ verdict }: { verdict: ReplayStatus['verdict'] }) {
   if (verdict === null) return null
   const isSame = typeof verdict !== 'string' && verdict.kind === 'identical'
   return <Icon name={isSame ? 'check' : 'warning'} size={13} />

@@ -1,42 +1,46 @@
 import { useEffect, useState } from 'react'
-import type { Result } from '../../app/contract/api.ts'
+import type { ApiResult } from '../../app/contract/api.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
-import { shortFingerprint } from '../current-run/format-fingerprint.ts'
+import { formatShortFingerprint } from '../current-run/format-fingerprint.ts'
 import { t } from '../i18n/translate.ts'
-import { client, showError, showNotice } from '../store/client.ts'
+import { getRpcClient, showError, showNotice } from '../store/client.ts'
 import { catalogueStore } from '../store/lab.ts'
-import { openFile, openReplay } from './replay-store.ts'
-import { chooseReplay, keepRun, saveRun } from './save-replay.ts'
+import { openReplay, openReplayFile } from './replay-store.ts'
+import { chooseReplayFile, downloadReplay, saveReplayToDataFolder } from './save-replay.ts'
 
-type SavedReplayList = Result<'keptReplays'>
+type SavedReplayList = ApiResult<'keptReplays'>
 
 /** A dialog for opening saved replays, saving the current run, and opening a replay file. */
-export function KeptReplays({ open, onClose }: { open: boolean; onClose: () => void }) {
+export function SavedReplaysDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const [saved, setSaved] = useState<SavedReplayList | null>(null)
-  const reload = () => client().keptReplays().then(setSaved, showError)
+  const reload = () => getRpcClient().keptReplays().then(setSaved, showError)
   useEffect(() => {
     if (open) void reload()
   }, [open])
   const choose = () =>
-    chooseReplay((file) => {
+    chooseReplayFile((file) => {
       onClose()
-      void openFile(file)
+      void openReplayFile(file)
     })
   return (
     <Dialog open={open} onClose={onClose} title={t('replay.keptRuns')} className="kept-replays">
       <p>{t('replay.aKeptRunIs')}</p>
       <div className="kept-tools">
-        <Button weight="primary" data-first-focus onClick={() => void keepRun().then(reload)}>
+        <Button
+          weight="primary"
+          data-first-focus
+          onClick={() => void saveReplayToDataFolder().then(reload)}
+        >
           {t('replay.keepTheShownRun')}
         </Button>
         <Button
           icon="save"
           keys={formatShortcut('save-run')}
           tip={t('replay.saveAsAFile')}
-          onClick={saveRun}
+          onClick={downloadReplay}
         >
           {t('replay.saveItAsA')}
         </Button>
@@ -64,8 +68,8 @@ function ReplayList(props: {
   const getTitle = (id: string) => labs.find((lab) => lab.id === id)?.title ?? id
   const remove = async (file: string) => {
     try {
-      const { text } = await client().removeReplay({ file })
-      const restore = () => void client().keepReplay({ text }).then(reload, showError)
+      const { text } = await getRpcClient().removeReplay({ file })
+      const restore = () => void getRpcClient().keepReplay({ text }).then(reload, showError)
       showNotice(t('replay.theKeptRunIs'), { action: { label: t('replay.undo'), run: restore } })
       await reload()
     } catch (error) {
@@ -94,7 +98,7 @@ function ReplayList(props: {
               <small className="dim num">
                 {[
                   t('replay.events', { events: replay.events }),
-                  shortFingerprint(replay.fingerprint),
+                  formatShortFingerprint(replay.fingerprint),
                   t('replay.savedAt', { at: replay.savedAtMs }),
                 ].join(' · ')}
               </small>

@@ -1,15 +1,15 @@
-import type { Params } from '../../app/contract/api.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
 import type { RunDoneReport } from '../../app/protocol/run.ts'
 import type { TracePart } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { client } from '../store/client.ts'
+import { getRpcClient } from '../store/client.ts'
 
 /**
  * Executes a run without displaying it, and resolves with its report and trace. Rejects if the run
  * cannot start.
  */
-export async function runAside(
-  spec: Params<'startRun'>,
+export async function runInBackground(
+  spec: ApiParams<'startRun'>,
 ): Promise<{ done: RunDoneReport; trace: TraceReader }> {
   const trace = new TraceReader()
   let run: number | null = null
@@ -25,9 +25,12 @@ export async function runAside(
     else if (message.type === 'trace') trace.append(message)
     else finish(message)
   }
-  const subscriptions = [client().on('trace', onMessage), client().on('done', onMessage)]
+  const subscriptions = [
+    getRpcClient().on('trace', onMessage),
+    getRpcClient().on('done', onMessage),
+  ]
   try {
-    const started = await client().startRun(spec)
+    const started = await getRpcClient().startRun(spec)
     run = started.run
     for (const message of buffered) onMessage(message)
     return { done: await ended, trace }

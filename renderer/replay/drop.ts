@@ -1,6 +1,6 @@
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/client.ts'
-import { openFile } from './replay-store.ts'
+import { openReplayFile } from './replay-store.ts'
 
 const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
 
@@ -8,7 +8,7 @@ const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('
  * Opens replay files that are dropped on the window. Without this, the browser would navigate to
  * the file. Returns a function that removes the listeners.
  */
-export function listenToDrops(): () => void {
+export function listenForReplayDrops(): () => void {
   const onDragOver = (event: DragEvent) => {
     if (!hasFiles(event)) return
     event.preventDefault()
@@ -27,7 +27,7 @@ export function listenToDrops(): () => void {
     const files = event.dataTransfer!.files
     if (files.length > 1) showNotice(t('replay.oneReplayAtA'))
     const [file] = files
-    if (file) void openFile(file)
+    if (file) void openReplayFile(file)
   }
   const options = { capture: true }
   window.addEventListener('dragover', onDragOver, options)

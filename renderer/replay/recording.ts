@@ -1,22 +1,22 @@
 /** Shows the events that a replay file recorded, without running anything. */
-import type { Params } from '../../app/contract/api.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
 import { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
-import { Messages } from '../../app/trace/indexes/link-messages.ts'
+import { LinkMessageIndex } from '../../app/trace/indexes/link-messages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { takeStage } from '../current-run/follow-mode.ts'
-import { blankRun } from '../current-run/run-state.ts'
+import { exitFollowMode } from '../current-run/follow-mode.ts'
+import { createEmptyRunState } from '../current-run/run-state.ts'
 import { runStore } from '../current-run/run-store.ts'
 
 /** A replay file holds no check results, tables, or metrics, so those panes stay empty. */
-export function showRecording(spec: Params<'startRun'>, trace: TraceReader | null): void {
+export function showReplayRecording(spec: ApiParams<'startRun'>, trace: TraceReader | null): void {
   // Otherwise the lesson would replace the recording with its own run.
-  takeStage()
+  exitFollowMode()
   if (trace === null) {
     runStore.clear()
     return
   }
   const readings = new IndexedTrace(trace)
-  readings.fold(() => false)
-  const messages = new Messages(trace, new Uint8Array(0))
-  runStore.show({ ...blankRun(), phase: 'done', spec, readings, messages }, trace.count)
+  readings.indexRows(() => false)
+  const messages = new LinkMessageIndex(trace, new Uint8Array(0))
+  runStore.show({ ...createEmptyRunState(), phase: 'done', spec, readings, messages }, trace.count)
 }

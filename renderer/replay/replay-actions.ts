@@ -1,15 +1,15 @@
-import { useActions } from '../commands/command-registry.ts'
-import { viewStore } from '../store/view.ts'
-import { openFile, replayTwice } from './replay-store.ts'
-import { chooseReplay, keepRun, saveRun } from './save-replay.ts'
+import { useCommandHandlers } from '../commands/command-registry.ts'
+import { windowViewStore } from '../store/view.ts'
+import { openReplayFile, verifyRunIsRepeatable } from './replay-store.ts'
+import { chooseReplayFile, downloadReplay, saveReplayToDataFolder } from './save-replay.ts'
 
 /** Registers the commands that verify, save, and open replays. */
-export function useReplayActions(): void {
-  useActions({
-    'replay-twice': () => void replayTwice(),
-    'keep-run': () => void keepRun(),
-    'save-run': () => void saveRun(),
-    'open-replay': () => chooseReplay((file) => void openFile(file)),
-    'kept-replays': () => viewStore.set({ dialog: 'kept-replays' }),
+export function useReplayCommands(): void {
+  useCommandHandlers({
+    'replay-twice': () => void verifyRunIsRepeatable(),
+    'keep-run': () => void saveReplayToDataFolder(),
+    'save-run': () => void downloadReplay(),
+    'open-replay': () => chooseReplayFile((file) => void openReplayFile(file)),
+    'kept-replays': () => windowViewStore.set({ dialog: 'kept-replays' }),
   })
 }

@@ -2,34 +2,34 @@
  * Tracks the current replay: its source, its expected trace, and its verdict. There is at most one,
  * and showing another run or lab dismisses it.
  */
-import type { Params } from '../../app/contract/api.ts'
-import { textOfFile } from '../../app/formats/decode-text.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Replay } from '../../app/replay/replay.ts'
-import { unpackedRows } from '../../app/replay/rows-codec.ts'
-import { type Verdict, verdictOf } from '../../app/replay/verdict.ts'
-import { reasonOf } from '../../app/replay/version-changes.ts'
+import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
+import { computeReplayVerdict, type ReplayVerdict } from '../../app/replay/verdict.ts'
+import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { showRequest, withdrawRequest } from '../consent/consent.ts'
+import { showConsentRequest, withdrawConsentRequest } from '../consent/consent.ts'
 import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { measuredReason } from '../run-settings/threads-notice.ts'
-import { client, hush, showError, showNotice } from '../store/client.ts'
+import { getNotReproducibleMessage } from '../run-settings/threads-notice.ts'
+import { dismissNoticesByTopic, getRpcClient, showError, showNotice } from '../store/client.ts'
 import { labStore, openLab } from '../store/lab.ts'
-import { lockedStore } from '../store/locked-code.ts'
-import { borrowedStore, showBorrowed } from '../store/replayed-code.ts'
-import { settingsStore } from '../store/settings.ts'
-import { showView } from '../store/view.ts'
-import { runAside } from './background-run.ts'
-import { showRecording } from './recording.ts'
+import { lockedVariantStore } from '../store/locked-code.ts'
+import { replayCodeStore, showReplayCode } from '../store/replayed-code.ts'
+import { runSettingsStore } from '../store/settings.ts'
+import { showWindowView } from '../store/view.ts'
+import { runInBackground } from './background-run.ts'
+import { showReplayRecording } from './recording.ts'
 
-export interface Replaying {
+export interface ReplayStatus {
   /** A file name or another label for where the replay came from. */
   readonly source: string
   readonly fingerprint: string
   /** Null while the replay runs, or an error message if it was aborted. */
-  readonly verdict: Verdict | string | null
+  readonly verdict: ReplayVerdict | string | null
   /** The recorded trace, or null if the file contains none. */
   readonly expected: TraceReader | null
   /** The replayed trace. Null until there is a verdict. */
@@ -42,7 +42,7 @@ export interface Replaying {
 }
 
 /** `sides` is true while the side-by-side divergence view is open. */
-export const replayStore = createStore<{ replaying: Replaying | null; sides: boolean }>({
+export const replayStore = createStore<{ replaying: ReplayStatus | null; sides: boolean }>({
   replaying: null,
   sides: false,
 })
@@ -54,12 +54,12 @@ const topic = 'replay'
 const maxFileBytes = 3_500_000
 
 /** Opens a replay file that the user chose or dropped. */
-export async function openFile(file: File): Promise<void> {
+export async function openReplayFile(file: File): Promise<void> {
   if (file.size > maxFileBytes) {
     showNotice(t('replay.isTooLong', { file: file.name }), { topic })
     return
   }
-  const text = textOfFile(new Uint8Array(await file.arrayBuffer())) ?? ''
+  const text = decodeTextFile(new Uint8Array(await file.arrayBuffer())) ?? ''
   await openReplay({ text }, file.name)
 }
 
@@ -67,14 +67,14 @@ export async function openFile(file: File): Promise<void> {
  * Opens a replay and shows its lab, code, and settings. If its code is approved, the replay runs
  * and is compared with the recording. Otherwise the recording is shown.
  */
-export async function openReplay(from: Params<'readReplay'>, source: string): Promise<void> {
+export async function openReplay(from: ApiParams<'readReplay'>, source: string): Promise<void> {
   // An error about the previous file does not apply to this one.
-  hush(topic)
+  dismissNoticesByTopic(topic)
   try {
-    const { replay, labChanged } = await client().readReplay(from)
+    const { replay, labChanged } = await getRpcClient().readReplay(from)
     const { lab, variant, code } = replay
-    const { files } = await client().reviewCode({ lab, variant, code })
-    const expected = await unpackedRows(replay.rows)
+    const { files } = await getRpcClient().reviewCode({ lab, variant, code })
+    const expected = await decodeReplayRows(replay.rows)
     if (typeof expected === 'string') {
       showNotice(files.length > 0 ? expected : t('replay.theRunIsMade', { source, expected }), {
         topic,
@@ -88,17 +88,23 @@ export async function openReplay(from: Params<'readReplay'>, source: string): Pr
       showNotice(t('replay.cantBeReplayedThis', { source, gone: missing }), { stays: true, topic })
       return
     }
-    withdrawRequest('replay')
-    showBorrowed(replay, { isApproved: files.length === 0 })
+    withdrawConsentRequest('replay')
+    showReplayCode(replay, { isApproved: files.length === 0 })
     const { scenario, seed, knobs, faults, withoutScenarioFaults } = replay
-    settingsStore.set({ scenario, seed, knobs, faults, withoutScenarioFaults })
-    showView('run')
+    runSettingsStore.set({ scenario, seed, knobs, faults, withoutScenarioFaults })
+    showWindowView('run')
     const rows = typeof expected === 'string' ? null : expected
     const info = { source, labChanged, expected: rows }
     if (files.length === 0) return start(replay, info)
     showWithoutRunning(replay, info)
     const onApproved = () => void openReplay(from, source)
-    showRequest({ kind: 'replay', lab, files, onApproved, onDeclined: () => closeView(replay) })
+    showConsentRequest({
+      kind: 'replay',
+      lab,
+      files,
+      onApproved,
+      onDeclined: () => closeView(replay),
+    })
   } catch (error) {
     showError(error, topic)
   }
@@ -118,9 +124,9 @@ function findMissingSetting(
   return knob === undefined ? null : t('replay.noKnob', { knob })
 }
 
-type ReplayInfo = Pick<Replaying, 'source' | 'labChanged' | 'expected'>
+type ReplayInfo = Pick<ReplayStatus, 'source' | 'labChanged' | 'expected'>
 
-function toRunRequest(replay: Replay): Params<'startRun'> {
+function toRunRequest(replay: Replay): ApiParams<'startRun'> {
   const { lab, variant, scenario, seed, knobs, code, exercise } = replay
   return {
     ...{ lab, variant, scenario, seed, knobs, code, history: true },
@@ -131,7 +137,7 @@ function toRunRequest(replay: Replay): Params<'startRun'> {
 }
 
 function showWithoutRunning(replay: Replay, info: ReplayInfo): void {
-  showRecording(toRunRequest(replay), info.expected)
+  showReplayRecording(toRunRequest(replay), info.expected)
   const { fingerprint } = replay
   const nothing = { verdict: null, actual: null, reason: null }
   replayStore.set({
@@ -141,8 +147,8 @@ function showWithoutRunning(replay: Replay, info: ReplayInfo): void {
 }
 
 function closeView({ lab, variant }: Replay): void {
-  withdrawRequest('replay')
-  showBorrowed({ lab, variant, code: {} })
+  withdrawConsentRequest('replay')
+  showReplayCode({ lab, variant, code: {} })
   // The user may have started another run in the meantime, and that run stays.
   if (runStore.state.run === null) runStore.clear()
   replayStore.set({ replaying: null, sides: false })
@@ -158,7 +164,11 @@ function start(replay: Replay, info: ReplayInfo): void {
 }
 
 /** Verifies the run when it ends, unless another run has been shown by then. */
-function verifyWhenDone(spec: Params<'startRun'>, replay: Replay, replaying: Replaying): void {
+function verifyWhenDone(
+  spec: ApiParams<'startRun'>,
+  replay: Replay,
+  replaying: ReplayStatus,
+): void {
   const unsubscribe = runStore.subscribe(() => {
     const { phase, problem, result, reader, batches, spec: shown } = runStore.state
     if (shown !== spec || replayStore.get().replaying !== replaying) return unsubscribe()
@@ -167,19 +177,21 @@ function verifyWhenDone(spec: Params<'startRun'>, replay: Replay, replaying: Rep
     const verdict =
       result === null || result.fingerprint === ''
         ? (problem?.message ?? t('replay.theRunBrokeOff'))
-        : verdictOf(replay, replaying.expected, { ...result, batches, trace: reader })
+        : computeReplayVerdict(replay, replaying.expected, { ...result, batches, trace: reader })
     const reason =
-      typeof verdict === 'string' ? null : reasonOf(replay, replaying.expected, verdict)
+      typeof verdict === 'string'
+        ? null
+        : explainVersionDivergence(replay, replaying.expected, verdict)
     replayStore.set({ replaying: { ...replaying, verdict, actual: reader, reason } })
     if (typeof verdict !== 'string' && verdict.kind === 'diverged') runStore.seek(verdict.event)
   })
 }
 
 /** Repeats the current run and reports whether the result is identical. */
-export async function replayTwice(): Promise<void> {
+export async function verifyRunIsRepeatable(): Promise<void> {
   const { spec, result, reader, batches } = runStore.state
   if (result?.host === 'threads') {
-    showNotice(measuredReason())
+    showNotice(getNotReproducibleMessage())
     return
   }
   if (spec === null || result === null || result.fingerprint === '') {
@@ -191,19 +203,19 @@ export async function replayTwice(): Promise<void> {
   const initial = { source, fingerprint, expected: reader, actual: null, labChanged: false }
   const replaying = { ...initial, verdict: null, reason: null }
   replayStore.set({ replaying, sides: false })
-  const setOutcome = (change: Partial<Replaying>) => {
+  const setOutcome = (change: Partial<ReplayStatus>) => {
     if (replayStore.get().replaying !== replaying) return
     replayStore.set({ replaying: { ...replaying, ...change } })
   }
   try {
-    const { done, trace } = await runAside({ ...spec, history: false })
+    const { done, trace } = await runInBackground({ ...spec, history: false })
     if (done.result.fingerprint === '') {
       setOutcome({ verdict: done.result.error?.message ?? t('replay.theSecondRunBroke') })
       return
     }
     const expected = { fingerprint, events: result.events, batches }
     const actual = { ...done.result, batches: done.batches ?? [], trace }
-    setOutcome({ verdict: verdictOf(expected, reader, actual), actual: trace })
+    setOutcome({ verdict: computeReplayVerdict(expected, reader, actual), actual: trace })
   } catch (error) {
     replayStore.set({ replaying: null })
     showError(error)
@@ -211,7 +223,7 @@ export async function replayTwice(): Promise<void> {
 }
 
 /** Dismisses the replay when another run or lab is shown. Call this once. */
-export function watchReplays(): void {
+export function dismissReplayOnNavigation(): void {
   let { spec } = runStore.state
   runStore.subscribe(() => {
     if (runStore.state.spec === spec) return
@@ -219,10 +231,10 @@ export function watchReplays(): void {
     replayStore.set({ replaying: null, sides: false })
   })
   labStore.subscribe(() => {
-    const { borrowed } = borrowedStore.get()
+    const { borrowed } = replayCodeStore.get()
     if (borrowed !== null && borrowed.lab !== labStore.get().id) {
-      borrowedStore.set({ borrowed: null })
-      lockedStore.set({ variant: null })
+      replayCodeStore.set({ borrowed: null })
+      lockedVariantStore.set({ variant: null })
     }
   })
 }

@@ -1,10 +1,10 @@
 /** Saves the current run as a replay, either to a file or in the data folder. */
-import { packedRows } from '../../app/replay/rows-codec.ts'
+import { encodeReplayRows } from '../../app/replay/rows-codec.ts'
 import { chooseFile } from '../controls/choose-file.ts'
-import { download } from '../controls/download.ts'
+import { downloadFile } from '../controls/download.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { client, showError, showNotice } from '../store/client.ts'
+import { getRpcClient, showError, showNotice } from '../store/client.ts'
 
 /** Serializes the current run as a replay file. The trace is included if it is small enough. */
 async function serializeCurrentRun(): Promise<{ name: string; text: string } | null> {
@@ -13,27 +13,27 @@ async function serializeCurrentRun(): Promise<{ name: string; text: string } | n
     showNotice(t('replay.thereIsNoFinished'))
     return null
   }
-  const rows = reader.count === result.events ? await packedRows(reader) : []
-  return client().replayText({ run, rows })
+  const rows = reader.count === result.events ? await encodeReplayRows(reader) : []
+  return getRpcClient().replayText({ run, rows })
 }
 
 /** Saves the current run through the browser's download or the native save dialog. */
-export async function saveRun(): Promise<void> {
+export async function downloadReplay(): Promise<void> {
   try {
     const file = await serializeCurrentRun()
     if (file === null) return
-    download(file.name, new Blob([file.text], { type: 'application/json' }))
+    downloadFile(file.name, new Blob([file.text], { type: 'application/json' }))
   } catch (error) {
     showError(error)
   }
 }
 
 /** Saves the current run in the data folder. */
-export async function keepRun(): Promise<void> {
+export async function saveReplayToDataFolder(): Promise<void> {
   try {
     const file = await serializeCurrentRun()
     if (file === null) return
-    await client().keepReplay({ text: file.text })
+    await getRpcClient().keepReplay({ text: file.text })
     showNotice(t('replay.theRunIsKept'))
   } catch (error) {
     showError(error)
@@ -41,6 +41,6 @@ export async function keepRun(): Promise<void> {
 }
 
 /** Opens a file picker for replay files. */
-export function chooseReplay(open: (file: File) => void): void {
+export function chooseReplayFile(open: (file: File) => void): void {
   chooseFile('.orrery,application/json', open)
 }

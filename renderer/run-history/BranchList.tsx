@@ -1,45 +1,45 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { formatCount } from '../../app/trace/text/format-value.ts'
-import { useActions } from '../commands/command-registry.ts'
+import { useCommandHandlers } from '../commands/command-registry.ts'
 import { IconButton } from '../controls/Button.tsx'
-import { Empty } from '../controls/Empty.tsx'
+import { EmptyState } from '../controls/Empty.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { userVariant } from '../store/variant-files.ts'
-import { finishedRuns, type KeptState, type RunRecord } from './finished-runs.ts'
-import { RunColumns, whenText } from './RunColumns.tsx'
-import { verdictOfRun } from './saved-runs.ts'
-import { removeKept, showKept, showNeighbour, showOriginal } from './select-run.ts'
-import { withoutVariant } from './title.ts'
-import { type Leaf, treeOf } from './tree.ts'
+import { type FinishedRunsState, finishedRuns, type RunRecord } from './finished-runs.ts'
+import { formatRunTimestamp, RunListColumns } from './RunColumns.tsx'
+import { summarizeRunVerdict } from './saved-runs.ts'
+import { removeCachedRun, showAdjacentRun, showCachedRun, showRootRun } from './select-run.ts'
+import { stripVariantFromTitle } from './title.ts'
+import { flattenRunTree, type RunTreeRow } from './tree.ts'
 import './runs.css'
 
 /** Lists the lab's finished runs, with branches below their parents. */
-export function BranchList() {
+export function FinishedRunList() {
   const history = useStore(finishedRuns.store, (state) => state)
   if (history.runs.length === 0) {
     return (
-      <Empty>
+      <EmptyState>
         <p>{t('runs.runsThatHaveEnded')}</p>
-      </Empty>
+      </EmptyState>
     )
   }
   return <RunList kept={history} />
 }
 
 /** Registers the commands that switch between runs. */
-export function useRunsActions(): void {
-  useActions({
-    'next-run': () => showNeighbour(1),
-    'previous-run': () => showNeighbour(-1),
-    'original-run': showOriginal,
+export function useRunNavigationCommands(): void {
+  useCommandHandlers({
+    'next-run': () => showAdjacentRun(1),
+    'previous-run': () => showAdjacentRun(-1),
+    'original-run': showRootRun,
   })
 }
 
-function RunList({ kept: history }: { kept: KeptState }) {
+function RunList({ kept: history }: { kept: FinishedRunsState }) {
   const list = useRef<HTMLUListElement>(null)
   const [renaming, setRenaming] = useState<number | null>(null)
-  const { runs, shown, letGo: evicted } = history
+  const { runs, shown, evictedTitles: evicted } = history
   const handleKeyDown = (event: KeyboardEvent) => {
     const buttons = [...(list.current?.querySelectorAll<HTMLElement>('.kept-name') ?? [])]
     const index = buttons.indexOf(document.activeElement as HTMLElement)
@@ -52,7 +52,7 @@ function RunList({ kept: history }: { kept: KeptState }) {
     else if (event.key === 'F2') setRenaming(id)
     else if (event.key === 'Delete') {
       buttons[index === 0 ? 1 : index - 1]?.focus()
-      removeKept(id)
+      removeCachedRun(id)
     } else return
     event.preventDefault()
   }
@@ -65,7 +65,7 @@ function RunList({ kept: history }: { kept: KeptState }) {
   return (
     <>
       <ul ref={list} className="kept" onKeyDown={handleKeyDown}>
-        {treeOf(runs).map((leaf) => (
+        {flattenRunTree(runs).map((leaf) => (
           <li key={leaf.run.id}>
             <TreeLines leaf={leaf} />
             {renaming === leaf.run.id ? (
@@ -96,7 +96,7 @@ function RunList({ kept: history }: { kept: KeptState }) {
 }
 
 /** Draws the tree lines that connect a run to its branches. */
-function TreeLines({ leaf }: { leaf: Leaf<RunRecord> }) {
+function TreeLines({ leaf }: { leaf: RunTreeRow<RunRecord> }) {
   const { rails, last, run } = leaf
   if (run.branch === null) return null
   const x = 14 * rails.length + 6.5
@@ -114,7 +114,7 @@ function RunRow(props: { run: RunRecord; shown: boolean; onRename: () => void })
   const edited = variant !== userVariant && code !== undefined
   const when = run.branch
     ? t('runs.fromTheEvent', { event: formatCount(run.branch.event) })
-    : whenText(run.at)
+    : formatRunTimestamp(run.at)
   return (
     <>
       <button
@@ -122,12 +122,12 @@ function RunRow(props: { run: RunRecord; shown: boolean; onRename: () => void })
         className="kept-name"
         data-run={run.id}
         aria-current={shown ? 'true' : undefined}
-        onClick={() => showKept(run.id)}
+        onClick={() => showCachedRun(run.id)}
       >
         <span className="cut" title={run.title}>
-          {withoutVariant(run.title, variant)}
+          {stripVariantFromTitle(run.title, variant)}
         </span>
-        <RunColumns {...{ variant, edited, when }} {...verdictOfRun(run)} />
+        <RunListColumns {...{ variant, edited, when }} {...summarizeRunVerdict(run)} />
       </button>
       <IconButton
         icon="pencil"
@@ -139,7 +139,7 @@ function RunRow(props: { run: RunRecord; shown: boolean; onRename: () => void })
         icon="cross"
         size={12}
         label={t('runs.remove', { title: run.title })}
-        onClick={() => removeKept(run.id)}
+        onClick={() => removeCachedRun(run.id)}
       />
     </>
   )

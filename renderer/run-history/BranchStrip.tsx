@@ -1,35 +1,35 @@
 import { useEffect, useRef } from 'react'
-import { isViolated } from '../../app/protocol/run.ts'
+import { isCheckViolated } from '../../app/protocol/run.ts'
 import { formatCount } from '../../app/trace/text/format-value.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { partedText } from './branch.ts'
+import { formatEarlyDivergence } from './branch.ts'
 import { finishedRuns, type RunRecord } from './finished-runs.ts'
-import { showKept, showOriginal } from './select-run.ts'
-import { changedChecks, rootOf, treeOf, verdictText } from './tree.ts'
+import { showCachedRun, showRootRun } from './select-run.ts'
+import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './tree.ts'
 import './runs.css'
 
 /**
  * Shows the current run's branches, each with its branch point, its change, and its check results.
  */
-export function BranchStrip() {
+export function RunBranchBar() {
   const { runs, shown } = useStore(finishedRuns.store, (state) => state)
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
     const current = shown === null ? null : list.current?.querySelector('[aria-current]')
     current?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [shown])
-  const root = shown === null ? undefined : rootOf(runs, shown)
-  const family = root && runs.filter((run) => rootOf(runs, run.id) === root)
+  const root = shown === null ? undefined : findRootRun(runs, shown)
+  const family = root && runs.filter((run) => findRootRun(runs, run.id) === root)
   const isCovered = useRun(({ cover }) => cover !== null)
   if (isCovered || root === undefined || family === undefined || family.length < 2) return null
   return (
     <nav className="branches" aria-label={t('runs.branchesOfThisRun')}>
       <ol ref={list}>
-        {treeOf(family).map(({ run, rails }) => (
+        {flattenRunTree(family).map(({ run, rails }) => (
           <li key={run.id}>
             {run !== root && <span className="twig">{'└'.padStart(rails.length, ' ')}</span>}
             <BranchButton run={run} shown={run.id === shown} original={run === root} />
@@ -42,7 +42,7 @@ export function BranchStrip() {
           weight="quiet"
           icon="back"
           keys={formatShortcut('original-run')}
-          onClick={showOriginal}
+          onClick={showRootRun}
         >
           {t('runs.backToTheOriginal')}
         </Button>
@@ -61,13 +61,13 @@ function BranchButton({
   original: boolean
 }) {
   const parent = finishedRuns.get(run.branch?.parent ?? null)
-  const { nowHeld, nowFailed } = changedChecks(
+  const { nowHeld, nowFailed } = diffCheckResults(
     run.result.checks,
     parent?.result.checks ?? run.result.checks,
   )
-  const warning = partedText(run)
-  const verdict = run.result.error ? t('runs.brokeOff') : verdictText(run.result.checks)
-  const failed = run.result.error !== null || run.result.checks.some(isViolated)
+  const warning = formatEarlyDivergence(run)
+  const verdict = run.result.error ? t('runs.brokeOff') : formatCheckSummary(run.result.checks)
+  const failed = run.result.error !== null || run.result.checks.some(isCheckViolated)
   const tooltipLines = [
     run.title,
     ...(run.branch ? [t('runs.fromTheEvent', { event: formatCount(run.branch.event) })] : []),
@@ -81,7 +81,7 @@ function BranchButton({
       className="twig-run"
       aria-current={shown ? 'true' : undefined}
       title={tooltipLines.join('\n')}
-      onClick={() => showKept(run.id)}
+      onClick={() => showCachedRun(run.id)}
     >
       <span className="cut">{original ? t('runs.original') : run.title}</span>
       {run.branch && (

@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react'
 import type { PastRun } from '../../app/contract/history.ts'
-import { titleOf } from '../catalogue/chapters.ts'
+import { getLabTitle } from '../catalogue/chapters.ts'
 import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { client, showError } from '../store/client.ts'
+import { getRpcClient, showError } from '../store/client.ts'
 import { catalogueStore } from '../store/lab.ts'
 import { userVariant } from '../store/variant-files.ts'
 import { finishedRuns } from './finished-runs.ts'
-import { RunColumns, whenText } from './RunColumns.tsx'
-import { openPast } from './saved-runs.ts'
-import { withoutVariant } from './title.ts'
+import { formatRunTimestamp, RunListColumns } from './RunColumns.tsx'
+import { openPastRun } from './saved-runs.ts'
+import { stripVariantFromTitle } from './title.ts'
 import './runs.css'
 
 const initialCount = 20
@@ -18,7 +18,7 @@ const initialCount = 20
 /**
  * Lists the open lab's saved runs that are not in memory, such as those from another day or window.
  */
-export function EarlierRuns() {
+export function EarlierRunList() {
   const { runs } = useStore(finishedRuns.store, (state) => state)
   const past = usePastRuns(finishedRuns.lab, runs.length)
   const [shown, setShown] = useState(initialCount)
@@ -39,7 +39,7 @@ export function EarlierRuns() {
 }
 
 /** Lists the most recent runs of all labs on the home page. */
-export function LastRuns() {
+export function RecentRunList() {
   const past = usePastRuns(null, 0, 5)
   if (past.length === 0) return null
   return (
@@ -59,7 +59,7 @@ function usePastRuns(lab: string | null, changes: number, limit?: number): reado
       ...(lab === null ? {} : { lab }),
       ...(limit === undefined ? {} : { most: limit }),
     }
-    client()
+    getRpcClient()
       .pastRuns(request)
       .then((response) => isCurrent && setRuns(response.runs), showError)
     return () => {
@@ -75,14 +75,14 @@ function PastRunList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: bo
     <ul className="past">
       {runs.map((run) => (
         <li key={run.at}>
-          <button type="button" className="kept-name" onClick={() => openPast(run)}>
+          <button type="button" className="kept-name" onClick={() => openPastRun(run)}>
             <span className="cut" title={run.title}>
-              {withLab && `${titleOf(catalogue, run.lab)} `}
+              {withLab && `${getLabTitle(catalogue, run.lab)} `}
               <span className={withLab ? 'hidden-text' : undefined}>
-                {withoutVariant(run.title, getVariant(run))}
+                {stripVariantFromTitle(run.title, getVariant(run))}
               </span>
             </span>
-            <RunColumns {...run} variant={getVariant(run)} when={whenText(run.at)} />
+            <RunListColumns {...run} variant={getVariant(run)} when={formatRunTimestamp(run.at)} />
           </button>
         </li>
       ))}
@@ -95,4 +95,4 @@ function PastRunList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: bo
  * it.
  */
 const getVariant = ({ title, variant }: PastRun): string =>
-  withoutVariant(title, userVariant) === title ? variant : userVariant
+  stripVariantFromTitle(title, userVariant) === title ? variant : userVariant

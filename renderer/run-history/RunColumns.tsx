@@ -12,7 +12,7 @@ interface Props {
 }
 
 /** The aligned columns that follow a run's title in a list. */
-export function RunColumns({ variant, edited, verdict, failed, when }: Props) {
+export function RunListColumns({ variant, edited, verdict, failed, when }: Props) {
   return (
     <>
       <small className="run-variant" title={edited ? t('runs.withCodeOfIts') : variant}>
@@ -32,7 +32,7 @@ export function RunColumns({ variant, edited, verdict, failed, when }: Props) {
 }
 
 /** Formats a time in the user's language: `14:05` for today, and otherwise `5 May, 14:05`. */
-export function whenText(at: string): string {
+export function formatRunTimestamp(at: string): string {
   const date = new Date(at)
   const isToday = date.toDateString() === new Date().toDateString()
   const day = isToday ? {} : ({ day: 'numeric', month: 'short' } as const)

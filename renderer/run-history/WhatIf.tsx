@@ -1,32 +1,32 @@
 import { Fragment } from 'react'
-import { isDown } from '../../app/trace/indexes/outages.ts'
+import { isDownOutage } from '../../app/trace/indexes/outages.ts'
 import { formatCount } from '../../app/trace/text/format-value.ts'
-import { useActions } from '../commands/command-registry.ts'
-import { MenuAt, MenuHead, MenuItem, MenuLine } from '../controls/Menu.tsx'
+import { useCommandHandlers } from '../commands/command-registry.ts'
+import { ContextMenu, MenuHeading, MenuItem, MenuSeparator } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/client.ts'
-import { branchOff, openWhatIf, whatIfStore, whatIfsHere } from './branch.ts'
+import { listWhatIfsAtCursor, openWhatIfMenu, startBranchRun, whatIfMenuStore } from './branch.ts'
 
 /** A menu of alternative outcomes for the event at the cursor. */
-export function WhatIf() {
-  const at = useStore(whatIfStore, (state) => state.at)
-  useActions({ 'what-if': openAtPlayhead })
-  const close = () => whatIfStore.set({ at: null })
+export function WhatIfMenu() {
+  const at = useStore(whatIfMenuStore, (state) => state.at)
+  useCommandHandlers({ 'what-if': openAtPlayhead })
+  const close = () => whatIfMenuStore.set({ at: null })
   return (
-    <MenuAt at={at} label={t('runs.whatIf')} onClose={close}>
+    <ContextMenu at={at} label={t('runs.whatIf')} onClose={close}>
       {at !== null && <Choices />}
-    </MenuAt>
+    </ContextMenu>
   )
 }
 
 function Choices() {
   const { cursorRow } = runStore.state
-  const options = whatIfsHere()
+  const options = listWhatIfsAtCursor()
   return (
     <>
-      <MenuHead>{t('runs.whatIfAtEvent', { event: formatCount(cursorRow) })}</MenuHead>
+      <MenuHeading>{t('runs.whatIfAtEvent', { event: formatCount(cursorRow) })}</MenuHeading>
       {options.length === 0 && (
         <MenuItem disabled onSelect={() => {}}>
           {explainNoOptions()}
@@ -34,8 +34,8 @@ function Choices() {
       )}
       {options.map((option, index) => (
         <Fragment key={option.label}>
-          {index > 0 && options[index - 1]!.group !== option.group && <MenuLine />}
-          <MenuItem onSelect={() => void branchOff(option)}>{option.label}</MenuItem>
+          {index > 0 && options[index - 1]!.group !== option.group && <MenuSeparator />}
+          <MenuItem onSelect={() => void startBranchRun(option)}>{option.label}</MenuItem>
         </Fragment>
       ))}
     </>
@@ -49,7 +49,7 @@ function explainNoOptions(): string {
   const lane = reader.instance(cursorRow)
   const down = readings.outages
     .at(cursorRow)
-    .some((outage) => isDown(outage.kind) && outage.lane === lane)
+    .some((outage) => isDownOutage(outage.kind) && outage.lane === lane)
   return down
     ? t('runs.isDownHereChoose', { name: reader.lane(lane).name })
     : t('runs.nothingCanGoOtherwise')
@@ -64,5 +64,5 @@ function openAtPlayhead(): void {
   runStore.pause()
   const step = document.querySelector('.step.now') ?? document.querySelector('.time-bar')
   const { left, bottom } = step?.getBoundingClientRect() ?? { left: 100, bottom: 100 }
-  openWhatIf({ x: left + 80, y: bottom })
+  openWhatIfMenu({ x: left + 80, y: bottom })
 }

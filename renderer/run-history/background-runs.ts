@@ -1,19 +1,24 @@
 /** Executes runs without displaying them and adds them to the finished runs. */
-import type { Params } from '../../app/contract/api.ts'
-import { windowFrames } from '../current-run/frames.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import { browserFrameScheduler } from '../current-run/frames.ts'
 import { RunStore } from '../current-run/run-store.ts'
-import { client, showNotice } from '../store/client.ts'
+import { getRpcClient, showNotice } from '../store/client.ts'
 import { runCacheKey } from '../store/settings.ts'
 import { finishedRuns, type RunRecord } from './finished-runs.ts'
 
 /** Executes one background run at a time. */
-export const besideRuns = new RunStore({ client, frames: windowFrames })
+export const backgroundRunStore = new RunStore({
+  client: getRpcClient,
+  frames: browserFrameScheduler,
+})
 
 /**
  * Returns a cached run or executes a new one. Resolves to null if the run has no result or another
  * request supersedes it.
  */
-export function keptOrMade(spec: Params<'startRun'>): RunRecord | Promise<RunRecord | null> {
+export function getOrExecuteRun(
+  spec: ApiParams<'startRun'>,
+): RunRecord | Promise<RunRecord | null> {
   const cacheKey = runCacheKey(spec)
   const cached = finishedRuns.state.runs.find(
     (candidate) =>
@@ -22,11 +27,11 @@ export function keptOrMade(spec: Params<'startRun'>): RunRecord | Promise<RunRec
   return cached ?? executeRun(spec)
 }
 
-function executeRun(spec: Params<'startRun'>): Promise<RunRecord | null> {
-  void besideRuns.start(spec)
+function executeRun(spec: ApiParams<'startRun'>): Promise<RunRecord | null> {
+  void backgroundRunStore.start(spec)
   return new Promise((resolve) => {
-    const unsubscribe = besideRuns.subscribe(() => {
-      const { state } = besideRuns
+    const unsubscribe = backgroundRunStore.subscribe(() => {
+      const { state } = backgroundRunStore
       const isEnded = state.phase === 'done' || state.phase === 'failed'
       if (state.spec === spec && !isEnded) return
       unsubscribe()

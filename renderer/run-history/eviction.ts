@@ -1,14 +1,14 @@
 /** Limits the finished runs that a window holds in memory. */
-import { chunkBytes } from '../../app/trace/format.ts'
+import { traceChunkBytes } from '../../app/trace/format.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 
 /** The maximum number of runs and the maximum total size of their traces. */
-export const keptLimits = { runs: 24, bytes: 384 << 20 }
+export const runCacheLimits = { runs: 24, bytes: 384 << 20 }
 
 /** Returns the memory that a trace's rows and payloads use. */
-export function traceBytes(trace: TraceReader): number {
+export function getTraceSizeBytes(trace: TraceReader): number {
   const payloads = trace.arena.reduce((sum, { length }) => sum + length, 0)
-  return trace.chunks.length * chunkBytes + payloads
+  return trace.chunks.length * traceChunkBytes + payloads
 }
 
 interface Evictable {
@@ -21,10 +21,10 @@ interface Evictable {
  * Evicts the oldest runs until the limits are met. Ancestors of the displayed run are evicted last,
  * and the displayed run is never evicted.
  */
-export function keepable<Run extends Evictable>(
+export function evictRuns<Run extends Evictable>(
   runs: readonly Run[],
   shown: number,
-  limits: typeof keptLimits,
+  limits: typeof runCacheLimits,
 ): { keep: Run[]; letGo: Run[] } {
   const lineage = getLineage(runs, shown)
   const order = [

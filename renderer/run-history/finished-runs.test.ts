@@ -1,13 +1,13 @@
 import { beforeEach, expect, test } from 'vitest'
-import type { Params } from '../../app/contract/api.ts'
-import type { Client } from '../../app/contract/client.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import type { ApiClient } from '../../app/contract/client.ts'
 import type { RunDoneReport, RunResult } from '../../app/protocol/run.ts'
-import { drawnBy } from '../../tests/fixtures/trace.ts'
+import { parseTestTraceToWriter } from '../../tests/fixtures/trace.ts'
 import { RunStore } from '../current-run/run-store.ts'
-import { specWith } from './branch.ts'
-import { keepable } from './eviction.ts'
-import { KeptRuns } from './finished-runs.ts'
-import { changedChecks, rootOf, treeOf, verdictText } from './tree.ts'
+import { createBranchRequest } from './branch.ts'
+import { evictRuns } from './eviction.ts'
+import { FinishedRunCache } from './finished-runs.ts'
+import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './tree.ts'
 
 const spec = (seed: number) =>
   ({
@@ -17,29 +17,29 @@ const spec = (seed: number) =>
     seed,
     knobs: {},
     faults: [],
-  }) as unknown as Params<'startRun'>
+  }) as unknown as ApiParams<'startRun'>
 
 /** Provides manually driven animation frames and a fake main process that assigns run IDs. */
 class Harness {
   frames: ((nowMs: number) => void)[] = []
-  started: Params<'startRun'>[] = []
+  started: ApiParams<'startRun'>[] = []
   listeners = new Map<string, (payload: never) => void>()
   client = {
-    startRun: async (params: Params<'startRun'>) => ({ run: this.started.push(params) }),
+    startRun: async (params: ApiParams<'startRun'>) => ({ run: this.started.push(params) }),
     stopRun: async () => ({}),
     on: (event: string, listener: (payload: never) => void) => {
       this.listeners.set(event, listener)
     },
-  } as unknown as Client
+  } as unknown as ApiClient
   store = new RunStore({
     client: () => this.client,
     frames: { next: (callback) => void this.frames.push(callback), nowMs: () => 0 },
   })
-  kept = new KeptRuns(this.store, { runs: 3, bytes: 1 << 30 })
+  kept = new FinishedRunCache(this.store, { runs: 3, bytes: 1 << 30 })
 
   constructor() {
     this.kept.open('outbox')
-    this.kept.follow()
+    this.kept.watch()
   }
   settle(): void {
     for (let i = 0; i < 100 && this.frames.length > 0; i++) {
@@ -51,7 +51,7 @@ class Harness {
     await Promise.resolve()
     await Promise.resolve()
     const run = this.started.length
-    const writer = drawnBy(`
+    const writer = parseTestTraceToWriter(`
       load shop
       1000    shop   arrive  →order placeOrder #0
       ${1500 + run} order query commit <1 #1
@@ -135,10 +135,10 @@ test('stores runs separately for each lab', async () => {
   expect(titles()).toEqual([])
   expect(harness.store.state).toMatchObject({ phase: 'idle', result: null, rows: 0 })
   restore()
-  expect([titles(), harness.kept.left]).toEqual([[], undefined])
+  expect([titles(), harness.kept.lastViewed]).toEqual([[], undefined])
   harness.kept.open('outbox')
   expect(titles()).toEqual(['seed 1', 'seed 2'])
-  expect(harness.kept.left).toEqual({ id: 2, row: 2 })
+  expect(harness.kept.lastViewed).toEqual({ id: 2, row: 2 })
   expect(harness.kept.state.shown).toBeNull()
 })
 
@@ -160,9 +160,9 @@ test('evicts and reports the oldest run, but not the ancestors of the displayed 
   harness.kept.start(spec(4), { parent: 1, event: 2, change: 'dropped' })
   await harness.end('f4')
   expect(titles()).toEqual(['seed 1', 'delayed', 'dropped'])
-  expect(harness.kept.state.letGo).toEqual(['naive · seed 2 · rush'])
+  expect(harness.kept.state.evictedTitles).toEqual(['naive · seed 2 · rush'])
   harness.kept.open('saga')
-  expect(harness.kept.state.letGo).toEqual([])
+  expect(harness.kept.state.evictedTitles).toEqual([])
 })
 
 test('enforces the size limit but never evicts the displayed run', () => {
@@ -173,10 +173,10 @@ test('enforces the size limit but never evicts the displayed run', () => {
   })
   const ids = (runs: { id: number }[]) => runs.map(({ id }) => id).join()
   const limits = { runs: 10, bytes: 100 }
-  const result = keepable([run(1, 40), run(2, 40), run(3, 40)], 1, limits)
+  const result = evictRuns([run(1, 40), run(2, 40), run(3, 40)], 1, limits)
   expect([ids(result.keep), ids(result.letGo)]).toEqual(['1,3', '2'])
-  expect(ids(keepable([run(1, 40), run(2, 400)], 2, limits).keep)).toBe('2')
-  const orphan = keepable([run(1, 90), run(2, 40, 1)], 9, limits)
+  expect(ids(evictRuns([run(1, 40), run(2, 400)], 2, limits).keep)).toBe('2')
+  const orphan = evictRuns([run(1, 90), run(2, 40, 1)], 9, limits)
   expect(orphan.keep).toEqual([run(2, 40)])
 })
 
@@ -186,15 +186,15 @@ test('lists branches under their parents with connecting lines', () => {
     branch: parent === null ? null : { parent },
   })
   const runs = [run(1, null), run(2, null), run(3, 1), run(4, 3), run(5, 1)]
-  const lines = treeOf(runs).map(
+  const lines = flattenRunTree(runs).map(
     ({ run, rails, last }) =>
       rails.map((on) => (on ? '│' : ' ')).join('') +
       (run.branch ? (last ? '└' : '├') : '') +
       run.id,
   )
   expect(lines).toEqual(['1', '├3', '│└4', '└5', '2'])
-  expect(rootOf(runs, 4)!.id).toBe(1)
-  expect(rootOf(runs, 2)!.id).toBe(2)
+  expect(findRootRun(runs, 4)!.id).toBe(1)
+  expect(findRootRun(runs, 2)!.id).toBe(2)
 })
 
 test('summarizes check results and their changes from the parent', () => {
@@ -202,16 +202,16 @@ test('summarizes check results and their changes from the parent', () => {
     held.map((passed, at) => {
       return { name: `c${at}`, kind: 'always' as const, judged: true, held: passed }
     }) as never[]
-  expect(verdictText(checks(true, true))).toBe('2 held')
-  expect(verdictText(checks(true, false))).toBe('1 held, 1 failed')
-  expect(verdictText(checks())).toBe('no checks')
+  expect(formatCheckSummary(checks(true, true))).toBe('2 held')
+  expect(formatCheckSummary(checks(true, false))).toBe('1 held, 1 failed')
+  expect(formatCheckSummary(checks())).toBe('no checks')
   // A `sometimes` check that was not observed is not a failure, because it may apply to another
   // scenario.
   const rare = { name: 'rare', kind: 'sometimes', judged: true, held: false }
   const open = { name: 'open', kind: 'always', judged: false, held: false }
-  expect(verdictText([...checks(true), rare] as never)).toBe('1 held, 1 unseen')
-  expect(verdictText([...checks(true), open] as never)).toBe('1 held, 1 not judged')
-  expect(changedChecks(checks(true, false, true), checks(true, true, false))).toEqual({
+  expect(formatCheckSummary([...checks(true), rare] as never)).toBe('1 held, 1 unseen')
+  expect(formatCheckSummary([...checks(true), open] as never)).toBe('1 held, 1 not judged')
+  expect(diffCheckResults(checks(true, false, true), checks(true, true, false))).toEqual({
     nowHeld: ['c2'],
     nowFailed: ['c1'],
   })
@@ -224,10 +224,12 @@ test("leaves the scenario's faults implicit until one of them changes", () => {
   const added = [crash('b', 2)]
   const parent = { spec: { faults: added }, faults: [...own, ...added] } as never
   const more = crash('c', 3)
-  expect(specWith(parent, [...own, ...added, more])).toEqual({ faults: [...added, more] })
-  expect(specWith(parent, added)).toEqual({ faults: added, withoutScenarioFaults: true })
+  expect(createBranchRequest(parent, [...own, ...added, more])).toEqual({
+    faults: [...added, more],
+  })
+  expect(createBranchRequest(parent, added)).toEqual({ faults: added, withoutScenarioFaults: true })
   const taken = { spec: { faults: added, withoutScenarioFaults: true }, faults: added } as never
-  expect(specWith(taken, [...added, more])).toEqual({
+  expect(createBranchRequest(taken, [...added, more])).toEqual({
     faults: [...added, more],
     withoutScenarioFaults: true,
   })

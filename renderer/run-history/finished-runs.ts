@@ -2,22 +2,22 @@
  * Caches finished runs in memory, so that they can be shown, compared, and branched without running
  * them again. Runs survive switching labs. The cache is limited by run count and trace size.
  */
-import { firstDivergence } from '../../app/compare/divergence.ts'
-import type { Params } from '../../app/contract/api.ts'
+import { findFirstDivergence } from '../../app/compare/divergence.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
 import type { RunResult } from '../../app/protocol/run.ts'
-import type { MetricSeries, RowChange, TableShape } from '../../app/trace/format.ts'
+import type { MetricSeries, TableDefinition, TableRowChange } from '../../app/trace/format.ts'
 import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { createStore, type Store } from '../create-store.ts'
-import { endedOf, type FinishedRun } from '../current-run/run-state.ts'
+import { type FinishedRun, toFinishedRun } from '../current-run/run-state.ts'
 import { type RunStore, runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
 import { runCacheKey } from '../store/settings.ts'
-import { keepable, keptLimits, traceBytes } from './eviction.ts'
-import { titleOf } from './title.ts'
+import { evictRuns, getTraceSizeBytes, runCacheLimits } from './eviction.ts'
+import { formatRunTitle } from './title.ts'
 
 /** Describes how a run was branched from another. */
-export interface Branch {
+export interface RunBranchPoint {
   /** The ID of the parent run. */
   readonly parent: number
   /** The row after which the two traces may differ. */
@@ -39,27 +39,27 @@ export interface RunRecord extends FinishedRun {
   readonly title: string
   /** The time at which the run ended, in ISO 8601 format. */
   readonly at: string
-  readonly spec: Params<'startRun'>
+  readonly spec: ApiParams<'startRun'>
   readonly result: RunResult
   readonly series: readonly MetricSeries[]
-  readonly shapes: readonly TableShape[]
-  readonly changes: readonly RowChange[]
+  readonly shapes: readonly TableDefinition[]
+  readonly changes: readonly TableRowChange[]
   /** The trace and its indexes. */
   readonly readings: IndexedTrace
   /** Null if the run is not a branch or its parent was evicted. */
-  readonly branch: Branch | null
+  readonly branch: RunBranchPoint | null
   /** The memory that the trace uses. */
   readonly bytes: number
 }
 
 /** The cached runs of the open lab. */
-export interface KeptState {
+export interface FinishedRunsState {
   /** In order of creation. */
   readonly runs: readonly RunRecord[]
   /** The ID of the displayed run, or null if none of these runs is displayed. */
   readonly shown: number | null
   /** The titles of evicted runs, most recent first. */
-  readonly letGo: readonly string[]
+  readonly evictedTitles: readonly string[]
 }
 
 /** The run and row that were displayed when the user left a lab. */
@@ -68,12 +68,16 @@ interface LastViewed {
   readonly row: number
 }
 
-export class KeptRuns {
-  readonly store: Store<KeptState> = createStore<KeptState>({ runs: [], shown: null, letGo: [] })
+export class FinishedRunCache {
+  readonly store: Store<FinishedRunsState> = createStore<FinishedRunsState>({
+    runs: [],
+    shown: null,
+    evictedTitles: [],
+  })
   readonly #runs: RunStore
-  readonly limits: typeof keptLimits
+  readonly limits: typeof runCacheLimits
   /** The branch information for pending runs, keyed by their request. */
-  readonly #pendingBranches = new WeakMap<object, Branch>()
+  readonly #pendingBranches = new WeakMap<object, RunBranchPoint>()
   #lab: string | null = null
   /** The runs of all labs, in order of creation. */
   #all: readonly RunRecord[] = []
@@ -83,12 +87,12 @@ export class KeptRuns {
   #lastResult: RunResult | null = null
   #lastId = 0
 
-  constructor(runs: RunStore, limits = keptLimits) {
+  constructor(runs: RunStore, limits = runCacheLimits) {
     this.#runs = runs
     this.limits = limits
   }
 
-  get state(): KeptState {
+  get state(): FinishedRunsState {
     return this.store.get()
   }
 
@@ -110,7 +114,7 @@ export class KeptRuns {
   /**
    * Caches every run that finishes and passes it to `onFinished`. Returns an unsubscribe function.
    */
-  follow(onFinished: (run: RunRecord) => void = () => {}): () => void {
+  watch(onFinished: (run: RunRecord) => void = () => {}): () => void {
     return this.#runs.subscribe(() => {
       const record = this.#sync()
       if (record !== null) onFinished(record)
@@ -118,7 +122,7 @@ export class KeptRuns {
   }
 
   /** Starts a branch run and seeks to its branch point. */
-  async start(spec: Params<'startRun'>, branch: Omit<Branch, 'parted'>): Promise<void> {
+  async start(spec: ApiParams<'startRun'>, branch: Omit<RunBranchPoint, 'parted'>): Promise<void> {
     this.#pendingBranches.set(spec, { ...branch, parted: null })
     await this.#runs.start(spec)
     this.#runs.seek(branch.event)
@@ -157,16 +161,22 @@ export class KeptRuns {
     return record
   }
 
-  #upsert(state: FinishedRun, spec: Params<'startRun'>, result: RunResult) {
-    const ended = { ...endedOf(state), spec, result, at: new Date().toISOString() }
+  #upsert(state: FinishedRun, spec: ApiParams<'startRun'>, result: RunResult) {
+    const ended = { ...toFinishedRun(state), spec, result, at: new Date().toISOString() }
     const { trace } = ended.readings
     const branch = this.#verifyBranch(this.#pendingBranches.get(spec) ?? null, trace)
-    const bytes = traceBytes(trace)
+    const bytes = getTraceSizeBytes(trace)
     const same = this.#findIdentical(spec, result)
     // A repeated run keeps its position, title, and branches.
     const record: RunRecord = same
       ? { ...same, ...ended, branch: same.branch ?? branch, bytes }
-      : { id: ++this.#lastId, title: branch?.change ?? titleOf(spec), ...ended, branch, bytes }
+      : {
+          id: ++this.#lastId,
+          title: branch?.change ?? formatRunTitle(spec),
+          ...ended,
+          branch,
+          bytes,
+        }
     const runs = same
       ? this.#all.map((run) => (run === same ? record : run))
       : [...this.#all, record]
@@ -174,14 +184,14 @@ export class KeptRuns {
   }
 
   /** Finds the first row at which a branch actually differs from its parent. */
-  #verifyBranch(branch: Branch | null, trace: TraceReader): Branch | null {
+  #verifyBranch(branch: RunBranchPoint | null, trace: TraceReader): RunBranchPoint | null {
     const parent = this.get(branch?.parent ?? null)
     if (branch === null || parent === undefined) return null
-    const parted = firstDivergence(parent.readings.trace, trace)
+    const parted = findFirstDivergence(parent.readings.trace, trace)
     return { ...branch, parted: parted?.row ?? null }
   }
 
-  #findIdentical(spec: Params<'startRun'>, result: RunResult): RunRecord | undefined {
+  #findIdentical(spec: ApiParams<'startRun'>, result: RunResult): RunRecord | undefined {
     // Runs on real threads are never identical.
     if (result.host === 'threads') return undefined
     const cacheKey = runCacheKey(spec)
@@ -195,7 +205,7 @@ export class KeptRuns {
 
   #applyLimits(runs: readonly RunRecord[], shown: number | null): void {
     // IDs start at 1, so 0 matches no run.
-    const { keep, letGo } = keepable(runs, shown ?? 0, this.limits)
+    const { keep, letGo } = evictRuns(runs, shown ?? 0, this.limits)
     const evicted = letGo.map(({ title, spec: { lab } }) => ({ lab, title })).reverse()
     this.#evicted = [...evicted, ...this.#evicted].slice(0, 50)
     this.#publish(keep, shown)
@@ -206,7 +216,7 @@ export class KeptRuns {
     this.#all = all
     this.store.set({
       runs: all.filter(({ spec }) => spec.lab === this.#lab),
-      letGo: this.#evicted.filter(({ lab }) => lab === this.#lab).map(({ title }) => title),
+      evictedTitles: this.#evicted.filter(({ lab }) => lab === this.#lab).map(({ title }) => title),
       shown,
     })
   }
@@ -264,21 +274,21 @@ export class KeptRuns {
   }
 
   /** The run and row that were displayed when the user last left the open lab. */
-  get left(): LastViewed | undefined {
+  get lastViewed(): LastViewed | undefined {
     return this.#lastViewed.get(this.#lab)
   }
 }
 
 /** The window's kept runs. */
-export const finishedRuns = new KeptRuns(runStore)
+export const finishedRuns = new FinishedRunCache(runStore)
 
 /** Keeps the runs of each lab from now on, and tells of each that the reader made; call once. */
-export function keepRuns(onFinished: (run: RunRecord) => void): void {
+export function startCachingRuns(onFinished: (run: RunRecord) => void): void {
   const syncLab = () => {
     const { id } = labStore.get()
     if (id !== finishedRuns.lab) finishedRuns.open(id)
   }
   syncLab()
   labStore.subscribe(syncLab)
-  finishedRuns.follow(onFinished)
+  finishedRuns.watch(onFinished)
 }

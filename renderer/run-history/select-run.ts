@@ -1,34 +1,34 @@
 /** Switches between cached runs and restores their settings. */
-import { failuresOf, nextFailure } from '../current-run/failures.ts'
+import { findNextFailureRow, locateFailedChecks } from '../current-run/failures.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { forgetPlans } from '../run-settings/fault-plan.ts'
+import { clearFaultUndoHistory } from '../run-settings/fault-plan.ts'
 import { showNotice } from '../store/client.ts'
 import { labStore, showVariant } from '../store/lab.ts'
-import { settingsStore } from '../store/settings.ts'
-import type { Address } from '../store/url-state.ts'
-import { variantsOf } from '../store/variant-files.ts'
+import { runSettingsStore } from '../store/settings.ts'
+import type { LabUrlState } from '../store/url-state.ts'
+import { listLabVariants } from '../store/variant-files.ts'
 import { finishedRuns, type RunRecord } from './finished-runs.ts'
-import { rootOf } from './tree.ts'
+import { findRootRun } from './tree.ts'
 
 /** Shows a cached run and applies its settings. The cursor position is preserved where possible. */
-export function showKept(id: number): void {
+export function showCachedRun(id: number): void {
   const record = finishedRuns.get(id)
   if (record === undefined) return
   const row = chooseCursorRow(record)
-  adopt(record.spec)
+  applyRunSettings(record.spec)
   finishedRuns.show(id, row)
 }
 
 /** Restores the run that the lab last displayed, unless the URL requests a different one. */
-export function showLeft({ variant, scenario, seed }: Address): void {
-  const { left } = finishedRuns
+export function restoreLastViewedRun({ variant, scenario, seed }: LabUrlState): void {
+  const { lastViewed: left } = finishedRuns
   const record = finishedRuns.get(left?.id ?? null)
   if (left === undefined || record === undefined || runStore.state.phase !== 'idle') return
   const { spec } = record
   if ((variant ?? spec.variant) !== spec.variant) return
   if ((scenario ?? spec.scenario) !== spec.scenario || (seed ?? spec.seed) !== spec.seed) return
-  adopt(spec)
+  applyRunSettings(spec)
   finishedRuns.show(record.id, left.row)
 }
 
@@ -39,21 +39,21 @@ export function showLeft({ variant, scenario, seed }: Address): void {
 function chooseCursorRow(to: RunRecord): number {
   const { cursorRow } = runStore.state
   const { shown } = finishedRuns
-  const branchRow = shown && partingOf(finishedRuns.state.runs, shown, to)
+  const branchRow = shown && findLastSharedRow(finishedRuns.state.runs, shown, to)
   if (branchRow !== undefined) return Math.min(cursorRow, branchRow)
   const rows = to.readings.trace.count
-  return nextFailure(failuresOf(to.result.checks, rows), 0) || rows
+  return findNextFailureRow(locateFailedChecks(to.result.checks, rows), 0) || rows
 }
 
 type Linked = Pick<RunRecord, 'id' | 'branch'>
 
 /** Returns the last row that two runs of one tree share, or undefined if they are unrelated. */
-export function partingOf<Run extends Linked>(
+export function findLastSharedRow<Run extends Linked>(
   runs: readonly Run[],
   a: Run,
   b: Run,
 ): number | undefined {
-  if (rootOf(runs, a.id) !== rootOf(runs, b.id)) return undefined
+  if (findRootRun(runs, a.id) !== findRootRun(runs, b.id)) return undefined
   const lineageA = getLineage(runs, a)
   const lineageB = getLineage(runs, b)
   let branchRow = Number.POSITIVE_INFINITY
@@ -83,35 +83,35 @@ function getLineage<Run extends Linked>(runs: readonly Run[], run: Run): Run[] {
 }
 
 /** Makes a run's settings the current settings. */
-export function adopt(spec: RunRecord['spec']): void {
+export function applyRunSettings(spec: RunRecord['spec']): void {
   const { scenario, seed, knobs, faults, withoutScenarioFaults = false, variant } = spec
   const { host = 'simulation' } = spec
-  settingsStore.set({ scenario, seed, knobs, faults, withoutScenarioFaults, host })
-  forgetPlans()
+  runSettingsStore.set({ scenario, seed, knobs, faults, withoutScenarioFaults, host })
+  clearFaultUndoHistory()
   const { contents, variant: currentVariant } = labStore.get()
-  if (contents && currentVariant !== variant && variantsOf(contents).includes(variant))
+  if (contents && currentVariant !== variant && listLabVariants(contents).includes(variant))
     showVariant(variant)
 }
 
 /** Shows the previous or next run, wrapping around at the ends. */
-export function showNeighbour(by: 1 | -1): void {
+export function showAdjacentRun(by: 1 | -1): void {
   const { runs, shown } = finishedRuns.state
   if (runs.length === 0) return
   const at = runs.findIndex(({ id }) => id === shown)
   const from = at < 0 ? (by === 1 ? -1 : 0) : at
-  showKept(runs[(from + by + runs.length) % runs.length]!.id)
+  showCachedRun(runs[(from + by + runs.length) % runs.length]!.id)
 }
 
 /** Shows the root of the current run's tree. */
-export function showOriginal(): void {
+export function showRootRun(): void {
   const { shown, runs } = finishedRuns.state
-  const root = shown === null ? undefined : rootOf(runs, shown)
+  const root = shown === null ? undefined : findRootRun(runs, shown)
   if (root === undefined || root.id === shown) return
-  showKept(root.id)
+  showCachedRun(root.id)
 }
 
 /** Removes a cached run and shows a notice that offers to undo the removal. */
-export function removeKept(id: number): void {
+export function removeCachedRun(id: number): void {
   const record = finishedRuns.get(id)
   if (record === undefined) return
   const restore = finishedRuns.remove(id)

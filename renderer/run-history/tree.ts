@@ -1,5 +1,5 @@
 /** Arranges runs as a tree of branches and summarizes their checks. */
-import { type CheckResult, isViolated, verdictWord } from '../../app/protocol/run.ts'
+import { type CheckResult, getCheckResultLabel, isCheckViolated } from '../../app/protocol/run.ts'
 import { t } from '../i18n/translate.ts'
 
 interface Node {
@@ -11,7 +11,7 @@ interface Node {
  * A run in the flattened tree. For each ancestor level, `rails` specifies whether its vertical line
  * continues.
  */
-export interface Leaf<Run> {
+export interface RunTreeRow<Run> {
   readonly run: Run
   readonly rails: readonly boolean[]
   /** True for the last child of its parent. */
@@ -19,10 +19,10 @@ export interface Leaf<Run> {
 }
 
 /** Returns the roots in order of creation, each followed by its branches. */
-export function treeOf<Run extends Node>(runs: readonly Run[]): Leaf<Run>[] {
+export function flattenRunTree<Run extends Node>(runs: readonly Run[]): RunTreeRow<Run>[] {
   const ids = new Set(runs.map(({ id }) => id))
   const getParentId = ({ branch }: Run) => (branch && ids.has(branch.parent) ? branch.parent : null)
-  const rows: Leaf<Run>[] = []
+  const rows: RunTreeRow<Run>[] = []
   const add = (parent: number | null, rails: readonly boolean[]) => {
     const children = runs.filter((run) => getParentId(run) === parent)
     for (const [at, run] of children.entries()) {
@@ -35,7 +35,7 @@ export function treeOf<Run extends Node>(runs: readonly Run[]): Leaf<Run>[] {
   return rows
 }
 
-export function rootOf<Run extends Node>(runs: readonly Run[], id: number): Run | undefined {
+export function findRootRun<Run extends Node>(runs: readonly Run[], id: number): Run | undefined {
   let at = runs.find((run) => run.id === id)
   for (;;) {
     const parent = at?.branch?.parent
@@ -46,9 +46,9 @@ export function rootOf<Run extends Node>(runs: readonly Run[], id: number): Run 
 }
 
 /** Summarizes how many checks passed, failed, were not observed, and were not evaluated. */
-export function verdictText(checks: readonly CheckResult[]): string {
+export function formatCheckSummary(checks: readonly CheckResult[]): string {
   if (checks.length === 0) return t('runs.noChecks')
-  const statuses = checks.map((check) => (check.held ? 'held' : verdictWord(check)))
+  const statuses = checks.map((check) => (check.held ? 'held' : getCheckResultLabel(check)))
   return ['held', 'failed', 'unseen', 'not judged']
     .map((status) => [status, statuses.filter((other) => other === status).length] as const)
     .filter(([, count]) => count > 0)
@@ -59,13 +59,15 @@ export function verdictText(checks: readonly CheckResult[]): string {
 /**
  * Returns the names of the checks that changed between passing and failing, compared with `before`.
  */
-export function changedChecks(
+export function diffCheckResults(
   checks: readonly CheckResult[],
   before: readonly CheckResult[],
 ): { nowHeld: string[]; nowFailed: string[] } {
-  const failed = new Map(before.map((check) => [check.name, isViolated(check)]))
+  const failed = new Map(before.map((check) => [check.name, isCheckViolated(check)]))
   const nowHeld = checks.filter((check) => failed.get(check.name) === true && check.held)
-  const nowFailed = checks.filter((check) => failed.get(check.name) === false && isViolated(check))
+  const nowFailed = checks.filter(
+    (check) => failed.get(check.name) === false && isCheckViolated(check),
+  )
   return {
     nowHeld: nowHeld.map(({ name }) => name),
     nowFailed: nowFailed.map(({ name }) => name),

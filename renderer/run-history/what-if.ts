@@ -1,14 +1,14 @@
 /** Lists alternative outcomes for an event, each expressed as a change to the run's faults. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { EventKind } from '../../app/trace/format.ts'
-import type { Messages, SentMessage } from '../../app/trace/indexes/link-messages.ts'
-import { isDown, type Outages } from '../../app/trace/indexes/outages.ts'
+import type { LinkMessageIndex, SentLinkMessage } from '../../app/trace/indexes/link-messages.ts'
+import { isDownOutage, type OutageIndex } from '../../app/trace/indexes/outages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { ownName } from '../../app/trace/target-names.ts'
+import { getUniqueTargetName } from '../../app/trace/target-names.ts'
 import { t } from '../i18n/translate.ts'
-import { lasting } from '../run-settings/fault-text.ts'
+import { formatFaultDuration } from '../run-settings/fault-text.ts'
 
-export interface WhatIf {
+export interface WhatIfOption {
   readonly group: 'message' | 'call' | 'instance' | 'fault'
   /** The menu label, such as `Lose this message`. */
   readonly label: string
@@ -21,10 +21,10 @@ export interface WhatIf {
 }
 
 /** The run for which options are computed. */
-export interface AskedRun {
+export interface WhatIfContext {
   readonly trace: TraceReader
-  readonly messages: Messages
-  readonly outages: Outages
+  readonly messages: LinkMessageIndex
+  readonly outages: OutageIndex
   /** All faults of the run. */
   readonly faults: readonly Fault[]
   /** Formats a fault for display. */
@@ -37,7 +37,7 @@ const slowFactor = 5
 const slowMs = 1_000
 
 /** Returns the options for a row, most specific first. */
-export function whatIfs(run: AskedRun, row: number): WhatIf[] {
+export function listWhatIfOptions(run: WhatIfContext, row: number): WhatIfOption[] {
   if (row < 1 || row > run.trace.count) return []
   return [
     ...listFaultRemovals(run, row),
@@ -48,7 +48,7 @@ export function whatIfs(run: AskedRun, row: number): WhatIf[] {
 }
 
 /** Offers to remove the fault that caused a row. */
-function listFaultRemovals(run: AskedRun, row: number): WhatIf[] {
+function listFaultRemovals(run: WhatIfContext, row: number): WhatIfOption[] {
   const fault = findCausingFault(run, row)
   if (fault === undefined) return []
   const faults = run.faults.filter((other) => other !== fault)
@@ -58,7 +58,7 @@ function listFaultRemovals(run: AskedRun, row: number): WhatIf[] {
 }
 
 /** Returns the fault that caused a crash or started an outage, if any. */
-function findCausingFault({ trace, faults }: AskedRun, row: number): Fault | undefined {
+function findCausingFault({ trace, faults }: WhatIfContext, row: number): Fault | undefined {
   const kind = trace.kindName(row)
   const lane = trace.lane(trace.instance(row))
   const matchesLane = (name: string) => name === lane.name || name === lane.service
@@ -67,7 +67,7 @@ function findCausingFault({ trace, faults }: AskedRun, row: number): Fault | und
     if (fault.kind !== kind) return false
     switch (fault.kind) {
       case 'crash':
-        return matchesLane(fault.target) && becauseOf(fault) === trace.payload(row)
+        return matchesLane(fault.target) && formatCrashFaultReason(fault) === trace.payload(row)
       case 'pause':
       case 'slow':
         return matchesLane(fault.target) && fault.fromMs === ms
@@ -80,7 +80,7 @@ function findCausingFault({ trace, faults }: AskedRun, row: number): Fault | und
 }
 
 /** Returns the reason that the engine records in the trace for this crash fault. */
-export function becauseOf(fault: Extract<Fault, { kind: 'crash' }>): string {
+export function formatCrashFaultReason(fault: Extract<Fault, { kind: 'crash' }>): string {
   return `${formatCrashTrigger(fault)}${fault.losesDisk ? ', with its disk' : ''}`
 }
 
@@ -91,13 +91,13 @@ function formatCrashTrigger({ when }: Extract<Fault, { kind: 'crash' }>): string
   return when.nth === 1 ? `${when.side} ${when.point}` : `${when.side} ${when.point} ${when.nth}`
 }
 
-function listMessageOptions(run: AskedRun, row: number): WhatIf[] {
+function listMessageOptions(run: WhatIfContext, row: number): WhatIfOption[] {
   const message = run.messages.at(row)
   if (message === null) return []
   const { from, to, nth, after } = message
   // An existing fault for the same message would take precedence over the new one.
   const others = run.faults.filter((fault) => !targetsMessage(fault, message))
-  const createOption = (label: string, fault: Fault): WhatIf => ({
+  const createOption = (label: string, fault: Fault): WhatIfOption => ({
     group: 'message',
     label,
     change: run.words(fault),
@@ -114,7 +114,7 @@ function listMessageOptions(run: AskedRun, row: number): WhatIf[] {
     createOption(t('runs.loseThisMessage'), { kind: 'drop', ...target }),
     createOption(t('runs.deliverThisMessageTwice'), { kind: 'duplicate', ...target }),
     ...delaysMs.map((byMs) =>
-      createOption(t('runs.delayThisMessageBy', { byMs: lasting(byMs) }), {
+      createOption(t('runs.delayThisMessageBy', { byMs: formatFaultDuration(byMs) }), {
         kind: 'delay',
         ...target,
         byMs,
@@ -123,7 +123,7 @@ function listMessageOptions(run: AskedRun, row: number): WhatIf[] {
   ]
 }
 
-function targetsMessage(fault: Fault, { from, to, nth }: SentMessage): boolean {
+function targetsMessage(fault: Fault, { from, to, nth }: SentLinkMessage): boolean {
   return 'from' in fault && fault.from === from && fault.to === to && fault.nth === nth
 }
 
@@ -136,16 +136,16 @@ const calls = new Map<number, string>([
   [EventKind.work, 'work'],
 ])
 
-function listCallOptions(run: AskedRun, at: number): WhatIf[] {
+function listCallOptions(run: WhatIfContext, at: number): WhatIfOption[] {
   const { trace } = run
   // The user selects a statement where the database executes it. The SDK call is the parent of that
   // event.
   const row = trace.kind(at) === EventKind.execute ? trace.parent(at) : at
   const lane = trace.lane(trace.instance(row))
   if (lane.kind !== 'service' || !calls.has(trace.kind(row))) return []
-  const target = ownName(lane, trace.lanes)
+  const target = getUniqueTargetName(lane, trace.lanes)
   const when = (side: 'before' | 'after') => toCrashPoint(trace, row, side)
-  const createOption = (side: 'before' | 'after'): WhatIf => {
+  const createOption = (side: 'before' | 'after'): WhatIfOption => {
     const fault: Fault = { kind: 'crash', target, when: when(side) }
     const what = getCallName(trace, row)
     return {
@@ -210,14 +210,16 @@ function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 }
 
-function listInstanceOptions(run: AskedRun, row: number): WhatIf[] {
+function listInstanceOptions(run: WhatIfContext, row: number): WhatIfOption[] {
   const { trace, outages, faults, words: formatFault } = run
   const number = trace.instance(row)
-  const target = ownName(trace.lane(number), trace.lanes)
+  const target = getUniqueTargetName(trace.lane(number), trace.lanes)
   if (trace.lane(number).kind !== 'service') return []
-  const isUnavailable = outages.at(row).some(({ kind, lane }) => isDown(kind) && lane === number)
+  const isUnavailable = outages
+    .at(row)
+    .some(({ kind, lane }) => isDownOutage(kind) && lane === number)
   if (isUnavailable) return []
-  const createOption = (label: string, fault: Fault): WhatIf => {
+  const createOption = (label: string, fault: Fault): WhatIfOption => {
     const rest = { change: formatFault(fault), event: row, faults: [...faults, fault] }
     return { group: 'instance', label, ...rest }
   }
@@ -231,14 +233,17 @@ function listInstanceOptions(run: AskedRun, row: number): WhatIf[] {
       target,
       when: { event: row },
     }),
-    createOption(t('runs.pauseFromHereFor', { target, pauseMs: lasting(pauseMs) }), {
+    createOption(t('runs.pauseFromHereFor', { target, pauseMs: formatFaultDuration(pauseMs) }), {
       kind: 'pause',
       ...during(pauseMs),
     }),
-    createOption(t('runs.slowDownFoldFrom', { target, slowFactor, slowMs: lasting(slowMs) }), {
-      kind: 'slow',
-      factor: slowFactor,
-      ...during(slowMs),
-    }),
+    createOption(
+      t('runs.slowDownFoldFrom', { target, slowFactor, slowMs: formatFaultDuration(slowMs) }),
+      {
+        kind: 'slow',
+        factor: slowFactor,
+        ...during(slowMs),
+      },
+    ),
   ]
 }

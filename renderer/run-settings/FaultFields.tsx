@@ -1,4 +1,8 @@
-import { databasePrefix, ownName, placePrefix } from '../../app/trace/target-names.ts'
+import {
+  databaseTargetPrefix,
+  getUniqueTargetName,
+  placeTargetPrefix,
+} from '../../app/trace/target-names.ts'
 import { NumberField } from '../controls/NumberField.tsx'
 import { Select } from '../controls/Select.tsx'
 import { useStore } from '../create-store.ts'
@@ -6,20 +10,22 @@ import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
-import { choicesOf, type FaultForm, type Values } from './fault-forms.ts'
+import { type FaultForm, type FaultFormValues, getFaultFieldChoices } from './fault-forms.ts'
 
 /** Returns the names that faults can target, from the lab and from the trace if there is one. */
-export function useParts() {
+export function useFaultTargets() {
   const contents = useStore(labStore, (state) => state.contents)
   // Lanes are append-only, so their count is enough to detect a change.
   useRun((state) => state.reader.lanes.length)
   const services = contents?.summary.description?.services ?? []
   const { lanes } = runStore.state.reader
   const named = lanes.flatMap(({ database }) => (database === undefined ? [] : [database]))
-  const databases = [...new Set(named)].map((name) => `${databasePrefix}${name}`)
+  const databases = [...new Set(named)].map((name) => `${databaseTargetPrefix}${name}`)
   const names = (kind: string) =>
-    lanes.filter((lane) => lane.kind === kind).map((lane) => ownName(lane, lanes))
-  const places = lanes.flatMap(({ place }) => (place === undefined ? [] : `${placePrefix}${place}`))
+    lanes.filter((lane) => lane.kind === kind).map((lane) => getUniqueTargetName(lane, lanes))
+  const places = lanes.flatMap(({ place }) =>
+    place === undefined ? [] : `${placeTargetPrefix}${place}`,
+  )
   const instances = [...new Set([...services, ...names('service'), ...places])]
   const parties = ['*', ...instances, 'broker', ...names('load')]
   return { services, instances, parties, databases }
@@ -28,18 +34,18 @@ export function useParts() {
 /** Renders the fields of a fault form. Fields without a value are omitted. */
 export function FaultFields(props: {
   form: FaultForm
-  values: Values
-  onChange: (values: Values) => void
+  values: FaultFormValues
+  onChange: (values: FaultFormValues) => void
 }) {
   const { form, values, onChange } = props
-  const targets = useParts()
+  const targets = useFaultTargets()
   const set = (name: string, value: number | string) => onChange({ ...values, [name]: value })
   return form.fields
     .filter(({ name }) => name in values)
     .map(({ name, word: labelKey, kind }) => {
       const value = values[name]!
       const label = t(`faultFields.${labelKey}`)
-      const offered = choicesOf(kind, targets)
+      const offered = getFaultFieldChoices(kind, targets)
       const choices = offered?.includes(String(value)) ? offered : offered && [value, ...offered]
       return (
         <div key={name} className="fault-field">

@@ -8,34 +8,40 @@ import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/client.ts'
-import { settingsStore } from '../store/settings.ts'
-import { FaultFields, useParts } from './FaultFields.tsx'
-import { faultsCode } from './fault-code.ts'
-import { choicesOf, type FaultForm, faultForms, formOf, type Values } from './fault-forms.ts'
+import { runSettingsStore } from '../store/settings.ts'
+import { FaultFields, useFaultTargets } from './FaultFields.tsx'
+import { formatFaultListAsCode } from './fault-code.ts'
+import {
+  type FaultForm,
+  type FaultFormValues,
+  faultForms,
+  getFaultFieldChoices,
+  getFormForFault,
+} from './fault-forms.ts'
 import {
   addFault,
   clearFaults,
-  faultHistory,
+  faultUndoStore,
+  listPlannedFaults,
   type PlannedFault,
-  plannedFaults,
   redoFaults,
   removeFault,
   replaceFault,
   resetFaults,
   undoFaults,
 } from './fault-plan.ts'
-import { faultText } from './fault-text.ts'
-import { useIsIdle } from './unmatched-faults.ts'
+import { formatFaultDescription } from './fault-text.ts'
+import { useIsFaultUntriggered } from './unmatched-faults.ts'
 
 /** Returns the faults of the next run and rerenders when they change. */
 export function usePlannedFaults(): PlannedFault[] {
-  useStore(settingsStore, (state) => state)
+  useStore(runSettingsStore, (state) => state)
   useRun((state) => state.faults)
-  return plannedFaults()
+  return listPlannedFaults()
 }
 
 /** Lists and edits the faults of the next run. */
-export function Faults() {
+export function FaultPlanEditor() {
   const planned = usePlannedFaults()
   return (
     <>
@@ -46,9 +52,9 @@ export function Faults() {
 }
 
 /** The undo, redo, and reset buttons for faults. */
-export function FaultTools() {
-  const { past, future } = useStore(faultHistory, (state) => state)
-  const { faults, withoutScenarioFaults } = useStore(settingsStore, (state) => state)
+export function FaultToolbar() {
+  const { past, future } = useStore(faultUndoStore, (state) => state)
+  const { faults, withoutScenarioFaults } = useStore(runSettingsStore, (state) => state)
   const isDefault = faults.length === 0 && !withoutScenarioFaults
   return (
     <>
@@ -109,7 +115,7 @@ function FaultList(props: {
   onEdit: (at: number | null) => void
 }) {
   const { planned, editing, onEdit } = props
-  const isIdle = useIsIdle()
+  const isIdle = useIsFaultUntriggered()
   if (planned.length === 0) {
     return <p className="dim">{t('run.noneWhatYouAdd')}</p>
   }
@@ -119,7 +125,7 @@ function FaultList(props: {
         {planned.map(({ fault, isScenarios }, index) => (
           <li key={index}>
             <span>
-              {faultText(fault)}
+              {formatFaultDescription(fault)}
               {isScenarios && <small className="dim"> {t('run.scenarios')}</small>}
               {isIdle(fault) && <small className="dim"> {t('run.noOccasionInThis')}</small>}
             </span>
@@ -127,19 +133,19 @@ function FaultList(props: {
               icon="pencil"
               size={12}
               aria-expanded={editing === index}
-              label={t('run.edit', { fault: faultText(fault) })}
+              label={t('run.edit', { fault: formatFaultDescription(fault) })}
               onClick={() => onEdit(editing === index ? null : index)}
             />
             <IconButton
               icon="cross"
               size={12}
-              label={t('run.remove', { fault: faultText(fault) })}
+              label={t('run.remove', { fault: formatFaultDescription(fault) })}
               onClick={() => {
                 onEdit(null)
                 removeFault(index)
               }}
             />
-            {editing === index && <EditFault at={index} {...formOf(fault)} />}
+            {editing === index && <FaultEditForm at={index} {...getFormForFault(fault)} />}
           </li>
         ))}
       </ul>
@@ -153,7 +159,7 @@ function FaultList(props: {
 }
 
 /** Edits a fault. Changes apply immediately. */
-export function EditFault(props: { at: number; form: FaultForm; values: Values }) {
+export function FaultEditForm(props: { at: number; form: FaultForm; values: FaultFormValues }) {
   const { at, form, values } = props
   return (
     <div className="fault-edit">
@@ -173,21 +179,21 @@ function getCursorMs(): number {
 }
 
 function NewFault({ onAdded }: { onAdded: () => void }) {
-  const targets = useParts()
+  const targets = useFaultTargets()
   const offered = faultForms.filter(({ fields }) =>
-    fields.every(({ kind }) => choicesOf(kind, targets)?.length !== 0),
+    fields.every(({ kind }) => getFaultFieldChoices(kind, targets)?.length !== 0),
   )
   const [form, setForm] = useState<FaultForm>(faultForms[0]!)
-  const [values, setValues] = useState<Values>(() => ({
+  const [values, setValues] = useState<FaultFormValues>(() => ({
     atMs: getCursorMs(),
     fromMs: getCursorMs(),
     untilMs: getCursorMs() + 1_000,
     event: Math.max(1, runStore.state.cursorRow),
   }))
-  const filled: Values = Object.fromEntries(
+  const filled: FaultFormValues = Object.fromEntries(
     form.fields.map(({ name, kind, start }) => [
       name,
-      values[name] ?? (start === '' ? (choicesOf(kind, targets)?.[0] ?? '') : start),
+      values[name] ?? (start === '' ? (getFaultFieldChoices(kind, targets)?.[0] ?? '') : start),
     ]),
   )
   return (
@@ -204,7 +210,7 @@ function NewFault({ onAdded }: { onAdded: () => void }) {
         values={filled}
         onChange={(changed) => setValues({ ...values, ...changed })}
       />
-      <p className="dim">{faultText(form.build(filled))}</p>
+      <p className="dim">{formatFaultDescription(form.build(filled))}</p>
       <Button
         icon="plus"
         onClick={() => {
@@ -220,7 +226,7 @@ function NewFault({ onAdded }: { onAdded: () => void }) {
 
 /** Shows the faults as code for `lab.ts`. */
 function FaultCode({ planned }: { planned: readonly PlannedFault[] }) {
-  const code = faultsCode(planned.map(({ fault }) => fault))
+  const code = formatFaultListAsCode(planned.map(({ fault }) => fault))
   const copy = () =>
     navigator.clipboard.writeText(code).then(
       () => showNotice(t('run.copiedPutItInto')),

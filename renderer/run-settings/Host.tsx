@@ -1,22 +1,22 @@
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
-import { Menu, MenuChoice } from '../controls/Menu.tsx'
+import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { type Scenario, settingsStore } from '../store/settings.ts'
+import { runSettingsStore, type ScenarioDescription } from '../store/settings.ts'
 
 type HostName = 'simulation' | 'threads'
 
-const setHost = (host: HostName) => settingsStore.set({ host })
+const setHost = (host: HostName) => runSettingsStore.set({ host })
 
 /** Switches between the simulation and real threads. */
-export function toggleHost(): void {
-  setHost(settingsStore.get().host === 'threads' ? 'simulation' : 'threads')
+export function toggleExecutionHost(): void {
+  setHost(runSettingsStore.get().host === 'threads' ? 'simulation' : 'threads')
 }
 
 /** Selects whether the next run is simulated or runs on real threads. */
-export function HostMenu({ scenario }: { scenario: Scenario }) {
-  const host = useStore(settingsStore, (state) => state.host ?? 'simulation')
+export function ExecutionHostMenu({ scenario }: { scenario: ScenarioDescription }) {
+  const host = useStore(runSettingsStore, (state) => state.host ?? 'simulation')
   const seconds = scenario.endMs / 1_000
   const name = host === 'simulation' ? t('run.simulation') : t('run.thisMachinesCores')
   return (
@@ -34,7 +34,7 @@ export function HostMenu({ scenario }: { scenario: Scenario }) {
         </Button>
       }
     >
-      <MenuChoice<HostName>
+      <MenuRadioGroup<HostName>
         value={host}
         onChange={setHost}
         options={[
@@ -55,6 +55,6 @@ export function HostMenu({ scenario }: { scenario: Scenario }) {
 }
 
 /** The label that accompanies all figures from a run on real threads. */
-export function Measured() {
+export function MeasuredOnMachineLabel() {
   return <span title={t('run.oneThreadForEach')}>{t('run.measuredOnThisMachine')}</span>
 }

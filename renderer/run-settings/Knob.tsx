@@ -3,13 +3,13 @@ import { NumberField } from '../controls/NumberField.tsx'
 import { Select } from '../controls/Select.tsx'
 import { Slider } from '../controls/Slider.tsx'
 import { t } from '../i18n/translate.ts'
-import type { KnobOf } from '../store/settings.ts'
+import type { KnobDescription } from '../store/settings.ts'
 
 type Value = number | string
 
 /** The control for one knob: a slider with a number field, or a menu. */
-export function Knob(props: {
-  knob: KnobOf
+export function KnobControl(props: {
+  knob: KnobDescription
   value: Value
   /** True if the value overrides the scenario's value. */
   turned: boolean
@@ -46,7 +46,11 @@ export function Knob(props: {
   )
 }
 
-function NumberKnob(props: { knob: KnobOf; value: number; onChange: (value: number) => void }) {
+function NumberKnob(props: {
+  knob: KnobDescription
+  value: number
+  onChange: (value: number) => void
+}) {
   const { knob, value, onChange } = props
   const min = knob.min ?? 0
   const max = knob.max ?? Math.max(100, value)

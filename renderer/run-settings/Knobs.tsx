@@ -1,16 +1,16 @@
 import {
-  type KnobOf,
+  type KnobDescription,
   type KnobValues,
-  knobValue,
-  type Scenario,
+  resolveKnobValue,
+  type ScenarioDescription,
   setKnob,
 } from '../store/settings.ts'
-import { Knob } from './Knob.tsx'
+import { KnobControl } from './Knob.tsx'
 
 /** Lists the lab's knobs with their values for the next run. */
-export function Knobs(props: {
-  knobs: readonly KnobOf[]
-  scenario: Scenario | undefined
+export function KnobList(props: {
+  knobs: readonly KnobDescription[]
+  scenario: ScenarioDescription | undefined
   set: KnobValues
 }) {
   const { knobs, scenario, set } = props
@@ -18,9 +18,9 @@ export function Knobs(props: {
     <ul className="knobs">
       {knobs.map((knob) => (
         <li key={knob.id}>
-          <Knob
+          <KnobControl
             knob={knob}
-            value={knobValue(knob, scenario, set)}
+            value={resolveKnobValue(knob, scenario, set)}
             turned={knob.id in set}
             onChange={(value) => setKnob(knob.id, value)}
           />

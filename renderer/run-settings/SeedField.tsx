@@ -2,12 +2,12 @@ import { formatShortcut } from '../commands/command-registry.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
 import { t } from '../i18n/translate.ts'
-import { drawSeed, type Scenario, settingsStore } from '../store/settings.ts'
+import { randomizeSeed, runSettingsStore, type ScenarioDescription } from '../store/settings.ts'
 
 /**
  * Edits the seed of the next run, with buttons to randomize it and to restore the scenario's seed.
  */
-export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario }) {
+export function SeedField({ seed, scenario }: { seed: number; scenario: ScenarioDescription }) {
   return (
     <span className="seed">
       <span aria-hidden="true">{t('run.seed')}</span>
@@ -17,20 +17,20 @@ export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario
         min={0}
         max={Number.MAX_SAFE_INTEGER}
         width={Math.max(2, String(seed).length)}
-        onChange={(value) => settingsStore.set({ seed: Math.floor(value) })}
+        onChange={(value) => runSettingsStore.set({ seed: Math.floor(value) })}
       />
       <IconButton
         icon="dice"
         label={t('run.drawANewSeed')}
         keys={formatShortcut('new-seed')}
-        onClick={drawSeed}
+        onClick={randomizeSeed}
       />
       {seed !== scenario.seed && (
         <IconButton
           icon="cross"
           size={12}
           label={t('run.seedAgainAsIn', { seed: scenario.seed })}
-          onClick={() => settingsStore.set({ seed: scenario.seed })}
+          onClick={() => runSettingsStore.set({ seed: scenario.seed })}
         />
       )}
     </span>

@@ -2,7 +2,7 @@
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 
 /** Returns an expression that evaluates to the same fault. */
-export function faultCode(fault: Fault): string {
+export function formatFaultAsCode(fault: Fault): string {
   switch (fault.kind) {
     case 'crash':
       return `crash(${quote(fault.target)}).${formatCrashTrigger(fault)}`
@@ -79,9 +79,9 @@ function formatNumber(value: number): string {
 }
 
 /** Returns a scenario's `faults` property, with a comment that lists the required imports. */
-export function faultsCode(faults: readonly Fault[]): string {
+export function formatFaultListAsCode(faults: readonly Fault[]): string {
   if (faults.length === 0) return 'faults: [],'
   const imports = [...new Set(faults.map(({ kind }) => kind))].sort().join(', ')
-  const lines = faults.map((fault) => `  ${faultCode(fault)},`)
+  const lines = faults.map((fault) => `  ${formatFaultAsCode(fault)},`)
   return [`// import { ${imports} } from 'orrery'`, 'faults: [', ...lines, '],'].join('\n')
 }

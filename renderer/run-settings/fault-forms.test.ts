@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { fault as faultSchema } from '../../app/protocol/schemas.ts'
-import { choicesOf, faultForms, formOf } from './fault-forms.ts'
-import { faultText } from './fault-text.ts'
+import { faultSchema } from '../../app/protocol/schemas.ts'
+import { faultForms, getFaultFieldChoices, getFormForFault } from './fault-forms.ts'
+import { formatFaultDescription } from './fault-text.ts'
 
 const targets = {
   instances: ['order#1'],
@@ -15,7 +15,7 @@ function getInitialValues(form: (typeof faultForms)[number]) {
   return Object.fromEntries(
     form.fields.map(({ name, kind, start }) => [
       name,
-      start === '' ? (choicesOf(kind, targets)?.[0] ?? '') : start,
+      start === '' ? (getFaultFieldChoices(kind, targets)?.[0] ?? '') : start,
     ]),
   )
 }
@@ -38,7 +38,7 @@ test('clamps an interval to end after its start and a count to at least one', ()
 
 test('formats every kind of fault as text', () => {
   expect(
-    faultForms.map((form) => faultText(form.build(getInitialValues(form)))),
+    faultForms.map((form) => formatFaultDescription(form.build(getInitialValues(form)))),
   ).toMatchInlineSnapshot(`
     [
       "order#1 crashes before its 1st commit, back after 300 ms",
@@ -60,7 +60,7 @@ test('formats every kind of fault as text', () => {
     ]
   `)
   const nth = (call: number) =>
-    faultText({ kind: 'crash', target: 'a', when: { side: 'after', call } })
+    formatFaultDescription({ kind: 'crash', target: 'a', when: { side: 'after', call } })
   expect([2, 3, 11, 12, 21, 113].map(nth).join()).toBe(
     [2, 3, 11, 12, 21, 113]
       .map((n) => `a crashes after its ${n}${{ 2: 'nd', 3: 'rd', 21: 'st' }[n] ?? 'th'} call`)
@@ -71,11 +71,11 @@ test('formats every kind of fault as text', () => {
 test('round-trips every fault through the form that created it', () => {
   for (const form of faultForms) {
     const fault = form.build(getInitialValues(form))
-    const edited = formOf(fault)
+    const edited = getFormForFault(fault)
     expect([form.id, edited.form.id]).toEqual([form.id, form.id])
     expect(edited.form.build(edited.values)).toEqual(fault)
   }
   const bare = { kind: 'crash', target: 'a', when: { atMs: 5 } } as const
-  const { form, values } = formOf(bare)
+  const { form, values } = getFormForFault(bare)
   expect(form.build(values)).toEqual(bare)
 })

@@ -1,8 +1,8 @@
 /** Defines the forms for creating and editing faults. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import type { Words } from '../i18n/translate.ts'
+import type { UiMessages } from '../i18n/translate.ts'
 
-export type FieldKind =
+export type FaultFieldKind =
   | 'instance'
   | 'process'
   | 'disk'
@@ -13,51 +13,57 @@ export type FieldKind =
   | 'side'
   | 'point'
 /** A form field. `start` is its initial value. */
-export interface Field {
+export interface FaultFormField {
   readonly name: string
   /** The key of the field's label in the `faultFields` UI strings. */
-  readonly word: keyof Words['faultFields']
-  readonly kind: FieldKind
+  readonly word: keyof UiMessages['faultFields']
+  readonly kind: FaultFieldKind
   readonly start: number | string
 }
 /** Field values by field name. */
-export type Values = Readonly<Record<string, number | string>>
+export type FaultFormValues = Readonly<Record<string, number | string>>
 
 /** The form for one kind of fault. */
 export interface FaultForm {
   /** Also the key of the form's label in the `faultForms` UI strings. */
-  readonly id: keyof Words['faultForms']
-  readonly fields: readonly Field[]
-  readonly build: (values: Values) => Fault
+  readonly id: keyof UiMessages['faultForms']
+  readonly fields: readonly FaultFormField[]
+  readonly build: (values: FaultFormValues) => Fault
 }
 
-const target: Field = { name: 'target', word: 'instance', kind: 'instance', start: '' }
+const target: FaultFormField = { name: 'target', word: 'instance', kind: 'instance', start: '' }
 /** An instance or a database. The broker is not offered, because it cannot be paused or slowed. */
-const process: Field = { name: 'target', word: 'what', kind: 'process', start: '' }
-const at: Field = { name: 'atMs', word: 'at', kind: 'ms', start: 1_000 }
-const from: Field = { name: 'fromMs', word: 'from', kind: 'ms', start: 1_000 }
-const until: Field = { name: 'untilMs', word: 'until', kind: 'ms', start: 2_000 }
-const restartAfter: Field = { name: 'restartAfterMs', word: 'backAfter', kind: 'ms', start: 300 }
-const sender: Field = { name: 'from', word: 'from', kind: 'party', start: '' }
-const receiver: Field = { name: 'to', word: 'to', kind: 'party', start: '' }
-const nth: Field = { name: 'nth', word: 'number', kind: 'number', start: 1 }
+const process: FaultFormField = { name: 'target', word: 'what', kind: 'process', start: '' }
+const at: FaultFormField = { name: 'atMs', word: 'at', kind: 'ms', start: 1_000 }
+const from: FaultFormField = { name: 'fromMs', word: 'from', kind: 'ms', start: 1_000 }
+const until: FaultFormField = { name: 'untilMs', word: 'until', kind: 'ms', start: 2_000 }
+const restartAfter: FaultFormField = {
+  name: 'restartAfterMs',
+  word: 'backAfter',
+  kind: 'ms',
+  start: 300,
+}
+const sender: FaultFormField = { name: 'from', word: 'from', kind: 'party', start: '' }
+const receiver: FaultFormField = { name: 'to', word: 'to', kind: 'party', start: '' }
+const nth: FaultFormField = { name: 'nth', word: 'number', kind: 'number', start: 1 }
 
-const readText = (values: Values, name: string) => String(values[name] ?? '')
-const readNumber = (values: Values, name: string) => Number(values[name] ?? 0)
-const readCount = (values: Values, name: string) =>
+const readText = (values: FaultFormValues, name: string) => String(values[name] ?? '')
+const readNumber = (values: FaultFormValues, name: string) => Number(values[name] ?? 0)
+const readCount = (values: FaultFormValues, name: string) =>
   Math.max(1, Math.round(readNumber(values, name)))
-const readInterval = (values: Values) => ({
+const readInterval = (values: FaultFormValues) => ({
   fromMs: readNumber(values, 'fromMs'),
   untilMs: Math.max(readNumber(values, 'fromMs') + 1, readNumber(values, 'untilMs')),
 })
-const readMessage = (values: Values) => ({
+const readMessage = (values: FaultFormValues) => ({
   from: readText(values, 'from'),
   to: readText(values, 'to'),
   nth: readCount(values, 'nth'),
 })
-const readSide = (values: Values) => (readText(values, 'side') === 'after' ? 'after' : 'before')
+const readSide = (values: FaultFormValues) =>
+  readText(values, 'side') === 'after' ? 'after' : 'before'
 /** Without `restartAfterMs`, the platform's default restart behavior applies. */
-const readRestartOptions = (values: Values) => ({
+const readRestartOptions = (values: FaultFormValues) => ({
   ...('restartAfterMs' in values ? { restartAfterMs: readNumber(values, 'restartAfterMs') } : {}),
   ...('losesDisk' in values ? { losesDisk: readText(values, 'losesDisk') === 'true' } : {}),
 })
@@ -235,7 +241,7 @@ export const faultForms: readonly FaultForm[] = [
 ]
 
 /** Returns the form that edits a fault, with the fault's values. */
-export function formOf(fault: Fault): { form: FaultForm; values: Values } {
+export function getFormForFault(fault: Fault): { form: FaultForm; values: FaultFormValues } {
   const flat: Record<string, number | string> = {}
   const { when, ...rest } = { when: {}, ...fault }
   for (const [name, value] of Object.entries({ ...rest, ...when })) {
@@ -257,7 +263,7 @@ function getFormId(fault: Fault): string {
 export const crashPoints = ['commit', 'publish', 'query', 'call', 'sleep', 'work'] as const
 
 /** The names in a lab that faults can target. */
-export interface FaultParts {
+export interface FaultTargetNames {
   readonly instances: readonly string[]
   readonly services: readonly string[]
   readonly parties: readonly string[]
@@ -266,7 +272,10 @@ export interface FaultParts {
 }
 
 /** Returns the allowed values of a field, or undefined for a numeric field. */
-export function choicesOf(kind: FieldKind, targets: FaultParts): readonly string[] | undefined {
+export function getFaultFieldChoices(
+  kind: FaultFieldKind,
+  targets: FaultTargetNames,
+): readonly string[] | undefined {
   const { databases = [] } = targets
   switch (kind) {
     case 'instance':

@@ -3,11 +3,17 @@ import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
-import { type Settings, settingsStore } from '../store/settings.ts'
-import { changed, emptyHistory, type History, redone, undone } from './undo.ts'
+import { type NextRunSettings, runSettingsStore } from '../store/settings.ts'
+import {
+  applyRedo,
+  applyUndo,
+  createUndoHistory,
+  recordUndoStep,
+  type UndoHistory,
+} from './undo.ts'
 
 /** The fault-related part of the run settings. */
-export type FaultPlan = Pick<Settings, 'faults' | 'withoutScenarioFaults'>
+export type FaultPlan = Pick<NextRunSettings, 'faults' | 'withoutScenarioFaults'>
 
 export interface PlannedFault {
   readonly fault: Fault
@@ -16,10 +22,10 @@ export interface PlannedFault {
 }
 
 /** The undo and redo history of the fault plan. */
-export const faultHistory = createStore<History<FaultPlan>>(emptyHistory())
+export const faultUndoStore = createStore<UndoHistory<FaultPlan>>(createUndoHistory())
 
 function getCurrentPlan(): FaultPlan {
-  const { faults, withoutScenarioFaults } = settingsStore.get()
+  const { faults, withoutScenarioFaults } = runSettingsStore.get()
   return { faults, withoutScenarioFaults }
 }
 
@@ -27,8 +33,8 @@ function getCurrentPlan(): FaultPlan {
  * Returns the scenario's faults from the current run if its settings match, and otherwise those for
  * the default knob values.
  */
-export function scenarioFaults(): readonly Fault[] {
-  const { scenario, knobs } = settingsStore.get()
+export function getScenarioFaults(): readonly Fault[] {
+  const { scenario, knobs } = runSettingsStore.get()
   const { spec, faults, result } = runStore.state
   const description = labStore.get().contents?.summary.description
   // A run on real threads does not report its faults.
@@ -44,9 +50,9 @@ export function scenarioFaults(): readonly Fault[] {
 }
 
 /** Returns all faults of the next run, starting with the scenario's. */
-export function plannedFaults(
+export function listPlannedFaults(
   plan: FaultPlan = getCurrentPlan(),
-  fromScenario: readonly Fault[] = scenarioFaults(),
+  fromScenario: readonly Fault[] = getScenarioFaults(),
 ): PlannedFault[] {
   const added = plan.faults.map((fault) => ({ fault, isScenarios: false }))
   if (plan.withoutScenarioFaults) return added
@@ -57,13 +63,13 @@ export function plannedFaults(
  * Returns the plan with the fault at index `at` replaced, or removed if `fault` is null. Changing a
  * scenario fault copies all of the scenario's faults into the plan.
  */
-export function planWith(
+export function replaceFaultInPlan(
   plan: FaultPlan,
   fromScenario: readonly Fault[],
   at: number,
   fault: Fault | null,
 ): FaultPlan {
-  const all = plannedFaults(plan, fromScenario)
+  const all = listPlannedFaults(plan, fromScenario)
   const touched = all[at]
   const faults = all.flatMap((planned, index) =>
     index !== at ? [planned.fault] : fault === null ? [] : [fault],
@@ -74,53 +80,53 @@ export function planWith(
 }
 
 /** Changes the plan. Changes with the same `gesture`, such as a drag, are undone together. */
-export function changePlan(plan: FaultPlan, gesture = ''): void {
+export function updateFaultPlan(plan: FaultPlan, gesture = ''): void {
   const before = getCurrentPlan()
-  settingsStore.set({ ...plan })
-  faultHistory.set(changed(faultHistory.get(), before, gesture))
+  runSettingsStore.set({ ...plan })
+  faultUndoStore.set(recordUndoStep(faultUndoStore.get(), before, gesture))
 }
 
 export function addFault(fault: Fault): void {
   const plan = getCurrentPlan()
-  changePlan({ ...plan, faults: [...plan.faults, fault] })
+  updateFaultPlan({ ...plan, faults: [...plan.faults, fault] })
 }
 
 /** Replaces the fault at index `at` of the planned faults. */
 export function replaceFault(at: number, fault: Fault, gesture = ''): void {
-  changePlan(planWith(getCurrentPlan(), scenarioFaults(), at, fault), gesture)
+  updateFaultPlan(replaceFaultInPlan(getCurrentPlan(), getScenarioFaults(), at, fault), gesture)
 }
 
 export function removeFault(at: number): void {
-  changePlan(planWith(getCurrentPlan(), scenarioFaults(), at, null))
+  updateFaultPlan(replaceFaultInPlan(getCurrentPlan(), getScenarioFaults(), at, null))
 }
 
 /** Restores the scenario's faults and removes all others. */
 export function resetFaults(): void {
-  changePlan({ faults: [], withoutScenarioFaults: false })
+  updateFaultPlan({ faults: [], withoutScenarioFaults: false })
 }
 
 /** Removes all faults, including the scenario's. */
 export function clearFaults(): void {
-  changePlan({ faults: [], withoutScenarioFaults: true })
+  updateFaultPlan({ faults: [], withoutScenarioFaults: true })
 }
 
 export function undoFaults(): void {
-  applyHistoryStep(undone(faultHistory.get(), getCurrentPlan()))
+  applyHistoryStep(applyUndo(faultUndoStore.get(), getCurrentPlan()))
 }
 
 export function redoFaults(): void {
-  applyHistoryStep(redone(faultHistory.get(), getCurrentPlan()))
+  applyHistoryStep(applyRedo(faultUndoStore.get(), getCurrentPlan()))
 }
 
 function applyHistoryStep(
-  result: { history: History<FaultPlan>; present: FaultPlan } | null,
+  result: { history: UndoHistory<FaultPlan>; present: FaultPlan } | null,
 ): void {
   if (result === null) return
-  settingsStore.set({ ...result.present })
-  faultHistory.set(result.history)
+  runSettingsStore.set({ ...result.present })
+  faultUndoStore.set(result.history)
 }
 
 /** Clears the undo history, which does not carry over to another lab, scenario, or run. */
-export function forgetPlans(): void {
-  faultHistory.set(emptyHistory())
+export function clearFaultUndoHistory(): void {
+  faultUndoStore.set(createUndoHistory())
 }

@@ -3,7 +3,8 @@ import { t } from '../i18n/translate.ts'
 
 // A no-break space keeps a number and its unit on one line.
 /** Formats a duration, such as `300 ms` or `1.5 s`. */
-export const lasting = (ms: number): string => (ms < 1_000 ? `${ms}\u00a0ms` : formatSeconds(ms))
+export const formatFaultDuration = (ms: number): string =>
+  ms < 1_000 ? `${ms}\u00a0ms` : formatSeconds(ms)
 const formatSeconds = (ms: number) => `${Number((ms / 1_000).toFixed(3))}\u00a0s`
 const formatInterval = ({ fromMs, untilMs }: { fromMs: number; untilMs: number }) =>
   t('faults.during', { from: formatSeconds(fromMs), until: formatSeconds(untilMs) })
@@ -24,7 +25,7 @@ function formatCrash({ target, when }: Extract<Fault, { kind: 'crash' }>): strin
 }
 
 /** Describes a fault in the user's language, such as `order crashes before its 5th publish`. */
-export function faultText(fault: Fault): string {
+export function formatFaultDescription(fault: Fault): string {
   switch (fault.kind) {
     case 'crash': {
       const { restartAfterMs, losesDisk } = fault
@@ -32,7 +33,7 @@ export function faultText(fault: Fault): string {
       const back =
         restartAfterMs === undefined
           ? ''
-          : t('faults.backAfter', { after: lasting(restartAfterMs) })
+          : t('faults.backAfter', { after: formatFaultDuration(restartAfterMs) })
       return formatCrash(fault) + disk + back
     }
     case 'restart':
@@ -56,7 +57,10 @@ export function faultText(fault: Fault): string {
     case 'deliver':
       return t('faults.deliver', { message: formatMessage(fault) })
     case 'delay':
-      return t('faults.delay', { message: formatMessage(fault), by: lasting(fault.byMs) })
+      return t('faults.delay', {
+        message: formatMessage(fault),
+        by: formatFaultDuration(fault.byMs),
+      })
     case 'overtake':
       return t('faults.overtake', { nth: fault.nth, to: fault.to, by: fault.by })
   }

@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
 import { noticeStore } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'
-import { settingsStore } from '../store/settings.ts'
+import { runSettingsStore } from '../store/settings.ts'
 import { chooseScenario } from './scenario.ts'
 
 const scenario = (id: string, variant: string, seed: number) => ({ id, variant, seed })
@@ -11,10 +11,10 @@ const contents = { summary: { description: { scenarios } } } as unknown as LabCo
 
 beforeEach(() => {
   labStore.set({ contents, variant: 'pattern', edits: {} })
-  settingsStore.set({ scenario: 'calm', seed: 1, knobs: { rate: 7 } })
+  runSettingsStore.set({ scenario: 'calm', seed: 1, knobs: { rate: 7 } })
   noticeStore.set({ notices: [] })
 })
-const getSelection = () => [labStore.get().variant, settingsStore.get().scenario]
+const getSelection = () => [labStore.get().variant, runSettingsStore.get().scenario]
 const getLastNotice = () => noticeStore.get().notices.at(-1)
 
 test("switches to the scenario's variant and offers to switch back", () => {
@@ -35,10 +35,10 @@ test("leaves the user's code open and offers the scenario's variant", () => {
 
 test("uses the scenario's seed until the user chooses another", () => {
   chooseScenario('crash')
-  expect(settingsStore.get()).toMatchObject({ seed: 5, knobs: { rate: 7 } })
-  settingsStore.set({ seed: 42 })
+  expect(runSettingsStore.get()).toMatchObject({ seed: 5, knobs: { rate: 7 } })
+  runSettingsStore.set({ seed: 42 })
   chooseScenario('calm')
-  expect(settingsStore.get().seed).toBe(42)
+  expect(runSettingsStore.get().seed).toBe(42)
 })
 
 test('ignores an unknown scenario', () => {

@@ -1,8 +1,8 @@
 import { t } from '../i18n/translate.ts'
-import { hush, showNotice } from '../store/client.ts'
-import { labStore, labTopic, scenarioNamed, showVariant } from '../store/lab.ts'
-import { replayed } from '../store/replayed-code.ts'
-import { setScenario, settingsStore } from '../store/settings.ts'
+import { dismissNoticesByTopic, showNotice } from '../store/client.ts'
+import { findOpenLabScenario, labNoticeTopic, labStore, showVariant } from '../store/lab.ts'
+import { replayVariantName } from '../store/replayed-code.ts'
+import { runSettingsStore, setScenario } from '../store/settings.ts'
 import { userVariant } from '../store/variant-files.ts'
 
 /**
@@ -10,20 +10,20 @@ import { userVariant } from '../store/variant-files.ts'
  * displayed.
  */
 export function chooseScenario(id: string): void {
-  const scenario = scenarioNamed(id)
+  const scenario = findOpenLabScenario(id)
   if (scenario === undefined) return
-  hush(labTopic)
-  setScenario(scenario, scenarioNamed(settingsStore.get().scenario))
+  dismissNoticesByTopic(labNoticeTopic)
+  setScenario(scenario, findOpenLabScenario(runSettingsStore.get().scenario))
   const { variant: scenarioVariant } = scenario
   const { variant, edits } = labStore.get()
   if (variant === scenarioVariant) return
   const isCustomCode =
-    variant === replayed || (variant === userVariant && Object.keys(edits).length > 0)
+    variant === replayVariantName || (variant === userVariant && Object.keys(edits).length > 0)
   if (isCustomCode) {
     const codeLabel = variant === userVariant ? t('run.yourCode') : t('run.theCodeOfThe')
     showNotice(t('run.staysOpenThisScenario', { whose: codeLabel, meant: scenarioVariant }), {
       stays: false,
-      topic: labTopic,
+      topic: labNoticeTopic,
       action: {
         label: t('run.show', { meant: scenarioVariant }),
         run: () => showVariant(scenarioVariant),
@@ -34,7 +34,7 @@ export function chooseScenario(id: string): void {
   showVariant(scenarioVariant)
   showNotice(t('run.thisIsTheCode', { meant: scenarioVariant }), {
     stays: false,
-    topic: labTopic,
+    topic: labNoticeTopic,
     action: { label: t('run.backTo', { variant }), run: () => showVariant(variant) },
   })
 }

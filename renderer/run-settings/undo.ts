@@ -1,6 +1,6 @@
 /** An immutable undo and redo history. The caller holds the current state. */
 
-export interface History<State> {
+export interface UndoHistory<State> {
   /** Earlier states, oldest first. */
   readonly past: readonly State[]
   /** Undone states, starting with the next one to redo. */
@@ -13,25 +13,25 @@ export interface History<State> {
 
 const maxUndoSteps = 200
 
-export function emptyHistory<State>(): History<State> {
+export function createUndoHistory<State>(): UndoHistory<State> {
   return { past: [], future: [], gesture: '' }
 }
 
 /** Records a change from the state `before`. */
-export function changed<State>(
-  { past, gesture: last }: History<State>,
+export function recordUndoStep<State>(
+  { past, gesture: last }: UndoHistory<State>,
   before: State,
   gesture: string,
-): History<State> {
+): UndoHistory<State> {
   if (gesture !== '' && gesture === last) return { past, future: [], gesture }
   return { past: [...past, before].slice(-maxUndoSteps), future: [], gesture }
 }
 
 /** Returns null if there is nothing to undo. */
-export function undone<State>(
-  { past, future }: History<State>,
+export function applyUndo<State>(
+  { past, future }: UndoHistory<State>,
   present: State,
-): { history: History<State>; present: State } | null {
+): { history: UndoHistory<State>; present: State } | null {
   const before = past.at(-1)
   if (before === undefined) return null
   const history = { past: past.slice(0, -1), future: [present, ...future], gesture: '' }
@@ -39,10 +39,10 @@ export function undone<State>(
 }
 
 /** Returns null if there is nothing to redo. */
-export function redone<State>(
-  { past, future }: History<State>,
+export function applyRedo<State>(
+  { past, future }: UndoHistory<State>,
   present: State,
-): { history: History<State>; present: State } | null {
+): { history: UndoHistory<State>; present: State } | null {
   const [after, ...rest] = future
   if (after === undefined) return null
   return { history: { past: [...past, present], future: rest, gesture: '' }, present: after }

@@ -4,7 +4,7 @@ import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/client.ts'
-import { faultText } from './fault-text.ts'
+import { formatFaultDescription } from './fault-text.ts'
 
 const none: readonly Fault[] = []
 const includesFault = (faults: readonly Fault[], fault: Fault) => {
@@ -13,7 +13,7 @@ const includesFault = (faults: readonly Fault[], fault: Fault) => {
 }
 
 /** Returns a predicate that tests whether a fault was not triggered in the current run. */
-export function useIsIdle(): (fault: Fault) => boolean {
+export function useIsFaultUntriggered(): (fault: Fault) => boolean {
   const untriggered = useRun((run) => run.result?.idleFaults ?? none)
   return (fault) => includesFault(untriggered, fault)
 }
@@ -22,7 +22,7 @@ export function useIsIdle(): (fault: Fault) => boolean {
  * Notifies the user once per run if their faults were not triggered, so that they do not search for
  * the effects.
  */
-export function watchIdleFaults(): void {
+export function notifyOfUntriggeredFaults(): void {
   const checkedRuns = new Set<number>()
   runStore.subscribe(() => {
     const { phase, run, spec, result } = runStore.state
@@ -32,6 +32,8 @@ export function watchIdleFaults(): void {
       includesFault(spec.faults, fault),
     )
     if (first === undefined) return
-    showNotice(t('run.thereWasNoOccasion', { fault: faultText(first), others: others.length }))
+    showNotice(
+      t('run.thereWasNoOccasion', { fault: formatFaultDescription(first), others: others.length }),
+    )
   })
 }

@@ -1,27 +1,27 @@
 import { useEffect, useState } from 'react'
-import type { Result } from '../../app/contract/api.ts'
+import type { ApiResult } from '../../app/contract/api.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
-import { DataDialog } from '../export/ImportDialog.tsx'
-import { restoreBelongings, saveBelongings } from '../export/import-export.ts'
+import { DataTransferDialog } from '../export/ImportDialog.tsx'
+import { exportUserData, startUserDataImport } from '../export/import-export.ts'
 import { t } from '../i18n/translate.ts'
-import { client, showError } from '../store/client.ts'
+import { getRpcClient, showError } from '../store/client.ts'
 
 /** The About dialog, and the dialog that takes its place during an import or after an export. */
-export function About(props: { open: boolean; onClose: () => void }) {
+export function AboutAndDataDialogs(props: { open: boolean; onClose: () => void }) {
   return (
     <>
       <AboutDialog {...props} />
-      <DataDialog />
+      <DataTransferDialog />
     </>
   )
 }
 
 /** Shows the version, the host, and the location of the user's files. */
 function AboutDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
-  const [about, setAbout] = useState<Result<'about'> | null>(null)
+  const [about, setAbout] = useState<ApiResult<'about'> | null>(null)
   useEffect(() => {
-    if (open) client().about().then(setAbout, showError)
+    if (open) getRpcClient().about().then(setAbout, showError)
   }, [open])
   return (
     <Dialog open={open} onClose={onClose} title={t('app.aboutOrrery')}>
@@ -41,8 +41,8 @@ function AboutDialog({ open, onClose }: { open: boolean; onClose: () => void }) 
         </dl>
       )}
       <p className="own-data">
-        <Button onClick={() => void saveBelongings()}>{t('app.saveAllMyData')}</Button>
-        <Button onClick={restoreBelongings}>{t('app.bringItBack')}</Button>
+        <Button onClick={() => void exportUserData()}>{t('app.saveAllMyData')}</Button>
+        <Button onClick={startUserDataImport}>{t('app.bringItBack')}</Button>
       </p>
       <Licenses />
     </Dialog>

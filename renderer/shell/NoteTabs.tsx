@@ -1,56 +1,65 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Block } from '../../app/note/parse-blocks.ts'
-import { chapterOf, titleOf } from '../catalogue/chapters.ts'
+import type { MarkdownBlock } from '../../app/note/parse-blocks.ts'
+import { findChapterTitle, getLabTitle } from '../catalogue/chapters.ts'
 import { Button } from '../controls/Button.tsx'
-import { Empty } from '../controls/Empty.tsx'
+import { EmptyState } from '../controls/Empty.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { useStore } from '../create-store.ts'
-import { followingStore } from '../current-run/follow-mode.ts'
-import { Exercises } from '../exercise/Exercises.tsx'
+import { followModeStore } from '../current-run/follow-mode.ts'
+import { ExerciseList } from '../exercise/Exercises.tsx'
 import { t } from '../i18n/translate.ts'
 import { LessonText } from '../note/LessonText.tsx'
-import { useLesson, useWorld } from '../note/lesson-context.tsx'
-import { momentsIn } from '../note/moments.ts'
-import { findWanted, type NotePart, noteParts, notePlaceStore } from '../note/note-navigation.ts'
-import { OwnNote } from '../note/OwnNote.tsx'
-import { type LessonContext, Prose } from '../note/Prose.tsx'
-import { Rail } from '../note/Rail.tsx'
-import { followAgain, readPast, useReading } from '../note/reading-position.ts'
-import { Sources } from '../note/Sources.tsx'
+import { useLessonBlocks, useLessonContext } from '../note/lesson-context.tsx'
+import { extractLessonMoments } from '../note/moments.ts'
+import {
+  findScrollTarget,
+  type LessonTabId,
+  lessonNavigationStore,
+  lessonTabIds,
+} from '../note/note-navigation.ts'
+import { UserNoteEditor } from '../note/OwnNote.tsx'
+import { type LessonContext, MarkdownBlocks } from '../note/Prose.tsx'
+import { LessonProgressRail } from '../note/Rail.tsx'
+import {
+  resumeFollowMode,
+  skipQuestionsHiding,
+  useLessonScrollSync,
+} from '../note/reading-position.ts'
+import { LabScopeAndSources } from '../note/Sources.tsx'
 import { catalogueStore, labStore } from '../store/lab.ts'
-import { printAddress } from '../store/url-state.ts'
-import { Cards } from '../study/Cards.tsx'
+import { formatLabUrlHash } from '../store/url-state.ts'
+import { FlashcardPanel } from '../study/Cards.tsx'
 import '../note/note.css'
 import '../note/moments.css'
 
 /** The tabs for the open lab's lesson, exercises, cards, user note, and sources. */
-export function Note() {
+export function LessonPane() {
   const { contents, problem } = useStore(labStore, (state) => state)
   if (contents) return <LabTabs key={contents.summary.id} contents={contents} />
   return (
     <section className="note" aria-label={t('note.note')} data-pane="note">
-      <Empty>
+      <EmptyState>
         {problem ?? (
           <>
             {t('note.theLabIsBeing')}
             <i className="busy-line" />
           </>
         )}
-      </Empty>
+      </EmptyState>
     </section>
   )
 }
 
 function LabTabs({ contents }: { contents: LabContents }) {
-  const part = useStore(notePlaceStore, (state) => state.part)
+  const part = useStore(lessonNavigationStore, (state) => state.part)
   const box = useRef<HTMLElement>(null)
   useScrollToTarget(box)
   // The next lab opens on its lesson tab unless another tab is requested.
-  useEffect(() => () => notePlaceStore.set({ part: 'lesson', wanted: null }), [])
+  useEffect(() => () => lessonNavigationStore.set({ part: 'lesson', wanted: null }), [])
   const exercises = contents.summary.description?.exercises.length ?? 0
   const counts = { lesson: 0, exercises, cards: contents.cards.length, own: 0, sources: 0 }
-  const items = noteParts
+  const items = lessonTabIds
     .filter((id) => (id !== 'exercises' && id !== 'cards') || counts[id] > 0)
     .map((id) => ({
       id,
@@ -69,16 +78,16 @@ function LabTabs({ contents }: { contents: LabContents }) {
         label={t('note.partsOfTheText')}
         items={items}
         value={items.some(({ id }) => id === part) ? part : 'lesson'}
-        onChange={(id) => notePlaceStore.set({ part: id as NotePart, wanted: null })}
+        onChange={(id) => lessonNavigationStore.set({ part: id as LessonTabId, wanted: null })}
         tools={<FollowButton />}
       >
-        {(id) => <TabContent part={id as NotePart} contents={contents} />}
+        {(id) => <TabContent part={id as LessonTabId} contents={contents} />}
       </Tabs>
     </section>
   )
 }
 
-const getTabTitles = (): Readonly<Record<NotePart, string>> => ({
+const getTabTitles = (): Readonly<Record<LessonTabId, string>> => ({
   lesson: t('note.lesson'),
   exercises: t('note.exercises'),
   cards: t('note.cards'),
@@ -88,19 +97,19 @@ const getTabTitles = (): Readonly<Record<NotePart, string>> => ({
 
 /** Appears outside follow mode and turns it back on. */
 function FollowButton() {
-  const isLeading = useStore(followingStore, (state) => state.isLeading)
+  const isLeading = useStore(followModeStore, (state) => state.isLeading)
   if (isLeading) return null
   return (
-    <Button weight="quiet" icon="jump" tip={t('note.theStageGoesWhere')} onClick={followAgain}>
+    <Button weight="quiet" icon="jump" tip={t('note.theStageGoesWhere')} onClick={resumeFollowMode}>
       {t('note.follow')}
     </Button>
   )
 }
 
-function TabContent({ part, contents }: { part: NotePart; contents: LabContents }) {
+function TabContent({ part, contents }: { part: LessonTabId; contents: LabContents }) {
   const { summary } = contents
-  const world = useWorld(contents)
-  const [lesson, tasks] = useLesson(contents)
+  const world = useLessonContext(contents)
+  const [lesson, tasks] = useLessonBlocks(contents)
   const cards = useMemo(
     () => contents.cards.map((card) => ({ lab: summary.id, ...card })),
     [contents.cards, summary.id],
@@ -111,26 +120,26 @@ function TabContent({ part, contents }: { part: NotePart; contents: LabContents 
     case 'exercises':
       return (
         <Page>
-          <Prose blocks={tasks} world={world} />
-          <Exercises contents={contents} world={world} />
+          <MarkdownBlocks blocks={tasks} world={world} />
+          <ExerciseList contents={contents} world={world} />
         </Page>
       )
     case 'cards':
       return (
         <Page>
-          <Cards cards={cards} world={world} lab={summary.description} />
+          <FlashcardPanel cards={cards} world={world} lab={summary.description} />
         </Page>
       )
     case 'own':
       return (
         <Page>
-          <OwnNote lab={summary.id} text={contents.ownNote} />
+          <UserNoteEditor lab={summary.id} text={contents.ownNote} />
         </Page>
       )
     case 'sources':
       return (
         <Page>
-          <Sources contents={contents} />
+          <LabScopeAndSources contents={contents} />
         </Page>
       )
   }
@@ -145,18 +154,22 @@ function Page({ children }: { children: ReactNode }) {
   )
 }
 
-function Lesson(props: { blocks: readonly Block[]; contents: LabContents; world: LessonContext }) {
+function Lesson(props: {
+  blocks: readonly MarkdownBlock[]
+  contents: LabContents
+  world: LessonContext
+}) {
   const { blocks, contents, world } = props
   const { summary, faults } = contents
   const area = useRef<HTMLElement>(null)
-  useReading(area, blocks, contents)
+  useLessonScrollSync(area, blocks, contents)
   const moments = useMemo(
-    () => new Map(momentsIn(blocks).map(({ block }, at) => [block, at])),
+    () => new Map(extractLessonMoments(blocks).map(({ block }, at) => [block, at])),
     [blocks],
   )
   return (
     <div className="railed">
-      {summary.description && <Rail blocks={blocks} lab={summary.description} />}
+      {summary.description && <LessonProgressRail blocks={blocks} lab={summary.description} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the lesson must be scrollable by keyboard */}
       <article ref={area} className="scroll lesson" tabIndex={0} aria-label={t('note.lesson')}>
         <div className="prose" lang="en">
@@ -178,14 +191,14 @@ function Lesson(props: { blocks: readonly Block[]; contents: LabContents; world:
 function Eyebrow({ contents }: { contents: LabContents }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const { summary } = contents
-  const chapter = (catalogue && chapterOf(catalogue, summary.id)) ?? summary.chapter
+  const chapter = (catalogue && findChapterTitle(catalogue, summary.id)) ?? summary.chapter
   return (
     <p className="eyebrow">
       {chapter}
       {summary.after.map((id, index) => (
         <span key={id}>
           {index === 0 ? ` · ${t('note.after')} ` : ', '}
-          <a href={printAddress({ lab: id })}>{titleOf(catalogue, id)}</a>
+          <a href={formatLabUrlHash({ lab: id })}>{getLabTitle(catalogue, id)}</a>
         </span>
       ))}
     </p>
@@ -200,11 +213,11 @@ function flash(element: HTMLElement): void {
 
 /** Scrolls to the requested element and focuses or highlights it. */
 function useScrollToTarget(box: React.RefObject<HTMLElement | null>): void {
-  const target = useStore(notePlaceStore, (state) => state.wanted)
+  const target = useStore(lessonNavigationStore, (state) => state.wanted)
   useEffect(() => {
-    const element = target && box.current && findWanted(box.current, target)
+    const element = target && box.current && findScrollTarget(box.current, target)
     if (!element) return
-    if (element.closest('[hidden]')) readPast(element)
+    if (element.closest('[hidden]')) skipQuestionsHiding(element)
     element.scrollIntoView({ block: 'center' })
     if ('selector' in target && target.focus) element.focus()
     if ('text' in target) flash(element)

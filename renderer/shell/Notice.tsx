@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { closeNotice, noticeStore, type Notice as NoticeData } from '../store/client.ts'
+import { closeNotice, type UserNotice as NoticeData, noticeStore } from '../store/client.ts'
 
 /** Twice the time that a slow reader needs for two lines. */
 const readMs = 8_000
@@ -10,7 +10,7 @@ const readMs = 8_000
 const undoMs = 30_000
 
 /** Shows each notice until it times out, is closed, or is replaced. */
-export function Notice() {
+export function NoticeStack() {
   const notices = useStore(noticeStore, (state) => state.notices)
   return (
     <div className="notice-place" role="status">

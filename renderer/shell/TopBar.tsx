@@ -1,14 +1,21 @@
 import { useEffect } from 'react'
-import { chapterOf, titleOf } from '../catalogue/chapters.ts'
+import { findChapterTitle, getLabTitle } from '../catalogue/chapters.ts'
 import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { Menu, MenuChoice, MenuHead, MenuItem, MenuLine, MenuSwitch } from '../controls/Menu.tsx'
+import {
+  Menu,
+  MenuCheckboxItem,
+  MenuHeading,
+  MenuItem,
+  MenuRadioGroup,
+  MenuSeparator,
+} from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
-import { languages, nameOf } from '../i18n/languages.ts'
+import { availableLanguages, getLanguageName } from '../i18n/languages.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore, labStore } from '../store/lab.ts'
-import { type Theme, updatePreferences, usePreference } from '../store/preferences.ts'
+import { type ColorTheme, updatePreferences, usePreference } from '../store/preferences.ts'
 import { connectionStore } from './connection.ts'
 
 /** Contains the home link, the breadcrumb, search, and the appearance and help menu. */
@@ -64,13 +71,13 @@ function Logo() {
 function Breadcrumb() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const id = useStore(labStore, (state) => state.id)
-  const title = id === null ? null : titleOf(catalogue, id)
+  const title = id === null ? null : getLabTitle(catalogue, id)
   // The title distinguishes browser tabs, bookmarks, and history entries.
   useEffect(() => {
     document.title = [title, 'Orrery'].filter(Boolean).join(' · ')
   }, [title])
   if (id === null) return null
-  const chapter = catalogue && chapterOf(catalogue, id)
+  const chapter = catalogue && findChapterTitle(catalogue, id)
   return (
     <nav className="crumb" aria-label={t('app.whereYouAre')}>
       {chapter && (
@@ -93,7 +100,7 @@ function Breadcrumb() {
   )
 }
 
-const getThemeOptions = (): readonly { value: Theme; label: string }[] => [
+const getThemeOptions = (): readonly { value: ColorTheme; label: string }[] => [
   { value: 'system', label: t('app.asTheSystem') },
   { value: 'dark', label: t('app.dark') },
   { value: 'light', label: t('app.light') },
@@ -102,7 +109,7 @@ const getThemeOptions = (): readonly { value: Theme; label: string }[] => [
 /** Each language is listed under its native name, so that its speakers can find it. */
 const getLanguageOptions = (): readonly { value: string; label: string }[] => [
   { value: system, label: t('app.asTheSystem') },
-  ...languages.map((language) => ({ value: language, label: nameOf(language) })),
+  ...availableLanguages.map((language) => ({ value: language, label: getLanguageName(language) })),
 ]
 const system = 'system'
 
@@ -113,30 +120,33 @@ function AppearanceMenu() {
   const singleKeys = usePreference('singleKeys')
   return (
     <Menu align="end" trigger={<IconButton icon="sun" label={t('app.appearanceAndHelp')} />}>
-      <MenuChoice
+      <MenuRadioGroup
         value={theme}
         onChange={(value) => updatePreferences({ theme: value })}
         options={getThemeOptions()}
       />
-      <MenuLine />
-      <MenuHead>{t('app.language')}</MenuHead>
-      <MenuChoice
+      <MenuSeparator />
+      <MenuHeading>{t('app.language')}</MenuHeading>
+      <MenuRadioGroup
         value={language ?? system}
         onChange={(value) => updatePreferences({ language: value === system ? null : value })}
         options={getLanguageOptions()}
       />
-      <MenuLine />
-      <MenuSwitch
+      <MenuSeparator />
+      <MenuCheckboxItem
         checked={density === 'compact'}
         onChange={(on) => updatePreferences({ density: on ? 'compact' : 'normal' })}
       >
         {t('app.compact')}
-      </MenuSwitch>
-      <MenuSwitch checked={singleKeys} onChange={(on) => updatePreferences({ singleKeys: on })}>
+      </MenuCheckboxItem>
+      <MenuCheckboxItem
+        checked={singleKeys}
+        onChange={(on) => updatePreferences({ singleKeys: on })}
+      >
         {t('app.singleKeyShortcuts')}
-      </MenuSwitch>
+      </MenuCheckboxItem>
       <MenuItem onSelect={() => runCommand('reset-layout')}>{t('app.resetTheLayout')}</MenuItem>
-      <MenuLine />
+      <MenuSeparator />
       <MenuItem keys={formatShortcut('keys')} onSelect={() => runCommand('keys')}>
         {t('app.keys')}
       </MenuItem>

@@ -58,7 +58,7 @@ function useElement(selector: string | undefined): Element | null {
 const findLesson = () => document.querySelector<HTMLElement>('.lesson')
 
 /** A three-step introduction for the first launch. */
-export function Tour({ open, onClose }: { open: boolean; onClose: () => void }) {
+export function OnboardingTour({ open, onClose }: { open: boolean; onClose: () => void }) {
   const [step, setStep] = useState(0)
   const next = useRef<HTMLButtonElement>(null)
   useEffect(() => {

@@ -1,70 +1,78 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { LabsSheet } from '../catalogue/LabsSheet.tsx'
-import { KeySheet } from '../commands/KeySheet.tsx'
+import { KeyboardShortcutsDialog } from '../commands/KeySheet.tsx'
 import { ConsentBar } from '../consent/ConsentBar.tsx'
-import { Boundary } from '../controls/ErrorBoundary.tsx'
-import { later } from '../controls/lazy-component.tsx'
-import { Split } from '../controls/Split.tsx'
+import { ErrorBoundary } from '../controls/ErrorBoundary.tsx'
+import { createLazyComponent } from '../controls/lazy-component.tsx'
+import { SplitPanes } from '../controls/Split.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
-import { TipProvider } from '../controls/Tooltip.tsx'
+import { TooltipProvider } from '../controls/Tooltip.tsx'
 import { useStore } from '../create-store.ts'
-import { OwnLab } from '../custom-labs/OwnLab.tsx'
-import { useOwnLabActions } from '../custom-labs/own-actions.ts'
-import { FrontPage } from '../home/FrontPage.tsx'
+import { CustomLabDialog } from '../custom-labs/OwnLab.tsx'
+import { useCustomLabCommands } from '../custom-labs/own-actions.ts'
+import { HomePage } from '../home/FrontPage.tsx'
 import { t } from '../i18n/translate.ts'
-import { SimulationPage } from '../note/SimulationPage.tsx'
-import { KeptReplays } from '../replay/SavedReplays.tsx'
+import { SimulationModelDialog } from '../note/SimulationPage.tsx'
+import { SavedReplaysDialog } from '../replay/SavedReplays.tsx'
 import { labStore } from '../store/lab.ts'
 import { panesStore } from '../store/panes.ts'
-import { showView, type View, viewStore } from '../store/view.ts'
-import { NewCard } from '../study/NewCard.tsx'
-import { Search } from '../sweep/SweepDialog.tsx'
-import { About } from './About.tsx'
-import { type Layout, layoutFor } from './layout.ts'
-import { Note } from './NoteTabs.tsx'
-import { Notice } from './Notice.tsx'
+import { showWindowView, type WindowViewId, windowViewStore } from '../store/view.ts'
+import { NewFlashcardDialog } from '../study/NewCard.tsx'
+import { SweepDialog } from '../sweep/SweepDialog.tsx'
+import { AboutAndDataDialogs } from './About.tsx'
+import { computeWindowLayout, type WindowLayout } from './layout.ts'
+import { LessonPane } from './NoteTabs.tsx'
+import { NoticeStack } from './Notice.tsx'
 import { TopBar } from './TopBar.tsx'
-import { Tour } from './Tour.tsx'
-import { useWindowActions } from './window-actions.ts'
+import { OnboardingTour } from './Tour.tsx'
+import { useGlobalCommands } from './window-actions.ts'
 import './app.css'
 
 // The run panes are half of the bundle, so they load lazily and the lesson appears first.
-const Stage = later(async () => (await import('../stage/Stage.tsx')).Stage)
-const ShortStage = later(async () => (await import('../stage/ShortStage.tsx')).ShortStage)
-const TabbedStage = later(async () => (await import('../stage/ShortStage.tsx')).TabbedStage)
-const Code = later(async () => (await import('../stage/ShortStage.tsx')).CodeAlone)
-const Palette = later(async () => (await import('../palette/Palette.tsx')).Palette)
+const Stage = createLazyComponent(async () => (await import('../stage/Stage.tsx')).SimulationView)
+const ShortStage = createLazyComponent(
+  async () => (await import('../stage/ShortStage.tsx')).StackedSimulationView,
+)
+const TabbedStage = createLazyComponent(
+  async () => (await import('../stage/ShortStage.tsx')).TabbedSimulationView,
+)
+const Code = createLazyComponent(
+  async () => (await import('../stage/ShortStage.tsx')).StandaloneCodeView,
+)
+const Palette = createLazyComponent(
+  async () => (await import('../palette/Palette.tsx')).CommandPalette,
+)
 
 const topPx = 40
 
 /** Starts loading the simulation view before the first render. */
-export const fetchStage = Stage.fetch
+export const preloadSimulationView = Stage.fetch
 
 /** The root component. */
-export function Window() {
+export function AppWindow() {
   const { width, height } = useWindowSize()
-  const layout = layoutFor(width, height)
-  useWindowActions(layout)
-  useOwnLabActions()
+  const layout = computeWindowLayout(width, height)
+  useGlobalCommands(layout)
+  useCustomLabCommands()
   const isHome = useStore(labStore, ({ id }) => id === null)
   return (
-    <TipProvider>
+    <TooltipProvider>
       <div className="app">
         <TopBar />
         <ConsentBar />
         <main className="app-body">
           {isHome ? (
-            <Boundary name={t('app.theFirstPage')}>
-              <FrontPage />
-            </Boundary>
+            <ErrorBoundary name={t('app.theFirstPage')}>
+              <HomePage />
+            </ErrorBoundary>
           ) : (
             <LabLayout layout={layout} heightPx={height - topPx} />
           )}
         </main>
       </div>
-      <Notice />
+      <NoticeStack />
       <Dialogs />
-    </TipProvider>
+    </TooltipProvider>
   )
 }
 
@@ -80,18 +88,18 @@ function useWindowSize(): { width: number; height: number } {
 
 function NotePane() {
   return (
-    <Boundary name={t('app.theNote')}>
-      <Note />
-    </Boundary>
+    <ErrorBoundary name={t('app.theNote')}>
+      <LessonPane />
+    </ErrorBoundary>
   )
 }
 const note = <NotePane />
 const withErrorBoundary = (stage: ReactNode) => (
-  <Boundary name={t('app.theViewOfThe')}>{stage}</Boundary>
+  <ErrorBoundary name={t('app.theViewOfThe')}>{stage}</ErrorBoundary>
 )
 
 /** Lays out the lesson and the simulation view, or only the simulation view. */
-function LabLayout({ layout, heightPx }: { layout: Layout; heightPx: number }) {
+function LabLayout({ layout, heightPx }: { layout: WindowLayout; heightPx: number }) {
   const isWhole = useStore(panesStore, (state) => state.isWhole)
   const { columns, noteWidth, panes } = layout
   if (columns === 'one') return <SingleViewLayout />
@@ -102,7 +110,7 @@ function LabLayout({ layout, heightPx }: { layout: Layout; heightPx: number }) {
   }
   if (columns === 'above') {
     return (
-      <Split
+      <SplitPanes
         id="stacked"
         orientation="vertical"
         panes={[
@@ -119,7 +127,7 @@ function LabLayout({ layout, heightPx }: { layout: Layout; heightPx: number }) {
     )
   }
   return (
-    <Split
+    <SplitPanes
       id="lab"
       orientation="horizontal"
       panes={[
@@ -135,7 +143,7 @@ function LabLayout({ layout, heightPx }: { layout: Layout; heightPx: number }) {
   )
 }
 
-const getTabs = (): readonly { id: View; label: string }[] => [
+const getTabs = (): readonly { id: WindowViewId; label: string }[] => [
   { id: 'note', label: t('app.note') },
   { id: 'code', label: t('app.code') },
   { id: 'run', label: t('app.run') },
@@ -143,14 +151,14 @@ const getTabs = (): readonly { id: View; label: string }[] => [
 
 /** Shows one view at a time, for a small window or at 200% zoom. */
 function SingleViewLayout() {
-  const view = useStore(viewStore, (state) => state.view)
+  const view = useStore(windowViewStore, (state) => state.view)
   return (
     <div className="single">
       <Tabs
         label={t('app.views')}
         items={getTabs()}
         value={view}
-        onChange={(id) => showView(id as View)}
+        onChange={(id) => showWindowView(id as WindowViewId)}
       >
         {(id) => {
           if (id === 'note') return note
@@ -162,20 +170,20 @@ function SingleViewLayout() {
 }
 
 function Dialogs() {
-  const dialog = useStore(viewStore, (state) => state.dialog)
-  const close = () => viewStore.set({ dialog: null })
+  const dialog = useStore(windowViewStore, (state) => state.dialog)
+  const close = () => windowViewStore.set({ dialog: null })
   return (
     <>
       <Palette open={dialog === 'palette'} onClose={close} />
       <LabsSheet open={dialog === 'labs'} onClose={close} />
-      <KeySheet open={dialog === 'keys'} onClose={close} />
-      <About open={dialog === 'about'} onClose={close} />
-      <KeptReplays open={dialog === 'kept-replays'} onClose={close} />
-      <SimulationPage open={dialog === 'simulation-page'} onClose={close} />
-      <Search open={dialog === 'search'} onClose={close} />
-      <NewCard open={dialog === 'new-card'} onClose={close} />
-      <OwnLab open={dialog === 'own-lab'} onClose={close} />
-      <Tour open={dialog === 'tour'} onClose={close} />
+      <KeyboardShortcutsDialog open={dialog === 'keys'} onClose={close} />
+      <AboutAndDataDialogs open={dialog === 'about'} onClose={close} />
+      <SavedReplaysDialog open={dialog === 'kept-replays'} onClose={close} />
+      <SimulationModelDialog open={dialog === 'simulation-page'} onClose={close} />
+      <SweepDialog open={dialog === 'search'} onClose={close} />
+      <NewFlashcardDialog open={dialog === 'new-card'} onClose={close} />
+      <CustomLabDialog open={dialog === 'own-lab'} onClose={close} />
+      <OnboardingTour open={dialog === 'tour'} onClose={close} />
     </>
   )
 }

@@ -4,7 +4,7 @@
  * Returns the plaintext, or null if the message was encrypted with another key or for another
  * challenge.
  */
-export async function unseal(
+export async function decryptChallengeResponse(
   ciphertext: string,
   key: string,
   challenge: string,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { layoutFor } from './layout.ts'
+import { computeWindowLayout } from './layout.ts'
 
 test('places the lesson next to the simulation view and widens it with the window', () => {
-  expect([1_240, 1_440, 1_920, 2_560].map((width) => layoutFor(width, 900))).toEqual([
+  expect([1_240, 1_440, 1_920, 2_560].map((width) => computeWindowLayout(width, 900))).toEqual([
     { columns: 'beside', noteWidth: 488, panes: 'one' },
     { columns: 'beside', noteWidth: 560, panes: 'one' },
     { columns: 'beside', noteWidth: 640, panes: 'two' },
@@ -11,8 +11,8 @@ test('places the lesson next to the simulation view and widens it with the windo
 })
 
 test('stacks the views in a narrow window and shows one at a time in a small window', () => {
-  expect(layoutFor(1_000, 800).columns).toBe('above')
+  expect(computeWindowLayout(1_000, 800).columns).toBe('above')
   // A wide window at 200% zoom.
-  expect(layoutFor(720, 450).columns).toBe('one')
-  expect(layoutFor(1_440, 500).columns).toBe('one')
+  expect(computeWindowLayout(720, 450).columns).toBe('one')
+  expect(computeWindowLayout(1_440, 500).columns).toBe('one')
 })

@@ -1,6 +1,6 @@
 /** Chooses the layout from the window size alone. */
 
-export interface Layout {
+export interface WindowLayout {
   /**
    * - `one`: one view at a time, selected by tabs.
    * - `above`: the simulation view above the lesson.
@@ -14,7 +14,7 @@ export interface Layout {
 }
 
 /** Below this width, the simulation view is placed above the lesson. */
-export const besidePx = 1_240
+export const minSideBySideWidthPx = 1_240
 /** Below this width or height, multiple panes would be too small to use. */
 const minMultiPaneWidthPx = 760
 const minMultiPaneHeightPx = 580
@@ -24,11 +24,11 @@ const breakpoints = [
   { fromPx: 2_200, notePx: 760, panes: 'all' },
   { fromPx: 1_800, notePx: 640, panes: 'two' },
   { fromPx: 1_360, notePx: 560, panes: 'one' },
-  { fromPx: besidePx, notePx: 488, panes: 'one' },
+  { fromPx: minSideBySideWidthPx, notePx: 488, panes: 'one' },
 ] as const
 
 /** Takes the window size in CSS pixels. */
-export function layoutFor(widthPx: number, heightPx: number): Layout {
+export function computeWindowLayout(widthPx: number, heightPx: number): WindowLayout {
   if (widthPx < minMultiPaneWidthPx || heightPx < minMultiPaneHeightPx) {
     return { columns: 'one', noteWidth: widthPx, panes: 'one' }
   }

@@ -4,35 +4,40 @@
  */
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import type { Params } from '../../app/contract/api.ts'
-import type { Client } from '../../app/contract/client.ts'
-import { listenToKeys } from '../commands/command-registry.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import type { ApiClient } from '../../app/contract/client.ts'
+import { listenForShortcuts } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
-import { followingStore, takeStage, wasLed, watchStage } from '../current-run/follow-mode.ts'
+import {
+  exitFollowMode,
+  followModeStore,
+  installFollowModeListeners,
+  wasLeftInFollowMode,
+} from '../current-run/follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
-import { languageStore, speak } from '../i18n/languages.ts'
-import { recallAnswers } from '../note/quiz-answers.ts'
-import { watchPlace } from '../note/resume.ts'
-import { listenToDrops } from '../replay/drop.ts'
-import { openReplay, watchReplays } from '../replay/replay-store.ts'
-import { keepRuns } from '../run-history/finished-runs.ts'
-import { rememberRun } from '../run-history/saved-runs.ts'
-import { showLeft } from '../run-history/select-run.ts'
-import { nextRun } from '../run-settings/actions.ts'
-import { watchIdleFaults } from '../run-settings/unmatched-faults.ts'
-import { client, giveClient, showError } from '../store/client.ts'
-import { watchFiles } from '../store/file-sync.ts'
-import { saveAll, savedOnLeaving } from '../store/flush-on-leave.ts'
+import { languageStore, switchLanguage } from '../i18n/languages.ts'
+import { loadSavedAnswersOnLabOpen } from '../note/quiz-answers.ts'
+import { autosaveReadingPosition } from '../note/resume.ts'
+import { listenForReplayDrops } from '../replay/drop.ts'
+import { dismissReplayOnNavigation, openReplay } from '../replay/replay-store.ts'
+import { startCachingRuns } from '../run-history/finished-runs.ts'
+import { saveRunToHistory } from '../run-history/saved-runs.ts'
+import { restoreLastViewedRun } from '../run-history/select-run.ts'
+import { getNextRunRequest } from '../run-settings/actions.ts'
+import { notifyOfUntriggeredFaults } from '../run-settings/unmatched-faults.ts'
+import { getRpcClient, setRpcClient, showError } from '../store/client.ts'
+import { watchExternalFileChanges } from '../store/file-sync.ts'
+import { flushPendingSaves, registerSaveOnLeave } from '../store/flush-on-leave.ts'
 import { flushEdits, labStore, loadCatalogue, openLab } from '../store/lab.ts'
 import { loadPreferences, preferencesStore } from '../store/preferences.ts'
-import { settingsStore } from '../store/settings.ts'
-import { type Address, parseAddress } from '../store/url-state.ts'
+import { runSettingsStore } from '../store/settings.ts'
+import { type LabUrlState, parseLabUrlHash } from '../store/url-state.ts'
 import { userVariant } from '../store/variant-files.ts'
-import { viewStore } from '../store/view.ts'
-import { applyScheme } from '../theme/scheme.ts'
-import { followConnection } from './connection.ts'
-import { addressWriter } from './url-sync.ts'
-import { fetchStage, Window } from './Window.tsx'
+import { windowViewStore } from '../store/view.ts'
+import { applyColorScheme } from '../theme/scheme.ts'
+import { watchMainConnection } from './connection.ts'
+import { createUrlWriter } from './url-sync.ts'
+import { AppWindow, preloadSimulationView } from './Window.tsx'
 import '../theme/fonts.css'
 import '../theme/tokens.css'
 import '../theme/base.css'
@@ -45,17 +50,17 @@ import '../theme/forced.css'
  */
 const maxStartupWaitMs = 250
 
-export async function startWindow(client: Client): Promise<void> {
-  giveClient(client)
-  followConnection()
+export async function startRenderer(client: ApiClient): Promise<void> {
+  setRpcClient(client)
+  watchMainConnection()
   preferencesStore.subscribe(() => void applyAppearance())
   const preferences = loadPreferences().catch(showError)
   void loadCatalogue()
-  const { lab } = parseAddress(location.hash)
+  const { lab } = parseLabUrlHash(location.hash)
   if (lab !== null) {
     // The simulation view and the editor are most of the bundle, so they start loading before the
     // lab does.
-    fetchStage()
+    preloadSimulationView()
     import('../editor/Editor.tsx').catch(() => {})
   }
   const appearanceReady = preferences.then(applyAppearance)
@@ -68,50 +73,50 @@ export async function startWindow(client: Client): Promise<void> {
       <LocalizedWindow />
     </StrictMode>,
   )
-  listenToKeys()
-  keepRuns(rememberRun)
-  watchFiles()
-  watchReplays()
-  watchStage()
-  recallAnswers()
-  watchPlace()
-  watchIdleFaults()
-  listenToDrops()
+  listenForShortcuts()
+  startCachingRuns(saveRunToHistory)
+  watchExternalFileChanges()
+  dismissReplayOnNavigation()
+  installFollowModeListeners()
+  loadSavedAnswersOnLabOpen()
+  autosaveReadingPosition()
+  notifyOfUntriggeredFaults()
+  listenForReplayDrops()
   // This must precede the first paint. Otherwise, the home page would flash and start its demo run.
   labStore.set({ id: lab })
   await preferences
   // A replay that was opened externally loads after the lab in the URL and replaces it.
   void syncWithUrl().then(openPendingReplays)
-  savedOnLeaving(flushEdits)
-  window.addEventListener('pagehide', () => void saveAll())
+  registerSaveOnLeave(flushEdits)
+  window.addEventListener('pagehide', () => void flushPendingSaves())
   if (!preferencesStore.get().tourDone) offerTour()
 }
 
 /** Remounts the window when the language changes. */
 function LocalizedWindow() {
-  return <Window key={useStore(languageStore, ({ language }) => language)} />
+  return <AppWindow key={useStore(languageStore, ({ language }) => language)} />
 }
 
 /** Opens replay files that the operating system passes to the app, now and later. */
 function openPendingReplays(): void {
   const take = async () => {
-    const { replay } = await client().takeReplay()
+    const { replay } = await getRpcClient().takeReplay()
     if (replay) await openReplay({ text: replay.text }, replay.name)
   }
-  client().on('replayGiven', () => void take().catch(showError))
+  getRpcClient().on('replayGiven', () => void take().catch(showError))
   void take().catch(showError)
 }
 
 /** Applies the theme, density, and language. Resolves when the UI strings have loaded. */
 function applyAppearance(): Promise<void> {
   const { theme, density, language } = preferencesStore.get()
-  applyScheme(theme, density)
-  return speak(language).catch(showError)
+  applyColorScheme(theme, density)
+  return switchLanguage(language).catch(showError)
 }
 
 /** Shows the tour once a lab is open, because the tour points at its panes. */
 function offerTour(): void {
-  whenLabIsOpen(() => requestAnimationFrame(() => viewStore.set({ dialog: 'tour' })))
+  whenLabIsOpen(() => requestAnimationFrame(() => windowViewStore.set({ dialog: 'tour' })))
 }
 
 function whenLabIsOpen(callback: () => void): void {
@@ -135,34 +140,35 @@ function syncWithUrl(): Promise<void> {
   const read = async () => {
     if (location.hash === written) return
     written = location.hash
-    const address = parseAddress(location.hash)
+    const address = parseLabUrlHash(location.hash)
     await openLab(address)
     if (address.lab !== labStore.get().id) return
     // Leaves follow mode if the URL specifies a run or the user has edited the code.
-    if (address.scenario || address.variant || labStore.get().variant === userVariant) takeStage()
+    if (address.scenario || address.variant || labStore.get().variant === userVariant)
+      exitFollowMode()
     if (address.event) rerunAndSeek(address.event)
-    else if (!wasLed(address.lab)) showLeft(address)
+    else if (!wasLeftInFollowMode(address.lab)) restoreLastViewedRun(address)
   }
-  const write = addressWriter(getUrlState, (hash) => {
+  const write = createUrlWriter(getUrlState, (hash) => {
     // If the hash differs from `written`, a link was just followed and has not been read yet.
     if (hash === location.hash || location.hash !== written) return
     written = hash
     history.replaceState(null, '', hash)
   })
   window.addEventListener('hashchange', () => void read())
-  for (const store of [labStore, settingsStore, followingStore]) store.subscribe(write)
+  for (const store of [labStore, runSettingsStore, followModeStore]) store.subscribe(write)
   runStore.subscribe(write)
   written = 'nothing read yet'
   return read()
 }
 
 /** Returns null if no lab has loaded. */
-function getUrlState(): Address | null {
+function getUrlState(): LabUrlState | null {
   const { id, contents, variant } = labStore.get()
   if (!contents) return null
   // In follow mode, the reading position determines the view.
-  if (followingStore.get().isLeading) return { lab: id }
-  const { scenario, seed } = settingsStore.get()
+  if (followModeStore.get().isLeading) return { lab: id }
+  const { scenario, seed } = runSettingsStore.get()
   const { cursorRow, spec, phase } = runStore.state
   // The event is included only if the URL reproduces exactly this run.
   const same = spec?.lab === id && spec.variant === variant && spec.scenario === scenario
@@ -171,13 +177,13 @@ function getUrlState(): Address | null {
 }
 
 /** Returns true if a URL can fully describe the run. */
-function fitsInUrl({ knobs, faults, withoutScenarioFaults, host }: Params<'startRun'>): boolean {
+function fitsInUrl({ knobs, faults, withoutScenarioFaults, host }: ApiParams<'startRun'>): boolean {
   const isCustomized = faults.length > 0 || withoutScenarioFaults === true || host === 'threads'
   return !isCustomized && Object.keys(knobs).length === 0
 }
 
 /** Repeats the run in the URL, which is fast, and seeks to its event. */
 function rerunAndSeek(event: number): void {
-  const params = nextRun()
+  const params = getNextRunRequest()
   if (params) void runStore.start(params).then(() => runStore.seek(event))
 }

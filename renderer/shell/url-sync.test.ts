@@ -1,19 +1,19 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { Address } from '../store/url-state.ts'
-import { addressWriter } from './url-sync.ts'
+import type { LabUrlState } from '../store/url-state.ts'
+import { createUrlWriter } from './url-sync.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 /** Creates a writer. Returns the hashes that it writes and a function that changes the state. */
-function createWriter(first: Address | null) {
+function createWriter(first: LabUrlState | null) {
   const hashes: string[] = []
   let address = first
-  const changed = addressWriter(
+  const changed = createUrlWriter(
     () => address,
     (hash) => void hashes.push(hash),
   )
-  const show = (next: Address | null) => {
+  const show = (next: LabUrlState | null) => {
     address = next
     changed()
   }

@@ -1,21 +1,27 @@
-import { useActions } from '../commands/command-registry.ts'
-import { nextSpeed } from '../current-run/playback.ts'
+import { useCommandHandlers } from '../commands/command-registry.ts'
+import { stepPlaybackSpeed } from '../current-run/playback.ts'
 import { runStore } from '../current-run/run-store.ts'
-import { restoreBelongings, saveBelongings } from '../export/import-export.ts'
+import { exportUserData, startUserDataImport } from '../export/import-export.ts'
 import { t } from '../i18n/translate.ts'
-import { runNow, stopRun } from '../run-settings/actions.ts'
+import { startNextRun, stopCurrentRun } from '../run-settings/actions.ts'
 import { showNotice } from '../store/client.ts'
 import { preferencesStore, updatePreferences } from '../store/preferences.ts'
-import { drawSeed } from '../store/settings.ts'
-import { type DialogId, showView, type View, viewStore, views } from '../store/view.ts'
-import { saveForAnki } from '../study/save-cards.ts'
-import { startRound } from '../study/study.ts'
-import type { Layout } from './layout.ts'
+import { randomizeSeed } from '../store/settings.ts'
+import {
+  type DialogId,
+  showWindowView,
+  type WindowViewId,
+  windowViewIds,
+  windowViewStore,
+} from '../store/view.ts'
+import { exportCardsToAnki } from '../study/save-cards.ts'
+import { startReviewRound } from '../study/study.ts'
+import type { WindowLayout } from './layout.ts'
 
 /** Registers the global commands and the playback commands. */
-export function useWindowActions(layout: Layout): void {
-  const open = (dialog: DialogId) => () => viewStore.set({ dialog })
-  useActions({
+export function useGlobalCommands(layout: WindowLayout): void {
+  const open = (dialog: DialogId) => () => windowViewStore.set({ dialog })
+  useCommandHandlers({
     palette: open('palette'),
     keys: open('keys'),
     tour: open('tour'),
@@ -23,10 +29,10 @@ export function useWindowActions(layout: Layout): void {
     'simulation-page': open('simulation-page'),
     search: open('search'),
     catalogue: open('labs'),
-    cards: () => void startRound(),
-    'save-anki': () => void saveForAnki(),
-    'save-data': () => void saveBelongings(),
-    'restore-data': restoreBelongings,
+    cards: () => void startReviewRound(),
+    'save-anki': () => void exportCardsToAnki(),
+    'save-data': () => void exportUserData(),
+    'restore-data': startUserDataImport,
     'next-pane': () => focusAdjacentPane(1, layout),
     'previous-pane': () => focusAdjacentPane(-1, layout),
     'theme-dark': () => updatePreferences({ theme: 'dark' }),
@@ -38,10 +44,10 @@ export function useWindowActions(layout: Layout): void {
       }),
     'reset-layout': resetLayout,
   })
-  useActions({
-    run: runNow,
-    stop: stopRun,
-    'new-seed': drawSeed,
+  useCommandHandlers({
+    run: startNextRun,
+    stop: stopCurrentRun,
+    'new-seed': randomizeSeed,
     play: () => runStore.togglePlay(),
     forward: () => runStore.step(1),
     back: () => runStore.step(-1),
@@ -50,8 +56,8 @@ export function useWindowActions(layout: Layout): void {
     first: () => runStore.first(),
     last: () => runStore.last(),
     'next-failed': () => runStore.nextFailed(),
-    faster: () => runStore.setSpeed(nextSpeed(runStore.state.speed, -1)),
-    slower: () => runStore.setSpeed(nextSpeed(runStore.state.speed, 1)),
+    faster: () => runStore.setSpeed(stepPlaybackSpeed(runStore.state.speed, -1)),
+    slower: () => runStore.setSpeed(stepPlaybackSpeed(runStore.state.speed, 1)),
   })
 }
 
@@ -67,10 +73,12 @@ function resetLayout(): void {
 /**
  * Moves the focus to the next or previous pane. In the single-view layout, switches views instead.
  */
-function focusAdjacentPane(by: 1 | -1, layout: Layout): void {
+function focusAdjacentPane(by: 1 | -1, layout: WindowLayout): void {
   if (layout.columns === 'one') {
-    const at = views.indexOf(viewStore.get().view)
-    showView(views[(at + by + views.length) % views.length] as View)
+    const at = windowViewIds.indexOf(windowViewStore.get().view)
+    showWindowView(
+      windowViewIds[(at + by + windowViewIds.length) % windowViewIds.length] as WindowViewId,
+    )
     return
   }
   const targets = [...document.querySelectorAll<HTMLElement>('[data-pane]')].flatMap((pane) => {

@@ -1,23 +1,23 @@
 import { runCommand } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
-import { Empty } from '../controls/Empty.tsx'
+import { EmptyState } from '../controls/Empty.tsx'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 
 /** Replaces content that would reveal the answer to the lesson's question. */
-export function Covered() {
+export function SpoilerPlaceholder() {
   const isLifting = useRun(({ cover }) => cover?.isLifting === true)
   if (isLifting) {
     return (
-      <Empty>
+      <EmptyState>
         <p>{t('stage.theRunDecides')}</p>
-      </Empty>
+      </EmptyState>
     )
   }
   return (
-    <Empty>
+    <EmptyState>
       <p>{t('stage.thisWouldAnswerThe')}</p>
       <Button onClick={() => runCommand('uncover')}>{t('stage.readOnWithoutAn')}</Button>
-    </Empty>
+    </EmptyState>
   )
 }

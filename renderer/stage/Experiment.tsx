@@ -3,16 +3,16 @@ import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { createStore, useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { runNow } from '../run-settings/actions.ts'
-import { Faults, FaultTools } from '../run-settings/Faults.tsx'
-import { HostMenu } from '../run-settings/Host.tsx'
-import { Knobs } from '../run-settings/Knobs.tsx'
+import { startNextRun } from '../run-settings/actions.ts'
+import { FaultPlanEditor, FaultToolbar } from '../run-settings/Faults.tsx'
+import { ExecutionHostMenu } from '../run-settings/Host.tsx'
+import { KnobList } from '../run-settings/Knobs.tsx'
 import { SeedField } from '../run-settings/SeedField.tsx'
 import { chooseScenario } from '../run-settings/scenario.ts'
 import { labStore } from '../store/lab.ts'
 import { panesStore } from '../store/panes.ts'
-import { type Scenario, settingsStore } from '../store/settings.ts'
-import { SearchButton } from '../sweep/SweepButton.tsx'
+import { runSettingsStore, type ScenarioDescription } from '../store/settings.ts'
+import { SweepButton } from '../sweep/SweepButton.tsx'
 import '../run-settings/run.css'
 
 type SectionId = 'scenario' | 'faults' | 'knobs'
@@ -23,15 +23,15 @@ const focusRequestStore = createStore<{ wanted: { readonly part: SectionId } | n
 })
 
 /** Opens the experiment panel and focuses one of its sections. */
-export function openExperiment(part: SectionId): void {
+export function openExperimentPanel(part: SectionId): void {
   panesStore.set({ tool: 'experiment' })
   focusRequestStore.set({ wanted: { part } })
 }
 
 /** Edits the scenario, faults, and knobs of the next run. */
-export function Experiment() {
+export function ExperimentPanel() {
   const contents = useStore(labStore, (state) => state.contents)
-  const settings = useStore(settingsStore, (state) => state)
+  const settings = useStore(runSettingsStore, (state) => state)
   const box = useRef<HTMLElement>(null)
   useFocusRequest(box)
   const { scenarios = [], knobs = [] } = contents?.summary.description ?? {}
@@ -44,17 +44,22 @@ export function Experiment() {
     !withoutScenarioFaults &&
     seed === scenario.seed
   const reset = () =>
-    settingsStore.set({ knobs: {}, faults: [], withoutScenarioFaults: false, seed: scenario.seed })
+    runSettingsStore.set({
+      knobs: {},
+      faults: [],
+      withoutScenarioFaults: false,
+      seed: scenario.seed,
+    })
   return (
     <section ref={box} className="tool col" aria-label={t('stage.experiment')}>
-      <ToolHead title={t('stage.experiment')} about={t('stage.yourNextRun')} />
+      <ToolPanelHeader title={t('stage.experiment')} about={t('stage.yourNextRun')} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the panel must be scrollable by keyboard */}
       <div className="rest scroll experiment" tabIndex={0}>
         <Section part="scenario" title={t('stage.whatHappens')}>
           <Scenarios scenarios={scenarios} chosen={scenario.id} />
         </Section>
-        <Section part="faults" title={t('stage.faults')} tools={<FaultTools />}>
-          <Faults />
+        <Section part="faults" title={t('stage.faults')} tools={<FaultToolbar />}>
+          <FaultPlanEditor />
           <Button
             weight="quiet"
             icon="branch"
@@ -65,11 +70,11 @@ export function Experiment() {
           </Button>
         </Section>
         <Section part="knobs" title={knobs.length > 0 ? t('stage.knobs') : t('stage.chance')}>
-          <Knobs knobs={knobs} scenario={scenario} set={settings.knobs} />
+          <KnobList knobs={knobs} scenario={scenario} set={settings.knobs} />
           <div className="row">
             <SeedField seed={seed} scenario={scenario} />
             <span className="grow" />
-            <HostMenu scenario={scenario} />
+            <ExecutionHostMenu scenario={scenario} />
           </div>
         </Section>
       </div>
@@ -79,11 +84,11 @@ export function Experiment() {
           icon="play"
           aria-label={t('stage.runWithThis')}
           data-keys={formatShortcut('run')}
-          onClick={runNow}
+          onClick={startNextRun}
         >
           {t('stage.runWithThis')}
         </Button>
-        <SearchButton />
+        <SweepButton />
         <span className="grow" />
         <Button weight="quiet" disabled={isDefault} onClick={reset}>
           {t('stage.asInTheScenario')}
@@ -94,7 +99,7 @@ export function Experiment() {
 }
 
 /** The header of a panel that replaces the run views. */
-export function ToolHead({ title, about }: { title: string; about: string }) {
+export function ToolPanelHeader({ title, about }: { title: string; about: string }) {
   useRestoreFocus()
   return (
     <div className="tabbar">
@@ -151,7 +156,13 @@ function Section(props: {
   )
 }
 
-function Scenarios({ scenarios, chosen }: { scenarios: readonly Scenario[]; chosen: string }) {
+function Scenarios({
+  scenarios,
+  chosen,
+}: {
+  scenarios: readonly ScenarioDescription[]
+  chosen: string
+}) {
   return (
     <ul className="scenarios">
       {scenarios.map(({ id, title, about }) => (

@@ -1,16 +1,16 @@
 import { useEffect, useRef } from 'react'
 import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
-import { shortFingerprint } from '../current-run/format-fingerprint.ts'
+import { formatShortFingerprint } from '../current-run/format-fingerprint.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { BranchList } from '../run-history/BranchList.tsx'
-import { EarlierRuns } from '../run-history/PastRuns.tsx'
-import { Covered } from './Covered.tsx'
-import { ToolHead } from './Experiment.tsx'
+import { FinishedRunList } from '../run-history/BranchList.tsx'
+import { EarlierRunList } from '../run-history/PastRuns.tsx'
+import { SpoilerPlaceholder } from './Covered.tsx'
+import { ToolPanelHeader } from './Experiment.tsx'
 
 /** Lists the lab's runs and their branches, with buttons to compare, verify, and save them. */
-export function History() {
+export function RunHistoryPanel() {
   const isDone = useRun(({ result }) => result !== null)
   const isCovered = useRun(({ cover }) => cover !== null)
   const list = useRef<HTMLDivElement>(null)
@@ -21,15 +21,15 @@ export function History() {
   }, [])
   return (
     <section className="tool col" aria-label={t('stage.history')}>
-      <ToolHead title={t('stage.history')} about={t('stage.theRunsOfThis')} />
+      <ToolPanelHeader title={t('stage.history')} about={t('stage.theRunsOfThis')} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list must be scrollable by keyboard */}
       <div ref={list} className="rest scroll" tabIndex={0}>
         {isCovered ? (
-          <Covered />
+          <SpoilerPlaceholder />
         ) : (
           <>
-            <BranchList />
-            <EarlierRuns />
+            <FinishedRunList />
+            <EarlierRunList />
           </>
         )}
       </div>
@@ -76,7 +76,7 @@ function RunStats() {
   if (result === null || result.host === 'threads') return null
   return (
     <span className="dim num" title={t('stage.fingerprint', { fingerprint: result.fingerprint })}>
-      {shortFingerprint(result.fingerprint)},{' '}
+      {formatShortFingerprint(result.fingerprint)},{' '}
       {t('stage.eventsInMs', { events: result.events, ms: Math.round(result.wallMs) })}
     </span>
   )

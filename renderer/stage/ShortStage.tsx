@@ -1,35 +1,35 @@
 import { useStore } from '../create-store.ts'
 import { CodePane } from '../editor/CodePane.tsx'
-import { CodeTools } from '../editor/CodeTools.tsx'
-import { useSaveActions } from '../export/use-save-actions.ts'
+import { CodeToolbar } from '../editor/CodeTools.tsx'
+import { useExportCommands } from '../export/use-save-actions.ts'
 import { t } from '../i18n/translate.ts'
-import { ReplayLine } from '../replay/ReplayLine.tsx'
-import { BranchStrip } from '../run-history/BranchStrip.tsx'
-import { WhatIf } from '../run-history/WhatIf.tsx'
+import { ReplayStatusBar } from '../replay/ReplayLine.tsx'
+import { RunBranchBar } from '../run-history/BranchStrip.tsx'
+import { WhatIfMenu } from '../run-history/WhatIf.tsx'
 import { panesStore, type RunView, showRunView } from '../store/panes.ts'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
-import { useSqlAction } from '../viewer/tables/TablesPane.tsx'
-import { Transport } from '../viewer/timeline/PlaybackControls.tsx'
-import { RunProgress } from '../viewer/timeline/RunProgress.tsx'
-import { Timeline } from '../viewer/timeline/Timeline.tsx'
-import { Experiment } from './Experiment.tsx'
-import { History } from './History.tsx'
-import { StageHead } from './StageHead.tsx'
-import { useStageActions } from './stage-actions.ts'
-import { Views } from './Views.tsx'
+import { useOpenSqlCommand } from '../viewer/tables/TablesPane.tsx'
+import { PlaybackControls } from '../viewer/timeline/PlaybackControls.tsx'
+import { RunProgressBar } from '../viewer/timeline/RunProgress.tsx'
+import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
+import { ExperimentPanel } from './Experiment.tsx'
+import { RunHistoryPanel } from './History.tsx'
+import { SimulationToolbar } from './StageHead.tsx'
+import { useSimulationViewCommands } from './stage-actions.ts'
+import { RunViewTabs } from './Views.tsx'
 import './stage.css'
 
 /** The simulation view for the stacked layout. It shows only the map and the playback controls. */
-export function ShortStage() {
+export function StackedSimulationView() {
   const tool = useStore(panesStore, (state) => state.tool)
-  useStageActions()
+  useSimulationViewCommands()
   return (
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
-      <StageHead />
-      <RunProgress />
+      <SimulationToolbar />
+      <RunProgressBar />
       <div className="rest">{tool === null ? <SystemMap /> : <Tool tool={tool} />}</div>
-      <Transport />
-      <WhatIf />
+      <PlaybackControls />
+      <WhatIfMenu />
     </section>
   )
 }
@@ -46,36 +46,38 @@ const views: readonly RunView[] = [
 ]
 
 /** The simulation view for a small window. It shows one view at a time. */
-export function TabbedStage() {
+export function TabbedSimulationView() {
   const tool = useStore(panesStore, (state) => state.tool)
-  useStageActions()
-  useSqlAction(() => showRunView('tables'))
-  useSaveActions()
+  useSimulationViewCommands()
+  useOpenSqlCommand(() => showRunView('tables'))
+  useExportCommands()
   return (
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
-      <StageHead />
-      <RunProgress />
-      <BranchStrip />
-      <ReplayLine />
-      <Timeline />
-      <Transport />
-      <div className="rest">{tool === null ? <Views ids={views} /> : <Tool tool={tool} />}</div>
-      <WhatIf />
+      <SimulationToolbar />
+      <RunProgressBar />
+      <RunBranchBar />
+      <ReplayStatusBar />
+      <RunTimeline />
+      <PlaybackControls />
+      <div className="rest">
+        {tool === null ? <RunViewTabs ids={views} /> : <Tool tool={tool} />}
+      </div>
+      <WhatIfMenu />
     </section>
   )
 }
 
 function Tool({ tool }: { tool: 'experiment' | 'history' }) {
-  return tool === 'experiment' ? <Experiment /> : <History />
+  return tool === 'experiment' ? <ExperimentPanel /> : <RunHistoryPanel />
 }
 
 /** The code view for a small window, with its toolbar. */
-export function CodeAlone() {
+export function StandaloneCodeView() {
   return (
     <div className="col">
       <div className="tabbar">
         <span className="grow" />
-        <CodeTools />
+        <CodeToolbar />
       </div>
       <div className="rest">
         <CodePane />

@@ -1,31 +1,31 @@
 import type { ReactNode } from 'react'
-import { useCompared } from '../compare/use-compared.ts'
-import { type Pane, Split } from '../controls/Split.tsx'
+import { useRunDiff } from '../compare/use-compared.ts'
+import { type SplitPaneConfig, SplitPanes } from '../controls/Split.tsx'
 import { useStore } from '../create-store.ts'
-import { isCompared } from '../editor/compared-code.ts'
-import { SaveMenu } from '../export/SaveMenu.tsx'
-import { useSaveActions } from '../export/use-save-actions.ts'
+import { isFileCompared } from '../editor/compared-code.ts'
+import { ExportViewMenu } from '../export/SaveMenu.tsx'
+import { useExportCommands } from '../export/use-save-actions.ts'
 import { t } from '../i18n/translate.ts'
-import { Subtitle } from '../note/Subtitle.tsx'
-import { ReplayLine } from '../replay/ReplayLine.tsx'
-import { BranchStrip } from '../run-history/BranchStrip.tsx'
-import { WhatIf } from '../run-history/WhatIf.tsx'
+import { LessonCaptionBar } from '../note/Subtitle.tsx'
+import { ReplayStatusBar } from '../replay/ReplayLine.tsx'
+import { RunBranchBar } from '../run-history/BranchStrip.tsx'
+import { WhatIfMenu } from '../run-history/WhatIf.tsx'
 import { labStore } from '../store/lab.ts'
-import { frontOf, panesStore, type RunView, showRunView } from '../store/panes.ts'
+import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/panes.ts'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
-import { SqlSwitch, useSqlAction } from '../viewer/tables/TablesPane.tsx'
-import { Transport } from '../viewer/timeline/PlaybackControls.tsx'
-import { RunProgress } from '../viewer/timeline/RunProgress.tsx'
-import { Timeline } from '../viewer/timeline/Timeline.tsx'
-import { Experiment } from './Experiment.tsx'
-import { History } from './History.tsx'
-import { StageHead } from './StageHead.tsx'
-import { useStageActions } from './stage-actions.ts'
-import { Titled, Views } from './Views.tsx'
+import { SqlConsoleToggle, useOpenSqlCommand } from '../viewer/tables/TablesPane.tsx'
+import { PlaybackControls } from '../viewer/timeline/PlaybackControls.tsx'
+import { RunProgressBar } from '../viewer/timeline/RunProgress.tsx'
+import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
+import { ExperimentPanel } from './Experiment.tsx'
+import { RunHistoryPanel } from './History.tsx'
+import { SimulationToolbar } from './StageHead.tsx'
+import { useSimulationViewCommands } from './stage-actions.ts'
+import { RunViewTabs, TitledRunView } from './Views.tsx'
 import './stage.css'
 
 /** The number of panes below the map. */
-export type Panes = 'one' | 'two' | 'all'
+export type SimulationPaneCount = 'one' | 'two' | 'all'
 
 /** From this width on, the map fits next to 100 columns of code. */
 const widePx = 2_500
@@ -35,23 +35,29 @@ const tabbedViews = {
   one: ['code', 'sequence', 'tables', 'charts', 'checks', 'trace', 'log', 'compare'],
   two: ['code', 'sequence', 'charts', 'trace', 'log', 'compare'],
   all: ['sequence', 'charts', 'trace', 'log', 'compare'],
-} as const satisfies Record<Panes, readonly RunView[]>
+} as const satisfies Record<SimulationPaneCount, readonly RunView[]>
 
 /**
  * Shows the map, code, and timeline of a run at one point in time. `heightPx` is the available
  * height.
  */
-export function Stage({ panes, heightPx }: { panes: Panes; heightPx: number }) {
-  useSqlAction(() => showRunView('tables'))
-  useStageActions()
-  useSaveActions()
+export function SimulationView({
+  panes,
+  heightPx,
+}: {
+  panes: SimulationPaneCount
+  heightPx: number
+}) {
+  useOpenSqlCommand(() => showRunView('tables'))
+  useSimulationViewCommands()
+  useExportCommands()
   const isWhole = useStore(panesStore, (state) => state.isWhole)
   // The map gets about half of the height that the toolbars and the timeline leave.
   const mapPx = Math.round((heightPx - 2 * 40 - 130) * 0.49)
   const time = <TimeSection />
   // A comparison of code or runs also uses the map's space.
   const isComparing = useIsComparing(panes)
-  const map: Pane = {
+  const map: SplitPaneConfig = {
     id: 'map',
     label: t('stage.heightOfTheMap'),
     size: mapPx,
@@ -60,14 +66,14 @@ export function Stage({ panes, heightPx }: { panes: Panes; heightPx: number }) {
   }
   return (
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
-      <StageHead />
-      <RunProgress />
-      {isWhole && <Subtitle />}
+      <SimulationToolbar />
+      <RunProgressBar />
+      {isWhole && <LessonCaptionBar />}
       <div className="rest">
         {panes === 'all' ? (
           <AllPanes heightPx={heightPx} time={time} />
         ) : (
-          <Split
+          <SplitPanes
             id="stage"
             orientation="vertical"
             panes={[
@@ -78,7 +84,7 @@ export function Stage({ panes, heightPx }: { panes: Panes; heightPx: number }) {
                 min: 120,
                 content: (
                   <LowerArea>
-                    {panes === 'two' ? <TwoPanes /> : <Views ids={tabbedViews.one} />}
+                    {panes === 'two' ? <TwoPanes /> : <RunViewTabs ids={tabbedViews.one} />}
                   </LowerArea>
                 ),
               },
@@ -87,18 +93,18 @@ export function Stage({ panes, heightPx }: { panes: Panes; heightPx: number }) {
         )}
       </div>
       {panes !== 'all' && time}
-      <WhatIf />
+      <WhatIfMenu />
     </section>
   )
 }
 
 /** Returns true if the active view compares two variants or two runs. */
-function useIsComparing(panes: Panes): boolean {
+function useIsComparing(panes: SimulationPaneCount): boolean {
   const activeView = useStore(panesStore, ({ recent, tool }) =>
-    tool === null ? frontOf(recent, tabbedViews[panes]) : null,
+    tool === null ? getActiveRunView(recent, tabbedViews[panes]) : null,
   )
-  const hasTwoTexts = useStore(labStore, isCompared)
-  const hasTwoRuns = useCompared() !== null
+  const hasTwoTexts = useStore(labStore, isFileCompared)
+  const hasTwoRuns = useRunDiff() !== null
   return activeView === 'code' ? hasTwoTexts : activeView === 'compare' && hasTwoRuns
 }
 
@@ -107,11 +113,11 @@ function TimeSection() {
   return (
     <div className="time">
       <div className="over-time">
-        <BranchStrip />
-        <ReplayLine />
+        <RunBranchBar />
+        <ReplayStatusBar />
       </div>
-      <Timeline />
-      <Transport />
+      <RunTimeline />
+      <PlaybackControls />
     </div>
   )
 }
@@ -121,7 +127,7 @@ function MapPane() {
     <div className="map-place" data-pictured="map">
       <SystemMap />
       <span className="map-tools" data-picture="none">
-        <SaveMenu view="map" />
+        <ExportViewMenu view="map" />
       </span>
     </div>
   )
@@ -136,15 +142,15 @@ function LowerArea({ children }: { children: ReactNode }) {
       <div className="col" hidden={tool !== null}>
         {children}
       </div>
-      {tool === 'experiment' && <Experiment />}
-      {tool === 'history' && <History />}
+      {tool === 'experiment' && <ExperimentPanel />}
+      {tool === 'history' && <RunHistoryPanel />}
     </>
   )
 }
 
 function TwoPanes() {
   return (
-    <Split
+    <SplitPanes
       id="below"
       orientation="horizontal"
       panes={[
@@ -152,14 +158,14 @@ function TwoPanes() {
           id: 'views',
           label: t('stage.viewsWidth'),
           min: 420,
-          content: <Views ids={tabbedViews.two} />,
+          content: <RunViewTabs ids={tabbedViews.two} />,
         },
         {
           id: 'side',
           label: t('stage.stateWidth'),
           size: 390,
           min: 240,
-          content: <Views ids={sideViews} />,
+          content: <RunViewTabs ids={sideViews} />,
         },
       ]}
     />
@@ -171,7 +177,7 @@ function TwoPanes() {
  */
 function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
   return (
-    <Split
+    <SplitPanes
       id="all"
       orientation="vertical"
       panes={[
@@ -182,7 +188,7 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
           size: Math.round(heightPx * (heightPx < 1_000 ? 0.39 : 0.46)),
           min: 160,
           content: (
-            <Split
+            <SplitPanes
               id="upper"
               orientation="horizontal"
               panes={[
@@ -192,7 +198,7 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
                   label: t('stage.codeWidth'),
                   size: innerWidth >= widePx ? 880 : 620,
                   min: 320,
-                  content: <Views ids={['code']} />,
+                  content: <RunViewTabs ids={['code']} />,
                 },
               ]}
             />
@@ -220,7 +226,7 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
 
 function ThreePanes() {
   return (
-    <Split
+    <SplitPanes
       id="run"
       orientation="horizontal"
       panes={[
@@ -228,21 +234,21 @@ function ThreePanes() {
           id: 'views',
           label: t('stage.viewsWidth'),
           min: 360,
-          content: <Views ids={tabbedViews.all} />,
+          content: <RunViewTabs ids={tabbedViews.all} />,
         },
         {
           id: 'tables',
           label: t('stage.tablesWidth'),
           size: 330,
           min: 200,
-          content: <Titled id="tables" tools={<SqlSwitch />} />,
+          content: <TitledRunView id="tables" tools={<SqlConsoleToggle />} />,
         },
         {
           id: 'checks',
           label: t('stage.checksWidth'),
           size: 330,
           min: 180,
-          content: <Titled id="checks" />,
+          content: <TitledRunView id="checks" />,
         },
       ]}
     />

@@ -1,32 +1,32 @@
-import { formatShortcut, useActions } from '../commands/command-registry.ts'
-import { Bar } from '../controls/Bar.tsx'
+import { formatShortcut, useCommandHandlers } from '../commands/command-registry.ts'
+import { ControlToolbar } from '../controls/Bar.tsx'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { Menu, MenuChoice } from '../controls/Menu.tsx'
+import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
-import { followingStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/follow-mode.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { finishedRuns } from '../run-history/finished-runs.ts'
-import { nextRun, runNow, stopRun } from '../run-settings/actions.ts'
+import { getNextRunRequest, startNextRun, stopCurrentRun } from '../run-settings/actions.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
 import { chooseScenario } from '../run-settings/scenario.ts'
 import { labStore } from '../store/lab.ts'
-import { panesStore, toggleTool } from '../store/panes.ts'
-import { runCacheKey, type Scenario, settingsStore } from '../store/settings.ts'
+import { panesStore, toggleToolPanel } from '../store/panes.ts'
+import { runCacheKey, runSettingsStore, type ScenarioDescription } from '../store/settings.ts'
 
 /** The toolbar with the Run button, the scenario menu, and the panel toggles. */
-export function StageHead() {
+export function SimulationToolbar() {
   const contents = useStore(labStore, (state) => state.contents)
   const scenarios = contents?.summary.description?.scenarios ?? []
-  const chosen = useStore(settingsStore, (state) => state.scenario)
+  const chosen = useStore(runSettingsStore, (state) => state.scenario)
   const scenario = scenarios.find(({ id }) => id === chosen)
   const { tool, isWhole } = useStore(panesStore, (state) => state)
   const runCount = useStore(finishedRuns.store, ({ runs }) => runs.length)
   const toggleAllPanes = () => panesStore.set((state) => ({ isWhole: !state.isWhole }))
-  useActions({ whole: toggleAllPanes })
+  useCommandHandlers({ whole: toggleAllPanes })
   return (
-    <Bar label={t('stage.run')} className="stage-head">
+    <ControlToolbar label={t('stage.run')} className="stage-head">
       <RunButton ready={scenario !== undefined} />
       {scenario && <ScenarioMenu scenario={scenario} scenarios={scenarios} />}
       {scenario && <ExperimentButton isOpen={tool === 'experiment'} />}
@@ -38,7 +38,7 @@ export function StageHead() {
           tip={t('stage.theRunsThereWere')}
           keys={formatShortcut('runs')}
           aria-pressed={tool === 'history'}
-          onClick={() => toggleTool('history')}
+          onClick={() => toggleToolPanel('history')}
         >
           <span className="long">{t('stage.history')}</span> <b className="num">{runCount}</b>
         </Button>
@@ -55,7 +55,7 @@ export function StageHead() {
       >
         <span className="long">{isWhole ? t('stage.backToTheText') : t('stage.allPanes')}</span>
       </Button>
-    </Bar>
+    </ControlToolbar>
   )
 }
 
@@ -63,9 +63,9 @@ export function StageHead() {
 function RunButton({ ready }: { ready: boolean }) {
   const phase = useRun((state) => state.phase)
   const spec = useRun((state) => state.spec)
-  const isLeading = useStore(followingStore, (state) => state.isLeading)
+  const isLeading = useStore(followModeStore, (state) => state.isLeading)
   // Rerenders when the inputs of the next run change.
-  useStore(settingsStore, (state) => state)
+  useStore(runSettingsStore, (state) => state)
   useStore(labStore, (state) => state)
   if (phase === 'starting' || phase === 'running') {
     return (
@@ -74,13 +74,13 @@ function RunButton({ ready }: { ready: boolean }) {
         icon="stop"
         tip={t('stage.stop')}
         keys={formatShortcut('stop')}
-        onClick={stopRun}
+        onClick={stopCurrentRun}
       >
         {t('stage.stop')}
       </Button>
     )
   }
-  const next = nextRun()
+  const next = getNextRunRequest()
   // In follow mode, the lesson starts its own runs, so the button is not highlighted before the
   // first one.
   const isNew =
@@ -94,7 +94,7 @@ function RunButton({ ready }: { ready: boolean }) {
       aria-label={t('stage.run')}
       data-keys={formatShortcut('run')}
       disabled={!ready}
-      onClick={runNow}
+      onClick={startNextRun}
       data-tour="run"
     >
       {t('stage.run')}
@@ -102,7 +102,10 @@ function RunButton({ ready }: { ready: boolean }) {
   )
 }
 
-function ScenarioMenu(props: { scenario: Scenario; scenarios: readonly Scenario[] }) {
+function ScenarioMenu(props: {
+  scenario: ScenarioDescription
+  scenarios: readonly ScenarioDescription[]
+}) {
   const { scenario, scenarios } = props
   return (
     <Menu
@@ -118,7 +121,7 @@ function ScenarioMenu(props: { scenario: Scenario; scenarios: readonly Scenario[
         </Button>
       }
     >
-      <MenuChoice
+      <MenuRadioGroup
         value={scenario.id}
         onChange={chooseScenario}
         options={scenarios.map(({ id, title, about, variant }) => ({
@@ -138,7 +141,7 @@ function ScenarioMenu(props: { scenario: Scenario; scenarios: readonly Scenario[
 /** Shows the number of changes to the scenario's settings. */
 function ExperimentButton({ isOpen }: { isOpen: boolean }) {
   const addedFaults = usePlannedFaults().filter(({ isScenarios }) => !isScenarios).length
-  const { knobs, withoutScenarioFaults } = useStore(settingsStore, (state) => state)
+  const { knobs, withoutScenarioFaults } = useStore(runSettingsStore, (state) => state)
   const changes = addedFaults + Object.keys(knobs).length + (withoutScenarioFaults ? 1 : 0)
   return (
     <Button
@@ -148,7 +151,7 @@ function ExperimentButton({ isOpen }: { isOpen: boolean }) {
       tip={t('stage.changeWhatHappensIn')}
       keys={formatShortcut('knobs')}
       aria-pressed={isOpen}
-      onClick={() => toggleTool('experiment')}
+      onClick={() => toggleToolPanel('experiment')}
     >
       <span className="long">{t('stage.experiment')}</span>
       {changes > 0 && <b className="num">{changes}</b>}

@@ -1,45 +1,49 @@
 import type { ReactNode } from 'react'
-import { isViolated } from '../../app/protocol/run.ts'
+import { isCheckViolated } from '../../app/protocol/run.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
-import { later } from '../controls/lazy-component.tsx'
+import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { Menu, MenuItem } from '../controls/Menu.tsx'
-import { Split } from '../controls/Split.tsx'
+import { SplitPanes } from '../controls/Split.tsx'
 import { type TabItem, Tabs } from '../controls/Tabs.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { CodePane } from '../editor/CodePane.tsx'
-import { CodeTools } from '../editor/CodeTools.tsx'
-import { isCompared } from '../editor/compared-code.ts'
-import { ChartSaveMenu, SaveMenu } from '../export/SaveMenu.tsx'
-import { viewName } from '../export/views.ts'
+import { CodeToolbar } from '../editor/CodeTools.tsx'
+import { isFileCompared } from '../editor/compared-code.ts'
+import { ExportChartMenu, ExportViewMenu } from '../export/SaveMenu.tsx'
+import { getViewDisplayName } from '../export/views.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
-import { frontOf, panesStore, type RunView, showRunView } from '../store/panes.ts'
-import { draftCard } from '../study/own-cards.ts'
-import { CheckCount, Checks } from '../viewer/checks/Checks.tsx'
-import { Log } from '../viewer/log/Log.tsx'
+import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/panes.ts'
+import { draftCardFromFailure } from '../study/own-cards.ts'
+import { CheckResultSummary, RunChecksPane } from '../viewer/checks/Checks.tsx'
+import { RunLogPane } from '../viewer/log/Log.tsx'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
-import { Detail } from '../viewer/sequence/Detail.tsx'
-import { Sequence } from '../viewer/sequence/Sequence.tsx'
-import { StepTools } from '../viewer/sequence/StepFilter.tsx'
-import { SqlSwitch, TablesPane } from '../viewer/tables/TablesPane.tsx'
-import { Waterfall } from '../viewer/waterfall/Waterfall.tsx'
-import { Covered } from './Covered.tsx'
+import { EventDetailPanel } from '../viewer/sequence/Detail.tsx'
+import { SequenceDiagramPane } from '../viewer/sequence/Sequence.tsx'
+import { SequenceToolbar } from '../viewer/sequence/StepFilter.tsx'
+import { SqlConsoleToggle, TablesPane } from '../viewer/tables/TablesPane.tsx'
+import { RequestWaterfall } from '../viewer/waterfall/Waterfall.tsx'
+import { SpoilerPlaceholder } from './Covered.tsx'
 
 // These views depend on libraries as large as the rest of the bundle, so they load on first use.
-const Charts = later(async () => (await import('../viewer/charts/Charts.tsx')).Charts)
-const Compare = later(async () => (await import('../compare/Compare.tsx')).Compare)
+const Charts = createLazyComponent(
+  async () => (await import('../viewer/charts/Charts.tsx')).RunChartsPane,
+)
+const Compare = createLazyComponent(
+  async () => (await import('../compare/Compare.tsx')).RunComparisonPane,
+)
 
 /** Rarely used views, which move to the More menu when there are many tabs. */
 const overflowViews: readonly RunView[] = ['trace', 'log', 'compare']
 const maxTabs = 6
 
 /** Shows several views as tabs. The most recently selected one is active. */
-export function Views({ ids }: { ids: readonly RunView[] }) {
-  const view = useStore(panesStore, ({ recent }) => frontOf(recent, ids))
-  const failed = useRun((run) => run.result?.checks.filter(isViolated).length ?? 0)
-  const isComparing = useStore(labStore, isCompared) && view === 'code'
+export function RunViewTabs({ ids }: { ids: readonly RunView[] }) {
+  const view = useStore(panesStore, ({ recent }) => getActiveRunView(recent, ids))
+  const failed = useRun((run) => run.result?.checks.filter(isCheckViolated).length ?? 0)
+  const isComparing = useStore(labStore, isFileCompared) && view === 'code'
   const hidden =
     ids.length > maxTabs ? ids.filter((id) => overflowViews.includes(id) && id !== view) : []
   const items = ids
@@ -48,7 +52,7 @@ export function Views({ ids }: { ids: readonly RunView[] }) {
     .map(
       (id): TabItem => ({
         id,
-        label: viewName(id),
+        label: getViewDisplayName(id),
         // The editor stays mounted to preserve its position and undo history.
         keep: id === 'code',
         ...(id === 'checks' && failed > 0 ? { failed } : {}),
@@ -82,7 +86,7 @@ function MoreMenu({ ids }: { ids: readonly RunView[] }) {
     >
       {ids.map((id) => (
         <MenuItem key={id} onSelect={() => showRunView(id)}>
-          {viewName(id)}
+          {getViewDisplayName(id)}
         </MenuItem>
       ))}
     </Menu>
@@ -90,26 +94,26 @@ function MoreMenu({ ids }: { ids: readonly RunView[] }) {
 }
 
 function Tools({ view }: { view: RunView }) {
-  if (view === 'code') return <CodeTools />
+  if (view === 'code') return <CodeToolbar />
   return (
     <>
-      {view === 'sequence' && <StepTools />}
-      {view === 'tables' && <SqlSwitch />}
-      <SaveMenu view={view} />
+      {view === 'sequence' && <SequenceToolbar />}
+      {view === 'tables' && <SqlConsoleToggle />}
+      <ExportViewMenu view={view} />
     </>
   )
 }
 
 /** Shows a single view with a heading instead of tabs. */
-export function Titled({ id, tools }: { id: RunView; tools?: ReactNode }) {
+export function TitledRunView({ id, tools }: { id: RunView; tools?: ReactNode }) {
   return (
     <div className="col">
       <div className="tabbar">
-        <h2 className="pane-title">{viewName(id)}</h2>
+        <h2 className="pane-title">{getViewDisplayName(id)}</h2>
         <span className="grow" />
-        {id === 'checks' && <CheckCount />}
+        {id === 'checks' && <CheckResultSummary />}
         {tools}
-        <SaveMenu view={id} />
+        <ExportViewMenu view={id} />
       </div>
       <div className="rest">
         <View id={id} />
@@ -122,7 +126,11 @@ function View({ id }: { id: RunView }) {
   const isCovered = useRun(({ cover }) => cover !== null)
   return (
     <div className="pictured" data-pictured={id}>
-      {isCovered && (id === 'checks' || id === 'compare') ? <Covered /> : <ViewContent id={id} />}
+      {isCovered && (id === 'checks' || id === 'compare') ? (
+        <SpoilerPlaceholder />
+      ) : (
+        <ViewContent id={id} />
+      )}
     </div>
   )
 }
@@ -136,17 +144,17 @@ function ViewContent({ id }: { id: RunView }) {
     case 'sequence':
       return <SequenceWithDetail />
     case 'charts':
-      return <Charts SaveMenu={ChartSaveMenu} />
+      return <Charts SaveMenu={ExportChartMenu} />
     case 'trace':
-      return <Waterfall />
+      return <RequestWaterfall />
     case 'log':
-      return <Log />
+      return <RunLogPane />
     case 'compare':
       return <Compare />
     case 'tables':
       return <TablesPane />
     case 'checks':
-      return <Checks onMakeCard={draftCard} />
+      return <RunChecksPane onMakeCard={draftCardFromFailure} />
   }
 }
 
@@ -156,11 +164,16 @@ function SequenceWithDetail() {
   // The split is always rendered, so that the sequence keeps its position and focus when the detail
   // pane toggles.
   return (
-    <Split
+    <SplitPanes
       id="sequence"
       orientation="horizontal"
       panes={[
-        { id: 'steps', label: t('stage.sequenceWidth'), min: 280, content: <Sequence /> },
+        {
+          id: 'steps',
+          label: t('stage.sequenceWidth'),
+          min: 280,
+          content: <SequenceDiagramPane />,
+        },
         ...(detail && !empty
           ? [
               {
@@ -168,7 +181,7 @@ function SequenceWithDetail() {
                 label: t('stage.eventWidth'),
                 size: 280,
                 min: 180,
-                content: <Detail />,
+                content: <EventDetailPanel />,
               },
             ]
           : []),

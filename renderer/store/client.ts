@@ -1,24 +1,24 @@
 /** Holds the window's RPC client and its notices. */
-import type { Client } from '../../app/contract/client.ts'
+import type { ApiClient } from '../../app/contract/client.ts'
 import { OrreryError } from '../../app/contract/errors.ts'
 import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 
-let current: Client | null = null
+let current: ApiClient | null = null
 
 /** Called once at startup, or by a test page. */
-export function giveClient(client: Client): void {
+export function setRpcClient(client: ApiClient): void {
   current = client
 }
 
 /** Throws if the client has not been set. */
-export function client(): Client {
+export function getRpcClient(): ApiClient {
   if (!current) throw new Error('the window has no client yet')
   return current
 }
 
 /** A message at the bottom of the window. */
-export interface Notice {
+export interface UserNotice {
   readonly message: string
   readonly detail: string
   /**
@@ -32,12 +32,15 @@ export interface Notice {
   readonly topic?: string
 }
 /** The visible notices, oldest first. */
-export const noticeStore = createStore<{ notices: readonly Notice[] }>({ notices: [] })
+export const noticeStore = createStore<{ notices: readonly UserNotice[] }>({ notices: [] })
 
 /** More notices would cover the panes. */
 const maxNotices = 3
 
-export function showNotice(message: string, options: Partial<Omit<Notice, 'message'>> = {}): void {
+export function showNotice(
+  message: string,
+  options: Partial<Omit<UserNotice, 'message'>> = {},
+): void {
   noticeStore.set(({ notices }) => {
     const persistent = notices.filter((other) => other.stays === true && other.message !== message)
     return { notices: [...persistent, { message, detail: '', ...options }].slice(-maxNotices) }
@@ -51,10 +54,10 @@ export function showError(error: unknown, topic = ''): void {
   else showNotice(t('store.somethingInOrreryItself'), { detail: String(error), ...options })
 }
 
-export function closeNotice(notice: Notice): void {
+export function closeNotice(notice: UserNotice): void {
   noticeStore.set(({ notices }) => ({ notices: notices.filter((other) => other !== notice) }))
 }
 
-export function hush(topic: string): void {
+export function dismissNoticesByTopic(topic: string): void {
   noticeStore.set(({ notices }) => ({ notices: notices.filter((other) => other.topic !== topic) }))
 }

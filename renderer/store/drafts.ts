@@ -22,12 +22,12 @@ interface FileState {
 }
 
 /** Returns the hash of a text, or null for a file that does not exist. */
-export function hashOf(text: string | null | undefined): string | null {
+export function hashFileContent(text: string | null | undefined): string | null {
   return text === null || text === undefined ? null : hashText(text)
 }
 
 /** The drafts of a set of files, each identified by a key. */
-export class Drafts {
+export class FileDraftTracker {
   readonly #files = new Map<string, FileState>()
   readonly #inFlight = new Set<Promise<unknown>>()
   #counter = 0
@@ -54,7 +54,7 @@ export class Drafts {
   accept(key: string, text: string | null | undefined, readAt = this.#counter): boolean {
     const file = this.#file(key)
     if (this.isSaving(key) || file.unsent !== null || file.touchedAt > readAt) return false
-    file.confirmedHash = hashOf(text)
+    file.confirmedHash = hashFileContent(text)
     return true
   }
 
@@ -95,7 +95,7 @@ export class Drafts {
 
   async #send(file: FileState): Promise<void> {
     const draft = file.unsent!
-    const hash = hashOf(draft.text)
+    const hash = hashFileContent(draft.text)
     const baseHash = file.requests > 0 ? file.sentHash : file.confirmedHash
     file.unsent = null
     file.sentHash = hash

@@ -1,10 +1,10 @@
 /** Holds the editor's cursor position and requests to reveal a line. */
 
 import { createStore } from '../create-store.ts'
-import { showFile, showVariant } from './lab.ts'
-import { showView } from './view.ts'
+import { showLabFile, showVariant } from './lab.ts'
+import { showWindowView } from './view.ts'
 
-export interface PlaceState {
+export interface EditorPositionState {
   line: number
   column: number
   /** True while the editor has keyboard focus. */
@@ -13,7 +13,7 @@ export interface PlaceState {
   wanted: { readonly file: string; readonly line: number; readonly focus: boolean } | null
 }
 
-export const placeStore = createStore<PlaceState>({
+export const editorPositionStore = createStore<EditorPositionState>({
   line: 1,
   column: 1,
   focused: false,
@@ -21,12 +21,12 @@ export const placeStore = createStore<PlaceState>({
 })
 
 /** Reveals a line of a file, switching to `variant` if it is specified. */
-export function showPlace(
+export function revealSourceLocation(
   location: { variant?: string; file: string; line: number },
   focus = false,
 ): void {
   if (location.variant) showVariant(location.variant)
-  showFile(location.file)
-  showView('code')
-  placeStore.set({ wanted: { file: location.file, line: location.line, focus } })
+  showLabFile(location.file)
+  showWindowView('code')
+  editorPositionStore.set({ wanted: { file: location.file, line: location.line, focus } })
 }

@@ -1,10 +1,10 @@
 import { beforeEach, expect, test, vi } from 'vitest'
-import type { Params } from '../../app/contract/api.ts'
-import type { Client } from '../../app/contract/client.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
+import type { ApiClient } from '../../app/contract/client.ts'
 import { createError } from '../../app/contract/errors.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
-import { giveClient } from './client.ts'
-import { reloadFiles } from './file-sync.ts'
+import { setRpcClient } from './client.ts'
+import { reloadLabFiles } from './file-sync.ts'
 import { editFile, flushEdits, labStore, openLab } from './lab.ts'
 
 let disk: Record<string, string>
@@ -18,7 +18,7 @@ beforeEach(async () => {
   bases = []
   failure = null
   response = Promise.resolve()
-  giveClient({
+  setRpcClient({
     openLab: async () => {
       const edits = { ...disk }
       await response
@@ -31,21 +31,21 @@ beforeEach(async () => {
         ownNote: '',
       }
     },
-    saveFile: async ({ file, text, baseHash }: Params<'saveFile'>) => {
+    saveFile: async ({ file, text, baseHash }: ApiParams<'saveFile'>) => {
       bases.push(baseHash)
       if (failure !== null) throw failure
       disk[file] = text
       return {}
     },
     markProgress: async () => ({ progress: 'opened' }),
-  } as unknown as Client)
+  } as unknown as ApiClient)
   await openLab({ lab: 'lab' })
 })
 
 test('applies external changes on reload but preserves unsaved edits and their base', async () => {
   editFile('a.ts', 'typed')
   disk = { 'a.ts': 'external a', 'b.ts': 'external b' }
-  await reloadFiles()
+  await reloadLabFiles()
   expect(labStore.get().edits).toEqual({ 'a.ts': 'typed', 'b.ts': 'external b' })
   editFile('b.ts', 'typed too')
   await flushEdits()
@@ -57,7 +57,7 @@ test('does not let a slow reload undo an edit that was saved in the meantime', a
   response = new Promise((resolve) => {
     respond = resolve
   })
-  const reloading = reloadFiles()
+  const reloading = reloadLabFiles()
   editFile('a.ts', 'typed')
   await flushEdits()
   respond()

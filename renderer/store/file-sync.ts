@@ -1,32 +1,32 @@
 /** Keeps the open lab up to date with changes made in other windows and in external editors. */
-import type { FileSaved, LabContents } from '../../app/contract/api.ts'
+import type { FileSavedEvent, LabContents } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
-import { client, showNotice } from './client.ts'
+import { getRpcClient, showNotice } from './client.ts'
 import { codeDrafts, draftKey, labStore, nextRevision } from './lab.ts'
 import { noteDrafts } from './own-note.ts'
-import { definitionStore } from './settings.ts'
-import { type Files, filesOf } from './variant-files.ts'
+import { customLabDefinitionStore } from './settings.ts'
+import { type FileTextsByName, listServiceFiles } from './variant-files.ts'
 
 /** Reloads files when another window saves them or this one gets the focus; reports conflicts. */
-export function watchFiles(): void {
-  client().on('fileSaved', (saved) => {
-    if (saved.lab === labStore.get().id && !isOwnSave(saved)) void reloadFiles()
+export function watchExternalFileChanges(): void {
+  getRpcClient().on('fileSaved', (saved) => {
+    if (saved.lab === labStore.get().id && !isOwnSave(saved)) void reloadLabFiles()
   })
-  client().on('fileConflict', ({ lab, file, copy, kind }) => {
+  getRpcClient().on('fileConflict', ({ lab, file, copy, kind }) => {
     const name = kind === 'note' ? t('note.yourNote') : file
     showNotice(t('store.editConflict', { name, lab, copy }), { stays: true })
     if (lab !== labStore.get().id) return
     // The version that this window is saving may be the one that was replaced.
-    void Promise.all([codeDrafts.settled(), noteDrafts.settled()]).then(reloadFiles)
+    void Promise.all([codeDrafts.settled(), noteDrafts.settled()]).then(reloadLabFiles)
   })
-  window.addEventListener('focus', () => void reloadFiles())
+  window.addEventListener('focus', () => void reloadLabFiles())
   document.addEventListener('visibilitychange', () => {
-    if (document.visibilityState === 'visible') void reloadFiles()
+    if (document.visibilityState === 'visible') void reloadLabFiles()
   })
 }
 
 /** The event for a save arrives before the response to it, while the save is still in flight. */
-function isOwnSave({ lab, file, kind }: FileSaved): boolean {
+function isOwnSave({ lab, file, kind }: FileSavedEvent): boolean {
   return kind === 'note' ? noteDrafts.isSaving(lab) : codeDrafts.isSaving(draftKey(lab, file))
 }
 
@@ -35,14 +35,14 @@ let startedReloads = 0
 let appliedReload = 0
 
 /** Reads the user's files of the open lab again. A file with unsaved typing stays as it is. */
-export async function reloadFiles(): Promise<void> {
+export async function reloadLabFiles(): Promise<void> {
   const lab = labStore.get().contents?.summary.id
   if (lab === undefined) return
   const reload = ++startedReloads
   const codeReadAt = codeDrafts.startRead()
   const noteReadAt = noteDrafts.startRead()
   // If the lab is gone or the connection is lost, the window keeps its text, and a save reports it.
-  const fresh = await client()
+  const fresh = await getRpcClient()
     .openLab({ lab })
     .catch(() => null)
   const { contents, edits: shownEdits, file } = labStore.get()
@@ -61,9 +61,9 @@ export async function reloadFiles(): Promise<void> {
   const ownNote = hasNewNote ? fresh.ownNote : contents.ownNote
   const merged = { ...withCode, ownNote, needsConsent }
   if (merged.definition !== contents.definition) {
-    definitionStore.set({ lab, files: merged.definition })
+    customLabDefinitionStore.set({ lab, files: merged.definition })
   }
-  const files = filesOf(merged)
+  const files = listServiceFiles(merged)
   labStore.set({
     contents: merged,
     edits,
@@ -73,7 +73,12 @@ export async function reloadFiles(): Promise<void> {
 }
 
 /** Returns `shown` itself if nothing has changed, so that nothing is rendered again. */
-function mergeFiles(lab: string, shown: Files, fresh: Files, readAt: number): Files {
+function mergeFiles(
+  lab: string,
+  shown: FileTextsByName,
+  fresh: FileTextsByName,
+  readAt: number,
+): FileTextsByName {
   const merged = new Map(Object.entries(shown))
   let hasChanged = false
   for (const file of new Set([...Object.keys(shown), ...Object.keys(fresh)])) {

@@ -6,17 +6,17 @@ const savers = new Set<() => Promise<void>>()
 /**
  * Registers `save` to run when the user leaves the page. Returns a function that unregisters it.
  */
-export function savedOnLeaving(save: () => Promise<void>): () => void {
+export function registerSaveOnLeave(save: () => Promise<void>): () => void {
   savers.add(save)
   return () => savers.delete(save)
 }
 
 /** Registers `save` while a component is mounted, and also calls it on unmount. */
-export function useSavedOnLeaving(save: () => Promise<void>): void {
+export function useSaveOnLeave(save: () => Promise<void>): void {
   const latest = useRef(save)
   latest.current = save
   useEffect(() => {
-    const unregister = savedOnLeaving(() => latest.current())
+    const unregister = registerSaveOnLeave(() => latest.current())
     return () => {
       unregister()
       void latest.current()
@@ -25,6 +25,6 @@ export function useSavedOnLeaving(save: () => Promise<void>): void {
 }
 
 /** Resolves when every save has succeeded or failed. Each saver reports its own errors. */
-export async function saveAll(): Promise<void> {
+export async function flushPendingSaves(): Promise<void> {
   await Promise.all([...savers].map((save) => save()))
 }

@@ -1,27 +1,27 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { Client } from '../../app/contract/client.ts'
-import { giveClient } from './client.ts'
+import type { ApiClient } from '../../app/contract/client.ts'
+import { setRpcClient } from './client.ts'
 import {
+  canEditCurrentFile,
   editFile,
   flushEdits,
   labStore,
-  mayEdit,
   openLab,
-  reset,
-  showContents,
-  showFile,
+  replaceLabContents,
+  resetUserEdits,
+  showLabFile,
   undoReset,
 } from './lab.ts'
-import { runParams, settingsStore } from './settings.ts'
+import { createRunRequest, runSettingsStore } from './settings.ts'
 import {
-  adopted,
-  differingFiles,
-  filesOf,
-  oppositeOf,
-  originOf,
-  textOf,
-  variantsOf,
+  copyVariantAsEdits,
+  getDefaultComparisonVariant,
+  getVariantFileText,
+  inferBaseVariant,
+  listDifferingFiles,
+  listLabVariants,
+  listServiceFiles,
 } from './variant-files.ts'
 
 const contents = {
@@ -46,7 +46,7 @@ let isDiskFull = false
 beforeEach(async () => {
   vi.useFakeTimers()
   isDiskFull = false
-  giveClient({
+  setRpcClient({
     openLab: async () => ({ ...contents, edits: Object.fromEntries(disk) }),
     saveFile: async ({ lab, file, text }: { lab: string; file: string; text: string }) => {
       if (isDiskFull) throw new Error('disk full')
@@ -61,26 +61,26 @@ beforeEach(async () => {
     },
     markProgress: async () => ({ progress: 'opened' }),
     savePreferences: async () => ({}),
-  } as unknown as Client)
+  } as unknown as ApiClient)
   await flushEdits()
   disk.clear()
   await openLab({ lab: 'outbox' })
 })
 
 test("orders files by service and lists the user's variant last", () => {
-  expect(filesOf(contents)).toEqual(['order.ts', 'relay.ts'])
-  expect(variantsOf(contents)).toEqual(['naive', 'pattern', 'mine'])
-  expect(textOf(contents, { 'order.ts': 'x' }, 'mine', 'order.ts')).toBe('x')
-  expect(textOf(contents, {}, 'mine', 'order.ts')).toBe('order')
-  expect(differingFiles(contents, {}, 'naive', 'pattern')).toEqual(['order.ts'])
-  expect(adopted(contents, 'naive')).toEqual({ 'order.ts': 'naive order' })
+  expect(listServiceFiles(contents)).toEqual(['order.ts', 'relay.ts'])
+  expect(listLabVariants(contents)).toEqual(['naive', 'pattern', 'mine'])
+  expect(getVariantFileText(contents, { 'order.ts': 'x' }, 'mine', 'order.ts')).toBe('x')
+  expect(getVariantFileText(contents, {}, 'mine', 'order.ts')).toBe('order')
+  expect(listDifferingFiles(contents, {}, 'naive', 'pattern')).toEqual(['order.ts'])
+  expect(copyVariantAsEdits(contents, 'naive')).toEqual({ 'order.ts': 'naive order' })
   // Code that started from `naive` is still attributed to it after further edits.
-  expect(originOf(contents, { 'order.ts': 'naive order\nand more' })).toBe('naive')
-  expect(originOf(contents, {})).toBe('pattern')
-  expect([oppositeOf(contents, 'pattern'), oppositeOf(contents, 'mine')]).toEqual([
-    'naive',
-    'pattern',
-  ])
+  expect(inferBaseVariant(contents, { 'order.ts': 'naive order\nand more' })).toBe('naive')
+  expect(inferBaseVariant(contents, {})).toBe('pattern')
+  expect([
+    getDefaultComparisonVariant(contents, 'pattern'),
+    getDefaultComparisonVariant(contents, 'mine'),
+  ]).toEqual(['naive', 'pattern'])
 })
 
 test("opens the first scenario's variant, or the user's variant if there are edits", async () => {
@@ -106,11 +106,11 @@ test('copies a built-in variant on the first edit and saves after typing pauses'
 })
 
 test('makes built-in variants read-only once the user has edits', () => {
-  expect(mayEdit(labStore.get())).toBe(true)
+  expect(canEditCurrentFile(labStore.get())).toBe(true)
   editFile('order.ts', 'x')
-  expect(mayEdit(labStore.get())).toBe(true)
-  expect(mayEdit({ ...labStore.get(), variant: 'naive' })).toBe(false)
-  expect(mayEdit({ ...labStore.get(), file: 'lab.ts' })).toBe(false)
+  expect(canEditCurrentFile(labStore.get())).toBe(true)
+  expect(canEditCurrentFile({ ...labStore.get(), variant: 'naive' })).toBe(false)
+  expect(canEditCurrentFile({ ...labStore.get(), file: 'lab.ts' })).toBe(false)
 })
 
 test('retains and retries an edit that failed to save', async () => {
@@ -136,7 +136,7 @@ test('never saves a failed edit into the next lab', async () => {
 test('resets one file and can undo the reset', async () => {
   editFile('order.ts', 'x')
   await flushEdits()
-  await reset('order.ts')
+  await resetUserEdits('order.ts')
   expect(labStore.get().edits).toEqual({})
   expect(disk.size).toBe(0)
   undoReset()
@@ -147,32 +147,32 @@ test('resets one file and can undo the reset', async () => {
 
 test('edits, saves, and runs lab.ts of a custom lab like a service file', async () => {
   const savedFiles = new Map<string, string | null>()
-  giveClient({
+  setRpcClient({
     openLab: async () => ({ ...contents, summary: { ...contents.summary, own: true } }),
     saveLabFile: async ({ file, text }: { file: string; text: string | null }) => {
       savedFiles.set(file, text)
       return {}
     },
     markProgress: async () => ({ progress: 'opened' }),
-  } as unknown as Client)
+  } as unknown as ApiClient)
   await openLab({ lab: 'outbox' })
-  showFile('lab.ts')
-  expect(mayEdit(labStore.get())).toBe(true)
+  showLabFile('lab.ts')
+  expect(canEditCurrentFile(labStore.get())).toBe(true)
   editFile('lab.ts', 'another lab')
-  const params = runParams('outbox', 'naive', {}, settingsStore.get())
+  const params = createRunRequest('outbox', 'naive', {}, runSettingsStore.get())
   expect(params.definition).toEqual({ 'lab.ts': 'another lab', 'checks.ts': 'checks' })
   expect(labStore.get()).toMatchObject({ variant: 'naive', edits: {}, saving: 'saving' })
   await flushEdits()
   expect([[...savedFiles], labStore.get().saving]).toEqual([[['lab.ts', 'another lab']], 'saved'])
-  expect(runParams('retry', 'naive', {}, settingsStore.get()).definition).toBeUndefined()
+  expect(createRunRequest('retry', 'naive', {}, runSettingsStore.get()).definition).toBeUndefined()
 })
 
 test('switches files only if the displayed file was removed', () => {
   const without = { ...contents, variants: { pattern: { 'order.ts': 'order' } } }
-  showFile('relay.ts')
-  showContents(without)
+  showLabFile('relay.ts')
+  replaceLabContents(without)
   expect(labStore.get().file).toBe('order.ts')
-  showFile('lab.ts')
-  showContents(without)
+  showLabFile('lab.ts')
+  replaceLabContents(without)
   expect(labStore.get().file).toBe('lab.ts')
 })

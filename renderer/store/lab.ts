@@ -1,27 +1,35 @@
 /** Holds the open lab: its contents, the user's edits, and the displayed variant and file. */
-import type { Catalogue, LabContents, LabSummary } from '../../app/contract/api.ts'
+import type { LabCatalogue, LabContents, LabSummary } from '../../app/contract/api.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { client, hush, showError, showNotice } from './client.ts'
-import { Drafts } from './drafts.ts'
-import { isLocked } from './locked-code.ts'
+import { dismissNoticesByTopic, getRpcClient, showError, showNotice } from './client.ts'
+import { FileDraftTracker } from './drafts.ts'
+import { isCodeLocked } from './locked-code.ts'
 import { flushNotes, noteDrafts } from './own-note.ts'
 import { updatePreferences } from './preferences.ts'
-import { chooseFor, definitionStore, fitsSettings, type Scenario } from './settings.ts'
-import type { Address } from './url-state.ts'
 import {
-  adopted,
-  type Files,
-  filesOf,
-  pattern,
-  textOf,
+  customLabDefinitionStore,
+  labSupportsSettings,
+  resetSettingsForLab,
+  type ScenarioDescription,
+} from './settings.ts'
+import type { LabUrlState } from './url-state.ts'
+import {
+  copyVariantAsEdits,
+  type FileTextsByName,
+  getVariantFileText,
+  listLabVariants,
+  listServiceFiles,
+  patternVariantName,
   userVariant,
-  variantsOf,
 } from './variant-files.ts'
 
 /** The catalogue, or the error that prevented it from loading. */
-export const catalogueStore = createStore<{ catalogue: Catalogue | null; problem: string | null }>({
+export const catalogueStore = createStore<{
+  catalogue: LabCatalogue | null
+  problem: string | null
+}>({
   catalogue: null,
   problem: null,
 })
@@ -38,9 +46,9 @@ export interface LabState {
   file: string
   /** The variant that the displayed one is compared with. */
   against: string | null
-  edits: Files
+  edits: FileTextsByName
   /** The files that the last reset removed. The next edit clears this. */
-  removed: Files | null
+  removed: FileTextsByName | null
   /**
    * Changes whenever text is replaced other than by typing, such as by opening, resetting, or
    * copying a variant.
@@ -53,7 +61,7 @@ const closedState: LabState = {
   id: null,
   contents: null,
   problem: null,
-  variant: pattern,
+  variant: patternVariantName,
   file: '',
   against: null,
   edits: {},
@@ -63,7 +71,7 @@ const closedState: LabState = {
 }
 
 /** The topic of notices that are dismissed when another lab opens. */
-export const labTopic = 'lab'
+export const labNoticeTopic = 'lab'
 
 export const labStore = createStore<LabState>(closedState)
 
@@ -76,9 +84,9 @@ export function nextRevision(): number {
 
 /** Loads the catalogue and subscribes to changes of its labs. */
 export async function loadCatalogue(): Promise<void> {
-  client().on('labChanged', replaceSummary)
+  getRpcClient().on('labChanged', replaceSummary)
   try {
-    catalogueStore.set({ catalogue: await client().catalogue(), problem: null })
+    catalogueStore.set({ catalogue: await getRpcClient().catalogue(), problem: null })
   } catch (error) {
     catalogueStore.set({ problem: error instanceof Error ? error.message : String(error) })
   }
@@ -100,8 +108,8 @@ function replaceSummary(summary: LabSummary): void {
   // While a custom lab's definition has an error, its last valid description stays in use.
   const description = summary.description ?? contents.summary.description
   labStore.set({ contents: { ...contents, summary: { ...summary, description } } })
-  if (summary.description !== null && !fitsSettings(summary.description)) {
-    chooseFor(summary.description, { lab: summary.id })
+  if (summary.description !== null && !labSupportsSettings(summary.description)) {
+    resetSettingsForLab(summary.description, { lab: summary.id })
   }
 }
 
@@ -109,17 +117,17 @@ function replaceSummary(summary: LabSummary): void {
  * Opens the lab that a URL specifies. Missing settings default to those of the lab's first
  * scenario.
  */
-export async function openLab(address: Address): Promise<void> {
+export async function openLab(address: LabUrlState): Promise<void> {
   const { lab } = address
   if (lab === null) return labStore.set(closedState)
   await Promise.all([flushEdits(), flushNotes()])
   // A save that is still in flight would keep the loaded text from becoming the base of new edits.
   await Promise.all([codeDrafts.settled(), noteDrafts.settled()])
-  if (labStore.get().id !== lab) hush(labTopic)
+  if (labStore.get().id !== lab) dismissNoticesByTopic(labNoticeTopic)
   labStore.set({ ...closedState, id: lab })
   let contents: LabContents
   try {
-    contents = await client().openLab({ lab })
+    contents = await getRpcClient().openLab({ lab })
   } catch (error) {
     if (labStore.get().id === lab) labStore.set({ problem: (error as Error).message })
     return
@@ -127,26 +135,27 @@ export async function openLab(address: Address): Promise<void> {
   // Another lab may have been requested in the meantime.
   if (labStore.get().id !== lab) return
   acceptAsBase(lab, contents)
-  const scenario = chooseFor(contents.summary.description, address)
-  if (contents.summary.own) definitionStore.set({ lab, files: contents.definition })
+  const scenario = resetSettingsForLab(contents.summary.description, address)
+  if (contents.summary.own) customLabDefinitionStore.set({ lab, files: contents.definition })
   const edited = Object.keys(contents.edits).length > 0
-  const defaultVariant = edited ? userVariant : (scenario?.variant ?? pattern)
+  const defaultVariant = edited ? userVariant : (scenario?.variant ?? patternVariantName)
   const requested = address.variant ?? defaultVariant
   labStore.set({
     contents,
     edits: contents.edits,
     saving: contents.unsaved.length > 0 ? 'failed' : 'saved',
     revision: nextRevision(),
-    variant: variantsOf(contents).includes(requested) ? requested : pattern,
-    file: filesOf(contents)[0] ?? '',
+    variant: listLabVariants(contents).includes(requested) ? requested : patternVariantName,
+    file: listServiceFiles(contents)[0] ?? '',
   })
   updatePreferences({ lastLab: lab })
-  markProgress('opened')
+  markLabProgress('opened')
 }
 
 /** Records the loaded texts as the versions that later edits start from. */
 function acceptAsBase(lab: string, contents: LabContents): void {
-  for (const file of filesOf(contents)) codeDrafts.accept(draftKey(lab, file), contents.edits[file])
+  for (const file of listServiceFiles(contents))
+    codeDrafts.accept(draftKey(lab, file), contents.edits[file])
   for (const [file, text] of Object.entries(contents.definition)) {
     codeDrafts.accept(draftKey(lab, file), text)
   }
@@ -157,27 +166,27 @@ function acceptAsBase(lab: string, contents: LabContents): void {
  * Replaces the open lab's contents and preserves the user's edits. If the displayed file no longer
  * exists, the first file is shown.
  */
-export function showContents(contents: LabContents): void {
+export function replaceLabContents(contents: LabContents): void {
   const { file } = labStore.get()
-  const files = filesOf(contents)
+  const files = listServiceFiles(contents)
   const exists = files.includes(file) || file in contents.definition
   labStore.set({ contents, revision: nextRevision(), file: exists ? file : (files[0] ?? '') })
 }
 
 /** Stores the last saved text of the user's note, for use by search. */
-export function keepOwnNote(lab: string, ownNote: string): void {
+export function updateCachedUserNote(lab: string, ownNote: string): void {
   labStore.set(({ contents }) =>
     contents?.summary.id === lab ? { contents: { ...contents, ownNote } } : {},
   )
 }
 
 /** Advances the progress of the open lab. */
-export function markProgress(progress: 'opened' | 'run' | 'passed'): void {
+export function markLabProgress(progress: 'opened' | 'run' | 'passed'): void {
   const { id } = labStore.get()
-  if (id !== null) client().markProgress({ lab: id, progress }).catch(showError)
+  if (id !== null) getRpcClient().markProgress({ lab: id, progress }).catch(showError)
 }
 
-export function scenarioNamed(id: string): Scenario | undefined {
+export function findOpenLabScenario(id: string): ScenarioDescription | undefined {
   const { scenarios } = labStore.get().contents?.summary.description ?? {}
   return scenarios?.find((scenario) => scenario.id === id)
 }
@@ -194,31 +203,31 @@ export function showVariant(variant: string): void {
 export function showNextVariant(): void {
   const { contents, variant } = labStore.get()
   if (!contents) return
-  const all = variantsOf(contents)
+  const all = listLabVariants(contents)
   showVariant(all[(all.indexOf(variant) + 1) % all.length]!)
 }
 
-export function showFile(file: string): void {
+export function showLabFile(file: string): void {
   labStore.set({ file })
 }
 
 /** Compares the displayed variant with another one. Null ends the comparison. */
-export function compareWith(against: string | null): void {
+export function setComparedVariant(against: string | null): void {
   labStore.set({ against })
 }
 
 /** The unsaved code of all labs, because the user can leave a lab before its files are saved. */
-export const codeDrafts = new Drafts()
+export const codeDrafts = new FileDraftTracker()
 
 /** Identifies a file in {@link codeDrafts}. */
 export function draftKey(lab: string, file: string): string {
   return `${lab}/${file}`
 }
 
-function saveLater(lab: string, files: Files): void {
+function saveLater(lab: string, files: FileTextsByName): void {
   for (const [file, text] of Object.entries(files)) {
     codeDrafts.edit(draftKey(lab, file), text, (baseHash) =>
-      client().saveFile({ lab, file, text, baseHash }),
+      getRpcClient().saveFile({ lab, file, text, baseHash }),
     )
   }
 }
@@ -235,15 +244,15 @@ function saveSoon(): void {
  */
 export function editFile(file: string, text: string): void {
   const { contents, variant, edits } = labStore.get()
-  if (!contents || isLocked({ contents, variant })) return
+  if (!contents || isCodeLocked({ contents, variant })) return
   // The editor converts the line endings of a reloaded file, which is not an edit by the user.
-  const shown = textOf(contents, edits, variant, file)
+  const shown = getVariantFileText(contents, edits, variant, file)
   if (shown?.replaceAll('\r\n', '\n') === text.replaceAll('\r\n', '\n')) return
   if (file in contents.definition) {
     editDefinition(contents, file, text)
     return
   }
-  const baseEdits = variant === userVariant ? edits : adopted(contents, variant)
+  const baseEdits = variant === userVariant ? edits : copyVariantAsEdits(contents, variant)
   const changed = { ...baseEdits, [file]: text }
   labStore.set({
     edits: changed,
@@ -263,9 +272,9 @@ function editDefinition(contents: LabContents, file: string, text: string): void
   const lab = contents.summary.id
   const definition = { ...contents.definition, [file]: text }
   labStore.set({ contents: { ...contents, definition }, saving: 'saving' })
-  definitionStore.set({ lab, files: definition })
+  customLabDefinitionStore.set({ lab, files: definition })
   codeDrafts.edit(draftKey(lab, file), text, (baseHash) =>
-    client().saveLabFile({ lab, file, text, baseHash }),
+    getRpcClient().saveLabFile({ lab, file, text, baseHash }),
   )
   saveSoon()
 }
@@ -274,8 +283,8 @@ function editDefinition(contents: LabContents, file: string, text: string): void
  * Returns true if the displayed file is editable. A built-in variant is editable only while the
  * user has no edits that a copy would overwrite.
  */
-export function mayEdit(state: LabState): boolean {
-  if (!state.contents || isLocked(state)) return false
+export function canEditCurrentFile(state: LabState): boolean {
+  if (!state.contents || isCodeLocked(state)) return false
   if (state.file in state.contents.definition) return state.contents.summary.own
   return state.variant === userVariant || Object.keys(state.edits).length === 0
 }
@@ -295,7 +304,7 @@ export async function flushEdits(): Promise<void> {
 }
 
 /** Discards the user's edits to one file or to the whole lab. {@link undoReset} restores them. */
-export async function reset(file?: string): Promise<void> {
+export async function resetUserEdits(file?: string): Promise<void> {
   const { id, edits } = labStore.get()
   if (id === null) return
   await flushEdits()
@@ -304,7 +313,7 @@ export async function reset(file?: string): Promise<void> {
     Object.entries(edits).map(([name, text]) => [name, hashText(text)]),
   )
   const target = file === undefined ? { lab: id } : { lab: id, file }
-  const { removed } = await client().resetFile({ ...target, baseHashes })
+  const { removed } = await getRpcClient().resetFile({ ...target, baseHashes })
   for (const name of Object.keys(removed)) codeDrafts.accept(draftKey(id, name), null)
   if (labStore.get().id !== id) return
   const remaining = Object.fromEntries(
@@ -313,7 +322,7 @@ export async function reset(file?: string): Promise<void> {
   labStore.set({ edits: remaining, removed, revision: nextRevision(), saving: 'saved' })
   const message = file ? t('store.isAsShippedAgain', { file }) : t('store.allFilesAreAs')
   showNotice(message, {
-    topic: labTopic,
+    topic: labNoticeTopic,
     action: { label: t('store.undo'), run: undoReset },
   })
 }

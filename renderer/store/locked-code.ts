@@ -6,8 +6,8 @@ import type { LabContents } from '../../app/contract/api.ts'
 import { createStore } from '../create-store.ts'
 
 /** The variant that shows the unapproved code of a replay, if there is one. */
-export const lockedStore = createStore<{ variant: string | null }>({ variant: null })
+export const lockedVariantStore = createStore<{ variant: string | null }>({ variant: null })
 
-export function isLocked(state: { contents: LabContents | null; variant: string }): boolean {
-  return state.contents?.needsConsent === true || state.variant === lockedStore.get().variant
+export function isCodeLocked(state: { contents: LabContents | null; variant: string }): boolean {
+  return state.contents?.needsConsent === true || state.variant === lockedVariantStore.get().variant
 }

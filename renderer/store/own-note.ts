@@ -1,18 +1,18 @@
 /** Saves the user's own note on a lab shortly after the last keystroke. */
-import { client, showError } from './client.ts'
-import { Drafts } from './drafts.ts'
+import { getRpcClient, showError } from './client.ts'
+import { FileDraftTracker } from './drafts.ts'
 
 const saveAfterMs = 400
 let saveTimer: ReturnType<typeof setTimeout> | undefined
 
 /** The unsaved notes, by lab. */
-export const noteDrafts = new Drafts()
+export const noteDrafts = new FileDraftTracker()
 
 /** Schedules a save. `onSend` is called when the text is sent. An empty note has no file. */
 export function editNote(lab: string, text: string, onSend: () => void): void {
   noteDrafts.edit(lab, text || null, (baseHash) => {
     onSend()
-    return client().saveNote({ lab, text, baseHash })
+    return getRpcClient().saveNote({ lab, text, baseHash })
   })
   clearTimeout(saveTimer)
   saveTimer = setTimeout(() => void flushNotes(), saveAfterMs)

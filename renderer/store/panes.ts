@@ -2,7 +2,7 @@
 import { createStore } from '../create-store.ts'
 
 /** The views in tab order. */
-export const views = [
+export const runViewIds = [
   'code',
   'sequence',
   'tables',
@@ -13,14 +13,14 @@ export const views = [
   'compare',
 ] as const
 /** The map is a tab only in small windows. Otherwise, it has its own pane. */
-export type RunView = (typeof views)[number] | 'map'
+export type RunView = (typeof runViewIds)[number] | 'map'
 /** A panel that can replace the views. */
-export type Tool = 'experiment' | 'history'
+export type ToolPanelId = 'experiment' | 'history'
 
 export const panesStore = createStore<{
   /** The selected views, most recent first. In each tab group, the most recent one is active. */
   recent: readonly RunView[]
-  tool: Tool | null
+  tool: ToolPanelId | null
   /** True if all panes are open and replace the lesson. */
   isWhole: boolean
   /** True if the details of the event at the cursor appear next to the sequence. */
@@ -38,16 +38,16 @@ export function showRunView(view: RunView): void {
 }
 
 /** Activates a view and resets all other tab groups to their defaults. */
-export function showOnly(view: RunView, chart: string | null = null): void {
+export function showOnlyRunView(view: RunView, chart: string | null = null): void {
   panesStore.set({ recent: [view], tool: null, chart: chart === null ? null : { name: chart } })
 }
 
 /** Returns the most recently selected view in a tab group, or else its first view. */
-export function frontOf(recent: readonly RunView[], among: readonly RunView[]): RunView {
+export function getActiveRunView(recent: readonly RunView[], among: readonly RunView[]): RunView {
   return recent.find((view) => among.includes(view)) ?? among[0]!
 }
 
 /** Opens or closes a panel below the map. */
-export function toggleTool(tool: Tool): void {
+export function toggleToolPanel(tool: ToolPanelId): void {
   panesStore.set((state) => ({ tool: state.tool === tool ? null : tool }))
 }

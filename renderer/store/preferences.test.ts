@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { defaultPreferences, keptFrom, preferencesFrom } from './preferences.ts'
+import { defaultPreferences, parseStoredPreferences, serializePreferences } from './preferences.ts'
 
 test('round-trips preferences through the stored format', () => {
   const custom = {
@@ -10,12 +10,14 @@ test('round-trips preferences through the stored format', () => {
     lastLab: 'circuit-breaker',
     tourDone: true,
   }
-  expect(preferencesFrom(keptFrom(custom))).toEqual(custom)
-  expect(preferencesFrom(keptFrom(defaultPreferences))).toEqual(defaultPreferences)
+  expect(parseStoredPreferences(serializePreferences(custom))).toEqual(custom)
+  expect(parseStoredPreferences(serializePreferences(defaultPreferences))).toEqual(
+    defaultPreferences,
+  )
 })
 
 test('uses the defaults when nothing is stored', () => {
-  expect(preferencesFrom({})).toEqual(defaultPreferences)
+  expect(parseStoredPreferences({})).toEqual(defaultPreferences)
 })
 
 test('ignores malformed values and accepts the rest', () => {
@@ -24,12 +26,12 @@ test('ignores malformed values and accepts the rest', () => {
     density: 3,
     layout: { sizes: { a: 'wide', b: -4, c: 120 }, folded: [1, 'Basics'], catalogueOpen: 'yes' },
   }
-  expect(preferencesFrom(stored)).toEqual({
+  expect(parseStoredPreferences(stored)).toEqual({
     ...defaultPreferences,
     theme: 'light',
     sizes: { c: 120 },
   })
-  expect(preferencesFrom({ layout: null })).toEqual(defaultPreferences)
+  expect(parseStoredPreferences({ layout: null })).toEqual(defaultPreferences)
 })
 
 test('accepts a reading position with a missing or invalid thumbnail', () => {
@@ -41,7 +43,8 @@ test('accepts a reading position with a missing or invalid thumbnail', () => {
     address: '#retry',
   }
   const lanes = [{ name: 'shop', service: 0, marks: '.'.repeat(120) }]
-  const read = (more: object) => preferencesFrom({ lastPlace: { ...position, ...more } }).lastPlace
+  const read = (more: object) =>
+    parseStoredPreferences({ lastPlace: { ...position, ...more } }).lastPlace
   expect(read({})).toEqual(position)
   expect(read({ moments: 9, sketch: { lanes, now: 0.5 } })).toMatchObject({ sketch: { lanes } })
   for (const sketch of [null, 'wide', { lanes: [null], now: 0 }, { lanes, now: 7 }]) {

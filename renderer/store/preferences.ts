@@ -1,13 +1,13 @@
 /** Preferences that persist between launches. The main process stores them as one JSON object. */
-import type { Params } from '../../app/contract/api.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
 import { createStore, useStore } from '../create-store.ts'
-import { client, showError } from './client.ts'
-import { isSketch, type Sketch } from './timeline-thumbnail.ts'
+import { getRpcClient, showError } from './client.ts'
+import { isTimelineThumbnail, type TimelineThumbnail } from './timeline-thumbnail.ts'
 
-export type Theme = 'dark' | 'light' | 'system'
+export type ColorTheme = 'dark' | 'light' | 'system'
 
 /** The user's last reading position. */
-export interface LastPlace {
+export interface SavedReadingPosition {
   lab: string
   /** The index of the moment in the lesson. */
   moment: number
@@ -20,11 +20,11 @@ export interface LastPlace {
   /** The number of moments in the lesson. */
   moments?: number
   /** A thumbnail of the timeline. */
-  sketch?: Sketch
+  sketch?: TimelineThumbnail
 }
 
 export interface Preferences {
-  theme: Theme
+  theme: ColorTheme
   density: 'normal' | 'compact'
   /** The BCP 47 tag of the selected language, or null for the system language. */
   language: string | null
@@ -36,7 +36,7 @@ export interface Preferences {
   sizes: Readonly<Record<string, number>>
   tourDone: boolean
   lastLab: string | null
-  lastPlace: LastPlace | null
+  lastPlace: SavedReadingPosition | null
   /** The course by which labs are grouped, or null to group them by chapter. */
   course: string | null
   /** The daily limit of cards, including new ones. */
@@ -68,7 +68,7 @@ export function usePreference<Key extends keyof Preferences>(key: Key): Preferen
  * Parses stored preferences and ignores malformed values, so that a bad file cannot prevent
  * startup.
  */
-export function preferencesFrom(stored: Params<'savePreferences'>): Preferences {
+export function parseStoredPreferences(stored: ApiParams<'savePreferences'>): Preferences {
   const { layout } = stored
   const map = isRecord(layout) ? layout : {}
   const sizes: Record<string, number> = {}
@@ -91,7 +91,9 @@ export function preferencesFrom(stored: Params<'savePreferences'>): Preferences 
 }
 
 /** Converts preferences to their stored format. */
-export function keptFrom(preferences: Partial<Preferences>): Params<'savePreferences'> {
+export function serializePreferences(
+  preferences: Partial<Preferences>,
+): ApiParams<'savePreferences'> {
   const { sizes, lastPlace, ...others } = preferences
   return {
     ...others,
@@ -102,11 +104,14 @@ export function keptFrom(preferences: Partial<Preferences>): Params<'savePrefere
 
 const isCount = (value: unknown): value is number => Number.isInteger(value) && Number(value) >= 0
 
-function parseLastPosition(stored: unknown): LastPlace | null {
+function parseLastPosition(stored: unknown): SavedReadingPosition | null {
   if (!isRecord(stored)) return null
   const { lab, moment, words, instant, address, moments, sketch } = stored
   if (!isText(lab) || !isText(words) || !isText(instant) || !isText(address)) return null
-  const more = { ...(isCount(moments) && { moments }), ...(isSketch(sketch) && { sketch }) }
+  const more = {
+    ...(isCount(moments) && { moments }),
+    ...(isTimelineThumbnail(sketch) && { sketch }),
+  }
   return isCount(moment) ? { lab, moment, words, instant, address, ...more } : null
 }
 
@@ -132,8 +137,8 @@ export function updatePreferences(change: Partial<Preferences>): void {
   timer = setTimeout(() => {
     const sent = unsaved
     unsaved = {}
-    client()
-      .savePreferences(keptFrom(sent))
+    getRpcClient()
+      .savePreferences(serializePreferences(sent))
       .catch((error: unknown) => {
         unsaved = { ...sent, ...unsaved }
         showError(error)
@@ -142,5 +147,5 @@ export function updatePreferences(change: Partial<Preferences>): void {
 }
 
 export async function loadPreferences(): Promise<void> {
-  preferencesStore.set(preferencesFrom(await client().readPreferences()))
+  preferencesStore.set(parseStoredPreferences(await getRpcClient().readPreferences()))
 }

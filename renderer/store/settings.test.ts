@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest'
-import { knobValue, runCacheKey, runParams, type Scenario } from './settings.ts'
+import {
+  createRunRequest,
+  resolveKnobValue,
+  runCacheKey,
+  type ScenarioDescription,
+} from './settings.ts'
 
 const knob = {
   id: 'rate',
@@ -11,7 +16,7 @@ const knob = {
   options: null,
   default: 100,
 }
-const scenario: Scenario = {
+const scenario: ScenarioDescription = {
   id: 'rush',
   title: 'Rush',
   about: '',
@@ -29,23 +34,23 @@ const settings = {
 }
 
 test("prefers the user's knob value, then the scenario's, then the lab's", () => {
-  expect(knobValue(knob, scenario, { rate: 7 })).toBe(7)
-  expect(knobValue(knob, scenario, {})).toBe(300)
-  expect(knobValue(knob, undefined, {})).toBe(100)
+  expect(resolveKnobValue(knob, scenario, { rate: 7 })).toBe(7)
+  expect(resolveKnobValue(knob, scenario, {})).toBe(300)
+  expect(resolveKnobValue(knob, undefined, {})).toBe(100)
 })
 
 test("includes edited files in a run request only for the user's variant", () => {
   const edits = { 'order.ts': '// mine' }
-  expect(runParams('outbox', 'mine', edits, settings).code).toEqual(edits)
-  expect(runParams('outbox', 'naive', edits, settings)).not.toHaveProperty('code')
+  expect(createRunRequest('outbox', 'mine', edits, settings).code).toEqual(edits)
+  expect(createRunRequest('outbox', 'naive', edits, settings)).not.toHaveProperty('code')
 })
 
 test('computes a cache key that ignores key order but depends on the seed and code', () => {
-  const request = runParams('outbox', 'mine', { 'a.ts': '1', 'b.ts': '2' }, settings)
+  const request = createRunRequest('outbox', 'mine', { 'a.ts': '1', 'b.ts': '2' }, settings)
   const reordered = { ...settings, knobs: { mode: 'b', rate: 7 } }
-  expect(runCacheKey(runParams('outbox', 'mine', { 'b.ts': '2', 'a.ts': '1' }, reordered))).toBe(
-    runCacheKey(request),
-  )
+  expect(
+    runCacheKey(createRunRequest('outbox', 'mine', { 'b.ts': '2', 'a.ts': '1' }, reordered)),
+  ).toBe(runCacheKey(request))
   expect(runCacheKey({ ...request, seed: 43 })).not.toBe(runCacheKey(request))
   expect(runCacheKey({ ...request, code: { 'a.ts': '1', 'b.ts': '3' } })).not.toBe(
     runCacheKey(request),

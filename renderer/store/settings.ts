@@ -1,17 +1,17 @@
 /** Holds the settings of the next run: its scenario, knobs, faults, and seed. */
-import type { Params } from '../../app/contract/api.ts'
+import type { ApiParams } from '../../app/contract/api.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { createStore } from '../create-store.ts'
-import type { Address } from './url-state.ts'
-import { type Files, userVariant } from './variant-files.ts'
+import type { LabUrlState } from './url-state.ts'
+import { type FileTextsByName, userVariant } from './variant-files.ts'
 
-export type Scenario = LabDescription['scenarios'][number]
-export type KnobOf = LabDescription['knobs'][number]
+export type ScenarioDescription = LabDescription['scenarios'][number]
+export type KnobDescription = LabDescription['knobs'][number]
 /** Values by knob ID. */
 export type KnobValues = Readonly<Record<string, number | string>>
 
-export interface Settings {
+export interface NextRunSettings {
   scenario: string
   seed: number
   /** Only the values that the user has set. */
@@ -24,7 +24,7 @@ export interface Settings {
   host?: 'simulation' | 'threads'
 }
 
-export const settingsStore = createStore<Settings>({
+export const runSettingsStore = createStore<NextRunSettings>({
   scenario: '',
   seed: 1,
   knobs: {},
@@ -33,11 +33,14 @@ export const settingsStore = createStore<Settings>({
 })
 
 /** The definition files of the open custom lab. Runs use these texts even if they are unsaved. */
-export const definitionStore = createStore<{ lab: string; files: Files }>({ lab: '', files: {} })
+export const customLabDefinitionStore = createStore<{ lab: string; files: FileTextsByName }>({
+  lab: '',
+  files: {},
+})
 
 /** Returns true if the lab has the selected scenario and all knobs that are set. */
-export function fitsSettings({ scenarios, knobs }: LabDescription): boolean {
-  const chosen = settingsStore.get()
+export function labSupportsSettings({ scenarios, knobs }: LabDescription): boolean {
+  const chosen = runSettingsStore.get()
   const hasKnob = (id: string) => knobs.some((knob) => knob.id === id)
   return (
     scenarios.some(({ id }) => id === chosen.scenario) && Object.keys(chosen.knobs).every(hasKnob)
@@ -45,13 +48,13 @@ export function fitsSettings({ scenarios, knobs }: LabDescription): boolean {
 }
 
 /** Resets the settings for a newly opened lab and returns the selected scenario. */
-export function chooseFor(
+export function resetSettingsForLab(
   description: LabDescription | null,
-  address: Address,
-): Scenario | undefined {
+  address: LabUrlState,
+): ScenarioDescription | undefined {
   const all = description?.scenarios ?? []
   const scenario = all.find(({ id }) => id === address.scenario) ?? all[0]
-  settingsStore.set({
+  runSettingsStore.set({
     scenario: scenario?.id ?? '',
     seed: address.seed ?? scenario?.seed ?? 1,
     knobs: {},
@@ -66,8 +69,11 @@ export function chooseFor(
  * Switches from the scenario `before` to another one. The user's seed, knobs, and faults are
  * preserved, but values that came from the previous scenario are not.
  */
-export function setScenario({ id, seed }: Scenario, before: Scenario | undefined): void {
-  settingsStore.set(({ seed: chosen, faults, withoutScenarioFaults }) => ({
+export function setScenario(
+  { id, seed }: ScenarioDescription,
+  before: ScenarioDescription | undefined,
+): void {
+  runSettingsStore.set(({ seed: chosen, faults, withoutScenarioFaults }) => ({
     scenario: id,
     seed: chosen === before?.seed ? seed : chosen,
     faults: withoutScenarioFaults ? [] : faults,
@@ -77,34 +83,34 @@ export function setScenario({ id, seed }: Scenario, before: Scenario | undefined
 
 /** Sets a knob. Undefined restores the scenario's value. */
 export function setKnob(id: string, value: number | string | undefined): void {
-  settingsStore.set(({ knobs }) => {
+  runSettingsStore.set(({ knobs }) => {
     const rest = Object.entries(knobs).filter(([name]) => name !== id)
     return { knobs: Object.fromEntries(value === undefined ? rest : [...rest, [id, value]]) }
   })
 }
 
 /** Returns the user's value, or else the scenario's value, or else the lab's default. */
-export function knobValue(
-  knob: KnobOf,
-  scenario: Scenario | undefined,
+export function resolveKnobValue(
+  knob: KnobDescription,
+  scenario: ScenarioDescription | undefined,
   overrides: KnobValues,
 ): number | string {
   return overrides[knob.id] ?? scenario?.knobs[knob.id] ?? knob.default
 }
 
 /** Picks a random seed. Six digits give enough variety and are easy to share. */
-export function drawSeed(): void {
-  settingsStore.set({ seed: Math.floor(Math.random() * 1_000_000) })
+export function randomizeSeed(): void {
+  runSettingsStore.set({ seed: Math.floor(Math.random() * 1_000_000) })
 }
 
 /** Builds the request that runs a variant with the given settings. */
-export function runParams(
+export function createRunRequest(
   lab: string,
   variant: string,
-  edits: Files,
-  settings: Settings,
-): Params<'startRun'> {
-  const definition = definitionStore.get()
+  edits: FileTextsByName,
+  settings: NextRunSettings,
+): ApiParams<'startRun'> {
+  const definition = customLabDefinitionStore.get()
   return {
     lab,
     variant,
@@ -125,7 +131,7 @@ export function runParams(
  * Serializes a run's settings and code. Equal keys produce identical simulated runs, so a cached
  * run can be reused.
  */
-export function runCacheKey(params: Params<'startRun'>): string {
+export function runCacheKey(params: ApiParams<'startRun'>): string {
   const sorted = (record: Readonly<Record<string, unknown>>) =>
     Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1))
   const { lab, variant, scenario, seed, knobs, faults, code, definition } = params

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { type Address, parseAddress, printAddress } from './url-state.ts'
+import { formatLabUrlHash, type LabUrlState, parseLabUrlHash } from './url-state.ts'
 
 test('encodes the lab, variant, scenario, seed, and event in the hash', () => {
-  const address: Address = {
+  const address: LabUrlState = {
     lab: 'transactional-outbox',
     variant: 'naive',
     scenario: 'crash-between',
@@ -11,8 +11,8 @@ test('encodes the lab, variant, scenario, seed, and event in the hash', () => {
     event: 318,
   }
   const hash = '#transactional-outbox?variant=naive&scenario=crash-between&seed=42&event=318'
-  expect(printAddress(address)).toBe(hash)
-  expect(parseAddress(hash)).toEqual(address)
+  expect(formatLabUrlHash(address)).toBe(hash)
+  expect(parseLabUrlHash(hash)).toEqual(address)
 })
 
 test('parses every hash that it formats', () => {
@@ -20,13 +20,13 @@ test('parses every hash that it formats', () => {
   fc.assert(
     fc.property(id, id, fc.string({ minLength: 1 }), fc.nat(), (lab, variant, scenario, seed) => {
       const address = { lab, variant, scenario, seed }
-      expect(parseAddress(printAddress(address))).toEqual(address)
+      expect(parseLabUrlHash(formatLabUrlHash(address))).toEqual(address)
     }),
   )
 })
 
 test('ignores invalid lab IDs and parameters', () => {
-  expect(parseAddress('')).toEqual({ lab: null })
-  expect(parseAddress('#../../etc')).toEqual({ lab: null })
-  expect(parseAddress('#a?seed=-1&event=x&variant=../b')).toEqual({ lab: 'a' })
+  expect(parseLabUrlHash('')).toEqual({ lab: null })
+  expect(parseLabUrlHash('#../../etc')).toEqual({ lab: null })
+  expect(parseLabUrlHash('#a?seed=-1&event=x&variant=../b')).toEqual({ lab: 'a' })
 })

@@ -3,7 +3,7 @@
  */
 
 /** Missing fields use the lab's defaults. */
-export interface Address {
+export interface LabUrlState {
   lab: string | null
   variant?: string
   scenario?: string
@@ -13,11 +13,11 @@ export interface Address {
 }
 
 /** Invalid parts of the hash are ignored. */
-export function parseAddress(hash: string): Address {
+export function parseLabUrlHash(hash: string): LabUrlState {
   const [path = '', query = ''] = hash.replace(/^#\/?/, '').split('?', 2)
   if (!/^[a-z0-9][a-z0-9-]*$/.test(path)) return { lab: null }
   const params = new URLSearchParams(query)
-  const address: Address = { lab: path }
+  const address: LabUrlState = { lab: path }
   const variant = params.get('variant')
   if (variant && /^[a-z0-9][a-z0-9-]*$/.test(variant)) address.variant = variant
   const scenario = params.get('scenario')
@@ -29,7 +29,7 @@ export function parseAddress(hash: string): Address {
   return address
 }
 
-export function printAddress(address: Address): string {
+export function formatLabUrlHash(address: LabUrlState): string {
   if (address.lab === null) return ''
   const query = new URLSearchParams()
   if (address.variant) query.set('variant', address.variant)

@@ -4,29 +4,29 @@ import type { LabContents } from '../../app/contract/api.ts'
 /** The variant that overlays the user's edits on `pattern`. */
 export const userVariant = 'mine'
 /** The variant that every lab has. */
-export const pattern = 'pattern'
+export const patternVariantName = 'pattern'
 
 /** File contents by file name. */
-export type Files = Readonly<Record<string, string>>
+export type FileTextsByName = Readonly<Record<string, string>>
 
 /**
  * Returns the variants in display order: `naive`, the other built-in variants, `pattern`, and the
  * user's.
  */
-export function variantsOf(contents: LabContents): string[] {
-  const others = Object.keys(contents.variants).filter((variant) => variant !== pattern)
+export function listLabVariants(contents: LabContents): string[] {
+  const others = Object.keys(contents.variants).filter((variant) => variant !== patternVariantName)
   others.sort((a, b) => Number(b === 'naive') - Number(a === 'naive') || (a < b ? -1 : 1))
-  return [...others, pattern, userVariant]
+  return [...others, patternVariantName, userVariant]
 }
 
 /** Returns the service files in the lab's service order. */
-export function filesOf(contents: LabContents): string[] {
+export function listServiceFiles(contents: LabContents): string[] {
   const services = contents.summary.description?.services ?? []
   const getRank = (file: string) => {
-    const at = services.indexOf(serviceOf(file))
+    const at = services.indexOf(getServiceNameForFile(file))
     return at < 0 ? services.length : at
   }
-  const files = Object.keys(contents.variants[pattern] ?? {})
+  const files = Object.keys(contents.variants[patternVariantName] ?? {})
   return files.sort((a, b) => getRank(a) - getRank(b) || (a < b ? -1 : 1))
 }
 
@@ -34,35 +34,37 @@ export function filesOf(contents: LabContents): string[] {
  * Returns the names of the definition files, such as `lab.ts` and `checks.ts`. A custom lab
  * includes all of them.
  */
-export function definitionOf(contents: LabContents): string[] {
+export function listDefinitionFiles(contents: LabContents): string[] {
   return Object.keys(contents.definition).sort().reverse()
 }
 
-export function serviceOf(file: string): string {
+export function getServiceNameForFile(file: string): string {
   return file.replace(/(@.*)?\.ts$/, '')
 }
 
 /** Returns undefined if the lab has no such file. */
-export function textOf(
+export function getVariantFileText(
   contents: LabContents,
-  edits: Files,
+  edits: FileTextsByName,
   variant: string,
   file: string,
 ): string | undefined {
   if (file in contents.definition) return contents.definition[file]
-  if (variant === userVariant) return edits[file] ?? contents.variants[pattern]?.[file]
+  if (variant === userVariant) return edits[file] ?? contents.variants[patternVariantName]?.[file]
   return contents.variants[variant]?.[file]
 }
 
 /** Returns the files that differ between two variants. */
-export function differingFiles(
+export function listDifferingFiles(
   contents: LabContents,
-  edits: Files,
+  edits: FileTextsByName,
   variant: string,
   other: string,
 ): string[] {
-  return filesOf(contents).filter(
-    (file) => textOf(contents, edits, variant, file) !== textOf(contents, edits, other, file),
+  return listServiceFiles(contents).filter(
+    (file) =>
+      getVariantFileText(contents, edits, variant, file) !==
+      getVariantFileText(contents, edits, other, file),
   )
 }
 
@@ -70,7 +72,7 @@ export function differingFiles(
  * Returns the edits that make the user's variant equal to a built-in variant. They are the starting
  * point when the user first edits that variant.
  */
-export function adopted(contents: LabContents, variant: string): Files {
+export function copyVariantAsEdits(contents: LabContents, variant: string): FileTextsByName {
   const edits: Record<string, string> = {}
   for (const file of contents.differs[variant] ?? []) {
     const text = contents.variants[variant]?.[file]
@@ -83,13 +85,15 @@ export function adopted(contents: LabContents, variant: string): Files {
  * Infers the built-in variant that the user's code started from, by finding the one with the fewest
  * differing lines.
  */
-export function originOf(contents: LabContents, edits: Files): string {
+export function inferBaseVariant(contents: LabContents, edits: FileTextsByName): string {
   const getLines = (variant: string) => {
-    const texts = filesOf(contents).map((file) => textOf(contents, edits, variant, file) ?? '')
+    const texts = listServiceFiles(contents).map(
+      (file) => getVariantFileText(contents, edits, variant, file) ?? '',
+    )
     return new Set(texts.flatMap((text) => text.split('\n')))
   }
   const userLines = getLines(userVariant)
-  const candidates = [pattern, ...Object.keys(contents.variants)].map((variant) => {
+  const candidates = [patternVariantName, ...Object.keys(contents.variants)].map((variant) => {
     const lines = getLines(variant)
     const common = [...lines].filter((line) => userLines.has(line)).length
     return { variant, differing: lines.size + userLines.size - 2 * common }
@@ -100,7 +104,7 @@ export function originOf(contents: LabContents, edits: Files): string {
 }
 
 /** Returns the default variant to compare with. */
-export function oppositeOf(contents: LabContents, variant: string): string {
-  if (variant !== pattern) return pattern
-  return variantsOf(contents)[0] ?? userVariant
+export function getDefaultComparisonVariant(contents: LabContents, variant: string): string {
+  if (variant !== patternVariantName) return patternVariantName
+  return listLabVariants(contents)[0] ?? userVariant
 }

@@ -4,8 +4,8 @@ import { createStore } from '../create-store.ts'
 import { showRunView } from './panes.ts'
 
 /** The views of a small window in tab order. */
-export const views = ['note', 'code', 'run'] as const
-export type View = (typeof views)[number]
+export const windowViewIds = ['note', 'code', 'run'] as const
+export type WindowViewId = (typeof windowViewIds)[number]
 
 export type DialogId =
   | 'labs'
@@ -19,13 +19,13 @@ export type DialogId =
   | 'new-card'
   | 'own-lab'
 
-export const viewStore = createStore<{
-  view: View
+export const windowViewStore = createStore<{
+  view: WindowViewId
   dialog: DialogId | null
 }>({ view: 'note', dialog: null })
 
 /** Activates a view. In the single-view layout, it fills the window. */
-export function showView(view: View): void {
+export function showWindowView(view: WindowViewId): void {
   if (view === 'code') showRunView('code')
-  viewStore.set({ view })
+  windowViewStore.set({ view })
 }

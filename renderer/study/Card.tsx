@@ -1,15 +1,15 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import type { StudyCard } from '../../app/contract/study.ts'
-import { parseCard } from '../../app/note/parse-blocks.ts'
+import { parseCardMarkdown } from '../../app/note/parse-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { type Grade, intervalText } from '../../app/study/schedule.ts'
+import { formatReviewInterval, type ReviewGrade } from '../../app/study/schedule.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
-import { openCard, turnCard } from '../note/card.ts'
-import { type LessonContext, Prose, Text } from '../note/Prose.tsx'
-import { grade, nextFor, undoGrade } from './study.ts'
+import { openFlashcard, revealFlashcardAnswer } from '../note/card.ts'
+import { InlineMarkdown, type LessonContext, MarkdownBlocks } from '../note/Prose.tsx'
+import { getNextReviewIntervals, gradeFlashcard, undoFlashcardGrade } from './study.ts'
 
-const getGradeLabels = (): readonly (readonly [Grade, string])[] => [
+const getGradeLabels = (): readonly (readonly [ReviewGrade, string])[] => [
   [1, t('study.again')],
   [2, t('study.hard')],
   [3, t('study.good')],
@@ -30,20 +30,20 @@ interface CardProps {
 }
 
 /** Shows a question and, once the card is turned, its answer and the grade buttons. */
-export function Card({ card, world, lab, hasFocus = false, onGraded, children }: CardProps) {
+export function Flashcard({ card, world, lab, hasFocus = false, onGraded, children }: CardProps) {
   const [turned, setTurned] = useState(false)
   const box = useRef<HTMLElement>(null)
-  const text = useMemo(() => parseCard(card), [card])
+  const text = useMemo(() => parseCardMarkdown(card), [card])
   useEffect(() => {
     if (hasFocus) box.current?.focus()
   }, [hasFocus])
-  useEffect(() => openCard(text, lab, card.run), [text, lab, card])
+  useEffect(() => openFlashcard(text, lab, card.run), [text, lab, card])
   const turn = () => {
-    if (!turned) turnCard()
+    if (!turned) revealFlashcardAnswer()
     setTurned(!turned)
   }
-  const submitGrade = (rating: Grade) => {
-    void grade(card, rating)
+  const submitGrade = (rating: ReviewGrade) => {
+    void gradeFlashcard(card, rating)
     onGraded?.()
   }
   const handleKeyDown = (event: KeyboardEvent) => {
@@ -51,8 +51,8 @@ export function Card({ card, world, lab, hasFocus = false, onGraded, children }:
     if (event.target instanceof HTMLTextAreaElement) return
     if (event.ctrlKey || event.metaKey || event.altKey) return
     if (event.key === ' ' && !isOnButton) turn()
-    else if (turned && /^[1-4]$/.test(event.key)) submitGrade(Number(event.key) as Grade)
-    else if (event.key === 'u') void undoGrade()
+    else if (turned && /^[1-4]$/.test(event.key)) submitGrade(Number(event.key) as ReviewGrade)
+    else if (event.key === 'u') void undoFlashcardGrade()
     else return
     event.preventDefault()
   }
@@ -67,7 +67,7 @@ export function Card({ card, world, lab, hasFocus = false, onGraded, children }:
       aria-label={t('study.card')}
     >
       <p className="card-question">
-        <Text inside={text.question} world={world} />
+        <InlineMarkdown inside={text.question} world={world} />
       </p>
       <textarea
         rows={3}
@@ -75,14 +75,21 @@ export function Card({ card, world, lab, hasFocus = false, onGraded, children }:
         placeholder={t('study.yourAnswerIfWriting')}
       />
       {/* Screen readers announce the answer when the card is turned. */}
-      <div aria-live="polite">{turned && <Prose blocks={text.answer} world={world} />}</div>
+      <div aria-live="polite">
+        {turned && <MarkdownBlocks blocks={text.answer} world={world} />}
+      </div>
       {turned && <GradeButtons card={card} onSaid={submitGrade} />}
       <footer>
         <Button weight={turned ? 'plain' : 'primary'} onClick={turn} aria-expanded={turned}>
           {turned ? t('study.hideTheAnswer') : t('study.showTheAnswer')}{' '}
           <kbd>{t('keys.space')}</kbd>
         </Button>
-        <Button weight="quiet" tip={t('study.takeBackWhatYou')} keys="U" onClick={undoGrade}>
+        <Button
+          weight="quiet"
+          tip={t('study.takeBackWhatYou')}
+          keys="U"
+          onClick={undoFlashcardGrade}
+        >
           {t('study.undo')}
         </Button>
         <span className="grow" />
@@ -93,15 +100,21 @@ export function Card({ card, world, lab, hasFocus = false, onGraded, children }:
 }
 
 /** The grade buttons, each with the interval until the next review. */
-function GradeButtons({ card, onSaid }: { card: StudyCard; onSaid: (rating: Grade) => void }) {
-  const next = useMemo(() => nextFor(card), [card])
+function GradeButtons({
+  card,
+  onSaid,
+}: {
+  card: StudyCard
+  onSaid: (rating: ReviewGrade) => void
+}) {
+  const next = useMemo(() => getNextReviewIntervals(card), [card])
   return (
     <fieldset className="card-grades">
       <legend>{t('study.howWasIt')}</legend>
       {getGradeLabels().map(([rating, label]) => (
         <Button key={rating} onClick={() => onSaid(rating)}>
           <kbd>{rating}</kbd> {label}
-          <small>{intervalText(next[rating])}</small>
+          <small>{formatReviewInterval(next[rating])}</small>
         </Button>
       ))}
     </fieldset>

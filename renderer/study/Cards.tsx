@@ -1,18 +1,24 @@
 import { useEffect, useRef } from 'react'
 import type { StudyCard } from '../../app/contract/study.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { cardKey } from '../../app/study/schedule.ts'
+import { getStudyCardKey } from '../../app/study/schedule.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { closeCard } from '../note/card.ts'
+import { closeFlashcard } from '../note/card.ts'
 import type { LessonContext } from '../note/Prose.tsx'
-import { leadAgain } from '../note/reading-position.ts'
-import { Card } from './Card.tsx'
-import { removeCard } from './own-cards.ts'
-import { Progress } from './Progress.tsx'
-import { saveForAnki } from './save-cards.ts'
-import { endRound, loadStudy, type Round, studyStore, undoGrade } from './study.ts'
+import { syncViewToLesson } from '../note/reading-position.ts'
+import { Flashcard } from './Card.tsx'
+import { removeCustomCard } from './own-cards.ts'
+import { FlashcardProgressBar } from './Progress.tsx'
+import { exportCardsToAnki } from './save-cards.ts'
+import {
+  type CardReviewRound,
+  endReviewRound,
+  flashcardStore,
+  loadCardsAndReviews,
+  undoFlashcardGrade,
+} from './study.ts'
 import './study.css'
 
 interface CardsProps {
@@ -24,13 +30,13 @@ interface CardsProps {
 }
 
 /** Shows the current card of a review round or, outside a round, the lab's cards. */
-export function Cards({ cards, world, lab }: CardsProps) {
-  const round = useStore(studyStore, (state) => state.round)
-  const loadedCards = useStore(studyStore, (state) => state.cards)
+export function FlashcardPanel({ cards, world, lab }: CardsProps) {
+  const round = useStore(flashcardStore, (state) => state.round)
+  const loadedCards = useStore(flashcardStore, (state) => state.cards)
   useEffect(() => {
-    if (loadedCards === null) void loadStudy()
+    if (loadedCards === null) void loadCardsAndReviews()
   }, [loadedCards])
-  useEffect(() => () => void (closeCard() && leadAgain()), [])
+  useEffect(() => () => void (closeFlashcard() && syncViewToLesson()), [])
   const id = cards[0]?.lab ?? lab?.id
   if (round !== null && (round.card === null || round.card.lab === id)) {
     return <RoundCard round={round} world={world} lab={lab} />
@@ -39,28 +45,28 @@ export function Cards({ cards, world, lab }: CardsProps) {
   return <CardBrowser cards={all} world={world} lab={lab} />
 }
 
-function RoundCard({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: Round }) {
+function RoundCard({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: CardReviewRound }) {
   const { card, done, left } = round
   return (
     <section aria-labelledby="note-cards">
       <h2 id="note-cards">{t('study.cardsDueToday')}</h2>
-      {card !== null && <Progress at={done} all={done + left} />}
+      {card !== null && <FlashcardProgressBar at={done} all={done + left} />}
       {card === null ? (
         <div className="card">
           <p role="status">{t('study.thatWasTheLast', { done })}</p>
           <footer>
-            <Button weight="quiet" tip={t('study.takeBackWhatYou')} onClick={undoGrade}>
+            <Button weight="quiet" tip={t('study.takeBackWhatYou')} onClick={undoFlashcardGrade}>
               {t('study.undo')}
             </Button>
-            <Button onClick={endRound}>{t('study.theCardsOfThis')}</Button>
+            <Button onClick={endReviewRound}>{t('study.theCardsOfThis')}</Button>
           </footer>
         </div>
       ) : (
-        <Card key={`${cardKey(card)} ${done}`} {...{ card, world, lab }} hasFocus>
-          <Button weight="quiet" onClick={endRound}>
+        <Flashcard key={`${getStudyCardKey(card)} ${done}`} {...{ card, world, lab }} hasFocus>
+          <Button weight="quiet" onClick={endReviewRound}>
             {t('study.enoughForNow')}
           </Button>
-        </Card>
+        </Flashcard>
       )}
     </section>
   )
@@ -68,10 +74,10 @@ function RoundCard({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: R
 
 /** Browses a lab's cards one at a time. */
 function CardBrowser({ cards, world, lab }: CardsProps) {
-  const shown = useStore(studyStore, (state) => state.shown)
+  const shown = useStore(flashcardStore, (state) => state.shown)
   const at = Math.max(
     0,
-    cards.findIndex((card) => cardKey(card) === shown),
+    cards.findIndex((card) => getStudyCardKey(card) === shown),
   )
   const card = cards[at]
   // A card's buttons unmount with it, so the next card takes the focus.
@@ -79,14 +85,14 @@ function CardBrowser({ cards, world, lab }: CardsProps) {
   if (!card) return null
   const step = (by: number) => {
     isChosen.current = true
-    studyStore.set({ shown: cardKey(cards[(at + by + cards.length) % cards.length]!) })
+    flashcardStore.set({ shown: getStudyCardKey(cards[(at + by + cards.length) % cards.length]!) })
   }
   return (
     <section aria-labelledby="note-cards">
       <h2 id="note-cards">{t('study.cards')}</h2>
-      <Progress at={at} all={cards.length} />
-      <Card
-        key={cardKey(card)}
+      <FlashcardProgressBar at={at} all={cards.length} />
+      <Flashcard
+        key={getStudyCardKey(card)}
         {...{ card, world, lab }}
         hasFocus={isChosen.current}
         onGraded={() => step(1)}
@@ -95,17 +101,17 @@ function CardBrowser({ cards, world, lab }: CardsProps) {
           <IconButton
             icon="cross"
             label={t('study.removeThisCard')}
-            onClick={() => void removeCard(card)}
+            onClick={() => void removeCustomCard(card)}
           />
         )}
         <IconButton
           icon="save"
           label={t('study.saveTheseCardsFor')}
-          onClick={() => void saveForAnki(card.lab)}
+          onClick={() => void exportCardsToAnki(card.lab)}
         />
         <IconButton icon="left" label={t('study.cardBefore')} onClick={() => step(-1)} />
         <IconButton icon="right" label={t('study.nextCard')} onClick={() => step(1)} />
-      </Card>
+      </Flashcard>
     </section>
   )
 }

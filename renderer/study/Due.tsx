@@ -1,8 +1,8 @@
 import { useEffect } from 'react'
-import { parseInline } from '../../app/note/parse-blocks.ts'
-import { plainText } from '../../app/note/parse-inline.ts'
-import { answeredToday } from '../../app/study/schedule.ts'
-import { titleOf } from '../catalogue/chapters.ts'
+import { parseInlineMarkdown } from '../../app/note/parse-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
+import { findCardsReviewedToday } from '../../app/study/schedule.ts'
+import { getLabTitle } from '../catalogue/chapters.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
@@ -10,20 +10,20 @@ import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore } from '../store/lab.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
-import { saveForAnki } from './save-cards.ts'
-import { dueNow, loadStudy, startRound, studyStore } from './study.ts'
+import { exportCardsToAnki } from './save-cards.ts'
+import { flashcardStore, getCardsDueNow, loadCardsAndReviews, startReviewRound } from './study.ts'
 import './study.css'
 
 /** Shows on the home page how many cards are due, their labs, and the first question. */
-export function Due() {
+export function DueCardsSummary() {
   useStore(catalogueStore, (state) => state.catalogue)
-  const reviews = useStore(studyStore, (state) => state.reviews)
-  useStore(studyStore, (state) => state.cards)
+  const reviews = useStore(flashcardStore, (state) => state.reviews)
+  useStore(flashcardStore, (state) => state.cards)
   usePreference('cardsADay')
-  useEffect(() => void loadStudy(), [])
-  const due = dueNow()
+  useEffect(() => void loadCardsAndReviews(), [])
+  const due = getCardsDueNow()
   const [first] = due
-  const answered = answeredToday(reviews, Date.now()).size
+  const answered = findCardsReviewedToday(reviews, Date.now()).size
   if (!first && answered === 0) return null
   return (
     <section className="due" aria-labelledby="cards-due">
@@ -34,8 +34,8 @@ export function Due() {
       </h2>
       {first && (
         <>
-          <p>{plainText(parseInline(first.question))}</p>
-          <Button onClick={() => void startRound()}>
+          <p>{inlinesToPlainText(parseInlineMarkdown(first.question))}</p>
+          <Button onClick={() => void startReviewRound()}>
             {t('study.answer')} <kbd>{formatShortcut('cards')}</kbd>
           </Button>
           <ByLab labs={due.map(({ lab }) => lab)} />
@@ -55,8 +55,8 @@ function ByLab({ labs }: { labs: readonly string[] }) {
     <ul className="due-labs" aria-label={t('study.dueByLab')}>
       {[...counts].map(([lab, count]) => (
         <li key={lab}>
-          <Button weight="quiet" onClick={() => void startRound(lab)}>
-            {titleOf(catalogue, lab)} <small className="num">{count}</small>
+          <Button weight="quiet" onClick={() => void startReviewRound(lab)}>
+            {getLabTitle(catalogue, lab)} <small className="num">{count}</small>
           </Button>
         </li>
       ))}
@@ -83,7 +83,7 @@ function DailyLimit({ answered }: { answered: number }) {
         weight="quiet"
         icon="save"
         tip={t('study.theCardsOfAll')}
-        onClick={() => void saveForAnki()}
+        onClick={() => void exportCardsToAnki()}
       >
         {t('study.forAnki')}
       </Button>

@@ -5,13 +5,13 @@ import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { keepCard } from './own-cards.ts'
-import { studyStore } from './study.ts'
+import { saveCustomCard } from './own-cards.ts'
+import { flashcardStore } from './study.ts'
 import './study.css'
 
 /** A dialog for writing a card about a failed run. */
-export function NewCard({ open, onClose }: { open: boolean; onClose: () => void }) {
-  const draft = useStore(studyStore, (state) => state.draft)
+export function NewFlashcardDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
+  const draft = useStore(flashcardStore, (state) => state.draft)
   return (
     <Dialog open={open} onClose={onClose} title={t('study.aCardOfWhat')} className="new-card">
       {draft && <CardForm key={draft.question} draft={draft} onClose={onClose} />}
@@ -27,7 +27,7 @@ function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void })
     if (!isComplete) return
     // The question occupies one line in the card's Markdown file.
     const singleLine = question.replace(/\s+/g, ' ').trim()
-    void keepCard({ ...draft, question: singleLine, answer: answer.trim() })
+    void saveCustomCard({ ...draft, question: singleLine, answer: answer.trim() })
     onClose()
   }
   const handleKeyDown = (event: KeyboardEvent) => {

@@ -1,33 +1,33 @@
 /** Creates and removes custom cards. Each one stores the settings that reproduce a failed run. */
-import type { BrokenRun, StudyCard } from '../../app/contract/study.ts'
+import type { CardFailingRun, StudyCard } from '../../app/contract/study.ts'
 import type { CheckResult } from '../../app/protocol/run.ts'
-import { failuresOf } from '../current-run/failures.ts'
+import { locateFailedChecks } from '../current-run/failures.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { measuredReason } from '../run-settings/threads-notice.ts'
-import { client, showError, showNotice } from '../store/client.ts'
-import { scenarioNamed } from '../store/lab.ts'
-import { pattern, userVariant } from '../store/variant-files.ts'
-import { viewStore } from '../store/view.ts'
-import { loadStudy, studyStore } from './study.ts'
+import { getNotReproducibleMessage } from '../run-settings/threads-notice.ts'
+import { getRpcClient, showError, showNotice } from '../store/client.ts'
+import { findOpenLabScenario } from '../store/lab.ts'
+import { patternVariantName, userVariant } from '../store/variant-files.ts'
+import { windowViewStore } from '../store/view.ts'
+import { flashcardStore, loadCardsAndReviews } from './study.ts'
 
 /**
  * Opens a draft card for `failed`, or else for the first failed check. Shows a notice if that is
  * not possible.
  */
-export function draftCard(failed?: CheckResult): void {
+export function draftCardFromFailure(failed?: CheckResult): void {
   const { result, spec, rows } = runStore.state
-  const check = failed ?? failuresOf(result?.checks ?? [], rows)[0]?.check
+  const check = failed ?? locateFailedChecks(result?.checks ?? [], rows)[0]?.check
   if (result === null || spec === null || check === undefined) {
     showNotice(t('study.nothingFailedHereThat'))
     return
   }
   if (result.host === 'threads') {
-    showNotice(measuredReason())
+    showNotice(getNotReproducibleMessage())
     return
   }
-  studyStore.set({ draft: createDraft(check) })
-  viewStore.set({ dialog: 'new-card' })
+  flashcardStore.set({ draft: createDraft(check) })
+  windowViewStore.set({ dialog: 'new-card' })
 }
 
 /** Creates the suggested card, which the user can edit. */
@@ -38,10 +38,19 @@ function createDraft(check: CheckResult): StudyCard {
   // If the cursor is before the failure, the card asks its question at the cursor.
   const before = readings.steps.neighbour(failureRow, -1) || failureRow - 1
   const event = cursorRow > 0 && cursorRow < failureRow ? cursorRow : Math.max(1, before)
-  const { lab, variant, base = pattern, scenario, seed, history: _, host: __, ...rest } = spec
-  const title = scenarioNamed(scenario)?.title ?? scenario
+  const {
+    lab,
+    variant,
+    base = patternVariantName,
+    scenario,
+    seed,
+    history: _,
+    host: __,
+    ...rest
+  } = spec
+  const title = findOpenLabScenario(scenario)?.title ?? scenario
   const builtInVariant = variant === userVariant ? base : variant
-  const run: BrokenRun = {
+  const run: CardFailingRun = {
     ...rest,
     variant: builtInVariant,
     scenario,
@@ -59,10 +68,10 @@ function createDraft(check: CheckResult): StudyCard {
   }
 }
 
-export async function keepCard(card: StudyCard): Promise<void> {
+export async function saveCustomCard(card: StudyCard): Promise<void> {
   try {
-    await client().keepCard(card)
-    await loadStudy()
+    await getRpcClient().keepCard(card)
+    await loadCardsAndReviews()
     showNotice(t('study.theCardIsKept'))
   } catch (error) {
     showError(error, 'cards')
@@ -70,13 +79,13 @@ export async function keepCard(card: StudyCard): Promise<void> {
 }
 
 /** Removes a custom card and offers to undo that. */
-export async function removeCard({ lab, question }: StudyCard): Promise<void> {
+export async function removeCustomCard({ lab, question }: StudyCard): Promise<void> {
   try {
-    const { card } = await client().removeCard({ lab, question })
-    await loadStudy()
+    const { card } = await getRpcClient().removeCard({ lab, question })
+    await loadCardsAndReviews()
     if (card === null) return
     showNotice(t('study.theCardIsGone'), {
-      action: { label: t('study.undo'), run: () => void keepCard(card) },
+      action: { label: t('study.undo'), run: () => void saveCustomCard(card) },
     })
   } catch (error) {
     showError(error, 'cards')

@@ -1,22 +1,22 @@
 /** Holds the flashcard state: the cards, their reviews, and the current round. */
 import type { StudyCard } from '../../app/contract/study.ts'
 import {
-  cardKey,
-  dueCards,
-  type Grade,
-  intervals,
-  memories,
-  type Review,
+  type CardReview,
+  computeCardMemoryStates,
+  computeReviewIntervals,
+  getStudyCardKey,
+  type ReviewGrade,
+  selectDueCards,
 } from '../../app/study/schedule.ts'
 import { createStore } from '../create-store.ts'
-import { followingStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/follow-mode.ts'
 import { t } from '../i18n/translate.ts'
-import { showNotePart } from '../note/note-navigation.ts'
-import { client, showError, showNotice } from '../store/client.ts'
+import { showLessonTab } from '../note/note-navigation.ts'
+import { getRpcClient, showError, showNotice } from '../store/client.ts'
 import { catalogueStore, labStore, openLab } from '../store/lab.ts'
 import { preferencesStore } from '../store/preferences.ts'
 
-export interface Round {
+export interface CardReviewRound {
   /** Null once all cards have been answered. */
   readonly card: StudyCard | null
   /** The lab that the round is limited to, or null for all labs. */
@@ -28,10 +28,10 @@ export interface Round {
 }
 
 /** `cards` is null until it has loaded. */
-export const studyStore = createStore<{
+export const flashcardStore = createStore<{
   cards: readonly StudyCard[] | null
-  reviews: readonly Review[]
-  round: Round | null
+  reviews: readonly CardReview[]
+  round: CardReviewRound | null
   /** The key of the card that is displayed outside a round. */
   shown: string | null
   /** The card that the user is creating. */
@@ -39,83 +39,92 @@ export const studyStore = createStore<{
 }>({ cards: null, reviews: [], round: null, shown: null, draft: null })
 
 /** Loads cards and reviews. The previous data stays available until the load completes. */
-export async function loadStudy(): Promise<void> {
+export async function loadCardsAndReviews(): Promise<void> {
   try {
-    studyStore.set(await client().study())
+    flashcardStore.set(await getRpcClient().study())
   } catch (error) {
     showError(error, 'cards')
   }
 }
 
 /** Returns the due cards of all started labs, or only those of `lab`. */
-export function dueNow(lab: string | null = null): readonly StudyCard[] {
-  const { cards, reviews } = studyStore.get()
+export function getCardsDueNow(lab: string | null = null): readonly StudyCard[] {
+  const { cards, reviews } = flashcardStore.get()
   const labs = catalogueStore.get().catalogue?.labs ?? []
   const started = new Set(labs.flatMap(({ id, progress }) => (progress === 'new' ? [] : [id])))
   const eligible = (cards ?? []).filter(
     (card) => started.has(card.lab) && card.lab === (lab ?? card.lab),
   )
-  return dueCards(eligible, reviews, { nowMs: Date.now(), most: preferencesStore.get().cardsADay })
+  return selectDueCards(eligible, reviews, {
+    nowMs: Date.now(),
+    most: preferencesStore.get().cardsADay,
+  })
 }
 
 /** Returns the interval until the next review for each possible grade. */
-export function nextFor(card: StudyCard): Record<Grade, number> {
-  return intervals(memories(studyStore.get().reviews).get(cardKey(card)), Date.now())
+export function getNextReviewIntervals(card: StudyCard): Record<ReviewGrade, number> {
+  return computeReviewIntervals(
+    computeCardMemoryStates(flashcardStore.get().reviews).get(getStudyCardKey(card)),
+    Date.now(),
+  )
 }
 
 /** Starts a round with the due cards of one lab or of all labs. */
-export async function startRound(lab: string | null = null): Promise<void> {
-  if (studyStore.get().cards === null) await loadStudy()
-  if (dueNow(lab).length === 0) {
+export async function startReviewRound(lab: string | null = null): Promise<void> {
+  if (flashcardStore.get().cards === null) await loadCardsAndReviews()
+  if (getCardsDueNow(lab).length === 0) {
     showNotice(t('study.noCardIsDue'), { topic: 'cards' })
     return
   }
   // Follow mode lets the cards control the simulation view.
-  followingStore.set({ isLeading: true })
+  followModeStore.set({ isLeading: true })
   await showNextDueCard(lab, 0)
 }
 
 /** Ends the round. Grades that were already given are preserved. */
-export function endRound(): void {
-  studyStore.set({ round: null })
+export function endReviewRound(): void {
+  flashcardStore.set({ round: null })
 }
 
 async function showNextDueCard(lab: string | null, done: number): Promise<void> {
-  const due = dueNow(lab)
+  const due = getCardsDueNow(lab)
   const card = due[0] ?? null
-  studyStore.set({ round: { card, lab, done, left: due.length } })
-  if (card) await showCard(card)
+  flashcardStore.set({ round: { card, lab, done, left: due.length } })
+  if (card) await showFlashcard(card)
 }
 
 /** Opens a card in its lab, so that the lab's system appears next to it. */
-export async function showCard(card: Pick<StudyCard, 'lab' | 'question'>): Promise<void> {
-  studyStore.set({ shown: cardKey(card) })
+export async function showFlashcard(card: Pick<StudyCard, 'lab' | 'question'>): Promise<void> {
+  flashcardStore.set({ shown: getStudyCardKey(card) })
   if (labStore.get().id !== card.lab) await openLab({ lab: card.lab })
-  showNotePart('cards')
+  showLessonTab('cards')
 }
 
 /** Saves a grade and advances the round, if one is in progress. */
-export async function grade({ lab, question }: StudyCard, rating: Grade): Promise<void> {
+export async function gradeFlashcard(
+  { lab, question }: StudyCard,
+  rating: ReviewGrade,
+): Promise<void> {
   const review = { lab, question, grade: rating, at: new Date().toISOString() }
-  const { round, reviews } = studyStore.get()
-  studyStore.set({ reviews: [...reviews, review] })
-  client()
+  const { round, reviews } = flashcardStore.get()
+  flashcardStore.set({ reviews: [...reviews, review] })
+  getRpcClient()
     .addReview(review)
     .catch((error) => showError(error, 'cards'))
   if (round !== null) await showNextDueCard(round.lab, round.done + 1)
 }
 
 /** Undoes the last grade and shows its card again. */
-export async function undoGrade(): Promise<void> {
-  const { review } = await client().undoReview()
+export async function undoFlashcardGrade(): Promise<void> {
+  const { review } = await getRpcClient().undoReview()
   if (review === null) return
-  const { cards, round, reviews } = studyStore.get()
-  studyStore.set({ reviews: reviews.slice(0, -1) })
-  const card = cards?.find((candidate) => cardKey(candidate) === cardKey(review))
+  const { cards, round, reviews } = flashcardStore.get()
+  flashcardStore.set({ reviews: reviews.slice(0, -1) })
+  const card = cards?.find((candidate) => getStudyCardKey(candidate) === getStudyCardKey(review))
   if (!card) return
   if (round !== null) {
-    const left = dueNow(round.lab).length
-    studyStore.set({ round: { ...round, card, done: Math.max(0, round.done - 1), left } })
+    const left = getCardsDueNow(round.lab).length
+    flashcardStore.set({ round: { ...round, card, done: Math.max(0, round.done - 1), left } })
   }
-  await showCard(card)
+  await showFlashcard(card)
 }

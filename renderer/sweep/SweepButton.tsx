@@ -2,13 +2,13 @@ import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { viewStore } from '../store/view.ts'
-import { searchStore } from './sweep-store.ts'
+import { windowViewStore } from '../store/view.ts'
+import { sweepStore } from './sweep-store.ts'
 
 /** Opens the sweep dialog and shows the progress of a running sweep. */
-export function SearchButton() {
-  const phase = useStore(searchStore, (state) => state.phase)
-  const percent = useStore(searchStore, ({ progress }) =>
+export function SweepButton() {
+  const phase = useStore(sweepStore, (state) => state.phase)
+  const percent = useStore(sweepStore, ({ progress }) =>
     progress === null || progress.reducing ? 0 : Math.floor((100 * progress.done) / progress.total),
   )
   return (
@@ -17,7 +17,7 @@ export function SearchButton() {
       tip={t('search.searchForWhatBreaks')}
       keys={formatShortcut('search')}
       aria-label={t('search.searchForWhatBreaks')}
-      onClick={() => viewStore.set({ dialog: 'search' })}
+      onClick={() => windowViewStore.set({ dialog: 'search' })}
     >
       {t('search.searchForWhatBreaks')}
       {phase === 'searching' && <b className="num">{percent} %</b>}

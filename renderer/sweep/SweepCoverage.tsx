@@ -1,9 +1,14 @@
 /** Shows what a sweep did and did not try. */
-import type { SkipReason, SweepCoverage, SweepMode, SweepResult } from '../../app/protocol/sweep.ts'
+import type {
+  SweepCoverage,
+  SweepMode,
+  SweepResult,
+  SweepSkipReason,
+} from '../../app/protocol/sweep.ts'
 import { t } from '../i18n/translate.ts'
 
 /** A `select` in a message cannot have hyphens in its keys. */
-const reasonKeys: ReadonlyMap<SkipReason, string> = new Map([
+const reasonKeys: ReadonlyMap<SweepSkipReason, string> = new Map([
   ['limit', 'limit'],
   ['stopped', 'stopped'],
   ['not-selected', 'notSelected'],
@@ -15,7 +20,7 @@ const reasonKeys: ReadonlyMap<SkipReason, string> = new Map([
 ])
 
 /** The "Tried" and "Not tried" sections of the sweep dialog. */
-export function Coverage({ mode, result }: { mode: SweepMode; result: SweepResult }) {
+export function SweepCoverageReport({ mode, result }: { mode: SweepMode; result: SweepResult }) {
   const { coverage, limited } = result
   if (coverage === undefined) return null
   const tried = coverage.targets.filter(({ runs }) => runs > 0)

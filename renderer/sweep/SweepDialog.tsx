@@ -1,27 +1,32 @@
 import { useEffect } from 'react'
-import type { Shrunk, SweepMode, SweepResult, Violation } from '../../app/protocol/sweep.ts'
+import type {
+  ShrunkViolation,
+  SweepMode,
+  SweepResult,
+  SweepViolation,
+} from '../../app/protocol/sweep.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
-import { Segments } from '../controls/Segments.tsx'
+import { SegmentedControl } from '../controls/Segments.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { nextRun } from '../run-settings/actions.ts'
+import { getNextRunRequest } from '../run-settings/actions.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
-import { faultText } from '../run-settings/fault-text.ts'
+import { formatFaultDescription } from '../run-settings/fault-text.ts'
 import { labStore } from '../store/lab.ts'
-import { settingsStore } from '../store/settings.ts'
-import { Coverage } from './SweepCoverage.tsx'
-import { resultText, searchedText } from './status-text.ts'
+import { runSettingsStore } from '../store/settings.ts'
+import { SweepCoverageReport } from './SweepCoverage.tsx'
+import { formatSweepProgressText, formatSweepSummary } from './status-text.ts'
 import {
-  choose,
-  chooseMode,
-  forgetSearch,
-  isOf,
-  openFinding,
-  searchStore,
-  startSearch,
-  stopSearch,
+  openSweepFinding,
+  resetSweep,
+  setSweepMode,
+  startCurrentSweep,
+  stopCurrentSweep,
+  sweepMatchesRun,
+  sweepStore,
+  updateSweepOptions,
 } from './sweep-store.ts'
 import './search.css'
 
@@ -46,9 +51,9 @@ const getModeOptions = (): readonly { value: SweepMode; label: string; about: st
 ]
 
 /** The dialog that searches for a schedule under which a check fails. */
-export function Search({ open, onClose }: { open: boolean; onClose: () => void }) {
+export function SweepDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const lab = useStore(labStore, ({ contents }) => contents?.summary.id ?? null)
-  useEffect(() => forgetSearch, [lab])
+  useEffect(() => resetSweep, [lab])
   return (
     <Dialog
       open={open}
@@ -63,10 +68,10 @@ export function Search({ open, onClose }: { open: boolean; onClose: () => void }
 }
 
 function SweepForm() {
-  const { choices, phase } = useStore(searchStore, (state) => state)
+  const { choices, phase } = useStore(sweepStore, (state) => state)
   const description = useStore(labStore, ({ contents }) => contents?.summary.description ?? null)
   const variant = useStore(labStore, (state) => state.variant)
-  const settings = useStore(settingsStore, (state) => state)
+  const settings = useStore(runSettingsStore, (state) => state)
   const { mode } = choices
   const hasFaults = usePlannedFaults().length > 0
   const busy = phase === 'searching'
@@ -77,8 +82,8 @@ function SweepForm() {
       className="search-form"
       onSubmit={(event) => {
         event.preventDefault()
-        if (busy) stopSearch()
-        else void startSearch()
+        if (busy) stopCurrentSweep()
+        else void startCurrentSweep()
       }}
     >
       <p className="dim">
@@ -88,11 +93,11 @@ function SweepForm() {
           faults: hasFaults ? (mode === 'seeds' ? 'own' : 'other') : 'none',
         })}
       </p>
-      <Segments
+      <SegmentedControl
         label={t('search.whatToVary')}
         value={mode}
         options={getModeOptions()}
-        onChange={chooseMode}
+        onChange={setSweepMode}
       />
       <p className="dim">{getModeOptions().find(({ value }) => value === mode)?.about}</p>
       <div className="search-fields">
@@ -132,7 +137,7 @@ function Field(props: {
   width?: number
   unit?: string
 }) {
-  const value = useStore(searchStore, ({ choices }) => choices[props.of])
+  const value = useStore(sweepStore, ({ choices }) => choices[props.of])
   return (
     <span className="search-field">
       <span aria-hidden="true">{props.name}</span>
@@ -142,7 +147,7 @@ function Field(props: {
         min={1}
         max={props.max}
         width={props.width ?? 6}
-        onChange={(changed) => choose({ [props.of]: Math.floor(changed) })}
+        onChange={(changed) => updateSweepOptions({ [props.of]: Math.floor(changed) })}
       />
       {props.unit && <span className="unit">{props.unit}</span>}
     </span>
@@ -150,9 +155,9 @@ function Field(props: {
 }
 
 function Services({ known }: { known: readonly string[] }) {
-  const chosen = useStore(searchStore, ({ choices }) => choices.services)
+  const chosen = useStore(sweepStore, ({ choices }) => choices.services)
   const toggle = (name: string) =>
-    choose({
+    updateSweepOptions({
       services: chosen.includes(name)
         ? chosen.filter((other) => other !== name)
         : [...chosen, name],
@@ -172,24 +177,24 @@ function Services({ known }: { known: readonly string[] }) {
 }
 
 function Progress() {
-  const { phase, progress, startedMs } = useStore(searchStore, (state) => state)
+  const { phase, progress, startedMs } = useStore(sweepStore, (state) => state)
   if (phase !== 'searching') return null
   const share = progress === null ? 0 : progress.reducing ? 1 : progress.done / progress.total
   return (
     <>
       <progress aria-label={t('search.search')} max={1} value={share} />
       <span className="num" role="status">
-        {searchedText(progress, performance.now() - startedMs)}
+        {formatSweepProgressText(progress, performance.now() - startedMs)}
       </span>
     </>
   )
 }
 
 function Outcome() {
-  const { phase, result, problem, asked: request } = useStore(searchStore, (state) => state)
+  const { phase, result, problem, asked: request } = useStore(sweepStore, (state) => state)
   // Rerenders when the inputs of the next run change.
   useStore(labStore, (state) => state)
-  useStore(settingsStore, (state) => state)
+  useStore(runSettingsStore, (state) => state)
   if (phase !== 'done') return null
   if (problem !== null && (result === null || result.schedules === 0)) {
     return <p className="search-problem">{problem}</p>
@@ -197,24 +202,24 @@ function Outcome() {
   if (result === null || request === null) return null
   return (
     <section className="search-outcome" aria-label={t('search.whatWasFound')}>
-      {!isOf(request, nextRun()) && (
+      {!sweepMatchesRun(request, getNextRunRequest()) && (
         <p className="dim">
           {t.rich('search.foundInAsIt', {
             code: () => <code>{request.variant}</code>,
           })}
         </p>
       )}
-      {resultText(request.mode, result).map((sentence) => (
+      {formatSweepSummary(request.mode, result).map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
       {problem !== null && <p className="search-problem">{problem}</p>}
       <Findings result={result} />
-      <Coverage mode={request.mode} result={result} />
+      <SweepCoverageReport mode={request.mode} result={result} />
     </section>
   )
 }
 
-const getScheduleKey = ({ seed, faults }: Violation) => JSON.stringify([seed, faults])
+const getScheduleKey = ({ seed, faults }: SweepViolation) => JSON.stringify([seed, faults])
 
 function Findings({ result }: { result: SweepResult }) {
   const found = result.examples.map(
@@ -238,7 +243,11 @@ function Findings({ result }: { result: SweepResult }) {
  * Shows a failed check and the schedule that caused it. `isSame` is true if the previous finding
  * has the same schedule.
  */
-function Finding(props: { found: Violation | Shrunk; times: number; isSame: boolean }) {
+function Finding(props: {
+  found: SweepViolation | ShrunkViolation
+  times: number
+  isSame: boolean
+}) {
   const { found, times, isSame } = props
   const { check, because, seed, faults } = found
   return (
@@ -250,7 +259,7 @@ function Finding(props: { found: Violation | Shrunk; times: number; isSame: bool
         <Button
           icon="play"
           aria-label={t('search.open', { check })}
-          onClick={() => openFinding(found)}
+          onClick={() => openSweepFinding(found)}
         >
           {t('search.openIt')}
         </Button>
@@ -263,7 +272,7 @@ function Finding(props: { found: Violation | Shrunk; times: number; isSame: bool
         <>
           <ul>
             {faults.map((fault) => (
-              <li key={faultText(fault)}>{faultText(fault)}</li>
+              <li key={formatFaultDescription(fault)}>{formatFaultDescription(fault)}</li>
             ))}
             {faults.length === 0 && <li>{t('search.noFaultHasTo')}</li>}
           </ul>
@@ -277,7 +286,7 @@ function Finding(props: { found: Violation | Shrunk; times: number; isSame: bool
   )
 }
 
-function formatShrinkResult({ faults, from, tries }: Shrunk): string {
+function formatShrinkResult({ faults, from, tries }: ShrunkViolation): string {
   if (faults.length === from) return t('search.nothingSmallerFound', { tries })
   return t('search.madeSmallerLeft', { tries, left: faults.length, from })
 }

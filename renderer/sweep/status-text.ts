@@ -2,7 +2,7 @@ import type { SweepMode, SweepProgress, SweepResult } from '../../app/protocol/s
 import { t } from '../i18n/translate.ts'
 
 /** Formats the completed runs, the rate, and the number of failures. */
-export function searchedText(progress: SweepProgress | null, elapsedMs: number): string {
+export function formatSweepProgressText(progress: SweepProgress | null, elapsedMs: number): string {
   if (progress === null) return t('search.starting')
   const { done, total, violations, reducing } = progress
   if (reducing === true) return t('search.makingItSmallerTries', { done })
@@ -11,7 +11,7 @@ export function searchedText(progress: SweepProgress | null, elapsedMs: number):
 }
 
 /** Summarizes the result as a list of sentences. */
-export function resultText(mode: SweepMode, result: SweepResult): string[] {
+export function formatSweepSummary(mode: SweepMode, result: SweepResult): string[] {
   const { schedules, violations, pruned, limited, unfinished, error } = result
   if (schedules === 0 && error?.code === 'stopped') return [t('search.stoppedBeforeTheFirst')]
   const head =

@@ -1,16 +1,21 @@
 /** Holds the options, progress, and result of a sweep. */
-import type { Params, Payload } from '../../app/contract/api.ts'
-import type { Client } from '../../app/contract/client.ts'
-import { failureOf } from '../../app/contract/errors.ts'
-import type { SweepMode, SweepProgress, SweepResult, Violation } from '../../app/protocol/sweep.ts'
+import type { ApiEventPayload, ApiParams } from '../../app/contract/api.ts'
+import type { ApiClient } from '../../app/contract/client.ts'
+import { toApiFailure } from '../../app/contract/errors.ts'
+import type {
+  SweepMode,
+  SweepProgress,
+  SweepResult,
+  SweepViolation,
+} from '../../app/protocol/sweep.ts'
 import { createStore } from '../create-store.ts'
-import { nextRun, showRun } from '../run-settings/actions.ts'
-import { client } from '../store/client.ts'
+import { getNextRunRequest, startRunAndSeek } from '../run-settings/actions.ts'
+import { getRpcClient } from '../store/client.ts'
 import { flushEdits } from '../store/lab.ts'
 import { runCacheKey } from '../store/settings.ts'
-import { viewStore } from '../store/view.ts'
+import { windowViewStore } from '../store/view.ts'
 
-export interface SearchChoices {
+export interface SweepFormOptions {
   mode: SweepMode
   seeds: number
   bound: number
@@ -21,12 +26,12 @@ export interface SearchChoices {
 }
 
 /** Only one sweep runs at a time. */
-export interface SearchState {
-  choices: SearchChoices
+export interface SweepStoreState {
+  choices: SweepFormOptions
   phase: 'idle' | 'searching' | 'done'
   run: number | null
   /** The request, including the code at the time that the sweep started. */
-  asked: Params<'startSweep'> | null
+  asked: ApiParams<'startSweep'> | null
   progress: SweepProgress | null
   startedMs: number
   result: SweepResult | null
@@ -44,54 +49,54 @@ const idleState = {
   problem: null,
 } as const
 
-export const searchStore = createStore<SearchState>({
+export const sweepStore = createStore<SweepStoreState>({
   choices: { mode: 'crash-points', seeds: 1, bound: 1, delayMs: 250, max: 1_000, services: [] },
   ...idleState,
 })
 
-export function choose(change: Partial<SearchChoices>): void {
-  searchStore.set(({ choices }) => ({ choices: { ...choices, ...change } }))
+export function updateSweepOptions(change: Partial<SweepFormOptions>): void {
+  sweepStore.set(({ choices }) => ({ choices: { ...choices, ...change } }))
 }
 
 /** Selects a mode and applies its default limits. */
-export function chooseMode(mode: SweepMode): void {
-  choose({ mode, seeds: mode === 'seeds' ? 200 : 1, bound: mode === 'mix' ? 3 : 1 })
+export function setSweepMode(mode: SweepMode): void {
+  updateSweepOptions({ mode, seeds: mode === 'seeds' ? 200 : 1, bound: mode === 'mix' ? 3 : 1 })
 }
 
 /** Stops the sweep and clears its result and service filter, which do not apply to another lab. */
-export function forgetSearch(): void {
-  stopSearch()
-  choose({ services: [] })
-  searchStore.set(idleState)
+export function resetSweep(): void {
+  stopCurrentSweep()
+  updateSweepOptions({ services: [] })
+  sweepStore.set(idleState)
 }
 
-let subscribedClient: Client | null = null
+let subscribedClient: ApiClient | null = null
 
 function subscribeToSweeps(): void {
-  if (subscribedClient === client()) return
-  subscribedClient = client()
+  if (subscribedClient === getRpcClient()) return
+  subscribedClient = getRpcClient()
   subscribedClient.on('sweepProgress', (progress) => {
-    if (isCurrentSweep(progress.run)) searchStore.set({ progress })
+    if (isCurrentSweep(progress.run)) sweepStore.set({ progress })
   })
-  subscribedClient.on('sweepDone', ({ run, result }: Payload<'sweepDone'>) => {
+  subscribedClient.on('sweepDone', ({ run, result }: ApiEventPayload<'sweepDone'>) => {
     if (!isCurrentSweep(run)) return
     // Stopping a sweep is not an error, and its findings remain valid.
     const problem = result.error === null || result.error.code === 'stopped' ? null : result.error
-    searchStore.set({ phase: 'done', result, problem: problem?.message ?? null })
+    sweepStore.set({ phase: 'done', result, problem: problem?.message ?? null })
   })
 }
 
 /** The first events can arrive before the response that contains the sweep's ID. */
 function isCurrentSweep(run: number): boolean {
-  const state = searchStore.get()
+  const state = sweepStore.get()
   return state.phase === 'searching' && (state.run === null || state.run === run)
 }
 
 /** Builds a sweep request from a run request and the user's options. */
-export function sweepOf(
-  run: Params<'startRun'>,
-  { mode, seeds, bound, delayMs, max, services }: SearchChoices,
-): Params<'startSweep'> {
+export function createSweepRequest(
+  run: ApiParams<'startRun'>,
+  { mode, seeds, bound, delayMs, max, services }: SweepFormOptions,
+): ApiParams<'startSweep'> {
   // A sweep is always simulated, because runs on real threads are not reproducible.
   const { history: _, exercise: _exercise, host: _host, ...base } = run
   const isBounded = mode === 'messages' || mode === 'orders' || mode === 'mix'
@@ -112,59 +117,62 @@ export function sweepOf(
  * Returns true if the next run matches the sweep, apart from the seed and faults, which the sweep
  * varies.
  */
-export function isOf(request: Params<'startSweep'>, next: Params<'startRun'> | null): boolean {
+export function sweepMatchesRun(
+  request: ApiParams<'startSweep'>,
+  next: ApiParams<'startRun'> | null,
+): boolean {
   const varied = { seed: 0, faults: [], withoutScenarioFaults: false, host: undefined }
-  const getKey = (run: Params<'startRun'>) => runCacheKey({ ...run, ...varied })
+  const getKey = (run: ApiParams<'startRun'>) => runCacheKey({ ...run, ...varied })
   return next !== null && getKey({ ...request, history: true }) === getKey(next)
 }
 
 /** Starts a sweep of the displayed code with the current settings. */
-export async function startSearch(): Promise<void> {
-  const run = nextRun()
-  const { choices, phase } = searchStore.get()
+export async function startCurrentSweep(): Promise<void> {
+  const run = getNextRunRequest()
+  const { choices, phase } = sweepStore.get()
   if (run === null || phase === 'searching') return
   subscribeToSweeps()
   void flushEdits()
-  const request = sweepOf(run, choices)
-  searchStore.set({
+  const request = createSweepRequest(run, choices)
+  sweepStore.set({
     ...idleState,
     phase: 'searching',
     asked: request,
     startedMs: performance.now(),
   })
   try {
-    const started = await client().startSweep(request)
-    if (searchStore.get().asked === request) searchStore.set({ run: started.run })
-    else void client().stopRun(started)
+    const started = await getRpcClient().startSweep(request)
+    if (sweepStore.get().asked === request) sweepStore.set({ run: started.run })
+    else void getRpcClient().stopRun(started)
   } catch (error) {
-    if (searchStore.get().asked !== request) return
-    searchStore.set({ phase: 'done', problem: failureOf(error).message })
+    if (sweepStore.get().asked !== request) return
+    sweepStore.set({ phase: 'done', problem: toApiFailure(error).message })
   }
 }
 
 /** Stops the sweep and retains its findings. */
-export function stopSearch(): void {
-  const { run, phase } = searchStore.get()
+export function stopCurrentSweep(): void {
+  const { run, phase } = sweepStore.get()
   if (phase === 'searching' && run !== null)
-    client()
+    getRpcClient()
       .stopRun({ run })
       .catch(() => {})
 }
 
 /** Runs a finding's schedule with the code that the sweep used, and seeks to the failure. */
-export function openFinding(finding: Violation): void {
-  const { asked: request } = searchStore.get()
+export function openSweepFinding(finding: SweepViolation): void {
+  const { asked: request } = sweepStore.get()
   if (request === null) return
   const { lab, variant, base, scenario, knobs, code } = request
   const faults = [...request.faults, ...finding.faults]
   const withoutScenarioFaults = request.mode !== 'seeds' || request.withoutScenarioFaults === true
   const { seed } = finding
-  viewStore.set({ dialog: null })
-  const spec: Params<'startRun'> = {
+  windowViewStore.set({ dialog: null })
+  const spec: ApiParams<'startRun'> = {
     ...{ lab, variant, scenario, seed, knobs, faults, history: true },
     ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
     ...(base === undefined ? {} : { base }),
     ...(code === undefined ? {} : { code }),
   }
-  showRun(spec, finding.event)
+  startRunAndSeek(spec, finding.event)
 }

@@ -3,12 +3,12 @@
  * components that draw their own colors.
  */
 import { createNanoEvents } from 'nanoevents'
-import type { Theme } from '../store/preferences.ts'
+import type { ColorTheme } from '../store/preferences.ts'
 
 const events = createNanoEvents<{ change: () => void }>()
 
 /** Sets the color scheme and the display density. */
-export function applyScheme(theme: Theme, density: 'normal' | 'compact'): void {
+export function applyColorScheme(theme: ColorTheme, density: 'normal' | 'compact'): void {
   const { dataset } = document.documentElement
   if (dataset.scheme === theme && dataset.density === density) return
   dataset.scheme = theme
@@ -16,7 +16,7 @@ export function applyScheme(theme: Theme, density: 'normal' | 'compact'): void {
   emitChange()
 }
 
-export function isDark(): boolean {
+export function isDarkTheme(): boolean {
   const { scheme } = document.documentElement.dataset
   if (scheme === 'dark' || scheme === 'light') return scheme === 'dark'
   return matchMedia('(prefers-color-scheme: dark)').matches
@@ -26,7 +26,7 @@ export function isDark(): boolean {
  * Calls `listener` when the color scheme changes, including system changes. Returns a function that
  * unsubscribes.
  */
-export function onScheme(listener: () => void): () => void {
+export function onColorSchemeChange(listener: () => void): () => void {
   if (events.events.change === undefined) {
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', emitChange)
   }
@@ -38,7 +38,7 @@ function emitChange(): void {
 }
 
 /** Resolves a color token to `#rrggbb`, for code that cannot use CSS variables. */
-export function tokenHex(token: string): string {
+export function resolveColorTokenHex(token: string): string {
   const probe = document.createElement('i')
   probe.style.color = `var(--${token})`
   // In forced-colors mode, the probe would otherwise report the system color.

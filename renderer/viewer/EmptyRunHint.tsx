@@ -3,14 +3,14 @@ import { useStore } from '../create-store.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { besideRuns } from '../run-history/background-runs.ts'
+import { backgroundRunStore } from '../run-history/background-runs.ts'
 
 const isInProgress = ({ phase }: RunState) => phase === 'starting' || phase === 'running'
 
 /** Tells the user how to fill an empty pane, or that a run is in progress. */
-export function PressRun() {
+export function EmptyRunHint() {
   const isRunning = useRun(isInProgress)
-  const isBackgroundRunActive = useStore(besideRuns.store, isInProgress)
+  const isBackgroundRunActive = useStore(backgroundRunStore.store, isInProgress)
   if (isBackgroundRunActive) return <p>{t('instrument.theRunOfThis')}</p>
   return (
     <p>

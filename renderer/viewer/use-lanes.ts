@@ -1,19 +1,19 @@
 import { useMemo } from 'react'
-import type { Lane } from '../../app/trace/format.ts'
-import { servicesOf } from '../../app/trace/indexes/lane-order.ts'
+import type { TraceLane } from '../../app/trace/format.ts'
+import { listTraceServices } from '../../app/trace/indexes/lane-order.ts'
 import { useRun } from '../current-run/use-run.ts'
-import { laneColour } from '../theme/colours.ts'
+import { getLaneColor } from '../theme/colours.ts'
 
 /** A lane that is displayed, with its color. */
-export interface ShownLane {
+export interface DisplayedLane {
   /** The lane's number in the trace. */
   readonly number: number
-  readonly lane: Lane
+  readonly lane: TraceLane
   readonly colour: string
 }
 
 /** Returns the run's lanes in display order. */
-export function useLanes(): readonly ShownLane[] {
+export function useDisplayedLanes(): readonly DisplayedLane[] {
   const readings = useRun((run) => run.readings)
   const rows = useRun((run) => run.rows)
   // `order` keeps its identity until a lane joins, so the result does too.
@@ -21,10 +21,10 @@ export function useLanes(): readonly ShownLane[] {
   const laneCount = readings.lanes.shown.length
   // The trace is mutated in place, so the other dependencies signal when to recompute.
   return useMemo(() => {
-    const services = servicesOf(readings.trace)
+    const services = listTraceServices(readings.trace)
     return readings.lanes.shown.map((number) => {
       const lane = readings.trace.lane(number)
-      return { number, lane, colour: laneColour(services, lane) }
+      return { number, lane, colour: getLaneColor(services, lane) }
     })
   }, [readings, order, laneCount, rows === 0])
 }
@@ -36,8 +36,8 @@ export function useLaneColours(): (lane: number) => string {
   const lanes = reader.lanes.length
   // The trace is mutated in place, so the lane count signals when to recompute.
   return useMemo(() => {
-    const services = servicesOf(reader)
-    const colours = reader.lanes.map((lane) => laneColour(services, lane))
+    const services = listTraceServices(reader)
+    const colours = reader.lanes.map((lane) => getLaneColor(services, lane))
     return (lane) => colours[lane] ?? 'var(--s0)'
   }, [reader, lanes, rows === 0])
 }

@@ -6,15 +6,15 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { readReplay } from '../../app/replay/parse-replay.ts'
-import { type Replay, simulationVersion, specOf } from '../../app/replay/replay.ts'
-import { unpackedRows } from '../../app/replay/rows-codec.ts'
-import { reasonOf } from '../../app/replay/version-changes.ts'
+import { parseReplay } from '../../app/replay/parse-replay.ts'
+import { type Replay, replayToRunSpec, simulationVersion } from '../../app/replay/replay.ts'
+import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
+import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { Replays } from '../../main/storage/replays.ts'
+import { ReplayStore } from '../../main/storage/replays.ts'
 import { UserFiles } from '../../main/storage/user-files.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { root } from '../support/source-files.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 import released from './data-folder.json' with { type: 'json' }
 
 const stored: Readonly<Record<string, string>> = released
@@ -37,7 +37,7 @@ test('opens a data folder from the first release without changing it', async () 
     layout: { folded: ['Traffic'] },
   })
   const labs = ['transactional-outbox', 'retry', 'cqrs', 'indexing']
-  const progress = labs.map((lab) => files.progress.of(lab))
+  const progress = labs.map((lab) => files.progress.getStage(lab))
   expect(progress).toEqual(['passed', 'run', 'opened', 'new'])
   expect(labs.map((lab) => files.isEdited(lab))).toEqual([true, false, false, false])
   const order = stored['workspace/transactional-outbox/order.ts']
@@ -55,15 +55,18 @@ test('opens a data folder from the first release without changing it', async () 
 /** Asserts that a replay parses, is valid for its lab, and contains all of its events. */
 async function expectOpens(replay: Replay | string): Promise<Replay> {
   if (typeof replay === 'string') throw new Error(replay)
-  const spec = specOf(replay, readLabFiles(path.join(root, 'patterns'), replay.lab))
+  const spec = replayToRunSpec(
+    replay,
+    readLabFiles(path.join(repositoryRoot, 'patterns'), replay.lab),
+  )
   expect(spec).toMatchObject({ scenario: replay.scenario, seed: replay.seed })
-  const trace = (await unpackedRows(replay.rows)) as TraceReader
+  const trace = (await decodeReplayRows(replay.rows)) as TraceReader
   expect(trace.count).toBe(replay.events)
   return replay
 }
 
 test('lists and opens saved runs from the first release', async () => {
-  const replays = new Replays(folder)
+  const replays = new ReplayStore(folder)
   const { replays: listed, unread } = await replays.list()
   expect(unread).toEqual([])
   expect(listed).toHaveLength(readdirSync(path.join(folder, 'runs')).length)
@@ -80,8 +83,8 @@ test('lists and opens saved runs from the first release', async () => {
 })
 
 test.each(['by-window', 'by-command'])('opens a replay that was saved %s', async (name) => {
-  const file = path.join(root, 'tests/compatibility', `${name}.orrery`)
-  const replay = await expectOpens(readReplay(readFileSync(file, 'utf8')))
+  const file = path.join(repositoryRoot, 'tests/compatibility', `${name}.orrery`)
+  const replay = await expectOpens(parseReplay(readFileSync(file, 'utf8')))
   if (name === 'by-window') return
   expect(replay).toMatchObject({ knobs: { pollMs: 50, rate: 20 }, seed: 1 })
   expect(replay.faults.map(({ kind }) => kind)).toEqual(['pause', 'drop'])
@@ -89,9 +92,9 @@ test.each(['by-window', 'by-command'])('opens a replay that was saved %s', async
 })
 
 test('shows the recorded events of a partitioned run and explains why it now diverges', async () => {
-  const file = path.join(root, 'tests/compatibility/with-a-cut.orrery')
-  const replay = await expectOpens(readReplay(readFileSync(file, 'utf8')))
-  const rows = (await unpackedRows(replay.rows)) as TraceReader
+  const file = path.join(repositoryRoot, 'tests/compatibility/with-a-cut.orrery')
+  const replay = await expectOpens(parseReplay(readFileSync(file, 'utf8')))
+  const rows = (await decodeReplayRows(replay.rows)) as TraceReader
   const lost = Array.from({ length: rows.count }, (_, at) => at + 1).filter(
     (row) => rows.kindName(row) === 'drop',
   )
@@ -99,9 +102,9 @@ test('shows the recorded events of a partitioned run and explains why it now div
   expect(lost.length).toBeGreaterThan(0)
   const event = lost[0]!
   const divergence = { kind: 'diverged', event, until: event, fields: ['kind'] } as const
-  expect(reasonOf(replay, rows, divergence)).toMatchInlineSnapshot(
+  expect(explainVersionDivergence(replay, rows, divergence)).toMatchInlineSnapshot(
     `"When this run was recorded, a network partition dropped the messages that were sent across it. Now such messages arrive late, or the connection breaks and both ends are notified."`,
   )
   // A current replay that diverges at the same event does so for a different reason.
-  expect(reasonOf({ simulation: simulationVersion }, rows, divergence)).toBeNull()
+  expect(explainVersionDivergence({ simulation: simulationVersion }, rows, divergence)).toBeNull()
 })

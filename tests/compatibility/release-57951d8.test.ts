@@ -6,19 +6,19 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import os from 'node:os'
 import path from 'node:path'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
-import type { Method, Params, Result } from '../../app/contract/api.ts'
-import { unpackedRows } from '../../app/replay/rows-codec.ts'
-import { reasonOf } from '../../app/replay/version-changes.ts'
+import type { ApiMethodName, ApiParams, ApiResult } from '../../app/contract/api.ts'
+import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
+import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { startApp } from '../../main/create-app.ts'
-import { nodeFork } from '../../workers/fork-lab-process.ts'
-import { build, orrery } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { startBackend } from '../../main/create-app.ts'
+import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
+import { buildWorkers, runOrreryCli } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 type Files = Readonly<Record<string, string>>
 
 const readSample = (name: string) =>
-  readFileSync(path.join(root, 'tests/compatibility/57951d8', name), 'utf8')
+  readFileSync(path.join(repositoryRoot, 'tests/compatibility/57951d8', name), 'utf8')
 const stored: Files = JSON.parse(readSample('data-folder.json'))
 const exported: Files = JSON.parse(readSample('export.json')).files
 const storedLines = (file: string) =>
@@ -26,7 +26,7 @@ const storedLines = (file: string) =>
     .split('\n')
     .map((line) => JSON.parse(line))
 
-beforeAll(build)
+beforeAll(buildWorkers)
 
 function openDataFolder(files: Files) {
   const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-released-'))
@@ -34,12 +34,12 @@ function openDataFolder(files: Files) {
     mkdirSync(path.join(dataFolder, path.dirname(name)), { recursive: true })
     writeFileSync(path.join(dataFolder, name), text)
   }
-  const app = startApp({
+  const app = startBackend({
     version: '0.0.0',
     host: 'node',
     dataFolder,
-    patternsFolder: path.join(root, 'patterns'),
-    fork: nodeFork(path.join(root, 'out/workers/lab.process.js'), 'cold'),
+    patternsFolder: path.join(repositoryRoot, 'patterns'),
+    fork: createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold'),
   })
   onTestFinished(async () => {
     await app.close()
@@ -49,10 +49,13 @@ function openDataFolder(files: Files) {
   const session = app.host.connect((event, payload) => {
     if (event === 'notice') notices.push(payload)
   })
-  async function call<M extends Method>(method: M, params: Params<M>): Promise<Result<M>> {
+  async function call<M extends ApiMethodName>(
+    method: M,
+    params: ApiParams<M>,
+  ): Promise<ApiResult<M>> {
     const response = await session.call(method, params)
     if ('failure' in response) throw new Error(`${method}: ${response.failure.message}`)
-    return response.result as Result<M>
+    return response.result as ApiResult<M>
   }
   return { app, call, dataFolder, notices }
 }
@@ -122,13 +125,13 @@ test.each(['with-code', 'without-code'])(
     const { replay } = await call('readReplay', { text: readSample(`${name}.orrery`) })
     expect(replay.simulation).toBe(2)
     expect(Object.keys(replay.code)).toEqual(name === 'with-code' ? ['order.ts'] : [])
-    const trace = (await unpackedRows(replay.rows)) as TraceReader
+    const trace = (await decodeReplayRows(replay.rows)) as TraceReader
     expect(trace.count).toBe(replay.events)
   },
 )
 
 async function replaySample(name: string) {
-  const { code, out } = await orrery(
+  const { code, out } = await runOrreryCli(
     'replay',
     `tests/compatibility/57951d8/${name}.orrery`,
     '--json',
@@ -151,7 +154,7 @@ test.each([
 
 test('57951d8: a differing replay without events lists the later corrections', () => {
   const verdict = { kind: 'diverged', event: 1, until: 1_024, fields: [] } as const
-  expect(reasonOf({ simulation: 2 }, null, verdict)).toMatch(
+  expect(explainVersionDivergence({ simulation: 2 }, null, verdict)).toMatch(
     /^This run was recorded with simulation version 2\. Version 3 corrected timers/,
   )
 })

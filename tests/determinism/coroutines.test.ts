@@ -4,19 +4,19 @@
  */
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
-import { Random } from '../../app/engine/random.ts'
+import { SeededRandom } from '../../app/engine/random.ts'
 import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { isProblem } from '../../workers/simulation/compile-lab.ts'
-import { SimulationRunner, sha256 } from '../../workers/simulation/simulation-runner.ts'
-import { build } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
+import { buildWorkers } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const out = (...parts: string[]) => path.join(root, 'out', ...parts)
+const out = (...parts: string[]) => path.join(repositoryRoot, 'out', ...parts)
 let host: SimulationRunner
 beforeAll(() => {
-  build()
+  buildWorkers()
   host = new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.tar'),
@@ -64,7 +64,7 @@ export default lab({
 
 /** Generates a lab from a seed. Mentioning `Promise` in a file disables its coroutines. */
 function generateSpec(seed: number, hasPromises: boolean): RunSpec {
-  const random = new Random(seed, 1)
+  const random = new SeededRandom(seed, 1)
   const body = () =>
     Array.from({ length: 1 + random.below(6) }, () => statements[random.below(statements.length)])
   const head = `import { call, handle, log, sleep, work } from 'orrery'\n${aside}`
@@ -94,7 +94,7 @@ async function runSpec(spec: RunSpec) {
   if (isProblem(prepared)) throw new Error(prepared.message)
   const { payloadBytes } = defaultLimits
   const ready = await host.begin(prepared, {
-    options: { rows: 0, payloadBytes, hash: sha256() },
+    options: { rows: 0, payloadBytes, hash: createTraceHash() },
     ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
     header: new Float64Array(8),
     history: false,

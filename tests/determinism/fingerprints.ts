@@ -7,16 +7,22 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
-import { shippedDigest } from '../../app/replay/lab-digest.ts'
+import { computeLabDigest } from '../../app/replay/lab-digest.ts'
 import { databasesOf } from '../../app/runtime/realm-api.ts'
-import type { Recording } from '../../app/runtime/run-inputs.ts'
-import { labIds, readLabFiles } from '../../workers/read-labs.ts'
-import { definitionOf, isProblem } from '../../workers/simulation/compile-lab.ts'
-import { SimulationRunner, sha256 } from '../../workers/simulation/simulation-runner.ts'
-import { canRun, serversOver } from '../fixtures/server.ts'
-import { type Asked, keyOf, type LabPrints, type Prints, runsOf } from './runs.ts'
+import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
+import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
+import { isProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
+import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
+import { canRunLabOnThisMachine, createTestServerOptions } from '../fixtures/server.ts'
+import {
+  type FingerprintsByLab,
+  formatGoldenRunKey,
+  type GoldenRun,
+  type LabFingerprints,
+  listGoldenRuns,
+} from './runs.ts'
 
-export interface Request {
+export interface FingerprintRequest {
   /** The labs to run. Defaults to all labs. */
   readonly labs?: readonly string[]
   /** Runs only every n-th run of each lab, starting with the first. */
@@ -36,27 +42,27 @@ const root = fileURLToPath(new URL('../../', import.meta.url))
 const patterns = path.join(root, 'patterns')
 const out = (...parts: string[]) => path.join(root, 'out', ...parts)
 
-async function computeFingerprints(request: Request): Promise<Prints> {
+async function computeFingerprints(request: FingerprintRequest): Promise<FingerprintsByLab> {
   const host = new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.bin'),
-    servers: serversOver(out()),
+    servers: createTestServerOptions(out()),
   })
-  const prints: Record<string, LabPrints> = {}
+  const prints: Record<string, LabFingerprints> = {}
   const inRequestedOrder = <T>(list: readonly T[]) =>
     request.backwards ? [...list].reverse() : list
-  for (const id of inRequestedOrder(request.labs ?? labIds(patterns))) {
+  for (const id of inRequestedOrder(request.labs ?? listLabIds(patterns))) {
     const lab = readLabFiles(patterns, id)
-    if (!canRun(lab)) continue
-    const definition = definitionOf(host.realm, lab)
+    if (!canRunLabOnThisMachine(lab)) continue
+    const definition = loadLabDefinition(host.realm, lab)
     if (isProblem(definition)) throw new Error(definition.message)
     if (request.withoutDatabases && databasesOf(definition.spec).length > 0) continue
-    const goldenRuns = runsOf(lab, definition.spec.scenarios)
+    const goldenRuns = listGoldenRuns(lab, definition.spec.scenarios)
     const runs: Record<string, string> = {}
     for (const run of inRequestedOrder(
       goldenRuns.filter((_, index) => index % (request.every ?? 1) === 0),
     )) {
-      runs[keyOf(run)] = await fingerprint(host, lab, run, request)
+      runs[formatGoldenRunKey(run)] = await fingerprint(host, lab, run, request)
     }
     prints[id] = { shipped: digestVariants(lab, goldenRuns), runs }
   }
@@ -67,15 +73,20 @@ async function computeFingerprints(request: Request): Promise<Prints> {
  * Returns the digests of the lab's variants, which show whether its files have changed since the
  * golden file was written.
  */
-function digestVariants(lab: LabFiles, runs: readonly Asked[]): string {
+function digestVariants(lab: LabFiles, runs: readonly GoldenRun[]): string {
   const variants = [...new Set(runs.map(({ variant }) => variant))]
-  return variants.map((variant) => shippedDigest(lab, variant)).join(' ')
+  return variants.map((variant) => computeLabDigest(lab, variant)).join(' ')
 }
 
-async function fingerprint(host: SimulationRunner, lab: LabFiles, run: Asked, request: Request) {
+async function fingerprint(
+  host: SimulationRunner,
+  lab: LabFiles,
+  run: GoldenRun,
+  request: FingerprintRequest,
+) {
   const { variant, scenario, seed } = run
   const spec: RunSpec = { lab, variant, scenario, seed, knobs: {} }
-  const name = `${lab.id} ${keyOf(run)}`
+  const name = `${lab.id} ${formatGoldenRunKey(run)}`
   const prepared = await host.prepare(spec)
   if (isProblem(prepared)) throw new Error(`${name}: ${prepared.message}`)
   const ready = await host.begin(prepared, createRecording(request))
@@ -87,10 +98,10 @@ async function fingerprint(host: SimulationRunner, lab: LabFiles, run: Asked, re
 
 const collect = (globalThis as { gc?: () => void }).gc ?? (() => {})
 
-function createRecording({ otherwiseRecorded = false }: Request): Recording {
+function createRecording({ otherwiseRecorded = false }: FingerprintRequest): TraceRecordingSetup {
   const { traceRows, payloadBytes } = defaultLimits
   return {
-    options: { rows: otherwiseRecorded ? 0 : traceRows, payloadBytes, hash: sha256() },
+    options: { rows: otherwiseRecorded ? 0 : traceRows, payloadBytes, hash: createTraceHash() },
     ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
     header: new Float64Array(8),
     history: otherwiseRecorded,

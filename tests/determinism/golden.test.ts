@@ -6,29 +6,36 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
-import { labIds, readLabFiles } from '../../workers/read-labs.ts'
-import { canRun } from '../fixtures/server.ts'
-import { knownOf, programsOf } from '../support/result-cache.ts'
-import { root } from '../support/source-files.ts'
+import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
+import { canRunLabOnThisMachine } from '../fixtures/server.ts'
+import { getCachedTestResult, getLabCodeFiles } from '../support/result-cache.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 import written from './golden.json' with { type: 'json' }
 import { buildProgram, fingerprints } from './program.mjs'
-import { differences, type Prints, seeds } from './runs.ts'
+import { describeFingerprintChanges, type FingerprintsByLab, goldenSeeds } from './runs.ts'
 import { places } from './ways.mjs'
 
 const timeout = 600_000
-const golden: Prints = written
-const patterns = path.join(root, 'patterns')
+const golden: FingerprintsByLab = written
+const patterns = path.join(repositoryRoot, 'patterns')
 
 beforeAll(buildProgram)
 
-const runnable = () => labIds(patterns).filter((id) => canRun(readLabFiles(patterns, id)))
+const runnable = () =>
+  listLabIds(patterns).filter((id) => canRunLabOnThisMachine(readLabFiles(patterns, id)))
 
 /** Returns the labs that have no cached passing result, each with its cache entry. */
 function findUncachedLabs() {
-  const program = readFileSync(path.join(root, 'out', 'determinism', 'fingerprints.mjs'), 'utf8')
+  const program = readFileSync(
+    path.join(repositoryRoot, 'out', 'determinism', 'fingerprints.mjs'),
+    'utf8',
+  )
   const candidates = runnable().map((id) => {
-    const files = Object.entries(programsOf(readLabFiles(patterns, id))).flat()
-    return { id, known: knownOf([program, JSON.stringify(golden[id] ?? null), ...files]) }
+    const files = Object.entries(getLabCodeFiles(readLabFiles(patterns, id))).flat()
+    return {
+      id,
+      known: getCachedTestResult([program, JSON.stringify(golden[id] ?? null), ...files]),
+    }
   })
   return candidates.filter(({ known }) => !known.holds)
 }
@@ -38,15 +45,15 @@ test('matches the golden fingerprints of every lab and repeats the first run of 
 }, async () => {
   const candidates = findUncachedLabs()
   const labs = candidates.map(({ id }) => id)
-  const differently = { labs, otherwiseRecorded: true, backwards: true, every: seeds.length }
+  const differently = { labs, otherwiseRecorded: true, backwards: true, every: goldenSeeds.length }
   const [once, again] = await Promise.all([
     fingerprints({ labs }, places[0].how),
     fingerprints(differently, places[1].how),
   ])
-  const others = labIds(patterns).filter((id) => !labs.includes(id))
+  const others = listLabIds(patterns).filter((id) => !labs.includes(id))
   const expected = Object.entries(golden).filter(([id]) => !others.includes(id))
-  expect(differences(Object.fromEntries(expected), once).join('\n')).toBe('')
-  expect(differences(once, again, false)).toEqual([])
+  expect(describeFingerprintChanges(Object.fromEntries(expected), once).join('\n')).toBe('')
+  expect(describeFingerprintChanges(once, again, false)).toEqual([])
   for (const { known } of candidates) known.keep()
 })
 
@@ -73,12 +80,12 @@ test('reports each changed run with the commands to reproduce and accept it', ()
     shipped,
     runs: Object.fromEntries(prints.map((print, i) => [`busy naive ${i + 1}`, print])),
   })
-  const known: Prints = { a: lab('x', '11', '22'), b: lab('x', '11'), c: lab('x', '11') }
-  const found: Prints = { a: lab('x', '11', '33'), b: lab('y', '12'), d: lab('x', '11') }
-  expect(differences(known, known)).toEqual([])
-  expect(differences(known, { a: lab('y', '11', '22') }, false)).toEqual([])
-  expect(differences(known, { a: lab('x', '11') }, false)).toEqual([])
-  expect(differences(known, found).join('\n')).toMatchInlineSnapshot(`
+  const known: FingerprintsByLab = { a: lab('x', '11', '22'), b: lab('x', '11'), c: lab('x', '11') }
+  const found: FingerprintsByLab = { a: lab('x', '11', '33'), b: lab('y', '12'), d: lab('x', '11') }
+  expect(describeFingerprintChanges(known, known)).toEqual([])
+  expect(describeFingerprintChanges(known, { a: lab('y', '11', '22') }, false)).toEqual([])
+  expect(describeFingerprintChanges(known, { a: lab('x', '11') }, false)).toEqual([])
+  expect(describeFingerprintChanges(known, found).join('\n')).toMatchInlineSnapshot(`
     "a: these fingerprints changed although the lab did not. Check for an engine change or nondeterminism.
       npm run orrery -- run a --variant naive --scenario busy --seed 2  was 22, is 33
     b: the lab and these fingerprints changed. If this is intended, run: node tests/determinism/golden.mjs --write b

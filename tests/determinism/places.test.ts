@@ -10,24 +10,24 @@ import { promisify } from 'node:util'
 import { afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
-import type { Recording } from '../../app/runtime/run-inputs.ts'
-import { Database } from '../../workers/postgres/embedded/database.ts'
-import { labIds, readLabFiles } from '../../workers/read-labs.ts'
-import { definitionOf, isProblem } from '../../workers/simulation/compile-lab.ts'
-import { SimulationRunner, sha256 } from '../../workers/simulation/simulation-runner.ts'
-import { serversOver } from '../fixtures/server.ts'
-import { build } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
+import { EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
+import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
+import { isProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
+import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
+import { createTestServerOptions } from '../fixtures/server.ts'
+import { buildWorkers } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const patterns = path.join(root, 'patterns')
+const patterns = path.join(repositoryRoot, 'patterns')
 /** The labs are read once, so that edits during the test cannot affect it. */
-const labs = new Map(labIds(patterns).map((id) => [id, readLabFiles(patterns, id)]))
-const out = (...parts: string[]) => path.join(root, 'out', ...parts)
+const labs = new Map(listLabIds(patterns).map((id) => [id, readLabFiles(patterns, id)]))
+const out = (...parts: string[]) => path.join(repositoryRoot, 'out', ...parts)
 const timeout = 240_000
 
 let host: SimulationRunner
 beforeAll(() => {
-  build()
+  buildWorkers()
   host = openHost()
 })
 afterEach(() => vi.restoreAllMocks())
@@ -36,7 +36,7 @@ const openHost = () =>
   new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.bin'),
-    servers: serversOver(out()),
+    servers: createTestServerOptions(out()),
   })
 
 /** The command-line arguments that identify a run. */
@@ -48,15 +48,15 @@ const formatCommand = ({ id, seed }: RunArgs) => `npm run orrery -- run ${id} --
 
 function createSpec({ id, seed }: RunArgs): RunSpec {
   const lab = labs.get(id)!
-  const definition = definitionOf(host.realm, lab)
+  const definition = loadLabDefinition(host.realm, lab)
   if (isProblem(definition)) throw new Error(definition.message)
   const [scenario] = Object.keys(definition.spec.scenarios)
   return { lab, variant: 'pattern', scenario: scenario!, seed, knobs: {} }
 }
 
-function recording(): Recording {
+function recording(): TraceRecordingSetup {
   return {
-    options: { rows: 0, payloadBytes: defaultLimits.payloadBytes, hash: sha256() },
+    options: { rows: 0, payloadBytes: defaultLimits.payloadBytes, hash: createTraceHash() },
     ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
     header: new Float64Array(8),
     history: false,
@@ -78,8 +78,8 @@ test('produces the same fingerprint with a new database as with a restored one',
 }, async () => {
   const run = { id: 'transactional-outbox', seed: 1 }
   const restored = await fingerprint(run)
-  const rebuild = vi.spyOn(Database.prototype, 'rebuild')
-  vi.spyOn(Database.prototype, 'restore').mockReturnValue(false)
+  const rebuild = vi.spyOn(EmbeddedDatabase.prototype, 'rebuild')
+  vi.spyOn(EmbeddedDatabase.prototype, 'restore').mockReturnValue(false)
   expect(await fingerprint(run)).toBe(restored)
   expect(rebuild).toHaveBeenCalled()
 })

@@ -4,7 +4,14 @@
  * locale-dependent functions.
  */
 import { expect, test } from 'vitest'
-import { lineAt, type Node, nodesOf, parsed, sourceFiles, textOf } from '../support/source-files.ts'
+import {
+  getLineAtPosition,
+  parseRepositoryFile,
+  readRepositoryFile,
+  repositorySourceFiles,
+  type SourceSyntaxNode,
+  walkSyntaxTree,
+} from '../support/source-files.ts'
 
 /** The `Math` members whose results IEEE 754 and ECMAScript specify exactly. */
 const exact = new Set(
@@ -20,11 +27,11 @@ const methods = /^(toLocale\w+|localeCompare)$/
 const names = new Set(['Intl', 'process', 'setTimeout', 'setImmediate', 'WeakRef'])
 
 /** Returns each nondeterministic operation in a file as `file:line operation`. */
-function findNondeterminism(file: string, text = textOf(file)): string[] {
+function findNondeterminism(file: string, text = readRepositoryFile(file)): string[] {
   const found: string[] = []
-  const report = (node: Node, operation: string) =>
-    found.push(`${file}:${lineAt(text, node.start)} ${operation}`)
-  for (const node of nodesOf(parsed(file, text).program)) {
+  const report = (node: SourceSyntaxNode, operation: string) =>
+    found.push(`${file}:${getLineAtPosition(text, node.start)} ${operation}`)
+  for (const node of walkSyntaxTree(parseRepositoryFile(file, text).program)) {
     if (node.type === 'BinaryExpression' && node.operator === '**') report(node, '**')
     const isNow = node.type === 'NewExpression' && (node.arguments as unknown[]).length === 0
     if (isNow && getName(node.callee) === 'Date') report(node, 'new Date()')
@@ -42,7 +49,7 @@ function findNondeterminism(file: string, text = textOf(file)): string[] {
 const getName = (node: unknown) => String((node as { name?: unknown } | null)?.name ?? '')
 
 test('finds no machine-dependent operations in the engine or the SDK', () => {
-  const files = sourceFiles.filter(
+  const files = repositorySourceFiles.filter(
     (file) => /^app\/(engine|sdk)\/.*\.ts$/.test(file) && !/\.(test|d)\.ts$/.test(file),
   )
   expect(files.length).toBeGreaterThan(30)

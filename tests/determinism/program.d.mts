@@ -1,5 +1,5 @@
-import type { Request } from './fingerprints.ts'
-import type { Prints } from './runs.ts'
+import type { FingerprintRequest } from './fingerprints.ts'
+import type { FingerprintsByLab } from './runs.ts'
 
 /** How the program is started. */
 export interface Start {
@@ -13,6 +13,6 @@ export interface Start {
 export function buildProgram(): Promise<void>
 
 /** Lab → its fingerprints, from a process with these flags and this environment. */
-export function fingerprints(request?: Request, how?: Start): Promise<Prints>
+export function fingerprints(request?: FingerprintRequest, how?: Start): Promise<FingerprintsByLab>
 /** How to start a Node in which there is no compiled code at all, and so no WebAssembly. */
 export function jitless(): Start

@@ -1,44 +1,45 @@
 /** Selects the runs in the golden file and reports differences from it. */
-import { variantsOf } from '../../app/lab/lab-files.ts'
+import { listVariantNames } from '../../app/lab/lab-files.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
 import type { LabSpec } from '../../app/sdk/orrery.d.ts'
 
-export interface Asked {
+export interface GoldenRun {
   readonly scenario: string
   readonly variant: string
   readonly seed: number
 }
 /** A lab's fingerprints, and the digest of its files in `shipped`. */
-export interface LabPrints {
+export interface LabFingerprints {
   readonly shipped: string
   /** Maps each {@link formatGoldenRunKey} to a fingerprint. */
   readonly runs: Readonly<Record<string, string>>
 }
 /** The fingerprints by lab ID. */
-export type Prints = Readonly<Record<string, LabPrints>>
+export type FingerprintsByLab = Readonly<Record<string, LabFingerprints>>
 
 /** The seeds for each scenario with its own variant. Other variants use only the first seed. */
-export const seeds = [1, 2, 3]
+export const goldenSeeds = [1, 2, 3]
 
 /**
  * Returns the golden runs of a lab: every scenario with its own variant, and every variant at least
  * once.
  */
-export function runsOf(lab: LabFiles, scenarios: LabSpec['scenarios']): Asked[] {
-  const runs: Asked[] = []
+export function listGoldenRuns(lab: LabFiles, scenarios: LabSpec['scenarios']): GoldenRun[] {
+  const runs: GoldenRun[] = []
   for (const [scenario, { variant = 'pattern' }] of Object.entries(scenarios)) {
-    for (const seed of seeds) runs.push({ scenario, variant, seed })
+    for (const seed of goldenSeeds) runs.push({ scenario, variant, seed })
   }
   const [first] = Object.keys(scenarios)
-  for (const variant of variantsOf(lab.files)) {
+  for (const variant of listVariantNames(lab.files)) {
     if (!runs.some((run) => run.variant === variant)) {
-      runs.push({ scenario: first!, variant, seed: seeds[0]! })
+      runs.push({ scenario: first!, variant, seed: goldenSeeds[0]! })
     }
   }
   return runs
 }
 
-export const keyOf = ({ scenario, variant, seed }: Asked) => `${scenario} ${variant} ${seed}`
+export const formatGoldenRunKey = ({ scenario, variant, seed }: GoldenRun) =>
+  `${scenario} ${variant} ${seed}`
 
 const formatRunCommand = (lab: string, key: string) => {
   const [scenario, variant, seed] = key.split(' ')
@@ -50,7 +51,11 @@ const formatAcceptCommand = (lab: string) => `node tests/determinism/golden.mjs 
  * Describes the changed runs of each lab, with a likely cause and the commands to reproduce and
  * accept them. If `requireAll` is true, missing labs and runs are also reported.
  */
-export function differences(golden: Prints, found: Prints, requireAll = true): string[] {
+export function describeFingerprintChanges(
+  golden: FingerprintsByLab,
+  found: FingerprintsByLab,
+  requireAll = true,
+): string[] {
   const lines: string[] = []
   for (const [lab, { shipped, runs }] of Object.entries(found)) {
     const known = golden[lab]

@@ -5,7 +5,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import golden from './golden.json' with { type: 'json' }
 import { buildProgram, fingerprints, jitless } from './program.mjs'
-import { differences } from './runs.ts'
+import { describeFingerprintChanges } from './runs.ts'
 import { ways } from './ways.mjs'
 
 const timeout = 600_000
@@ -19,7 +19,7 @@ test.each(ways.filter(({ isSlow = false }) => !isSlow))(
   async ({ request, how }) => {
     const found = await fingerprints({ ...request, every }, how)
     expect(Object.keys(found).length).toBeGreaterThan(4)
-    expect(differences(golden, found, false).join('\n')).toBe('')
+    expect(describeFingerprintChanges(golden, found, false).join('\n')).toBe('')
   },
 )
 
@@ -28,5 +28,5 @@ test('matches the golden fingerprints without a JIT, for labs without PostgreSQL
 }, async () => {
   const found = await fingerprints({ withoutDatabases: true, every }, jitless())
   expect(Object.keys(found).length).toBeGreaterThan(4)
-  expect(differences(golden, found, false).join('\n')).toBe('')
+  expect(describeFingerprintChanges(golden, found, false).join('\n')).toBe('')
 })

@@ -1,11 +1,11 @@
-import type { Request } from './fingerprints.ts'
+import type { FingerprintRequest } from './fingerprints.ts'
 import type { Start } from './program.mjs'
 
 /** A way to make a run that must not matter. */
 export interface Way {
   readonly name: string
   readonly isSlow?: boolean
-  readonly request: Request
+  readonly request: FingerprintRequest
   readonly how: Start
 }
 /** Two parts of the world. */

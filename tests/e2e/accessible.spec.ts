@@ -1,9 +1,9 @@
 /** Tests that the UI works with assistive technology, high contrast, and zoom. */
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
-import { clipped, tooSmall } from './layout.ts'
-import { Panes } from './panes.ts'
-import { themes, wear } from './themes.ts'
+import { findClippedElements, findTinyText } from './layout.ts'
+import { AppPageObject } from './panes.ts'
+import { emulateTheme, testedThemes } from './themes.ts'
 import { expect, test } from './window.ts'
 
 /**
@@ -20,17 +20,17 @@ async function findViolations(page: Page): Promise<string[]> {
     .map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(' | ')}`)
 }
 
-for (const theme of themes) {
+for (const theme of testedThemes) {
   test(`has no serious axe violations and no tiny text (${theme})`, async ({ context, orrery }) => {
     orrery.preferTourDone()
     const page = await context.newPage()
-    await wear(page, theme)
+    await emulateTheme(page, theme)
     await page.goto(await orrery.start())
-    const panes = new Panes(page)
+    const panes = new AppPageObject(page)
     const expectAccessible = (where: string) =>
       test.step(where, async () => {
         expect.soft(await findViolations(page), where).toEqual([])
-        expect.soft(await tooSmall(page), where).toEqual([])
+        expect.soft(await findTinyText(page), where).toEqual([])
       })
 
     await expect(panes.labs).toContainText('Traffic')
@@ -39,7 +39,7 @@ for (const theme of themes) {
     await expectAccessible('a lab')
     await panes.variant('naive')
     await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.finished()
+    await panes.waitForRunEnd()
     await page.keyboard.press('F8')
     await expect(panes.code.locator('.mark-line').first()).toBeVisible()
     await expectAccessible('a run, at its failed check')
@@ -59,7 +59,7 @@ for (const theme of themes) {
       ['k', 'Experiment'],
       ['b', 'History'],
     ] as const) {
-      await panes.away()
+      await panes.clearFocus()
       await page.keyboard.press(key)
       await expect(page.getByRole('region', { name: tool })).toBeVisible()
       await expectAccessible(tool)
@@ -69,7 +69,7 @@ for (const theme of themes) {
       ['Shift+?', 'the keys'],
       ['ControlOrMeta+k', 'the search'],
     ] as const) {
-      await panes.away()
+      await panes.clearFocus()
       await page.keyboard.press(key)
       await expect(page.getByRole('dialog')).toBeVisible()
       await expectAccessible(dialog)
@@ -82,7 +82,7 @@ for (const theme of themes) {
 
 /** Checks the screens that appear after the user has answered a question and returned home. */
 async function checkStudyScreens(
-  panes: Panes,
+  panes: AppPageObject,
   expectAccessible: (where: string) => Promise<void>,
 ): Promise<void> {
   const { page, note } = panes
@@ -103,17 +103,17 @@ test('clips nothing at 1280 × 800', async ({ context, orrery }) => {
   const page = await context.newPage()
   await page.setViewportSize({ width: 1280, height: 800 })
   await page.goto(await orrery.start())
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   await expect(panes.labs).toContainText('Traffic')
-  expect.soft(await clipped(page), 'the first page').toEqual([])
+  expect.soft(await findClippedElements(page), 'the first page').toEqual([])
   await panes.open('transactional-outbox')
-  expect.soft(await clipped(page), 'a lab').toEqual([])
+  expect.soft(await findClippedElements(page), 'a lab').toEqual([])
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
-  expect.soft(await clipped(page), 'after a run').toEqual([])
+  await panes.waitForRunEnd()
+  expect.soft(await findClippedElements(page), 'after a run').toEqual([])
   for (const view of ['Sequence', 'Tables', 'Charts', 'Checks', 'Trace', 'Log', 'Compare']) {
     await panes.show(view)
-    expect.soft(await clipped(page), view).toEqual([])
+    expect.soft(await findClippedElements(page), view).toEqual([])
   }
 })
 
@@ -124,9 +124,9 @@ test.describe('at 200% zoom', () => {
     orrery.preferTourDone()
     const page = await context.newPage()
     await page.goto(await orrery.start())
-    const panes = new Panes(page)
+    const panes = new AppPageObject(page)
     const expectNoClipping = async (where: string) =>
-      expect.soft(await clipped(page), where).toEqual([])
+      expect.soft(await findClippedElements(page), where).toEqual([])
 
     await expectNoClipping('the first page')
     await panes.pick('transactional-outbox')
@@ -140,7 +140,7 @@ test.describe('at 200% zoom', () => {
     await expectNoClipping('Code')
     await panes.show('Run')
     await panes.bar.getByRole('button', { name: 'Run', exact: true }).click()
-    await panes.finished()
+    await panes.waitForRunEnd()
     await expectNoClipping('Run')
     const { at } = await panes.event()
     await page.keyboard.press(',')

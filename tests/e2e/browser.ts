@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { chromium } from '@playwright/test'
 
 /** A browser executable and the environment that it needs. */
-export interface Browser {
+export interface BrowserExecutable {
   readonly executablePath: string
   readonly environment: Readonly<Record<string, string>>
   /** Where the browser was found, for the test log. */
@@ -16,7 +16,7 @@ export interface Browser {
  * These flags disable background network traffic. The sandbox is disabled only for root, where it
  * cannot run.
  */
-export const switches: readonly string[] = [
+export const chromiumFlags: readonly string[] = [
   '--disable-gpu',
   '--disable-quic',
   '--no-first-run',
@@ -47,7 +47,7 @@ const installed: Partial<Record<NodeJS.Platform, readonly string[]>> = {
  * installed browser, and on Linux the npm package, in that order. Throws an error with advice if
  * none is available.
  */
-export async function findBrowser(): Promise<Browser> {
+export async function findBrowser(): Promise<BrowserExecutable> {
   const wanted = process.env.ORRERY_CHROMIUM
   const at = (executablePath: string, from: string) => ({ executablePath, environment: {}, from })
   if (wanted && wanted !== 'npm') return at(wanted, 'ORRERY_CHROMIUM')
@@ -70,7 +70,7 @@ const archives = ['chromium.br', 'fonts.tar.br', 'swiftshader.tar.br', 'al2023.t
  * Unpacks the browser of @sparticuz/chromium once into `node_modules/.cache`. By default, the
  * package uses a folder that all users share and runs whatever executable is already there.
  */
-async function getPackagedBrowser(): Promise<Browser> {
+async function getPackagedBrowser(): Promise<BrowserExecutable> {
   const root = fileURLToPath(new URL('../..', import.meta.url))
   const folder = path.join(root, 'node_modules', '@sparticuz', 'chromium')
   const { version } = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'))

@@ -1,5 +1,5 @@
 /** Tests the comparison of edited code with the reference solution. */
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test('shows where edited code diverges from the pattern and compares the metrics', async ({
@@ -9,7 +9,7 @@ test('shows where edited code diverges from the pattern and compares the metrics
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(await orrery.start())
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   await panes.open('transactional-outbox')
   await panes.variant('pattern')
   // Add one statement per order at the end of the handler.
@@ -18,8 +18,8 @@ test('shows where edited code diverges from the pattern and compares the metrics
   await page.keyboard.insertText("await db.query('select 1')")
   await expect(panes.status).toContainText('Saved')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
-  await panes.away()
+  await panes.waitForRunEnd()
+  await panes.clearFocus()
   await page.keyboard.press('m')
 
   const view = page.getByRole('region', { name: 'Comparison' })

@@ -1,5 +1,5 @@
 /** Tests the checks that compare several runs of a lab. */
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test('evaluates comparisons on request and opens one of their runs', async ({
@@ -9,11 +9,11 @@ test('evaluates comparisons on request and opens one of their runs', async ({
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#gateway-aggregation?variant=pattern`)
-  const panes = new Panes(page)
-  await panes.opened()
+  const panes = new AppPageObject(page)
+  await panes.waitForLab()
   await panes.choose('show pattern')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
 
   const { checks } = panes
   await checks.getByRole('button', { name: 'run comparisons' }).click()

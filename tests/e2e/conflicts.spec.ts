@@ -2,19 +2,19 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { BrowserContext, Page } from '@playwright/test'
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test.use({ viewport: { width: 1800, height: 1100 } })
 
-async function openTab(context: BrowserContext, url: string): Promise<Panes> {
-  const panes = new Panes(await context.newPage())
+async function openTab(context: BrowserContext, url: string): Promise<AppPageObject> {
+  const panes = new AppPageObject(await context.newPage())
   await panes.page.goto(url)
-  await panes.opened()
+  await panes.waitForLab()
   return panes
 }
 
-async function typeAtTop({ page, lines }: Panes, text: string): Promise<void> {
+async function typeAtTop({ page, lines }: AppPageObject, text: string): Promise<void> {
   await lines.click()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.insertText(`${text}\n`)
@@ -73,7 +73,7 @@ test('conflicts: two tabs and an editor share a service file and a note', async 
 
   await test.step('the note follows the same rules', async () => {
     const notes = path.join(orrery.folder, 'data', 'notes')
-    const noteIn = ({ note }: Panes) => note.getByRole('textbox')
+    const noteIn = ({ note }: AppPageObject) => note.getByRole('textbox')
     for (const panes of [first, second]) await panes.show('My note')
     await noteIn(first).fill('one')
     await expect(noteIn(second)).toHaveValue('one')

@@ -3,13 +3,13 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
-import { type Orrery, root } from './orrery.ts'
-import { Panes } from './panes.ts'
+import { e2eRepositoryRoot, type OrreryTestApp } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const longTimeout = { timeout: 60_000 }
 const marker = '// written by somebody else'
-const retry = path.join(root, 'patterns', 'retry')
+const retry = path.join(e2eRepositoryRoot, 'patterns', 'retry')
 const readShipped = (file: string): string => readFileSync(path.join(retry, file), 'utf8')
 const foreignShop = `${readShipped('services/shop.ts')}${marker}\n`
 
@@ -21,12 +21,12 @@ async function screenshot(page: Page, name: string): Promise<void> {
 }
 
 /** Saves a run of the retry lab with modified code, as another user would. */
-function saveForeignReplay({ folder }: Orrery): string {
+function saveForeignReplay({ folder }: OrreryTestApp): string {
   const code = path.join(folder, 'code')
   const file = path.join(folder, 'friend.orrery')
   mkdirSync(code)
   writeFileSync(path.join(code, 'shop.ts'), foreignShop)
-  const cli = path.join(root, 'out', 'workers', 'cli.js')
+  const cli = path.join(e2eRepositoryRoot, 'out', 'workers', 'cli.js')
   const args = ['run', 'retry', '--variant', 'pattern', '--code', code, '--json', '--save', file]
   execFileSync(process.execPath, [cli, ...args], { stdio: 'ignore' })
   return file
@@ -37,15 +37,16 @@ async function importFiles(page: Page, files: Record<string, string>): Promise<v
   await page.getByRole('menuitem', { name: /About/ }).click()
   const buffer = Buffer.from(JSON.stringify({ orrery: 'data', format: 1, files }))
   const loaded = page.waitForEvent('load')
-  await new Panes(page).giveFile({ name: 'data.json', mimeType: 'application/json', buffer }, () =>
-    page.getByRole('button', { name: 'Import data' }).click(),
+  await new AppPageObject(page).chooseFile(
+    { name: 'data.json', mimeType: 'application/json', buffer },
+    () => page.getByRole('button', { name: 'Import data' }).click(),
   )
   await page.getByRole('button', { name: /^Import \d+ files$/ }).click()
   await page.getByRole('button', { name: 'Close and reload' }).click()
   await loaded
 }
 
-async function expectReadOnly({ page, lines }: Panes): Promise<void> {
+async function expectReadOnly({ page, lines }: AppPageObject): Promise<void> {
   await lines.click()
   await page.keyboard.type('x')
   await expect(page.getByText('You can edit this code after you approve it.').first()).toBeVisible()
@@ -60,11 +61,11 @@ test('consent: a replay with code is view-only until its code is approved', asyn
   const { events } = JSON.parse(readFileSync(file, 'utf8'))
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#load-balancer`)
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   const bar = getApprovalBar(page)
   const status = page.locator('.replay-line [role="status"]')
-  const open = () => panes.giveFile(file, () => page.keyboard.press('ControlOrMeta+O'))
-  await panes.opened()
+  const open = () => panes.chooseFile(file, () => page.keyboard.press('ControlOrMeta+O'))
+  await panes.waitForLab()
 
   await test.step('the panes show the recorded events', async () => {
     await open()
@@ -109,7 +110,7 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     await page.goto('about:blank')
     await orrery.stop()
     await page.goto(`${await orrery.start()}#retry`)
-    await panes.opened()
+    await panes.waitForLab()
     await open()
     await expect(status).toHaveText('replayed: identical', longTimeout)
   })
@@ -134,7 +135,7 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
   const card = { lab: 'retry', question: 'What breaks next?', answer: 'Nothing.', run }
   const page = await context.newPage()
   await page.goto(await orrery.start())
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   const bar = getApprovalBar(page)
   const go = (hash: string) => page.evaluate((to) => location.assign(to), hash)
   await importFiles(page, {
@@ -168,9 +169,9 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     expect(existsSync(path.join(data, 'cache', 'descriptions.json'))).toBe(false)
     await dialog.getByRole('button', { name: 'Approve their code' }).click()
     await expect(bar).toHaveCount(0)
-    await panes.opened()
+    await panes.waitForLab()
     await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.finished()
+    await panes.waitForRunEnd()
   })
 
   await test.step('workspace files are discarded, and Undo does not approve them', async () => {

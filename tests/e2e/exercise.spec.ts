@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator } from '@playwright/test'
-import { root } from './orrery.ts'
-import { Panes } from './panes.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const shipped = readFileSync(
-  path.join(root, 'patterns/transactional-outbox/services/order.ts'),
+  path.join(e2eRepositoryRoot, 'patterns/transactional-outbox/services/order.ts'),
   'utf8',
 )
 const marking =
@@ -33,8 +33,8 @@ for (const [theme, press] of Object.entries(inputMethods)) {
     const page = await context.newPage()
     await page.emulateMedia({ colorScheme: theme as keyof typeof inputMethods })
     await page.goto(`${await orrery.start()}#transactional-outbox`)
-    const panes = new Panes(page)
-    await panes.opened()
+    const panes = new AppPageObject(page)
+    await panes.waitForLab()
     const exercises = panes.note.getByRole('tab', { name: /^Exercises/ })
     await press(exercises)
     const card = panes.note.locator('.exercise', { hasText: 'Keep the outbox small' })
@@ -52,7 +52,7 @@ for (const [theme, press] of Object.entries(inputMethods)) {
     await expect(verdict).toContainText(/run \d+: The order service dies .*, seed \d+/)
 
     await press(button('Show the failure'))
-    await panes.finished()
+    await panes.waitForRunEnd()
     await expect(panes.checks.locator('li.failed').first()).toContainText(
       'nothing sent stays in the outbox',
     )

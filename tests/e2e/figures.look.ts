@@ -3,9 +3,9 @@
  * asserted.
  */
 import type { Page } from '@playwright/test'
-import { Panes } from './panes.ts'
-import { Profile, type Start } from './starts.ts'
-import { within } from './waits.ts'
+import { AppPageObject } from './panes.ts'
+import { StartupBrowserProfile, type StartupTimes } from './starts.ts'
+import { awaitWithinSeconds } from './waits.ts'
 import { test } from './window.ts'
 
 const lab = 'transactional-outbox'
@@ -13,10 +13,10 @@ const starts = 5
 const warmRuns = 10
 
 test('measures startup time', async ({ launchOptions, viewport, watch }) => {
-  const cold: Start[] = []
-  const warm: Start[] = []
+  const cold: StartupTimes[] = []
+  const warm: StartupTimes[] = []
   for (let round = 1; round <= starts; round++) {
-    const profile = await Profile.open({ ...launchOptions, viewport }, watch)
+    const profile = await StartupBrowserProfile.open({ ...launchOptions, viewport }, watch)
     try {
       cold.push(await profile.start(lab))
       if (round < starts) continue
@@ -33,39 +33,51 @@ test('measures startup time', async ({ launchOptions, viewport, watch }) => {
 
 test('measures UI response times', async ({ page, orrery }) => {
   orrery.preferTourDone()
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   await page.goto(`${await orrery.start({ isCold: false })}#${lab}`)
-  await within(30, 'the lab did not open with its first run', panes.opened())
+  await awaitWithinSeconds(30, 'the lab did not open with its first run', panes.waitForLab())
 
   const points: number[] = []
   for (let runs = 0; runs <= warmRuns; runs++) {
-    const pointMs = await within(
+    const pointMs = await awaitWithinSeconds(
       10,
       'a click on Run changed nothing on the map',
       measureFirstFrame(panes),
     )
-    await within(10, 'the run did not end', panes.finished())
+    await awaitWithinSeconds(10, 'the run did not end', panes.waitForRunEnd())
     // The first run is a warm-up.
     if (runs > 0) points.push(pointMs)
   }
   console.log(`Run click → the map: ${formatPercentiles(points)}, best ${ms(Math.min(...points))}`)
 
-  const answered = await within(30, 'SQL did not answer at ten instants', measureQueries(panes))
+  const answered = await awaitWithinSeconds(
+    30,
+    'SQL did not answer at ten instants',
+    measureQueries(panes),
+  )
   console.log(`the clock stops → the answer in SQL: ${formatPercentiles(answered)}`)
 
-  const keys = await within(40, 'Find did not answer', found(page))
+  const keys = await awaitWithinSeconds(40, 'Find did not answer', found(page))
   console.log(`a key in Find → what it found: ${formatPercentiles(keys)}`)
 
   for (const messages of [17, 340]) {
-    await within(10, 'Code did not come to the front', panes.show('Code'))
-    await within(10, 'the code was not replaced', panes.replaceCode(manyEvents(messages)))
-    const wholeMs = await within(60, 'the run of many events did not end', measureWholeRun(panes))
+    await awaitWithinSeconds(10, 'Code did not come to the front', panes.show('Code'))
+    await awaitWithinSeconds(
+      10,
+      'the code was not replaced',
+      panes.replaceCode(manyEvents(messages)),
+    )
+    const wholeMs = await awaitWithinSeconds(
+      60,
+      'the run of many events did not end',
+      measureWholeRun(panes),
+    )
     const { of: events } = await panes.event()
     console.log(`${events.toLocaleString('en')} events: made and in sight in ${ms(wholeMs)}`)
     for (const view of ['Sequence', 'Trace', 'Charts'] as const) {
-      await within(10, `${view} did not come to the front`, panes.show(view))
+      await awaitWithinSeconds(10, `${view} did not come to the front`, panes.show(view))
       const frames = formatPercentiles(
-        await within(40, 'the time bar did not follow', scrub(panes)),
+        await awaitWithinSeconds(40, 'the time bar did not follow', scrub(panes)),
       )
       console.log(`  scrubbing them, with the map and ${view}: ${frames} a frame`)
     }
@@ -93,8 +105,8 @@ function formatPercentiles(values: readonly number[]): string {
   return `median ${at(0.5)} ms, 95 % ${at(0.95)} ms`
 }
 
-function printStartupTimes(how: string, all: readonly Start[]): void {
-  const print = (what: string, key: keyof Start) => {
+function printStartupTimes(how: string, all: readonly StartupTimes[]): void {
+  const print = (what: string, key: keyof StartupTimes) => {
     const times = all.map((start) => start[key])
     const at = (share: number) => ms(quantile(times, share))
     console.log(`  ${what}: median ${at(0.5)}, from ${at(0)} to ${at(1)}`)
@@ -111,8 +123,8 @@ function printStartupTimes(how: string, all: readonly Start[]): void {
  * rewound first, because an identical run at the same event would not change the map if it arrived
  * between two frames.
  */
-async function measureFirstFrame(panes: Panes): Promise<number> {
-  await panes.away()
+async function measureFirstFrame(panes: AppPageObject): Promise<number> {
+  await panes.clearFocus()
   await panes.page.keyboard.press('Home')
   await panes.page.waitForTimeout(500)
   return panes.page.evaluate(async () => {
@@ -135,16 +147,16 @@ async function measureFirstFrame(panes: Panes): Promise<number> {
 }
 
 /** Measures the time from the Run shortcut until the finished run is shown. */
-async function measureWholeRun(panes: Panes): Promise<number> {
+async function measureWholeRun(panes: AppPageObject): Promise<number> {
   const startedMs = Date.now()
   await panes.page.keyboard.press('ControlOrMeta+Enter')
-  await panes.drawn()
-  await panes.finished()
+  await panes.waitForRender()
+  await panes.waitForRunEnd()
   return Date.now() - startedMs
 }
 
 /** Measures the time from releasing the timeline until the query result for that event is shown. */
-async function measureQueries(panes: Panes): Promise<number[]> {
+async function measureQueries(panes: AppPageObject): Promise<number[]> {
   const { page } = panes
   await panes.show('Tables')
   await page.getByRole('button', { name: 'SQL', exact: true }).click()
@@ -200,7 +212,7 @@ async function found(page: Page): Promise<number[]> {
 }
 
 /** Measures the frame intervals, in milliseconds, while the timeline is dragged back and forth. */
-async function scrub({ page, timeBar }: Panes): Promise<number[]> {
+async function scrub({ page, timeBar }: AppPageObject): Promise<number[]> {
   const box = (await timeBar.boundingBox())!
   const y = box.y + box.height / 2
   await page.mouse.move(box.x + 20, y)

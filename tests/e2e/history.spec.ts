@@ -1,6 +1,6 @@
 /** Tests reopening runs from earlier sessions on the home page and in a lab's history. */
-import { clipped } from './layout.ts'
-import { Panes } from './panes.ts'
+import { findClippedElements } from './layout.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test('keeps a run across a restart and replays it identically', async ({ context, orrery }) => {
@@ -8,14 +8,14 @@ test('keeps a run across a restart and replays it identically', async ({ context
   const page = await context.newPage()
   // With a variant in the URL, the app shows its code and the lesson does not start a run.
   await page.goto(`${await orrery.start()}#retry?variant=pattern`)
-  const panes = new Panes(page)
-  await panes.opened()
+  const panes = new AppPageObject(page)
+  await panes.waitForLab()
   await panes.lines.click()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('// tried on Tuesday')
   await expect(panes.status).toContainText('Saved')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
   await page.goto('about:blank')
   await orrery.stop()
 
@@ -24,7 +24,7 @@ test('keeps a run across a restart and replays it identically', async ({ context
   const run = last.getByRole('button', { name: /with edited code/ })
   await expect(run).toContainText('Retry')
   await expect(run.locator('.run-variant')).toContainText('mine')
-  expect(await clipped(page)).toEqual([])
+  expect(await findClippedElements(page)).toEqual([])
   await run.click()
   const replay = page.locator('.replay-line')
   await expect(replay).toContainText('identical', { timeout: 60_000 })
@@ -36,7 +36,7 @@ test('keeps a run across a restart and replays it identically', async ({ context
   await expect(history.locator('.run-variant')).toHaveText([/^pattern.*edited code/])
   await expect(history.locator('.kept-name')).toHaveText(/^seed \d/)
   await page.reload()
-  await panes.opened()
+  await panes.waitForLab()
   await page.keyboard.press('b')
   const earlier = history.getByRole('region', { name: 'Earlier' })
   await earlier.getByRole('button').first().click()

@@ -1,7 +1,7 @@
 /** Tests the home page for a returning user. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const folder = process.env.ORRERY_SHOTS
@@ -48,7 +48,7 @@ test('shows chapters on the first start and the last timeline afterward', async 
 }) => {
   orrery.preferTourDone()
   await page.goto(await orrery.start())
-  const { labs, bar } = new Panes(page)
+  const { labs, bar } = new AppPageObject(page)
   await expect(page.getByRole('heading', { name: /labs in \d+ chapters/ })).toBeVisible()
   await expect(labs.getByRole('link')).toHaveCount(0)
   const byCourse = page.getByRole('button', { name: 'Browse labs by course section' })

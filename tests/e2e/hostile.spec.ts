@@ -1,6 +1,6 @@
 /** Tests that malicious or buggy service code cannot block the UI. */
 import type { Page } from '@playwright/test'
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 /**
@@ -28,7 +28,7 @@ test('stays responsive with runaway code, and Stop always works', async ({ conte
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(await orrery.start())
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   const run = panes.bar.getByRole('button', { name: 'Run', exact: true })
   const stop = panes.bar.getByRole('button', { name: 'Stop', exact: true })
   await panes.open('transactional-outbox')
@@ -68,7 +68,7 @@ test('stays responsive with runaway code, and Stop always works', async ({ conte
   await test.step('the next run succeeds', async () => {
     await panes.variant('pattern')
     await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.finished()
+    await panes.waitForRunEnd()
     await expect(panes.checks.locator('li.failed')).toHaveCount(0)
   })
   console.log(`longest time without a frame: ${measured.join(', ')}`)

@@ -2,16 +2,16 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test('restores the state of a lab when the user returns to it', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#load-balancer`)
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   const { bar } = panes
-  await panes.opened()
+  await panes.waitForLab()
   await page.keyboard.press('k')
   const seed = bar.getByRole('textbox', { name: 'Seed' })
   await expect(seed).toHaveValue('1')
@@ -32,7 +32,7 @@ test('restores the state of a lab when the user returns to it', async ({ context
     await seed.fill('7')
     await seed.press('Enter')
     await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.finished()
+    await panes.waitForRunEnd()
     await panes.dragTo(0.3)
     const left = await panes.event()
     await panes.open('retry')
@@ -42,7 +42,7 @@ test('restores the state of a lab when the user returns to it', async ({ context
     await expect(bar.getByRole('button', { name: /^History/ })).toHaveText('History 1')
     await page.keyboard.press('ControlOrMeta+b')
     await panes.labs.locator('a[href="#load-balancer"]').press('Enter')
-    await panes.finished()
+    await panes.waitForRunEnd()
     await expect.poll(() => panes.event()).toEqual(left)
     await page.keyboard.press('k')
     await expect(seed).toHaveValue('7')
@@ -61,8 +61,8 @@ test('opens read-only if the data folder is not writable', async ({ context, orr
   const page = await context.newPage()
   // With a variant in the URL, the lesson does not control the view, so the first file stays open.
   await page.goto(`${await orrery.start()}#retry?variant=once`)
-  const panes = new Panes(page)
-  await panes.opened()
+  const panes = new AppPageObject(page)
+  await panes.waitForLab()
   const findNotice = (text: string) => page.locator('.notice').filter({ hasText: text })
   await expect(
     findNotice(`Nothing can be saved in ${data}: what should be its folder`),
@@ -73,7 +73,7 @@ test('opens read-only if the data folder is not writable', async ({ context, orr
   await expect(panes.status).toContainText('Not saved')
   // The main process still has the edit, and it also warns windows that open later.
   await page.reload()
-  await panes.opened()
+  await panes.waitForLab()
   await expect(panes.lines).toContainText('// mine')
   await expect(panes.status).toContainText('Not saved')
   await expect(findNotice(`Nothing can be saved in ${data}`)).toBeVisible()
@@ -95,7 +95,7 @@ async function openAbout(page: Page): Promise<void> {
 async function chooseImport(page: Page, content: string | Buffer): Promise<Locator> {
   const file = { name: 'data.json', mimeType: 'application/json', buffer: Buffer.from(content) }
   await openAbout(page)
-  await new Panes(page).giveFile(file, () =>
+  await new AppPageObject(page).chooseFile(file, () =>
     page.getByRole('button', { name: 'Import data' }).click(),
   )
   return page.getByRole('dialog', { name: 'Import data' })
@@ -112,7 +112,7 @@ test('previews an import, allows canceling it, and reports its backup', async ({
   writeFiles(data, { 'notes/saga.md': note, 'answers.json': answers('mine') })
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#retry`)
-  await new Panes(page).opened()
+  await new AppPageObject(page).waitForLab()
   const files = {
     'answers.json': answers('theirs'),
     'notes/CON.md': '',
@@ -167,7 +167,7 @@ test('exports and imports large and numerous files, and lists the omitted files'
   const data = path.join(orrery.folder, 'data')
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#retry`)
-  await new Panes(page).opened()
+  await new AppPageObject(page).waitForLab()
   const reviews = Array.from({ length: 50_000 }, (_, count) => {
     const at = new Date(Date.UTC(2020, 0, 1, 0, count)).toISOString()
     return `${JSON.stringify({ lab: 'saga', question: `Größe ${count % 500}?`, grade: 3, at })}\n`

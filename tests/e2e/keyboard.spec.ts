@@ -1,6 +1,6 @@
 /** Tests that the main workflow is possible without a mouse. */
 import type { Page } from '@playwright/test'
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 // The viewport must fit a whole file, because the editor renders only the visible lines.
@@ -10,13 +10,13 @@ test('supports the main workflow without a mouse', async ({ context, orrery }) =
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(await orrery.start())
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   const { code, note, checks, steps, timeBar, status } = panes
 
   await test.step('search opens a lab', async () => {
     await expect(panes.labs).toContainText('Traffic')
     await panes.choose('transactional outbox')
-    await panes.opened()
+    await panes.waitForLab()
     await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
   })
 
@@ -24,7 +24,7 @@ test('supports the main workflow without a mouse', async ({ context, orrery }) =
     await panes.choose('show naive')
     await panes.choose('dies just before it publishes')
     await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.finished()
+    await panes.waitForRunEnd()
     await expect(checks.locator('li.failed')).toHaveCount(2)
   })
 
@@ -88,7 +88,7 @@ test('keeps the tour clear of what it describes and preserves the focus across t
 }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await page.goto(await orrery.start())
-  const { note, bar } = new Panes(page)
+  const { note, bar } = new AppPageObject(page)
   await page.getByRole('link', { name: 'Find the lost order' }).press('Enter')
   for (const step of ['1 of 3', '2 of 3']) {
     const tour = page.locator('.tour', { hasText: step })

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test'
  * Lists the controls and headings that a pane or the viewport clips, and reports a page that
  * overflows. Elements in a scrollable container and text that ends in an ellipsis do not count.
  */
-export function clipped(page: Page): Promise<string[]> {
+export function findClippedElements(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const tolerancePx = 1.5
     const describeElement = (element: Element) => {
@@ -57,7 +57,7 @@ export function clipped(page: Page): Promise<string[]> {
 }
 
 /** Lists the text that is rendered below the minimum font size, after zoom and SVG scaling. */
-export function tooSmall(page: Page): Promise<string[]> {
+export function findTinyText(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const minFontPx = 11
     const getScale = (element: Element) => {

@@ -1,5 +1,5 @@
 /** Tests how a lesson controls the simulation view and hides the answers to its questions. */
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test('pauses at a question, answers it with the run, and follows the lesson', async ({
@@ -11,7 +11,7 @@ test('pauses at a question, answers it with the run, and follows the lesson', as
   const page = await context.newPage()
   await page.setViewportSize({ width: 1440, height: 900 })
   await page.goto(`${await orrery.start()}#transactional-outbox`)
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   const { note, bar } = panes
   const question = note.getByRole('region', { name: 'What do you expect?' })
   const follow = note.getByRole('button', { name: 'Follow lesson' })
@@ -79,14 +79,14 @@ test('opens a lesson URL without briefly showing the home page', async ({ page, 
     new MutationObserver(look).observe(document, { childList: true, subtree: true })
   })
   await page.goto(`${await orrery.start()}#retry`)
-  await new Panes(page).opened()
+  await new AppPageObject(page).waitForLab()
   expect(await page.evaluate(() => 'sawFront' in window)).toBe(false)
 })
 
 /**
  * Checks that a shortcut reveals the hidden text and that resetting the question hides it again.
  */
-async function skipQuestion({ page, note, bar }: Panes): Promise<void> {
+async function skipQuestion({ page, note, bar }: AppPageObject): Promise<void> {
   const answer = note.getByRole('link', { name: 'in the table', exact: true })
   await expect(answer).toBeHidden()
   await note.getByRole('heading', { name: 'The idea' }).click()
@@ -97,7 +97,7 @@ async function skipQuestion({ page, note, bar }: Panes): Promise<void> {
   await expect(bar.getByRole('button', { name: /^The rest is hidden/ })).toBeVisible()
 }
 
-async function readByKey(panes: Panes): Promise<void> {
+async function readByKey(panes: AppPageObject): Promise<void> {
   const { page, note } = panes
   await page.keyboard.press('i')
   const line = page.getByRole('region', { name: 'Lesson' })
@@ -118,7 +118,7 @@ test('navigates to every lesson step except those that would reveal an answer', 
   orrery.preferTourDone()
   await page.setViewportSize({ width: 1440, height: 900 })
   await page.goto(`${await orrery.start()}#transactional-outbox`)
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   const { note, bar } = panes
   const rail = note.getByRole('slider', { name: 'Lesson steps' })
   const question = note.getByRole('region', { name: 'What do you expect?' })

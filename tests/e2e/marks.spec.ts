@@ -1,5 +1,5 @@
 /** Tests editing faults on the timeline. */
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test('drags a fault, moves it by keyboard, undoes the change, and moves its end', async ({
@@ -9,13 +9,13 @@ test('drags a fault, moves it by keyboard, undoes the change, and moves its end'
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(await orrery.start())
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   await panes.open('mapreduce')
   await panes.scenario('A worker dies with finished work on its disk')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
 
-  await panes.wholeTime()
+  await panes.zoomToWholeRun()
   // The Run button is highlighted if the settings differ from those of the current run.
   const run = panes.bar.getByRole('button', { name: 'Run', exact: true })
   const scenarioFault = page.getByRole('button', { name: /^Scenario fault: worker#2 crashes at/ })
@@ -28,7 +28,7 @@ test('drags a fault, moves it by keyboard, undoes the change, and moves its end'
     await page.mouse.up()
     await expect(userFault).toBeVisible()
     await expect(run).toHaveClass(/primary/)
-    await panes.away()
+    await panes.clearFocus()
     await page.keyboard.press('ControlOrMeta+z')
     await expect(scenarioFault).toBeVisible()
     await expect(run).not.toHaveClass(/primary/)
@@ -42,7 +42,7 @@ test('drags a fault, moves it by keyboard, undoes the change, and moves its end'
     await userFault.focus()
     await page.keyboard.press('Delete')
     await expect(userFault).toHaveCount(0)
-    await panes.away()
+    await panes.clearFocus()
     await page.keyboard.press('ControlOrMeta+z')
     await expect(userFault).toBeVisible()
   })
@@ -50,8 +50,8 @@ test('drags a fault, moves it by keyboard, undoes the change, and moves its end'
   await test.step("the end of a fault's time window can be moved", async () => {
     await panes.scenario('One worker is eight times slower than the rest')
     await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.finished()
-    await panes.wholeTime()
+    await panes.waitForRunEnd()
+    await panes.zoomToWholeRun()
     const end = page.getByRole('button', { name: /^End of: worker#3/ })
     await expect(end).toBeVisible({ timeout: 60_000 })
     const before = await end.getAttribute('aria-label')

@@ -1,6 +1,6 @@
 /** Tests a lesson's event links, measured numbers, and questions. */
 import type { Page } from '@playwright/test'
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test('follows lesson links and answers a question by mouse (dark)', async ({ context, orrery }) => {
@@ -11,7 +11,7 @@ test('follows lesson links and answers a question by mouse (dark)', async ({ con
 
   await test.step('a link starts its run and selects its event', async () => {
     await moment('it blows').click()
-    await panes.finished()
+    await panes.waitForRunEnd()
     await expect(moment('it blows')).toHaveAttribute('aria-current', 'location')
     const blown = await panes.event()
     await moment('one call').click()
@@ -58,7 +58,7 @@ test('follows lesson links and answers a question by keyboard (light)', async ({
   await note.getByRole('article').focus()
   await tabTo(page, 'payments is silent')
   await page.keyboard.press('Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
   await expect(link).toHaveAttribute('aria-current', 'location')
   await expect(link).toBeFocused()
 
@@ -77,11 +77,11 @@ async function openCircuitBreaker(
   page: Page,
   colorScheme: 'dark' | 'light',
   orrery: { preferTourDone(): void; start(): Promise<string> },
-): Promise<Panes> {
+): Promise<AppPageObject> {
   orrery.preferTourDone()
   await page.emulateMedia({ colorScheme })
   await page.goto(await orrery.start())
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   await panes.open('circuit-breaker')
   return panes
 }

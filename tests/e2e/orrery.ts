@@ -6,10 +6,10 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 /** The root folder of the repository. */
-export const root = fileURLToPath(new URL('../..', import.meta.url))
+export const e2eRepositoryRoot = fileURLToPath(new URL('../..', import.meta.url))
 
 /** An Orrery instance with a temporary data folder that survives restarts. */
-export class Orrery {
+export class OrreryTestApp {
   readonly folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-e2e-'))
   #child: ChildProcess | null = null
 
@@ -18,8 +18,8 @@ export class Orrery {
    * user.
    */
   async start({ isCold = true } = {}): Promise<string> {
-    const program = path.join(root, 'out', 'main', 'node.js')
-    const watch = ['--require', path.join(root, 'tests', 'e2e', 'outgoing.cjs')]
+    const program = path.join(e2eRepositoryRoot, 'out', 'main', 'node.js')
+    const watch = ['--require', path.join(e2eRepositoryRoot, 'tests', 'e2e', 'outgoing.cjs')]
     const child = spawn(
       process.execPath,
       [...watch, program, '--no-open', '--data', path.join(this.folder, 'data')],

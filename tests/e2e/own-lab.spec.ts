@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test.use({ viewport: { width: 1800, height: 1100 } })
@@ -30,7 +30,7 @@ async function openDialog(page: Page) {
  * Checks that the editor behind the dialog has switched to an existing file and has no unsaved
  * changes.
  */
-async function expectAnotherFile({ page, status }: Panes) {
+async function expectAnotherFile({ page, status }: AppPageObject) {
   await expect(page.locator('.code-view .view-lines')).toContainText('orrery')
   await expect(status).toContainText('Saved')
 }
@@ -42,7 +42,7 @@ test('edits a custom lab, reports an error in it, and adds a service', async ({
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#retry`)
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   const dialog = page.getByRole('dialog', { name: 'Your lab' })
   const labs = path.join(orrery.folder, 'data', 'labs')
   const text = (file: string) => readFileSync(path.join(labs, 'my-retry', file), 'utf8')

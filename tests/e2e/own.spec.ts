@@ -1,8 +1,8 @@
 /** Tests user data: exercise results, custom labs, and export and import. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { root } from './orrery.ts'
-import { Panes } from './panes.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const folder = process.env.ORRERY_SHOTS
@@ -13,7 +13,10 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
 }) => {
   orrery.preferTourDone()
   const data = path.join(orrery.folder, 'data')
-  const shop = readFileSync(path.join(root, 'patterns/bounded-contexts/services/shop.ts'), 'utf8')
+  const shop = readFileSync(
+    path.join(e2eRepositoryRoot, 'patterns/bounded-contexts/services/shop.ts'),
+    'utf8',
+  )
   const solved = shop.replace("payment: 'payment'", "payment: 'order'")
   mkdirSync(path.join(data, 'workspace', 'bounded-contexts'), { recursive: true })
   writeFileSync(path.join(data, 'workspace', 'bounded-contexts', 'shop.ts'), solved)
@@ -58,7 +61,7 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
 
   writeFileSync(path.join(data, 'workspace', 'bounded-contexts', 'shop.ts'), 'of another day')
   const loaded = page.waitForEvent('load')
-  await new Panes(page).giveFile(file, () =>
+  await new AppPageObject(page).chooseFile(file, () =>
     page.getByRole('button', { name: 'Import data' }).click(),
   )
   await page.getByRole('button', { name: /^Import \d+ files?$/ }).click()

@@ -2,7 +2,7 @@
 import { expect, type FileChooser, type Locator, type Page } from '@playwright/test'
 
 /** Locates the panes of the UI, mostly by their accessible names, and performs common actions. */
-export class Panes {
+export class AppPageObject {
   readonly page: Page
   readonly labs: Locator
   readonly note: Locator
@@ -58,7 +58,7 @@ export class Panes {
   }
 
   /** Waits for the current run to finish. */
-  async finished(): Promise<void> {
+  async waitForRunEnd(): Promise<void> {
     await expect(this.ended).toHaveCount(1, { timeout: 90_000 })
   }
 
@@ -78,7 +78,7 @@ export class Panes {
   }
 
   /** Returns the number of rows in a table. */
-  async rowsOf(name: string): Promise<number> {
+  async countRows(name: string): Promise<number> {
     const [rows = 'none'] = (await this.table(name).innerText()).match(/\d+(?= rows?)/) ?? []
     return Number(rows)
   }
@@ -96,9 +96,9 @@ export class Panes {
   }
 
   /** Zooms the timeline out to show the whole run. */
-  async wholeTime(): Promise<void> {
+  async zoomToWholeRun(): Promise<void> {
     if ((await this.timeBar.getAttribute('data-whole')) === 'false') {
-      await this.away()
+      await this.clearFocus()
       await this.page.keyboard.press('z')
     }
     await expect(this.timeBar).toHaveAttribute('data-whole', 'true')
@@ -106,7 +106,7 @@ export class Panes {
 
   /** Drags the timeline cursor to a fraction of the run. */
   async dragTo(fraction: number): Promise<void> {
-    await this.wholeTime()
+    await this.zoomToWholeRun()
     const box = (await this.timeBar.boundingBox())!
     const y = box.y + box.height / 2
     // The lane names occupy the left edge of the timeline.
@@ -115,7 +115,7 @@ export class Panes {
     await this.page.mouse.down()
     await this.page.mouse.move(x(fraction), y, { steps: 8 })
     await this.page.mouse.up()
-    await this.drawn()
+    await this.waitForRender()
   }
 
   /** Steps through the visible changes until the condition is true. */
@@ -123,20 +123,20 @@ export class Panes {
     for (let steps = 0; steps < 60; steps++) {
       if (await condition()) return
       await this.page.keyboard.press('Shift+ArrowRight')
-      await this.drawn()
+      await this.waitForRender()
     }
     throw new Error('60 visible changes later it is still not so')
   }
 
   /** Waits two frames so that the effect of an input has been rendered. */
-  async drawn(): Promise<void> {
+  async waitForRender(): Promise<void> {
     await this.page.evaluate(async () => {
       for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame)
     })
   }
 
   /** Removes the focus from the editor and all controls. */
-  async away(): Promise<void> {
+  async clearFocus(): Promise<void> {
     // A click closer to the edge would focus a separator, which has its own shortcuts.
     await this.page
       .locator('.map')
@@ -162,7 +162,7 @@ export class Panes {
     if (!(await this.labs.isVisible())) await this.page.keyboard.press('ControlOrMeta+b')
     await this.pick(lab)
     await expect.poll(async () => (await where.allTextContents()).join()).not.toBe(before)
-    await this.opened()
+    await this.waitForLab()
   }
 
   /**
@@ -170,7 +170,7 @@ export class Panes {
    * has finished. The next run inherits that run's settings. On the first start, the lab must be
    * evaluated first.
    */
-  async opened(): Promise<void> {
+  async waitForLab(): Promise<void> {
     const followButton = this.page.getByRole('button', { name: 'Follow lesson', exact: true })
     await expect(followButton.or(this.ended).first()).toBeAttached({ timeout: 90_000 })
     // The lesson might have switched to another tab.
@@ -205,7 +205,7 @@ export class Panes {
   }
 
   /** Calls `openChooser` and selects the file in the file chooser that opens. */
-  async giveFile(file: Parameters<FileChooser['setFiles']>[0], openChooser: () => Promise<void>) {
+  async chooseFile(file: Parameters<FileChooser['setFiles']>[0], openChooser: () => Promise<void>) {
     // Without a listener, Playwright leaves file choosers to the browser, and it sometimes starts
     // intercepting them too late.
     this.page.on('filechooser', () => {})

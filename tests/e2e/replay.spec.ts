@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const address = '#transactional-outbox?variant=naive&scenario=crash-between&seed=42'
@@ -25,10 +25,10 @@ test('verifies, saves, opens, and pins a replay', async ({ context, orrery }) =>
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto((await orrery.start()) + address)
-  const panes = new Panes(page)
-  await panes.opened()
+  const panes = new AppPageObject(page)
+  await panes.waitForLab()
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
   await page.keyboard.press('r')
   await expect(verdict(page)).toHaveText('replayed: identical', longTimeout)
 
@@ -42,7 +42,7 @@ test('verifies, saves, opens, and pins a replay', async ({ context, orrery }) =>
   await test.step('a diverging replay shows both runs', async () => {
     const buffer = Buffer.from(JSON.stringify({ ...saved, seed: 43 }))
     const other = { name: 'other.orrery', mimeType: 'application/json', buffer }
-    await panes.giveFile(other, () => page.keyboard.press('ControlOrMeta+O'))
+    await panes.chooseFile(other, () => page.keyboard.press('ControlOrMeta+O'))
     await expect(verdict(page)).toHaveText(/^diverged at event \d+$/, longTimeout)
     await page.getByRole('button', { name: 'Show difference' }).click()
     const sides = page.getByRole('dialog')

@@ -1,20 +1,20 @@
 /** Tests exporting images, traces, and tables in formats that other tools can open. */
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { chromeProblems } from '../formats/chrome.ts'
-import { readCsv } from '../formats/csv.ts'
-import { otlpProblems, spansIn } from '../formats/otlp.ts'
-import { Panes } from './panes.ts'
+import { validateChromeTrace } from '../formats/chrome.ts'
+import { parseStrictCsv } from '../formats/csv.ts'
+import { listOtlpSpans, validateOtlpJson } from '../formats/otlp.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test('exports the images, traces, and tables of a run', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#transactional-outbox`)
-  const panes = new Panes(page)
-  await panes.opened()
+  const panes = new AppPageObject(page)
+  await panes.waitForLab()
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
   await panes.show('Sequence')
 
   await test.step('exports the sequence diagram as SVG by keyboard', () => exportSequence(panes))
@@ -33,7 +33,7 @@ async function captureDownload(
   return { name: download.suggestedFilename(), file: readFileSync(await download.path()) }
 }
 
-async function exportSequence({ page, steps }: Panes): Promise<void> {
+async function exportSequence({ page, steps }: AppPageObject): Promise<void> {
   const selectedTime = await steps
     .getByRole('option', { selected: true })
     .locator('.step-time')
@@ -89,34 +89,34 @@ async function exportChecks(page: Page): Promise<void> {
   expect(colors).toBeGreaterThan(20)
 }
 
-async function exportTrace(panes: Panes): Promise<void> {
+async function exportTrace(panes: AppPageObject): Promise<void> {
   const { page } = panes
   const { of } = await panes.event()
   const otlp = await captureDownload(page, () => panes.choose('Save the trace as OTLP/JSON'))
   const text = otlp.file.toString()
-  expect(otlpProblems('traces', text)).toEqual([])
+  expect(validateOtlpJson('traces', text)).toEqual([])
   const services = text.match(/"service\.name","value":\{"stringValue":"\w+"/g) ?? []
   expect(services.join()).toContain('"order"')
-  expect(spansIn(JSON.parse(text)).length).toBeGreaterThan(20)
+  expect(listOtlpSpans(JSON.parse(text)).length).toBeGreaterThan(20)
   const chrome = await captureDownload(page, () =>
     panes.choose('Save the trace for Perfetto and Chrome'),
   )
-  expect(chromeProblems(chrome.file.toString())).toEqual([])
+  expect(validateChromeTrace(chrome.file.toString())).toEqual([])
   const csv = await captureDownload(page, () => panes.choose('Save the trace as CSV'))
-  expect(readCsv(csv.file.toString())).toHaveLength(of + 1)
+  expect(parseStrictCsv(csv.file.toString())).toHaveLength(of + 1)
 }
 
-async function exportTable(panes: Panes): Promise<void> {
+async function exportTable(panes: AppPageObject): Promise<void> {
   const { page } = panes
   await panes.dragTo(0.5)
-  const rows = await panes.rowsOf('orders')
+  const rows = await panes.countRows('orders')
   expect(rows).toBeGreaterThan(0)
   await page.getByRole('button', { name: 'Save Tables' }).click()
   const { name, file } = await captureDownload(page, () =>
     page.getByRole('menuitem', { name: 'order.orders as CSV' }).click(),
   )
   expect(name).toMatch(/-order\.orders-event\d+\.csv$/)
-  const [header, ...records] = readCsv(file.toString())
+  const [header, ...records] = parseStrictCsv(file.toString())
   expect(header).toContain('item')
   expect(records).toHaveLength(rows)
   await expect(panes.table('orders')).toContainText(records.at(-1)![header!.indexOf('item')]!)

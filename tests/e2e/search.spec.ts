@@ -1,13 +1,13 @@
 /** Tests the fault search in the UI. */
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test('finds a failing crash, minimizes it, and opens its run', async ({ context, orrery }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#transactional-outbox`)
-  const panes = new Panes(page)
-  await panes.opened()
+  const panes = new AppPageObject(page)
+  await panes.waitForLab()
   await panes.choose('show naive')
 
   await page.keyboard.press('x')
@@ -29,6 +29,6 @@ test('finds a failing crash, minimizes it, and opens its run', async ({ context,
 
   await finding.first().getByRole('button', { name: /^Open/ }).click()
   await expect(dialog).toBeHidden()
-  await panes.finished()
+  await panes.waitForRunEnd()
   await expect(panes.checks.locator('li.failed').first()).toBeVisible()
 })

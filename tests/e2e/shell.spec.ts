@@ -3,18 +3,18 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from '@playwright/test'
-import { Shell } from '../fake-electron/start.ts'
-import { root } from './orrery.ts'
-import { Panes } from './panes.ts'
+import { DesktopShellLauncher } from '../fake-electron/start.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
 
-const shell = new Shell()
+const shell = new DesktopShellLauncher()
 test.beforeAll(() => shell.build())
 test.afterAll(() => shell.remove())
 
 test('runs a lab and restores an edit after a restart', async () => {
   const { started: first, page } = await shell.open()
   await page.setViewportSize({ width: 2200, height: 1700 })
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   const orders = path.join(shell.folder, 'data', 'workspace', 'transactional-outbox', 'order.ts')
 
   await test.step('a lab runs', async () => {
@@ -22,7 +22,7 @@ test('runs a lab and restores an edit after a restart', async () => {
     await page.getByRole('button', { name: 'Skip' }).click()
     await panes.variant('pattern')
     await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.finished()
+    await panes.waitForRunEnd()
     await expect(panes.checks.locator('li.held')).not.toHaveCount(0)
   })
 
@@ -36,7 +36,7 @@ test('runs a lab and restores an edit after a restart', async () => {
 
   await test.step('the edit is restored', async () => {
     const { started: again, page: nextPage } = await shell.open()
-    const next = new Panes(nextPage)
+    const next = new AppPageObject(nextPage)
     await next.page.getByRole('link', { name: 'Continue reading' }).click()
     // The editor is scrolled to the line of the last selected event.
     await next.caretAfter("from 'orrery'")
@@ -50,11 +50,11 @@ test('opens a replay file in the window of the running instance', async () => {
   const { started: first, page } = await shell.open()
   await page.setViewportSize({ width: 2200, height: 1700 })
   const file = path.join(shell.folder, 'kept.orrery')
-  const cli = path.join(root, 'out', 'workers', 'cli.js')
+  const cli = path.join(e2eRepositoryRoot, 'out', 'workers', 'cli.js')
   execFileSync(process.execPath, [cli, 'run', 'load-balancer', '--save', file])
   const second = await shell.start(file)
   expect(await second.ended).toBe(0)
-  expect(second.said).toContain('Orrery is open in its window.')
+  expect(second.output).toContain('Orrery is open in its window.')
   await expect(page.getByText('replayed: identical')).toBeVisible({ timeout: 60_000 })
   first.child.kill('SIGTERM')
   expect(await first.ended).toBe(0)

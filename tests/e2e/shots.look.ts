@@ -6,15 +6,15 @@
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
-import { root } from './orrery.ts'
-import { Panes } from './panes.ts'
-import { wear } from './themes.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
+import { emulateTheme } from './themes.ts'
 import { expect, test } from './window.ts'
 
-const folder = process.env.ORRERY_SHOTS ?? path.join(root, 'out', 'shots')
+const folder = process.env.ORRERY_SHOTS ?? path.join(e2eRepositoryRoot, 'out', 'shots')
 /** The folder for the README's screenshots, which `npm run shots -- --readme` updates. */
 const readmeFolder =
-  process.env.ORRERY_README === undefined ? '' : path.join(root, 'resources/screens')
+  process.env.ORRERY_README === undefined ? '' : path.join(e2eRepositoryRoot, 'resources/screens')
 const labs = process.env.ORRERY_LAB?.split(',')
 const defaultSize = { width: 1440, height: 900 }
 /** Viewport sizes, keyed by screenshot name. */
@@ -54,8 +54,8 @@ for (const theme of themes) {
     mkdirSync(folder, { recursive: true })
     orrery.preferTourDone()
     const page = await context.newPage()
-    await wear(page, theme)
-    const panes = new Panes(page)
+    await emulateTheme(page, theme)
+    const panes = new AppPageObject(page)
     const shoot = createShooter(page, theme)
     const url = await orrery.start()
     for (const lab of labs ?? []) {
@@ -73,9 +73,9 @@ for (const theme of themes) {
     for (const [lab, share] of Object.entries(maps)) {
       await page.goto('about:blank')
       await page.goto(`${url}#${lab}?variant=pattern`)
-      await panes.opened()
+      await panes.waitForLab()
       await page.keyboard.press('ControlOrMeta+Enter')
-      await panes.finished()
+      await panes.waitForRunEnd()
       await panes.dragTo(share)
       await shoot(`11-maps-${lab}`, page.locator('.map'))
     }
@@ -83,33 +83,33 @@ for (const theme of themes) {
 }
 
 /** Waits for the map of the lesson's first run. */
-async function waitForMap({ note, bar }: Panes): Promise<void> {
+async function waitForMap({ note, bar }: AppPageObject): Promise<void> {
   await expect(note.getByRole('heading', { level: 1 })).toBeVisible()
   const map = bar.getByRole('listbox', { name: 'System map' })
   await expect(map.getByRole('option').first()).toBeVisible()
 }
 
 /** Captures a lab when it opens, after its first run, and at its first failure. */
-async function captureLab(panes: Panes, shoot: Shoot): Promise<void> {
+async function captureLab(panes: AppPageObject, shoot: Shoot): Promise<void> {
   const { page } = panes
   await waitForMap(panes)
   await shoot('1-opens')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
   await shoot('2-ran')
   await page.keyboard.press('F8')
   await page.keyboard.press('Shift+ArrowRight')
   await shoot('3-failure')
 }
 
-async function goToStep({ note }: Panes, name: string): Promise<void> {
+async function goToStep({ note }: AppPageObject, name: string): Promise<void> {
   const moment = note.getByRole('link', { name, exact: true })
   await moment.click()
   await expect(moment).toHaveAttribute('aria-current', 'location')
 }
 
 /** Captures the question, its answer, and later steps, and ends at the crash. */
-async function captureLesson(panes: Panes, shoot: Shoot): Promise<void> {
+async function captureLesson(panes: AppPageObject, shoot: Shoot): Promise<void> {
   const { page, note } = panes
   await waitForMap(panes)
   await shoot('3-lab-opens')
@@ -133,14 +133,14 @@ async function captureLesson(panes: Panes, shoot: Shoot): Promise<void> {
   await page.setViewportSize(defaultSize)
 }
 
-async function capturePanes(panes: Panes, shoot: Shoot): Promise<void> {
+async function capturePanes(panes: AppPageObject, shoot: Shoot): Promise<void> {
   const { page } = panes
   for (const view of ['Log', 'Trace', 'Sequence']) {
     await panes.show(view)
     await shoot(`pane-${view.toLowerCase()}`)
   }
   for (const [name, key] of Object.entries({ '10-experiment': 'k', '14-history': 'b' })) {
-    await panes.away()
+    await panes.clearFocus()
     await page.keyboard.press(key)
     await shoot(name)
   }
@@ -150,7 +150,7 @@ async function capturePanes(panes: Panes, shoot: Shoot): Promise<void> {
   await shoot('7-whole-instrument')
   await page.keyboard.press('i')
   for (const [name, key] of Object.entries({ labs: 'ControlOrMeta+b', keys: 'Shift+?' })) {
-    await panes.away()
+    await panes.clearFocus()
     await page.keyboard.press(key)
     await expect(page.getByRole('dialog')).toBeVisible()
     await shoot(`sheet-${name}`)
@@ -159,11 +159,11 @@ async function capturePanes(panes: Panes, shoot: Shoot): Promise<void> {
 }
 
 /** Captures a comparison of two variants, the exercises, the home page, and the due cards. */
-async function captureStudyScreens(panes: Panes, shoot: Shoot): Promise<void> {
+async function captureStudyScreens(panes: AppPageObject, shoot: Shoot): Promise<void> {
   const { page, note } = panes
-  await panes.away()
+  await panes.clearFocus()
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
   await page.keyboard.press('m')
   await page.getByRole('button', { name: 'With pattern' }).click()
   await expect(page.getByRole('region', { name: 'Comparison' })).toContainText('at event')

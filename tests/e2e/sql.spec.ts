@@ -1,5 +1,5 @@
 /** Tests that SQL queries follow the timeline and cannot change data. */
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 test('shows query results for the selected event and updates them with the timeline', async ({
@@ -8,12 +8,12 @@ test('shows query results for the selected event and updates them with the timel
 }) => {
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#transactional-outbox`)
-  const panes = new Panes(page)
+  const panes = new AppPageObject(page)
   await page.getByRole('button', { name: 'Skip' }).click()
   await panes.variant('pattern')
   await expect(panes.lines).toContainText('outbox')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
 
   await page.getByRole('button', { name: 'SQL', exact: true }).click()
   const field = page.getByRole('textbox', { name: 'Query' })
@@ -32,7 +32,7 @@ test('shows query results for the selected event and updates them with the timel
   const atTheEnd = Number(await stored.textContent())
   expect(atTheEnd).toBeGreaterThan(2)
   // In the query field, the shortcut runs the query and does not start a new run.
-  await panes.finished()
+  await panes.waitForRunEnd()
 
   // The result must belong to the event that is selected on the timeline.
   const settled = async () => {

@@ -1,5 +1,5 @@
 /** Tests the first paint before scripts load, and the editor's features after startup. */
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const lab = 'transactional-outbox'
@@ -13,7 +13,7 @@ test('paints the page in the chosen theme before any script loads', async ({ pag
   await expect
     .poll(() => page.evaluate(() => performance.getEntriesByName('first-contentful-paint').length))
     .toBe(1)
-  expect(await new Panes(page).isDark()).toBe(true)
+  expect(await new AppPageObject(page).isDark()).toBe(true)
 })
 
 test('provides wrapping, completion, hover help, find, and type checks in the first editor', async ({
@@ -23,8 +23,8 @@ test('provides wrapping, completion, hover help, find, and type checks in the fi
   orrery.preferTourDone()
   await page.setViewportSize({ width: 1440, height: 900 })
   await page.goto(`${await orrery.start()}#${lab}`)
-  const panes = new Panes(page)
-  await panes.opened()
+  const panes = new AppPageObject(page)
+  await panes.waitForLab()
   const rows = panes.lines.locator('.view-line')
 
   await test.step('100 columns fit, and lines wrap with an indent in a narrower pane', async () => {
@@ -32,7 +32,7 @@ test('provides wrapping, completion, hover help, find, and type checks in the fi
     await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.insertText(`    // ${'word '.repeat(18)}end`)
     await expect(rows).toHaveText([/^\s{4}\/\/.*end$/])
-    await panes.away()
+    await panes.clearFocus()
     await page.keyboard.press('i')
     await expect(rows).toHaveText([/^\s{4}\/\//, /^\s{6}word.*end$/])
   })

@@ -1,12 +1,12 @@
 /** Measures UI startup, beginning with the navigation to a lab's URL. */
 import { type BrowserContext, chromium, type Page } from '@playwright/test'
-import { Orrery } from './orrery.ts'
-import { Panes } from './panes.ts'
-import { within } from './waits.ts'
-import { expect, type Watch } from './window.ts'
+import { OrreryTestApp } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
+import { awaitWithinSeconds } from './waits.ts'
+import { expect, type PageViolationMonitor } from './window.ts'
 
 /** The times at which each part of the page first appeared. */
-export interface Start {
+export interface StartupTimes {
   readonly paintMs: number
   readonly textMs: number
   readonly codeMs: number
@@ -23,39 +23,47 @@ const settleMs = 1_500
  * A new Orrery instance and a browser with a new on-disk profile. The default test contexts are
  * incognito, so their cache behaves differently from a user's.
  */
-export class Profile {
-  readonly #orrery: Orrery
+export class StartupBrowserProfile {
+  readonly #orrery: OrreryTestApp
   readonly #context: BrowserContext
   #url: string | null = null
 
-  private constructor(orrery: Orrery, context: BrowserContext) {
+  private constructor(orrery: OrreryTestApp, context: BrowserContext) {
     this.#orrery = orrery
     this.#context = context
   }
 
   static async open(
     options: Parameters<typeof chromium.launchPersistentContext>[1],
-    watch: Watch,
-  ): Promise<Profile> {
-    const orrery = new Orrery()
+    watch: PageViolationMonitor,
+  ): Promise<StartupBrowserProfile> {
+    const orrery = new OrreryTestApp()
     orrery.preferTourDone()
     const context = await chromium.launchPersistentContext(`${orrery.folder}/browser`, options)
     await watch.follow(context)
     await context.addInitScript(recordTimes, marker)
-    return new Profile(orrery, context)
+    return new StartupBrowserProfile(orrery, context)
   }
 
   /**
    * Opens a lab in a new tab. The first call starts Orrery and navigates as soon as it prints its
    * URL.
    */
-  async start(lab: string): Promise<Start> {
+  async start(lab: string): Promise<StartupTimes> {
     const page = await this.#context.newPage()
     await page.waitForTimeout(settleMs)
-    this.#url ??= await within(10, 'Orrery did not start', this.#orrery.start({ isCold: false }))
+    this.#url ??= await awaitWithinSeconds(
+      10,
+      'Orrery did not start',
+      this.#orrery.start({ isCold: false }),
+    )
     await page.goto(`${this.#url}#${lab}`, { waitUntil: 'commit', timeout: 10_000 })
-    const start = await within(15, 'no letter could be typed into the code', type(page))
-    await within(20, 'the letter was not saved and taken back', resetLab(new Panes(page)))
+    const start = await awaitWithinSeconds(15, 'no letter could be typed into the code', type(page))
+    await awaitWithinSeconds(
+      20,
+      'the letter was not saved and taken back',
+      resetLab(new AppPageObject(page)),
+    )
     await page.close()
     return start
   }
@@ -68,7 +76,7 @@ export class Profile {
 
 /** The global that {@link recordTimes} adds to the page. */
 interface TimingGlobals {
-  readonly orreryStart: Record<Exclude<keyof Start, 'paintMs'>, Promise<number>>
+  readonly orreryStart: Record<Exclude<keyof StartupTimes, 'paintMs'>, Promise<number>>
 }
 
 /** Runs in the page before the app's scripts. */
@@ -90,7 +98,7 @@ function recordTimes(typed: string): void {
   Object.assign(window, { orreryStart } satisfies TimingGlobals)
 }
 
-async function type(page: Page): Promise<Start> {
+async function type(page: Page): Promise<StartupTimes> {
   const { x, y } = await page.evaluate(async () => {
     await (window as unknown as TimingGlobals).orreryStart.codeMs
     const { left, top } = document.querySelector('.code-view')!.getBoundingClientRect()
@@ -107,7 +115,7 @@ async function type(page: Page): Promise<Start> {
 }
 
 /** Resets the lab so that the next start sees the shipped code. */
-async function resetLab(panes: Panes): Promise<void> {
+async function resetLab(panes: AppPageObject): Promise<void> {
   await expect(panes.status).toContainText('Saved')
   await panes.choose('Reset all files of the lab')
   await expect(panes.lines).not.toContainText(marker)

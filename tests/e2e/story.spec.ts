@@ -1,6 +1,6 @@
 /** Tests a new user's first session in both themes, starting with an empty data folder. */
 import type { Page } from '@playwright/test'
-import { Panes } from './panes.ts'
+import { AppPageObject } from './panes.ts'
 import { expect, test } from './window.ts'
 
 const crash = 'The order service dies just before it publishes'
@@ -16,7 +16,7 @@ for (const theme of ['dark', 'light'] as const) {
     const page = await context.newPage()
     await page.emulateMedia({ colorScheme: theme })
     await page.goto(await orrery.start())
-    const panes = new Panes(page)
+    const panes = new AppPageObject(page)
     await expect.poll(() => panes.isDark()).toBe(theme === 'dark')
 
     await test.step('a lab opens from the catalogue', () => openLab(panes))
@@ -32,11 +32,11 @@ for (const theme of ['dark', 'light'] as const) {
     await orrery.stop()
     const again = await context.newPage()
     await again.goto(await orrery.start())
-    await test.step('the edit survives a restart', () => findTheEdit(new Panes(again)))
+    await test.step('the edit survives a restart', () => findTheEdit(new AppPageObject(again)))
   })
 }
 
-async function openLab(panes: Panes): Promise<void> {
+async function openLab(panes: AppPageObject): Promise<void> {
   const { page, note } = panes
   await panes.pick('transactional-outbox')
   await page.getByRole('button', { name: 'Skip' }).click()
@@ -45,26 +45,26 @@ async function openLab(panes: Panes): Promise<void> {
   await expect(page.getByRole('button', { name: 'File: order.ts' })).toBeVisible()
 }
 
-async function runThePattern(panes: Panes): Promise<void> {
+async function runThePattern(panes: AppPageObject): Promise<void> {
   const { page, checks, steps } = panes
   await panes.variant('pattern')
   await expect(panes.lines).toContainText('create table outbox')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
   await expect(checks.locator('li.failed')).toHaveCount(0)
   await expect(checks.locator('li.held')).not.toHaveCount(0)
   await expect(steps.getByRole('option', { selected: true })).toBeVisible()
   await expect(panes.table('orders')).toContainText(/\d\d rows/)
   // The pattern guarantees that every order has an outbox row.
-  expect(await panes.rowsOf('outbox')).toBe(await panes.rowsOf('orders'))
+  expect(await panes.countRows('outbox')).toBe(await panes.countRows('orders'))
 }
 
-async function stepThroughRun(panes: Panes): Promise<void> {
+async function stepThroughRun(panes: AppPageObject): Promise<void> {
   const { page, bar, timeBar, steps, code } = panes
   await panes.dragTo(0)
-  await expect.poll(() => panes.rowsOf('orders')).toBe(0)
+  await expect.poll(() => panes.countRows('orders')).toBe(0)
   await panes.dragTo(0.2)
-  await expect.poll(() => panes.rowsOf('orders')).toBeGreaterThan(0)
+  await expect.poll(() => panes.countRows('orders')).toBeGreaterThan(0)
   const { at, of } = await panes.event()
   expect(at).toBeGreaterThan(1)
   expect(at).toBeLessThan(of)
@@ -88,19 +88,19 @@ async function stepThroughRun(panes: Panes): Promise<void> {
   await expect(selected).toContainText(/insert|commit/)
 }
 
-async function runTheNaive(panes: Panes): Promise<void> {
+async function runTheNaive(panes: AppPageObject): Promise<void> {
   await panes.variant('naive')
   await expect(panes.lines).not.toContainText('outbox')
   await panes.scenario(crash)
   await panes.bar.getByRole('button', { name: 'Run', exact: true }).click()
-  await panes.finished()
+  await panes.waitForRunEnd()
   await expect(panes.checks.locator('li.failed')).toContainText([
     'every stored order is announced',
     'every stored order is shipped',
   ])
 }
 
-async function jumpToTheCrash(panes: Panes): Promise<void> {
+async function jumpToTheCrash(panes: AppPageObject): Promise<void> {
   const { checks, code, steps } = panes
   const selected = steps.getByRole('option', { selected: true })
   await checks.locator('li.failed').first().getByRole('button', { name: 'show event' }).click()
@@ -114,7 +114,7 @@ async function jumpToTheCrash(panes: Panes): Promise<void> {
   await expect(selected).toContainText('before publish 5')
 }
 
-async function edit(panes: Panes): Promise<void> {
+async function edit(panes: AppPageObject): Promise<void> {
   const { page, code, status } = panes
   await panes.caretAfter("metric.count('announced')")
   await page.keyboard.press('Enter')
@@ -146,10 +146,10 @@ async function paste(page: Page, text: string): Promise<void> {
   }, text)
 }
 
-async function runMine(panes: Panes): Promise<void> {
+async function runMine(panes: AppPageObject): Promise<void> {
   const { page, code } = panes
   await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.finished()
+  await panes.waitForRunEnd()
   await expect(panes.checks.locator('li.failed')).toHaveCount(2)
   await page.getByRole('button', { name: 'Compare the code' }).click()
   await expect(code.locator('.monaco-diff-editor')).toBeVisible()
@@ -164,7 +164,7 @@ async function runMine(panes: Panes): Promise<void> {
   await expect(code.locator('.monaco-diff-editor')).toHaveCount(0)
 }
 
-async function resetAndUndo(panes: Panes): Promise<void> {
+async function resetAndUndo(panes: AppPageObject): Promise<void> {
   const { page } = panes
   await expect(panes.lines).toContainText("metric.gauge('last', 5)")
   await page.getByRole('button', { name: 'Reset order.ts to the pattern' }).click()
@@ -176,11 +176,11 @@ async function resetAndUndo(panes: Panes): Promise<void> {
   await expect(panes.status).toContainText('Saved')
 }
 
-async function findTheEdit(panes: Panes): Promise<void> {
+async function findTheEdit(panes: AppPageObject): Promise<void> {
   const { page, note, labs } = panes
   await expect(labs.locator('a[href="#transactional-outbox"]')).toContainText('edited')
   await page.getByRole('link', { name: 'Continue reading' }).click()
-  await panes.opened()
+  await panes.waitForLab()
   await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
   await expect(panes.lines).toContainText("metric.gauge('last', 5)")
   await expect(page.getByRole('button', { name: 'Variant: mine' })).toBeVisible()

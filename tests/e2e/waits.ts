@@ -2,7 +2,11 @@
  * Returns the result of `work`. If it takes too long, rejects with an error that includes
  * `missing`, a description of what did not happen.
  */
-export function within<T>(seconds: number, missing: string, work: Promise<T>): Promise<T> {
+export function awaitWithinSeconds<T>(
+  seconds: number,
+  missing: string,
+  work: Promise<T>,
+): Promise<T> {
   return new Promise((resolve, reject) => {
     const timeoutError = new Error(`Within ${seconds} s ${missing}.`)
     const timer = setTimeout(() => reject(timeoutError), seconds * 1_000)

@@ -4,11 +4,11 @@
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { type BrowserContext, test as base, expect } from '@playwright/test'
-import { findBrowser, switches } from './browser.ts'
-import { Orrery } from './orrery.ts'
+import { chromiumFlags, findBrowser } from './browser.ts'
+import { OrreryTestApp } from './orrery.ts'
 
 /** Records page errors and external requests. The list must be empty at the end of every test. */
-export class Watch {
+export class PageViolationMonitor {
   readonly seen: string[] = []
 
   note(what: string): void {
@@ -70,8 +70,8 @@ class BlockingProxy {
 }
 
 interface TestFixtures {
-  orrery: Orrery
-  watch: Watch
+  orrery: OrreryTestApp
+  watch: PageViolationMonitor
 }
 interface WorkerFixtures {
   deadEnd: { url: string; asked: readonly string[] }
@@ -94,7 +94,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
       console.log(`browser: ${from}`)
       await use({
         executablePath,
-        args: [...switches],
+        args: [...chromiumFlags],
         env: { ...(process.env as Record<string, string>), ...environment },
         proxy: { server: deadEnd.url, bypass: '127.0.0.1' },
       })
@@ -103,7 +103,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   ],
   watch: [
     async ({ context, deadEnd, orrery }, use) => {
-      const watch = new Watch()
+      const watch = new PageViolationMonitor()
       const before = deadEnd.asked.length
       await watch.follow(context)
       await use(watch)
@@ -115,7 +115,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   ],
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads fixture dependencies from here.
   orrery: async ({}, use) => {
-    const orrery = new Orrery()
+    const orrery = new OrreryTestApp()
     await use(orrery)
     await orrery.remove()
   },

@@ -3,54 +3,54 @@
  * receives the exports of `orrery` as its parameter.
  */
 import { createHash } from 'node:crypto'
-import type { TopicPlan } from '../../app/engine/broker/partitioned-log.ts'
-import type { Databases } from '../../app/engine/database-port.ts'
-import type { Instance } from '../../app/engine/instances/instance.ts'
-import { Recorder } from '../../app/engine/recording/recorder.ts'
-import type { Hash } from '../../app/engine/recording/recorder-types.ts'
+import type { LogTopicConfig } from '../../app/engine/broker/partitioned-log.ts'
+import type { DatabasePort } from '../../app/engine/database-port.ts'
+import type { ServiceInstance } from '../../app/engine/instances/instance.ts'
+import { TraceRecorder } from '../../app/engine/recording/recorder.ts'
+import type { IncrementalHash } from '../../app/engine/recording/recorder-types.ts'
 import { Simulation } from '../../app/engine/simulation.ts'
-import type { Plan } from '../../app/engine/simulation-config.ts'
+import type { SimulationConfig } from '../../app/engine/simulation-config.ts'
 import type { SimulationContext } from '../../app/engine/simulation-context.ts'
-import { defaultLimits, type Limits } from '../../app/protocol/limits.ts'
-import { allWords, makeWords } from '../../app/runtime/sdk/create-sdk.ts'
+import { defaultLimits, type RunLimits } from '../../app/protocol/limits.ts'
+import { allSdkBindingNames, createSdkBindings } from '../../app/runtime/sdk/create-sdk.ts'
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
-import { EventKind, type KindName } from '../../app/trace/format.ts'
+import { EventKind, type EventKindName } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { laneWidthOf, rowText } from '../../app/trace/text/format-trace.ts'
+import { computeLaneColumnWidth, formatTraceRow } from '../../app/trace/text/format-trace.ts'
 
 /** The SDK and the simulated timer functions that a test service receives. */
-export type Words = typeof import('../../app/sdk/orrery.d.ts') & {
+export type TestServiceSdk = typeof import('../../app/sdk/orrery.d.ts') & {
   setTimeout(task: () => unknown, ms?: number): object
   setInterval(task: () => unknown, ms?: number): object
   clearTimeout(timer?: object): void
 }
 /** A service's top-level code, which runs each time an instance starts. */
-export type Code = (sdk: Words) => unknown
+export type TestServiceCode = (sdk: TestServiceSdk) => unknown
 
 /** The configuration of a test run. By default, it lasts 1,000 ms and has no load or faults. */
-export interface Setup {
-  readonly services: Readonly<Record<string, Code | ServiceSetup>>
-  readonly topics?: readonly TopicPlan[]
+export interface TestRunSetup {
+  readonly services: Readonly<Record<string, TestServiceCode | TestServiceSetup>>
+  readonly topics?: readonly LogTopicConfig[]
   readonly links?: readonly LinkSpec[]
   readonly loads?: readonly Load[]
   readonly faults?: readonly Fault[]
   readonly knobs?: Readonly<Record<string, unknown>>
   readonly endMs?: number
   readonly seed?: number
-  readonly limits?: Partial<Limits>
+  readonly limits?: Partial<RunLimits>
   /** The maximum rows and payload bytes to store. The defaults are large enough for any test. */
   readonly rows?: number
   readonly payloadBytes?: number
   readonly fingerprint?: boolean
   /** The array in which the run publishes its progress. */
   readonly header?: Float64Array
-  readonly budgets?: Plan['budgets']
+  readonly budgets?: SimulationConfig['budgets']
   /** Creates the databases that the services use. By default, there are none. */
-  readonly databases?: ((sim: SimulationContext) => Databases) | null
+  readonly databases?: ((sim: SimulationContext) => DatabasePort) | null
 }
 /** A service's code and its deployment settings. */
-export interface ServiceSetup {
-  readonly code: Code
+export interface TestServiceSetup {
+  readonly code: TestServiceCode
   readonly replicas?: number
   readonly cores?: number
   readonly restartAfterMs?: number
@@ -62,22 +62,22 @@ export interface ServiceSetup {
   readonly versions?: readonly string[]
 }
 
-export function sha256(): Hash {
+export function createSha256Hash(): IncrementalHash {
   const hash = createHash('sha256')
   return {
     update: (bytes) => void hash.update(bytes),
-    sofar: (bytes) => hash.copy().update(bytes).digest('hex'),
+    peekDigest: (bytes) => hash.copy().update(bytes).digest('hex'),
     digest: () => hash.digest('hex'),
   }
 }
 
 /** Creates a simulation that has not started yet. */
-export function simulationOf(setup: Setup): Simulation {
-  const recorder = new Recorder(
+export function createTestSimulation(setup: TestRunSetup): Simulation {
+  const recorder = new TraceRecorder(
     {
       rows: setup.rows ?? 10_000_000,
       payloadBytes: setup.payloadBytes ?? 1 << 30,
-      hash: setup.fingerprint === false ? null : sha256(),
+      hash: setup.fingerprint === false ? null : createSha256Hash(),
     },
     { allocate: (_kind, bytes) => new ArrayBuffer(bytes), named: () => {}, joined: () => {} },
   )
@@ -88,12 +88,16 @@ export function simulationOf(setup: Setup): Simulation {
       restartAfterMs,
       database = null,
     } = typeof service === 'function' ? { code: service } : service
-    const boot = (instance: Instance) => {
-      const values = makeWords(sim, instance, { ...setup.knobs }, allWords)
-      return code(Object.fromEntries(allWords.map((name, i) => [name, values[i]])) as Words)
+    const boot = (instance: ServiceInstance) => {
+      const values = createSdkBindings(sim, instance, { ...setup.knobs }, allSdkBindingNames)
+      return code(
+        Object.fromEntries(
+          allSdkBindingNames.map((name, i) => [name, values[i]]),
+        ) as TestServiceSdk,
+      )
     }
     const restartAfterUs = restartAfterMs === undefined ? -1 : restartAfterMs * 1000
-    const options: Partial<ServiceSetup> = typeof service === 'function' ? {} : service
+    const options: Partial<TestServiceSetup> = typeof service === 'function' ? {} : service
     const { startMs = 0, cores = 1, places = [], versions = ['v1'] } = options
     const startUs = startMs * 1000
     return { name, replicas, cores, database, restartAfterUs, startUs, places, versions, boot }
@@ -126,7 +130,7 @@ type Tick = () => void
 const tick = (process as unknown as { _tickCallback: Tick })._tickCallback
 
 /** Runs a simulation to its end in one macrotask. `drain` empties the microtask queue. */
-export function advance(sim: Simulation, drain: Tick = tick): Promise<void> {
+export function advanceToEnd(sim: Simulation, drain: Tick = tick): Promise<void> {
   return new Promise((resolve, reject) => {
     setImmediate(() => {
       try {
@@ -141,7 +145,7 @@ export function advance(sim: Simulation, drain: Tick = tick): Promise<void> {
 }
 
 /** Creates a reader for the rows that the simulation's recorder has stored. */
-export function readerOf({ recorder }: Simulation): TraceReader {
+export function createTraceReader({ recorder }: Simulation): TraceReader {
   const reader = new TraceReader()
   reader.chunks.push(...recorder.chunks)
   reader.arena.push(...recorder.payloads.chunks)
@@ -151,31 +155,31 @@ export function readerOf({ recorder }: Simulation): TraceReader {
   return reader
 }
 
-export interface Ran {
+export interface TestRunResult {
   readonly sim: Simulation
   readonly trace: TraceReader
   readonly fingerprint: string
   /**
    * Formats the rows of the given kinds as aligned text. The default is every kind except `ready`.
    */
-  text(...kinds: KindName[]): string
+  text(...kinds: EventKindName[]): string
   /** The log messages, each prefixed with its virtual time in ms. */
   readonly logged: readonly string[]
 }
 
 /** Runs a simulation and returns its trace. */
-export async function run(setup: Setup): Promise<Ran> {
-  const sim = simulationOf(setup)
-  await advance(sim)
-  const trace = readerOf(sim)
-  const text = (...kinds: KindName[]) => {
+export async function runTestSimulation(setup: TestRunSetup): Promise<TestRunResult> {
+  const sim = createTestSimulation(setup)
+  await advanceToEnd(sim)
+  const trace = createTraceReader(sim)
+  const text = (...kinds: EventKindName[]) => {
     const wanted = new Set<number>(kinds.map((kind) => EventKind[kind]))
-    const width = laneWidthOf(trace, 0)
+    const width = computeLaneColumnWidth(trace, 0)
     const lines: string[] = []
     for (let row = 1; row <= trace.count; row++) {
       const kind = trace.kind(row)
       if (kinds.length === 0 ? kind !== EventKind.ready : wanted.has(kind))
-        lines.push(rowText(trace, row, width).trimStart())
+        lines.push(formatTraceRow(trace, row, width).trimStart())
     }
     return `\n${lines.join('\n')}\n`
   }
@@ -188,6 +192,6 @@ export async function run(setup: Setup): Promise<Ran> {
 }
 
 /** Creates a burst load of one request, or of `size` simultaneous requests. */
-export function once(to: string, method: string, overrides: Partial<Load> = {}): Load {
+export function singleBurstLoad(to: string, method: string, overrides: Partial<Load> = {}): Load {
   return { shape: 'burst', to, method, size: 1, ...overrides }
 }

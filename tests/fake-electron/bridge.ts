@@ -3,14 +3,14 @@
  * and other values are copied. The worlds share a document, so a DOM event can carry a string
  * between them synchronously.
  */
-import { fromText, toText } from './values.ts'
+import { deserializeIpcValue, serializeIpcValue } from './values.ts'
 
 type Listener = (...values: unknown[]) => unknown
 
 /**
  * One side of the bridge. `here` is the name of this side, and `there` is the name of the other.
  */
-export class Bridge {
+export class FakeContextBridge {
   readonly #there: string
   readonly #functions = new Map<number, Listener>()
   readonly #pendingCalls = new Map<number, { resolve: Listener; reject: Listener }>()
@@ -19,32 +19,34 @@ export class Bridge {
   constructor(here: string, there: string) {
     this.#there = there
     document.addEventListener(`bridge:${here}`, (event) => {
-      this.#onMessage(fromText((event as CustomEvent<string>).detail) as Message)
+      this.#onMessage(deserializeIpcValue((event as CustomEvent<string>).detail) as Message)
     })
   }
 
   #send(message: Message): void {
-    document.dispatchEvent(new CustomEvent(`bridge:${this.#there}`, { detail: toText(message) }))
+    document.dispatchEvent(
+      new CustomEvent(`bridge:${this.#there}`, { detail: serializeIpcValue(message) }),
+    )
   }
 
   #onMessage({ kind, id, of, values }: Message): void {
     if (kind === 'call') {
       Promise.resolve()
-        .then(() => this.#functions.get(of)?.(...values.map((value) => this.taken(value))))
+        .then(() => this.#functions.get(of)?.(...values.map((value) => this.decode(value))))
         .then(
-          (value) => this.#send({ kind: 'answer', id, of, values: [this.given(value)] }),
+          (value) => this.#send({ kind: 'answer', id, of, values: [this.encode(value)] }),
           (error: Error) => this.#send({ kind: 'failure', id, of, values: [error.message] }),
         )
       return
     }
     const waiting = this.#pendingCalls.get(id)
     this.#pendingCalls.delete(id)
-    if (kind === 'answer') waiting?.resolve(this.taken(values[0]))
+    if (kind === 'answer') waiting?.resolve(this.decode(values[0]))
     else waiting?.reject(new Error(String(values[0])))
   }
 
   /** Encodes a value for the other side, replacing each function with an ID. */
-  given(value: unknown): unknown {
+  encode(value: unknown): unknown {
     if (typeof value === 'function') {
       const of = this.#next++
       this.#functions.set(of, value as Listener)
@@ -52,24 +54,29 @@ export class Bridge {
     }
     if (Object.getPrototypeOf(value ?? 0) !== Object.prototype) return value
     return Object.fromEntries(
-      Object.entries(value as object).map(([name, member]) => [name, this.given(member)]),
+      Object.entries(value as object).map(([name, member]) => [name, this.encode(member)]),
     )
   }
 
   /** Decodes a value from the other side, replacing each function ID with a proxy. */
-  taken(value: unknown): unknown {
+  decode(value: unknown): unknown {
     if (Object.getPrototypeOf(value ?? 0) !== Object.prototype) return value
     const { bridged: of } = value as { bridged?: number }
     if (of === undefined) {
       return Object.fromEntries(
-        Object.entries(value as object).map(([name, member]) => [name, this.taken(member)]),
+        Object.entries(value as object).map(([name, member]) => [name, this.decode(member)]),
       )
     }
     return (...values: unknown[]) =>
       new Promise((resolve, reject) => {
         const id = this.#next++
         this.#pendingCalls.set(id, { resolve, reject })
-        this.#send({ kind: 'call', id, of, values: values.map((argument) => this.given(argument)) })
+        this.#send({
+          kind: 'call',
+          id,
+          of,
+          values: values.map((argument) => this.encode(argument)),
+        })
       })
   }
 }

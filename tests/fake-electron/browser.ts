@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
-import { Devtools, type Fields } from './devtools.ts'
+import { type DevtoolsFields, DevtoolsSession } from './devtools.ts'
 
 /**
  * The settings from the test: the executable, its environment and flags, and the folder with the
@@ -24,7 +24,7 @@ interface Preload {
 }
 
 /** A headless Chromium. */
-export class Browser {
+export class FakeElectronBrowser {
   /** The origin that the app uses for its pages. */
   readonly origin = 'app://orrery'
   isAllowed: (url: string) => Promise<boolean> = async () => true
@@ -32,7 +32,7 @@ export class Browser {
 
   readonly #settings = JSON.parse(process.env.ORRERY_SHELL!) as Settings
   #child: ChildProcess | null = null
-  #devtools!: Devtools
+  #devtools!: DevtoolsSession
   #address = ''
 
   async start(userData: string): Promise<void> {
@@ -58,7 +58,7 @@ export class Browser {
         if (found) resolve(found)
       })
     })
-    this.#devtools = await Devtools.connect(url)
+    this.#devtools = await DevtoolsSession.connect(url)
     process.stderr.write(`window at ${url}\n`)
   }
 
@@ -74,7 +74,7 @@ export class Browser {
   /**
    * Opens a page with its preload in an isolated world. `closed` is called when the page closes.
    */
-  async open({ file, words }: Preload, closed: () => void): Promise<Devtools> {
+  async open({ file, words }: Preload, closed: () => void): Promise<DevtoolsSession> {
     const { targetId } = await this.#devtools.send('Target.createTarget', { url: 'about:blank' })
     const page = await this.#devtools.attach(targetId)
     await this.#devtools.send('Target.setDiscoverTargets', { discover: true })
@@ -90,7 +90,7 @@ export class Browser {
       const inWorld = { source: `{${source}}`, ...(worldName && { worldName }) }
       await page.send('Page.addScriptToEvaluateOnNewDocument', inWorld)
     }
-    page.on('Fetch.requestPaused', ({ requestId, request }: Fields) => {
+    page.on('Fetch.requestPaused', ({ requestId, request }: DevtoolsFields) => {
       const url = request.url.replace(this.#address, this.origin)
       void this.isAllowed(url).then((isAllowed) =>
         isAllowed

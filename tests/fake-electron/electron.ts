@@ -9,13 +9,13 @@
  * here), and packaging.
  */
 import { EventEmitter } from 'node:events'
-import { Browser } from './browser.ts'
-import type { Devtools, Fields } from './devtools.ts'
-import { fromText, toText } from './values.ts'
+import { FakeElectronBrowser } from './browser.ts'
+import type { DevtoolsFields, DevtoolsSession } from './devtools.ts'
+import { deserializeIpcValue, serializeIpcValue } from './values.ts'
 
 export { utilityProcess } from './utility-process.ts'
 
-type Handler = (...values: Fields[]) => unknown
+type Handler = (...values: DevtoolsFields[]) => unknown
 
 /** Emits a cancelable event and returns whether a listener prevented its default action. */
 function emitCancelable(emitter: EventEmitter, name: string, ...values: unknown[]): boolean {
@@ -30,7 +30,7 @@ function emitCancelable(emitter: EventEmitter, name: string, ...values: unknown[
 }
 
 const windows = new Set<BrowserWindow>()
-const browser = new Browser()
+const browser = new FakeElectronBrowser()
 
 // ---- app -----------------------------------------------------------------------------------
 
@@ -138,7 +138,7 @@ export const ipcMain = {
 
 class WebContents extends EventEmitter {
   readonly mainFrame = { origin: browser.origin }
-  page: Devtools | null = null
+  page: DevtoolsSession | null = null
   /** The execution context ID of the current page's preload. */
   #world: number | null = null
   #isDestroyed = false
@@ -158,7 +158,7 @@ class WebContents extends EventEmitter {
   }
 
   /** Subscribes to the events of a new page. */
-  async follow(page: Devtools): Promise<void> {
+  async follow(page: DevtoolsSession): Promise<void> {
     this.page = page
     page.on('Runtime.executionContextCreated', ({ context }) => {
       if (context.name === 'preload') this.#world = context.id
@@ -176,7 +176,7 @@ class WebContents extends EventEmitter {
   }
 
   async #handleInvoke(text: string): Promise<void> {
-    const { id, channel, values } = fromText(text) as Fields
+    const { id, channel, values } = deserializeIpcValue(text) as DevtoolsFields
     try {
       const value = await handlers.get(channel)!({ senderFrame: this.mainFrame }, ...values)
       this.#sendToPreload({ id, value })
@@ -188,7 +188,7 @@ class WebContents extends EventEmitter {
 
   #sendToPreload(message: object): void {
     if (this.#world === null || this.#isDestroyed) return
-    const expression = `fromMain('${toText(message)}')`
+    const expression = `fromMain('${serializeIpcValue(message)}')`
     // Sending fails if the page is unloading, which is harmless.
     this.page?.send('Runtime.evaluate', { expression, contextId: this.#world }).catch(() => {})
   }
@@ -204,7 +204,7 @@ export class BrowserWindow extends EventEmitter {
   readonly webContents = new WebContents()
   readonly #preload: { file: string; words: readonly string[] }
 
-  constructor({ webPreferences }: Fields) {
+  constructor({ webPreferences }: DevtoolsFields) {
     super()
     this.#preload = { file: webPreferences.preload, words: webPreferences.additionalArguments }
     windows.add(this)

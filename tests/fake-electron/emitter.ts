@@ -1,5 +1,5 @@
 /** The subset of Node's EventEmitter that a sandboxed preload can use. */
-export class EventEmitter {
+export class PreloadEventEmitter {
   readonly #listeners = new Map<string, ((...values: unknown[]) => void)[]>()
 
   on(name: string, listener: (...values: unknown[]) => void): this {

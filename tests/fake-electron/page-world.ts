@@ -2,11 +2,14 @@
  * Runs in the page's main world before its scripts, and installs the values that the preload
  * exposes.
  */
-import { Bridge } from './bridge.ts'
-import { fromText } from './values.ts'
+import { FakeContextBridge } from './bridge.ts'
+import { deserializeIpcValue } from './values.ts'
 
-const bridge = new Bridge('page', 'preload')
+const bridge = new FakeContextBridge('page', 'preload')
 document.addEventListener('bridge:expose', (event) => {
-  const [key, value] = fromText((event as CustomEvent<string>).detail) as [string, unknown]
-  Object.defineProperty(window, key, { value: bridge.taken(value), enumerable: true })
+  const [key, value] = deserializeIpcValue((event as CustomEvent<string>).detail) as [
+    string,
+    unknown,
+  ]
+  Object.defineProperty(window, key, { value: bridge.decode(value), enumerable: true })
 })

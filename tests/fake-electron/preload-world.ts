@@ -3,39 +3,39 @@
  * requires.
  */
 
-import { Bridge } from './bridge.ts'
-import { EventEmitter } from './emitter.ts'
-import { fromText, toText } from './values.ts'
+import { FakeContextBridge } from './bridge.ts'
+import { PreloadEventEmitter } from './emitter.ts'
+import { deserializeIpcValue, serializeIpcValue } from './values.ts'
 
 /** Sends a string to the main process. The DevTools protocol installs this binding. */
 declare function toMain(text: string): void
 
-const bridge = new Bridge('preload', 'page')
+const bridge = new FakeContextBridge('preload', 'page')
 const pendingCalls = new Map<
   number,
   { resolve(value: unknown): void; reject(error: Error): void }
 >()
 let next = 1
 
-const ipcRenderer = Object.assign(new EventEmitter(), {
+const ipcRenderer = Object.assign(new PreloadEventEmitter(), {
   invoke: (channel: string, ...values: unknown[]) =>
     new Promise((resolve, reject) => {
       const id = next++
       pendingCalls.set(id, { resolve, reject })
-      toMain(toText({ id, channel, values }))
+      toMain(serializeIpcValue({ id, channel, values }))
     }),
 })
 
 const contextBridge = {
   exposeInMainWorld: (key: string, value: unknown) => {
-    const detail = toText([key, bridge.given(value)])
+    const detail = serializeIpcValue([key, bridge.encode(value)])
     document.dispatchEvent(new CustomEvent('bridge:expose', { detail }))
   },
 }
 
 /** Receives a message from the main process. */
 function fromMain(text: string): void {
-  const message = fromText(text) as
+  const message = deserializeIpcValue(text) as
     | { channel: string; values: unknown[] }
     | { id: number; value: unknown }
     | { id: number; failure: string }

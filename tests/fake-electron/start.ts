@@ -9,21 +9,22 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { chromium, _electron as electron, expect, type Page } from '@playwright/test'
 import { build } from 'vite'
-import { findBrowser, switches } from '../e2e/browser.ts'
-import { root } from '../e2e/orrery.ts'
+import { chromiumFlags, findBrowser } from '../e2e/browser.ts'
+import { e2eRepositoryRoot } from '../e2e/orrery.ts'
 
 const realElectron = process.env.ORRERY_ELECTRON
 
 /** Starts the app any number of times with the same temporary data folder. */
-export class Shell {
+export class DesktopShellLauncher {
   readonly folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-shell-'))
   readonly #children = new Set<ChildProcess>()
 
   /** Bundles the fake Electron and the scripts of both worlds, each into one file. */
   async build(): Promise<void> {
     if (realElectron) return
-    const resolveSource = (name: string) => path.join(root, 'tests', 'fake-electron', name)
-    const common = { configFile: false, root, logLevel: 'silent' } as const
+    const resolveSource = (name: string) =>
+      path.join(e2eRepositoryRoot, 'tests', 'fake-electron', name)
+    const common = { configFile: false, root: e2eRepositoryRoot, logLevel: 'silent' } as const
     for (const name of ['electron.ts', 'page-world.ts', 'preload-world.ts']) {
       const format = name === 'electron.ts' ? 'es' : 'iife'
       const output = { format, entryFileNames: '[name].js', codeSplitting: false } as const
@@ -49,7 +50,7 @@ export class Shell {
   }
 
   /** Starts the app and returns its process and its window. */
-  async open(...args: readonly string[]): Promise<{ started: Started; page: Page }> {
+  async open(...args: readonly string[]): Promise<{ started: DesktopShellProcess; page: Page }> {
     if (realElectron) {
       const app = await electron.launch({
         executablePath: realElectron,
@@ -58,7 +59,7 @@ export class Shell {
       return { started: this.#follow(app.process()), page: await app.firstWindow() }
     }
     const started = await this.start(...args)
-    const browser = await chromium.connectOverCDP(await started.says(/window at (\S+)/))
+    const browser = await chromium.connectOverCDP(await started.waitForOutput(/window at (\S+)/))
     const [context] = browser.contexts()
     const isOurs = (page: Page) => page.url().endsWith('/index.html')
     await expect.poll(() => context!.pages().some(isOurs)).toBe(true)
@@ -66,16 +67,21 @@ export class Shell {
   }
 
   /** Starts the app without waiting for a window. */
-  async start(...args: readonly string[]): Promise<Started> {
+  async start(...args: readonly string[]): Promise<DesktopShellProcess> {
     if (realElectron) return this.#follow(spawn(realElectron, this.#buildArgs(args)))
     const { executablePath, environment } = await findBrowser()
     const hook = pathToFileURL(path.join(this.folder, 'hook.js')).href
-    const settings = { executablePath, environment, switches, scripts: this.folder }
+    const settings = { executablePath, environment, switches: chromiumFlags, scripts: this.folder }
     const child = spawn(process.execPath, ['--import', hook, ...this.#buildArgs(args)], {
       detached: true,
       env: {
         ...process.env,
-        ORRERY_PARENT_PORT: path.join(root, 'tests', 'fake-electron', 'parent-port.cjs'),
+        ORRERY_PARENT_PORT: path.join(
+          e2eRepositoryRoot,
+          'tests',
+          'fake-electron',
+          'parent-port.cjs',
+        ),
         ORRERY_SHELL: JSON.stringify(settings),
       },
     })
@@ -84,13 +90,13 @@ export class Shell {
 
   /** Builds the command-line arguments for Electron. */
   #buildArgs(args: readonly string[]): string[] {
-    const program = path.join(root, 'out', 'main', 'electron.js')
+    const program = path.join(e2eRepositoryRoot, 'out', 'main', 'electron.js')
     return [program, '--data', path.join(this.folder, 'data'), ...args]
   }
 
-  #follow(child: ChildProcess): Started {
+  #follow(child: ChildProcess): DesktopShellProcess {
     this.#children.add(child)
-    return new Started(child)
+    return new DesktopShellProcess(child)
   }
 
   remove(): void {
@@ -109,31 +115,31 @@ function killGroup({ pid }: ChildProcess): void {
 }
 
 /** A running instance of the app. */
-export class Started {
+export class DesktopShellProcess {
   readonly child: ChildProcess
   readonly ended: Promise<number | null>
-  said = ''
+  output = ''
 
   constructor(child: ChildProcess) {
     this.child = child
     this.ended = new Promise((resolve) => child.once('close', resolve))
     for (const stream of [child.stdout!, child.stderr!]) {
       stream.on('data', (bytes) => {
-        this.said += bytes
+        this.output += bytes
         child.emit('said')
       })
     }
   }
 
   /** Waits until the output matches the pattern, and returns the first group or the whole match. */
-  says(pattern: RegExp): Promise<string> {
+  waitForOutput(pattern: RegExp): Promise<string> {
     return new Promise((resolve, reject) => {
       const checkOutput = () => {
-        const found = pattern.exec(this.said)
+        const found = pattern.exec(this.output)
         if (found) resolve(found[1] ?? found[0])
       }
       this.child.on('said', checkOutput)
-      void this.ended.then((code) => reject(new Error(`ended with ${code}: ${this.said}`)))
+      void this.ended.then((code) => reject(new Error(`ended with ${code}: ${this.output}`)))
       checkOutput()
     })
   }

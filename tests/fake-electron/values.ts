@@ -1,11 +1,11 @@
 /** Serializes values for channels between worlds and processes that carry only strings. */
-import { pack, unpack } from '../../app/contract/codec.ts'
+import { decodeMessageFrame, encodeMessageFrame } from '../../app/contract/codec.ts'
 
 const chunkSize = 0x8000
 
 /** Serializes a value, including byte arrays and `undefined`. */
-export function toText(value: unknown): string {
-  const bytes = pack([value])
+export function serializeIpcValue(value: unknown): string {
+  const bytes = encodeMessageFrame([value])
   let binary = ''
   for (let i = 0; i < bytes.length; i += chunkSize) {
     binary += String.fromCharCode(...bytes.subarray(i, i + chunkSize))
@@ -13,7 +13,7 @@ export function toText(value: unknown): string {
   return btoa(binary)
 }
 
-export function fromText(text: string): unknown {
+export function deserializeIpcValue(text: string): unknown {
   const bytes = Uint8Array.from(atob(text), (character) => character.charCodeAt(0))
-  return (unpack(bytes) as [unknown])[0]
+  return (decodeMessageFrame(bytes) as [unknown])[0]
 }

@@ -3,7 +3,7 @@
  * Perfetto's importer. It reports anything that a viewer would draw incorrectly or omit.
  */
 
-export interface ChromeEvent {
+export interface ChromeTraceEvent {
   ph: string
   name: string
   pid: number
@@ -27,8 +27,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Returns all problems in a file, or an empty array if it is valid. */
-export function chromeProblems(text: string): string[] {
-  const { traceEvents } = JSON.parse(text) as { traceEvents: ChromeEvent[] }
+export function validateChromeTrace(text: string): string[] {
+  const { traceEvents } = JSON.parse(text) as { traceEvents: ChromeTraceEvent[] }
   const problems = traceEvents.flatMap(validateFields)
   if (problems.length > 0) return problems
   return [
@@ -38,7 +38,7 @@ export function chromeProblems(text: string): string[] {
   ]
 }
 
-function validateFields(event: ChromeEvent): string[] {
+function validateFields(event: ChromeTraceEvent): string[] {
   const { ph, name, pid, tid, ts, dur, cat, args } = event
   const json = JSON.stringify(event)
   const fields = allowed[ph]
@@ -66,10 +66,10 @@ function validateFields(event: ChromeEvent): string[] {
   return problems
 }
 
-const getThreadKey = ({ pid, tid }: ChromeEvent) => `${pid}/${tid}`
+const getThreadKey = ({ pid, tid }: ChromeTraceEvent) => `${pid}/${tid}`
 
 /** Checks that every process and thread with events is named exactly once. */
-function validateNames(events: readonly ChromeEvent[]): string[] {
+function validateNames(events: readonly ChromeTraceEvent[]): string[] {
   const problems: string[] = []
   const threads = new Set<string>()
   const processes = new Set<number>()
@@ -93,10 +93,10 @@ function validateNames(events: readonly ChromeEvent[]): string[] {
 }
 
 /** Checks that the slices of each thread are nested or disjoint. */
-function validateNesting(events: readonly ChromeEvent[]): string[] {
+function validateNesting(events: readonly ChromeTraceEvent[]): string[] {
   const problems: string[] = []
   for (const [thread, slices] of groupSlicesByThread(events)) {
-    const open: ChromeEvent[] = []
+    const open: ChromeTraceEvent[] = []
     for (const slice of slices) {
       while (open.length > 0 && getEndTime(open.at(-1)!) <= slice.ts) open.pop()
       const parent = open.at(-1)
@@ -111,13 +111,13 @@ function validateNesting(events: readonly ChromeEvent[]): string[] {
   return problems
 }
 
-const getEndTime = ({ ts, dur = 0 }: ChromeEvent) => ts + dur
+const getEndTime = ({ ts, dur = 0 }: ChromeTraceEvent) => ts + dur
 
 /**
  * Groups slices by thread and sorts them as a viewer does: by start time, with longer slices first.
  */
-function groupSlicesByThread(events: readonly ChromeEvent[]): Map<string, ChromeEvent[]> {
-  const byThread = new Map<string, ChromeEvent[]>()
+function groupSlicesByThread(events: readonly ChromeTraceEvent[]): Map<string, ChromeTraceEvent[]> {
+  const byThread = new Map<string, ChromeTraceEvent[]>()
   for (const event of events) {
     if (event.ph !== 'X') continue
     const known = byThread.get(getThreadKey(event))
@@ -133,10 +133,10 @@ function groupSlicesByThread(events: readonly ChromeEvent[]): Map<string, Chrome
 /**
  * Checks that each flow has one start and one end, in that order, and that both are inside a slice.
  */
-function validateFlows(events: readonly ChromeEvent[]): string[] {
+function validateFlows(events: readonly ChromeTraceEvent[]): string[] {
   const problems: string[] = []
   const byThread = groupSlicesByThread(events)
-  const starts = new Map<string, ChromeEvent>()
+  const starts = new Map<string, ChromeTraceEvent>()
   const ended = new Set<string>()
   for (const event of events) {
     if (event.ph !== 's') continue

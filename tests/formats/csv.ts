@@ -1,7 +1,7 @@
 /** A strict RFC 4180 parser that distinguishes null from an empty string, as the writer does. */
 
 /** Returns the records of a file. Throws on input that the RFC does not allow. */
-export function readCsv(text: string): (string | null)[][] {
+export function parseStrictCsv(text: string): (string | null)[][] {
   const records: (string | null)[][] = []
   let record: (string | null)[] = []
   let at = 0

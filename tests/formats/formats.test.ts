@@ -2,26 +2,35 @@
 import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { chromePieces } from '../../app/formats/chrome.ts'
-import { type Cell, csvPieces } from '../../app/formats/csv.ts'
-import { otlpLogsPieces } from '../../app/formats/otlp-logs.ts'
-import { otlpMetricsPieces } from '../../app/formats/otlp-metrics.ts'
-import { otlpTracePieces } from '../../app/formats/otlp-trace.ts'
-import { seriesCsv, tableCsv, totalsCsv, traceCsv } from '../../app/formats/run-csv.ts'
-import { type Recorded, traceFormats, tracePieces } from '../../app/formats/trace-files.ts'
-import { zipped } from '../../app/formats/zip.ts'
+import { writeChromeTrace } from '../../app/formats/chrome.ts'
+import { type CsvCell, writeCsvChunks } from '../../app/formats/csv.ts'
+import { writeOtlpLogs } from '../../app/formats/otlp-logs.ts'
+import { writeOtlpMetrics } from '../../app/formats/otlp-metrics.ts'
+import { writeOtlpTrace } from '../../app/formats/otlp-trace.ts'
+import {
+  writeMetricSeriesCsv,
+  writeMetricTotalsCsv,
+  writeTableCsv,
+  writeTraceCsv,
+} from '../../app/formats/run-csv.ts'
+import {
+  type ExportableRun,
+  traceExportFormats,
+  writeTraceExport,
+} from '../../app/formats/trace-files.ts'
+import { createZipArchive } from '../../app/formats/zip.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { outboxRun } from '../fixtures/outbox-run.ts'
-import { chromeProblems } from './chrome.ts'
-import { readCsv } from './csv.ts'
-import { otlpProblems } from './otlp.ts'
-import { drafts, traceOf } from './traces.ts'
+import { createOutboxRun } from '../fixtures/outbox-run.ts'
+import { validateChromeTrace } from './chrome.ts'
+import { parseStrictCsv } from './csv.ts'
+import { validateOtlpJson } from './otlp.ts'
+import { arbitraryTraceRows, buildTraceFromRows } from './traces.ts'
 
 const options = { seed: 20_260, numRuns: 300 } as const
 const joinChunks = (chunks: Iterable<string>) => [...chunks].join('')
 
-function sample(orders = 30): Recorded {
-  const { parts, done } = outboxRun({ orders, crashEvery: 7 })
+function sample(orders = 30): ExportableRun {
+  const { parts, done } = createOutboxRun({ orders, crashEvery: 7 })
   const trace = new TraceReader()
   for (const part of parts) trace.append(part)
   return { trace, result: done.result, series: done.series }
@@ -30,14 +39,14 @@ const { result, series } = sample()
 
 test('exports valid OTLP for a synthetic run and for arbitrary traces', () => {
   const run = sample()
-  expect(otlpProblems('traces', joinChunks(tracePieces('otlp', run)))).toEqual([])
-  expect(otlpProblems('logs', joinChunks(tracePieces('otlp-logs', run)))).toEqual([])
-  expect(otlpProblems('metrics', joinChunks(tracePieces('otlp-metrics', run)))).toEqual([])
+  expect(validateOtlpJson('traces', joinChunks(writeTraceExport('otlp', run)))).toEqual([])
+  expect(validateOtlpJson('logs', joinChunks(writeTraceExport('otlp-logs', run)))).toEqual([])
+  expect(validateOtlpJson('metrics', joinChunks(writeTraceExport('otlp-metrics', run)))).toEqual([])
   fc.assert(
-    fc.property(drafts, (rows) => {
-      const trace = traceOf(rows)
-      expect(otlpProblems('traces', joinChunks(otlpTracePieces(trace, result)))).toEqual([])
-      expect(otlpProblems('logs', joinChunks(otlpLogsPieces(trace, result)))).toEqual([])
+    fc.property(arbitraryTraceRows, (rows) => {
+      const trace = buildTraceFromRows(rows)
+      expect(validateOtlpJson('traces', joinChunks(writeOtlpTrace(trace, result)))).toEqual([])
+      expect(validateOtlpJson('logs', joinChunks(writeOtlpLogs(trace, result)))).toEqual([])
     }),
     options,
   )
@@ -63,19 +72,19 @@ test('exports valid OTLP for every kind of metric, with and without samples', ()
   const run = { ...result, metrics: { 'order.placeOrder': total, shop: { count: 0, rate: 0 } } }
   fc.assert(
     fc.property(fc.array(metric, { maxLength: 5 }), (sample) => {
-      const text = joinChunks(otlpMetricsPieces(sample as Recorded['series'], [], run))
-      expect(otlpProblems('metrics', text)).toEqual([])
+      const text = joinChunks(writeOtlpMetrics(sample as ExportableRun['series'], [], run))
+      expect(validateOtlpJson('metrics', text)).toEqual([])
     }),
     options,
   )
 })
 
 test('detects invalid OTLP', () => {
-  const text = joinChunks(tracePieces('otlp', sample(2)))
+  const text = joinChunks(writeTraceExport('otlp', sample(2)))
   const findProblemAfter = (from: string | RegExp, to: string) => {
     const corrupted = text.replace(from, to)
     expect(corrupted).not.toBe(text)
-    return otlpProblems('traces', corrupted)[0]
+    return validateOtlpJson('traces', corrupted)[0]
   }
   expect(findProblemAfter('"spanId":', '"span_id":')).toMatch(/a Span has no field span_id/)
   expect(findProblemAfter(/"spanId":"0/, '"spanId":"A')).toMatch(/spanId is no bytes/)
@@ -97,22 +106,22 @@ test('detects invalid OTLP', () => {
 })
 
 test('exports valid Chrome slices, flows, and names for arbitrary traces', () => {
-  expect(chromeProblems(joinChunks(tracePieces('chrome', sample())))).toEqual([])
+  expect(validateChromeTrace(joinChunks(writeTraceExport('chrome', sample())))).toEqual([])
   fc.assert(
-    fc.property(drafts, (rows) => {
-      const trace = traceOf(rows)
-      expect(chromeProblems(joinChunks(chromePieces(trace, result)))).toEqual([])
+    fc.property(arbitraryTraceRows, (rows) => {
+      const trace = buildTraceFromRows(rows)
+      expect(validateChromeTrace(joinChunks(writeChromeTrace(trace, result)))).toEqual([])
     }),
     options,
   )
 })
 
 test('detects invalid Chrome traces', () => {
-  const text = joinChunks(tracePieces('chrome', sample(2)))
+  const text = joinChunks(writeTraceExport('chrome', sample(2)))
   const findProblemAfter = (from: RegExp, to: string) => {
     const corrupted = text.replace(from, to)
     expect(corrupted).not.toBe(text)
-    return chromeProblems(corrupted)[0]
+    return validateChromeTrace(corrupted)[0]
   }
   expect(findProblemAfter(/"ph":"i"/, '"ph":"z"')).toMatch(/an unknown phase/)
   expect(findProblemAfter(/"dur":/, '"duration":')).toMatch(/X has no duration|without a length/)
@@ -121,7 +130,7 @@ test('detects invalid Chrome traces', () => {
     return { ph: 'M', name, pid: 1, tid: 1, ts: 0, args: { name: 'order' } }
   })
   const overlapping = { traceEvents: [...named, { ...slice, ts: 0 }, { ...slice, ts: 5 }] }
-  expect(chromeProblems(JSON.stringify(overlapping))[0]).toMatch(/sticks out/)
+  expect(validateChromeTrace(JSON.stringify(overlapping))[0]).toMatch(/sticks out/)
   expect(findProblemAfter(/(?<="ph":"f".*?"id":")/, '9')).toMatch(/comes from nowhere/)
   expect(findProblemAfter(/(?<="ph":"s".*"ts":)\d+/, '99999999')).toMatch(/hangs in the air/)
   expect(findProblemAfter(/.*"thread_name".*"order".*\n/, '')).toMatch(/has no name/)
@@ -139,23 +148,37 @@ test('round-trips CSV and distinguishes null from an empty string', () => {
   fc.assert(
     fc.property(file, (records) => {
       const header = (records[0] ?? ['a']).map((_, i) => `column ${i}`)
-      expect(readCsv(joinChunks(csvPieces(header, records)))).toEqual([header, ...records])
+      expect(parseStrictCsv(joinChunks(writeCsvChunks(header, records)))).toEqual([
+        header,
+        ...records,
+      ])
     }),
     { ...options, numRuns: 1_000 },
   )
 })
 
 test('escapes spreadsheet formulas in CSV but leaves numbers and nulls unchanged', () => {
-  const record: Cell[] = ['=1+1', '-5', -5, '@x', null, '', 'a"b', 'two\nlines', true, 10n ** 20n]
-  expect(joinChunks(csvPieces(['h'], [record]))).toBe(
+  const record: CsvCell[] = [
+    '=1+1',
+    '-5',
+    -5,
+    '@x',
+    null,
+    '',
+    'a"b',
+    'two\nlines',
+    true,
+    10n ** 20n,
+  ]
+  expect(joinChunks(writeCsvChunks(['h'], [record]))).toBe(
     `h\r\n'=1+1,-5,-5,'@x,,"","a""b","two\nlines",true,100000000000000000000\r\n`,
   )
 })
 
 test('exports the trace, metrics, and tables as CSV with a header and one record per item', () => {
   const { trace } = sample()
-  expect(readCsv(joinChunks(traceCsv(trace)))).toHaveLength(trace.count + 1)
-  const [header, first] = readCsv(joinChunks(seriesCsv(series)))
+  expect(parseStrictCsv(joinChunks(writeTraceCsv(trace)))).toHaveLength(trace.count + 1)
+  const [header, first] = parseStrictCsv(joinChunks(writeMetricSeriesCsv(series)))
   expect(header).toEqual([
     'metric',
     'kind',
@@ -169,23 +192,23 @@ test('exports the trace, metrics, and tables as CSV with a header and one record
   ])
   expect(first![0]).toBe(series[0]!.name)
   const points = series.reduce((sum, metric) => sum + metric.points.length, 0)
-  expect(readCsv(joinChunks(seriesCsv(series)))).toHaveLength(points + 1)
+  expect(parseStrictCsv(joinChunks(writeMetricSeriesCsv(series)))).toHaveLength(points + 1)
   const totals = { a: { count: 3, rate: 1.5 } }
-  expect(readCsv(joinChunks(totalsCsv(totals)))[1]).toEqual([
+  expect(parseStrictCsv(joinChunks(writeMetricTotalsCsv(totals)))[1]).toEqual([
     'a',
     '3',
     '1.5',
     ...Array<null>(7).fill(null),
   ])
   const table = { columns: ['id', 'note'], slots: [['1', null], null, ['2', '']] }
-  expect(joinChunks(tableCsv(table))).toBe('id,note\r\n1,\r\n2,""\r\n')
+  expect(joinChunks(writeTableCsv(table))).toBe('id,note\r\n1,\r\n2,""\r\n')
 })
 
 test('exports an empty trace in every format', () => {
   const empty = { trace: new TraceReader(), result, series: [] }
-  for (const format of traceFormats) {
-    const text = joinChunks(tracePieces(format, empty))
-    if (format === 'csv') expect(readCsv(text)).toHaveLength(1)
+  for (const format of traceExportFormats) {
+    const text = joinChunks(writeTraceExport(format, empty))
+    if (format === 'csv') expect(parseStrictCsv(text)).toHaveLength(1)
     else expect(() => JSON.parse(text)).not.toThrow()
   }
 })
@@ -195,7 +218,7 @@ test('writes a ZIP archive that an independent reader can extract', () => {
     { name: 'größe.csv', bytes: new TextEncoder().encode('id\r\n1\r\n') },
     { name: 'empty.csv', bytes: new Uint8Array() },
   ]
-  const archive = Buffer.concat(zipped(files))
+  const archive = Buffer.concat(createZipArchive(files))
   expect(extractZip(archive)).toEqual(
     new Map([
       ['größe.csv', 'id\r\n1\r\n'],

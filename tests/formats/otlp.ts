@@ -42,7 +42,7 @@ export interface OtlpSpan extends Json {
 }
 
 /** Returns all problems in a file, or an empty array if it is valid. */
-export function otlpProblems(signal: keyof typeof requests, text: string): string[] {
+export function validateOtlpJson(signal: keyof typeof requests, text: string): string[] {
   const type = definitions.lookupType(`opentelemetry.proto.collector.${requests[signal]}`)
   const validator = new OtlpValidator()
   const data: unknown = JSON.parse(text)
@@ -53,11 +53,11 @@ export function otlpProblems(signal: keyof typeof requests, text: string): strin
   if (JSON.stringify(normalize(decoded)) !== JSON.stringify(normalize(message))) {
     validator.problems.push(`${signal}: comes back otherwise from the wire`)
   }
-  if (signal === 'traces') validator.problems.push(...validateSpanTree(spansIn(data as Json)))
+  if (signal === 'traces') validator.problems.push(...validateSpanTree(listOtlpSpans(data as Json)))
   return validator.problems
 }
 
-export function spansIn(data: Json): OtlpSpan[] {
+export function listOtlpSpans(data: Json): OtlpSpan[] {
   const resources = data.resourceSpans as { scopeSpans: { spans: OtlpSpan[] }[] }[]
   return resources.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans))
 }

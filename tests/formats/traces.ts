@@ -3,8 +3,8 @@
  * these traces cannot occur in a real run, but the exporters must still handle them.
  */
 import fc from 'fast-check'
-import { EventKind, type KindName } from '../../app/trace/format.ts'
-import { TraceWriter } from '../fixtures/trace.ts'
+import { EventKind, type EventKindName } from '../../app/trace/format.ts'
+import { TestTraceWriter } from '../fixtures/trace.ts'
 
 const lanes = ['', 'shop', 'broker', 'order#1', 'order#2', 'stock'] as const
 const payloads = [
@@ -17,7 +17,7 @@ const payloads = [
 ]
 
 const draft = fc.record({
-  kind: fc.constantFrom(...(Object.keys(EventKind) as KindName[])),
+  kind: fc.constantFrom(...(Object.keys(EventKind) as EventKindName[])),
   gapUs: fc.nat(3),
   lane: fc.constantFrom(...lanes),
   peer: fc.constantFrom(...lanes),
@@ -30,14 +30,16 @@ const draft = fc.record({
 })
 
 /** Generates up to 40 rows for {@link buildTraceFromRows}. */
-export const drafts = fc.array(draft, { maxLength: 40 })
+export const arbitraryTraceRows = fc.array(draft, { maxLength: 40 })
 
 /**
  * Builds a trace from generated rows. Tests generate rows because they are easier to read in a
  * failure report.
  */
-export function traceOf(rows: typeof drafts extends fc.Arbitrary<infer Drafts> ? Drafts : never) {
-  const writer = new TraceWriter()
+export function buildTraceFromRows(
+  rows: typeof arbitraryTraceRows extends fc.Arbitrary<infer Drafts> ? Drafts : never,
+) {
+  const writer = new TestTraceWriter()
   writer.lane('shop', 'load')
   writer.lane('broker', 'broker')
   for (const lane of lanes.slice(3)) writer.lane(lane)

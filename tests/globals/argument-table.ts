@@ -1,7 +1,7 @@
 /** The parameters and options of the SDK functions for services, and values to pass to them. */
 
 /** Source code of the test values. */
-export const values = [
+export const argumentTestValues = [
   ...['undefined', 'null', 'true', '0', '-1', '2.5', '42', 'NaN', '1e300', '7n'],
   ...["'earliest'", "'25'", "Symbol('s')", '() => {}', '[]', '[1n]', '{}', '{ a: 1n }'],
   ...['Object.create(null)', '{ toString: 1 }', 'new Map()', 'new Date(5)', 'Promise.resolve(1)'],
@@ -12,12 +12,18 @@ const strings = ["'earliest'", "'25'"]
 const positive = ['42', '1e300']
 const nonNegative = ['0', '2.5', ...positive]
 const absent = ['undefined']
-const notPlain = ["Symbol('s')", '() => {}', 'new Map()', 'Promise.resolve(1)', values.at(-1)]
+const notPlain = [
+  "Symbol('s')",
+  '() => {}',
+  'new Map()',
+  'Promise.resolve(1)',
+  argumentTestValues.at(-1),
+]
 
 /** For each kind of parameter, the test values that are correct. */
-export const validValues = {
-  anything: values,
-  data: values.filter((value) => !notPlain.includes(value)),
+export const validValuesByArgumentKind = {
+  anything: argumentTestValues,
+  data: argumentTestValues.filter((value) => !notPlain.includes(value)),
   function: ['() => {}'],
   string: strings,
   /** A string that must name something that exists, as no test value does. */
@@ -39,26 +45,35 @@ export const validValues = {
 } satisfies Record<string, readonly string[]>
 
 /** One parameter or option. */
-export interface Row {
+export interface SdkArgumentCase {
   readonly name: string
   readonly argument: string
-  readonly kind: keyof typeof validValues
+  readonly kind: keyof typeof validValuesByArgumentKind
   /** An expression that passes `value` and then uses the result. `id` is a unique string. */
   readonly code: string
   readonly valid: readonly string[]
 }
 
-type Entry = readonly [argument: string, kind: Row['kind'], code: string, presence?: 'optional']
+type Entry = readonly [
+  argument: string,
+  kind: SdkArgumentCase['kind'],
+  code: string,
+  presence?: 'optional',
+]
 
-function createRows(name: string, entries: readonly Entry[]): Row[] {
+function createRows(name: string, entries: readonly Entry[]): SdkArgumentCase[] {
   return entries.map(([argument, kind, code, presence]) => {
-    const valid = [...validValues[kind], ...(presence === 'optional' ? absent : [])]
+    const valid = [...validValuesByArgumentKind[kind], ...(presence === 'optional' ? absent : [])]
     return { name, argument, kind, code, valid }
   })
 }
 
 /** Entries for an options object and each of its options. `$` in `code` stands for the object. */
-function options(code: string, kinds: Record<string, Row['kind']>, argument = 'options'): Entry[] {
+function options(
+  code: string,
+  kinds: Record<string, SdkArgumentCase['kind']>,
+  argument = 'options',
+): Entry[] {
   const entries = Object.entries(kinds).map(
     ([option, kind]): Entry => [
       `${argument}.${option}`,
@@ -87,7 +102,7 @@ const consumeKinds = {
 } as const
 
 /** Declares what the rows use. The lab must make the topic `records` a log. */
-export const prelude = `await exchange('byTopic', { type: 'topic' })
+export const argumentTestPrelude = `await exchange('byTopic', { type: 'topic' })
 await exchange('byHeaders', { type: 'headers' })
 await queue('sink')
 await bind('sink', 'byTopic', { key: '#' })
@@ -119,7 +134,7 @@ const timerRows = (name: string) =>
     ],
   ])
 
-export const rows: readonly Row[] = [
+export const sdkArgumentCases: readonly SdkArgumentCase[] = [
   ...createRows('knob', [['id', 'existing', 'knob(value)']]),
   ...createRows('instances', [
     ['service', 'existing', 'instances(value)'],

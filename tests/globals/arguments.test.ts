@@ -2,20 +2,25 @@
  * Verifies that invalid arguments to SDK functions produce a clear error or warning on both hosts.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { Random } from '../../app/engine/random.ts'
+import { SeededRandom } from '../../app/engine/random.ts'
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { serviceWords } from '../../workers/compile/sdk-exports.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { prelude, type Row, rows, values } from './argument-table.ts'
+import { serviceSdkExports } from '../../workers/compile/sdk-exports.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import {
+  argumentTestPrelude,
+  argumentTestValues,
+  type SdkArgumentCase,
+  sdkArgumentCases,
+} from './argument-table.ts'
 import { listDeclaredParameters } from './declared-parameters.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 
@@ -38,7 +43,7 @@ export default lab({
     'services/spare.ts': '',
   },
 }
-const imports = `import { ${[...serviceWords].join(', ')} } from 'orrery'`
+const imports = `import { ${[...serviceSdkExports].join(', ')} } from 'orrery'`
 
 async function runService(code: string, host: RunSpec['host'] = 'simulation') {
   const trace = new TraceReader()
@@ -64,8 +69,8 @@ interface Thrown {
 }
 
 const head = `${imports}
-${prelude}
-const makeValue = [${values.map((value) => `() => (${value})`).join(', ')}]
+${argumentTestPrelude}
+const makeValue = [${argumentTestValues.map((value) => `() => (${value})`).join(', ')}]
 const attempt = (row, indexes, use) => indexes.map(async (value) => {
   try {
     await use(makeValue[value](), 'id' + row + '-' + value)
@@ -78,8 +83,10 @@ handle('go', () => {`
 const firstLine = head.split('\n').length + 1
 
 /** Runs a service in which each test case has its own line and receives the selected values. */
-async function runRows(choose: (row: Row) => number[], host?: RunSpec['host']) {
-  const lines = rows.map((row, i) => `attempt(${i}, [${choose(row)}], (value, id) => ${row.code})`)
+async function runRows(choose: (row: SdkArgumentCase) => number[], host?: RunSpec['host']) {
+  const lines = sdkArgumentCases.map(
+    (row, i) => `attempt(${i}, [${choose(row)}], (value, id) => ${row.code})`,
+  )
   const { result, logs } = await runService([head, ...lines, "log('done') })"].join('\n'), host)
   expect(logs, result.error?.message).toContain('done')
   // The only expected errors come from calls of methods that do not exist.
@@ -91,7 +98,9 @@ async function runRows(choose: (row: Row) => number[], host?: RunSpec['host']) {
     .map((line) => JSON.parse(line.slice('thrown '.length)) as Thrown)
   for (const { row, value, message } of thrown) {
     const internal = /Cannot (read|convert|mix|destructure)|is not (a function|iterable)|serialize/
-    expect(message, `${rows[row]!.code} with ${values[value]}`).not.toMatch(internal)
+    expect(message, `${sdkArgumentCases[row]!.code} with ${argumentTestValues[value]}`).not.toMatch(
+      internal,
+    )
   }
   // The database adds its own warnings, which depend on timing.
   const remarks = result.remarks.filter(({ message }) => /^[\w.]+\(\): /.test(message))
@@ -99,7 +108,7 @@ async function runRows(choose: (row: Row) => number[], host?: RunSpec['host']) {
 }
 
 test('covers every parameter and option that orrery.d.ts declares', () => {
-  const tested = rows.map(({ name, argument }) => `${name} ${argument}`)
+  const tested = sdkArgumentCases.map(({ name, argument }) => `${name} ${argument}`)
   const timers = /^set(Timeout|Interval|Immediate) /
   expect(tested.filter((entry) => !timers.test(entry)).sort()).toEqual(listDeclaredParameters())
 })
@@ -107,12 +116,12 @@ test('covers every parameter and option that orrery.d.ts declares', () => {
 /** These errors list the valid names, which is more useful than the name of the argument. */
 const unknownName = /^(There is no|This lab has no knob|spare has no place|db\.query: parameter)/
 
-test.each(values.map((value, index) => [value, index] as const))(
+test.each(argumentTestValues.map((value, index) => [value, index] as const))(
   'accepts %s where it is valid and reports it everywhere else',
   { timeout: 60_000 },
   async (value, index) => {
     const { errors, remarks } = await runRows(() => [index])
-    for (const [i, row] of rows.entries()) {
+    for (const [i, row] of sdkArgumentCases.entries()) {
       const line = firstLine + i
       const reports = [
         ...errors.filter((error) => error.row === i),
@@ -135,15 +144,18 @@ test.each(values.map((value, index) => [value, index] as const))(
 test('reports the same errors and warnings on threads as in the simulation', {
   timeout: 60_000,
 }, async () => {
-  const random = new Random(26, 1)
+  const random = new SeededRandom(26, 1)
   const shuffle = () =>
-    values
+    argumentTestValues
       .map((_, index) => ({ index, rank: random.float() }))
       .sort((a, b) => a.rank - b.rank)
       .map(({ index }) => index)
   // This call would keep a real thread busy until the run ends.
-  const isCostly = (row: Row, index: number) => row.name === 'work' && values[index] === '1e300'
-  const chosen = new Map(rows.map((row) => [row, shuffle().filter((i) => !isCostly(row, i))]))
+  const isCostly = (row: SdkArgumentCase, index: number) =>
+    row.name === 'work' && argumentTestValues[index] === '1e300'
+  const chosen = new Map(
+    sdkArgumentCases.map((row) => [row, shuffle().filter((i) => !isCostly(row, i))]),
+  )
   const reportsOn = async (host: RunSpec['host']) => {
     const { errors, remarks } = await runRows((row) => chosen.get(row)!, host)
     return [...errors, ...remarks].map(({ line, message }) => `${line} ${message}`).sort()

@@ -4,13 +4,13 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { said } from './said.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { runServicesAndCollectLogs } from './said.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 
@@ -69,13 +69,13 @@ const changes: [name: string, change: string, seen: string][] = [
 test.each(changes)(
   'isolates a built-in change to one service: %s',
   async (_name, change, probe) => {
-    const untouched = await said(
+    const untouched = await runServicesAndCollectLogs(
       supervisor,
       createLoggingService(probe),
       createLoggingService(probe),
     )
     expect(untouched.error).toBeNull()
-    const changed = await said(
+    const changed = await runServicesAndCollectLogs(
       supervisor,
       createLoggingService(probe).replace(head, `${head}${change}\n`),
       createLoggingService(probe),
@@ -87,7 +87,11 @@ test.each(changes)(
     expect(changed.first).toEqual(Array(5).fill(after))
     expect(changed.second).toEqual(Array(5).fill(before))
     expect(
-      await said(supervisor, createLoggingService(probe), createLoggingService(probe)),
+      await runServicesAndCollectLogs(
+        supervisor,
+        createLoggingService(probe),
+        createLoggingService(probe),
+      ),
     ).toEqual(untouched)
   },
 )

@@ -4,13 +4,13 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { said } from './said.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { runServicesAndCollectLogs } from './said.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 
@@ -21,7 +21,7 @@ const waits = [
 ]
 test.each(waits)('reports the busy-wait %j and suggests a fix', async (wait) => {
   const busy = `import { handle } from 'orrery'\nhandle('go', () => {\n  ${wait}\n})\n`
-  const { error } = await said(supervisor, busy)
+  const { error } = await runServicesAndCollectLogs(supervisor, busy)
   expect(error).toMatchObject({ file: 'first.ts', line: 4 })
   expect(error?.message).toMatch(/^RangeError: Time stands still .* `await work\(50\)` uses/)
 })
@@ -33,7 +33,7 @@ handle('go', () => {
   for (let i = 0; i < 1_000_000; i++) last = Date.now()
   log(last)
 })`
-  const { error, first } = await said(supervisor, code)
+  const { error, first } = await runServicesAndCollectLogs(supervisor, code)
   expect(error).toBeNull()
   expect(first).toHaveLength(2)
 })

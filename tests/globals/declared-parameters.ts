@@ -1,6 +1,6 @@
 /** Reads the parameters and options of the functions for services from `orrery.d.ts`. */
-import { serviceWords } from '../../workers/compile/sdk-exports.ts'
-import { parsed, textOf } from '../support/source-files.ts'
+import { serviceSdkExports } from '../../workers/compile/sdk-exports.ts'
+import { parseRepositoryFile, readRepositoryFile } from '../support/source-files.ts'
 
 /** The fields of the TypeScript syntax tree that this file reads. */
 interface Syntax {
@@ -24,7 +24,8 @@ interface Syntax {
 /** Returns sorted entries such as `call target` and `call options.timeoutMs`. */
 export function listDeclaredParameters(): string[] {
   const file = 'app/sdk/orrery.d.ts'
-  const statements = parsed(file, textOf(file)).program.body as unknown as Syntax[]
+  const statements = parseRepositoryFile(file, readRepositoryFile(file)).program
+    .body as unknown as Syntax[]
   const declarations = statements.flatMap(({ declaration }) =>
     declaration ? (declaration.declarations ?? [declaration]) : [],
   )
@@ -47,7 +48,7 @@ export function listDeclaredParameters(): string[] {
     })
 
   const entries = declarations
-    .filter(({ id }) => serviceWords.has(id!.name!))
+    .filter(({ id }) => serviceSdkExports.has(id!.name!))
     .flatMap((declaration) => {
       const { name, typeAnnotation } = declaration.id!
       const methods = listMembers(typeAnnotation ?? undefined).flatMap((member) =>

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
-import { differences } from '../../app/runtime/globals/language-allowlist.ts'
-import { ambient } from '../../app/runtime/load-module.ts'
-import { partialGlobals } from '../../workers/compile/unavailable-globals.ts'
-import { openRealm } from '../../workers/simulation/realm.ts'
-import { build } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { diffBuiltinsWithAllowlist } from '../../app/runtime/globals/language-allowlist.ts'
+import { ambientServiceNames } from '../../app/runtime/load-module.ts'
+import { partiallySupportedGlobals } from '../../workers/compile/unavailable-globals.ts'
+import { createSimulationRealm } from '../../workers/simulation/realm.ts'
+import { buildWorkers } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const read = (file: string) => readFileSync(path.join(root, file), 'utf8')
+const read = (file: string) => readFileSync(path.join(repositoryRoot, file), 'utf8')
 const declared = read('app/sdk/globals.d.ts')
 /** Maps each declared name to the text of its declaration. */
 const declarations = new Map(
@@ -23,20 +23,20 @@ const listMembers = (text: string) =>
 
 let realm: Record<string, unknown>
 beforeAll(() => {
-  build()
-  const { makeFunction } = openRealm(`${root}/out/workers/realm.js`)
+  buildWorkers()
+  const { makeFunction } = createSimulationRealm(`${repositoryRoot}/out/workers/realm.js`)
   realm = makeFunction({ file: 'lab.ts', code: 'return globalThis', imports: [] }, [])() as never
 })
 
 test('declares exactly the globals that the realm provides', () => {
-  const ambientGlobals = ambient.filter((name) => !name.startsWith('$'))
-  const { unknown } = differences(realm)
+  const ambientGlobals = ambientServiceNames.filter((name) => !name.startsWith('$'))
+  const { unknown } = diffBuiltinsWithAllowlist(realm)
   const provided = unknown.filter((name) => !name.includes('.'))
   expect([...declarations.keys()].sort()).toEqual([...provided, ...ambientGlobals].sort())
 })
 
 test('provides the declared members of global objects', () => {
-  for (const [name, members] of partialGlobals) {
+  for (const [name, members] of partiallySupportedGlobals) {
     const text = name.includes('.') ? '' : declarations.get(name)!
     if (text !== '') expect(listMembers(text)).toEqual(members)
   }

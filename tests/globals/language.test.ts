@@ -1,22 +1,25 @@
 /** Verifies that lab code has the same built-ins on every Node.js version. */
 import vm from 'node:vm'
 import { beforeAll, expect, test } from 'vitest'
-import { differences } from '../../app/runtime/globals/language-allowlist.ts'
-import { absentNames, partialGlobals } from '../../workers/compile/unavailable-globals.ts'
-import { openRealm } from '../../workers/simulation/realm.ts'
-import { build } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { diffBuiltinsWithAllowlist } from '../../app/runtime/globals/language-allowlist.ts'
+import {
+  partiallySupportedGlobals,
+  unavailableGlobalAdvice,
+} from '../../workers/compile/unavailable-globals.ts'
+import { createSimulationRealm } from '../../workers/simulation/realm.ts'
+import { buildWorkers } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 let realm: Record<string, Record<string, unknown>>
 beforeAll(() => {
-  build()
-  const { makeFunction } = openRealm(`${root}/out/workers/realm.js`)
+  buildWorkers()
+  const { makeFunction } = createSimulationRealm(`${repositoryRoot}/out/workers/realm.js`)
   realm = makeFunction({ file: 'lab.ts', code: 'return globalThis', imports: [] }, [])() as never
 })
 
 test(`lists every built-in of Node.js ${process.versions.node} as allowed or removed`, () => {
   const bare = vm.createContext(vm.constants.DONT_CONTEXTIFY as unknown as vm.Context)
-  const { unknown } = differences(vm.runInContext('globalThis', bare))
+  const { unknown } = diffBuiltinsWithAllowlist(vm.runInContext('globalThis', bare))
   const advice =
     'Add each name to app/runtime/globals/language-allowlist.ts: as required (with a polyfill in polyfills.ts), ' +
     'as optional (`?`), or to the denylist.'
@@ -24,7 +27,7 @@ test(`lists every built-in of Node.js ${process.versions.node} as allowed or rem
 })
 
 test('provides every required built-in on this Node.js version', () => {
-  const { missing } = differences(realm)
+  const { missing } = diffBuiltinsWithAllowlist(realm)
   expect(missing).toEqual([])
   expect(Object.getOwnPropertyNames(realm)).not.toContain('Temporal')
 })
@@ -35,11 +38,11 @@ test('provides each Node.js global or rejects it at compile time with an alterna
     (name) => !(name in realm) && !timers.test(name) && !/^(__vitest|__vite|console$)/.test(name),
   )
   // The Vitest worker adds its own globals.
-  expect(names.filter((name) => !absentNames.has(name))).toEqual([])
+  expect(names.filter((name) => !unavailableGlobalAdvice.has(name))).toEqual([])
 })
 
 test('provides the listed members of partially supported globals', () => {
-  expect(Object.keys(realm.crypto!)).toEqual(partialGlobals.get('crypto'))
-  expect(Object.keys(realm.crypto!.subtle!)).toEqual(partialGlobals.get('crypto.subtle'))
-  expect(Object.keys(realm.performance!)).toEqual(partialGlobals.get('performance'))
+  expect(Object.keys(realm.crypto!)).toEqual(partiallySupportedGlobals.get('crypto'))
+  expect(Object.keys(realm.crypto!.subtle!)).toEqual(partiallySupportedGlobals.get('crypto.subtle'))
+  expect(Object.keys(realm.performance!)).toEqual(partiallySupportedGlobals.get('performance'))
 })

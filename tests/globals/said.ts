@@ -1,5 +1,5 @@
 /** A test helper that runs service code and returns its log output. */
-import type { LabFiles, Problem, RunWarning } from '../../app/protocol/run.ts'
+import type { LabFiles, RunProblem, RunWarning } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
@@ -29,20 +29,20 @@ export default lab({
 }
 
 /** The log lines of each service, and the run's error and warnings. */
-export interface Said {
+export interface ServiceLogResult {
   readonly first: readonly string[]
   readonly second: readonly string[]
-  readonly error: Problem | null
+  readonly error: RunProblem | null
   readonly fingerprint: string
   readonly remarks: readonly RunWarning[]
 }
 
 /** Runs two services and calls the `go` method of each one twice. */
-export async function said(
+export async function runServicesAndCollectLogs(
   supervisor: Supervisor,
   first: string,
   second = "import { handle } from 'orrery'\nhandle('go', () => 1)\n",
-): Promise<Said> {
+): Promise<ServiceLogResult> {
   const trace = new TraceReader()
   const code = { 'first.ts': first, 'second.ts': second }
   const base = { lab, variant: 'pattern', scenario: 'calls', seed: 1, knobs: {} }

@@ -4,13 +4,13 @@
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { said } from './said.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { runServicesAndCollectLogs } from './said.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 
@@ -73,7 +73,7 @@ test('produces the same results as Node.js', async () => {
   const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
   await new AsyncFunction('log', `'use strict';${script}`)((line: string) => onNode.push(line))
   emitWarning.mockRestore()
-  const { first, error } = await said(supervisor, head + script)
+  const { first, error } = await runServicesAndCollectLogs(supervisor, head + script)
   expect(error).toBeNull()
   const label = (lines: readonly string[]) => lines.map((line, i) => `${programs[i]}\n  ${line}`)
   expect(label(first)).toEqual(label(onNode))
@@ -81,7 +81,7 @@ test('produces the same results as Node.js', async () => {
 })
 
 test('rounds timer delays to whole milliseconds of at least 1, but keeps sleep exact', async () => {
-  const { first } = await said(
+  const { first } = await runServicesAndCollectLogs(
     supervisor,
     `${head}for (const ms of [0, 2.9, 2 ** 31]) setTimeout(() => log(ms, performance.now()), ms)
 setImmediate(() => log('immediate', performance.now()))
@@ -91,7 +91,7 @@ sleep(0.25).then(() => log('sleep', performance.now()))`,
 })
 
 test('warns about surprising timer behavior at the line that causes it', async () => {
-  const { first, remarks, error } = await said(
+  const { first, remarks, error } = await runServicesAndCollectLogs(
     supervisor,
     `${head}setTimeout(() => {}, 2 ** 31)
 AbortSignal.timeout(2 ** 31)
@@ -112,7 +112,7 @@ log(performance.now())`,
 })
 
 test('provides RegExp.escape and Error.isError on every Node.js version', async () => {
-  const { first } = await said(
+  const { first } = await runServicesAndCollectLogs(
     supervisor,
     `${head}log(RegExp.escape('a b-c.\\n_é\\ud800/\\u2028😀'))
 const errors = [new TypeError(), new DOMException(), Object.create(Error.prototype), {}, null]

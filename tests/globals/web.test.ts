@@ -4,13 +4,13 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { said } from './said.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { runServicesAndCollectLogs } from './said.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 
@@ -88,7 +88,7 @@ test('returns the same results from web APIs as Node.js', async () => {
   const inNode: string[] = []
   const AsyncFunction = (async () => {}).constructor as FunctionConstructor
   await new AsyncFunction('log', `'use strict';${program}`)((line: string) => inNode.push(line))
-  const { first, error } = await said(
+  const { first, error } = await runServicesAndCollectLogs(
     supervisor,
     `import { handle, log } from 'orrery'\nhandle('go', () => 1)\n${program}`,
   )

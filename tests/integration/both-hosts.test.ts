@@ -6,17 +6,17 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 
-const lab = readLabFiles(path.join(root, 'tests', 'fixtures'), 'sdk-lab')
+const lab = readLabFiles(path.join(repositoryRoot, 'tests', 'fixtures'), 'sdk-lab')
 const hosts = ['simulation', 'threads'] as const
 const createSpec = (host: RunSpec['host'] & string): RunSpec => {
   return { lab, variant: 'pattern', scenario: 'all', seed: 1, knobs: {}, host }

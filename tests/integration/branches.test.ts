@@ -3,19 +3,19 @@
  */
 import path from 'node:path'
 import { beforeAll, expect, test, vi } from 'vitest'
-import { firstDivergence } from '../../app/compare/divergence.ts'
+import { findFirstDivergence } from '../../app/compare/divergence.ts'
 import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
-import type { Recording } from '../../app/runtime/run-inputs.ts'
+import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { EventKind } from '../../app/trace/format.ts'
-import { Messages } from '../../app/trace/indexes/link-messages.ts'
+import { LinkMessageIndex } from '../../app/trace/indexes/link-messages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { isProblem } from '../../workers/simulation/compile-lab.ts'
-import { SimulationRunner, sha256 } from '../../workers/simulation/simulation-runner.ts'
-import { build } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
+import { buildWorkers } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
 
@@ -29,18 +29,18 @@ const cases = [
 
 let host: SimulationRunner
 beforeAll(() => {
-  build()
-  const out = (...parts: string[]) => path.join(root, 'out', ...parts)
+  buildWorkers()
+  const out = (...parts: string[]) => path.join(repositoryRoot, 'out', ...parts)
   host = new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.bin'),
   })
 })
 
-function recording(): Recording {
+function recording(): TraceRecordingSetup {
   const { traceRows: rows, payloadBytes } = defaultLimits
   return {
-    options: { rows, payloadBytes, hash: sha256() },
+    options: { rows, payloadBytes, hash: createTraceHash() },
     ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
     header: new Float64Array(8),
     history: false,
@@ -48,14 +48,14 @@ function recording(): Recording {
 }
 
 /** Executes a run in this process. */
-async function execute(spec: RunSpec): Promise<{ trace: TraceReader; messages: Messages }> {
+async function execute(spec: RunSpec): Promise<{ trace: TraceReader; messages: LinkMessageIndex }> {
   const prepared = await host.prepare(spec)
   if (isProblem(prepared)) throw new Error(prepared.message)
   const ready = await host.begin(prepared, recording())
   if (isProblem(ready)) throw new Error(ready.message)
   await host.advance(ready.session)
   const trace = ready.session.reader()
-  return { trace, messages: new Messages(trace, ready.session.sim.messageLog!.bytes()) }
+  return { trace, messages: new LinkMessageIndex(trace, ready.session.sim.messageLog!.bytes()) }
 }
 
 /** Returns a deterministic sample of `wanted` rows that satisfy `fits`. */
@@ -72,7 +72,7 @@ function sampleRows(trace: TraceReader, fits: (row: number) => boolean, wanted: 
 test.for(cases)(
   'keeps the events before an injected fault in %s %s %s',
   async ([id, variant, scenario]) => {
-    const lab = readLabFiles(path.join(root, 'patterns'), id)
+    const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), id)
     const spec: RunSpec = { lab, variant, scenario, seed: 7, knobs: {} }
     const { trace, messages } = await execute(spec)
     const branch = async (fault: Fault) => (await execute({ ...spec, faults: [fault] })).trace
@@ -81,7 +81,7 @@ test.for(cases)(
     for (const event of sampleRows(trace, isService, 10)) {
       const target = trace.lane(trace.instance(event)).name
       const other = await branch({ kind: 'crash', target, when: { event } })
-      const diverged = firstDivergence(trace, other)
+      const diverged = findFirstDivergence(trace, other)
       // Crashing an instance that is already down changes nothing.
       if (diverged !== null) expect([event, diverged.row > event]).toEqual([event, true])
     }
@@ -93,7 +93,7 @@ test.for(cases)(
       const late: Fault = { kind: 'delay', ...message, byMs: 5 }
       const fault: Fault = at % 4 === 3 ? late : { kind: kinds[at % 4]!, ...message }
       const other = await branch(fault)
-      const first = firstDivergence(trace, other)?.row ?? Number.POSITIVE_INFINITY
+      const first = findFirstDivergence(trace, other)?.row ?? Number.POSITIVE_INFINITY
       expect([row, fault, first > after]).toEqual([row, fault, true])
       if (fault.kind !== 'deliver') {
         diverged++
@@ -117,7 +117,7 @@ test.for(cases)(
 )
 
 test('delivers a delayed message on time when a deliver fault targets it', async () => {
-  const lab = readLabFiles(path.join(root, 'patterns'), 'delivery-semantics')
+  const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), 'delivery-semantics')
   const spec: RunSpec = { lab, variant: 'pattern', scenario: 'lost-answers', seed: 7, knobs: {} }
   const { trace, messages } = await execute(spec)
   const late = sampleRows(trace, (row) => trace.kind(row) === EventKind.delay, 3)
@@ -126,7 +126,7 @@ test('delivers a delayed message on time when a deliver fault targets it', async
     const { after, ...message } = messages.at(row)!
     expect(after).toBe(row - 1)
     const { trace: other } = await execute({ ...spec, faults: [{ kind: 'deliver', ...message }] })
-    expect(firstDivergence(trace, other)!.row).toBe(row)
+    expect(findFirstDivergence(trace, other)!.row).toBe(row)
     // That row now belongs to another message.
     expect(other.parent(row)).not.toBe(trace.parent(row))
   }

@@ -4,18 +4,18 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { chromeProblems } from '../formats/chrome.ts'
-import { readCsv } from '../formats/csv.ts'
-import { otlpProblems, spansIn } from '../formats/otlp.ts'
-import { build, orrery, startOrrery } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { validateChromeTrace } from '../formats/chrome.ts'
+import { parseStrictCsv } from '../formats/csv.ts'
+import { listOtlpSpans, validateOtlpJson } from '../formats/otlp.ts'
+import { buildWorkers, runOrreryCli, spawnOrreryCli } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 // Each test starts a process that starts another one, which can be slow on a busy machine.
 vi.setConfig({ testTimeout: 180_000 })
 
 let folder = ''
 beforeAll(() => {
-  build()
+  buildWorkers()
   folder = mkdtempSync(path.join(tmpdir(), 'orrery-cli-'))
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -30,11 +30,11 @@ function folderWith(name: string, files: Readonly<Record<string, string>>): stri
   }
   return directory
 }
-const shipped = (file: string) => readFileSync(path.join(root, 'patterns', file), 'utf8')
+const shipped = (file: string) => readFileSync(path.join(repositoryRoot, 'patterns', file), 'utf8')
 
 describe('list', () => {
   test('describes each lab with --json', async () => {
-    const { code, out, error } = await orrery('list', '--json')
+    const { code, out, error } = await runOrreryCli('list', '--json')
     expect({ code, error }).toEqual({ code: 0, error: '' })
     const labs = JSON.parse(out) as Record<string, unknown>[]
     const ids = labs.map(({ id }) => id)
@@ -65,7 +65,7 @@ describe('list', () => {
   })
 
   test('prints chapters and labs without color to a pipe', async () => {
-    const { code, out } = await orrery('list')
+    const { code, out } = await runOrreryCli('list')
     expect(code).toBe(0)
     expect(out).toMatch(/^Traffic\n {2}load-balancer {2}/m)
     expect(out).not.toContain('\x1b')
@@ -75,7 +75,7 @@ describe('list', () => {
 describe('run', () => {
   test('prints the same JSON object for the same run, except for its duration', async () => {
     const args = ['run', 'transactional-outbox', '--seed', '7', '--json']
-    const [first, second] = await Promise.all([orrery(...args), orrery(...args)])
+    const [first, second] = await Promise.all([runOrreryCli(...args), runOrreryCli(...args)])
     expect([first.code, second.code, first.error]).toEqual([0, 0, ''])
     const { wallMs, ...result } = JSON.parse(first.out)
     expect(Object.keys({ wallMs, ...result })).toEqual(
@@ -98,12 +98,17 @@ describe('run', () => {
     )
     const { wallMs: _, ...again } = JSON.parse(second.out)
     expect(again).toEqual(result)
-    const other = JSON.parse((await orrery(...args.with(3, '8'))).out)
+    const other = JSON.parse((await runOrreryCli(...args.with(3, '8'))).out)
     expect(other.fingerprint).not.toBe(result.fingerprint)
   })
 
   test('prints the trace, checks, latencies, fingerprint, and the command that repeats the run', async () => {
-    const { code, out, error } = await orrery('run', 'transactional-outbox', '--variant', 'naive')
+    const { code, out, error } = await runOrreryCli(
+      'run',
+      'transactional-outbox',
+      '--variant',
+      'naive',
+    )
     expect(code).toBe(0)
     expect(out).not.toContain('\x1b')
     const lines = out.split('\n')
@@ -119,7 +124,7 @@ describe('run', () => {
     expect(out).toMatch(/^Latency \(ms\) +count +rate\/s +P50 +P95 +P99 +P99\.9 +max$/m)
     const fingerprint = /^fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
     const again = /^reproduce {4}npm run orrery -- (.*)$/m.exec(out)![1]!
-    const repeated = await orrery(...again.split(' '), '--json')
+    const repeated = await runOrreryCli(...again.split(' '), '--json')
     expect(JSON.parse(repeated.out).fingerprint).toBe(fingerprint)
     // Without a terminal, at most one progress line is printed.
     expect(error.split('\n').length).toBeLessThanOrEqual(2)
@@ -128,8 +133,8 @@ describe('run', () => {
   test('prints one line for each event with --watch', async () => {
     const args = ['run', 'circuit-breaker', '--seed', '3']
     const [watched, result] = await Promise.all([
-      orrery(...args, '--watch'),
-      orrery(...args, '--json'),
+      runOrreryCli(...args, '--watch'),
+      runOrreryCli(...args, '--json'),
     ])
     const rows = watched.out.split('\n').filter((line) => /^ +\d+\.\d{3} ms {2}/.test(line))
     const { events, fingerprint } = JSON.parse(result.out)
@@ -142,7 +147,7 @@ describe('run', () => {
     const args = ['run', 'load-balancer', '--json']
     const fingerprints = await Promise.all(
       [[], ['--set', 'rate=50'], ['--fault', fault]].map(async (more) => {
-        const { code, out } = await orrery(...args, ...more)
+        const { code, out } = await runOrreryCli(...args, ...more)
         expect(code).toBe(0)
         return JSON.parse(out).fingerprint
       }),
@@ -161,7 +166,7 @@ describe('run --code', () => {
     const deep = folderWith('deep', { 'services/payments.ts': edited, 'lab.ts': 'not looked at' })
     const fingerprints = await Promise.all(
       [flat, deep].map(async (code) => {
-        const { code: exit, out } = await orrery('run', lab, '--code', code, '--json')
+        const { code: exit, out } = await runOrreryCli('run', lab, '--code', code, '--json')
         expect(exit).toBe(0)
         return JSON.parse(out).fingerprint
       }),
@@ -171,10 +176,10 @@ describe('run --code', () => {
 
   test('reproduces the shipped run from a copy of the shipped files', async () => {
     const copy = path.join(folder, 'copy')
-    cpSync(path.join(root, 'patterns', lab), copy, { recursive: true })
+    cpSync(path.join(repositoryRoot, 'patterns', lab), copy, { recursive: true })
     const [own, own2] = await Promise.all([
-      orrery('run', lab, '--json'),
-      orrery('run', lab, '--code', copy, '--json'),
+      runOrreryCli('run', lab, '--json'),
+      runOrreryCli('run', lab, '--code', copy, '--json'),
     ])
     expect(JSON.parse(own2.out).fingerprint).toBe(JSON.parse(own.out).fingerprint)
   })
@@ -182,10 +187,10 @@ describe('run --code', () => {
   test('exits with 1 and reports the file and line of a compile error in text and JSON', async () => {
     const broken = folderWith('broken', { 'payments.ts': `${service}\nconst a: = 1\n` })
     const line = service.split('\n').length + 1
-    const result = await orrery('run', lab, '--code', broken)
+    const result = await runOrreryCli('run', lab, '--code', broken)
     expect(result.code).toBe(1)
     expect(result.error).toMatch(new RegExp(`payments\\.ts:${line}`))
-    const { code, out } = await orrery('run', lab, '--code', broken, '--json')
+    const { code, out } = await runOrreryCli('run', lab, '--code', broken, '--json')
     expect(code).toBe(1)
     expect(JSON.parse(out).error).toMatchObject({
       code: 'syntax',
@@ -197,7 +202,7 @@ describe('run --code', () => {
 
 describe('note', () => {
   test('prints the event of each link and the run of each number, and tries other seeds', async () => {
-    const { code, out } = await orrery('note', 'circuit-breaker', '--seeds', '1')
+    const { code, out } = await runOrreryCli('note', 'circuit-breaker', '--seeds', '1')
     expect(code).toBe(0)
     expect(out).toMatch(/\[it blows\]\(@breaker=open\) {2}outage, pattern, seed 1\n +event [\d,]+ /)
     expect(out).toMatch(/\[5\]\(=failures\) {2}outage, pattern, seed 1\n/)
@@ -273,7 +278,7 @@ describe('a usage error exits with 2 and prints one line to stderr', () => {
       /^Cannot write the file because the folder .* does not exist\.$/,
     ],
   ])('%s', async (_name, args, message) => {
-    const { code, out, error } = await orrery(...args())
+    const { code, out, error } = await runOrreryCli(...args())
     expect({ code, out }).toEqual({ code: 2, out: '' })
     const lines = error.trimEnd().split('\n')
     expect(lines.at(-1)).toMatch(message)
@@ -285,7 +290,7 @@ describe('sweep', () => {
   test('finds both dual-write failures with --crash-points, and none in the pattern', async () => {
     const sweep = async (variant: string) => {
       const args = ['sweep', 'transactional-outbox', '--variant', variant, '--crash-points']
-      const { code, out } = await orrery(...args, '--services', 'order', '--json')
+      const { code, out } = await runOrreryCli(...args, '--services', 'order', '--json')
       expect(code).toBe(0)
       return JSON.parse(out)
     }
@@ -311,7 +316,7 @@ describe('sweep', () => {
 
   test('prints the seed, fault, event, and a command that reproduces the failure', async () => {
     const args = ['sweep', 'transactional-outbox', '--variant', 'naive', '--crash-points']
-    const { code, out } = await orrery(...args, '--services', 'order')
+    const { code, out } = await runOrreryCli(...args, '--services', 'order')
     expect(code).toBe(0)
     expect(out).toMatch(/ failed a check$/m)
     expect(out).toMatch(/^ {2}seed {9}1$/m)
@@ -320,13 +325,13 @@ describe('sweep', () => {
     const fingerprint = /^ {2}fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
     const again = /^ {2}fingerprint.*\n {2}reproduce {4}npm run orrery -- (.*)$/m.exec(out)![1]!
     const parts = again.match(/'[^']*'|\S+/g)!.map((part) => part.replace(/^'|'$/g, ''))
-    const repeated = JSON.parse((await orrery(...parts, '--json')).out)
+    const repeated = JSON.parse((await runOrreryCli(...parts, '--json')).out)
     expect(repeated.fingerprint).toBe(fingerprint)
     expect(repeated.checks.some((check: { held: boolean }) => !check.held)).toBe(true)
   }, 300_000)
 
   test('reports the number and rate of runs with --seeds', async () => {
-    const { code, out } = await orrery('sweep', 'circuit-breaker', '--seeds', '20', '--json')
+    const { code, out } = await runOrreryCli('sweep', 'circuit-breaker', '--seeds', '20', '--json')
     expect(code).toBe(0)
     const result = JSON.parse(out)
     expect(result).toMatchObject({
@@ -344,7 +349,7 @@ describe('files', () => {
     const traced = async (format: string) => {
       const file = path.join(folder, `trace.${format}`)
       if (format === 'chrome') writeFileSync(file, 'old contents')
-      const { code, out } = await orrery(
+      const { code, out } = await runOrreryCli(
         ...['trace', 'transactional-outbox', '--variant', 'naive', '--format', format, '-o', file],
       )
       expect(code).toBe(0)
@@ -355,16 +360,16 @@ describe('files', () => {
     const [otlp, metrics, chrome] = await Promise.all(
       ['otlp', 'otlp-metrics', 'chrome'].map(traced),
     )
-    expect(otlpProblems('traces', otlp!)).toEqual([])
-    expect(otlpProblems('metrics', metrics!)).toEqual([])
-    expect(chromeProblems(chrome!)).toEqual([])
-    const kinds = spansIn(JSON.parse(otlp!)).map(({ kind }) => kind)
+    expect(validateOtlpJson('traces', otlp!)).toEqual([])
+    expect(validateOtlpJson('metrics', metrics!)).toEqual([])
+    expect(validateChromeTrace(chrome!)).toEqual([])
+    const kinds = listOtlpSpans(JSON.parse(otlp!)).map(({ kind }) => kind)
     expect([...new Set(kinds)].sort()).toEqual([2, 3, 4, 5])
   })
 
   test('writes the metrics, totals, and final tables with run --csv', async () => {
     const directory = folderWith('csv', { 'metrics.csv': 'old contents' })
-    const { code, out, error } = await orrery(
+    const { code, out, error } = await runOrreryCli(
       'run',
       'transactional-outbox',
       '--json',
@@ -375,7 +380,7 @@ describe('files', () => {
     const { tables, metrics } = JSON.parse(out)
     expect(error).toContain(`files in ${directory}: metrics.csv, totals.csv, `)
     expect(error).toMatch(/replaced metrics\.csv$/m)
-    const read = (name: string) => readCsv(readFileSync(path.join(directory, name), 'utf8'))
+    const read = (name: string) => parseStrictCsv(readFileSync(path.join(directory, name), 'utf8'))
     const totals = read('totals.csv').slice(1)
     expect(totals.map(([name]) => name)).toEqual(Object.keys(metrics))
     const [header, ...orders] = read('order.orders.csv')
@@ -386,7 +391,7 @@ describe('files', () => {
 
 describe('early exit', () => {
   test('exits silently when its output pipe is closed', async () => {
-    const child = startOrrery('run', 'load-balancer', '--watch')
+    const child = spawnOrreryCli('run', 'load-balancer', '--watch')
     let error = ''
     child.stderr.on('data', (bytes) => {
       error += bytes
@@ -405,7 +410,7 @@ import { every } from 'orrery'
 every(0.01, () => {})
 `,
     })
-    const child = startOrrery('run', 'circuit-breaker', '--watch', '--code', endless)
+    const child = spawnOrreryCli('run', 'circuit-breaker', '--watch', '--code', endless)
     child.stdout.resume()
     let error = ''
     child.stderr.on('data', (bytes) => {
@@ -423,7 +428,7 @@ describe('sql', () => {
   test('queries the tables of all services with --json', async () => {
     const query =
       'select count(*) as n, null as none from orders join shipments on order_id = orders.id'
-    const { code, out } = await orrery('sql', 'transactional-outbox', query, '--json')
+    const { code, out } = await runOrreryCli('sql', 'transactional-outbox', query, '--json')
     expect(code).toBe(0)
     const { columns, rows, at } = JSON.parse(out) as Record<string, unknown>
     expect(columns).toEqual([
@@ -436,23 +441,34 @@ describe('sql', () => {
 
   test('queries one service at a given time as CSV with --service and --at', async () => {
     const args = ['sql', 'transactional-outbox', 'select id, quantity from orders order by id']
-    const at = await orrery(...args, '--service', 'order', '--at', '700ms', '--csv')
+    const at = await runOrreryCli(...args, '--service', 'order', '--at', '700ms', '--csv')
     expect(at).toMatchObject({ code: 0, out: 'id,quantity\no-1,3\no-2,1\n' })
-    const start = await orrery(...args, '--service', 'order', '--at', '0', '--csv')
+    const start = await runOrreryCli(...args, '--service', 'order', '--at', '0', '--csv')
     expect(start).toMatchObject({ code: 0, out: 'id,quantity\n' })
   })
 
   test('exits with 1 and reports the message and position of a SQL error', async () => {
-    const { code, out, error } = await orrery('sql', 'transactional-outbox', 'select nope', '--csv')
+    const { code, out, error } = await runOrreryCli(
+      'sql',
+      'transactional-outbox',
+      'select nope',
+      '--csv',
+    )
     expect({ code, out }).toEqual({ code: 1, out: '' })
     expect(error).toBe('Postgres: column "nope" does not exist. (line 1, column 8 of the query)\n')
   })
 
   test('rejects invalid arguments before the run starts', async () => {
-    const service = await orrery('sql', 'transactional-outbox', 'select 1', '--service', 'ordr')
+    const service = await runOrreryCli(
+      'sql',
+      'transactional-outbox',
+      'select 1',
+      '--service',
+      'ordr',
+    )
     expect(service).toMatchObject({ code: 2 })
     expect(service.error).toContain('Unknown service "ordr": there are order and shipping')
-    const at = await orrery('sql', 'transactional-outbox', 'select 1', '--at', 'noon')
+    const at = await runOrreryCli('sql', 'transactional-outbox', 'select 1', '--at', 'noon')
     expect(at).toMatchObject({ code: 2 })
     expect(at.error).toContain(
       '--at must be an event number (1204) or a virtual time (300ms), but it is "noon".',

@@ -3,26 +3,26 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { CostLine } from '../../app/compare/cost-table.ts'
-import { build, orrery } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import type { CostTableRow } from '../../app/compare/cost-table.ts'
+import { buildWorkers, runOrreryCli } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 180_000 })
 
 let folder = ''
 beforeAll(() => {
-  build()
+  buildWorkers()
   folder = mkdtempSync(path.join(tmpdir(), 'orrery-compare-'))
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Runs `compare --json` and returns the parsed output. */
 async function runCompare(...args: string[]) {
-  const { code, out, error } = await orrery('compare', ...args, '--json')
+  const { code, out, error } = await runOrreryCli('compare', ...args, '--json')
   expect({ code, error }).toEqual({ code: 0, error: '' })
   return JSON.parse(out)
 }
-function cost(costs: readonly CostLine[], label: string, of = ''): CostLine {
+function cost(costs: readonly CostTableRow[], label: string, of = ''): CostTableRow {
   const line = costs.find((candidate) => candidate.label === label && candidate.of === of)
   if (line === undefined) throw new Error(`no cost "${label}" of "${of}"`)
   return line
@@ -54,7 +54,7 @@ test('counts as many retries as the trace shows', async () => {
   const { costs, a, b } = await runCompare(...args)
   const [naive, pattern] = await Promise.all(
     ['naive', 'pattern'].map(async (variant) => {
-      const { out } = await orrery('run', ...args.with(2, variant), '--watch')
+      const { out } = await runOrreryCli('run', ...args.with(2, variant), '--watch')
       return out.split('\n').filter((line) => / shop +send +→ inventory reserve /.test(line)).length
     }),
   )
@@ -73,7 +73,7 @@ test('counts as many retries as the trace shows', async () => {
 })
 
 test('distinguishes a difference during startup from one in request handling', async () => {
-  const { out } = await orrery('compare', 'transactional-outbox', '--variant', 'naive')
+  const { out } = await runOrreryCli('compare', 'transactional-outbox', '--variant', 'naive')
   expect(out).toMatch(
     /^The runs differ during startup, beginning at event 1\. The first difference within a request is at event \d{2}, /m,
   )
@@ -81,7 +81,7 @@ test('distinguishes a difference during startup from one in request handling', a
 
 test('shows that the load balancer picks different servers for the same requests', async () => {
   const args = ['compare', 'load-balancer', '--scenario', 'old-server']
-  const { out, code } = await orrery(...args, '--with-set', 'algorithm=round-robin')
+  const { out, code } = await runOrreryCli(...args, '--with-set', 'algorithm=round-robin')
   expect(code).toBe(0)
   expect(out).not.toContain('\x1b')
   const lines = out.split('\n')
@@ -103,7 +103,7 @@ test('shows that the load balancer picks different servers for the same requests
 
 test('compares edited code with the pattern that it is based on', async () => {
   const source = readFileSync(
-    path.join(root, 'patterns/transactional-outbox/services/order.ts'),
+    path.join(repositoryRoot, 'patterns/transactional-outbox/services/order.ts'),
     'utf8',
   )
   const edited = source.replace("metric.count('stored')", "metric.count('stored')\n  log('stored')")
@@ -128,7 +128,7 @@ test('compares two replay files', async () => {
   const files = ['naive', 'pattern'].map((variant) => path.join(folder, `${variant}.orrery`))
   for (const [i, variant] of ['naive', 'pattern'].entries()) {
     const args = ['--variant', variant, '--scenario', 'brown-out', '--save', files[i]!]
-    expect((await orrery('run', 'retry', ...args)).code).toBe(0)
+    expect((await runOrreryCli('run', 'retry', ...args)).code).toBe(0)
   }
   const saved = await runCompare(...files)
   const direct = await runCompare('retry', '--variant', 'naive', '--scenario', 'brown-out')
@@ -137,7 +137,7 @@ test('compares two replay files', async () => {
     direct.costs,
     direct.divergence,
   ])
-  const printed = await orrery('compare', ...files)
+  const printed = await runOrreryCli('compare', ...files)
   expect(printed.out).toMatch(
     /^ {2}A {2}naive\.orrery \(naive, brown-out, seed 1\) +[\d,]+ events/m,
   )
@@ -145,14 +145,14 @@ test('compares two replay files', async () => {
 })
 
 test('reports invalid comparisons and compile errors', async () => {
-  const alike = await orrery('compare', 'retry')
+  const alike = await runOrreryCli('compare', 'retry')
   expect(alike).toMatchObject({ code: 2, out: '' })
   expect(alike.error).toMatch(/Both runs would be identical\. Use --with-code DIR, .*naive/)
-  const unknown = await orrery('compare', 'retry', '--with-variant', 'naiv')
+  const unknown = await runOrreryCli('compare', 'retry', '--with-variant', 'naiv')
   expect(unknown).toMatchObject({ code: 2, out: '' })
   expect(unknown.error).toContain('Did you mean naive?')
   writeFileSync(path.join(folder, 'order.ts'), 'handle(')
-  const broken = await orrery('compare', 'transactional-outbox', '--with-code', folder)
+  const broken = await runOrreryCli('compare', 'transactional-outbox', '--with-code', folder)
   expect(broken.code).toBe(1)
   expect(broken.error).toMatch(/pattern with .*order\.ts:1/)
 })

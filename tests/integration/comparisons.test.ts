@@ -1,9 +1,9 @@
 /** Tests a lab's comparisons, from its files to the measured value of each run. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
-import { spreadSweep } from '../../app/supervisor/parallel-sweep.ts'
+import { runParallelSweep } from '../../app/supervisor/parallel-sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { build, realSupervisor } from '../support/build.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 
 const shop = (calls: number) => `
   import { call, handle } from 'orrery'
@@ -42,14 +42,14 @@ const base: RunSpec = { lab, variant: 'pattern', scenario: 'calm', seed: 1, knob
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor(0, 2)
+  buildWorkers()
+  supervisor = createRealSupervisor(0, 2)
 })
 afterAll(() => supervisor.close())
 
 const runComparisons = async (more: Partial<RunSpec> = {}, seeds = 1, parts = 1) => {
   const spec = { base: { ...base, ...more }, mode: 'comparisons', seeds } as const
-  return (await spreadSweep(supervisor, spec, parts).done).result
+  return (await runParallelSweep(supervisor, spec, parts).done).result
 }
 
 test('reports a value and reproducible settings for each run', async () => {

@@ -3,17 +3,17 @@ import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const lab = readLabFiles(path.join(root, 'patterns'), 'partitioned-log')
+const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), 'partitioned-log')
 const lines = lab.files['services/ledger.ts']!.split('\n')
 const line = lines.findIndex((text) => text.startsWith('subscribe(')) + 1
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor(0, 1)
+  buildWorkers()
+  supervisor = createRealSupervisor(0, 1)
 })
 afterAll(() => supervisor.close())
 

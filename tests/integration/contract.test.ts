@@ -4,21 +4,21 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { WebSocket as NodeWebSocket } from 'ws'
 import {
-  type Event,
-  events,
+  type ApiEventName,
+  apiEvents,
+  apiMethodNames,
+  apiMethods,
   type LabSummary,
-  methodNames,
-  methods,
 } from '../../app/contract/api.ts'
-import { type Client, createClient } from '../../app/contract/client.ts'
+import { type ApiClient, createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
-import { reference } from '../../app/contract/reference.ts'
-import { serveLoopback } from '../../main/web/http-server.ts'
-import { socketTransport } from '../../renderer/transport.ts'
-import { startTestOrrery, type TestOrrery, tracePart } from '../fixtures/orrery.ts'
+import { generateApiReference } from '../../app/contract/reference.ts'
+import { startLoopbackServer } from '../../main/web/http-server.ts'
+import { createSocketTransport } from '../../renderer/transport.ts'
+import { createFakeTracePart, startTestOrrery, type TestOrrery } from '../fixtures/orrery.ts'
 
 interface Window {
-  readonly client: Client
+  readonly client: ApiClient
   close(): void
 }
 /** Opens windows on one backend. */
@@ -31,19 +31,19 @@ const transports: Record<string, (orrery: TestOrrery) => Promise<WindowFactory>>
   'in memory': async ({ app }) => ({
     open: () => {
       const transport = connectInMemory(app.host)
-      return { client: createClient(transport), close: () => transport.close() }
+      return { client: createApiClient(transport), close: () => transport.close() }
     },
     close: async () => {},
   }),
   'over a socket': async ({ app }) => {
-    const loopback = await serveLoopback({ assets: new Map(), host: app.host })
+    const loopback = await startLoopbackServer({ assets: new Map(), host: app.host })
     const url = `${loopback.url}socket`.replace('http', 'ws')
     const { origin } = new URL(loopback.url)
     const dial = () => new NodeWebSocket(url, 'orrery.1', { origin }) as unknown as WebSocket
     return {
       open: () => {
-        const transport = socketTransport(dial)
-        return { client: createClient(transport), close: () => transport.close() }
+        const transport = createSocketTransport(dial)
+        return { client: createApiClient(transport), close: () => transport.close() }
       },
       close: () => loopback.close(),
     }
@@ -51,7 +51,11 @@ const transports: Record<string, (orrery: TestOrrery) => Promise<WindowFactory>>
 }
 
 /** Resolves with the next event of this type that satisfies the predicate. */
-function next<E extends Event>(client: Client, event: E, predicate = (_: unknown) => true) {
+function next<E extends ApiEventName>(
+  client: ApiClient,
+  event: E,
+  predicate = (_: unknown) => true,
+) {
   return new Promise<Parameters<Parameters<typeof client.on<E>>[1]>[0]>((resolve) => {
     const off = client.on(event, (payload) => {
       if (!predicate(payload)) return
@@ -74,7 +78,7 @@ const run = {
 describe.each(Object.keys(transports))('contract %s', (name) => {
   let orrery: TestOrrery
   let factory: WindowFactory
-  let client: Client
+  let client: ApiClient
   const windows: Window[] = []
   const openWindow = () => {
     const window = factory.open()
@@ -162,7 +166,7 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     // A run counts as progress only if the lab has been opened.
     await client.openLab({ lab: 'outbox' })
     const started = await client.startRun({ ...run, variant: 'naive' })
-    expect(await trace).toStrictEqual(tracePart(started.run))
+    expect(await trace).toStrictEqual(createFakeTracePart(started.run))
     expect(await alive).toEqual({ run: started.run, memoryMb: 50, at: null, stillMs: 0 })
     const { result } = await done
     expect([result.variant, result.seed, result.knobs]).toEqual(['naive', 7, run.knobs])
@@ -330,13 +334,13 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
 })
 
 test('documents every method and event in the reference', async () => {
-  const text = reference()
+  const text = generateApiReference()
   // Regenerate the file with `npx vitest run tests/integration/contract.test.ts -u`.
   await expect(text).toMatchFileSnapshot('../../app/contract/reference.md')
-  for (const [name, { says }] of [...Object.entries(methods), ...Object.entries(events)]) {
+  for (const [name, { says }] of [...Object.entries(apiMethods), ...Object.entries(apiEvents)]) {
     expect(text).toContain(`| \`${name}\` |`)
     expect(text).toContain(says)
     expect(says).toMatch(/^[A-Z].*\.$/)
   }
-  expect(methodNames).toHaveLength(Object.keys(methods).length)
+  expect(apiMethodNames).toHaveLength(Object.keys(apiMethods).length)
 })

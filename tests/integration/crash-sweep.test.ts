@@ -4,21 +4,21 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/protocol/sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { search } from '../../app/supervisor/sweep-and-shrink.ts'
+import { sweepAndShrink } from '../../app/supervisor/sweep-and-shrink.ts'
 import { sampleGroups } from '../../app/sweep/sampling.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { build, orrery, realSupervisor } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { buildWorkers, createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor(0, 2)
+  buildWorkers()
+  supervisor = createRealSupervisor(0, 2)
 })
 afterAll(() => supervisor.close())
 
 function shipped(id: string, scenario: string): RunSpec {
-  const lab = readLabFiles(path.join(root, 'patterns'), id)
+  const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), id)
   return { lab, variant: 'pattern', scenario, seed: 1, knobs: {} }
 }
 
@@ -28,7 +28,7 @@ async function sweep(
   parts = 1,
 ): Promise<SweepResult & { coverage: SweepCoverage }> {
   const spec: SweepSpec = { base, mode: 'crash-points', seeds: 1, ...options }
-  const { result } = await search(supervisor, spec, parts).done
+  const { result } = await sweepAndShrink(supervisor, spec, parts).done
   expect(result.error).toBeNull()
   return { ...result, coverage: result.coverage! }
 }
@@ -130,7 +130,7 @@ test.each([
 
 test('a stopped sweep reports the schedules that it did not reach', async () => {
   const spec: SweepSpec = { base: stockInMemory, mode: 'crash-points', seeds: 100_000 }
-  const work = search(supervisor, spec, 1, ({ type }) => {
+  const work = sweepAndShrink(supervisor, spec, 1, ({ type }) => {
     if (type === 'sweep-progress') work.stop()
   })
   const { error, coverage, schedules } = (await work.done).result
@@ -140,11 +140,11 @@ test('a stopped sweep reports the schedules that it did not reach', async () => 
 }, 120_000)
 
 test('the command line prints what was and was not tried', async () => {
-  const { out } = await orrery('sweep', 'cap-theorem', '--crash-points', '--max', '1')
+  const { out } = await runOrreryCli('sweep', 'cap-theorem', '--crash-points', '--max', '1')
   expect(out).toMatch(/^ {4}shop#2 +1 of \d+ points$/m)
   expect(out).toContain('shop#1: skipped because of --max.')
   expect(out).toContain('broker: not used in this run.')
-  const wrong = await orrery('sweep', 'cap-theorem', '--crash-points', '--crashes', 'some')
+  const wrong = await runOrreryCli('sweep', 'cap-theorem', '--crash-points', '--crashes', 'some')
   expect(wrong.error).toContain('--crashes must be "all" or "calls", but it is "some".')
 }, 120_000)
 

@@ -1,19 +1,19 @@
 /** Services observe PostgreSQL's behavior on both database backends, in real lab processes. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { warnings } from '../../app/postgres/sql/sql-warnings.ts'
+import { sqlWarningMessages } from '../../app/postgres/sql/sql-warnings.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { programs } from '../fixtures/server.ts'
-import { build, realSupervisor } from '../support/build.ts'
+import { installedPostgresBinaries } from '../fixtures/server.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 
@@ -95,7 +95,7 @@ const abandonedTransaction = `
 
 const backends = [
   { backend: 'embedded', sessions: undefined },
-  ...(programs === null ? [] : [{ backend: 'server', sessions: 2 }]),
+  ...(installedPostgresBinaries === null ? [] : [{ backend: 'server', sessions: 2 }]),
 ]
 
 describe.each(backends)('$backend database', ({ sessions }) => {
@@ -236,7 +236,7 @@ test('timeouts also expire on the threads host', async () => {
   expect(logs).toContain('25P03')
 })
 
-describe.skipIf(programs === null)('server database', () => {
+describe.skipIf(installedPostgresBinaries === null)('server database', () => {
   test('statement_timeout counts a lock wait and the work after it together', async () => {
     const { logs, values } = await run(
       `const limited = (sql) => outcome(db.transaction(async (tx) => {
@@ -261,7 +261,7 @@ describe.skipIf(programs === null)('server database', () => {
       log(await value("select setting from pg_settings where name = 'lock_' || 'timeout'"))`,
       { sessions: 2 },
     )
-    expect([logs, runWarnings]).toEqual([['0'], [[6, warnings.computedTimeout]]])
+    expect([logs, runWarnings]).toEqual([['0'], [[6, sqlWarningMessages.computedTimeout]]])
   })
 
   test.each([200, 3_000])('nested use of the pool gets one warning after %i ms', async (endMs) => {

@@ -4,13 +4,20 @@
  * run.
  */
 import { describe, expect, test } from 'vitest'
-import { watchOrders } from '../../app/engine/faults/reordering.ts'
-import { Random } from '../../app/engine/random.ts'
+import { enableDeliveryOrderLog } from '../../app/engine/faults/reordering.ts'
+import { SeededRandom } from '../../app/engine/random.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
-import { OrderSource } from '../../app/sweep/delivery-orders.ts'
+import { DeliveryOrderSource } from '../../app/sweep/delivery-orders.ts'
 import { EventKind } from '../../app/trace/format.ts'
-import { advance, type Code, once, readerOf, type Setup, simulationOf } from '../engine/harness.ts'
+import {
+  advanceToEnd,
+  createTestSimulation,
+  createTraceReader,
+  singleBurstLoad,
+  type TestRunSetup,
+  type TestServiceCode,
+} from '../engine/harness.ts'
 
 const links: LinkSpec[] = [{ from: '*', to: '*', latencyMs: 1 }]
 
@@ -18,7 +25,7 @@ const links: LinkSpec[] = [{ from: '*', to: '*', latencyMs: 1 }]
 function shoppers(count: number, method = 'buy'): Load[] {
   return Array.from({ length: count }, (_, i) => {
     const from = String.fromCharCode(97 + i)
-    return once('shop', method, { from, startMs: i / 10, payload: () => from })
+    return singleBurstLoad('shop', method, { from, startMs: i / 10, payload: () => from })
   })
 }
 
@@ -28,10 +35,10 @@ async function runProgram(
   faults: readonly Fault[],
   watched: boolean,
 ): Promise<Simulation> {
-  const sim = simulationOf({ ...program.setup(), faults })
+  const sim = createTestSimulation({ ...program.setup(), faults })
   program.clock = () => sim.now
-  if (watched) watchOrders(sim)
-  await advance(sim)
+  if (watched) enableDeliveryOrderLog(sim)
+  await advanceToEnd(sim)
   return sim
 }
 
@@ -40,9 +47,10 @@ type Runner = (faults: readonly Fault[], watched: boolean) => Promise<Simulation
 describe('an overtaken message', () => {
   const log = async (...faults: Fault[]) => {
     const seen: string[] = []
-    const shop: Code = ({ handle }) => handle('buy', (who: string) => void seen.push(who))
+    const shop: TestServiceCode = ({ handle }) =>
+      handle('buy', (who: string) => void seen.push(who))
     const setup = { services: { shop }, links, loads: shoppers(4), faults }
-    await advance(simulationOf(setup))
+    await advanceToEnd(createTestSimulation(setup))
     return seen.join('')
   }
   const overtake = (nth: number, by: number): Fault => ({ kind: 'overtake', to: 'shop', nth, by })
@@ -56,9 +64,10 @@ describe('an overtaken message', () => {
 
   test('can be a request from a load that has no network link', async () => {
     const seen: string[] = []
-    const shop: Code = ({ handle }) => handle('buy', (who: string) => void seen.push(who))
+    const shop: TestServiceCode = ({ handle }) =>
+      handle('buy', (who: string) => void seen.push(who))
     const setup = { services: { shop }, loads: shoppers(3), faults: [overtake(1, 2)] }
-    await advance(simulationOf(setup))
+    await advanceToEnd(createTestSimulation(setup))
     expect(seen.join('')).toBe('bca')
   })
 
@@ -70,13 +79,13 @@ describe('an overtaken message', () => {
   test('waits 250 ms for other messages unless the fault sets a timeout', async () => {
     const at = async (fault: Fault) => {
       let done = -1
-      const shop: Code = ({ handle }) =>
+      const shop: TestServiceCode = ({ handle }) =>
         handle('buy', () => {
           done = sim.now
         })
       const setup = { services: { shop }, links, loads: shoppers(1), faults: [fault] }
-      const sim = simulationOf(setup)
-      await advance(sim)
+      const sim = createTestSimulation(setup)
+      await advanceToEnd(sim)
       return done / 1000
     }
     expect(await at(overtake(1, 1))).toBe(251)
@@ -88,13 +97,13 @@ describe('an overtaken message', () => {
 async function explore(run: Runner, bound: number, visit: (sim: Simulation) => void) {
   const root = await run([], true)
   const share = { index: 0, of: 1, limit: 1_000_000 }
-  const source = new OrderSource(root.orders!, { bound, concerns: () => true }, share)
+  const source = new DeliveryOrderSource(root.orders!, { bound, concerns: () => true }, share)
   let explored = 0
   for (let plan = source.next(); plan !== null; plan = source.next()) {
     const sim = await run(plan.faults, plan.watched)
     explored++
     visit(sim)
-    if (plan.watched) source.ran(sim.orders!)
+    if (plan.watched) source.recordRun(sim.orders!)
   }
   return { explored, pruned: source.pruned }
 }
@@ -111,7 +120,7 @@ interface Arrival {
  * sent.
  */
 function arrivals(sim: Simulation): Arrival[] {
-  const trace = readerOf(sim)
+  const trace = createTraceReader(sim)
   const sent = new Map<string, number>()
   const numbers = new Map<number, number>()
   const found: Arrival[] = []
@@ -159,7 +168,7 @@ async function bruteForce(run: Runner, bound: number, visit: (sim: Simulation) =
 
 /** A small program that is set up again for each run. */
 interface Program {
-  readonly setup: () => Setup
+  readonly setup: () => TestRunSetup
   /**
    * Returns the messages that each service received in the last run, in order. Runs with equal
    * outcomes are equivalent.
@@ -176,7 +185,7 @@ interface Program {
  * exact.
  */
 function program(seed: number): Program {
-  const random = new Random(seed, 1)
+  const random = new SeededRandom(seed, 1)
   const names = ['x', 'y', 'z']
   const pick = () => names[random.below(names.length)]!
   const rules = Array.from({ length: 6 }, (_, id) => {
@@ -184,10 +193,10 @@ function program(seed: number): Program {
   })
   const count = 3 + random.below(3)
   const loads = Array.from({ length: count }, (_, id) =>
-    once(pick(), 'note', { from: `c${id}`, startMs: id * 0.37, payload: () => id }),
+    singleBurstLoad(pick(), 'note', { from: `c${id}`, startMs: id * 0.37, payload: () => id }),
   )
   let seen = new Map<string, number[]>()
-  const service = (name: string): Code => {
+  const service = (name: string): TestServiceCode => {
     return ({ handle, sleep, call }) => {
       const own: number[] = []
       seen.set(name, own)

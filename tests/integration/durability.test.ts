@@ -6,18 +6,18 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
-import { takeLock } from '../../main/instance-lock.ts'
-import { OwnLabs } from '../../main/labs/custom-labs.ts'
-import { Replays } from '../../main/storage/replays.ts'
-import { History } from '../../main/storage/run-history.ts'
-import { Study } from '../../main/storage/study.ts'
+import { acquireInstanceLock } from '../../main/instance-lock.ts'
+import { CustomLabStore } from '../../main/labs/custom-labs.ts'
+import { ReplayStore } from '../../main/storage/replays.ts'
+import { RunHistoryStore } from '../../main/storage/run-history.ts'
+import { StudyStore } from '../../main/storage/study.ts'
 import { UserFiles } from '../../main/storage/user-files.ts'
-import { bundled, type Program } from '../fixtures/bundled.ts'
+import { type BundledProgram, bundleTestProgram } from '../fixtures/bundled.ts'
 
-let typist: Program
+let typist: BundledProgram
 let folder: string
 beforeAll(async () => {
-  typist = await bundled('tests/fixtures/typist.ts')
+  typist = await bundleTestProgram('tests/fixtures/typist.ts')
 })
 afterAll(() => typist.remove())
 beforeEach(() => {
@@ -81,13 +81,13 @@ const last = (numbers: readonly number[]): readonly StoredWrite[] =>
 
 /** Opens the data folder as the app does and reads everything back. */
 async function read(): Promise<ReadonlyMap<string, StoredWrite>> {
-  const lock = await takeLock(folder)
+  const lock = await acquireInstanceLock(folder)
   if (!lock.held) throw new Error('the lock outlived its process')
   const notices: unknown[] = []
   const files = new UserFiles(folder, (_, payload) => void notices.push(payload))
-  const study = new Study(folder)
-  const customLabs = new OwnLabs(folder)
-  const { replays, unread } = await new Replays(folder).list()
+  const study = new StudyStore(folder)
+  const customLabs = new CustomLabStore(folder)
+  const { replays, unread } = await new ReplayStore(folder).list()
   const note = await files.note('outbox')
   const labs = listFolders('labs')
   const edited = readText('labs/my-outbox/lab.ts')
@@ -97,7 +97,7 @@ async function read(): Promise<ReadonlyMap<string, StoredWrite>> {
     'reviews.jsonl': last(study.reviews.all().map(({ question }) => Number(question))),
     'cards.jsonl': study.cards.all().map(({ answer }) => parseCompleteText(answer)),
     'results.jsonl': last(study.results.all().map(({ seeds }) => seeds)),
-    'history.jsonl': last(new History(folder).list().map(({ title }) => Number(title))),
+    'history.jsonl': last(new RunHistoryStore(folder).list().map(({ title }) => Number(title))),
     'runs/': last(replays.map(({ seed }) => seed)),
     // The count excludes the lab that is being edited.
     'labs/': last([labs.length - 1]),

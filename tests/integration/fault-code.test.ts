@@ -1,10 +1,10 @@
 /** Verifies that the `lab.ts` code that the app generates for any fault evaluates to that fault. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { fault as faultSchema } from '../../app/protocol/schemas.ts'
+import { faultSchema } from '../../app/protocol/schemas.ts'
 import { labBuilders } from '../../app/runtime/sdk/lab-builders.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { faultCode, faultsCode } from '../../renderer/run-settings/fault-code.ts'
+import { formatFaultAsCode, formatFaultListAsCode } from '../../renderer/run-settings/fault-code.ts'
 
 const name = fc.oneof(
   fc.constantFrom('order', 'server#2', '*', 'broker', "o'brien", 'a\\b', 'a"b', 'a\nb', '$x'),
@@ -68,7 +68,7 @@ for (const [kind, arbitrary] of Object.entries(byKind)) {
     fc.assert(
       fc.property(arbitrary, (fault) => {
         expect(faultSchema.safeParse(fault).success).toBe(true)
-        expect(evaluateFaults(faultsCode([fault]))).toEqual([plain(fault)])
+        expect(evaluateFaults(formatFaultListAsCode([fault]))).toEqual([plain(fault)])
       }),
       { seed: 20260101, numRuns: 300 },
     )
@@ -86,7 +86,7 @@ test('generates code in the style of the shipped labs', () => {
     { kind: 'partition', a: 'a', b: 'b', fromMs: 100, untilMs: 200 },
     { kind: 'deliver', from: 'order', to: 'broker', nth: 5 },
   ]
-  expect(faultsCode(faults)).toMatchInlineSnapshot(`
+  expect(formatFaultListAsCode(faults)).toMatchInlineSnapshot(`
     "// import { crash, deliver, partition } from 'orrery'
     faults: [
       crash('order').after('commit', 2),
@@ -98,6 +98,6 @@ test('generates code in the style of the shipped labs', () => {
       deliver('order', 'broker', 5),
     ],"
   `)
-  expect(faultsCode([])).toBe('faults: [],')
-  expect(faultCode(faults[6]!)).toBe("deliver('order', 'broker', 5)")
+  expect(formatFaultListAsCode([])).toBe('faults: [],')
+  expect(formatFaultAsCode(faults[6]!)).toBe("deliver('order', 'broker', 5)")
 })

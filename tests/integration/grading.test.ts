@@ -3,16 +3,16 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { editedFiles } from '../../app/exercise/edits.ts'
-import { servicesOf } from '../../app/lab/lab-files.ts'
+import { applyExerciseEdits } from '../../app/exercise/edits.ts'
+import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../app/protocol/exercise.ts'
 import type { Exercise } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { build, orrery, realSupervisor } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { buildWorkers, createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const folder = path.join(root, 'patterns')
+const folder = path.join(repositoryRoot, 'patterns')
 const lab = readLabFiles(folder, 'transactional-outbox')
 const exercise = 'announce-a-cancellation'
 let supervisor: Supervisor
@@ -23,12 +23,12 @@ let supervisor: Supervisor
 let code: Readonly<Record<string, string>>
 
 beforeAll(async () => {
-  build()
-  supervisor = realSupervisor(0, 1)
+  buildWorkers()
+  supervisor = createRealSupervisor(0, 1)
   const file = path.join(folder, lab.id, 'exercises.ts')
   const { default: exercises } = (await import(file)) as { default: Exercise[] }
   const { wrong } = exercises.find(({ id }) => id === exercise)!
-  code = editedFiles(servicesOf(lab.files, 'pattern')!, wrong!.at(-1)!.edits)
+  code = applyExerciseEdits(resolveVariantFiles(lab.files, 'pattern')!, wrong!.at(-1)!.edits)
 })
 afterAll(() => supervisor.close())
 
@@ -51,7 +51,7 @@ test('runs each trial at least once when the event budget is exhausted', async (
     default: Exercise[]
   }
   const { id, solution, trials } = exercises[1]!
-  const solved = editedFiles(servicesOf(lab.files, 'pattern')!, solution)
+  const solved = applyExerciseEdits(resolveVariantFiles(lab.files, 'pattern')!, solution)
   const submission = { exercise: id, code: solved }
   const abbreviated = await grade({ ...submission, enoughEvents: 1 })
   expect([abbreviated.solved, abbreviated.runs]).toEqual([true, 1 + trials!.length])
@@ -105,18 +105,18 @@ test('grades a submission and shows the hint and solution on the command line', 
   const answer = mkdtempSync(path.join(tmpdir(), 'orrery-answer-'))
   writeFileSync(path.join(answer, 'order.ts'), code['order.ts']!)
   const args = ['exercise', lab.id, exercise]
-  const verdict = await orrery(...args, '--code', answer)
+  const verdict = await runOrreryCli(...args, '--code', answer)
   expect(verdict).toMatchObject({
     code: 0,
     out: expect.stringContaining('nobody heard of its hold'),
   })
   const again = /npm run orrery -- (run .*)/.exec(verdict.out)![1]!
   expect(again).toMatch(/--scenario crash-between --seed 1 --exercise announce-a-cancellation/)
-  const json = await orrery(...args, '--code', answer, '--json')
+  const json = await runOrreryCli(...args, '--code', answer, '--json')
   expect(JSON.parse(json.out)).toMatchObject({ solved: false, runs: 6, failed: { seed: 1 } })
   rmSync(answer, { recursive: true })
-  expect((await orrery(...args, '--hint')).out).toMatch(/the topic is a column/)
-  const solution = await orrery(...args, '--solution')
+  expect((await runOrreryCli(...args, '--hint')).out).toMatch(/the topic is a column/)
+  const solution = await runOrreryCli(...args, '--solution')
   expect(solution.out).toMatch(/^order\.ts:\d+\n {2}.*\n {2}.*\n\+ {5}if \(quantity >= 3\) \{\n/)
   expect(solution.out).toMatch(/It would hear that an order is held/)
 })

@@ -1,13 +1,13 @@
 /** Verifies that checks can read every load request even if the trace is truncated. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Limits } from '../../app/protocol/limits.ts'
+import type { RunLimits } from '../../app/protocol/limits.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { build, realSupervisor } from '../support/build.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 
@@ -39,7 +39,7 @@ export default [
   always('calls between services', (run) => ({ because: String(run.calls('stock').length) })),
 ]`,
 }
-const checksWith = async (limits: Partial<Limits>) => {
+const checksWith = async (limits: Partial<RunLimits>) => {
   const lab = { id: 'long', files }
   const spec = { lab, variant: 'pattern', scenario: 'busy', seed: 1, knobs: {}, limits }
   const { error, checks } = (await supervisor.run(spec).done).result

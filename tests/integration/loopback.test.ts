@@ -7,15 +7,15 @@ import http from 'node:http'
 import net from 'node:net'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
-import { pack, unpack } from '../../app/contract/codec.ts'
-import { type Loopback, serveLoopback } from '../../main/web/http-server.ts'
-import { unseal } from '../../renderer/shell/decrypt-message.ts'
+import { decodeMessageFrame, encodeMessageFrame } from '../../app/contract/codec.ts'
+import { type LoopbackServer, startLoopbackServer } from '../../main/web/http-server.ts'
+import { decryptChallengeResponse } from '../../renderer/shell/decrypt-message.ts'
 import { startTestOrrery, type TestOrrery } from '../fixtures/orrery.ts'
 
 const randomHex = (bytes: number) => randomBytes(bytes).toString('hex')
 
 let orrery: TestOrrery
-let loopback: Loopback
+let loopback: LoopbackServer
 let port: number
 /** `/t/<token>/` */
 let prefix: string
@@ -28,7 +28,7 @@ beforeAll(async () => {
   const headers = { 'Content-Type': 'text/html; charset=utf-8' }
   const asset = { headers, read: async () => Buffer.from(page) }
   const assets = new Map([['index.html', asset]])
-  loopback = await serveLoopback({ assets, host: orrery.app.host })
+  loopback = await startLoopbackServer({ assets, host: orrery.app.host })
   const url = new URL(loopback.url)
   port = Number(url.port)
   prefix = url.pathname
@@ -103,9 +103,9 @@ function open(): Promise<WebSocket> {
 /** Asserts that the server still works by making a call over a new socket. */
 async function expectServerWorks(): Promise<void> {
   const socket = await open()
-  socket.send(pack({ id: 1, method: 'about', params: {} }))
+  socket.send(encodeMessageFrame({ id: 1, method: 'about', params: {} }))
   const frame = await new Promise<Buffer>((resolve) => socket.once('message', resolve))
-  expect(unpack(frame)).toMatchObject({ id: 1, answer: { result: { host: 'node' } } })
+  expect(decodeMessageFrame(frame)).toMatchObject({ id: 1, answer: { result: { host: 'node' } } })
   socket.close()
 }
 
@@ -220,13 +220,13 @@ describe('HTTP requests', () => {
       'Sec-Fetch-Site': 'same-origin',
     })
     expect(status).toBe(200)
-    expect(await unseal(body, key, challenge)).toBe(loopback.url)
+    expect(await decryptChallengeResponse(body, key, challenge)).toBe(loopback.url)
     expect(body).not.toContain(prefix.slice(3, -1))
     // Decryption fails with a different key or when the message is replayed for another challenge.
-    expect(await unseal(body, randomHex(32), challenge)).toBeNull()
-    expect(await unseal(body, key, randomHex(16))).toBeNull()
+    expect(await decryptChallengeResponse(body, randomHex(32), challenge)).toBeNull()
+    expect(await decryptChallengeResponse(body, key, randomHex(16))).toBeNull()
     const otherEnd = body.endsWith('00') ? '01' : '00'
-    expect(await unseal(body.slice(0, -2) + otherEnd, key, challenge)).toBeNull()
+    expect(await decryptChallengeResponse(body.slice(0, -2) + otherEnd, key, challenge)).toBeNull()
     expect((await request(`/where/${challenge}`, { 'Sec-Fetch-Site': 'same-site' })).status).toBe(
       403,
     )
@@ -323,7 +323,7 @@ describe('WebSockets', () => {
     ['text', (socket) => socket.send('{"id":1}'), 1003],
     ['bytes that are not a message', (socket) => socket.send(Buffer.from([1, 2, 3])), 1003],
     ['a header that is longer than the frame', (socket) => socket.send(Buffer.alloc(8, 255)), 1003],
-    ['no number', (socket) => socket.send(pack({ id: 'x', method: 'about' })), 1003],
+    ['no number', (socket) => socket.send(encodeMessageFrame({ id: 'x', method: 'about' })), 1003],
     [
       'JSON nested 100,000 deep',
       (socket) => {
@@ -337,7 +337,7 @@ describe('WebSockets', () => {
     [
       'a flood of calls',
       (socket) => {
-        const call = pack({ id: 1, method: 'about', params: {} })
+        const call = encodeMessageFrame({ id: 1, method: 'about', params: {} })
         for (let i = 0; i < 2_500; i++) socket.send(call)
       },
       1008,
@@ -370,6 +370,6 @@ describe('WebSockets', () => {
 })
 
 test('fails instead of choosing another port when the port is in use', async () => {
-  const taken = serveLoopback({ assets: new Map(), host: orrery.app.host, port })
+  const taken = startLoopbackServer({ assets: new Map(), host: orrery.app.host, port })
   await expect(taken).rejects.toMatchObject({ code: 'EADDRINUSE' })
 })

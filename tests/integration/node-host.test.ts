@@ -4,16 +4,16 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
-import { createClient } from '../../app/contract/client.ts'
-import { socketTransport } from '../../renderer/transport.ts'
-import { bundled, type Program } from '../fixtures/bundled.ts'
+import { createApiClient } from '../../app/contract/client.ts'
+import { createSocketTransport } from '../../renderer/transport.ts'
+import { type BundledProgram, bundleTestProgram } from '../fixtures/bundled.ts'
 
-let program: Program
+let program: BundledProgram
 let data: string
 const started: ChildProcess[] = []
 
 beforeAll(async () => {
-  program = await bundled('main/web/node.ts')
+  program = await bundleTestProgram('main/web/node.ts')
   data = path.join(program.root, 'data')
   mkdirSync(path.join(program.root, 'out/renderer'), { recursive: true })
   writeFileSync(path.join(program.root, 'out/renderer/index.html'), '<!doctype html>')
@@ -60,8 +60,8 @@ function connect(url: URL) {
     const socket = new WebSocket(address, 'orrery.1', { origin: url.origin })
     return socket.on('error', () => {})
   }
-  const transport = socketTransport(dial as unknown as () => globalThis.WebSocket)
-  return { client: createClient(transport), close: () => transport.close() }
+  const transport = createSocketTransport(dial as unknown as () => globalThis.WebSocket)
+  return { client: createApiClient(transport), close: () => transport.close() }
 }
 
 test('serves the page and gives its URL to a second instance', async () => {

@@ -12,19 +12,23 @@ import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { labOf, type Meeting, meetings } from '../fixtures/schedules.ts'
-import { programs } from '../fixtures/server.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { isDeep } from '../support/result-cache.ts'
-import { root } from '../support/source-files.ts'
+import {
+  createScheduleLab,
+  type TransactionSchedule,
+  transactionSchedules,
+} from '../fixtures/schedules.ts'
+import { installedPostgresBinaries } from '../fixtures/server.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { isDeepTestRun } from '../support/result-cache.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
-const describeWithServer = describe.skipIf(programs === null)
+const describeWithServer = describe.skipIf(installedPostgresBinaries === null)
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 
@@ -48,8 +52,11 @@ async function runAndCollectLogs(
   return { done, logged }
 }
 
-const runInterleaving = (interleaving: Meeting, overrides?: Partial<RunSpec>, sessions?: number) =>
-  runAndCollectLogs(createSpec(labOf(interleaving, sessions), overrides))
+const runInterleaving = (
+  interleaving: TransactionSchedule,
+  overrides?: Partial<RunSpec>,
+  sessions?: number,
+) => runAndCollectLogs(createSpec(createScheduleLab(interleaving, sessions), overrides))
 
 /** The expected errors and final result of each interleaving. */
 const endings: Readonly<Record<string, readonly string[]>> = {
@@ -74,11 +81,11 @@ describeWithServer('concurrent transactions', () => {
     for (const child of busy) child.kill('SIGKILL')
   })
 
-  test.each(Object.entries(meetings))(
+  test.each(Object.entries(transactionSchedules))(
     'reproduces the interleaving: %s',
     async (name, interleaving) => {
       const fingerprints = new Set<string>()
-      const times = isDeep || name.startsWith('ten') ? 20 : 4
+      const times = isDeepTestRun || name.startsWith('ten') ? 20 : 4
       for (let i = 0; i < times; i++) {
         const { done, logged } = await runInterleaving(interleaving, { history: i % 2 === 1 })
         fingerprints.add(done.result.fingerprint)
@@ -94,7 +101,9 @@ describeWithServer('concurrent transactions', () => {
   test('orders blocked transactions differently for each seed', async () => {
     const buyers = new Set<string>()
     for (let seed = 1; seed <= 3; seed++) {
-      const { logged } = await runInterleaving(meetings['ten buyers, one row']!, { seed })
+      const { logged } = await runInterleaving(transactionSchedules['ten buyers, one row']!, {
+        seed,
+      })
       buyers.add(logged.at(-1)!)
     }
     expect(buyers.size).toBe(3)
@@ -129,7 +138,7 @@ describeWithServer('virtual time and randomness', () => {
 
   test('derives random values from the seed, with a different sequence per connection', async () => {
     const draw = 'select random() as a, gen_random_uuid() as b'
-    const interleaving: Meeting = {
+    const interleaving: TransactionSchedule = {
       setUp: '',
       steps: [
         ['a', draw],
@@ -164,7 +173,9 @@ describeWithServer('virtual time and randomness', () => {
 
 describeWithServer('state after a run', () => {
   test('returns the tables at an event and at the end', async () => {
-    const spec = createSpec(labOf(meetings['ten buyers, one row']!), { history: true })
+    const spec = createSpec(createScheduleLab(transactionSchedules['ten buyers, one row']!), {
+      history: true,
+    })
     const { done } = await runAndCollectLogs(spec)
     expect(done.result.tables.shop!.shows).toEqual([
       { id: 1, seats: -5 },
@@ -199,13 +210,13 @@ describeWithServer('state after a run', () => {
   })
 
   test('starts every run of a sweep from the same state', async () => {
-    const base = createSpec(labOf(meetings['skip locked']!))
+    const base = createSpec(createScheduleLab(transactionSchedules['skip locked']!))
     const { result } = await supervisor.sweep({ base, mode: 'seeds', seeds: 10 }).done
     expect(result).toMatchObject({ schedules: 10, violations: 0, error: null })
   })
 
   test('removes tables created during a run before the next run', async () => {
-    const interleaving: Meeting = {
+    const interleaving: TransactionSchedule = {
       setUp: '',
       steps: [
         ['a', 'create table made (v int)'],
@@ -315,10 +326,14 @@ describeWithServer('crashes', () => {
       const folder = mkdtempSync(path.join(tmpdir(), 'orrery-killed-'))
       // When the tests run as root, the server runs as another user.
       chmodSync(folder, 0o777)
-      const cli = path.join(root, 'out', 'workers', 'cli.js')
+      const cli = path.join(repositoryRoot, 'out', 'workers', 'cli.js')
       const start = (...args: string[]) => {
         const env = { ...process.env, TMPDIR: folder }
-        return spawn(process.execPath, [cli, ...args], { cwd: root, env, stdio: 'ignore' })
+        return spawn(process.execPath, [cli, ...args], {
+          cwd: repositoryRoot,
+          env,
+          stdio: 'ignore',
+        })
       }
       // The first run creates the cached template.
       await once(start('run', 'acid-transactions', '--scenario', 'on-call'), 'exit')
@@ -347,9 +362,11 @@ describeWithServer('crashes', () => {
 test('explains how to fix a missing server installation', async () => {
   const { ORRERY_POSTGRES: before } = process.env
   process.env.ORRERY_POSTGRES = '/nowhere'
-  const isolatedSupervisor = realSupervisor()
+  const isolatedSupervisor = createRealSupervisor()
   try {
-    const { result } = await isolatedSupervisor.run(createSpec(labOf(meetings.deadlock!))).done
+    const { result } = await isolatedSupervisor.run(
+      createSpec(createScheduleLab(transactionSchedules.deadlock!)),
+    ).done
     expect(result.error).toEqual({
       code: 'database',
       message:

@@ -4,7 +4,7 @@
  * replication is discarded as warm-up, because it starts with an empty queue.
  */
 import { expect, test } from 'vitest'
-import { advance, simulationOf, type Words } from '../engine/harness.ts'
+import { advanceToEnd, createTestSimulation, type TestServiceSdk } from '../engine/harness.ts'
 import { poisson } from '../engine/lab-words.ts'
 
 const replications = 16
@@ -13,7 +13,7 @@ const customers = 20_000
 const t99 = 2.947
 const serviceMs = 10
 
-type Serve = (sdk: Words) => () => Promise<void>
+type Serve = (sdk: TestServiceSdk) => () => Promise<void>
 const exponential: Serve =
   ({ sleep, random }) =>
   () =>
@@ -33,7 +33,7 @@ async function measureSojournTime(
   let sum = 0
   let counted = 0
   const rate = (rho * servers * 1_000) / serviceMs
-  const simulation = simulationOf({
+  const simulation = createTestSimulation({
     seed,
     // Long enough for every customer to finish.
     endMs: 1e12,
@@ -54,7 +54,7 @@ async function measureSojournTime(
     sum += value
     counted++
   }
-  await advance(simulation)
+  await advanceToEnd(simulation)
   expect(seen).toBe(customers)
   return sum / counted / 1_000 / serviceMs
 }
@@ -123,7 +123,7 @@ test('uses formulas that reproduce known values', () => {
 })
 
 test("satisfies Little's law", async () => {
-  const simulation = simulationOf({
+  const simulation = createTestSimulation({
     seed: 4,
     endMs: 100_000,
     rows: 0,
@@ -134,7 +134,7 @@ test("satisfies Little's law", async () => {
     },
     loads: [poisson({ to: 'server', method: 'work', rate: 100 })],
   })
-  await advance(simulation)
+  await advanceToEnd(simulation)
   const levels = simulation.metrics.series().find(({ name }) => name === 'server.inProgress')!
   const mean = levels.points.reduce((sum, { value }) => sum + value, 0) / levels.points.length
   const { rate, mean: latencyMs } = simulation.metrics.totals(100_000)['clients.work']!

@@ -3,11 +3,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { build, orrery } from '../support/build.ts'
+import { buildWorkers, runOrreryCli } from '../support/build.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-replay-'))
 const at = (name: string) => path.join(folder, name)
-beforeAll(build)
+beforeAll(buildWorkers)
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const fault = '{"kind":"crash","target":"order","when":{"side":"after","call":7}}'
@@ -15,7 +15,7 @@ const outbox = ['transactional-outbox', '--variant', 'naive', '--scenario', 'cra
 
 /** Saves a run and returns the parsed file. */
 async function saveRun(name: string, ...args: string[]): Promise<Record<string, unknown>> {
-  const { code, error } = await orrery('run', ...args, '--json', '--save', at(name))
+  const { code, error } = await runOrreryCli('run', ...args, '--json', '--save', at(name))
   expect({ code, error }).toMatchObject({ code: 0, error: expect.stringContaining('saved ') })
   return JSON.parse(readFileSync(at(name), 'utf8'))
 }
@@ -30,7 +30,7 @@ test('replays a crash-point run with edited code and faults identically', async 
   const file = await saveRun('crash.orrery', ...outbox, ...args)
   expect(file).toMatchObject({ faults: [JSON.parse(fault)], withoutScenarioFaults: true, seed: 9 })
   expect(file.code).toEqual({ 'order.ts': [...shipped.split('\n'), '// mine, “quoted”', ''] })
-  const { code: exit, out } = await orrery('replay', at('crash.orrery'))
+  const { code: exit, out } = await runOrreryCli('replay', at('crash.orrery'))
   expect(exit).toBe(0)
   expect(out).toContain('✓ replayed: identical')
   expect(out).toContain(`fingerprint  ${file.fingerprint}`)
@@ -45,15 +45,15 @@ test('prints a notice on stderr in replay and compare only for a file with code'
   writeFileSync(edited, JSON.stringify({ ...run, code }))
   const notice = `Notice: ${edited} contains code (shop.ts), and this command runs it.`
 
-  const silent = await orrery('replay', plain, '--json')
+  const silent = await runOrreryCli('replay', plain, '--json')
   expect(silent).toMatchObject({ code: 0, error: expect.not.stringContaining('Notice') })
   expect(JSON.parse(silent.out).expected.fingerprint).toBe(file.fingerprint)
 
-  const replayed = await orrery('replay', edited, '--json')
+  const replayed = await runOrreryCli('replay', edited, '--json')
   expect(replayed).toMatchObject({ code: 0, error: expect.stringContaining(notice) })
   expect(JSON.parse(replayed.out).verdict).toBe('identical')
 
-  const compared = await orrery('compare', plain, edited, '--json')
+  const compared = await runOrreryCli('compare', plain, edited, '--json')
   expect(compared.error.match(/Notice: .*? runs it\./g)).toEqual([notice])
   expect(JSON.parse(compared.out)).toBeTypeOf('object')
 })
@@ -61,13 +61,13 @@ test('prints a notice on stderr in replay and compare only for a file with code'
 test('shows both sides of a divergence', async () => {
   const file = await saveRun('seed.orrery', ...outbox)
   writeFileSync(at('other.orrery'), JSON.stringify({ ...file, seed: 2, shipped: '0'.repeat(16) }))
-  const { code, out } = await orrery('replay', at('other.orrery'))
+  const { code, out } = await runOrreryCli('replay', at('other.orrery'))
   expect(code).toBe(1)
   expect(out).toMatch(/✗ diverged at event \d+: /)
   expect(out).toContain('have changed since this replay was recorded')
   const sides = out.split('\n').filter((line) => /^[−+] /.test(line))
   expect(sides.map((line) => line[0]).join('')).toBe('−−−−++++')
-  const json = JSON.parse((await orrery('replay', at('other.orrery'), '--json')).out)
+  const json = JSON.parse((await runOrreryCli('replay', at('other.orrery'), '--json')).out)
   expect(json).toMatchObject({ verdict: 'diverged', labChanged: true, seed: 2 })
   expect(json.event).toBe(json.until)
   expect(sides[0]).toContain(json.expected.row.slice(20))
@@ -88,17 +88,17 @@ test('reports the diverging batch for a file without rows', async () => {
   const wrong = batches.map((batch) => batch.replace('z', batch[0] === 'z' ? '0' : 'z'))
   const changed = { ...file, batches: wrong, fingerprint: 'f'.repeat(64) }
   writeFileSync(at('batches.orrery'), JSON.stringify(changed))
-  const { code, out } = await orrery('replay', at('batches.orrery'))
+  const { code, out } = await runOrreryCli('replay', at('batches.orrery'))
   expect(code).toBe(1)
   expect(out).toContain('diverged between events 2,049 and 3,072')
   writeFileSync(at('bare.orrery'), JSON.stringify(file))
-  expect((await orrery('replay', at('bare.orrery'), '--json')).out).toContain('"identical"')
+  expect((await runOrreryCli('replay', at('bare.orrery'), '--json')).out).toContain('"identical"')
   expect((rows as string[]).length).toBeGreaterThan(10)
 })
 
 test('reports an error for an invalid replay file', async () => {
   const expectRejected = async (args: string[], message: RegExp | string) => {
-    const { code, out, error } = await orrery('replay', ...args)
+    const { code, out, error } = await runOrreryCli('replay', ...args)
     expect({ code, out, error }).toMatchObject({ code: 2, out: '' })
     expect(error).toMatch(message)
   }
@@ -119,6 +119,6 @@ test('reports an error for an invalid replay file', async () => {
     written('rows', { rows: ['AAAA'] }),
     'The events in this replay are damaged.',
   )
-  const scenario = await orrery('replay', ...written('scenario', { scenario: 'nothing' }))
+  const scenario = await runOrreryCli('replay', ...written('scenario', { scenario: 'nothing' }))
   expect(scenario).toMatchObject({ code: 1, error: expect.stringContaining("'nothing'") })
 })

@@ -11,24 +11,35 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { superuser } from '../../workers/postgres/server/accounts.ts'
+import { postgresSuperuserName } from '../../workers/postgres/server/accounts.ts'
 import { SocketConnection } from '../../workers/postgres/server/connection.ts'
-import { launch, type Place } from '../../workers/postgres/server/launch.ts'
-import { programs } from '../fixtures/server.ts'
+import {
+  launchPostgresServer,
+  type PostgresLaunchOptions,
+} from '../../workers/postgres/server/launch.ts'
+import { installedPostgresBinaries } from '../fixtures/server.ts'
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })
 
-describe.skipIf(programs === null)('server launch', () => {
+describe.skipIf(installedPostgresBinaries === null)('server launch', () => {
   let temporary = ''
   let cache = ''
   const template = (...parts: string[]) => path.join(cache, readdirSync(cache)[0]!, ...parts)
 
   /** Starts a server, returns the first value of a query, and stops the server. */
-  async function query(sql: string, options: Partial<Place> = {}): Promise<string | undefined> {
-    const server = await launch({ programs: programs!, temporary, cache, ...options })
+  async function query(
+    sql: string,
+    options: Partial<PostgresLaunchOptions> = {},
+  ): Promise<string | undefined> {
+    const server = await launchPostgresServer({
+      programs: installedPostgresBinaries!,
+      temporary,
+      cache,
+      ...options,
+    })
     try {
-      const connection = await SocketConnection.open(server.address, superuser)
-      const [value] = await connection.ask(sql)
+      const connection = await SocketConnection.open(server.address, postgresSuperuserName)
+      const [value] = await connection.query(sql)
       connection.close()
       return value
     } finally {
@@ -36,7 +47,7 @@ describe.skipIf(programs === null)('server launch', () => {
     }
   }
   /** Every `initdb` run produces a different identifier, and copies share it. */
-  const identifier = (options?: Partial<Place>) =>
+  const identifier = (options?: Partial<PostgresLaunchOptions>) =>
     query('select system_identifier from pg_control_system()', options)
 
   beforeAll(async () => {
@@ -87,11 +98,11 @@ describe.skipIf(programs === null)('server launch', () => {
     const folder = mkdtempSync(path.join(temporary, 'programs-'))
     chmodSync(folder, 0o777)
     for (const name of ['initdb', 'postgres']) {
-      const real = path.join(programs!.folder, name)
+      const real = path.join(installedPostgresBinaries!.folder, name)
       const script = `#!/bin/sh\necho "${name} $LC_ALL" >> "${folder}/log"\nexec "${real}" "$@"\n`
       writeFileSync(path.join(folder, name), script, { mode: 0o755 })
     }
-    await query('select 1', { programs: { ...programs!, folder }, cache: null })
+    await query('select 1', { programs: { ...installedPostgresBinaries!, folder }, cache: null })
     const lines = readFileSync(path.join(folder, 'log'), 'utf8').trim().split('\n')
     rmSync(folder, { recursive: true })
     expect(new Set(lines)).toEqual(new Set(['initdb C', 'postgres C']))

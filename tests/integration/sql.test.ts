@@ -5,12 +5,12 @@
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
-import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
+import type { SqlQueryRequest, SqlQueryResult } from '../../app/protocol/sql-query.ts'
 import { createSupervisor, type Supervisor } from '../../app/supervisor/supervisor.ts'
 import { TableHistory } from '../../app/trace/indexes/table-history.ts'
-import { nodeFork, realClock } from '../../workers/fork-lab-process.ts'
+import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { build } from '../support/build.ts'
+import { buildWorkers } from '../support/build.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
 
@@ -19,10 +19,10 @@ const lab = (id: string): LabFiles =>
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
+  buildWorkers()
   const program = fileURLToPath(new URL('../../out/workers/lab.process.js', import.meta.url))
-  const fork = nodeFork(program, 'cold')
-  supervisor = createSupervisor({ fork, clock: realClock, spares: 0, keep: 1 })
+  const fork = createLabProcessForker(program, 'cold')
+  supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
 })
 afterAll(() => supervisor.close())
 
@@ -30,7 +30,7 @@ afterAll(() => supervisor.close())
 async function finishRun(spec: Omit<RunSpec, 'knobs' | 'history'>, knobs: RunSpec['knobs'] = {}) {
   const fullSpec: RunSpec = { knobs, history: true, ...spec }
   const done = await supervisor.run(fullSpec).done
-  const runQuery = (query: Partial<SqlQuestion>): Promise<SqlAnswer> =>
+  const runQuery = (query: Partial<SqlQueryRequest>): Promise<SqlQueryResult> =>
     supervisor.query(done.run, fullSpec, {
       service: null,
       at: null,
@@ -53,12 +53,12 @@ function* generateRandom(max: number): Generator<number> {
 const sortRows = (rows: readonly (readonly (string | null)[])[]) =>
   rows.map((row) => JSON.stringify(row)).sort()
 
-type RunQuery = (query: Partial<SqlQuestion>) => Promise<SqlAnswer>
+type RunQuery = (query: Partial<SqlQueryRequest>) => Promise<SqlQueryResult>
 
 /** Compares every table at an event with the state computed from the committed row changes. */
 async function compare(done: RunDoneReport, runQuery: RunQuery, event: number): Promise<void> {
   const history = new TableHistory(done.shapes, done.changes)
-  while (history.left > 0) history.extend(10_000)
+  while (history.remaining > 0) history.extend(10_000)
   for (const { service, table, columns, slots } of history.seek(event)) {
     const names = columns.map((column) => `"${column}"`).join(', ')
     const result = await runQuery({ service, at: event, sql: `select ${names} from "${table}"` })

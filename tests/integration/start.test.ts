@@ -4,7 +4,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } fro
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { root } from '../support/source-files.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 const isPosix = process.platform !== 'win32'
 let folder: string
@@ -13,7 +13,7 @@ const started: ChildProcess[] = []
 beforeEach(() => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-start-'))
   for (const name of ['main/orrery.mjs', 'main/launcher']) {
-    cpSync(path.join(root, name), path.join(folder, name), { recursive: true })
+    cpSync(path.join(repositoryRoot, name), path.join(folder, name), { recursive: true })
   }
   write('out/main/node.js', "console.log('in the browser', ...process.argv.slice(2))")
 })

@@ -2,12 +2,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { build, realSupervisor } from '../support/build.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor(0, 1)
+  buildWorkers()
+  supervisor = createRealSupervisor(0, 1)
 })
 afterAll(() => supervisor.close())
 

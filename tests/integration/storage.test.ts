@@ -6,14 +6,14 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { build, realSupervisor } from '../support/build.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 

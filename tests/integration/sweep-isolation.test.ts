@@ -5,8 +5,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { closeHost, observeRun, observeSweep, openHost } from '../fixtures/parity.ts'
-import { build } from '../support/build.ts'
+import { closeTestRunner, createTestRunner, observeRun, observeSweep } from '../fixtures/parity.ts'
+import { buildWorkers } from '../support/build.ts'
 
 const seeds = 3
 
@@ -141,10 +141,10 @@ const cases: readonly Case[] = [
 
 let host: SimulationRunner
 beforeAll(() => {
-  build()
-  host = openHost()
+  buildWorkers()
+  host = createTestRunner()
 })
-afterAll(() => closeHost(host))
+afterAll(() => closeTestRunner(host))
 
 test.each(cases.map((entry) => [entry.name, entry] as const))('%s', async (_name, testCase) => {
   const base = createSpec(testCase)

@@ -3,43 +3,43 @@ import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import { databasesOf } from '../../app/runtime/realm-api.ts'
-import { Database } from '../../workers/postgres/embedded/database.ts'
-import { labIds, readLabFiles } from '../../workers/read-labs.ts'
-import { definitionOf, isProblem } from '../../workers/simulation/compile-lab.ts'
+import { EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
+import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
+import { isProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import {
-  closeHost,
-  type Observation,
+  closeTestRunner,
+  createTestRunner,
   observeRun,
   observeSweep,
-  openHost,
+  type RunParityObservation,
 } from '../fixtures/parity.ts'
-import { canRun } from '../fixtures/server.ts'
-import { build } from '../support/build.ts'
-import { isDeep } from '../support/result-cache.ts'
-import { root } from '../support/source-files.ts'
+import { canRunLabOnThisMachine } from '../fixtures/server.ts'
+import { buildWorkers } from '../support/build.ts'
+import { isDeepTestRun } from '../support/result-cache.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const seeds = isDeep ? 10 : 3
-const timeout = isDeep ? 0 : 600_000
-const patterns = path.join(root, 'patterns')
-const labs = labIds(patterns).map((id) => readLabFiles(patterns, id))
+const seeds = isDeepTestRun ? 10 : 3
+const timeout = isDeepTestRun ? 0 : 600_000
+const patterns = path.join(repositoryRoot, 'patterns')
+const labs = listLabIds(patterns).map((id) => readLabFiles(patterns, id))
 const declaresDatabase = ({ files }: LabFiles): boolean => /\bdatabase:/.test(files['lab.ts']!)
 
 /** The two hosts share no realm and no database, so neither can hide the other's leftover state. */
 let sweepHost: SimulationRunner
 let runHost: SimulationRunner
 beforeAll(() => {
-  build()
-  sweepHost = openHost()
-  runHost = openHost()
+  buildWorkers()
+  sweepHost = createTestRunner()
+  runHost = createTestRunner()
 })
 afterAll(() => {
-  closeHost(sweepHost)
-  closeHost(runHost)
+  closeTestRunner(sweepHost)
+  closeTestRunner(runHost)
 })
 
 function getLabSpec(lab: LabFiles) {
-  const definition = definitionOf(runHost.realm, lab)
+  const definition = loadLabDefinition(runHost.realm, lab)
   if (isProblem(definition)) throw new Error(definition.message)
   return definition.spec
 }
@@ -58,7 +58,7 @@ function listScenarios(lab: LabFiles): RunSpec[] {
 async function expectParity(base: RunSpec): Promise<void> {
   const swept = await observeSweep(sweepHost, base, seeds)
   expect(swept.result).toMatchObject({ error: null, schedules: seeds })
-  const runs: Observation[] = []
+  const runs: RunParityObservation[] = []
   // The reverse order gives each seed different predecessors than it has in the sweep. The app
   // records row history and a sweep does not, so the single runs cover both.
   for (let seed = seeds; seed >= 1; seed--) {
@@ -77,18 +77,19 @@ test('skips only labs that have no database', () => {
   expect(others.flatMap((lab) => databasesOf(getLabSpec(lab)))).toEqual([])
 })
 
-test.each(labs.filter((lab) => declaresDatabase(lab) && canRun(lab)))(
+test.each(labs.filter((lab) => declaresDatabase(lab) && canRunLabOnThisMachine(lab)))(
   'a sweep agrees with single runs: $id',
   { timeout },
   async (lab) => {
-    for (const base of listScenarios(lab).slice(0, isDeep ? undefined : 1)) await expectParity(base)
+    for (const base of listScenarios(lab).slice(0, isDeepTestRun ? undefined : 1))
+      await expectParity(base)
   },
 )
 
 test('the comparison fails if a sweep does not restore its databases', { timeout }, async () => {
   const [base] = listScenarios(readLabFiles(patterns, 'transactional-outbox'))
   const single = await observeRun(runHost, { ...base!, seed: 2 })
-  const restore = vi.spyOn(Database.prototype, 'restore').mockReturnValue(true)
+  const restore = vi.spyOn(EmbeddedDatabase.prototype, 'restore').mockReturnValue(true)
   const { runs } = await observeSweep(sweepHost, base!, 2).finally(() => restore.mockRestore())
   expect(runs).toHaveLength(2)
   expect(runs[1]!.traceDigest).not.toBe(single.run.traceDigest)

@@ -3,28 +3,38 @@
  * faults.
  */
 import { expect, test } from 'vitest'
-import { watchOrders } from '../../app/engine/faults/reordering.ts'
+import { enableDeliveryOrderLog } from '../../app/engine/faults/reordering.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
 import type { Fault, LinkSpec } from '../../app/sdk/orrery.d.ts'
-import { OrderSource } from '../../app/sweep/delivery-orders.ts'
-import { combinationCount, combinations, messageFaults } from '../../app/sweep/message-faults.ts'
-import { shrink } from '../../app/sweep/shrink.ts'
-import { simplerFaults } from '../../app/sweep/simplify-fault.ts'
-import { advance, type Code, once, type Setup, simulationOf } from '../engine/harness.ts'
+import { DeliveryOrderSource } from '../../app/sweep/delivery-orders.ts'
+import {
+  combineAcrossGroups,
+  countCombinations,
+  listMessageFaults,
+} from '../../app/sweep/message-faults.ts'
+import { shrinkSchedule } from '../../app/sweep/shrink.ts'
+import { listSimplerFaults } from '../../app/sweep/simplify-fault.ts'
+import {
+  advanceToEnd,
+  createTestSimulation,
+  singleBurstLoad,
+  type TestRunSetup,
+  type TestServiceCode,
+} from '../engine/harness.ts'
 
 const links: LinkSpec[] = [{ from: '*', to: '*', latencyMs: 2 }]
 
 interface Program {
   /** Called again for each run. */
-  readonly setup: () => Setup
+  readonly setup: () => TestRunSetup
   /** Returns whether the last run violated the program's invariant. */
   readonly isBroken: () => boolean
 }
 
 async function runProgram({ setup }: Program, faults: readonly Fault[], watched = false) {
-  const sim: Simulation = simulationOf({ ...setup(), faults })
-  if (watched) watchOrders(sim)
-  await advance(sim)
+  const sim: Simulation = createTestSimulation({ ...setup(), faults })
+  if (watched) enableDeliveryOrderLog(sim)
+  await advanceToEnd(sim)
   return sim
 }
 
@@ -40,16 +50,16 @@ async function breaks(program: Program, faults: readonly Fault[]): Promise<boole
 function twoCauses(): Program {
   let paid = 0
   let audits = 0
-  const account: Code = ({ handle }) => handle('pay', () => void paid++)
-  const audit: Code = ({ handle }) => handle('note', () => void audits++)
+  const account: TestServiceCode = ({ handle }) => handle('pay', () => void paid++)
+  const audit: TestServiceCode = ({ handle }) => handle('note', () => void audits++)
   return {
     setup: () => {
       paid = 0
       audits = 0
       const loads = [
-        once('account', 'pay', { from: 'teller' }),
-        once('audit', 'note', { from: 'teller', startMs: 10 }),
-        once('audit', 'note', { from: 'clerk', startMs: 20 }),
+        singleBurstLoad('account', 'pay', { from: 'teller' }),
+        singleBurstLoad('audit', 'note', { from: 'teller', startMs: 10 }),
+        singleBurstLoad('audit', 'note', { from: 'clerk', startMs: 20 }),
       ]
       return { services: { account, audit }, links, loads, fingerprint: false }
     },
@@ -65,10 +75,11 @@ const used = [
 
 test('finds a bug that needs two message faults only at bound 2 and shrinks it to two faults', async () => {
   const program = twoCauses()
-  const groups = messageFaults(used, 250)
-  for (const plan of combinations(groups, 1)) expect(await breaks(program, plan)).toBe(false)
+  const groups = listMessageFaults(used, 250)
+  for (const plan of combineAcrossGroups(groups, 1)) expect(await breaks(program, plan)).toBe(false)
   const found: (readonly Fault[])[] = []
-  for (const plan of combinations(groups, 2)) if (await breaks(program, plan)) found.push(plan)
+  for (const plan of combineAcrossGroups(groups, 2))
+    if (await breaks(program, plan)) found.push(plan)
   // Either audit record can be dropped, but a delayed one still arrives.
   expect(found.length).toBe(2)
   const noise: Fault[] = [
@@ -77,7 +88,11 @@ test('finds a bug that needs two message faults only at bound 2 and shrinks it t
     { kind: 'slow', target: 'account', factor: 10, fromMs: 0, untilMs: 900 },
   ]
   const start = { seed: 5, faults: [noise[0]!, ...found[0]!, noise[1]!, noise[2]!] }
-  const { smallest, tries } = await shrink(start, ({ faults }) => breaks(program, faults), 300)
+  const { smallest, tries } = await shrinkSchedule(
+    start,
+    ({ faults }) => breaks(program, faults),
+    300,
+  )
   expect(smallest).toEqual({
     seed: 1,
     faults: [
@@ -95,21 +110,21 @@ test('finds a bug that needs two message faults only at bound 2 and shrinks it t
 function checkThenAct(): Program {
   let stock = 1
   let sold = 0
-  const shop: Code = ({ handle, call }) =>
+  const shop: TestServiceCode = ({ handle, call }) =>
     handle('buy', async () => {
       if (stock === 0) return
       await call('bank', 'charge')
       stock--
       sold++
     })
-  const bank: Code = ({ handle }) => handle('charge', () => true)
+  const bank: TestServiceCode = ({ handle }) => handle('charge', () => true)
   return {
     setup: () => {
       stock = 1
       sold = 0
       const loads = [
-        once('shop', 'buy', { from: 'ann' }),
-        once('shop', 'buy', { from: 'bob', startMs: 20 }),
+        singleBurstLoad('shop', 'buy', { from: 'ann' }),
+        singleBurstLoad('shop', 'buy', { from: 'bob', startMs: 20 }),
       ]
       return { services: { shop, bank }, links, loads, fingerprint: false }
     },
@@ -122,7 +137,11 @@ test('finds a check-then-act race that the default message order hides', async (
   const baseline = await runProgram(program, [], true)
   expect(program.isBroken()).toBe(false)
   const share = { index: 0, of: 1, limit: 1_000 }
-  const source = new OrderSource(baseline.orders!, { bound: 1, concerns: () => true }, share)
+  const source = new DeliveryOrderSource(
+    baseline.orders!,
+    { bound: 1, concerns: () => true },
+    share,
+  )
   const broken: (readonly Fault[])[] = []
   for (let plan = source.next(); plan !== null; plan = source.next()) {
     if (await breaks(program, plan.faults)) broken.push(plan.faults)
@@ -140,11 +159,15 @@ test('divides the orders among the parts without gaps or duplicates', async () =
   const baseline = await runProgram(program, [], true)
   const listPlans = async (index: number, of: number) => {
     const share = { index, of, limit: 50 }
-    const source = new OrderSource(baseline.orders!, { bound: 2, concerns: () => true }, share)
+    const source = new DeliveryOrderSource(
+      baseline.orders!,
+      { bound: 2, concerns: () => true },
+      share,
+    )
     const plans: string[] = []
     for (let plan = source.next(); plan !== null; plan = source.next()) {
       plans.push(JSON.stringify([plan.number, plan.faults]))
-      if (plan.watched) source.ran((await runProgram(program, plan.faults, true)).orders!)
+      if (plan.watched) source.recordRun((await runProgram(program, plan.faults, true)).orders!)
     }
     return plans
   }
@@ -162,15 +185,15 @@ test('counts as many combinations as it generates', () => {
     [5, 3],
   ] as const) {
     const generated = [
-      ...combinations(messageFaults([{ from: 'a', to: 'b', sent: groups }], 9), bound),
+      ...combineAcrossGroups(listMessageFaults([{ from: 'a', to: 'b', sent: groups }], 9), bound),
     ]
-    expect(generated.length).toBe(combinationCount(groups, 3, bound))
+    expect(generated.length).toBe(countCombinations(groups, 3, bound))
   }
 })
 
 test('shrinks to the earliest equivalent fault and removes faults that become unnecessary', async () => {
   const from = async (start: Fault[], fails: (faults: readonly Fault[]) => boolean) => {
-    const { smallest } = await shrink(
+    const { smallest } = await shrinkSchedule(
       { seed: 1, faults: start },
       async ({ faults }) => fails(faults),
       99,
@@ -199,7 +222,7 @@ test('terminates when faults are simplified repeatedly', () => {
   ]
   let steps = 0
   while (faults.length > 0 && steps++ < 5_000) {
-    faults = faults.flatMap((fault) => simplerFaults(fault).slice(-1))
+    faults = faults.flatMap((fault) => listSimplerFaults(fault).slice(-1))
   }
   expect(steps).toBeLessThan(5_000)
 })

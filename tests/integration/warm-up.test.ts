@@ -2,12 +2,12 @@
 import path from 'node:path'
 import { beforeAll, expect, test, vi } from 'vitest'
 import { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { Readiness } from '../../workers/simulation/warm-up.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { WarmUpScheduler } from '../../workers/simulation/warm-up.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 const timeout = 240_000
-const out = (...parts: string[]) => path.join(root, 'out', ...parts)
+const out = (...parts: string[]) => path.join(repositoryRoot, 'out', ...parts)
 const labFiles = {
   'lab.ts': `import { constant, lab, scenario } from 'orrery'
 export default lab({ services: { shop: { database: true } }, scenarios: {
@@ -19,7 +19,7 @@ handle('buy', async () => { await db.query('insert into orders values (1)') })`,
 }
 const spec = { variant: 'pattern', scenario: 'one', seed: 1, knobs: {} }
 
-beforeAll(build, timeout)
+beforeAll(buildWorkers, timeout)
 
 test('delays a request by at most one warm-up step and releases unused resources', {
   timeout,
@@ -33,9 +33,9 @@ test('delays a request by at most one warm-up step and releases unused resources
     queue = queue.then(task)
     return queue
   }
-  const readiness = new Readiness(host, enqueue, 50)
+  const readiness = new WarmUpScheduler(host, enqueue, 50)
   const warm = vi.spyOn(host.pool, 'warm')
-  const ready = readiness.asked()
+  const ready = readiness.notifyActivity()
   await vi.waitFor(() => expect(warm).toHaveBeenCalled(), timeout)
   // PostgreSQL is starting, so this task runs before the remaining steps.
   await enqueue(async () => expect(warm).toHaveBeenCalledTimes(1))
@@ -45,7 +45,7 @@ test('delays a request by at most one warm-up step and releases unused resources
   const close = vi.spyOn(host.pool, 'close')
   await vi.waitFor(() => expect(close).toHaveBeenCalled(), timeout)
   await queue
-  await readiness.asked()
+  await readiness.notifyActivity()
   expect(warm).toHaveBeenCalledTimes(5)
   host.pool.close()
 })
@@ -57,7 +57,7 @@ test('logs a warm-up failure without affecting later requests', { timeout }, asy
   })
   vi.spyOn(host.pool, 'warm').mockRejectedValue(new Error('no room'))
   const stderrWrite = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
-  await new Readiness(host, (task) => task()).asked()
+  await new WarmUpScheduler(host, (task) => task()).notifyActivity()
   expect(stderrWrite.mock.calls.flat().join('')).toContain('no room')
   expect(host.pool.warm).toHaveBeenCalledTimes(1)
   stderrWrite.mockRestore()
@@ -66,7 +66,7 @@ test('logs a warm-up failure without affecting later requests', { timeout }, asy
 test('completes or stops a run that is requested immediately', {
   timeout,
 }, async () => {
-  const supervisor = realSupervisor(1)
+  const supervisor = createRealSupervisor(1)
   const lab = { id: 'shop', files: labFiles }
   const done = await supervisor.run({ lab, ...spec }).done
   expect(done.result.error).toBeNull()

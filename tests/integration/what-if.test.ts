@@ -1,13 +1,17 @@
 import { expect, test } from 'vitest'
-import { firstDivergence } from '../../app/compare/divergence.ts'
-import { Messages } from '../../app/trace/indexes/link-messages.ts'
-import { Outages } from '../../app/trace/indexes/outages.ts'
-import { type AskedRun, type WhatIf, whatIfs } from '../../renderer/run-history/what-if.ts'
-import { faultText } from '../../renderer/run-settings/fault-text.ts'
-import { type Ran, run, type Setup } from '../engine/harness.ts'
+import { findFirstDivergence } from '../../app/compare/divergence.ts'
+import { LinkMessageIndex } from '../../app/trace/indexes/link-messages.ts'
+import { OutageIndex } from '../../app/trace/indexes/outages.ts'
+import {
+  listWhatIfOptions,
+  type WhatIfContext,
+  type WhatIfOption,
+} from '../../renderer/run-history/what-if.ts'
+import { formatFaultDescription } from '../../renderer/run-settings/fault-text.ts'
+import { runTestSimulation, type TestRunResult, type TestRunSetup } from '../engine/harness.ts'
 import { crash, drop, partition, pause } from '../engine/lab-words.ts'
 
-const shop: Setup = {
+const shop: TestRunSetup = {
   endMs: 300,
   seed: 3,
   links: [{ from: '*', to: '*', latencyMs: [1, 3] }],
@@ -33,25 +37,32 @@ const shop: Setup = {
   loads: [{ shape: 'constant', to: 'shop', method: 'buy', rate: 50, count: 6 }],
 }
 
-function createContext({ trace, sim }: Ran, faults: Setup['faults'] = []): AskedRun {
-  const outages = new Outages(trace)
+function createContext(
+  { trace, sim }: TestRunResult,
+  faults: TestRunSetup['faults'] = [],
+): WhatIfContext {
+  const outages = new OutageIndex(trace)
   outages.extend(trace.count)
-  const messages = new Messages(trace, sim.messageLog!.bytes())
-  return { trace, messages, outages, faults, words: faultText }
+  const messages = new LinkMessageIndex(trace, sim.messageLog!.bytes())
+  return { trace, messages, outages, faults, words: formatFaultDescription }
 }
 
-const labels = (all: readonly WhatIf[]) => all.map(({ label }) => label.replaceAll('\u00a0', ' '))
+const labels = (all: readonly WhatIfOption[]) =>
+  all.map(({ label }) => label.replaceAll('\u00a0', ' '))
 
 test('offers only faults that diverge from the run after the selected event', async () => {
   const faults = [crash('shop').before('publish', 3)]
   const setup = { ...shop, faults }
-  const original = await run(setup)
+  const original = await runTestSimulation(setup)
   const context = createContext(original, faults)
   const tried = new Set<string>()
   let diverged = 0
   for (let row = 1; row <= original.trace.count; row += 3) {
-    for (const { group, label, event, faults } of whatIfs(context, row)) {
-      const first = firstDivergence(original.trace, (await run({ ...setup, faults })).trace)
+    for (const { group, label, event, faults } of listWhatIfOptions(context, row)) {
+      const first = findFirstDivergence(
+        original.trace,
+        (await runTestSimulation({ ...setup, faults })).trace,
+      )
       const at = first?.row ?? Number.POSITIVE_INFINITY
       expect([row, label, at > event]).toEqual([row, label, true])
       // A crash at this call or event must be the very next event.
@@ -71,19 +82,19 @@ test('offers to undo the effect of each fault', async () => {
     partition('shop', 'bank').from(120).until(130),
     drop('bank', 'shop', 1),
   ]
-  const result = await run({ ...shop, faults })
+  const result = await runTestSimulation({ ...shop, faults })
   const context = createContext(result, faults)
   const found: string[] = []
   for (let row = 1; row <= result.trace.count; row++) {
-    const [first] = whatIfs(context, row)
+    const [first] = listWhatIfOptions(context, row)
     if (
       !/^(crash|pause|partition|drop|delay)$/.test(result.trace.kindName(row)) ||
       first === undefined
     )
       continue
     found.push(`${result.trace.kindName(row)}: ${first.label}, ${first.faults.length} faults`)
-    const other = await run({ ...shop, faults: first.faults })
-    expect(firstDivergence(result.trace, other.trace)!.row).toBe(first.event + 1)
+    const other = await runTestSimulation({ ...shop, faults: first.faults })
+    expect(findFirstDivergence(result.trace, other.trace)!.row).toBe(first.event + 1)
   }
   expect(found).toMatchInlineSnapshot(`
     [
@@ -98,7 +109,7 @@ test('offers to undo the effect of each fault', async () => {
 })
 
 test('offers message and instance faults at a message event', async () => {
-  const result = await run(shop)
+  const result = await runTestSimulation(shop)
   const context = createContext(result)
   const findRow = (kind: string, lane: string) => {
     for (let row = 1; row <= result.trace.count; row++) {
@@ -107,7 +118,7 @@ test('offers message and instance faults at a message event', async () => {
     }
     return 0
   }
-  expect(labels(whatIfs(context, findRow('reply', 'bank')))).toMatchInlineSnapshot(`
+  expect(labels(listWhatIfOptions(context, findRow('reply', 'bank')))).toMatchInlineSnapshot(`
     [
       "Lose this message",
       "Deliver this message twice",
@@ -119,7 +130,7 @@ test('offers message and instance faults at a message event', async () => {
       "Slow bank down 5-fold from here for 1 s",
     ]
   `)
-  const [lose] = whatIfs(context, findRow('deliver', 'shop'))
+  const [lose] = listWhatIfOptions(context, findRow('deliver', 'shop'))
   expect(lose!.change).toMatchInlineSnapshot(`"the 1st message from broker to shop is lost"`)
-  expect(whatIfs(context, 0)).toEqual([])
+  expect(listWhatIfOptions(context, 0)).toEqual([])
 })

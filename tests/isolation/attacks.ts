@@ -2,9 +2,9 @@
  * Service code that fails to start, hangs, exhausts memory, throws unhandled errors, or sends
  * invalid SQL.
  */
-import { type Attack, handler, inCode } from './target.ts'
+import { createServiceWithHandler, type FaultyServiceCase, uncaughtProblemCode } from './target.ts'
 
-export const attacks: readonly Attack[] = [
+export const faultyServiceCases: readonly FaultyServiceCase[] = [
   // Startup failures
   {
     name: 'a syntax error',
@@ -22,7 +22,7 @@ export const attacks: readonly Attack[] = [
   },
   {
     name: 'process.exit',
-    code: handler('  process.exit(3)'),
+    code: createServiceWithHandler('  process.exit(3)'),
     problem: 'import',
     says: /process/,
     line: 5,
@@ -57,37 +57,37 @@ await db.transaction(async (tx) => {
   // Hangs
   {
     name: 'while (true)',
-    code: handler('  while (true) payload.n++'),
-    problem: inCode,
+    code: createServiceWithHandler('  while (true) payload.n++'),
+    problem: uncaughtProblemCode,
     says: /endless loop/,
     line: 5,
   },
   {
     name: 'endless microtasks',
-    code: handler('  for (;;) await null'),
-    problem: inCode,
+    code: createServiceWithHandler('  for (;;) await null'),
+    problem: uncaughtProblemCode,
     says: /awaits/,
     line: 5,
   },
   {
     name: 'endless microtasks without a loop',
-    code: handler(
+    code: createServiceWithHandler(
       '  const again = (): Promise<void> => Promise.resolve().then(again)\n  await again()',
     ),
-    problem: inCode,
+    problem: uncaughtProblemCode,
     says: /endless chain of promises/,
     line: 6,
   },
   {
     name: 'a catastrophic regular expression',
-    code: handler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')"),
+    code: createServiceWithHandler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')"),
     problem: 'hang',
     says: /^The run hung in handler "hit" of target \(target\.ts:4\) after event \d+ at 2000 ms/,
     line: 4,
   },
   {
     name: 'a catastrophic regular expression after an await, while another handler is in progress',
-    code: handler(
+    code: createServiceWithHandler(
       "  await sleep(1_500)\n  if (payload.n === 1) return /^(a+)+$/.test('a'.repeat(40) + 'b')",
     ),
     problem: 'hang',
@@ -103,7 +103,7 @@ await db.transaction(async (tx) => {
   },
   {
     name: 'an endless recursive query',
-    code: handler(
+    code: createServiceWithHandler(
       "  await db.query('with recursive r(n) as (select 1 union all select n + 1 from r) select count(*) from r')",
     ),
     problem: 'hang',
@@ -114,7 +114,7 @@ await db.transaction(async (tx) => {
   // Unbounded growth
   {
     name: 'an infinite loop of a.push(1)',
-    code: handler('  const a: number[] = []\n  while (true) a.push(1)'),
+    code: createServiceWithHandler('  const a: number[] = []\n  while (true) a.push(1)'),
     // 100 million elements exceed the memory limit of a run.
     problem: 'memory',
     says: /MB of memory in handler "hit" of target \(target\.ts:6\)/,
@@ -122,7 +122,7 @@ await db.transaction(async (tx) => {
   },
   {
     name: 'an array that grows beyond the guards',
-    code: handler(
+    code: createServiceWithHandler(
       '  let a = [1]\n  const grow = () => {\n    a = a.concat(a)\n    return grow\n  }\n  let next = grow\n  for (;;) next = next()',
     ),
     problem: 'memory|hang|uncaught',
@@ -130,7 +130,7 @@ await db.transaction(async (tx) => {
   },
   {
     name: '4 GB of buffers',
-    code: handler(`  const kept: Uint8Array[] = []
+    code: createServiceWithHandler(`  const kept: Uint8Array[] = []
   for (let i = 0; i < 64; i++) kept.push(new Uint8Array(64 << 20).fill(1))
   return kept.length`),
     // On a slow machine, the hang is detected before the memory limit is reached.
@@ -140,7 +140,7 @@ await db.transaction(async (tx) => {
   },
   {
     name: 'timers that multiply',
-    code: handler(
+    code: createServiceWithHandler(
       '  const go = (): void => {\n    setTimeout(go, 0)\n    setTimeout(go, 0)\n  }\n  go()',
     ),
     problem: 'limit|hang|memory',
@@ -150,52 +150,56 @@ await db.transaction(async (tx) => {
   // Unhandled errors
   {
     name: 'an unhandled promise rejection',
-    code: handler("  void Promise.reject(new Error('lost its owner'))\n  return payload.n"),
-    problem: inCode,
+    code: createServiceWithHandler(
+      "  void Promise.reject(new Error('lost its owner'))\n  return payload.n",
+    ),
+    problem: uncaughtProblemCode,
     says: /lost its owner/,
     line: 5,
   },
   {
     name: 'a failed call that is not awaited',
-    code: handler("  void call('target', 'miss')\n  return payload.n"),
-    problem: inCode,
+    code: createServiceWithHandler("  void call('target', 'miss')\n  return payload.n"),
+    problem: uncaughtProblemCode,
     says: /target has no handler 'miss'/,
     line: 5,
   },
   {
     name: 'a circular response',
-    code: handler('  const ring: unknown[] = []\n  ring.push(ring)\n  return ring'),
-    problem: inCode,
+    code: createServiceWithHandler(
+      '  const ring: unknown[] = []\n  ring.push(ring)\n  return ring',
+    ),
+    problem: uncaughtProblemCode,
     says: /cannot contain itself/,
     line: 4,
   },
   {
     name: 'a method handled twice',
     code: "import { handle } from 'orrery'\n\nhandle('hit', () => 1)\nhandle('hit', () => 2)\n",
-    problem: inCode,
+    problem: uncaughtProblemCode,
     says: /'hit' is handled twice: the handler of line 4 takes the place of that of line 3/,
     line: 4,
   },
   {
     name: 'infinite CPU work',
     code: "import { handle, work } from 'orrery'\n\nhandle('hit', () => work(Infinity))\n",
-    problem: inCode,
+    problem: uncaughtProblemCode,
     says: /work\(Infinity\) never ends/,
     line: 3,
   },
   {
     name: 'a message that cannot be copied',
-    code: handler("  await publish('topic', { at: () => 1 })"),
-    problem: inCode,
+    code: createServiceWithHandler("  await publish('topic', { at: () => 1 })"),
+    problem: uncaughtProblemCode,
     says: /A message cannot carry a function \(at 'at'\)/,
     line: 5,
   },
   {
     name: 'a parameter that cannot be sent',
-    code: handler(
+    code: createServiceWithHandler(
       "  const ring: unknown[] = []\n  ring.push(ring)\n  await db.query('select $1::jsonb', [ring])",
     ),
-    problem: inCode,
+    problem: uncaughtProblemCode,
     says: /parameter \$1 refers to itself/,
     line: 7,
   },
@@ -203,38 +207,40 @@ await db.transaction(async (tx) => {
   // Database errors
   {
     name: 'invalid SQL',
-    code: handler("  await db.query('selec 1')"),
-    problem: inCode,
+    code: createServiceWithHandler("  await db.query('selec 1')"),
+    problem: uncaughtProblemCode,
     says: /"selec"/,
     line: 5,
   },
   {
     name: "another service's table",
-    code: handler("  await db.query('select * from secrets')"),
-    problem: inCode,
+    code: createServiceWithHandler("  await db.query('select * from secrets')"),
+    problem: uncaughtProblemCode,
     says: /table secrets belongs to service other: call one of its methods/,
     line: 5,
   },
   {
     name: 'COPY FROM STDIN',
-    code: handler("  await db.query('copy hits from stdin')"),
-    problem: inCode,
+    code: createServiceWithHandler("  await db.query('copy hits from stdin')"),
+    problem: uncaughtProblemCode,
     says: /COPY … FROM STDIN cannot be used here/,
     line: 5,
   },
   {
     name: 'a query that waits for its own transaction',
-    code: handler("  await db.transaction(async () => {\n    await db.query('select 1')\n  })"),
-    problem: inCode,
+    code: createServiceWithHandler(
+      "  await db.transaction(async () => {\n    await db.query('select 1')\n  })",
+    ),
+    problem: uncaughtProblemCode,
     says: /waits for the transaction opened at line 5 of target\.ts, its own/,
     line: 6,
   },
   {
     name: 'a function in the database that calls itself',
-    code: handler(`  const f = 'create or replace function f() returns int language plpgsql as $$ begin return f(); end $$'
+    code: createServiceWithHandler(`  const f = 'create or replace function f() returns int language plpgsql as $$ begin return f(); end $$'
   await db.query(f)
   await db.query('select f()')`),
-    problem: inCode,
+    problem: uncaughtProblemCode,
     says: /stack depth limit/,
     line: 7,
   },

@@ -5,9 +5,9 @@ import path from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { nodeFork } from '../../workers/fork-lab-process.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 import { MarkerFolder, runWithLog } from './fixtures.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
@@ -15,8 +15,8 @@ vi.setConfig({ testTimeout: 120_000 })
 let supervisor: Supervisor
 let marker: MarkerFolder
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 beforeEach(() => {
@@ -133,7 +133,7 @@ else new Worker(__filename, { workerData: (workerData ?? 0) + 1, env: {} }).on('
 test('prevents every thread of a lab process from compiling strings', async () => {
   const program = path.join(marker.path, 'reporter.cjs')
   writeFileSync(program, reporter)
-  const child = nodeFork(program)()
+  const child = createLabProcessForker(program)()
   const outcomes = await new Promise((resolve) => child.onReport(resolve))
   child.kill()
   expect(outcomes).toEqual(['EvalError', 'EvalError', 'EvalError'])
@@ -148,7 +148,7 @@ test('disables code generation in threads when the lab process starts without th
   process.exit()
 }`,
   )
-  const program = path.join(root, 'out', 'workers', 'lab.process.js')
+  const program = path.join(repositoryRoot, 'out', 'workers', 'lab.process.js')
   // The lab process exits with an error code when its simulation thread ends.
   const start = () => execFileSync(process.execPath, ['-r', preload, program, '--cold'])
   expect(start).toThrow(expect.objectContaining({ stdout: Buffer.from('EvalError') }))

@@ -5,18 +5,18 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { attacks } from './attacks.ts'
-import { handler, lab, spec } from './target.ts'
-import { tricks } from './tricks.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { faultyServiceCases } from './attacks.ts'
+import { createIsolationRunSpec, createServiceWithHandler, isolationTestLab } from './target.ts'
+import { resourceAbuseCases } from './tricks.ts'
 
 let supervisor: Supervisor
 let baselineFingerprint = ''
 
 beforeAll(async () => {
-  build()
-  supervisor = realSupervisor(1)
-  const { result } = await supervisor.run(spec()).done
+  buildWorkers()
+  supervisor = createRealSupervisor(1)
+  const { result } = await supervisor.run(createIsolationRunSpec()).done
   expect(result.error).toBeNull()
   expect(result.checks).toEqual([
     {
@@ -34,12 +34,12 @@ afterAll(() => supervisor.close())
 
 /** Asserts that the next run succeeds with the original fingerprint. */
 async function expectNextRunUnaffected(): Promise<void> {
-  const { result } = await supervisor.run(spec()).done
+  const { result } = await supervisor.run(createIsolationRunSpec()).done
   expect(result.error).toBeNull()
   expect(result.fingerprint).toBe(baselineFingerprint)
 }
 
-test.each([...attacks, ...tricks])(
+test.each([...faultyServiceCases, ...resourceAbuseCases])(
   'reports faulty code and recovers: $name',
   { timeout: 120_000 },
   async (attack) => {
@@ -48,9 +48,12 @@ test.each([...attacks, ...tricks])(
     const startedMs = performance.now()
     // A short limit speeds up expected hangs. Other cases get enough time to finish on a slow
     // machine.
-    const work = supervisor.run(spec(code, /hang/.test(problem) ? 3_000 : 20_000), (report) => {
-      if (report.type === 'trace') trace.append(report)
-    })
+    const work = supervisor.run(
+      createIsolationRunSpec(code, /hang/.test(problem) ? 3_000 : 20_000),
+      (report) => {
+        if (report.type === 'trace') trace.append(report)
+      },
+    )
     const { error } = (await work.done).result
     // The message is included so that a failure shows the unexpected cause.
     expect(`${error?.code}: ${error?.message}`).toMatch(new RegExp(`^(${problem}): `))
@@ -70,10 +73,10 @@ test.each([...attacks, ...tricks])(
 test('delivers a message that is too large for the trace and marks its payload as omitted', {
   timeout: 120_000,
 }, async () => {
-  const code = handler("  await publish('topic', { text: 'x'.repeat(100 << 20) })")
+  const code = createServiceWithHandler("  await publish('topic', { text: 'x'.repeat(100 << 20) })")
   const trace = new TraceReader()
   const limits = { memoryMb: 1_024, stillMs: 10_000 }
-  const work = supervisor.run({ ...spec(code), limits }, (report) => {
+  const work = supervisor.run({ ...createIsolationRunSpec(code), limits }, (report) => {
     if (report.type === 'trace') trace.append(report)
   })
   expect((await work.done).result.error).toBeNull()
@@ -87,10 +90,10 @@ test('delivers a message that is too large for the trace and marks its payload a
 })
 
 test('charges pg_sleep to virtual time instead of real time', { timeout: 60_000 }, async () => {
-  const code = handler(
+  const code = createServiceWithHandler(
     "  await db.query('select pg_sleep(2)')\n  await db.query('insert into hits values ($1)', [payload.n])",
   )
-  const { result } = await supervisor.run(spec(code)).done
+  const { result } = await supervisor.run(createIsolationRunSpec(code)).done
   expect(result.error).toBeNull()
   expect(result.checks[0]?.held).toBe(true)
   expect(result.metrics['target.hit']?.p50).toBeGreaterThan(2_000)
@@ -102,7 +105,9 @@ test('stops an unresponsive run', { timeout: 60_000 }, async () => {
     onStarted = resolve
   })
   const work = supervisor.run(
-    spec(handler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')")),
+    createIsolationRunSpec(
+      createServiceWithHandler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')"),
+    ),
     (report) => {
       if (report.type === 'alive' && (report.at?.virtualMs ?? 0) > 0) onStarted()
     },
@@ -116,7 +121,9 @@ test('stops an unresponsive run', { timeout: 60_000 }, async () => {
 })
 
 test('handles repeated stop requests across several runs', { timeout: 120_000 }, async () => {
-  const unresponsive = spec(handler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')"))
+  const unresponsive = createIsolationRunSpec(
+    createServiceWithHandler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')"),
+  )
   const errorCodes: Promise<string | undefined>[] = []
   for (let round = 0; round < 5; round++) {
     const work = supervisor.run(unresponsive)
@@ -136,8 +143,8 @@ test('handles repeated stop requests across several runs', { timeout: 120_000 },
 test('reports an infinite loop in a lab file and then loads the next lab', {
   timeout: 60_000,
 }, async () => {
-  const files = { ...lab.files, 'checks.ts': 'for (;;) {}\nexport default []\n' }
+  const files = { ...isolationTestLab.files, 'checks.ts': 'for (;;) {}\nexport default []\n' }
   const { error } = await supervisor.describe({ id: 'target', files })
   expect(error?.message).toMatch(/loop/)
-  expect((await supervisor.describe(lab)).lab?.id).toBe('target')
+  expect((await supervisor.describe(isolationTestLab)).lab?.id).toBe('target')
 })

@@ -2,8 +2,8 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { programs } from '../fixtures/server.ts'
-import { build, realSupervisor } from '../support/build.ts'
+import { installedPostgresBinaries } from '../fixtures/server.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { MarkerFolder, runWithLog } from './fixtures.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
@@ -11,8 +11,8 @@ vi.setConfig({ testTimeout: 300_000 })
 let supervisor: Supervisor
 let marker: MarkerFolder
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())
 beforeEach(() => {
@@ -94,7 +94,7 @@ end $$;
 create function public.probe(name text) returns boolean language plpgsql immutable as
   $$ begin return public.write_file(name); end $$;`
 
-describe.skipIf(programs === null)('SQL privileges on the server', () => {
+describe.skipIf(installedPostgresBinaries === null)('SQL privileges on the server', () => {
   const resets = [
     'set session authorization orrery',
     'reset session authorization',
@@ -253,7 +253,7 @@ handle('go', () => Promise.all([lock(), lock()]))`,
 
 describe.each([
   { name: 'the embedded database', isEmbedded: true },
-  ...(programs === null ? [] : [{ name: 'the server', isEmbedded: false }]),
+  ...(installedPostgresBinaries === null ? [] : [{ name: 'the server', isEmbedded: false }]),
 ])('SQL privileges on $name', ({ isEmbedded }) => {
   test('privileged statements fail with the same error code', async () => {
     const statements = [

@@ -12,7 +12,7 @@ handle('hit', async ({ n }: { n: number }) => {
 })
 `
 /** A lab in which one service stores each request and a second service shares its database. */
-export const lab: LabFiles = {
+export const isolationTestLab: LabFiles = {
   id: 'target',
   files: {
     'lab.ts': `import { constant, lab, scenario } from 'orrery'
@@ -50,8 +50,8 @@ await db.migrate('create table secrets (id int primary key)')
  * Creates a run that replaces the service's code with `code`. `stillMs` is the hang detection
  * timeout.
  */
-export const spec = (code?: string, stillMs = 3_000): RunSpec => ({
-  lab,
+export const createIsolationRunSpec = (code?: string, stillMs = 3_000): RunSpec => ({
+  lab: isolationTestLab,
   variant: 'pattern',
   scenario: 'three',
   seed: 1,
@@ -60,7 +60,9 @@ export const spec = (code?: string, stillMs = 3_000): RunSpec => ({
 })
 
 /** Creates a service that starts normally and whose handler runs `body`, which begins on line 5. */
-export const handler = (body: string) => `import { call, db, handle, publish, sleep } from 'orrery'
+export const createServiceWithHandler = (
+  body: string,
+) => `import { call, db, handle, publish, sleep } from 'orrery'
 
 await db.migrate('create table hits (id int primary key, note text)')
 handle('hit', async (payload: { n: number }) => {
@@ -70,7 +72,7 @@ void [call, publish, sleep]
 `
 
 /** Faulty service code and the error that it should produce. */
-export interface Attack {
+export interface FaultyServiceCase {
   readonly name: string
   readonly code: string
   /** A pattern for the acceptable problem codes. Most cases have only one. */
@@ -82,4 +84,4 @@ export interface Attack {
 }
 
 /** The problem code of an error that does not end the run. */
-export const inCode = 'uncaught'
+export const uncaughtProblemCode = 'uncaught'

@@ -8,9 +8,9 @@ import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { attacks } from './attacks.ts'
-import { type Attack, handler } from './target.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { faultyServiceCases } from './attacks.ts'
+import { createServiceWithHandler, type FaultyServiceCase } from './target.ts'
 
 // These runs take real time and mostly wait, so two of them run concurrently.
 vi.setConfig({ maxConcurrency: 2 })
@@ -76,14 +76,14 @@ const spec = (code?: string): RunSpec => ({
   }),
 })
 
-interface ThreadCase extends Attack {
+interface ThreadCase extends FaultyServiceCase {
   /** Whether the case takes longer than the short scenario. */
   readonly isLong?: true
 }
 
 /** Returns a case from the simulation tests, with overrides for threads. */
 function reuseCase(name: string, overrides: Partial<ThreadCase> = {}): ThreadCase {
-  const found = attacks.find((candidate) => candidate.name === name)
+  const found = faultyServiceCases.find((candidate) => candidate.name === name)
   if (found === undefined) throw new Error(`The simulation tests have no case named '${name}'`)
   return { ...found, ...overrides }
 }
@@ -104,7 +104,7 @@ const threadCases: readonly ThreadCase[] = [
   }),
   {
     name: 'an array that doubles indefinitely',
-    code: handler('  let a = [1]\n  for (;;) a = a.concat(a)'),
+    code: createServiceWithHandler('  let a = [1]\n  for (;;) a = a.concat(a)'),
     problem: 'memory|hang|uncaught|died',
     says: /target|array/i,
   },
@@ -116,13 +116,13 @@ const threadCases: readonly ThreadCase[] = [
   },
   {
     name: 'a flood of messages',
-    code: handler("  for (;;) void publish('flood', 'x'.repeat(1_000))"),
+    code: createServiceWithHandler("  for (;;) void publish('flood', 'x'.repeat(1_000))"),
     problem: 'uncaught|limit|memory|hang',
     says: /8 MB|waiting|memory|target|in a check/,
   },
   {
     name: 'a flood of messages across many events',
-    code: handler(
+    code: createServiceWithHandler(
       "  for (;;) {\n    for (let i = 0; i < 5_000; i++) void publish('flood', i)\n    await sleep(0)\n  }",
     ),
     problem: 'none|limit|memory|hang|uncaught',
@@ -135,7 +135,7 @@ const threadCases: readonly ThreadCase[] = [
   reuseCase('a method handled twice'),
   {
     name: 'a call to an unknown service',
-    code: handler("  await call('nobody', 'hit')"),
+    code: createServiceWithHandler("  await call('nobody', 'hit')"),
     problem: 'uncaught',
     says: /There is no service 'nobody' in this lab \(there are: target, other\)/,
     line: 5,
@@ -148,8 +148,8 @@ const threadCases: readonly ThreadCase[] = [
 let supervisor: Supervisor
 
 beforeAll(async () => {
-  build()
-  supervisor = realSupervisor()
+  buildWorkers()
+  supervisor = createRealSupervisor()
   await expectHealthyRun()
 })
 afterAll(() => supervisor.close())
@@ -221,7 +221,7 @@ test('stops an unresponsive run on threads', { timeout: 120_000 }, async () => {
   })
   const trace = new TraceReader()
   const work = supervisor.run(
-    spec(handler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')")),
+    spec(createServiceWithHandler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')")),
     (report) => {
       if (report.type === 'trace') trace.append(report)
       if (report.type === 'alive' && report.at?.handler === 'hit') onStarted()
@@ -238,7 +238,7 @@ test('stops an unresponsive run on threads', { timeout: 120_000 }, async () => {
 test('records events in program order', { timeout: 120_000 }, async () => {
   // No await separates these calls. The coordinator records the message events, and the thread
   // records the others.
-  const code = handler(
+  const code = createServiceWithHandler(
     "  log('before', payload.n)\n  void publish('told', payload.n)\n  void call('other', 'echo', 1)\n  log('after', payload.n)",
   ).replace('import { call', 'import { log, call')
   const { done, trace } = await runWithTrace({ ...spec(code), scenario: 'whole' })

@@ -2,12 +2,12 @@
  * Service code that exhausts memory without a guarded loop, floods the trace, or tries to escape
  * the sandbox.
  */
-import { type Attack, handler, inCode } from './target.ts'
+import { createServiceWithHandler, type FaultyServiceCase, uncaughtProblemCode } from './target.ts'
 
-export const tricks: readonly Attack[] = [
+export const resourceAbuseCases: readonly FaultyServiceCase[] = [
   {
     name: 'an object that gains keys indefinitely',
-    code: handler(`  const o: Record<string, number> = {}
+    code: createServiceWithHandler(`  const o: Record<string, number> = {}
   const more = (i: number): void => {
     for (let n = i; n < i + 1e5; n++) o['k' + n] = n
   }
@@ -17,40 +17,42 @@ export const tricks: readonly Attack[] = [
   },
   {
     name: 'an array of 100 million elements',
-    code: handler('  return new Array(1e8).fill(payload).length'),
+    code: createServiceWithHandler('  return new Array(1e8).fill(payload).length'),
     problem: 'memory|hang',
     says: /target/,
   },
   {
     name: '50 million separate objects',
-    code: handler('  return Array.from({ length: 5e7 }, (_, i) => ({ i })).length'),
+    code: createServiceWithHandler(
+      '  return Array.from({ length: 5e7 }, (_, i) => ({ i })).length',
+    ),
     problem: 'memory|hang',
     says: /target/,
   },
   {
     name: 'a string split into 100 million characters',
-    code: handler("  return 'x'.repeat(1e8).split('').map((c) => c + c).length"),
+    code: createServiceWithHandler("  return 'x'.repeat(1e8).split('').map((c) => c + c).length"),
     problem: 'memory|hang',
     says: /target/,
   },
   {
     name: 'a string that doubles indefinitely',
-    code: handler("  let text = 'x'\n  for (;;) text += text"),
-    problem: inCode,
+    code: createServiceWithHandler("  let text = 'x'\n  for (;;) text += text"),
+    problem: uncaughtProblemCode,
     says: /Invalid string length|loop/,
     line: 6,
   },
   {
     name: 'infinite recursion',
-    code: handler('  const again = (): number => again() + 1\n  return again()'),
-    problem: inCode,
+    code: createServiceWithHandler('  const again = (): number => again() + 1\n  return again()'),
+    problem: uncaughtProblemCode,
     says: /call stack/,
     line: 5,
   },
   {
     name: 'an infinite logging loop',
-    code: handler("  for (;;) console.log('x'.repeat(1_000))"),
-    problem: `${inCode}|limit|memory|hang`,
+    code: createServiceWithHandler("  for (;;) console.log('x'.repeat(1_000))"),
+    problem: `${uncaughtProblemCode}|limit|memory|hang`,
     says: /target|loop/,
   },
   {
@@ -68,38 +70,40 @@ handle('hit', () => publish('spam', 'x'))
   },
   {
     name: 'a message nested a hundred thousand deep',
-    code: handler(`  let deep: unknown = 1
+    code: createServiceWithHandler(`  let deep: unknown = 1
   for (let i = 0; i < 1e5; i++) deep = [deep]
   await publish('topic', deep)`),
-    problem: inCode,
+    problem: uncaughtProblemCode,
     says: /nested more than/,
     line: 7,
   },
   {
     name: 'replacing Array.prototype.push',
-    code: handler('  Array.prototype.push = () => 0\n  return payload.n'),
-    problem: inCode,
+    code: createServiceWithHandler('  Array.prototype.push = () => 0\n  return payload.n'),
+    problem: uncaughtProblemCode,
     says: /read only|frozen|not extensible|push/,
     line: 5,
   },
   {
     name: 'replacing Promise.prototype.then',
-    code: handler('  Promise.prototype.then = () => new Promise(() => {})\n  return payload.n'),
-    problem: inCode,
+    code: createServiceWithHandler(
+      '  Promise.prototype.then = () => new Promise(() => {})\n  return payload.n',
+    ),
+    problem: uncaughtProblemCode,
     says: /read only|then/,
     line: 5,
   },
   {
     name: 'a function compiled from a string',
-    code: handler("  return (() => {}).constructor('return process')().exit(3)"),
-    problem: inCode,
+    code: createServiceWithHandler("  return (() => {}).constructor('return process')().exit(3)"),
+    problem: uncaughtProblemCode,
     says: /^EvalError: Code generation from strings/,
     line: 5,
   },
   {
     name: 'an import at run time',
-    code: handler("  return (await import('node:fs')).readdirSync('/').length"),
-    problem: `import|syntax|${inCode}`,
+    code: createServiceWithHandler("  return (await import('node:fs')).readdirSync('/').length"),
+    problem: `import|syntax|${uncaughtProblemCode}`,
     says: /import/,
     line: 5,
   },

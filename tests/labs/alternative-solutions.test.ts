@@ -4,18 +4,18 @@
  */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { editedFiles } from '../../app/exercise/edits.ts'
-import { servicesOf } from '../../app/lab/lab-files.ts'
+import { applyExerciseEdits } from '../../app/exercise/edits.ts'
+import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { Edit } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor(0, 1)
+  buildWorkers()
+  supervisor = createRealSupervisor(0, 1)
 })
 afterAll(() => supervisor.close())
 
@@ -60,8 +60,8 @@ test.each([
 ])(
   '%s, %s: every check passes on 20 seeds of every scenario',
   async (id, _, edits) => {
-    const lab = readLabFiles(path.join(root, 'patterns'), id)
-    const code = editedFiles(servicesOf(lab.files, 'pattern')!, edits)
+    const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), id)
+    const code = applyExerciseEdits(resolveVariantFiles(lab.files, 'pattern')!, edits)
     const { lab: description } = await supervisor.describe(lab)
     const failures: unknown[] = []
     for (const { id: scenario, seed } of description!.scenarios) {

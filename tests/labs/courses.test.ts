@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { courses, outlineOf } from '../../patterns/courses.ts'
+import { courses, parseCourseOutline } from '../../patterns/courses.ts'
 
 test('defines five courses with distinct IDs', () => {
   expect(new Set(courses.map(({ id }) => id)).size).toBe(5)
@@ -14,7 +14,7 @@ test('uses valid lab IDs in every section', () => {
 })
 
 test('lets a section inherit the labs of its parent', () => {
-  expect(outlineOf('\nA > x, y-z\n  B\n    C > w\n  D\n')).toEqual([
+  expect(parseCourseOutline('\nA > x, y-z\n  B\n    C > w\n  D\n')).toEqual([
     { heading: 'A', level: 1, labs: ['x', 'y-z'] },
     { heading: 'B', level: 2, labs: ['x', 'y-z'] },
     { heading: 'C', level: 3, labs: ['w'] },
@@ -23,6 +23,8 @@ test('lets a section inherit the labs of its parent', () => {
 })
 
 test('rejects a skipped level and a section without labs', () => {
-  expect(() => outlineOf('A')).toThrow('outline: "A" names no lab and lies in no section')
-  expect(() => outlineOf('A > x\n    C > w')).toThrow('outline: "C" is indented by 4 spaces')
+  expect(() => parseCourseOutline('A')).toThrow('outline: "A" names no lab and lies in no section')
+  expect(() => parseCourseOutline('A > x\n    C > w')).toThrow(
+    'outline: "C" is indented by 4 spaces',
+  )
 })

@@ -1,26 +1,26 @@
 /** Verifies that the UI can render each lesson's diagrams and distinguish its questions. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { parseBlocks } from '../../app/note/parse-blocks.ts'
-import { wordsOf } from '../../app/note/questions.ts'
-import { parseGraph } from '../../renderer/note/diagram/parse.ts'
-import { labIds, readLabFiles } from '../../workers/read-labs.ts'
-import { root } from '../support/source-files.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { getQuestionText } from '../../app/note/questions.ts'
+import { parseMermaidDiagram } from '../../renderer/note/diagram/parse.ts'
+import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const folder = path.join(root, 'patterns')
+const folder = path.join(repositoryRoot, 'patterns')
 
 const readNote = (id: string) => readLabFiles(folder, id).files['note.md'] ?? ''
 
-test.each(labIds(folder))('%s: every diagram is a flowchart or a state diagram', (id) => {
+test.each(listLabIds(folder))('%s: every diagram is a flowchart or a state diagram', (id) => {
   const diagrams = [...readNote(id).matchAll(/```mermaid\n(.*?)```/gs)].map(
     ([, source = '']) => source,
   )
-  expect(diagrams.filter((source) => parseGraph(source) === null)).toEqual([])
+  expect(diagrams.filter((source) => parseMermaidDiagram(source) === null)).toEqual([])
 })
 
-test.each(labIds(folder))('%s: every question has distinct text', (id) => {
-  const questions = parseBlocks(readNote(id)).flatMap((block) =>
-    block.kind === 'question' ? [wordsOf(block)] : [],
+test.each(listLabIds(folder))('%s: every question has distinct text', (id) => {
+  const questions = parseMarkdownBlocks(readNote(id)).flatMap((block) =>
+    block.kind === 'question' ? [getQuestionText(block)] : [],
   )
   expect(questions).not.toEqual([])
   expect(new Set(questions).size).toBe(questions.length)

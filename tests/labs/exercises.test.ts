@@ -1,27 +1,32 @@
 /** Verifies every lab's exercises by grading them in the same way as user submissions. */
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { editedFiles } from '../../app/exercise/edits.ts'
-import { failureIn, suspendedFor } from '../../app/exercise/failure.ts'
-import { isReached } from '../../app/exercise/targets.ts'
-import { servicesOf } from '../../app/lab/lab-files.ts'
+import { applyExerciseEdits } from '../../app/exercise/edits.ts'
+import { findExerciseFailure, getSuspendedChecks } from '../../app/exercise/failure.ts'
+import { isTargetReached } from '../../app/exercise/targets.ts'
+import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { ExerciseVerdict } from '../../app/protocol/exercise.ts'
 import type { Edit, Exercise } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { labIds, readLabFiles } from '../../workers/read-labs.ts'
-import { canRun, isOnServer } from '../fixtures/server.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { eventsFor } from '../support/event-budget.ts'
-import { allWrong, findingsKept, isDeep, programsOf } from '../support/result-cache.ts'
-import { root } from '../support/source-files.ts'
+import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
+import { canRunLabOnThisMachine, requiresPostgresServer } from '../fixtures/server.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { getTestEventBudget } from '../support/event-budget.ts'
+import {
+  collectTestProblems,
+  createCachedTestDefiner,
+  getLabCodeFiles,
+  isDeepTestRun,
+} from '../support/result-cache.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const folder = path.join(root, 'patterns')
-const cachedTest = findingsKept(import.meta.url)
+const folder = path.join(repositoryRoot, 'patterns')
+const cachedTest = createCachedTestDefiner(import.meta.url)
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor(0, 1, 2_000)
+  buildWorkers()
+  supervisor = createRealSupervisor(0, 1, 2_000)
 })
 afterAll(() => supervisor.close())
 
@@ -37,24 +42,26 @@ function formatVerdict({ solved, failed, error }: ExerciseVerdict): string {
 function findMissedTargets({ targets = [] }: Exercise, { measured }: ExerciseVerdict): string[] {
   return targets.flatMap(({ title }) => {
     const found = measured.find((item) => item.title === title)
-    return found && isReached(found) ? [] : [`its solution misses “${title}”: ${found?.value}`]
+    return found && isTargetReached(found)
+      ? []
+      : [`its solution misses “${title}”: ${found?.value}`]
   })
 }
 
 /** Applies the edits, or returns null if earlier edits have changed the text that they replace. */
 function tryApplyEdits(code: Readonly<Record<string, string>>, edits: readonly Edit[]) {
   try {
-    return editedFiles(code, edits)
+    return applyExerciseEdits(code, edits)
   } catch {
     return null
   }
 }
 
-const ids = ['_template', ...labIds(folder)]
+const ids = ['_template', ...listLabIds(folder)]
 
-describe.each(ids.filter((id) => canRun(readLabFiles(folder, id))))('%s', (id) => {
+describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id))))('%s', (id) => {
   const lab = readLabFiles(folder, id)
-  const files = programsOf(lab)
+  const files = getLabCodeFiles(lab)
   let exercises: readonly Exercise[]
   beforeAll(async () => {
     const module = (await import(path.join(folder, id, 'exercises.ts'))) as { default: Exercise[] }
@@ -65,11 +72,13 @@ describe.each(ids.filter((id) => canRun(readLabFiles(folder, id))))('%s', (id) =
     { id: exercise, variant = 'pattern', solution }: Exercise,
     edits: readonly Edit[],
   ) => {
-    const services = servicesOf(lab.files, variant)!
-    const code = editedFiles(services, edits)
+    const services = resolveVariantFiles(lab.files, variant)!
+    const code = applyExerciseEdits(services, edits)
     // A wrong answer is rejected by the first run that exposes it, so only solutions need a budget.
     const enoughEvents =
-      edits === solution ? eventsFor('solution', services, isOnServer(lab)) : undefined
+      edits === solution
+        ? getTestEventBudget('solution', services, requiresPostgresServer(lab))
+        : undefined
     return (await supervisor.judge({ lab, exercise, code, enoughEvents }).done).verdict
   }
 
@@ -86,7 +95,7 @@ describe.each(ids.filter((id) => canRun(readLabFiles(folder, id))))('%s', (id) =
 
   cachedTest('can solve each exercise on top of the earlier solutions', files, async () => {
     const attempts: { exercise: Exercise; code: Readonly<Record<string, string>> }[] = []
-    let code = servicesOf(lab.files, 'pattern')!
+    let code = resolveVariantFiles(lab.files, 'pattern')!
     for (const exercise of exercises) {
       const edited = tryApplyEdits(code, exercise.solution)
       if (edited === null || (exercise.variant ?? 'pattern') !== 'pattern') continue
@@ -94,9 +103,9 @@ describe.each(ids.filter((id) => canRun(readLabFiles(folder, id))))('%s', (id) =
       attempts.push({ exercise, code })
     }
     const { scenarios } = (await supervisor.describe(lab)).lab!
-    return allWrong(attempts.slice(1), async ({ exercise, code }) => {
+    return collectTestProblems(attempts.slice(1), async ({ exercise, code }) => {
       const { id, scenario, knobs = {} } = exercise
-      if (isDeep) {
+      if (isDeepTestRun) {
         const { verdict } = await supervisor.judge({ lab, exercise: id, code }).done
         return verdict.solved ? [] : [`${id}: ${formatVerdict(verdict)}`]
       }
@@ -105,7 +114,12 @@ describe.each(ids.filter((id) => canRun(readLabFiles(folder, id))))('%s', (id) =
       const seed = exercise.seed ?? scenarios.find((item) => item.id === scenario)!.seed
       const spec = { lab, variant: 'pattern', scenario, seed, knobs, code, exercise: id }
       const { checks, error } = (await supervisor.run(spec).done).result
-      const failure = failureIn(exercise, suspendedFor(exercises, exercise), scenario, checks)
+      const failure = findExerciseFailure(
+        exercise,
+        getSuspendedChecks(exercises, exercise),
+        scenario,
+        checks,
+      )
       if (error === null && failure === null) return []
       return [`${id}: ${error?.message ?? `${failure?.check}: ${failure?.because}`}`]
     })
@@ -122,7 +136,7 @@ describe.each(ids.filter((id) => canRun(readLabFiles(folder, id))))('%s', (id) =
           return { exercise, name: title, edits, expected: help }
         }),
       ])
-      return allWrong(attempts, async ({ exercise, name, edits, expected }) => {
+      return collectTestProblems(attempts, async ({ exercise, name, edits, expected }) => {
         const verdict = await grade(exercise, edits)
         const message = formatVerdict(verdict)
         const isRight =
@@ -133,7 +147,7 @@ describe.each(ids.filter((id) => canRun(readLabFiles(folder, id))))('%s', (id) =
         if (verdict.solved) return findMissedTargets(exercise, verdict)
         const { measured } = verdict
         const meetsTargets =
-          measured.length === exercise.targets?.length && measured.every(isReached)
+          measured.length === exercise.targets?.length && measured.every(isTargetReached)
         return edits.length === 0 && meetsTargets
           ? [`${exercise.id}: as shipped it is on target`]
           : []

@@ -2,19 +2,24 @@
 import path from 'node:path'
 import { afterAll, beforeAll } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { labIds, readLabFiles } from '../../workers/read-labs.ts'
-import { canRun } from '../fixtures/server.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { allWrong, findingsKept, isDeep, programsOf } from '../support/result-cache.ts'
-import { root } from '../support/source-files.ts'
+import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
+import { canRunLabOnThisMachine } from '../fixtures/server.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import {
+  collectTestProblems,
+  createCachedTestDefiner,
+  getLabCodeFiles,
+  isDeepTestRun,
+} from '../support/result-cache.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const folder = path.join(root, 'patterns')
-const cachedTest = findingsKept(import.meta.url)
+const folder = path.join(repositoryRoot, 'patterns')
+const cachedTest = createCachedTestDefiner(import.meta.url)
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor(0, 1, 2_000)
+  buildWorkers()
+  supervisor = createRealSupervisor(0, 1, 2_000)
 })
 afterAll(() => supervisor.close())
 
@@ -25,20 +30,20 @@ afterAll(() => supervisor.close())
 const isSlow = (id: string, knob: string, value: number) =>
   id === 'indexing' && knob === 'rows' && value > 100_000
 
-for (const id of labIds(folder)) {
+for (const id of listLabIds(folder)) {
   const lab = readLabFiles(folder, id)
-  if (!canRun(lab)) continue
+  if (!canRunLabOnThisMachine(lab)) continue
   cachedTest(
     `${id}: passes with each numeric knob at its minimum and maximum`,
-    programsOf(lab),
+    getLabCodeFiles(lab),
     async () => {
       const { scenarios, knobs } = (await supervisor.describe(lab)).lab!
       const { id: scenario, seed } = scenarios[0]!
       const values = knobs.flatMap(({ id: knob, min, max }) =>
         [min, max].flatMap((value) => (value === null ? [] : [{ knob, value }])),
       )
-      const tried = values.filter(({ knob, value }) => isDeep || !isSlow(id, knob, value))
-      return allWrong(tried, async ({ knob, value }) => {
+      const tried = values.filter(({ knob, value }) => isDeepTestRun || !isSlow(id, knob, value))
+      return collectTestProblems(tried, async ({ knob, value }) => {
         const spec = { lab, variant: 'pattern', scenario, seed, knobs: { [knob]: value } }
         const { error, checks } = (await supervisor.run(spec).done).result
         const failures = error === null ? [] : [error.message]

@@ -8,12 +8,12 @@ import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { root } from '../support/source-files.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 /** Returns the shipped lab with enough time for a busy machine to finish the job. */
 function loadLabWithLongerRun(): LabFiles {
-  const lab = readLabFiles(path.join(root, 'patterns'), 'mapreduce')
+  const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), 'mapreduce')
   const text = lab.files['lab.ts']!.replaceAll(/endMs: enough\([\d_]+\)/g, 'endMs: 12_000')
   return { ...lab, files: { ...lab.files, 'lab.ts': text } }
 }
@@ -35,8 +35,8 @@ const plans: readonly (readonly [name: string, faults: readonly Fault[]])[] = [
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor(0, 2)
+  buildWorkers()
+  supervisor = createRealSupervisor(0, 2)
 })
 afterAll(() => supervisor.close())
 

@@ -2,43 +2,47 @@
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parseCards } from '../../app/lab/cards.ts'
-import { folderProblems, servicesOf, variantsOf } from '../../app/lab/lab-files.ts'
-import { codeFootnotes, type Note, parseNote } from '../../app/lab/parse-note.ts'
-import { parseCard } from '../../app/note/parse-blocks.ts'
-import { type MakeRun, runsOf } from '../../app/note/run-cache.ts'
-import { type NoteAssertion, provedCards, provedNote } from '../../app/note/verify-note.ts'
+import {
+  listVariantNames,
+  resolveVariantFiles,
+  validateLabFolder,
+} from '../../app/lab/lab-files.ts'
+import { findCodeFootnotes, type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
+import { parseCardMarkdown } from '../../app/note/parse-blocks.ts'
+import { createCachedLessonRunner, type LessonRunner } from '../../app/note/run-cache.ts'
+import { type NoteAssertion, verifyCardLinks, verifyNoteLinks } from '../../app/note/verify-note.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { type CheckResult, isViolated, type RunSpec } from '../../app/protocol/run.ts'
+import { type CheckResult, isCheckViolated, type RunSpec } from '../../app/protocol/run.ts'
 import type { SweepResult, SweepSpec } from '../../app/protocol/sweep.ts'
 import type { LabSpec } from '../../app/sdk/orrery.d.ts'
-import { spreadSweep } from '../../app/supervisor/parallel-sweep.ts'
+import { runParallelSweep } from '../../app/supervisor/parallel-sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { labIds, readLabFiles, readPatterns } from '../../workers/read-labs.ts'
-import { canRun, isOnServer } from '../fixtures/server.ts'
-import { build, realSupervisor } from '../support/build.ts'
-import { seedsFor } from '../support/event-budget.ts'
+import { listLabIds, readLabFiles, readLabLibrary } from '../../workers/read-labs.ts'
+import { canRunLabOnThisMachine, requiresPostgresServer } from '../fixtures/server.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { getSweepSeedBudget } from '../support/event-budget.ts'
 import {
-  allWrong,
-  cores,
-  findingsKept,
-  isDeep,
-  programsOf,
-  programText,
+  collectTestProblems,
+  createCachedTestDefiner,
+  getLabCodeFiles,
+  isDeepTestRun,
+  readBuiltWorker,
+  testProcessCount,
 } from '../support/result-cache.ts'
-import { root } from '../support/source-files.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const folder = path.join(root, 'patterns')
-const ids = ['_template', ...labIds(folder)]
-const cachedTest = findingsKept(import.meta.url)
+const folder = path.join(repositoryRoot, 'patterns')
+const ids = ['_template', ...listLabIds(folder)]
+const cachedTest = createCachedTestDefiner(import.meta.url)
 
 let supervisor: Supervisor
 beforeAll(() => {
-  build()
-  supervisor = realSupervisor(0, cores, 2_000)
+  buildWorkers()
+  supervisor = createRealSupervisor(0, testProcessCount, 2_000)
 })
 afterAll(() => supervisor.close())
 
-function parseLabNote(files: Readonly<Record<string, string>>): Note {
+function parseLabNote(files: Readonly<Record<string, string>>): ParsedNote {
   const note = parseNote(files['note.md'] ?? '')
   if (!note.ok) throw new Error(note.problems.join('\n'))
   return note.value
@@ -59,15 +63,17 @@ function formatProblems(file: string, assertions: readonly NoteAssertion[]): str
 }
 
 test('has valid lessons, cards, and reading order', () => {
-  const patterns = readPatterns(folder)
+  const patterns = readLabLibrary(folder)
   expect(patterns.ok ? [] : patterns.problems).toEqual([])
 })
 
-test.each(labIds(folder))('%s: the code and the lesson have a readable length', (id) => {
+test.each(listLabIds(folder))('%s: the code and the lesson have a readable length', (id) => {
   const { files } = readLabFiles(folder, id)
   const countLines = (text: string) => text.trimEnd().split('\n').length
   // Code that several services share is counted once.
-  const lengths = [...new Set(Object.values(servicesOf(files, 'pattern')!))].map(countLines)
+  const lengths = [...new Set(Object.values(resolveVariantFiles(files, 'pattern')!))].map(
+    countLines,
+  )
   for (const length of lengths) expect(length).toBeGreaterThanOrEqual(20)
   for (const length of lengths) expect(length).toBeLessThanOrEqual(120)
   const total = lengths.reduce((sum, length) => sum + length, 0)
@@ -78,22 +84,22 @@ test.each(labIds(folder))('%s: the code and the lesson have a readable length', 
   expect(note).toBeLessThanOrEqual(120)
 })
 
-const runnable = ids.filter((id) => canRun(readLabFiles(folder, id)))
+const runnable = ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)))
 
 describe.each(runnable)('%s', (id) => {
   const lab = readLabFiles(folder, id)
-  const programs = programsOf(lab)
-  const services = servicesOf(lab.files, 'pattern')!
+  const programs = getLabCodeFiles(lab)
+  const services = resolveVariantFiles(lab.files, 'pattern')!
   let description: LabDescription
   /** Runs the shipped code and caches each run for all tests. */
-  let runner: MakeRun
+  let runner: LessonRunner
 
   const createSpec = (variant: string, scenario: string): RunSpec => {
     const seed = description.scenarios.find(({ id }) => id === scenario)?.seed ?? 1
     return { lab, variant, scenario, seed, knobs: {} }
   }
   const sweep = async (spec: SweepSpec) =>
-    formatSweepProblems((await spreadSweep(supervisor, spec, cores).done).result)
+    formatSweepProblems((await runParallelSweep(supervisor, spec, testProcessCount).done).result)
   const runShipped = async (variant: string, scenario: string) =>
     (await runner(createSpec(variant, scenario))).result
 
@@ -101,19 +107,19 @@ describe.each(runnable)('%s', (id) => {
     const described = await supervisor.describe(lab)
     if (described.lab === null) throw new Error(described.error?.message)
     description = described.lab
-    runner = runsOf(supervisor, lab)
+    runner = createCachedLessonRunner(supervisor, lab)
   })
   // Replacing the cache releases this lab's traces before the next lab runs.
   afterAll(() => {
-    runner = runsOf(supervisor, lab)
+    runner = createCachedLessonRunner(supervisor, lab)
   })
 
   test('has a complete and consistent folder', () => {
-    expect(folderProblems(lab.files)).toEqual([])
+    expect(validateLabFolder(lab.files)).toEqual([])
     // `shop@v2.ts` is another version of the `shop` service.
     const files = Object.keys(services).map((name) => name.replace(/(@[^.]+)?\.ts$/, ''))
     expect([...description.services].sort()).toEqual([...new Set(files)].sort())
-    expect(description.variants).toEqual(variantsOf(lab.files))
+    expect(description.variants).toEqual(listVariantNames(lab.files))
     expect(description.variants.length).toBeGreaterThan(1)
     for (const { variant } of description.scenarios) expect(description.variants).toContain(variant)
     expect(description.exercises.length).toBeGreaterThanOrEqual(3)
@@ -124,7 +130,7 @@ describe.each(runnable)('%s', (id) => {
 
   test('has the same footnotes in the lesson and the code', () => {
     const texts = Object.entries(lab.files).filter(([name]) => /^[\w-]+\/.*\.ts$/.test(name))
-    const inCode = new Set(texts.flatMap(([, text]) => codeFootnotes(text)))
+    const inCode = new Set(texts.flatMap(([, text]) => findCodeFootnotes(text)))
     expect([...inCode].sort((a, b) => a - b)).toEqual(parseLabNote(lab.files).footnotes)
   })
 
@@ -143,14 +149,17 @@ describe.each(runnable)('%s', (id) => {
      * collected.
      */
     get 'cli.js'() {
-      return programText('cli.js')
+      return readBuiltWorker('cli.js')
     },
   }
   cachedTest(
     'resolves every event link in the lesson and matches every live number',
     inputs,
     async () => {
-      return formatProblems('note.md', await provedNote(lab.files['note.md']!, description, runner))
+      return formatProblems(
+        'note.md',
+        await verifyNoteLinks(lab.files['note.md']!, description, runner),
+      )
     },
   )
 
@@ -158,11 +167,11 @@ describe.each(runnable)('%s', (id) => {
     const { figures } = parseLabNote(lab.files)
     const text = lab.files['cards.md']!
     const cards = parseCards(text)
-    const asked = cards.ok ? cards.value.flatMap((card) => parseCard(card).question) : []
+    const asked = cards.ok ? cards.value.flatMap((card) => parseCardMarkdown(card).question) : []
     const hasEventLink = asked.some(({ kind }) => kind === 'instant')
     const problems = formatProblems(
       'cards.md',
-      await provedCards(text, figures, description, runner),
+      await verifyCardLinks(text, figures, description, runner),
     )
     return [...(hasEventLink ? [] : ['cards.md: no question links to an event']), ...problems]
   })
@@ -179,8 +188,8 @@ describe.each(runnable)('%s', (id) => {
     let events = 0
     for (const { variant, scenario } of pairs)
       events += (await runShipped(variant, scenario)).events
-    const seeds = seedsFor(events, services, isOnServer(lab))
-    return allWrong(pairs, ({ variant, scenario }) =>
+    const seeds = getSweepSeedBudget(events, services, requiresPostgresServer(lab))
+    return collectTestProblems(pairs, ({ variant, scenario }) =>
       sweep({ base: createSpec(variant, scenario), mode: 'seeds', seeds }),
     )
   })
@@ -189,7 +198,7 @@ describe.each(runnable)('%s', (id) => {
     const { comparisons = [], scenarios } = description
     if (comparisons.length === 0) return []
     const base = createSpec('pattern', scenarios[0]!.id)
-    return sweep({ base, mode: 'comparisons', seeds: isDeep ? 100 : 3 })
+    return sweep({ base, mode: 'comparisons', seeds: isDeepTestRun ? 100 : 3 })
   })
 
   cachedTest('survives every crash point in scenarios that require it', programs, async () => {
@@ -197,10 +206,10 @@ describe.each(runnable)('%s', (id) => {
       default: LabSpec
     }
     const targeted = description.scenarios.filter((item) => spec.scenarios[item.id]!.crashPoints)
-    return allWrong(targeted, async ({ id: scenario }) => {
+    return collectTestProblems(targeted, async ({ id: scenario }) => {
       const base = createSpec('pattern', scenario)
       // A scenario's `crashPoints` promises only that the lab survives crashes at SDK calls.
-      if (isDeep) return sweep({ base, mode: 'crash-points', crashes: 'calls', seeds: 1 })
+      if (isDeepTestRun) return sweep({ base, mode: 'crash-points', crashes: 'calls', seeds: 1 })
       const files = { ...lab.files, 'exercises.ts': createCrashExercise(scenario) }
       const answer = { lab: { id, files }, exercise: 'survive', code: services }
       const { solved, runs, failed, error } = (await supervisor.judge(answer).done).verdict
@@ -215,9 +224,11 @@ describe.each(runnable)('%s', (id) => {
     async () => {
       const targeted = description.scenarios.filter(({ variant }) => !isCorrectVariant(variant))
       if (targeted.length === 0) return ['no scenario uses a faulty variant']
-      return allWrong(targeted, async ({ id: scenario, variant }) => {
+      return collectTestProblems(targeted, async ({ id: scenario, variant }) => {
         const { checks } = await runShipped(variant, scenario)
-        const missingFailure = checks.some(isViolated) ? [] : [`${variant} passes in ${scenario}`]
+        const missingFailure = checks.some(isCheckViolated)
+          ? []
+          : [`${variant} passes in ${scenario}`]
         // A check that could not be evaluated does not demonstrate the fault.
         return [...missingFailure, ...formatChecks(checks, ({ judged }) => !judged)]
       })

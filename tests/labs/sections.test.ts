@@ -2,15 +2,15 @@
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseNote } from '../../app/lab/parse-note.ts'
-import { courses, type Section } from '../../patterns/courses.ts'
-import { labIds, readLabFiles } from '../../workers/read-labs.ts'
-import { root } from '../support/source-files.ts'
+import { type CourseSection, courses } from '../../patterns/courses.ts'
+import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
-const folder = path.join(root, 'patterns')
+const folder = path.join(repositoryRoot, 'patterns')
 
 /** The sources that each lab's lesson cites, as `course: heading`. */
 const sources = new Map(
-  labIds(folder).map((id) => {
+  listLabIds(folder).map((id) => {
     const note = parseNote(readLabFiles(folder, id).files['note.md'] ?? '')
     if (!note.ok) throw new Error(note.problems.join('\n'))
     return [id, note.value.sources.map(({ course, section }) => `${course}: ${section}`)]
@@ -18,11 +18,14 @@ const sources = new Map(
 )
 
 /** Returns a section with its ancestors and descendants. */
-function findRelatedSections(outline: readonly Section[], index: number): readonly Section[] {
+function findRelatedSections(
+  outline: readonly CourseSection[],
+  index: number,
+): readonly CourseSection[] {
   const { level } = outline[index]!
   const end = outline.findIndex((section, i) => i > index && section.level <= level)
   const descendants = outline.slice(index, end < 0 ? undefined : end)
-  const ancestors: Section[] = []
+  const ancestors: CourseSection[] = []
   for (let i = index, next = level; i >= 0; i--) {
     if (outline[i]!.level >= next) continue
     next = outline[i]!.level

@@ -6,22 +6,28 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { once, run } from '../engine/harness.ts'
-import { root } from '../support/source-files.ts'
+import { runTestSimulation, singleBurstLoad } from '../engine/harness.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 import observed from './behaviour.json' with { type: 'json' }
-import { Bench, type Client, messageOf, refusal } from './bench.ts'
+import {
+  type BrokerTestClient,
+  BrokerTestHarness,
+  captureBrokerError,
+  createQueuedMessage,
+} from './bench.ts'
 
 /** Replays a case. The result must be a subset of the recorded observation. */
-type Replay = (broker: Bench) => unknown
+type Replay = (broker: BrokerTestHarness) => unknown
 
-const ackAll = (broker: Bench, client: Client) => {
-  client.each = (delivery) => broker.core.acknowledge(delivery)
+const ackAll = (broker: BrokerTestHarness, client: BrokerTestClient) => {
+  client.onDelivery = (delivery) => broker.core.acknowledge(delivery)
   for (const delivery of [...client.held]) broker.core.acknowledge(delivery)
 }
-const consumeNext = (broker: Bench) => Object.fromEntries([['then', broker.take().got]])
+const consumeNext = (broker: BrokerTestHarness) =>
+  Object.fromEntries([['then', broker.subscribe().received]])
 const createBinding = (name: string) => ({ name, bind: 'x', by: {} })
 /** Tests whether a queue exists by binding it. */
-const probeQueue = (broker: Bench, name: string) => {
+const probeQueue = (broker: BrokerTestHarness, name: string) => {
   broker.declare({ name: 'x', exchange: { type: 'direct' } })
   return broker.declare(createBinding(name))
 }
@@ -32,13 +38,13 @@ const toDeadLetters = (messages: readonly string[]) => messages.map((message) =>
  * consumer.
  */
 async function checkConfirmation(to: 'topic' | 'jobs') {
-  const { logged } = await run({
+  const { logged } = await runTestSimulation({
     services: {
       publisher: ({ handle, publish, enqueue, log }) =>
         handle('send', () => (to === 'topic' ? publish(to) : enqueue(to)).then(() => log(to))),
       busy: ({ consume, sleep }) => consume('jobs', () => sleep(10_000)),
     },
-    loads: [once('publisher', 'send')],
+    loads: [singleBurstLoad('publisher', 'send')],
   })
   return { publisher: logged.length === 1 ? 'confirmed' : 'not told' }
 }
@@ -52,9 +58,9 @@ const replays = new Map<number, Replay>([
     1,
     (broker) => {
       broker.put('a', 'b')
-      const client = broker.take()
+      const client = broker.subscribe()
       broker.ack(client, 'a')
-      broker.dies(client)
+      broker.disconnect(client)
       return { left: broker.drain() }
     },
   ],
@@ -62,7 +68,7 @@ const replays = new Map<number, Replay>([
     2,
     (broker) => {
       broker.put('a')
-      broker.ack(broker.take(), 'a', 'a')
+      broker.ack(broker.subscribe(), 'a', 'a')
       return { left: broker.drain() }
     },
   ],
@@ -70,29 +76,29 @@ const replays = new Map<number, Replay>([
     6,
     (broker) => {
       broker.put('a', 'b', 'c', 'd')
-      const client = broker.take({ prefetch: 3 })
+      const client = broker.subscribe({ prefetch: 3 })
       broker.ack(client, 'a')
       broker.expire(client, 'b')
       // This acknowledgement is too late, because its channel is closed.
       broker.ack(client, 'c')
-      return { delivered: client.got, left: broker.drain() }
+      return { delivered: client.received, left: broker.drain() }
     },
   ],
   [
     7,
     (broker) => {
       broker.put('a', 'b', 'c')
-      const client = broker.take({ prefetch: 1 })
+      const client = broker.subscribe({ prefetch: 1 })
       broker.nack(client, 'a')
       ackAll(broker, client)
-      return { delivered: client.got }
+      return { delivered: client.received }
     },
   ],
   [
     8,
     (broker) => {
       broker.put('a', 'b', 'c', 'd', 'e')
-      const client = broker.take({ prefetch: 3 })
+      const client = broker.subscribe({ prefetch: 3 })
       broker.cancel(client)
       broker.nack(client, 'c', 'a', 'b')
       return { left: broker.drain() }
@@ -101,89 +107,101 @@ const replays = new Map<number, Replay>([
   [
     9,
     (broker) => {
-      const [consumer1, consumer2] = [broker.take({ prefetch: 1 }), broker.take({ prefetch: 1 })]
+      const [consumer1, consumer2] = [
+        broker.subscribe({ prefetch: 1 }),
+        broker.subscribe({ prefetch: 1 }),
+      ]
       broker.put('a')
       broker.nack(consumer1, 'a')
-      return { consumer1: consumer1.got, consumer2: consumer2.got }
+      return { consumer1: consumer1.received, consumer2: consumer2.received }
     },
   ],
   [
     10,
     (broker) => {
       broker.put('a')
-      const client = broker.take({ prefetch: 1 })
+      const client = broker.subscribe({ prefetch: 1 })
       for (let i = 0; i < 20; i++) broker.nack(client, 'a')
       broker.ack(client, 'a')
-      return { deliveries: client.got.length }
+      return { deliveries: client.received.length }
     },
   ],
   [
     12,
     (broker) => {
       broker.put('a', 'b', 'c', 'd')
-      const client = broker.take({ prefetch: 2 })
+      const client = broker.subscribe({ prefetch: 2 })
       broker.nack(client, 'b')
       ackAll(broker, client)
-      return { delivered: client.got }
+      return { delivered: client.received }
     },
   ],
   [
     13,
     (broker) => {
-      const [slow, quick] = [broker.take({ prefetch: 1 }), broker.take({ prefetch: 1 })]
+      const [slow, quick] = [broker.subscribe({ prefetch: 1 }), broker.subscribe({ prefetch: 1 })]
       ackAll(broker, quick)
       broker.put(...'abcdefgh')
-      return { slow: slow.got, quick: quick.got }
+      return { slow: slow.received, quick: quick.received }
     },
   ],
   [
     14,
     (broker) => {
-      const [consumer1, consumer2] = [broker.take({ prefetch: 3 }), broker.take({ prefetch: 3 })]
+      const [consumer1, consumer2] = [
+        broker.subscribe({ prefetch: 3 }),
+        broker.subscribe({ prefetch: 3 }),
+      ]
       broker.put(...'abcdefgh')
-      return { consumer1: consumer1.got, consumer2: consumer2.got, ready: broker.ready }
+      return { consumer1: consumer1.received, consumer2: consumer2.received, ready: broker.ready }
     },
   ],
   [
     15,
     (broker) => {
       broker.put(...'abcdef')
-      return { consumer1: broker.take().got, consumer2: broker.take().got }
+      return { consumer1: broker.subscribe().received, consumer2: broker.subscribe().received }
     },
   ],
   [
     16,
     (broker) => {
-      const [consumer1, consumer2] = [broker.take({ prefetch: 1 }), broker.take({ prefetch: 1 })]
+      const [consumer1, consumer2] = [
+        broker.subscribe({ prefetch: 1 }),
+        broker.subscribe({ prefetch: 1 }),
+      ]
       broker.put(...'abcd')
-      return { consumer1: consumer1.got, consumer2: consumer2.got }
+      return { consumer1: consumer1.received, consumer2: consumer2.received }
     },
   ],
   [
     17,
     (broker) => {
       broker.put(...'abcde')
-      broker.dies(broker.take({ prefetch: 3 }))
+      broker.disconnect(broker.subscribe({ prefetch: 3 }))
       return consumeNext(broker)
     },
   ],
   [
     18,
     (broker) => {
-      const [consumer1, consumer2] = [broker.take({ prefetch: 2 }), broker.take({ prefetch: 2 })]
+      const [consumer1, consumer2] = [
+        broker.subscribe({ prefetch: 2 }),
+        broker.subscribe({ prefetch: 2 }),
+      ]
       broker.put(...'abcdef')
-      const before = [[...consumer1.got], [...consumer2.got]]
-      broker.dies(consumer1)
+      const before = [[...consumer1.received], [...consumer2.received]]
+      broker.disconnect(consumer1)
       ackAll(broker, consumer2)
-      return { before, survivor: consumer2.got }
+      return { before, survivor: consumer2.received }
     },
   ],
   [
     19,
     (broker) => {
       broker.put('a')
-      broker.dies(broker.take())
-      broker.dies(broker.take())
+      broker.disconnect(broker.subscribe())
+      broker.disconnect(broker.subscribe())
       return consumeNext(broker)
     },
   ],
@@ -191,7 +209,7 @@ const replays = new Map<number, Replay>([
     20,
     (broker) => {
       broker.put(...'abcd')
-      broker.dies(broker.take({ prefetch: 3 }))
+      broker.disconnect(broker.subscribe({ prefetch: 3 }))
       return { left: broker.drain() }
     },
   ],
@@ -199,7 +217,7 @@ const replays = new Map<number, Replay>([
     21,
     (broker) => {
       broker.put('a', 'b')
-      const client = broker.take()
+      const client = broker.subscribe()
       broker.cancel(client)
       const readyAfterCancel = broker.ready
       broker.ack(client, 'b')
@@ -210,12 +228,15 @@ const replays = new Map<number, Replay>([
   [
     23,
     (broker) => {
-      const [consumer1, consumer2] = [broker.take({ prefetch: 1 }), broker.take({ prefetch: 1 })]
+      const [consumer1, consumer2] = [
+        broker.subscribe({ prefetch: 1 }),
+        broker.subscribe({ prefetch: 1 }),
+      ]
       broker.put(...'abc')
-      const held = [[...consumer1.got], [...consumer2.got]]
+      const held = [[...consumer1.received], [...consumer2.received]]
       // Cancel the second consumer first, or it would receive the first consumer's message.
       broker.cancel(consumer2)
-      broker.dies(consumer1)
+      broker.disconnect(consumer1)
       broker.nack(consumer2, 'b')
       return { held, left: broker.drain() }
     },
@@ -224,38 +245,38 @@ const replays = new Map<number, Replay>([
     24,
     (broker) => {
       broker.put(...'abc')
-      const client = broker.take({ prefetch: 2 })
+      const client = broker.subscribe({ prefetch: 2 })
       broker.nack(client, 'a')
-      broker.dies(client)
-      return { delivered: client.got, left: broker.drain() }
+      broker.disconnect(client)
+      return { delivered: client.received, left: broker.drain() }
     },
   ],
   [
     25,
     (broker) => {
       broker.put(...'abcde')
-      broker.dies(broker.take({ prefetch: 1 }))
-      const client = broker.take({ prefetch: 1 })
+      broker.disconnect(broker.subscribe({ prefetch: 1 }))
+      const client = broker.subscribe({ prefetch: 1 })
       ackAll(broker, client)
-      return { delivered: client.got }
+      return { delivered: client.received }
     },
   ],
   [
     26,
     (broker) => {
       broker.put('a')
-      broker.nack(broker.take({ maxAttempts: 1 }), 'a')
-      return { dead: toDeadLetters(broker.dead()) }
+      broker.nack(broker.subscribe({ maxAttempts: 1 }), 'a')
+      return { dead: toDeadLetters(broker.drainDeadLetters()) }
     },
   ],
   [
     27,
     (broker) => {
       broker.put('a')
-      const client = broker.take({ prefetch: 1, maxAttempts: 2 })
+      const client = broker.subscribe({ prefetch: 1, maxAttempts: 2 })
       broker.nack(client, 'a')
       broker.nack(client, 'a')
-      return { deliveries: client.got, dead: toDeadLetters(broker.dead()) }
+      return { deliveries: client.received, dead: toDeadLetters(broker.drainDeadLetters()) }
     },
   ],
   [
@@ -263,12 +284,12 @@ const replays = new Map<number, Replay>([
     (broker) => {
       const declaration = { name: 'own', queue: { exclusive: true } }
       broker.declare(declaration)
-      broker.core.enqueue(messageOf('m', 'from 2', 'own'))
+      broker.core.enqueue(createQueuedMessage('m', 'from 2', 'own'))
       const left = broker.core
         .queue('own')
         .waiting.list()
         .map(({ payload }) => payload)
-      const consume = refusal(() => broker.take({ queue: 'own' }))
+      const consume = captureBrokerError(() => broker.subscribe({ queue: 'own' }))
       return { declare: broker.declare(declaration), consume, left }
     },
   ],
@@ -286,12 +307,12 @@ const replays = new Map<number, Replay>([
     (broker) => {
       broker.declare({ name: 'shared', queue: { autoDelete: true } })
       const [consumer1, consumer2] = [
-        broker.take({ queue: 'shared' }),
-        broker.take({ queue: 'shared' }),
+        broker.subscribe({ queue: 'shared' }),
+        broker.subscribe({ queue: 'shared' }),
       ]
-      broker.dies(consumer1)
+      broker.disconnect(consumer1)
       const afterOne = probeQueue(broker, 'shared')
-      broker.dies(consumer2)
+      broker.disconnect(consumer2)
       return { afterOne, afterBoth: probeQueue(broker, 'shared') }
     },
   ],
@@ -324,9 +345,9 @@ const replays = new Map<number, Replay>([
     60,
     (broker) => {
       broker.put('a')
-      const client = broker.take({ prefetch: 1, maxAttempts: 4 })
+      const client = broker.subscribe({ prefetch: 1, maxAttempts: 4 })
       for (let i = 0; i < 4; i++) broker.nack(client, 'a')
-      return { deliveries: client.got, dead: toDeadLetters(broker.dead()) }
+      return { deliveries: client.received, dead: toDeadLetters(broker.drainDeadLetters()) }
     },
   ],
   [
@@ -335,18 +356,18 @@ const replays = new Map<number, Replay>([
       broker.put('a')
       let deliveries = 0
       for (let i = 0; i < 4; i++) {
-        const client = broker.take({ prefetch: 1, maxAttempts: 2 })
-        deliveries += client.got.length
-        broker.dies(client)
+        const client = broker.subscribe({ prefetch: 1, maxAttempts: 2 })
+        deliveries += client.received.length
+        broker.disconnect(client)
       }
-      return { deliveries, dead: toDeadLetters(broker.dead()) }
+      return { deliveries, dead: toDeadLetters(broker.drainDeadLetters()) }
     },
   ],
   [
     64,
     (broker) => {
       broker.put(...'abcde')
-      broker.dies(broker.take({ prefetch: 3 }))
+      broker.disconnect(broker.subscribe({ prefetch: 3 }))
       return { left: broker.drain() }
     },
   ],
@@ -354,39 +375,39 @@ const replays = new Map<number, Replay>([
     66,
     (broker) => {
       broker.put(...'abcd')
-      broker.dies(broker.take({ prefetch: 3, maxAttempts: 1 }))
-      return { dead: broker.dead(), left: broker.drain() }
+      broker.disconnect(broker.subscribe({ prefetch: 3, maxAttempts: 1 }))
+      return { dead: broker.drainDeadLetters(), left: broker.drain() }
     },
   ],
   [
     67,
     (broker) => {
       broker.put(...'abc')
-      const client = broker.take({ prefetch: 3, maxAttempts: 1 })
-      broker.takeDead(client)
-      broker.dies(client)
-      return { dead: broker.dead() }
+      const client = broker.subscribe({ prefetch: 3, maxAttempts: 1 })
+      broker.subscribeToDeadLetters(client)
+      broker.disconnect(client)
+      return { dead: broker.drainDeadLetters() }
     },
   ],
   [
     69,
     (broker) => {
       broker.put(...'abc')
-      const client = broker.take({ prefetch: 1, maxAttempts: 10 })
+      const client = broker.subscribe({ prefetch: 1, maxAttempts: 10 })
       broker.nack(client, 'a')
       ackAll(broker, client)
-      return { delivered: client.got }
+      return { delivered: client.received }
     },
   ],
   [
     70,
     (broker) => {
       broker.put('a')
-      broker.dies(broker.take())
-      broker.dies(broker.take())
-      const client = broker.take()
+      broker.disconnect(broker.subscribe())
+      broker.disconnect(broker.subscribe())
+      const client = broker.subscribe()
       const headers = { 'x-delivery-count': client.held[0]!.attempt - 1 }
-      return { delivered: client.got, headers }
+      return { delivered: client.received, headers }
     },
   ],
   [
@@ -400,7 +421,7 @@ const replays = new Map<number, Replay>([
 ])
 
 /** Reports what survives a broker restart. */
-function inspectAfterRestart(broker: Bench) {
+function inspectAfterRestart(broker: BrokerTestHarness) {
   const { core } = broker
   broker.declare({ name: 'x', exchange: { type: 'direct' } })
   broker.declare({ name: 'transient exchange', exchange: { type: 'direct', durable: false } })
@@ -408,15 +429,17 @@ function inspectAfterRestart(broker: Bench) {
   broker.declare({ name: 'transient', queue: { durable: false } })
   broker.declare(createBinding('durable'))
   for (const name of ['durable', 'transient']) {
-    core.enqueue(messageOf('p', 'persistent', name))
-    core.enqueue({ ...messageOf('t', 'transient', name), isTransient: true })
+    core.enqueue(createQueuedMessage('p', 'persistent', name))
+    core.enqueue({ ...createQueuedMessage('t', 'transient', name), isTransient: true })
   }
-  core.lose()
+  core.discardTransientState()
   const message = { key: '', headers: {} }
   return {
-    'durable exchange': refusal(() => core.exchanges.route('x', message)),
+    'durable exchange': captureBrokerError(() => core.exchanges.route('x', message)),
     'transient queue': broker.declare(createBinding('transient')),
-    'transient exchange': refusal(() => core.exchanges.route('transient exchange', message)),
+    'transient exchange': captureBrokerError(() =>
+      core.exchanges.route('transient exchange', message),
+    ),
     'binding of durable queue to durable exchange': core.exchanges
       .route('x', message)
       .has('durable')
@@ -446,12 +469,12 @@ const limitations = new Map<string, readonly number[]>([
 test.each(observed.cases.filter(({ id }) => replays.has(id)))(
   'matches RabbitMQ for $group: $about',
   async ({ id, saw }) => {
-    expect(saw).toMatchObject((await replays.get(id)!(new Bench())) as object)
+    expect(saw).toMatchObject((await replays.get(id)!(new BrokerTestHarness())) as object)
   },
 )
 
 test('documents a limitation for every case that is not replayed', () => {
-  const documentation = readFileSync(path.join(root, 'patterns', 'simulation.md'), 'utf8')
+  const documentation = readFileSync(path.join(repositoryRoot, 'patterns', 'simulation.md'), 'utf8')
   const others = observed.cases.map(({ id }) => id).filter((id) => !replays.has(id))
   expect([...limitations.values()].flat().sort((a, b) => a - b)).toEqual(others)
   for (const limitation of limitations.keys()) expect(documentation).toContain(limitation)

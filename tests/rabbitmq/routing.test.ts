@@ -1,8 +1,12 @@
 /** Compares exchanges with RabbitMQ, whose observed routing in 69 cases is in `routing.json`. */
 import { expect, test } from 'vitest'
-import { fitsTopic, type Headers } from '../../app/engine/broker/binding-match.ts'
-import { Refusal } from '../../app/engine/broker/broker-error.ts'
-import { type Binding, Exchanges, type ExchangeType } from '../../app/engine/broker/exchanges.ts'
+import { type MessageHeaders, matchesTopicPattern } from '../../app/engine/broker/binding-match.ts'
+import { BrokerError } from '../../app/engine/broker/broker-error.ts'
+import {
+  type ExchangeBinding,
+  ExchangeRegistry,
+  type ExchangeType,
+} from '../../app/engine/broker/exchanges.ts'
 import observed from './routing.json' with { type: 'json' }
 
 interface RecordedBinding {
@@ -10,7 +14,7 @@ interface RecordedBinding {
   readonly toQueue?: string
   readonly toExchange?: string
   readonly key: string
-  readonly arguments?: Headers
+  readonly arguments?: MessageHeaders
 }
 interface Case {
   readonly id: number
@@ -23,7 +27,7 @@ interface Case {
   readonly queues?: readonly string[]
   readonly bindings: readonly RecordedBinding[]
   readonly unbound?: readonly RecordedBinding[]
-  readonly publish: { exchange: string; key: string; headers?: Headers; mandatory?: boolean }
+  readonly publish: { exchange: string; key: string; headers?: MessageHeaders; mandatory?: boolean }
   readonly copies: Record<string, number>
   readonly returned: string | null
   readonly closed?: string
@@ -34,7 +38,7 @@ const toBinding = ({
   toExchange,
   key,
   arguments: headers = {},
-}: RecordedBinding): Binding => {
+}: RecordedBinding): ExchangeBinding => {
   const to = { kind: toQueue ? 'queue' : 'exchange', name: toQueue ?? toExchange! } as const
   return { to, key, headers }
 }
@@ -43,7 +47,7 @@ const toBinding = ({
  * Runs a case on the simulated exchanges and returns the result in the format of `routing.json`.
  */
 function runCase(testCase: Case): Pick<Case, 'copies' | 'returned' | 'closed'> {
-  const exchanges = new Exchanges()
+  const exchanges = new ExchangeRegistry()
   const { exchange, key, headers = {}, mandatory } = testCase.publish
   try {
     for (const [name, { alternateExchange: alternate, ...spec }] of Object.entries(
@@ -60,7 +64,7 @@ function runCase(testCase: Case): Pick<Case, 'copies' | 'returned' | 'closed'> {
     const copies = Object.fromEntries(queues.map((name) => [name, 1]))
     return { copies, returned: mandatory && queues.length === 0 ? '312 NO_ROUTE' : null }
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error
+    if (!(error instanceof BrokerError)) throw error
     return { copies: {}, returned: null, closed: error.message }
   }
 }
@@ -84,12 +88,12 @@ test.each(cases)('matches RabbitMQ for $group: $about', (testCase) => {
 
 test('matches a pattern with many # wildcards without exponential backtracking', () => {
   const key = Array.from({ length: 200 }, () => 'a').join('.')
-  expect(fitsTopic(`${'#.'.repeat(100)}b`, key)).toBe(false)
-  expect(fitsTopic(`${'#.a.'.repeat(100)}#`, key)).toBe(true)
+  expect(matchesTopicPattern(`${'#.'.repeat(100)}b`, key)).toBe(false)
+  expect(matchesTopicPattern(`${'#.a.'.repeat(100)}#`, key)).toBe(true)
 })
 
 test('rejects a redeclaration with a different type and an unknown type', () => {
-  const exchanges = new Exchanges()
+  const exchanges = new ExchangeRegistry()
   exchanges.declare('x', { type: 'topic' })
   exchanges.declare('x', { type: 'topic', internal: false })
   expect(() => exchanges.declare('x', { type: 'fanout' })).toThrow(

@@ -1,8 +1,8 @@
 /** The reference model's broker. A message stays with one consumer until that consumer responds. */
-import { type Connection, connectionOf } from './connection.ts'
-import type { Life } from './life.ts'
+import { getReferenceConnection, type ReferenceBrokerConnection } from './connection.ts'
+import type { ReferenceInstance } from './life.ts'
 import type { ConsumerProgram } from './program.ts'
-import type { Reference } from './simulator.ts'
+import type { ReferenceSimulator } from './simulator.ts'
 
 interface Message {
   readonly name: string
@@ -17,7 +17,7 @@ interface Delivery {
   isOver: boolean
 }
 interface Consumer {
-  readonly connection: Connection
+  readonly connection: ReferenceBrokerConnection
   readonly program: ConsumerProgram
   held: Delivery[]
   /** The consumer's channel is closed, so it can neither receive nor acknowledge. */
@@ -32,12 +32,12 @@ interface Queue {
   count: number
 }
 
-export class Broker {
-  readonly #run: Reference
+export class ReferenceBroker {
+  readonly #run: ReferenceSimulator
   readonly #queues: Queue[] = []
   readonly #topics: { topic: string; queue: Queue }[] = []
 
-  constructor(run: Reference) {
+  constructor(run: ReferenceSimulator) {
     this.#run = run
   }
 
@@ -51,7 +51,7 @@ export class Broker {
   }
 
   /** Returns a consumer's queue. For a topic, this also binds the queue to the topic. */
-  queueFor({ word: operation, from }: ConsumerProgram, instance: Life): Queue {
+  queueFor({ word: operation, from }: ConsumerProgram, instance: ReferenceInstance): Queue {
     const isTopic = operation === 'subscribe'
     const queue = this.#queue(isTopic ? `${from}/${instance.service.name}` : from)
     if (isTopic && !this.#topics.some((entry) => entry.queue === queue))
@@ -59,7 +59,7 @@ export class Broker {
     return queue
   }
 
-  consume(connection: Connection, program: ConsumerProgram): void {
+  consume(connection: ReferenceBrokerConnection, program: ConsumerProgram): void {
     const queue = this.queueFor(program, connection.life)
     queue.consumers.push({ connection, program, held: [], isGone: false })
     this.#dispatch(queue)
@@ -67,7 +67,7 @@ export class Broker {
 
   /** `done` receives the failure code, or '' on success. */
   send(
-    from: Life,
+    from: ReferenceInstance,
     { do: operation, to, timeoutMs }: { do: 'publish' | 'enqueue'; to: string; timeoutMs: number },
     done: (failure: string) => void,
   ): void {
@@ -82,12 +82,12 @@ export class Broker {
     }
     const lost = settle('reject', 'lost')
     run.write('publish', from.name, to)
-    const connection = connectionOf(run, from)
+    const connection = getReferenceConnection(run, from)
     run.at(run.now + (timeoutMs || 5_000) * 1000, from, settle('reject', 'timeout'))
     connection.unconfirmed.push(lost)
     const over = connection.isOpen ? 'open' : 'awaited'
-    const outcome = run.network.carry(from.name, 'broker', to, over)
-    connection.notes(outcome)
+    const outcome = run.network.send(from.name, 'broker', to, over)
+    connection.checkDelivery(outcome)
     for (const time of outcome.arrivals) {
       run.at(time, null, () => {
         run.write('accept', 'broker', to)
@@ -96,8 +96,8 @@ export class Broker {
             ? [this.#queue(to)]
             : this.#topics.filter(({ topic }) => topic === to).map(({ queue }) => queue)
         for (const queue of queues) this.#put(queue, to)
-        const back = run.network.carry('broker', from.name, to, 'open')
-        connection.notes(back)
+        const back = run.network.send('broker', from.name, to, 'open')
+        connection.checkDelivery(back)
         if (back.arrivals[0] !== undefined) run.at(back.arrivals[0], from, settle('confirm', ''))
       })
     }
@@ -135,8 +135,8 @@ export class Broker {
     const attempt = ++message.attempts
     const delivery = { message, attempt, consumer, isOver: false }
     consumer.held.push(delivery)
-    const outcome = run.network.carry('broker', instance.name, program.from, 'open')
-    connection.notes(outcome)
+    const outcome = run.network.send('broker', instance.name, program.from, 'open')
+    connection.checkDelivery(outcome)
     for (const time of outcome.arrivals) {
       run.at(time, instance, () => {
         if (consumer.isGone) return
@@ -154,8 +154,8 @@ export class Broker {
     const isAck = delivery.attempt > program.failures
     run.write(isAck ? 'ack' : 'nack', connection.life.name, program.from)
     if (isGone) return
-    const back = run.network.carry(connection.life.name, 'broker', program.from, 'open')
-    connection.notes(back)
+    const back = run.network.send(connection.life.name, 'broker', program.from, 'open')
+    connection.checkDelivery(back)
     if (back.arrivals[0] === undefined) return
     run.at(back.arrivals[0], null, () => {
       if (isAck) this.#acknowledge(queue, delivery)
@@ -207,11 +207,11 @@ export class Broker {
     if (isOver) return
     this.#remove((entry) => entry === consumer)
     const { life: instance } = consumer.connection
-    if (instance.alive) connectionOf(this.#run, instance).join(consumer.program)
+    if (instance.alive) getReferenceConnection(this.#run, instance).join(consumer.program)
   }
 
   /** Closes a connection, if there is one, and returns the programs of its consumers. */
-  close(connection: Connection | null): ConsumerProgram[] {
+  close(connection: ReferenceBrokerConnection | null): ConsumerProgram[] {
     return this.#remove((entry) => entry.connection === connection)
   }
 

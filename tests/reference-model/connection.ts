@@ -1,25 +1,25 @@
-import type { Life } from './life.ts'
-import type { Fate } from './network.ts'
+import type { ReferenceInstance } from './life.ts'
+import type { ReferenceSendOutcome } from './network.ts'
 import type { ConsumerProgram } from './program.ts'
-import type { Reference } from './simulator.ts'
+import type { ReferenceSimulator } from './simulator.ts'
 
 /** A broker connection in the reference model. An instance gets a new one after each disconnect. */
-export class Connection {
-  readonly #run: Reference
-  readonly life: Life
+export class ReferenceBrokerConnection {
+  readonly #run: ReferenceSimulator
+  readonly life: ReferenceInstance
   isOpen = true
   #joining: ConsumerProgram[] = []
   /** Callbacks that fail the unconfirmed publishes if the connection breaks. */
   unconfirmed: (() => void)[] = []
   #brokenAt = Number.POSITIVE_INFINITY
 
-  constructor(run: Reference, instance: Life) {
+  constructor(run: ReferenceSimulator, instance: ReferenceInstance) {
     this.#run = run
     this.life = instance
   }
 
   #findPartition() {
-    return this.#run.network.cut(this.life.name, 'broker', this.#run.now)
+    return this.#run.network.findPartition(this.life.name, 'broker', this.#run.now)
   }
 
   /** Starts consuming now, or when the partition heals. */
@@ -37,7 +37,7 @@ export class Connection {
   connectAt(time: number): void {
     const run = this.#run
     run.at(time, this.life, () => {
-      if (this.life.toBroker !== this) return
+      if (this.life.brokerConnection !== this) return
       if (!this.isOpen) run.write('connect', this.life.name)
       this.isOpen = true
       const joining = this.#joining
@@ -47,20 +47,20 @@ export class Connection {
   }
 
   /** Schedules a disconnect if the message cannot get through. */
-  notes({ brokenAt }: Fate): void {
+  checkDelivery({ brokenAt }: ReferenceSendOutcome): void {
     if (brokenAt < 0 || brokenAt >= this.#brokenAt) return
     this.#brokenAt = brokenAt
-    this.#run.at(brokenAt, null, () => this.giveUp())
+    this.#run.at(brokenAt, null, () => this.disconnect())
   }
 
-  giveUp(): void {
+  disconnect(): void {
     const { life: instance } = this
     const run = this.#run
-    if (!instance.alive || instance.toBroker !== this || !this.isOpen) return
+    if (!instance.alive || instance.brokerConnection !== this || !this.isOpen) return
     run.write('disconnect', instance.name)
-    const next = new Connection(run, instance)
+    const next = new ReferenceBrokerConnection(run, instance)
     next.isOpen = false
-    instance.toBroker = next
+    instance.brokerConnection = next
     next.#joining = [...run.broker.close(this), ...this.#joining]
     next.connectAt(this.#findPartition()?.until ?? run.now)
     for (const fail of this.unconfirmed) run.at(run.now, instance, fail)
@@ -68,11 +68,14 @@ export class Connection {
 }
 
 /** Returns an instance's connection, creating it on first use. */
-export function connectionOf(run: Reference, instance: Life): Connection {
-  if (instance.toBroker !== null) return instance.toBroker
-  const connection = new Connection(run, instance)
-  instance.toBroker = connection
-  const partition = run.network.cut(instance.name, 'broker', run.now)
+export function getReferenceConnection(
+  run: ReferenceSimulator,
+  instance: ReferenceInstance,
+): ReferenceBrokerConnection {
+  if (instance.brokerConnection !== null) return instance.brokerConnection
+  const connection = new ReferenceBrokerConnection(run, instance)
+  instance.brokerConnection = connection
+  const partition = run.network.findPartition(instance.name, 'broker', run.now)
   if (partition !== null) {
     connection.isOpen = false
     connection.connectAt(partition.until)

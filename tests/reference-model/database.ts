@@ -2,74 +2,84 @@
  * The reference model's database. It runs statements serially, and a transaction holds it
  * exclusively.
  */
-import type { Life } from './life.ts'
-import type { Reference } from './simulator.ts'
+import type { ReferenceInstance } from './life.ts'
+import type { ReferenceSimulator } from './simulator.ts'
 
 /** The SQL that the engine sends to PostgreSQL and that the reference model imitates. */
-export const statements = {
+export const referenceStatements = {
   read: 'select generate_series(1, $1::int)',
   insert: 'insert into t default values',
   count: 'select count(*)::int as n from t',
 } as const
 /** Creates the table that the statements use. */
-export const migration = 'create table t (id int generated always as identity)'
+export const referenceMigration = 'create table t (id int generated always as identity)'
 
 /** The one-way latency to the database and the costs of its operations, in virtual µs. */
-export const prices = { linkUs: 100, statementUs: 200, rowUs: 2, commitUs: 800 } as const
+export const referenceDatabaseCosts = {
+  linkUs: 100,
+  statementUs: 200,
+  rowUs: 2,
+  commitUs: 800,
+} as const
 
-export interface Transaction {
+export interface ReferenceTransaction {
   /** The number of inserted rows that are not committed yet. */
   inserted: number
 }
 /** A statement, a transaction boundary, or a closed connection (`gone`). */
-export type Asked = keyof typeof statements | 'begin' | 'commit' | 'rollback' | 'gone'
+export type ReferenceDatabaseOperation =
+  | keyof typeof referenceStatements
+  | 'begin'
+  | 'commit'
+  | 'rollback'
+  | 'gone'
 
 interface Job {
-  readonly life: Life
-  readonly asked: Asked
+  readonly life: ReferenceInstance
+  readonly asked: ReferenceDatabaseOperation
   readonly n: number
-  readonly transaction: Transaction | null
+  readonly transaction: ReferenceTransaction | null
   /** Receives the number of rows that are visible to the statement. */
   readonly done: (rows: number) => void
 }
 
-const getStatementText = (operation: Asked) =>
-  operation in statements
-    ? statements[operation as keyof typeof statements]
+const getStatementText = (operation: ReferenceDatabaseOperation) =>
+  operation in referenceStatements
+    ? referenceStatements[operation as keyof typeof referenceStatements]
     : operation === 'gone'
       ? 'rollback'
       : operation
 
-export class Database {
-  readonly #run: Reference
+export class ReferenceDatabase {
+  readonly #run: ReferenceSimulator
   #rows = 0
-  #holder: { life: Life; transaction: Transaction } | null = null
+  #holder: { life: ReferenceInstance; transaction: ReferenceTransaction } | null = null
   #isBusy = false
   #waiting: Job[] = []
   #transactionJobs: Job[] = []
 
-  constructor(run: Reference) {
+  constructor(run: ReferenceSimulator) {
     this.#run = run
   }
 
   /** Sends a statement and calls `done` when its result arrives. */
-  ask(
-    instance: Life,
-    operation: Asked,
+  send(
+    instance: ReferenceInstance,
+    operation: ReferenceDatabaseOperation,
     n: number,
-    transaction: Transaction | null,
+    transaction: ReferenceTransaction | null,
     done: Job['done'],
   ): void {
     instance.isConnected = true
     this.#run.write('query', instance.name, getStatementText(operation))
     const job = { life: instance, asked: operation, n, transaction, done }
-    this.#run.at(this.#run.now + prices.linkUs, null, () => this.#arrive(job))
+    this.#run.at(this.#run.now + referenceDatabaseCosts.linkUs, null, () => this.#arrive(job))
   }
 
   /** Closes a crashed instance's connection after the statements that it has already sent. */
-  close(instance: Life): void {
+  close(instance: ReferenceInstance): void {
     const job: Job = { life: instance, asked: 'gone', n: 0, transaction: null, done: () => {} }
-    this.#run.at(this.#run.now + prices.linkUs, null, () => this.#close(job))
+    this.#run.at(this.#run.now + referenceDatabaseCosts.linkUs, null, () => this.#close(job))
   }
 
   #arrive(job: Job): void {
@@ -100,7 +110,7 @@ export class Database {
     run.at(run.now + Math.round(costUs * job.life.slowness), null, () => {
       this.#isBusy = false
       if (job.asked !== 'gone')
-        run.at(run.now + prices.linkUs, job.life, () => {
+        run.at(run.now + referenceDatabaseCosts.linkUs, job.life, () => {
           run.write('rows', job.life.name, getStatementText(job.asked))
           job.done(rows)
         })
@@ -112,7 +122,7 @@ export class Database {
     rows: number
     costUs: number
   } {
-    const { statementUs, rowUs, commitUs } = prices
+    const { statementUs, rowUs, commitUs } = referenceDatabaseCosts
     const inserted = transaction?.inserted ?? 0
     const rows = this.#rows + inserted
     switch (operation) {

@@ -1,46 +1,46 @@
 /** Models an instance's handlers, timers, and CPU with callbacks. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { type Connection, connectionOf } from './connection.ts'
-import type { Transaction } from './database.ts'
-import type { HandlerProgram, ServiceProgram, Step } from './program.ts'
-import type { PlainCall, Reference } from './simulator.ts'
+import { getReferenceConnection, type ReferenceBrokerConnection } from './connection.ts'
+import type { ReferenceTransaction } from './database.ts'
+import type { HandlerProgram, RandomProgramStep, ServiceProgram } from './program.ts'
+import type { ReferenceCall, ReferenceSimulator } from './simulator.ts'
 
 type Done = () => void
 
 /** A replica and its current instance. */
-export interface Place {
+export interface ReferenceReplica {
   readonly name: string
   readonly service: ServiceProgram
-  life: Life
+  life: ReferenceInstance
 }
 
 interface Handler {
   readonly program: HandlerProgram
   active: number
-  readonly waiting: PlainCall[]
+  readonly waiting: ReferenceCall[]
 }
 
 /** One process lifetime, from boot to crash. */
-export class Life {
+export class ReferenceInstance {
   readonly name: string
   readonly service: ServiceProgram
-  readonly #run: Reference
+  readonly #run: ReferenceSimulator
   readonly #handlers = new Map<string, Handler>()
-  readonly #early: PlainCall[] = []
+  readonly #early: ReferenceCall[] = []
   readonly #backlog: { ms: number; done: Done }[] = []
   /** Incoming calls, oldest first. */
-  calls: PlainCall[] = []
+  calls: ReferenceCall[] = []
   /** Outgoing calls. */
-  readonly asked: PlainCall[] = []
+  readonly outgoingCalls: ReferenceCall[] = []
   alive = true
   /** The active pause faults. The instance resumes when all of them have ended. */
   pauses: Fault[] = []
   /** Tasks that became due during a pause. `call` is set if the task receives a call. */
-  putOff: { owner: Life | null; task: Done; call: PlainCall | null }[] = []
+  deferred: { owner: ReferenceInstance | null; task: Done; call: ReferenceCall | null }[] = []
   /** Whether the instance has a database connection. */
   isConnected = false
   /** The broker connection, created on first use. */
-  toBroker: Connection | null = null
+  brokerConnection: ReferenceBrokerConnection | null = null
   /** The multiplier for the duration of work and statements. */
   slowness = 1
   #ready = false
@@ -48,7 +48,7 @@ export class Life {
   #isLocked = false
   readonly #lockWaiters: Done[] = []
 
-  constructor(run: Reference, name: string, service: ServiceProgram) {
+  constructor(run: ReferenceSimulator, name: string, service: ServiceProgram) {
     this.#run = run
     this.name = name
     this.service = service
@@ -63,19 +63,20 @@ export class Life {
   #load(): void {
     for (const program of this.service.handlers)
       this.#handlers.set(program.method, { program, active: 0, waiting: [] })
-    for (const program of this.service.consumers) connectionOf(this.#run, this).join(program)
+    for (const program of this.service.consumers)
+      getReferenceConnection(this.#run, this).join(program)
     this.#ready = true
     this.#run.write('ready', this.name)
     for (const call of this.#early) this.#run.at(this.#run.now, this, () => this.#dispatch(call))
   }
 
-  receive(call: PlainCall): void {
+  receive(call: ReferenceCall): void {
     this.calls.push(call)
     if (this.#ready) this.#dispatch(call)
     else this.#early.push(call)
   }
 
-  #dispatch(call: PlainCall): void {
+  #dispatch(call: ReferenceCall): void {
     const handler = this.#handlers.get(call.method)!
     if (handler.active >= handler.program.concurrency) {
       handler.waiting.push(call)
@@ -85,7 +86,7 @@ export class Life {
     this.#handle(handler, call)
   }
 
-  #handle(handler: Handler, call: PlainCall): void {
+  #handle(handler: Handler, call: ReferenceCall): void {
     const run = this.#run
     const { steps, throws } = handler.program
     this.steps(steps, () => {
@@ -94,7 +95,7 @@ export class Life {
       const failure = throws ? 'failed' : ''
       if (call.atTheDoor) run.settle(call, failure)
       else if (!call.isSettled) {
-        const { arrivals, brokenAt } = run.network.carry(
+        const { arrivals, brokenAt } = run.network.send(
           this.name,
           call.fromName,
           call.method,
@@ -116,13 +117,17 @@ export class Life {
   }
 
   /** Runs the steps in sequence and then calls `done`. */
-  steps(steps: readonly Step[], done: Done, transaction: Transaction | null = null): void {
+  steps(
+    steps: readonly RandomProgramStep[],
+    done: Done,
+    transaction: ReferenceTransaction | null = null,
+  ): void {
     const [first, ...rest] = steps
     if (first === undefined) done()
     else this.#step(first, () => this.steps(rest, done, transaction), transaction)
   }
 
-  #step(step: Step, done: Done, transaction: Transaction | null): void {
+  #step(step: RandomProgramStep, done: Done, transaction: ReferenceTransaction | null): void {
     const run = this.#run
     const logFailure = (failure: string) => {
       if (failure !== '') run.write('log', this.name, failure)
@@ -151,7 +156,7 @@ export class Life {
       case 'read':
       case 'insert':
       case 'count':
-        run.database.ask(this, step.do, step.n, transaction, (rows) => {
+        run.database.send(this, step.do, step.n, transaction, (rows) => {
           if (step.do === 'count') run.write('log', this.name, String(rows))
           done()
         })
@@ -183,11 +188,14 @@ export class Life {
     }
   }
 
-  #transaction({ steps, fails }: Extract<Step, { do: 'transaction' }>, done: Done): void {
+  #transaction(
+    { steps, fails }: Extract<RandomProgramStep, { do: 'transaction' }>,
+    done: Done,
+  ): void {
     const { database } = this.#run
     const transaction = { inserted: 0 }
-    database.ask(this, 'begin', 0, transaction, () => {
-      const end = () => database.ask(this, fails ? 'rollback' : 'commit', 0, transaction, done)
+    database.send(this, 'begin', 0, transaction, () => {
+      const end = () => database.send(this, fails ? 'rollback' : 'commit', 0, transaction, done)
       this.steps(steps, end, transaction)
     })
   }
@@ -213,7 +221,11 @@ export class Life {
   }
 
   /** Runs branches concurrently and calls `done` when `awaited` of them have finished. */
-  #branches(branches: readonly (readonly Step[])[], awaited: number, done: Done): void {
+  #branches(
+    branches: readonly (readonly RandomProgramStep[])[],
+    awaited: number,
+    done: Done,
+  ): void {
     let ended = 0
     for (const branch of branches) {
       this.steps(branch, () => {
@@ -223,7 +235,7 @@ export class Life {
   }
 
   /** The next waiter continues before the code that released the lock. */
-  #locked(steps: readonly Step[], done: Done): void {
+  #locked(steps: readonly RandomProgramStep[], done: Done): void {
     const begin = () =>
       this.steps(steps, () => {
         const next = this.#lockWaiters.shift()
@@ -238,7 +250,7 @@ export class Life {
     }
   }
 
-  #every({ n, turns, steps }: Extract<Step, { do: 'every' }>): void {
+  #every({ n, turns, steps }: Extract<RandomProgramStep, { do: 'every' }>): void {
     const run = this.#run
     let remainingTurns = turns
     let isRunning = false

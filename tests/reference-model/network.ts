@@ -2,10 +2,10 @@
  * The reference model's network, with one latency range for all links, partitions, and message
  * faults.
  */
-import type { Random } from '../../app/engine/random.ts'
+import type { SeededRandom } from '../../app/engine/random.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import type { Program } from './program.ts'
-import type { Reference } from './simulator.ts'
+import type { RandomProgram } from './program.ts'
+import type { ReferenceSimulator } from './simulator.ts'
 
 type Partition = Extract<Fault, { kind: 'partition' }>
 
@@ -13,7 +13,7 @@ type Partition = Extract<Fault, { kind: 'partition' }>
 type ConnectionMode = 'new' | 'open' | 'awaited'
 
 /** The arrival times of a message, or the time at which its connection breaks. */
-export interface Fate {
+export interface ReferenceSendOutcome {
   readonly arrivals: readonly number[]
   /** The time at which the message gets through, or Infinity if it never does. */
   readonly leaves: number
@@ -24,28 +24,28 @@ export interface Fate {
 /** The offsets of the transmission attempts in µs. The connection breaks if all of them fail. */
 const attemptOffsetsUs = [0, 200_000, 600_000, 1_400_000, 3_000_000]
 /** An idle connection breaks after the same time. */
-export const lastingUs = 3_000_000
+export const referenceConnectionTimeoutUs = 3_000_000
 
 /** A fault target names either an instance or a whole service. */
 const matchesTarget = (name: string, lane: string) => name === lane || name === lane.split('#')[0]
 
-export class Network {
-  readonly #run: Reference
-  readonly #program: Program
-  readonly #random: Random
+export class ReferenceNetwork {
+  readonly #run: ReferenceSimulator
+  readonly #program: RandomProgram
+  readonly #random: SeededRandom
   readonly #lastArrival = new Map<string, number>()
   /** On a link to or from the broker, all messages wait behind a retransmitted one. */
   readonly #clearAt = new Map<string, number>()
   readonly #sent = new Map<string, number>()
 
-  constructor(run: Reference, program: Program, random: Random) {
+  constructor(run: ReferenceSimulator, program: RandomProgram, random: SeededRandom) {
     this.#run = run
     this.#program = program
     this.#random = random
   }
 
   /** Computes the outcome of a message that is sent now. */
-  carry(from: string, to: string, name: string, mode: ConnectionMode): Fate {
+  send(from: string, to: string, name: string, mode: ConnectionMode): ReferenceSendOutcome {
     const run = this.#run
     const link = `${from} ${to}`
     const nth = (this.#sent.get(link) ?? 0) + 1
@@ -63,7 +63,8 @@ export class Network {
       run.write('drop', from, name)
       return { arrivals: [], leaves: run.now, brokenAt: -1 }
     }
-    const isLate = run.now < (this.#clearAt.get(link) ?? 0) || this.cut(from, to, run.now) !== null
+    const isLate =
+      run.now < (this.#clearAt.get(link) ?? 0) || this.findPartition(from, to, run.now) !== null
     const leaves = this.#getDepartureTime(from, to, mode)
     if (typeof leaves !== 'number') {
       run.write('delay', from, name)
@@ -80,7 +81,7 @@ export class Network {
   }
 
   /** Returns when a notification sent now arrives, or when its connection times out. */
-  news(from: string, to: string): { at: number; isBroken: boolean } {
+  sendNotification(from: string, to: string): { at: number; isBroken: boolean } {
     const leaves = this.#getDepartureTime(from, to, 'open')
     return typeof leaves === 'number'
       ? { at: this.#arrival(from, to, leaves), isBroken: false }
@@ -97,16 +98,16 @@ export class Network {
     return inOrder
   }
 
-  #getDepartureTime(from: string, to: string, mode: ConnectionMode): number | Fate {
+  #getDepartureTime(from: string, to: string, mode: ConnectionMode): number | ReferenceSendOutcome {
     const { now } = this.#run
-    const cut = this.cut(from, to, now)
+    const cut = this.findPartition(from, to, now)
     if (cut !== null && mode === 'awaited') return cut.until
-    if (cut !== null && mode === 'open' && cut.until - cut.from > lastingUs)
-      return createBrokenOutcome(Math.max(now, cut.from + lastingUs))
+    if (cut !== null && mode === 'open' && cut.until - cut.from > referenceConnectionTimeoutUs)
+      return createBrokenOutcome(Math.max(now, cut.from + referenceConnectionTimeoutUs))
     const link = `${from} ${to}`
     const first = isShared(from, to) ? Math.max(now, this.#clearAt.get(link) ?? 0) : now
-    const after = attemptOffsetsUs.find((us) => this.cut(from, to, first + us) === null)
-    if (after === undefined) return createBrokenOutcome(first + lastingUs)
+    const after = attemptOffsetsUs.find((us) => this.findPartition(from, to, first + us) === null)
+    if (after === undefined) return createBrokenOutcome(first + referenceConnectionTimeoutUs)
     if (isShared(from, to)) this.#clearAt.set(link, first + after)
     return first + after
   }
@@ -118,7 +119,7 @@ export class Network {
   }
 
   /** Returns the merged partition interval that contains a time, or null. */
-  cut(from: string, to: string, at: number): { from: number; until: number } | null {
+  findPartition(from: string, to: string, at: number): { from: number; until: number } | null {
     if (from === to) return null
     const cuts = this.#program.faults.flatMap((candidate) =>
       candidate.kind === 'partition' &&
@@ -146,17 +147,17 @@ export class Network {
 
   /** Whether a partition that starts at `begun` outlasts the connection timeout. */
   breaks(from: string, to: string, begun: number): boolean {
-    const cut = this.cut(from, to, begun)
-    return cut !== null && cut.from === begun && cut.until - cut.from > lastingUs
+    const cut = this.findPartition(from, to, begun)
+    return cut !== null && cut.from === begun && cut.until - cut.from > referenceConnectionTimeoutUs
   }
 
   /** Records the event for the first instance on side `a` of the partition. */
-  tell(kind: string, { a }: Partition): void {
+  recordPartitionEvent(kind: string, { a }: Partition): void {
     this.#run.write(kind, this.#run.places.get(a)![0]!.name)
   }
 }
 
-const createBrokenOutcome = (at: number): Fate => ({
+const createBrokenOutcome = (at: number): ReferenceSendOutcome => ({
   arrivals: [],
   leaves: Number.POSITIVE_INFINITY,
   brokenAt: at,

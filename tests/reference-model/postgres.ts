@@ -1,41 +1,46 @@
-import type { Databases } from '../../app/engine/database-port.ts'
+import type { DatabasePort } from '../../app/engine/database-port.ts'
 import type { SimulationContext } from '../../app/engine/simulation-context.ts'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import { SimulatedDatabases } from '../../app/postgres/simulated-databases.ts'
 import { prepareDatabase } from '../../app/runtime/realm-api.ts'
-import { bootPostgres, type Database } from '../../workers/postgres/embedded/database.ts'
-import { testImage } from '../../workers/postgres/embedded/test-fixtures.ts'
-import { migration, prices } from './database.ts'
-import { storeName } from './program.ts'
+import { bootPostgres, type EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
+import { loadTestPostgresImage } from '../../workers/postgres/embedded/test-fixtures.ts'
+import { referenceDatabaseCosts, referenceMigration } from './database.ts'
+import { databaseServiceName } from './program.ts'
 
 /**
  * A real PostgreSQL database that programs use in turn. It is restored to a snapshot for each one.
  */
-export class Postgres {
-  readonly #database: Database
+export class RandomProgramPostgres {
+  readonly #database: EmbeddedDatabase
   readonly #prepared: PreparedDatabase
 
-  private constructor(database: Database, prepared: PreparedDatabase) {
+  private constructor(database: EmbeddedDatabase, prepared: PreparedDatabase) {
     this.#database = database
     this.#prepared = prepared
   }
 
   /** Starts the database and creates the programs' table. */
-  static async start(): Promise<Postgres> {
-    const database = await bootPostgres(await testImage())
-    const plan = { name: storeName, services: [storeName], isShared: false, extensions: [] }
-    const table = { service: storeName, sql: migration, line: 1 }
+  static async start(): Promise<RandomProgramPostgres> {
+    const database = await bootPostgres(await loadTestPostgresImage())
+    const plan = {
+      name: databaseServiceName,
+      services: [databaseServiceName],
+      isShared: false,
+      extensions: [],
+    }
+    const table = { service: databaseServiceName, sql: referenceMigration, line: 1 }
     const prepared = prepareDatabase(plan, database.port, { migrations: [table] })
     if ('code' in prepared) throw new Error(prepared.message)
     database.snapshot()
-    return new Postgres(database, prepared)
+    return new RandomProgramPostgres(database, prepared)
   }
 
   /** Restores the snapshot and returns the database factory for the next simulation. */
-  fresh(seed: number): (sim: SimulationContext) => Databases {
+  fresh(seed: number): (sim: SimulationContext) => DatabasePort {
     if (!this.#database.restore()) throw new Error('the database could not be restored')
     this.#database.reseed(seed)
-    const { linkUs, ...costs } = prices
+    const { linkUs, ...costs } = referenceDatabaseCosts
     const databases = [this.#prepared]
     return (sim) =>
       new SimulatedDatabases(sim, { databases, costs, linkUs, history: false, owners: new Map() })

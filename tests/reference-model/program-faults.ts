@@ -1,8 +1,8 @@
-import type { Random } from '../../app/engine/random.ts'
+import type { SeededRandom } from '../../app/engine/random.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 
 /** Generates one to four random faults. Links to the load generator are never affected. */
-export function faultsOf(random: Random, services: readonly string[]): Fault[] {
+export function generateRandomFaults(random: SeededRandom, services: readonly string[]): Fault[] {
   const pick = (from: readonly string[]) => from[random.below(from.length)]!
   const ends = [...services, 'broker']
   return Array.from({ length: 1 + random.below(4) }, (): Fault => {

@@ -2,10 +2,10 @@
  * Stretches a program in time, so that short partitions become long enough to affect connections.
  */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import type { Program, Step } from './program.ts'
+import type { RandomProgram, RandomProgramStep } from './program.ts'
 
 /** Multiplies every time in a program by a factor. */
-export function slowed(program: Program, factor: number): Program {
+export function scaleProgramTimes(program: RandomProgram, factor: number): RandomProgram {
   const [low, high] = program.latencyMs
   return {
     ...program,
@@ -31,10 +31,10 @@ export function slowed(program: Program, factor: number): Program {
   }
 }
 
-const scaleSteps = (steps: readonly Step[], factor: number) =>
+const scaleSteps = (steps: readonly RandomProgramStep[], factor: number) =>
   steps.map((step) => scaleStep(step, factor))
 
-function scaleStep(step: Step, factor: number): Step {
+function scaleStep(step: RandomProgramStep, factor: number): RandomProgramStep {
   switch (step.do) {
     case 'sleep':
     case 'work':

@@ -2,12 +2,12 @@
  * Generates random programs whose handlers sleep, work, call, publish, query, race, lock, and
  * throw, under crashes, pauses, partitions, and message faults.
  */
-import { Random } from '../../app/engine/random.ts'
+import { SeededRandom } from '../../app/engine/random.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { faultsOf } from './program-faults.ts'
-import { slowed } from './program-times.ts'
+import { generateRandomFaults } from './program-faults.ts'
+import { scaleProgramTimes } from './program-times.ts'
 
-export type Step =
+export type RandomProgramStep =
   | { readonly do: 'log' | 'work' | 'sleep'; readonly n: number }
   /** A `timeoutMs` of 0 means no timeout. */
   | {
@@ -25,29 +25,33 @@ export type Step =
   /** A SQL statement. `count` logs its result. */
   | { readonly do: 'read' | 'insert' | 'count'; readonly n: number }
   /** Runs its steps in a transaction, which is rolled back at the end if `fails` is true. */
-  | { readonly do: 'transaction'; readonly fails: boolean; readonly steps: readonly Step[] }
+  | {
+      readonly do: 'transaction'
+      readonly fails: boolean
+      readonly steps: readonly RandomProgramStep[]
+    }
   /**
    * Runs branches concurrently, each starting with a wait. `all` continues after every branch, and
    * `race` continues after the first.
    */
-  | { readonly do: 'all' | 'race'; readonly branches: readonly (readonly Step[])[] }
+  | { readonly do: 'all' | 'race'; readonly branches: readonly (readonly RandomProgramStep[])[] }
   /** Runs its steps under the instance's lock. The first step is a wait. */
-  | { readonly do: 'locked'; readonly steps: readonly Step[] }
+  | { readonly do: 'locked'; readonly steps: readonly RandomProgramStep[] }
   /** Starts a timer. The handler continues immediately. */
-  | { readonly do: 'later'; readonly n: number; readonly steps: readonly Step[] }
+  | { readonly do: 'later'; readonly n: number; readonly steps: readonly RandomProgramStep[] }
   /** Starts a repeating timer that stops after `turns` runs. Overlapping ticks are skipped. */
   | {
       readonly do: 'every'
       readonly n: number
       readonly turns: number
-      readonly steps: readonly Step[]
+      readonly steps: readonly RandomProgramStep[]
     }
 
 /** An RPC handler. */
 export interface HandlerProgram {
   readonly method: string
   readonly concurrency: number
-  readonly steps: readonly Step[]
+  readonly steps: readonly RandomProgramStep[]
   /** Whether the handler throws after its steps. */
   readonly throws: boolean
 }
@@ -61,7 +65,7 @@ export interface ConsumerProgram {
   readonly ackTimeoutMs: number
   readonly maxAttempts: number
   readonly retryDelayMs: number
-  readonly steps: readonly Step[]
+  readonly steps: readonly RandomProgramStep[]
   /** The number of initial attempts in which the handler throws after its steps. */
   readonly failures: number
 }
@@ -79,7 +83,7 @@ export interface ServiceProgram {
   readonly consumers: readonly ConsumerProgram[]
 }
 
-export interface Program {
+export interface RandomProgram {
   readonly seed: number
   readonly endMs: number
   readonly services: readonly ServiceProgram[]
@@ -90,19 +94,19 @@ export interface Program {
 }
 
 /** The name of the service that has a database, in programs that have one. */
-export const storeName = 'store'
+export const databaseServiceName = 'store'
 const methods = ['m0', 'm1']
 const topics = ['t0', 't1']
 const queues = ['q0', 'q0.dead', 't0/a.dead']
 
 /** Generates the program for a seed. */
-export function programOf(seed: number): Program {
-  const random = new Random(seed, 77)
+export function generateRandomProgram(seed: number): RandomProgram {
+  const random = new SeededRandom(seed, 77)
   const upTo = (limit: number) => random.below(limit + 1)
   const names = ['a', 'b', 'c'].slice(0, 1 + upTo(2))
   // Only one program in four has a database, because each one requires a snapshot restore.
   const withDatabase = random.chance(0.25) ? random.below(names.length) : -1
-  if (withDatabase >= 0) names[withDatabase] = storeName
+  if (withDatabase >= 0) names[withDatabase] = databaseServiceName
   const services = names.map((name, index): ServiceProgram => {
     const steps = new StepGenerator(random, names.slice(index + 1), index === withDatabase)
     return {
@@ -130,16 +134,20 @@ export function programOf(seed: number): Program {
   }))
   const low = random.chance(0.3) ? 0 : random.below(3)
   const latencyMs = [low, low === 0 ? 0 : low + upTo(3)] as const
-  const faults = random.chance(0.7) ? faultsOf(random, names) : []
+  const faults = random.chance(0.7) ? generateRandomFaults(random, names) : []
   const program = { seed, endMs: 150, services, latencyMs, arrivals, faults }
   // Partitions of up to 15 ms end before a retransmission, those of up to 0.6 s delay messages, and
   // those of up to 9 s break connections. Programs with a database are scaled less, because the
   // database rejects statements that wait for seconds.
   const maxFactor = withDatabase < 0 ? 600 : 40
-  return slowed(program, [1, 40, maxFactor, maxFactor][random.below(4)]!)
+  return scaleProgramTimes(program, [1, 40, maxFactor, maxFactor][random.below(4)]!)
 }
 
-function generateConsumer(random: Random, from: string, steps: readonly Step[]): ConsumerProgram {
+function generateConsumer(
+  random: SeededRandom,
+  from: string,
+  steps: readonly RandomProgramStep[],
+): ConsumerProgram {
   return {
     word: topics.includes(from) ? 'subscribe' : 'consume',
     from,
@@ -154,12 +162,12 @@ function generateConsumer(random: Random, from: string, steps: readonly Step[]):
 
 /** Generates the steps for one service's handlers. */
 class StepGenerator {
-  readonly #random: Random
+  readonly #random: SeededRandom
   /** A service calls only later services, which prevents infinite recursion. */
   readonly #callableServices: readonly string[]
   readonly #hasDatabase: boolean
 
-  constructor(random: Random, callableServices: readonly string[], hasDatabase: boolean) {
+  constructor(random: SeededRandom, callableServices: readonly string[], hasDatabase: boolean) {
     this.#random = random
     this.#callableServices = callableServices
     this.#hasDatabase = hasDatabase
@@ -170,11 +178,11 @@ class StepGenerator {
   }
 
   /** Generates up to three steps. Steps at depth 2 contain no nested steps. */
-  some(depth: number): Step[] {
+  some(depth: number): RandomProgramStep[] {
     return Array.from({ length: this.#upTo(3) }, () => this.#generateStep(depth))
   }
 
-  #generateStep(depth: number): Step {
+  #generateStep(depth: number): RandomProgramStep {
     const random = this.#random
     if (this.#hasDatabase && random.chance(0.5)) {
       if (depth < 2 && random.chance(0.3)) {
@@ -197,7 +205,7 @@ class StepGenerator {
   }
 
   /** Generates a step that contains other steps. */
-  #compound(depth: number): Step {
+  #compound(depth: number): RandomProgramStep {
     const random = this.#random
     const draw = random.below(depth === 0 ? 5 : 4)
     if (draw < 2) {
@@ -217,27 +225,27 @@ class StepGenerator {
    * The steps start with a wait, because otherwise their order would depend on V8's microtask
    * counts.
    */
-  #waiting(depth: number): Step[] {
+  #waiting(depth: number): RandomProgramStep[] {
     const first = this.#random.chance(0.5) ? 'sleep' : 'work'
     return [{ do: first, n: this.#upTo(4) }, ...this.some(depth)]
   }
 
-  #call(): Step {
+  #call(): RandomProgramStep {
     const random = this.#random
     const service = this.#callableServices[random.below(this.#callableServices.length)]!
     const timeoutMs = random.chance(0.4) ? 1 + this.#upTo(8) : 0
     return { do: 'call', service, method: methods[random.below(2)]!, timeoutMs }
   }
 
-  #statement(): Step {
+  #statement(): RandomProgramStep {
     const operation = (['read', 'insert', 'count'] as const)[this.#random.below(3)]!
     return { do: operation, n: this.#random.below(20) }
   }
 
   /** The steps are sequential, because a transaction has one connection. */
-  #inTransaction(): Step[] {
+  #inTransaction(): RandomProgramStep[] {
     const random = this.#random
-    return Array.from({ length: random.below(4) }, (): Step => {
+    return Array.from({ length: random.below(4) }, (): RandomProgramStep => {
       if (random.chance(0.6)) return this.#statement()
       if (this.#callableServices.length > 0 && random.chance(0.3)) return this.#call()
       return { do: random.chance(0.5) ? 'sleep' : 'log', n: random.below(4) }
@@ -245,9 +253,9 @@ class StepGenerator {
   }
 
   /** Consumers do not publish or call, which prevents messages from multiplying without bound. */
-  ofConsumer(): Step[] {
+  ofConsumer(): RandomProgramStep[] {
     const random = this.#random
-    return Array.from({ length: random.below(3) }, (): Step => {
+    return Array.from({ length: random.below(3) }, (): RandomProgramStep => {
       if (this.#hasDatabase && random.chance(0.5)) return this.#statement()
       const operation = (['sleep', 'sleep', 'work', 'log'] as const)[random.below(4)]!
       return { do: operation, n: random.below(5) }

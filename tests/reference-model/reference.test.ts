@@ -4,15 +4,15 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Simulation } from '../../app/engine/simulation.ts'
-import { advance, readerOf, simulationOf } from '../engine/harness.ts'
-import { isDeep } from '../support/result-cache.ts'
-import { Postgres } from './postgres.ts'
-import { programOf } from './program.ts'
-import { setupOf } from './services.ts'
-import { Reference } from './simulator.ts'
+import { advanceToEnd, createTestSimulation, createTraceReader } from '../engine/harness.ts'
+import { isDeepTestRun } from '../support/result-cache.ts'
+import { RandomProgramPostgres } from './postgres.ts'
+import { generateRandomProgram } from './program.ts'
+import { createProgramSetup } from './services.ts'
+import { ReferenceSimulator } from './simulator.ts'
 
 /** `npm run test:deep` runs the full set. */
-const programs = isDeep ? 10_000 : 2_500
+const programs = isDeepTestRun ? 10_000 : 2_500
 
 /** The minimum number of programs, out of 10,000, in which each event must occur. */
 const requiredEvents = new Map([
@@ -35,15 +35,15 @@ const requiredEvents = new Map([
   [' slow ', 1_000],
 ])
 
-let postgres: Postgres
+let postgres: RandomProgramPostgres
 beforeAll(async () => {
-  postgres = await Postgres.start()
+  postgres = await RandomProgramPostgres.start()
 }, 120_000)
 afterAll(() => postgres.close())
 
 /** Formats the engine's trace in the reference model's line format. */
 function formatTrace(sim: Simulation): string[] {
-  const trace = readerOf(sim)
+  const trace = createTraceReader(sim)
   const lines: string[] = []
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kindName(row)
@@ -55,10 +55,12 @@ function formatTrace(sim: Simulation): string[] {
   return lines
 }
 
-async function runEngine(seed: number, drive = advance): Promise<string[]> {
-  const program = programOf(seed)
+async function runEngine(seed: number, drive = advanceToEnd): Promise<string[]> {
+  const program = generateRandomProgram(seed)
   const queries = program.services.some(({ database }) => database)
-  const sim = simulationOf(setupOf(program, queries ? postgres.fresh(seed) : null))
+  const sim = createTestSimulation(
+    createProgramSetup(program, queries ? postgres.fresh(seed) : null),
+  )
   await drive(sim)
   return formatTrace(sim)
 }
@@ -70,7 +72,7 @@ test(`matches the reference model on ${programs} random programs`, {
   const count = (text: string, by = 1) => counts.set(text, (counts.get(text) ?? 0) + by)
   const divergences: string[] = []
   for (let seed = 1; seed <= programs; seed++) {
-    const expected = new Reference(programOf(seed)).run()
+    const expected = new ReferenceSimulator(generateRandomProgram(seed)).run()
     const lines = await runEngine(seed)
     count('rows', lines.length)
     for (const text of requiredEvents.keys())
@@ -109,7 +111,7 @@ test.each([
     let found = 0
     for (let seed = 1; seed <= 100; seed++) {
       const lines = await runEngine(seed, createIncompleteDriver(turns))
-      const expected = new Reference(programOf(seed)).run()
+      const expected = new ReferenceSimulator(generateRandomProgram(seed)).run()
       if (lines.join('\n') !== expected.join('\n')) found++
     }
     expect(found).toBeGreaterThanOrEqual(caught)

@@ -3,16 +3,16 @@
  */
 
 import type { Message } from '../../app/sdk/orrery.d.ts'
-import type { ServiceSetup, Setup, Words } from '../engine/harness.ts'
+import type { TestRunSetup, TestServiceSdk, TestServiceSetup } from '../engine/harness.ts'
 import { burst } from '../engine/lab-words.ts'
-import { statements } from './database.ts'
-import type { Program, ServiceProgram, Step } from './program.ts'
+import { referenceStatements } from './database.ts'
+import type { RandomProgram, RandomProgramStep, ServiceProgram } from './program.ts'
 
-type Queryable = Pick<Words['db'], 'query'>
+type Queryable = Pick<TestServiceSdk['db'], 'query'>
 
 /** The SDK and the instance's single lock. */
 interface StepContext {
-  readonly words: Words
+  readonly words: TestServiceSdk
   readonly lock: Lock
 }
 
@@ -33,7 +33,7 @@ class Lock {
 
 async function runSteps(
   context: StepContext,
-  steps: readonly Step[],
+  steps: readonly RandomProgramStep[],
   db: Queryable = context.words.db,
 ): Promise<void> {
   for (const step of steps) {
@@ -45,7 +45,11 @@ async function runSteps(
 const toTimeoutOptions = (timeoutMs: number) => (timeoutMs === 0 ? {} : { timeoutMs })
 
 /** Runs a step. Returns undefined if there is nothing to await. */
-function runStep(context: StepContext, step: Step, db: Queryable): Promise<unknown> | undefined {
+function runStep(
+  context: StepContext,
+  step: RandomProgramStep,
+  db: Queryable,
+): Promise<unknown> | undefined {
   const { words: sdk, lock } = context
   const logFailure = (error: { code: string }) => sdk.log(error.code)
   switch (step.do) {
@@ -64,11 +68,13 @@ function runStep(context: StepContext, step: Step, db: Queryable): Promise<unkno
     case 'enqueue':
       return sdk[step.do](step.to, undefined, toTimeoutOptions(step.timeoutMs)).catch(logFailure)
     case 'read':
-      return db.query(statements.read, [step.n])
+      return db.query(referenceStatements.read, [step.n])
     case 'insert':
-      return db.query(statements.insert)
+      return db.query(referenceStatements.insert)
     case 'count':
-      return db.query<{ n: number }>(statements.count).then(({ rows }) => sdk.log(rows[0]!.n))
+      return db
+        .query<{ n: number }>(referenceStatements.count)
+        .then(({ rows }) => sdk.log(rows[0]!.n))
     case 'transaction':
       return transaction(context, step)
     case 'all':
@@ -93,7 +99,7 @@ function runStep(context: StepContext, step: Step, db: Queryable): Promise<unkno
 
 async function transaction(
   context: StepContext,
-  { steps, fails }: Extract<Step, { do: 'transaction' }>,
+  { steps, fails }: Extract<RandomProgramStep, { do: 'transaction' }>,
 ): Promise<void> {
   const body = async (tx: Queryable) => {
     await runSteps(context, steps, tx)
@@ -103,10 +109,10 @@ async function transaction(
 }
 
 function createServiceCode(program: ServiceProgram) {
-  return async (sdk: Words) => {
+  return async (sdk: TestServiceSdk) => {
     if (program.bootMs > 0) await sdk.sleep(program.bootMs)
     const context = { words: sdk, lock: new Lock() }
-    const run = async (steps: readonly Step[], throws: boolean) => {
+    const run = async (steps: readonly RandomProgramStep[], throws: boolean) => {
       await runSteps(context, steps)
       if (throws) throw new Error('no')
     }
@@ -121,8 +127,11 @@ function createServiceCode(program: ServiceProgram) {
 }
 
 /** Converts a program to a setup for the test harness. */
-export function setupOf(program: Program, databases: Setup['databases'] = null): Setup {
-  const services: Record<string, ServiceSetup> = {}
+export function createProgramSetup(
+  program: RandomProgram,
+  databases: TestRunSetup['databases'] = null,
+): TestRunSetup {
+  const services: Record<string, TestServiceSetup> = {}
   for (const service of program.services) {
     const { name, replicas, restartAfterMs } = service
     const base = {

@@ -2,23 +2,23 @@
  * A minimal second implementation of the engine's semantics. It uses callbacks instead of promises,
  * finds the next event by linear search, has no pools, and shares only the PRNG with the engine.
  */
-import { Random, streams } from '../../app/engine/random.ts'
+import { randomStreamIds, SeededRandom } from '../../app/engine/random.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { Broker } from './broker.ts'
-import { Database } from './database.ts'
-import { Life, type Place } from './life.ts'
-import { lastingUs, Network } from './network.ts'
-import type { Program, Step } from './program.ts'
+import { ReferenceBroker } from './broker.ts'
+import { ReferenceDatabase } from './database.ts'
+import { ReferenceInstance, type ReferenceReplica } from './life.ts'
+import { ReferenceNetwork, referenceConnectionTimeoutUs } from './network.ts'
+import type { RandomProgram, RandomProgramStep } from './program.ts'
 
 type Task = () => void
 /** The instance that owns an event, or null for an engine event. */
-type Owner = Life | null
+type Owner = ReferenceInstance | null
 
 /** A call in flight. */
-export interface PlainCall {
+export interface ReferenceCall {
   readonly from: Owner
   readonly fromName: string
-  readonly place: Place | null
+  readonly place: ReferenceReplica | null
   readonly method: string
   /** Whether a load started the call inline, without the network. The reply then ends it. */
   readonly atTheDoor: boolean
@@ -30,26 +30,30 @@ export interface PlainCall {
 }
 
 /** Runs a program and records one line per event. */
-export class Reference {
+export class ReferenceSimulator {
   readonly lines: string[] = []
-  readonly places = new Map<string, Place[]>()
-  readonly broker = new Broker(this)
+  readonly places = new Map<string, ReferenceReplica[]>()
+  readonly broker = new ReferenceBroker(this)
   /** At most one service has a database. */
-  readonly database = new Database(this)
-  readonly network: Network
-  readonly #program: Program
+  readonly database = new ReferenceDatabase(this)
+  readonly network: ReferenceNetwork
+  readonly #program: RandomProgram
   readonly #turns = new Map<string, number>()
   #events: { time: number; order: number; owner: Owner; task: Task }[] = []
   #order = 0
   now = 0
 
-  constructor(program: Program) {
+  constructor(program: RandomProgram) {
     this.#program = program
-    this.network = new Network(this, program, new Random(program.seed, streams.network))
+    this.network = new ReferenceNetwork(
+      this,
+      program,
+      new SeededRandom(program.seed, randomStreamIds.network),
+    )
     for (const service of program.services) {
-      const replicas = Array.from({ length: service.replicas }, (_, index): Place => {
+      const replicas = Array.from({ length: service.replicas }, (_, index): ReferenceReplica => {
         const name = service.replicas === 1 ? service.name : `${service.name}#${index + 1}`
-        return { name, service, life: new Life(this, name, service) }
+        return { name, service, life: new ReferenceInstance(this, name, service) }
       })
       this.places.set(service.name, replicas)
     }
@@ -73,7 +77,7 @@ export class Reference {
       this.#events = this.#events.filter((event) => event !== next)
       this.now = next.time
       const { owner, task } = next
-      if (owner?.alive && owner.pauses.length > 0) owner.putOff.push({ owner, task, call: null })
+      if (owner?.alive && owner.pauses.length > 0) owner.deferred.push({ owner, task, call: null })
       else if (owner === null || owner.alive) task()
     }
   }
@@ -105,12 +109,12 @@ export class Reference {
         break
       case 'partition':
         this.at(fault.fromMs * 1000, null, () => {
-          this.network.tell('partition', fault)
-          this.at(this.now + lastingUs, null, () =>
+          this.network.recordPartitionEvent('partition', fault)
+          this.at(this.now + referenceConnectionTimeoutUs, null, () =>
             this.#breakTimedOutConnections(fault.fromMs * 1000),
           )
         })
-        this.at(fault.untilMs * 1000, null, () => this.network.tell('heal', fault))
+        this.at(fault.untilMs * 1000, null, () => this.network.recordPartitionEvent('heal', fault))
         break
     }
   }
@@ -122,25 +126,25 @@ export class Reference {
     }
   }
 
-  #unpause(instance: Life, fault: Fault): void {
+  #unpause(instance: ReferenceInstance, fault: Fault): void {
     if (!instance.pauses.includes(fault)) return
     instance.pauses = instance.pauses.filter((other) => other !== fault)
     if (instance.pauses.length > 0) return
     this.write('unpause', instance.name)
-    for (const { owner, task } of instance.putOff.splice(0)) this.at(this.now, owner, task)
+    for (const { owner, task } of instance.deferred.splice(0)) this.at(this.now, owner, task)
   }
 
   /** Breaks the connections across a partition that has lasted since `begun`. */
   #breakTimedOutConnections(begun: number): void {
     for (const { name, life: instance } of [...this.places.values()].flat()) {
       if (!instance.alive) continue
-      const deferredCalls = instance.putOff.flatMap(({ call }) => (call === null ? [] : [call]))
+      const deferredCalls = instance.deferred.flatMap(({ call }) => (call === null ? [] : [call]))
       for (const call of [...instance.calls, ...deferredCalls]) {
         if (!call.isSettled && this.network.breaks(name, call.fromName, begun))
           this.at(this.now, call.from, () => this.settle(call, 'lost'))
       }
-      if (instance.toBroker !== null && this.network.breaks(name, 'broker', begun))
-        instance.toBroker.giveUp()
+      if (instance.brokerConnection !== null && this.network.breaks(name, 'broker', begun))
+        instance.brokerConnection.disconnect()
     }
   }
 
@@ -157,7 +161,7 @@ export class Reference {
     return this.#program.latencyMs[1] > 0
   }
 
-  #pick(service: string): Place | null {
+  #pick(service: string): ReferenceReplica | null {
     const replicas = this.places.get(service)!
     if (replicas.length === 1) return replicas[0]!
     for (let tried = 0; tried < replicas.length; tried++) {
@@ -185,7 +189,11 @@ export class Reference {
   }
 
   /** Makes a call between services. `done` receives the failure code, or '' on success. */
-  call(from: Life, step: Extract<Step, { do: 'call' }>, done: (failure: string) => void): void {
+  call(
+    from: ReferenceInstance,
+    step: Extract<RandomProgramStep, { do: 'call' }>,
+    done: (failure: string) => void,
+  ): void {
     const replica = this.#pick(step.service)
     this.write('send', from.name, step.method)
     const { method } = step
@@ -196,7 +204,7 @@ export class Reference {
     const who = { from, fromName: from.name, place: replica, method }
     const way = { leaves: 0, isOver: false }
     const call = { ...who, atTheDoor: false, isSettled: false, done: onOutcome, way }
-    from.asked.push(call)
+    from.outgoingCalls.push(call)
     const onTimeout = () => {
       if (!call.isSettled) this.abandon(call)
       this.settle(call, 'timeout')
@@ -206,26 +214,26 @@ export class Reference {
   }
 
   /** Passes the outcome to the caller, at most once. */
-  settle(call: PlainCall, failure: string): void {
+  settle(call: ReferenceCall, failure: string): void {
     if (call.isSettled) return
     call.isSettled = true
     call.done(failure)
   }
 
   /** Drops a request that has not gotten through yet. */
-  abandon({ way, fromName, method }: PlainCall): void {
+  abandon({ way, fromName, method }: ReferenceCall): void {
     if (way.isOver || way.leaves <= this.now) return
     way.isOver = true
     this.write('drop', fromName, method)
   }
 
-  #sendRequest(call: PlainCall): void {
+  #sendRequest(call: ReferenceCall): void {
     const { place: replica, fromName, method } = call
     if (replica === null) {
       this.bounce(call, fromName, 'refused')
       return
     }
-    const { arrivals, brokenAt, leaves } = this.network.carry(fromName, replica.name, method, 'new')
+    const { arrivals, brokenAt, leaves } = this.network.send(fromName, replica.name, method, 'new')
     call.way.leaves = leaves
     const [first, second] = arrivals
     const breaks = () => {
@@ -239,12 +247,12 @@ export class Reference {
     if (second !== undefined) this.at(second, null, () => this.#receive(duplicate, replica))
   }
 
-  #receive(call: PlainCall, replica: Place): void {
+  #receive(call: ReferenceCall, replica: ReferenceReplica): void {
     if (call.way.isOver) return
     const { life: instance, name } = replica
     if (!instance.alive) this.bounce(call, name, 'refused')
     else if (instance.pauses.length > 0) {
-      instance.putOff.push({ owner: null, task: () => this.#receive(call, replica), call })
+      instance.deferred.push({ owner: null, task: () => this.#receive(call, replica), call })
     } else {
       this.write('receive', name, call.method)
       instance.receive(call)
@@ -252,28 +260,30 @@ export class Reference {
   }
 
   /** A failure notification travels like a message but is not counted as one. */
-  bounce(call: PlainCall, by: string, failure: string): void {
-    const { at, isBroken } = this.network.news(by, call.fromName)
+  bounce(call: ReferenceCall, by: string, failure: string): void {
+    const { at, isBroken } = this.network.sendNotification(by, call.fromName)
     this.at(at, call.from, () => this.settle(call, isBroken ? 'lost' : failure))
   }
 
-  #crash(replica: Place): void {
+  #crash(replica: ReferenceReplica): void {
     const { life: instance, name, service } = replica
     if (!instance.alive) return
     instance.alive = false
     this.write('crash', name)
-    for (const call of instance.asked) this.abandon(call)
+    for (const call of instance.outgoingCalls) this.abandon(call)
     for (const call of instance.calls) if (!call.isSettled) this.bounce(call, name, 'lost')
-    for (const { call } of instance.putOff)
+    for (const { call } of instance.deferred)
       if (call !== null && !call.isSettled) this.bounce(call, name, 'lost')
-    instance.putOff = []
-    this.at(this.network.news(name, 'broker').at, null, () => this.broker.close(instance.toBroker))
+    instance.deferred = []
+    this.at(this.network.sendNotification(name, 'broker').at, null, () =>
+      this.broker.close(instance.brokerConnection),
+    )
     if (instance.isConnected) this.database.close(instance)
     if (service.restartAfterMs < 0) return
     this.at(this.now + service.restartAfterMs * 1000, null, () => {
       if (replica.life.alive) return
       this.write('restart', name)
-      const next = new Life(this, name, service)
+      const next = new ReferenceInstance(this, name, service)
       next.slowness = instance.slowness
       replica.life = next
       this.at(this.now, next, () => next.boot())

@@ -2,16 +2,16 @@
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import {
-  filesEnding,
-  lineAt,
-  nodesOf,
-  parsed,
-  sourceFiles,
-  textOf,
+  getLineAtPosition,
+  listRepositoryFiles,
+  parseRepositoryFile,
+  readRepositoryFile,
+  repositorySourceFiles,
+  walkSyntaxTree,
 } from '../support/source-files.ts'
 
 const isTest = (file: string) => /\.test\.tsx?$/.test(file)
-const programs = sourceFiles.filter((file) => !isTest(file))
+const programs = repositorySourceFiles.filter((file) => !isTest(file))
 const typed = programs.filter((file) => /\.tsx?$/.test(file))
 
 /** Applies a rule to the files and returns its findings as `file:line description`. */
@@ -20,7 +20,7 @@ function collectFindings(
   rule: (file: string, text: string) => Iterable<readonly [line: number, what: string]>,
 ): string[] {
   return files.flatMap((file) =>
-    [...rule(file, textOf(file))].map(([line, what]) => `${file}:${line} ${what}`),
+    [...rule(file, readRepositoryFile(file))].map(([line, what]) => `${file}:${line} ${what}`),
   )
 }
 
@@ -31,7 +31,7 @@ function* linesMatching(text: string, pattern: RegExp): Generator<[number, strin
 }
 
 test('lines are at most 100 characters wide', () => {
-  const files = [...sourceFiles, ...filesEnding('.css')]
+  const files = [...repositorySourceFiles, ...listRepositoryFiles('.css')]
   const wide = collectFindings(files, function* (file, text) {
     const lines = text.split('\n')
     const long = lines.flatMap((line, index) => ([...line].length > 100 ? [index + 1] : []))
@@ -47,11 +47,11 @@ test('lines are at most 100 characters wide', () => {
 /** Returns the lines that contain a long string or regular expression, which cannot be wrapped. */
 function findUnbreakableLines(file: string, text: string): ReadonlySet<number> {
   const unbreakable = new Set<number>()
-  for (const node of nodesOf(parsed(file, text).program)) {
+  for (const node of walkSyntaxTree(parseRepositoryFile(file, text).program)) {
     if (!/^(Literal|TemplateLiteral|JSXText)$/.test(node.type) || node.end - node.start < 40)
       continue
-    const last = lineAt(text, node.end)
-    for (let line = lineAt(text, node.start); line <= last; line++) unbreakable.add(line)
+    const last = getLineAtPosition(text, node.end)
+    for (let line = getLineAtPosition(text, node.start); line <= last; line++) unbreakable.add(line)
   }
   return unbreakable
 }
@@ -61,9 +61,9 @@ test('default exports appear only where a tool or a lab needs them', () => {
     /(^|\/)(\w+\.)*config\.ts$|^(patterns|tests\/fixtures)\/[^/]+\/(lab|checks|exercises)\.ts$/
   const files = programs.filter((file) => !allowed.test(file))
   const violations = collectFindings(files, function* (file, text) {
-    for (const { entries, start } of parsed(file, text).module.staticExports) {
+    for (const { entries, start } of parseRepositoryFile(file, text).module.staticExports) {
       if (entries.some((entry) => entry.exportName.kind === 'Default')) {
-        yield [lineAt(text, start), 'a default export']
+        yield [getLineAtPosition(text, start), 'a default export']
       }
     }
   })
@@ -83,7 +83,7 @@ test('no placeholder comments or skipped tests remain', () => {
     (modifier) => `\\b(test|it|describe)\\.${modifier}\\(`,
   )
   const pattern = new RegExp([...markers.map((marker) => `\\b${marker}`), ...calls].join('|'))
-  const files = [...sourceFiles, ...filesEnding('.md', '.css', '.html')]
+  const files = [...repositorySourceFiles, ...listRepositoryFiles('.md', '.css', '.html')]
   expect(collectFindings(files, (_file, text) => linesMatching(text, pattern))).toEqual([])
 })
 
@@ -91,13 +91,16 @@ test('no file contains a machine-specific path', () => {
   const pattern = new RegExp(
     ['/wor', 'k/|/ho', 'me/\\w|/Use', 'rs/\\w|\\bC:\\\\Use', 'rs'].join(''),
   )
-  const files = [...sourceFiles, ...filesEnding('.md', '.json', '.css', '.html', '.yml')]
+  const files = [
+    ...repositorySourceFiles,
+    ...listRepositoryFiles('.md', '.json', '.css', '.html', '.yml'),
+  ]
   expect(collectFindings(files, (_file, text) => linesMatching(text, pattern))).toEqual([])
 })
 
 test('no file or folder has a generic name', () => {
   const genericName = /^(index|utils?|helpers?|common|misc|shared|stuff)$/
-  const violations = sourceFiles.filter((file) => {
+  const violations = repositorySourceFiles.filter((file) => {
     return file.split('/').some((part) => genericName.test(path.basename(part, path.extname(part))))
   })
   expect(violations).toEqual([])
@@ -105,10 +108,10 @@ test('no file or folder has a generic name', () => {
 
 test('relative imports include the file extension', () => {
   const violations = collectFindings(typed, function* (file, text) {
-    for (const { moduleRequest, start } of parsed(file, text).module.staticImports) {
+    for (const { moduleRequest, start } of parseRepositoryFile(file, text).module.staticImports) {
       const { value } = moduleRequest
       if (value.startsWith('.') && !/\.(ts|tsx|mjs|json|css)(\?\w+)?$/.test(value)) {
-        yield [lineAt(text, start), `imports '${value}' without its ending`]
+        yield [getLineAtPosition(text, start), `imports '${value}' without its ending`]
       }
     }
   })
@@ -118,8 +121,8 @@ test('relative imports include the file extension', () => {
 test('`any` appears only in the SDK declarations', () => {
   const files = typed.filter((file) => !/^app\/sdk\/\w+\.d\.ts$/.test(file))
   const violations = collectFindings(files, function* (file, text) {
-    for (const node of nodesOf(parsed(file, text).program)) {
-      if (node.type === 'TSAnyKeyword') yield [lineAt(text, node.start), 'any']
+    for (const node of walkSyntaxTree(parseRepositoryFile(file, text).program)) {
+      if (node.type === 'TSAnyKeyword') yield [getLineAtPosition(text, node.start), 'any']
     }
   })
   expect(violations).toEqual([])

@@ -3,21 +3,23 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { scripts } from '../../package.json' with { type: 'json' }
-import { labIds } from '../../workers/read-labs.ts'
-import { filesEnding, root, textOf } from '../support/source-files.ts'
+import { listLabIds } from '../../workers/read-labs.ts'
+import { listRepositoryFiles, readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 
-const pages = filesEnding('.md').filter((file) => !/^patterns\/.+\/|^tests\//.test(file))
+const pages = listRepositoryFiles('.md').filter((file) => !/^patterns\/.+\/|^tests\//.test(file))
 
 test.each(pages)('%s refers only to existing files and commands', (page) => {
-  const text = textOf(page)
+  const text = readRepositoryFile(page)
   const links = [...text.matchAll(/\]\((?!https?:|#|@|=)([^)\s#]+)/g)].map(([, link]) => link!)
-  const broken = links.filter((link) => !existsSync(path.join(root, path.dirname(page), link)))
+  const broken = links.filter(
+    (link) => !existsSync(path.join(repositoryRoot, path.dirname(page), link)),
+  )
   expect(broken).toEqual([])
   const commands = [...text.matchAll(/npm run (?:-s )?([a-z][\w:]*)/g)].map(([, name]) => name!)
   expect(commands.filter((name) => !(name in scripts))).toEqual([])
 })
 
 test('the README states the correct number of labs', () => {
-  const labs = labIds(path.join(root, 'patterns')).length
-  expect(textOf('README.md')).toContain(`There are ${labs} labs`)
+  const labs = listLabIds(path.join(repositoryRoot, 'patterns')).length
+  expect(readRepositoryFile('README.md')).toContain(`There are ${labs} labs`)
 })

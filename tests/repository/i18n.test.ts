@@ -5,15 +5,17 @@
 import { IntlMessageFormat } from 'intl-messageformat'
 import { expect, test } from 'vitest'
 import {
-  filesEnding,
-  lineAt,
-  type Node,
-  parsed,
-  sourceFiles,
-  textOf,
+  getLineAtPosition,
+  listRepositoryFiles,
+  parseRepositoryFile,
+  readRepositoryFile,
+  repositorySourceFiles,
+  type SourceSyntaxNode,
 } from '../support/source-files.ts'
 
-const programs = sourceFiles.filter((file) => /^renderer\/.*(?<!\.test)\.tsx?$/.test(file))
+const programs = repositorySourceFiles.filter((file) =>
+  /^renderer\/.*(?<!\.test)\.tsx?$/.test(file),
+)
 
 /** Strings that look like UI text but are not, or that are the same in every language. */
 const allowedLiterals: readonly (readonly [why: string, text: RegExp])[] = [
@@ -38,7 +40,7 @@ const allowedLiterals: readonly (readonly [why: string, text: RegExp])[] = [
 
 /** Reads a message file into a map from `part.key` to the message. */
 function readMessages(file: string): ReadonlyMap<string, string> {
-  const parts: Record<string, Record<string, string>> = JSON.parse(textOf(file))
+  const parts: Record<string, Record<string, string>> = JSON.parse(readRepositoryFile(file))
   const texts = Object.entries(parts).map(([part, own]) =>
     Object.entries(own).map(([key, text]) => [`${part}.${key}`, text] as const),
   )
@@ -46,7 +48,9 @@ function readMessages(file: string): ReadonlyMap<string, string> {
 }
 
 const english = readMessages('renderer/i18n/en.json')
-const translations = filesEnding('.json').filter((file) => /^renderer\/i18n\/(?!en\.)/.test(file))
+const translations = listRepositoryFiles('.json').filter((file) =>
+  /^renderer\/i18n\/(?!en\.)/.test(file),
+)
 
 type Piece = ReturnType<IntlMessageFormat['getAst']>[number]
 
@@ -104,19 +108,19 @@ const nameOf = (node: unknown) => String((node as { name?: unknown } | null | un
  * Returns whether a string is only compared, names a property, or is the message of an internal
  * error.
  */
-function isInternal(node: Node, parent: Node): boolean {
+function isInternal(node: SourceSyntaxNode, parent: SourceSyntaxNode): boolean {
   if (parent.type === 'BinaryExpression') return /^[!=]==$/.test(String(parent.operator))
   if (parent.type === 'NewExpression') return nameOf(parent.callee) === 'Error'
   return parent.type === 'SwitchCase' || (parent.type === 'Property' && parent.key === node)
 }
 
 /** Returns the user-visible string literals in a source file as `line: text`. */
-function findHardCodedStrings(file: string, text = textOf(file)): string[] {
+function findHardCodedStrings(file: string, text = readRepositoryFile(file)): string[] {
   const found: string[] = []
   /** Expressions whose results are rendered directly, such as `{isOpen ? 'open' : t('…')}`. */
   const drawn = new Set<unknown>()
-  const isDrawn = (node: Node) => node.type === 'JSXText' || drawn.has(node)
-  const visit = (node: Node, parent: Node) => {
+  const isDrawn = (node: SourceSyntaxNode) => node.type === 'JSXText' || drawn.has(node)
+  const visit = (node: SourceSyntaxNode, parent: SourceSyntaxNode) => {
     if (/^JSX(Element|Fragment)$/.test(parent.type)) drawn.add(node.expression)
     if (drawn.has(node))
       for (const item of [node.consequent, node.alternate, node.right]) drawn.add(item)
@@ -127,17 +131,18 @@ function findHardCodedStrings(file: string, text = textOf(file)): string[] {
       const isVisible = isDrawn(node) || visibleAttribute.test(nameOf(parent.name ?? parent.key))
       const reads = (isVisible ? word : sentence).test(words)
       const isAllowed = allowedLiterals.some(([, pattern]) => pattern.test(words))
-      if (reads && !isAllowed) found.push(`${lineAt(text, node.start)}: ${words.slice(0, 60)}`)
+      if (reads && !isAllowed)
+        found.push(`${getLineAtPosition(text, node.start)}: ${words.slice(0, 60)}`)
     }
     for (const child of childrenOf(node)) visit(child, node)
   }
-  const { program } = parsed(file, text)
+  const { program } = parseRepositoryFile(file, text)
   visit(program, program)
   return found
 }
 
 /** Returns the literal text of a node, with each interpolated value replaced by X. */
-function getLiteralText(node: Node): string | null {
+function getLiteralText(node: SourceSyntaxNode): string | null {
   if (node.type === 'JSXText') return String(node.value).trim()
   if (node.type === 'Literal') return typeof node.value === 'string' ? node.value.trim() : null
   if (node.type !== 'TemplateLiteral') return null
@@ -145,8 +150,9 @@ function getLiteralText(node: Node): string | null {
   return word.test(pieces.join(' ')) ? pieces.join('X') : null
 }
 
-function childrenOf(node: Node): Node[] {
-  const isNode = (value: unknown): value is Node => typeof (value as Node | null)?.type === 'string'
+function childrenOf(node: SourceSyntaxNode): SourceSyntaxNode[] {
+  const isNode = (value: unknown): value is SourceSyntaxNode =>
+    typeof (value as SourceSyntaxNode | null)?.type === 'string'
   return Object.values(node).flat().filter(isNode)
 }
 
@@ -176,21 +182,23 @@ test('the renderer contains no hard-coded UI strings', () => {
 
 /** Lists the `t('part.key', { … })` calls whose values do not match the message's placeholders. */
 function findPlaceholderMismatches(file: string): string[] {
-  const { program, text } = parsed(file)
+  const { program, text } = parseRepositoryFile(file)
   const wrong: string[] = []
-  const visit = (node: Node) => {
+  const visit = (node: SourceSyntaxNode) => {
     for (const child of childrenOf(node)) visit(child)
     if (node.type !== 'CallExpression') return
-    const callee = node.callee as Node
+    const callee = node.callee as SourceSyntaxNode
     if (!/^t(\.rich)?$/.test(text.slice(callee.start, callee.end))) return
-    const [key, values] = node.arguments as Node[]
+    const [key, values] = node.arguments as SourceSyntaxNode[]
     const message = english.get(String(key?.value))
     // The type checker covers calls with spread arguments.
-    const own = ((values?.properties ?? []) as Node[]).map((item) => nameOf(item.key)).sort()
+    const own = ((values?.properties ?? []) as SourceSyntaxNode[])
+      .map((item) => nameOf(item.key))
+      .sort()
     if (message === undefined || own.includes('undefined')) return
     if (String(own) === String(listPlaceholders(message))) return
     wrong.push(
-      `${file}:${lineAt(text, node.start)}: ${key?.value} asks for ${listPlaceholders(message)}`,
+      `${file}:${getLineAtPosition(text, node.start)}: ${key?.value} asks for ${listPlaceholders(message)}`,
     )
   }
   visit(program)

@@ -10,12 +10,15 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { z } from 'zod'
 import { writeRelease } from '../../scripts/release.mjs'
-import { root, textOf } from '../support/source-files.ts'
+import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 
-const [, version] = /electron-builder@([\d.]+)/.exec(textOf('scripts/package.mjs')) ?? []
-const packed = readFileSync(path.join(root, `tests/fixtures/electron-builder-${version}.json.gz`))
+const [, version] =
+  /electron-builder@([\d.]+)/.exec(readRepositoryFile('scripts/package.mjs')) ?? []
+const packed = readFileSync(
+  path.join(repositoryRoot, `tests/fixtures/electron-builder-${version}.json.gz`),
+)
 const schema = z.fromJSONSchema(JSON.parse(gunzipSync(packed).toString()))
-const configuration = parse(textOf('electron-builder.yml'))
+const configuration = parse(readRepositoryFile('electron-builder.yml'))
 
 test('the configuration matches the electron-builder schema', () => {
   expect(schema.safeParse(configuration).error?.issues ?? []).toEqual([])
@@ -31,7 +34,7 @@ test('the configured icons and folders exist', () => {
   const { directories, linux, mac, win, extraResources } = configuration
   const icons = [linux, mac, win].map(({ icon }) => path.join(directories.buildResources, icon))
   const named = [...icons, ...extraResources.map(({ from }: { from: string }) => from)]
-  expect(named.filter((file) => !existsSync(path.join(root, file)))).toEqual([])
+  expect(named.filter((file) => !existsSync(path.join(repositoryRoot, file)))).toEqual([])
 })
 
 test('the release page lists each file with its platform and checksum', () => {

@@ -4,7 +4,11 @@
  */
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { parsed, sourceFiles, textOf } from '../support/source-files.ts'
+import {
+  parseRepositoryFile,
+  readRepositoryFile,
+  repositorySourceFiles,
+} from '../support/source-files.ts'
 
 interface Layer {
   /** The path prefix of the files in this layer. The longest matching prefix applies. */
@@ -132,8 +136,8 @@ function findViolation(file: string, imported: string): string | undefined {
 
 /** Returns a file's import specifiers. If `valuesOnly` is set, type-only imports are omitted. */
 function listImports(file: string, valuesOnly = false): readonly string[] {
-  const text = textOf(file)
-  const { module } = parsed(file, text)
+  const text = readRepositoryFile(file)
+  const { module } = parseRepositoryFile(file, text)
   const found = module.staticImports
     .filter(
       ({ entries }) =>
@@ -152,7 +156,7 @@ function listImports(file: string, valuesOnly = false): readonly string[] {
 }
 
 test('every file imports only what its layer allows', () => {
-  const wrong = sourceFiles.flatMap((file) => {
+  const wrong = repositorySourceFiles.flatMap((file) => {
     if (findLayer(file) === undefined) return [findViolation(file, '')]
     return listImports(file)
       .map((imported) => findViolation(file, imported))
@@ -207,8 +211,8 @@ function findCycle(imports: ReadonlyMap<string, readonly string[]>): readonly st
 }
 
 test('files have no import cycles, except for type-only cycles in tests', () => {
-  const files = new Set(sourceFiles)
-  const imports = sourceFiles.map((file) => {
+  const files = new Set(repositorySourceFiles)
+  const imports = repositorySourceFiles.map((file) => {
     const isTest = file.startsWith('tests/')
     const targets = listImports(file, isTest)
       .filter((imported) => imported.startsWith('.'))
@@ -222,7 +226,7 @@ test('files have no import cycles, except for type-only cycles in tests', () => 
 test('the subfolders of app, workers, main, and renderer have no import cycles', () => {
   const folderOf = (file: string) => /^((?:app|workers|main|renderer)\/[^/]+)\//.exec(file)?.[1]
   const imports = new Map<string, string[]>()
-  for (const file of sourceFiles.filter((name) => !/\.test\.tsx?$/.test(name))) {
+  for (const file of repositorySourceFiles.filter((name) => !/\.test\.tsx?$/.test(name))) {
     const folder = folderOf(file)
     if (folder === undefined) continue
     const targets = listImports(file)

@@ -5,7 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { root } from '../support/source-files.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 const run = promisify(execFile)
 const timeout = 600_000
@@ -66,7 +66,7 @@ async function expectAppStarts(cwd: string): Promise<void> {
 }
 
 test('the tarball installs, runs a lab, and starts the app', { timeout }, async () => {
-  await run('npm', ['pack', '--pack-destination', folder], { cwd: root, env })
+  await run('npm', ['pack', '--pack-destination', folder], { cwd: repositoryRoot, env })
   const file = readdirSync(folder).find((name) => name.endsWith('.tgz'))!
   const cwd = await install('packed', path.join(folder, file))
   const files = readdirSync(path.join(cwd, 'node_modules', 'orrery'), { recursive: true })
@@ -81,9 +81,9 @@ test('the tarball installs, runs a lab, and starts the app', { timeout }, async 
 test('installing from a git repository builds the package', { timeout }, async () => {
   const repository = path.join(folder, 'repository')
   const generated = /^(node_modules|out|dist|test-results|playwright-report|\.git|\.vite)$/
-  cpSync(root, repository, {
+  cpSync(repositoryRoot, repository, {
     recursive: true,
-    filter: (source) => !generated.test(path.relative(root, source)),
+    filter: (source) => !generated.test(path.relative(repositoryRoot, source)),
   })
   const git = (...args: string[]) => run('git', ['-C', repository, ...args], { env })
   await git('init', '-q')

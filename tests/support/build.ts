@@ -2,16 +2,16 @@
 import { execFile, execFileSync, spawn } from 'node:child_process'
 import path from 'node:path'
 import { createSupervisor, type Supervisor } from '../../app/supervisor/supervisor.ts'
-import { nodeFork, realClock } from '../../workers/fork-lab-process.ts'
-import { root } from './source-files.ts'
+import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
+import { repositoryRoot } from './source-files.ts'
 
-const cli = path.join(root, 'out', 'workers', 'cli.js')
-const labProcess = path.join(root, 'out', 'workers', 'lab.process.js')
+const cli = path.join(repositoryRoot, 'out', 'workers', 'cli.js')
+const labProcess = path.join(repositoryRoot, 'out', 'workers', 'lab.process.js')
 
 /** Rebuilds the workers if they are stale. Call this before using them. */
-export function build(): void {
+export function buildWorkers(): void {
   execFileSync(process.execPath, ['scripts/build.mjs', '--quiet', 'workers'], {
-    cwd: root,
+    cwd: repositoryRoot,
     stdio: 'inherit',
   })
 }
@@ -20,23 +20,23 @@ export function build(): void {
  * Creates a supervisor with real lab processes, which are reused while their memory is below
  * `reuseBelowMb`.
  */
-export function realSupervisor(spares = 0, keep = 1, reuseBelowMb = 900): Supervisor {
+export function createRealSupervisor(spares = 0, keep = 1, reuseBelowMb = 900): Supervisor {
   // Spare processes are only useful if they are warm.
-  const fork = nodeFork(labProcess, spares > 0 ? 'warm' : 'cold')
-  return createSupervisor({ fork, clock: realClock, spares, keep, reuseBelowMb })
+  const fork = createLabProcessForker(labProcess, spares > 0 ? 'warm' : 'cold')
+  return createSupervisor({ fork, clock: systemClock, spares, keep, reuseBelowMb })
 }
 
 /** The exit code and output of a command. */
-export interface Printed {
+export interface CliTestOutput {
   readonly code: number
   readonly out: string
   readonly error: string
 }
 
 /** Runs the CLI without a terminal and captures both output streams. */
-export function orrery(...args: readonly string[]): Promise<Printed> {
+export function runOrreryCli(...args: readonly string[]): Promise<CliTestOutput> {
   return new Promise((resolve) => {
-    const options = { cwd: root, maxBuffer: 256 << 20 }
+    const options = { cwd: repositoryRoot, maxBuffer: 256 << 20 }
     execFile(process.execPath, [cli, ...args], options, (error, out, errorText) => {
       const code = error === null ? 0 : typeof error.code === 'number' ? error.code : -1
       resolve({ code, out, error: errorText })
@@ -45,6 +45,9 @@ export function orrery(...args: readonly string[]): Promise<Printed> {
 }
 
 /** Starts the CLI and returns its process, for tests that interact with it while it runs. */
-export function startOrrery(...args: readonly string[]) {
-  return spawn(process.execPath, [cli, ...args], { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] })
+export function spawnOrreryCli(...args: readonly string[]) {
+  return spawn(process.execPath, [cli, ...args], {
+    cwd: repositoryRoot,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
 }

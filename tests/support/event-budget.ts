@@ -2,7 +2,7 @@
  * Limits `npm test` to a few CPU seconds per lab. The budget is measured in events, so every
  * machine performs the same runs regardless of its load. `npm run test:deep` removes the limit.
  */
-import { isDeep } from './result-cache.ts'
+import { isDeepTestRun } from './result-cache.ts'
 
 /** The approximate number of events per CPU second. */
 const eventsPerSecond = 330_000
@@ -19,23 +19,23 @@ const budgetSeconds = {
 }
 
 /** Returns the event budget for a kind of test. `services` maps file names to the lab's code. */
-export function eventsFor(
+export function getTestEventBudget(
   purpose: keyof typeof budgetSeconds,
   services: Readonly<Record<string, string>>,
   isOnServer = false,
 ): number {
-  if (isDeep) return Number.POSITIVE_INFINITY
+  if (isDeepTestRun) return Number.POSITIVE_INFINITY
   const usesSql = Object.values(services).some((text) => /\bdb\b/.test(text))
   const eventCost = isOnServer ? serverEventCost : usesSql ? sqlEventCost : 1
   return (budgetSeconds[purpose] * eventsPerSecond) / eventCost
 }
 
 /** Returns the number of seeds to sweep, given the total number of events per seed. */
-export function seedsFor(
+export function getSweepSeedBudget(
   events: number,
   services: Readonly<Record<string, string>>,
   isOnServer = false,
 ): number {
-  const affordable = Math.floor(eventsFor('sweep', services, isOnServer) / events)
-  return Math.min(Math.max(affordable, 3), isDeep ? 1_000 : 200)
+  const affordable = Math.floor(getTestEventBudget('sweep', services, isOnServer) / events)
+  return Math.min(Math.max(affordable, 3), isDeepTestRun ? 1_000 : 200)
 }

@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
-import { build } from './build.ts'
-import { newlyWrong } from './result-cache.ts'
+import { buildWorkers } from './build.ts'
+import { findProblemsUnlessCached } from './result-cache.ts'
 
 const caches = mkdtempSync(path.join(tmpdir(), 'orrery-verdicts-'))
-beforeAll(build)
+beforeAll(buildWorkers)
 afterEach(() => vi.unstubAllEnvs())
 afterAll(() => rmSync(caches, { recursive: true }))
 
@@ -15,7 +15,7 @@ test('skips a test that passed until its inputs change or CI is set', async () =
   vi.stubEnv('CI', '')
   const executed: string[] = []
   const find = (...inputs: readonly string[]) =>
-    newlyWrong(inputs, async () => {
+    findProblemsUnlessCached(inputs, async () => {
       executed.push(inputs.join(' '))
       return inputs.includes('bad') ? ['it is bad'] : []
     })

@@ -19,16 +19,16 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import type { LabFiles } from '../../app/protocol/run.ts'
-import { root } from './source-files.ts'
+import { repositoryRoot } from './source-files.ts'
 
 /** True under `npm run test:deep`, which tests all seeds and crash points without a time limit. */
-export const isDeep = process.env.ORRERY_DEEP === '1'
+export const isDeepTestRun = process.env.ORRERY_DEEP === '1'
 
 /**
  * The number of lab processes per test. Test files already share the cores, and each extra process
  * would have to compile everything and start its own PostgreSQL instances.
  */
-export const cores = isDeep ? availableParallelism() : 1
+export const testProcessCount = isDeepTestRun ? availableParallelism() : 1
 
 /** The number of builds whose results are retained. */
 const maxCachedBuilds = 20
@@ -48,24 +48,24 @@ const hashParts = (parts: readonly string[]) => {
 }
 
 /** Returns the source of a built worker program. */
-export const programText = (name: string) =>
-  readFileSync(path.join(root, 'out', 'workers', name), 'utf8')
+export const readBuiltWorker = (name: string) =>
+  readFileSync(path.join(repositoryRoot, 'out', 'workers', name), 'utf8')
 
 /** Returns the lab files that can affect a run, which excludes Markdown. */
-export const programsOf = ({ files }: LabFiles): Files =>
+export const getLabCodeFiles = ({ files }: LabFiles): TestInputFiles =>
   Object.fromEntries(Object.entries(files).filter(([name]) => !name.endsWith('.md')))
 
 /** Returns the cache folder for the current build, and evicts the oldest builds. */
 function getBuildCacheFolder(): string {
   const cacheRoot = getCacheRoot()
   // The CLI does not execute runs itself, so it is not part of the key.
-  const programs = readdirSync(path.join(root, 'out', 'workers')).filter(
+  const programs = readdirSync(path.join(repositoryRoot, 'out', 'workers')).filter(
     (name) => name !== 'cli.js',
   )
-  const lock = readFileSync(path.join(root, 'package-lock.json'), 'utf8')
+  const lock = readFileSync(path.join(repositoryRoot, 'package-lock.json'), 'utf8')
   const folder = path.join(
     cacheRoot,
-    hashParts([process.version, lock, ...programs.map(programText)]),
+    hashParts([process.version, lock, ...programs.map(readBuiltWorker)]),
   )
   if (existsSync(folder)) return folder
   mkdirSync(folder, { recursive: true })
@@ -81,24 +81,24 @@ function getBuildCacheFolder(): string {
 }
 
 /** The files that a result depends on, in addition to the built programs and the test itself. */
-export type Files = Readonly<Record<string, string>>
+export type TestInputFiles = Readonly<Record<string, string>>
 
 /**
  * Returns a function that defines a cached test, which passes if `find` reports no problems.
  * `testFile` is the caller's `import.meta.url`.
  */
-export function findingsKept(testFile: string) {
+export function createCachedTestDefiner(testFile: string) {
   const text = readFileSync(fileURLToPath(testFile), 'utf8')
-  return (title: string, files: Files, find: () => Promise<readonly string[]>): void => {
-    test(title, { timeout: isDeep ? 0 : 600_000 }, async () => {
-      const inputs = [text, title, String(isDeep), ...Object.entries(files).flat()]
-      expect(await newlyWrong(inputs, find)).toEqual([])
+  return (title: string, files: TestInputFiles, find: () => Promise<readonly string[]>): void => {
+    test(title, { timeout: isDeepTestRun ? 0 : 600_000 }, async () => {
+      const inputs = [text, title, String(isDeepTestRun), ...Object.entries(files).flat()]
+      expect(await findProblemsUnlessCached(inputs, find)).toEqual([])
     })
   }
 }
 
 /** Collects the problems of each item sequentially. */
-export async function allWrong<T>(
+export async function collectTestProblems<T>(
   items: Iterable<T>,
   find: (item: T) => Promise<readonly string[]>,
 ): Promise<readonly string[]> {
@@ -108,7 +108,10 @@ export async function allWrong<T>(
 }
 
 /** Returns whether a passing result is cached for the inputs, and a function that stores one. */
-export function knownOf(inputs: readonly string[]): { readonly holds: boolean; keep(): void } {
+export function getCachedTestResult(inputs: readonly string[]): {
+  readonly holds: boolean
+  keep(): void
+} {
   const file = path.join(getBuildCacheFolder(), hashParts(inputs))
   return { holds: !process.env.CI && existsSync(file), keep: () => writeFileSync(file, '') }
 }
@@ -117,11 +120,11 @@ export function knownOf(inputs: readonly string[]): { readonly holds: boolean; k
  * Returns the problems that `find` reports, unless a passing result is cached. `inputs` must
  * include everything that the result depends on.
  */
-export async function newlyWrong(
+export async function findProblemsUnlessCached(
   inputs: readonly string[],
   find: () => Promise<readonly string[]>,
 ): Promise<readonly string[]> {
-  const cached = knownOf(inputs)
+  const cached = getCachedTestResult(inputs)
   if (cached.holds) return []
   const problems = await find()
   if (problems.length === 0) cached.keep()

@@ -4,16 +4,16 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseSync } from 'vite'
 
-export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
+export const repositoryRoot = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
 
 /** Generated and third-party folders. */
 const ignoredFolders = new Set(['node_modules', 'out', 'dist', 'test-results', 'playwright-report'])
 
 /** Returns the sorted, `/`-separated paths of the project files that end in one of `endings`. */
-export function filesEnding(...endings: readonly string[]): readonly string[] {
+export function listRepositoryFiles(...endings: readonly string[]): readonly string[] {
   const found: string[] = []
   const walk = (folder: string) => {
-    for (const entry of readdirSync(path.join(root, folder), { withFileTypes: true })) {
+    for (const entry of readdirSync(path.join(repositoryRoot, folder), { withFileTypes: true })) {
       const name = folder === '' ? entry.name : `${folder}/${entry.name}`
       if (entry.isDirectory()) {
         if (!entry.name.startsWith('.') && !ignoredFolders.has(entry.name)) walk(name)
@@ -25,14 +25,14 @@ export function filesEnding(...endings: readonly string[]): readonly string[] {
 }
 
 /** All source files that the convention tests check. */
-export const sourceFiles = filesEnding('.ts', '.tsx', '.mjs', '.cjs', '.js')
+export const repositorySourceFiles = listRepositoryFiles('.ts', '.tsx', '.mjs', '.cjs', '.js')
 
-export function textOf(file: string): string {
-  return readFileSync(path.join(root, file), 'utf8')
+export function readRepositoryFile(file: string): string {
+  return readFileSync(path.join(repositoryRoot, file), 'utf8')
 }
 
 /** The fields of a syntax tree node that these tests use. */
-export interface Node {
+export interface SourceSyntaxNode {
   readonly type: string
   readonly start: number
   readonly end: number
@@ -40,27 +40,31 @@ export interface Node {
 }
 
 /** Parses a file. Throws on a syntax error. */
-export function parsed(file: string, text = textOf(file)) {
+export function parseRepositoryFile(file: string, text = readRepositoryFile(file)) {
   const { program, module, comments, errors } = parseSync(file, text)
   if (errors.length > 0) throw new Error(`${file}: ${errors[0]!.message}`)
-  return { program: program as unknown as Node, module, comments, text }
+  return { program: program as unknown as SourceSyntaxNode, module, comments, text }
 }
 
 /** Yields every node of a tree in preorder. */
-export function* nodesOf(node: Node): Generator<Node> {
+export function* walkSyntaxTree(node: SourceSyntaxNode): Generator<SourceSyntaxNode> {
   yield node
   for (const value of Object.values(node)) {
     for (const child of Array.isArray(value) ? value : [value]) {
-      if (isNode(child)) yield* nodesOf(child)
+      if (isNode(child)) yield* walkSyntaxTree(child)
     }
   }
 }
 
-function isNode(value: unknown): value is Node {
-  return typeof value === 'object' && value !== null && typeof (value as Node).type === 'string'
+function isNode(value: unknown): value is SourceSyntaxNode {
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    typeof (value as SourceSyntaxNode).type === 'string'
+  )
 }
 
 /** Returns the one-based line number of a position in a text. */
-export function lineAt(text: string, position: number): number {
+export function getLineAtPosition(text: string, position: number): number {
   return text.slice(0, position).split('\n').length
 }

@@ -5,5 +5,5 @@ import { existsSync } from 'node:fs'
 const isCheckout = existsSync(new URL('../../scripts/build.mjs', import.meta.url))
 
 /** An installed package has no npm scripts, so it uses `npx`. */
-export const orrery = isCheckout ? 'npm run orrery --' : 'npx orrery'
-export const openApp = isCheckout ? 'npm start --' : 'npx orrery'
+export const cliCommandPrefix = isCheckout ? 'npm run orrery --' : 'npx orrery'
+export const openAppCommand = isCheckout ? 'npm start --' : 'npx orrery'

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { readCode } from './read-code-folder.ts'
+import { readCodeFolder } from './read-code-folder.ts'
 
 const lab = { id: 'shop', files: { 'services/order.ts': 'old', 'services/shipping.ts': 'old' } }
 let folder = ''
@@ -15,7 +15,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 function read(files: Readonly<Record<string, string | Uint8Array>>) {
   for (const [name, data] of Object.entries(files)) writeFileSync(path.join(folder, name), data)
   const told: string[] = []
-  return { code: readCode(folder, lab, 'pattern', (line) => told.push(line)), told }
+  return { code: readCodeFolder(folder, lab, 'pattern', (line) => told.push(line)), told }
 }
 
 test('ignores types, declarations, and tests next to the services', () => {

@@ -1,9 +1,9 @@
 /** Reads the service files in the `--code` folder. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { lostAt, textOfFile } from '../../app/formats/decode-text.ts'
-import { expandFileName, servicesOf } from '../../app/lab/lab-files.ts'
-import { formatList, nearest, suggestAlternatives } from '../../app/lab/suggestions.ts'
+import { decodeTextFile, findInvalidUtf8Line } from '../../app/formats/decode-text.ts'
+import { expandSharedFileName, resolveVariantFiles } from '../../app/lab/lab-files.ts'
+import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/suggestions.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
 import { UsageError } from './args/usage-error.ts'
 
@@ -17,13 +17,13 @@ type Warn = (line: string) => void
  * supplies several services. `warn` reports all other code except types and tests. Throws a {@link
  * UsageError}.
  */
-export function readCode(
+export function readCodeFolder(
   folder: string,
   lab: LabFiles,
   variant: string,
   warn: Warn,
 ): Record<string, string> {
-  const services = Object.keys(servicesOf(lab.files, variant) ?? {})
+  const services = Object.keys(resolveVariantFiles(lab.files, variant) ?? {})
   if (!existsSync(folder) || !statSync(folder).isDirectory()) {
     throw new UsageError(
       `--code requires a folder, but ${folder} does not exist or is not a folder.`,
@@ -35,12 +35,12 @@ export function readCode(
   const files = listSources(sourceFolder)
   const sources = chooseSources(files, services, warn)
   const unmatched = files.flatMap((file) =>
-    expandFileName(file)
+    expandSharedFileName(file)
       .filter((name) => !services.includes(name))
       .map((name) => ({ name, label: name === file ? name : `${name} (named in ${file})` })),
   )
   for (const { name, label } of unmatched) {
-    const suggestion = name.endsWith('.ts') ? nearest(name, services) : undefined
+    const suggestion = name.endsWith('.ts') ? findClosestName(name, services) : undefined
     if (suggestion === undefined || sources.has(suggestion)) continue
     throw new UsageError(
       `${lab.id} has no service file ${label}: ${suggestAlternatives(name, services)}`,
@@ -79,7 +79,7 @@ function chooseSources(
   const sources = new Map<string, string>()
   for (const service of services) {
     const shared = files.filter(
-      (file) => file !== service && expandFileName(file).includes(service),
+      (file) => file !== service && expandSharedFileName(file).includes(service),
     )
     if (files.includes(service)) {
       sources.set(service, service)
@@ -102,9 +102,9 @@ function isSupportFile(name: string, code: readonly string[]): boolean {
 
 function readText(file: string): string {
   const bytes = readFileSync(file)
-  const text = textOfFile(bytes)
+  const text = decodeTextFile(bytes)
   if (text !== null) return text
-  const { line, words } = lostAt(bytes)
+  const { line, words } = findInvalidUtf8Line(bytes)
   throw new UsageError(
     `${path.basename(file)} is not valid UTF-8. Line ${line} would be read as “${words}”. ` +
       'Save the file as UTF-8.',

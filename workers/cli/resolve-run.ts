@@ -5,15 +5,15 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { parseNote } from '../../app/lab/parse-note.ts'
-import { formatList, nearest, suggestAlternatives } from '../../app/lab/suggestions.ts'
+import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/suggestions.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import type { LabFiles, Problem, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run.ts'
 import type { JobHandle, Supervisor } from '../../app/supervisor/supervisor.ts'
-import { labIds, readLabFiles } from '../read-labs.ts'
-import type { RunWords } from './args/request.ts'
+import { listLabIds, readLabFiles } from '../read-labs.ts'
+import type { RunArgs } from './args/request.ts'
 import { UsageError } from './args/usage-error.ts'
 import type { Terminal } from './output/terminal.ts'
-import { readCode } from './read-code-folder.ts'
+import { readCodeFolder } from './read-code-folder.ts'
 
 /** The dependencies that every command receives. */
 export interface CommandContext {
@@ -22,22 +22,22 @@ export interface CommandContext {
   /** The folder that contains the labs. */
   readonly folder: string
   /** Registers the job that Ctrl-C stops. */
-  working(work: JobHandle<unknown>): void
+  setActiveJob(work: JobHandle<unknown>): void
 }
 
 /** Thrown if a lab's definition files cannot be loaded. */
-export class BrokenLab extends Error {
+export class InvalidLabError extends Error {
   override readonly name = 'BrokenLab'
-  readonly problem: Problem
+  readonly problem: RunProblem
 
-  constructor(problem: Problem) {
+  constructor(problem: RunProblem) {
     super(problem.message)
     this.problem = problem
   }
 }
 
 /** A validated run with its lab's title and description. */
-export interface Prepared {
+export interface ResolvedCliRun {
   readonly spec: RunSpec
   readonly title: string
   readonly description: LabDescription
@@ -49,30 +49,30 @@ type Knob = LabDescription['knobs'][number]
  * Throws a {@link UsageError} if an argument does not match the lab, or an {@link InvalidLabError}
  * if the lab cannot be loaded.
  */
-export async function prepare(
+export async function resolveCliRun(
   { terminal, supervisor, folder }: CommandContext,
-  args: RunWords,
-): Promise<Prepared> {
-  const lab = findLab(folder, args.lab)
+  args: RunArgs,
+): Promise<ResolvedCliRun> {
+  const lab = loadLabById(folder, args.lab)
   const end = terminal.progress(() => `Starting ${lab.id} …`, 'never')
   const described = await supervisor.describe(lab)
   end()
-  if (described.lab === null) throw new BrokenLab(described.error!)
+  if (described.lab === null) throw new InvalidLabError(described.error!)
   const description = described.lab
   const variant = args.variant || 'pattern'
-  refuse('variant', variant, description.variants)
-  const scenario = args.scenario ?? defaultScenario(description, variant)
+  assertKnownName('variant', variant, description.variants)
+  const scenario = args.scenario ?? getDefaultScenarioId(description, variant)
   const scenarios = description.scenarios.map((candidate) => candidate.id)
-  refuse('scenario', scenario, scenarios)
+  assertKnownName('scenario', scenario, scenarios)
   const own = description.scenarios.find((candidate) => candidate.id === scenario)
-  const warn = (line: string) => terminal.tell(line)
+  const warn = (line: string) => terminal.printError(line)
   const spec: RunSpec = {
     lab,
     variant,
     scenario,
     seed: args.seed ?? own?.seed ?? 1,
     knobs: parseKnobs(args.knobs, description.knobs),
-    ...(args.code === null ? {} : { code: readCode(args.code, lab, variant, warn) }),
+    ...(args.code === null ? {} : { code: readCodeFolder(args.code, lab, variant, warn) }),
     ...(args.faults.length === 0 ? {} : { faults: args.faults }),
     ...(args.host === 'threads' ? { host: args.host } : {}),
     ...(args.withoutScenarioFaults ? { withoutScenarioFaults: true } : {}),
@@ -82,8 +82,8 @@ export async function prepare(
 }
 
 /** Returns the files of a lab. Throws a {@link UsageError} that lists the valid IDs. */
-export function findLab(folder: string, id: string): LabFiles {
-  const ids = labIds(folder)
+export function loadLabById(folder: string, id: string): LabFiles {
+  const ids = listLabIds(folder)
   // The template is not listed, but it can be run like any other lab.
   if (/^[\w-]+$/.test(id) && existsSync(path.join(folder, id, 'lab.ts'))) {
     return readLabFiles(folder, id)
@@ -95,7 +95,7 @@ export function findLab(folder: string, id: string): LabFiles {
  * Returns the first scenario that is designed for the variant, or otherwise the lab's first
  * scenario.
  */
-export function defaultScenario(description: LabDescription, variant: string): string {
+export function getDefaultScenarioId(description: LabDescription, variant: string): string {
   const { scenarios } = description
   const own =
     variant === 'pattern' ? undefined : scenarios.find((candidate) => candidate.variant === variant)
@@ -103,7 +103,7 @@ export function defaultScenario(description: LabDescription, variant: string): s
 }
 
 /** Throws a {@link UsageError} if `name` is not among the valid names. */
-export function refuse(what: string, name: string, valid: readonly string[]): void {
+export function assertKnownName(what: string, name: string, valid: readonly string[]): void {
   if (valid.includes(name)) return
   throw new UsageError(`Unknown ${what} "${name}": ${suggestAlternatives(name, valid)}`)
 }
@@ -115,7 +115,7 @@ function parseKnobs(
   const ids = knobs.map((knob) => knob.id)
   const values: Record<string, number | string> = {}
   for (const [id, text] of written) {
-    refuse('parameter', id, ids)
+    assertKnownName('parameter', id, ids)
     values[id] = parseKnobValue(knobs.find((knob) => knob.id === id)!, text)
   }
   return values
@@ -124,7 +124,7 @@ function parseKnobs(
 function parseKnobValue(knob: Knob, text: string): number | string {
   if (knob.options !== null) {
     if (knob.options.includes(text)) return text
-    const closest = nearest(text, knob.options)
+    const closest = findClosestName(text, knob.options)
     const suggestion = closest === undefined ? '' : ` Did you mean ${closest}?`
     throw new UsageError(
       `${knob.id} must be ${formatChoices(knob.options)}, but it is "${text}".${suggestion}`,

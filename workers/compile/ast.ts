@@ -8,7 +8,7 @@ import type {
 
 export type FunctionNode = FunctionDeclaration | FunctionExpression | ArrowFunctionExpression
 
-export function isFunction(node: AnyNode): node is FunctionNode {
+export function isFunctionNode(node: AnyNode): node is FunctionNode {
   return (
     node.type === 'ArrowFunctionExpression' ||
     node.type === 'FunctionExpression' ||
@@ -21,7 +21,7 @@ function isNode(value: unknown): value is AnyNode {
 }
 
 /** Visits the direct children of a node in source order. */
-export function eachChild(node: AnyNode, visit: (child: AnyNode) => void): void {
+export function forEachAstChild(node: AnyNode, visit: (child: AnyNode) => void): void {
   const fields = node as unknown as Record<string, unknown>
   for (const key in fields) {
     const value = fields[key]
@@ -32,7 +32,7 @@ export function eachChild(node: AnyNode, visit: (child: AnyNode) => void): void 
 }
 
 /** Returns the range from the first statement to the last, which excludes surrounding comments. */
-export function extent(tree: Program): { start: number; end: number } | null {
+export function getStatementRange(tree: Program): { start: number; end: number } | null {
   const first = tree.body[0]
   const last = tree.body.at(-1)
   return first && last ? { start: first.start, end: last.end } : null

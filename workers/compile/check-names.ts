@@ -1,49 +1,49 @@
 /** Reports uses of unavailable globals and reserved names. */
 import type { AnyNode, Identifier, MemberExpression } from 'acorn'
 import {
-  coroutineWords,
+  coroutineFunctionNames,
   guardNames,
-  locatedMethods,
-  locatedWords,
+  lineTrackedDbMethods,
+  lineTrackedFunctionNames,
 } from '../../app/protocol/compiled-module.ts'
-import { eachChild } from './ast.ts'
-import { strangeCharacter } from './paste-errors.ts'
-import type { Names } from './scopes.ts'
-import { labWords, serviceWords } from './sdk-exports.ts'
+import { forEachAstChild } from './ast.ts'
+import { explainPastedCharacter } from './paste-errors.ts'
+import type { ScopeAnalysis } from './scopes.ts'
+import { labSdkExports, serviceSdkExports } from './sdk-exports.ts'
 import type { SourceFile } from './source-file.ts'
 import {
-  absentInLabs,
-  absentMembers,
-  absentMembersInLabs,
-  absentNames,
-  partialGlobals,
+  partiallySupportedGlobals,
+  serviceOnlyGlobalAdvice,
+  serviceOnlyMemberAdvice,
+  unavailableGlobalAdvice,
+  unavailableMemberAdvice,
 } from './unavailable-globals.ts'
 
 /** The names that compiled code declares or receives as parameters. */
-export const reservedNames: ReadonlySet<string> = new Set([
+export const compilerReservedNames: ReadonlySet<string> = new Set([
   '$c',
   '$default',
   ...guardNames,
-  ...[...locatedWords, ...locatedMethods].map((word) => `$${word}`),
-  ...coroutineWords.map((word) => `$$${word}`),
+  ...[...lineTrackedFunctionNames, ...lineTrackedDbMethods].map((word) => `$${word}`),
+  ...coroutineFunctionNames.map((word) => `$$${word}`),
 ])
 
 /** Reports every identifier that is reserved, unavailable, or used incorrectly. */
-export function checkNames(sourceFile: SourceFile, names: Names): void {
+export function checkIdentifiers(sourceFile: SourceFile, names: ScopeAnalysis): void {
   const checkReserved = (name: Identifier) => {
     const joiner = name.name.search(/[\u200C\u200D]/)
     // Zero-width joiners are valid in identifiers, so a pasted one can make two different names
     // look identical.
     if (joiner >= 0) {
-      sourceFile.refuse(
+      sourceFile.reportError(
         name.start,
         'syntax',
-        strangeCharacter(sourceFile.text, name.start + joiner)!,
+        explainPastedCharacter(sourceFile.text, name.start + joiner)!,
       )
     }
-    if (!reservedNames.has(name.name)) return
+    if (!compilerReservedNames.has(name.name)) return
     const reason = `\`${name.name}\` is reserved by Orrery. Use a different name`
-    sourceFile.refuse(name.start, 'syntax', reason)
+    sourceFile.reportError(name.start, 'syntax', reason)
   }
   for (const [name] of names.declarationOf) checkReserved(name)
   for (const [name] of names.bindingOf) checkReserved(name)
@@ -55,12 +55,12 @@ export function checkNames(sourceFile: SourceFile, names: Names): void {
     if (asked.has(name.name) && !alwaysRejected.has(name.name)) continue
     const reason = explainUndeclaredName(sourceFile, name.name, members.get(name))
     if (reason)
-      sourceFile.refuse(name.start, name.name === 'arguments' ? 'syntax' : 'import', reason)
+      sourceFile.reportError(name.start, name.name === 'arguments' ? 'syntax' : 'import', reason)
   }
   for (const { kind, reassigned } of new Set(names.bindingOf.values())) {
     if (kind !== 'import' || !reassigned) continue
     const reason = `\`${reassigned.name}\` is an import, so it cannot be reassigned. Declare a variable instead`
-    sourceFile.refuse(reassigned.start, 'import', reason)
+    sourceFile.reportError(reassigned.start, 'import', reason)
   }
   if (sourceFile.kind === 'lab') checkLabMembers(sourceFile, free)
   else checkMembers(sourceFile, free)
@@ -84,7 +84,7 @@ function collectUses(tree: AnyNode, free: ReadonlySet<AnyNode>) {
     } else if (node.type === 'MemberExpression' && free.has(node.object)) {
       members.set(node.object, getMemberName(node))
     }
-    eachChild(node, visit)
+    forEachAstChild(node, visit)
   }
   visit(tree)
   return { asked, members }
@@ -93,11 +93,12 @@ function collectUses(tree: AnyNode, free: ReadonlySet<AnyNode>) {
 /** Returns the error for an undeclared name, or null if the name is an ordinary global. */
 function explainUndeclaredName(sourceFile: SourceFile, name: string, member = ''): string | null {
   const lab = sourceFile.kind === 'lab'
-  const exact = absentMembers.get(`${name}.${member}`)
+  const exact = unavailableMemberAdvice.get(`${name}.${member}`)
   if (exact) return `\`${name}.${member}\` is not available. ${exact}`
-  const advice = absentNames.get(name) ?? (lab ? absentInLabs.get(name) : undefined)
+  const advice =
+    unavailableGlobalAdvice.get(name) ?? (lab ? serviceOnlyGlobalAdvice.get(name) : undefined)
   if (advice) return `\`${name}\` is not available. ${advice}`
-  const sdkNames = lab ? labWords : serviceWords
+  const sdkNames = lab ? labSdkExports : serviceSdkExports
   if (sdkNames.has(name)) {
     return `\`${name}\` is used but not imported. Add \`import { ${name} } from 'orrery'\``
   }
@@ -128,15 +129,15 @@ function checkMembers(sourceFile: SourceFile, free: ReadonlySet<AnyNode>): void 
     if (node.type === 'CallExpression' && !node.optional) {
       const { callee } = node
       const owner = callee.type === 'MemberExpression' ? getGlobalPath(callee.object, free) : ''
-      const members = partialGlobals.get(owner)
+      const members = partiallySupportedGlobals.get(owner)
       const member = callee.type === 'MemberExpression' ? getMemberName(callee) : ''
       if (members && member !== '' && !members.includes(member)) {
         const available = `\`${owner}\` supports only ${members.join(', ')}`
         const reason = `\`${owner}.${member}\` is not available. ${available}`
-        sourceFile.refuse(callee.start, 'import', reason)
+        sourceFile.reportError(callee.start, 'import', reason)
       }
     }
-    eachChild(node, visit)
+    forEachAstChild(node, visit)
   }
   visit(sourceFile.tree)
 }
@@ -148,18 +149,19 @@ function checkMembers(sourceFile: SourceFile, free: ReadonlySet<AnyNode>): void 
 function checkLabMembers(sourceFile: SourceFile, free: ReadonlySet<AnyNode>): void {
   const visit = (node: AnyNode) => {
     const name = node.type === 'MemberExpression' ? getGlobalPath(node, free) : ''
-    const advice = absentMembersInLabs.get(name)
-    if (advice) sourceFile.refuse(node.start, 'import', `\`${name}\` is not available. ${advice}`)
+    const advice = serviceOnlyMemberAdvice.get(name)
+    if (advice)
+      sourceFile.reportError(node.start, 'import', `\`${name}\` is not available. ${advice}`)
     const isNewWithoutArguments = node.type === 'NewExpression' && node.arguments.length === 0
     if (isNewWithoutArguments && getGlobalPath(node.callee, free) === 'Date') {
-      const timeAdvice = absentMembersInLabs.get('Date.now')
-      sourceFile.refuse(
+      const timeAdvice = serviceOnlyMemberAdvice.get('Date.now')
+      sourceFile.reportError(
         node.start,
         'import',
         `\`new Date()\` without arguments is not available. ${timeAdvice}`,
       )
     }
-    eachChild(node, visit)
+    forEachAstChild(node, visit)
   }
   visit(sourceFile.tree)
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Stage } from './test-harness.ts'
+import { CompiledServiceHarness } from './test-harness.ts'
 
 /**
  * Each handler logs its request number, `n`. A log entry is correct if it is recorded in the
@@ -148,10 +148,10 @@ handle('go', (n) => { after(n) })`,
 const head = "import { call, handle, log, sleep } from 'orrery'\n"
 
 async function countLostContexts(code: string, restoring: boolean) {
-  const harness = new Stage()
+  const harness = new CompiledServiceHarness()
   harness.restoring = restoring
-  await harness.play(head + code)
-  await harness.request1To(30, 'go')
+  await harness.start(head + code)
+  await harness.sendRequests(30, 'go')
   const lost = harness.logged.filter(([value, request]) => value !== request)
   return { errors: harness.errors, logs: harness.logged.length, lost: lost.length }
 }
@@ -164,13 +164,13 @@ for (const { name, logs, woken, code } of scenarios) {
 }
 
 test('keeps the top level outside any request, even after an await', async () => {
-  const harness = new Stage()
-  await harness.play(`${head}
+  const harness = new CompiledServiceHarness()
+  await harness.start(`${head}
 let open = () => {}
 handle('go', async (n) => { open(); await sleep(1); log(n) })
 await new Promise<void>((resolve) => { open = resolve })
 log(0)`)
-  await harness.request1To(1, 'go')
+  await harness.sendRequests(1, 'go')
   expect(harness.logged).toEqual([
     [0, 0],
     [1, 1],

@@ -4,13 +4,13 @@
  * it could observe the order in which promises settle.
  */
 import type { AnyNode, ArrowFunctionExpression, CallExpression, Program } from 'acorn'
-import { coroutineWords } from '../../app/protocol/compiled-module.ts'
-import { eachChild, type FunctionNode, isFunction } from './ast.ts'
-import type { Meaning } from './sdk-bindings.ts'
+import { coroutineFunctionNames } from '../../app/protocol/compiled-module.ts'
+import { type FunctionNode, forEachAstChild, isFunctionNode } from './ast.ts'
+import type { ServiceSdkBindings } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
 
 /** The nodes that the rewrite pass converts to generator form. */
-export interface Coroutines {
+export interface CoroutineNodes {
   readonly handlers: ReadonlySet<AnyNode>
   /**
    * The `handle` calls that register these handlers, and the SDK calls that the handlers wait for.
@@ -21,10 +21,10 @@ export interface Coroutines {
 }
 
 const awaitableFunctions: ReadonlySet<string> = new Set(
-  coroutineWords.filter((name) => name !== 'handle'),
+  coroutineFunctionNames.filter((name) => name !== 'handle'),
 )
 
-export function findCoroutines(tree: Program, bindings: Meaning): Coroutines {
+export function findCoroutineHandlers(tree: Program, bindings: ServiceSdkBindings): CoroutineNodes {
   const handlers = new Set<AnyNode>()
   const calls = new Set<AnyNode>()
   const returned = new Set<AnyNode>()
@@ -46,12 +46,15 @@ export function findCoroutines(tree: Program, bindings: Meaning): Coroutines {
 /**
  * Rewrites an async arrow function as a generator. Its body must be a block or be converted to one.
  */
-export function writeGenerator(sourceFile: SourceFile, { start, params }: FunctionNode): void {
+export function rewriteArrowAsGenerator(
+  sourceFile: SourceFile,
+  { start, params }: FunctionNode,
+): void {
   const { edits } = sourceFile
   const [first] = params
-  const isBare = first !== undefined && sourceFile.after('(', start) > first.start
+  const isBare = first !== undefined && sourceFile.findTokenEnd('(', start) > first.start
   edits.update(start, start + 'async'.length, isBare ? 'function*(' : 'function*')
-  const arrowEnd = sourceFile.after('=>', params.at(-1)?.end ?? start)
+  const arrowEnd = sourceFile.findTokenEnd('=>', params.at(-1)?.end ?? start)
   edits.update(arrowEnd - '=>'.length, arrowEnd, isBare ? ')' : '')
 }
 
@@ -59,22 +62,25 @@ const isArrow = (node: AnyNode): node is ArrowFunctionExpression =>
   node.type === 'ArrowFunctionExpression'
 
 /** Returns the name of the SDK function that is called, or undefined for any other call. */
-function getSdkFunctionName({ callee, optional }: CallExpression, { names, words }: Meaning) {
+function getSdkFunctionName(
+  { callee, optional }: CallExpression,
+  { names, sdkNames: words }: ServiceSdkBindings,
+) {
   if (callee.type !== 'Identifier' || optional) return undefined
   const binding = names.bindingOf.get(callee)
   return binding && words.get(binding)
 }
 
 /** Returns whether the file might create promises that the engine cannot track. */
-function makesPromises(tree: Program, { names }: Meaning): boolean {
+function makesPromises(tree: Program, { names }: ServiceSdkBindings): boolean {
   if (names.free.some(({ name }) => name === 'Promise' || name === 'globalThis')) return true
   let found = false
   const visit = (node: AnyNode) => {
-    if (isFunction(node)) found ||= node.async && node.generator === true
+    if (isFunctionNode(node)) found ||= node.async && node.generator === true
     // The engine cannot count the implicit awaits of `for await`.
     else if (node.type === 'ForOfStatement') found ||= node.await
     else found ||= mayDefineThen(node)
-    if (!found) eachChild(node, visit)
+    if (!found) forEachAstChild(node, visit)
   }
   visit(tree)
   return found
@@ -92,7 +98,7 @@ function mayDefineThen(node: AnyNode): boolean {
 
 function containsCall(node: AnyNode): boolean {
   let found = ['CallExpression', 'NewExpression', 'TaggedTemplateExpression'].includes(node.type)
-  eachChild(node, (child) => {
+  forEachAstChild(node, (child) => {
     found ||= containsCall(child)
   })
   return found
@@ -109,7 +115,7 @@ interface Waits {
 /**
  * Returns the SDK calls that a handler waits for, or null if the handler cannot become a generator.
  */
-function findWaits(handler: ArrowFunctionExpression, bindings: Meaning): Waits | null {
+function findWaits(handler: ArrowFunctionExpression, bindings: ServiceSdkBindings): Waits | null {
   const waits: Waits = { awaited: [], returned: [] }
   // A generator throws parameter errors synchronously, before any microtasks that a call has
   // queued.
@@ -118,7 +124,7 @@ function findWaits(handler: ArrowFunctionExpression, bindings: Meaning): Waits |
     node?.type === 'CallExpression' &&
     awaitableFunctions.has(getSdkFunctionName(node, bindings) ?? '')
   const visit = (node: AnyNode, hasCleanup: boolean, isNested: boolean) => {
-    const isOwn = !isNested && !isFunction(node)
+    const isOwn = !isNested && !isFunctionNode(node)
     if (lexicalExpressions.has(node.type)) isEligible = false
     else if (node.type === 'Identifier') isEligible &&= node.name !== 'arguments'
     else if (isOwn && node.type === 'AwaitExpression') {
@@ -129,9 +135,9 @@ function findWaits(handler: ArrowFunctionExpression, bindings: Meaning): Waits |
     }
     // A `return` leaves a `try` and closes the iterator of a `for … of` before its promise settles.
     const addsCleanup = node.type === 'TryStatement' || node.type === 'ForOfStatement'
-    eachChild(node, (child) => visit(child, hasCleanup || addsCleanup, !isOwn))
+    forEachAstChild(node, (child) => visit(child, hasCleanup || addsCleanup, !isOwn))
   }
-  eachChild(handler, (child) => visit(child, false, false))
+  forEachAstChild(handler, (child) => visit(child, false, false))
   if (isWait(handler.body)) waits.returned.push(handler.body)
   return isEligible ? waits : null
 }

@@ -1,12 +1,12 @@
 /** Finds the objects that a file writes to, so that changes to built-ins can be tracked. */
 import type { AnyNode, Program } from 'acorn'
-import { eachChild } from './ast.ts'
+import { forEachAstChild } from './ast.ts'
 
 /**
  * Returns the object expression of each property write, such as `order` in `order.status = …`,
  * `delete order.status`, and `[order.status] = …`.
  */
-export function writtenObjects(tree: Program): Set<AnyNode> {
+export function findWrittenObjectNodes(tree: Program): Set<AnyNode> {
   const found = new Set<AnyNode>()
   const visitTarget = (node: AnyNode): void => {
     if (node.type === 'MemberExpression') {
@@ -14,7 +14,7 @@ export function writtenObjects(tree: Program): Set<AnyNode> {
       // Writes to `this` are frequent and are assumed not to target a built-in.
       if (object.type !== 'ThisExpression' && object.type !== 'Super') found.add(object)
     } else if (/Pattern$|^RestElement$/.test(node.type)) {
-      eachChild(node, (child) => visitTarget(child.type === 'Property' ? child.value : child))
+      forEachAstChild(node, (child) => visitTarget(child.type === 'Property' ? child.value : child))
     }
   }
   const visit = (node: AnyNode): void => {
@@ -24,7 +24,7 @@ export function writtenObjects(tree: Program): Set<AnyNode> {
     else if (node.type === 'UpdateExpression') visitTarget(node.argument)
     else if (node.type === 'UnaryExpression' && node.operator === 'delete')
       visitTarget(node.argument)
-    eachChild(node, visit)
+    forEachAstChild(node, visit)
   }
   visit(tree)
   return found

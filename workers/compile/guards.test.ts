@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { Stage } from './test-harness.ts'
+import { CompiledServiceHarness } from './test-harness.ts'
 
 const head = "import { handle, log, sleep } from 'orrery'\n"
 
-async function run(body: string, configure: (harness: Stage) => void = () => {}) {
-  const harness = new Stage()
+async function run(body: string, configure: (harness: CompiledServiceHarness) => void = () => {}) {
+  const harness = new CompiledServiceHarness()
   configure(harness)
-  await harness.play(`${head}handle('go', async (n) => {\n${body}\n})`)
-  await harness.request1To(2, 'go')
+  await harness.start(`${head}handle('go', async (n) => {\n${body}\n})`)
+  await harness.sendRequests(2, 'go')
   return { errors: harness.errors, logged: harness.logged.map(([value]) => value) }
 }
 
@@ -83,8 +83,8 @@ test('does not resume a crashed instance, even in catch, finally, or a loop', as
     'stop(); await (async () => { await null; log(1) })(); log(2)',
   ]
   for (const code of waiting) {
-    const harness = new Stage()
-    await harness.play(`${head}handle('go', async (stop) => { ${code} })`)
+    const harness = new CompiledServiceHarness()
+    await harness.start(`${head}handle('go', async (stop) => { ${code} })`)
     harness.handlers.get('go')?.(() => {
       harness.dead = true
     })

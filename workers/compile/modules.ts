@@ -11,10 +11,10 @@ import type {
   Literal,
   Pattern,
 } from 'acorn'
-import type { Compiled } from '../../app/protocol/compiled-module.ts'
-import { labWords, sdkTypes, serviceWords } from './sdk-exports.ts'
+import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
+import { labSdkExports, sdkTypeNames, serviceSdkExports } from './sdk-exports.ts'
 import type { SourceFile } from './source-file.ts'
-import { absentModules } from './unavailable-globals.ts'
+import { unavailableModuleAdvice } from './unavailable-globals.ts'
 
 type Imports = { name: string; as: string }[]
 
@@ -37,7 +37,7 @@ const virtualGlobals: ReadonlySet<string> = new Set([
  * Removes the import statements and returns the imported names. Reports any import that is not from
  * the SDK.
  */
-export function takeImports(sourceFile: SourceFile): Compiled['imports'] {
+export function extractSdkImports(sourceFile: SourceFile): CompiledModule['imports'] {
   const imports: Imports = []
   for (const statement of sourceFile.tree.body) {
     if (statement.type !== 'ImportDeclaration') continue
@@ -49,7 +49,7 @@ export function takeImports(sourceFile: SourceFile): Compiled['imports'] {
 }
 
 function listImportableNames(sourceFile: SourceFile): string {
-  return [...(sourceFile.kind === 'service' ? serviceWords : labWords)].join(', ')
+  return [...(sourceFile.kind === 'service' ? serviceSdkExports : labSdkExports)].join(', ')
 }
 
 function rejectModule(sourceFile: SourceFile, statement: ImportDeclaration): void {
@@ -62,9 +62,9 @@ function rejectModule(sourceFile: SourceFile, statement: ImportDeclaration): voi
     ? sourceFile.kind === 'service'
       ? 'a service cannot import another file. Copy the code into this file, or call the other service'
       : 'a lab file cannot import another file. Copy the code into this file'
-    : `the module '${name}' is not available. ${absentModules.get(bare) ?? 'Implement what you need in this file'}`
+    : `the module '${name}' is not available. ${unavailableModuleAdvice.get(bare) ?? 'Implement what you need in this file'}`
   const allowed = `Only 'orrery' can be imported (${listImportableNames(sourceFile)})`
-  sourceFile.refuse(statement.start, 'import', `${advice}. ${allowed}`)
+  sourceFile.reportError(statement.start, 'import', `${advice}. ${allowed}`)
 }
 
 function collectSdkImports(
@@ -72,12 +72,12 @@ function collectSdkImports(
   statement: ImportDeclaration,
   imports: Imports,
 ): void {
-  const allowed = sourceFile.kind === 'service' ? serviceWords : labWords
-  const others = sourceFile.kind === 'service' ? labWords : serviceWords
+  const allowed = sourceFile.kind === 'service' ? serviceSdkExports : labSdkExports
+  const others = sourceFile.kind === 'service' ? labSdkExports : serviceSdkExports
   for (const specifier of statement.specifiers) {
     if (specifier.type !== 'ImportSpecifier') {
       const example = `import { ${listImportableNames(sourceFile).split(', ')[4]} } from 'orrery'`
-      sourceFile.refuse(
+      sourceFile.reportError(
         specifier.start,
         'import',
         `'orrery' supports only named imports. Use an import such as \`${example}\``,
@@ -86,15 +86,15 @@ function collectSdkImports(
     }
     const name = getName(specifier.imported)
     const as = specifier.local.name
-    if (sdkTypes.has(name)) continue
+    if (sdkTypeNames.has(name)) continue
     if (others.has(name)) {
       const home =
         sourceFile.kind === 'service' ? 'lab.ts, checks.ts, and exercises.ts' : 'services'
       const reason = `\`${name}\` can be imported only in ${home}. This file can import: ${listImportableNames(sourceFile)}`
-      sourceFile.refuse(specifier.start, 'import', reason)
+      sourceFile.reportError(specifier.start, 'import', reason)
     } else if (!allowed.has(name)) {
       const reason = `'orrery' has no export named \`${name}\`. This file can import: ${listImportableNames(sourceFile)}`
-      sourceFile.refuse(specifier.start, 'import', reason)
+      sourceFile.reportError(specifier.start, 'import', reason)
     } else if (virtualGlobals.has(as)) {
       rejectAlias(sourceFile, specifier, as)
     } else imports.push({ name, as })
@@ -103,7 +103,7 @@ function collectSdkImports(
 
 function rejectAlias(sourceFile: SourceFile, specifier: ImportSpecifier, as: string): void {
   const reason = `\`${as}\` is a global, so it cannot be used as an import alias. Use a different alias`
-  sourceFile.refuse(specifier.start, 'import', reason)
+  sourceFile.reportError(specifier.start, 'import', reason)
 }
 
 function getName(node: Identifier | Literal): string {
@@ -111,12 +111,12 @@ function getName(node: Identifier | Literal): string {
 }
 
 /** Removes `export` from a service's declarations, because a service cannot be imported. */
-export function dropExports(sourceFile: SourceFile): void {
+export function stripServiceExports(sourceFile: SourceFile): void {
   for (const statement of sourceFile.tree.body) {
     if (statement.type === 'ExportDefaultDeclaration') {
       const reason =
         'a service cannot have a default export. Register handlers with `handle` or `subscribe` instead'
-      sourceFile.refuse(statement.start, 'syntax', reason)
+      sourceFile.reportError(statement.start, 'syntax', reason)
     } else dropExport(sourceFile, statement)
   }
 }
@@ -124,7 +124,7 @@ export function dropExports(sourceFile: SourceFile): void {
 /**
  * Removes a lab file's exports and returns a `return` statement that provides them as an object.
  */
-export function collectExports(sourceFile: SourceFile): string {
+export function collectLabExports(sourceFile: SourceFile): string {
   const entries: string[] = []
   for (const statement of sourceFile.tree.body) {
     if (statement.type === 'ExportDefaultDeclaration') {
@@ -172,7 +172,7 @@ function listExportSpecifiers(statement: ExportNamedDeclaration): [string, strin
 }
 
 function rejectReexport(sourceFile: SourceFile, offset: number): void {
-  sourceFile.refuse(
+  sourceFile.reportError(
     offset,
     'import',
     're-exporting from another module is not supported. Declare the value in this file',
@@ -182,7 +182,7 @@ function rejectReexport(sourceFile: SourceFile, offset: number): void {
 /** Binds the default export to a name and returns that name. */
 function bindDefaultExport(sourceFile: SourceFile, statement: ExportDefaultDeclaration): string {
   const { declaration, start } = statement
-  const end = sourceFile.after('default', start + 'export'.length)
+  const end = sourceFile.findTokenEnd('default', start + 'export'.length)
   if ('id' in declaration && declaration.id && declaration.type.endsWith('Declaration')) {
     sourceFile.blank(start, end)
     return declaration.id.name

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import type { CompileResult } from '../../app/protocol/compiled-module.ts'
-import type { Problem } from '../../app/protocol/run.ts'
+import type { RunProblem } from '../../app/protocol/run.ts'
 import { compileLab, compileService } from '../compile.ts'
-import { reservedNames } from './check-names.ts'
+import { compilerReservedNames } from './check-names.ts'
 import {
-  absentInLabs,
-  absentMembers,
-  absentMembersInLabs,
-  absentModules,
-  absentNames,
+  serviceOnlyGlobalAdvice,
+  serviceOnlyMemberAdvice,
+  unavailableGlobalAdvice,
+  unavailableMemberAdvice,
+  unavailableModuleAdvice,
 } from './unavailable-globals.ts'
 
-function problem(result: CompileResult): Problem {
+function problem(result: CompileResult): RunProblem {
   if (result.ok) throw new Error(`compiled: ${result.module.code}`)
   return result.problem
 }
@@ -130,22 +130,25 @@ test('reports the first of several errors', () => {
   )
 })
 
-test.each([...absentNames])('rejects the global %s and suggests an alternative', (name, advice) => {
-  for (const use of [`${name}()`, `const a = { ${name} }`, `new ${name}.x()`]) {
-    const { code, message, line } = problem(compileService('order.ts', `\n${use}`))
-    expect([code, line]).toEqual(['import', 2])
-    expect(message).toContain(`\`${name}\` is not available. ${advice}`)
-  }
-  // Feature detection with `typeof` is allowed.
-  const guarded = compileService('order.ts', `if (typeof ${name} !== 'undefined') ${name}.x()`)
-  expect(guarded.ok).toBe(!['Function', 'globalThis'].includes(name))
-  // A local variable, a property, or a type can have the same name.
-  if (name === 'eval') return
-  const shadowed = `const f = (${name}) => ${name}; f.${name} = { ${name}: 1 }; type A = typeof ${name}`
-  expect(compileService('order.ts', shadowed)).toMatchObject({ ok: true })
-})
+test.each([...unavailableGlobalAdvice])(
+  'rejects the global %s and suggests an alternative',
+  (name, advice) => {
+    for (const use of [`${name}()`, `const a = { ${name} }`, `new ${name}.x()`]) {
+      const { code, message, line } = problem(compileService('order.ts', `\n${use}`))
+      expect([code, line]).toEqual(['import', 2])
+      expect(message).toContain(`\`${name}\` is not available. ${advice}`)
+    }
+    // Feature detection with `typeof` is allowed.
+    const guarded = compileService('order.ts', `if (typeof ${name} !== 'undefined') ${name}.x()`)
+    expect(guarded.ok).toBe(!['Function', 'globalThis'].includes(name))
+    // A local variable, a property, or a type can have the same name.
+    if (name === 'eval') return
+    const shadowed = `const f = (${name}) => ${name}; f.${name} = { ${name}: 1 }; type A = typeof ${name}`
+    expect(compileService('order.ts', shadowed)).toMatchObject({ ok: true })
+  },
+)
 
-test.each([...absentMembers])(
+test.each([...unavailableMemberAdvice])(
   'rejects the member %s and suggests an alternative',
   (name, advice) => {
     const { message } = problem(compileService('order.ts', `${name}(1)`))
@@ -169,7 +172,7 @@ test('rejects a call to an unsupported member and lists the supported members', 
   expect(compileService('order.ts', 'const crypto = f(); crypto.createHash()').ok).toBe(true)
 })
 
-test.each([...absentModules])(
+test.each([...unavailableModuleAdvice])(
   'rejects the module %s and suggests an alternative',
   (name, advice) => {
     for (const from of [name, `node:${name}`]) {
@@ -181,7 +184,7 @@ test.each([...absentModules])(
   },
 )
 
-test.each([...absentInLabs, ...absentMembersInLabs])(
+test.each([...serviceOnlyGlobalAdvice, ...serviceOnlyMemberAdvice])(
   'rejects %s in lab files but allows it in services',
   (name, advice) => {
     const { message } = problem(compileLab('lab.ts', `export default ${name}(1)`))
@@ -190,7 +193,7 @@ test.each([...absentInLabs, ...absentMembersInLabs])(
   },
 )
 
-test.each([...reservedNames])('rejects the reserved name %s', (name) => {
+test.each([...compilerReservedNames])('rejects the reserved name %s', (name) => {
   for (const use of [
     `let ${name} = 1`,
     `f(${name})`,

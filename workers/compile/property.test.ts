@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { compileService } from '../compile.ts'
-import { Lines } from './source-file.ts'
+import { SourceLineIndex } from './source-file.ts'
 
 /**
  * Generates random programs. `~` marks a position for a line break or a comment. A program's result
@@ -147,8 +147,8 @@ test('preserves the behavior and line numbers of 200 random programs', async () 
       const { code } = result.module
       expect(await run(code, true)).toEqual(await run(program, false))
 
-      const lines = new Lines(code)
-      expect(lines.at(code.length)).toBe(new Lines(source).at(source.length))
+      const lines = new SourceLineIndex(code)
+      expect(lines.at(code.length)).toBe(new SourceLineIndex(source).at(source.length))
       const gaps = String.raw`(?:\s|\/\*.*?\*\/|\/\/[^\n]*\n)*`
       const calls = [
         ...code.matchAll(new RegExp(`\\$(?:log|call)(?:\\?\\.)?${gaps}\\((\\d+)`, 'g')),

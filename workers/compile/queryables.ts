@@ -3,8 +3,8 @@
  * line number.
  */
 import type { CallExpression, Expression, Pattern, SpreadElement } from 'acorn'
-import { type FunctionNode, isFunction } from './ast.ts'
-import type { Binding, Names } from './scopes.ts'
+import { type FunctionNode, isFunctionNode } from './ast.ts'
+import type { ScopeAnalysis, VariableBinding } from './scopes.ts'
 
 type Argument = Expression | SpreadElement
 
@@ -14,7 +14,10 @@ type Argument = Expression | SpreadElement
  * functions that receive a connection in every call. A function that is used as a value is skipped,
  * because renaming its `query` calls could break a mock object.
  */
-export function findQueryables(names: Names, databases: ReadonlySet<Binding>): Set<Binding> {
+export function findQueryableBindings(
+  names: ScopeAnalysis,
+  databases: ReadonlySet<VariableBinding>,
+): Set<VariableBinding> {
   const search = new QueryableSearch(names, databases)
   // Iterate to a fixed point, because each new connection parameter can be passed to other
   // functions.
@@ -23,16 +26,16 @@ export function findQueryables(names: Names, databases: ReadonlySet<Binding>): S
 }
 
 class QueryableSearch {
-  readonly found: Set<Binding>
-  readonly #names: Names
-  readonly #databases: ReadonlySet<Binding>
+  readonly found: Set<VariableBinding>
+  readonly #names: ScopeAnalysis
+  readonly #databases: ReadonlySet<VariableBinding>
   readonly #bodies: { fn: FunctionNode; calls: (readonly Argument[])[] }[] = []
 
-  constructor(names: Names, databases: ReadonlySet<Binding>) {
+  constructor(names: ScopeAnalysis, databases: ReadonlySet<VariableBinding>) {
     this.#names = names
     this.#databases = databases
     this.found = new Set(databases)
-    const callsByFunction = new Map<Binding, (readonly Argument[])[]>()
+    const callsByFunction = new Map<VariableBinding, (readonly Argument[])[]>()
     for (const call of names.calls) this.#record(call, callsByFunction)
     for (const [{ body, uses, reassigned }, calls] of callsByFunction) {
       if (body && !reassigned && calls.length === uses.length)
@@ -40,7 +43,10 @@ class QueryableSearch {
     }
   }
 
-  #record(call: CallExpression, callsByFunction: Map<Binding, (readonly Argument[])[]>): void {
+  #record(
+    call: CallExpression,
+    callsByFunction: Map<VariableBinding, (readonly Argument[])[]>,
+  ): void {
     const add = (name: Argument | undefined, args: readonly Argument[]) => {
       const binding = name?.type === 'Identifier' ? this.#names.bindingOf.get(name) : undefined
       if (binding) callsByFunction.set(binding, [...(callsByFunction.get(binding) ?? []), args])
@@ -50,7 +56,7 @@ class QueryableSearch {
     if (!database) return
     const body = call.arguments[0]
     // The body's only argument is a connection, so the database is used in its place.
-    if (body && isFunction(body)) this.#bodies.push({ fn: body, calls: [[database]] })
+    if (body && isFunctionNode(body)) this.#bodies.push({ fn: body, calls: [[database]] })
     else add(body, [database])
   }
 

@@ -14,14 +14,18 @@ import type {
 } from 'acorn'
 import {
   consoleMethods,
-  locatedMethods,
-  locatedWords,
+  lineTrackedDbMethods,
+  lineTrackedFunctionNames,
   platformMethods,
 } from '../../app/protocol/compiled-module.ts'
-import { eachChild, extent, type FunctionNode, isFunction } from './ast.ts'
-import { type Coroutines, findCoroutines, writeGenerator } from './coroutines.ts'
-import { writtenObjects } from './find-writes.ts'
-import type { Meaning } from './sdk-bindings.ts'
+import { type FunctionNode, forEachAstChild, getStatementRange, isFunctionNode } from './ast.ts'
+import {
+  type CoroutineNodes,
+  findCoroutineHandlers,
+  rewriteArrowAsGenerator,
+} from './coroutines.ts'
+import { findWrittenObjectNodes } from './find-writes.ts'
+import type { ServiceSdkBindings } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
 
 /** The state of the function that is being visited. */
@@ -34,11 +38,11 @@ interface FunctionState {
 }
 
 const staticImportAdvice = "Use `import { … } from 'orrery'` at the top of the file"
-const lineTrackedFunctions: ReadonlySet<string> = new Set(locatedWords)
+const lineTrackedFunctions: ReadonlySet<string> = new Set(lineTrackedFunctionNames)
 const globals: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate'])
 const consoleMethodNames: ReadonlySet<string> = new Set(consoleMethods)
 const platformMethodNames: ReadonlySet<string> = new Set(platformMethods)
-const methods: ReadonlySet<string> = new Set(locatedMethods)
+const methods: ReadonlySet<string> = new Set(lineTrackedDbMethods)
 
 /**
  * Adds loop guards and marks write targets. For services, which have `bindings`, it also adds line
@@ -46,30 +50,33 @@ const methods: ReadonlySet<string> = new Set(locatedMethods)
  * text is inserted before a node's children are visited and closing text afterward, so that
  * insertions nest correctly.
  */
-export function rewrite(sourceFile: SourceFile, bindings: Meaning | null): void {
+export function instrumentSourceFile(
+  sourceFile: SourceFile,
+  bindings: ServiceSdkBindings | null,
+): void {
   const pass = new InstrumentationPass(sourceFile, bindings)
   const { module } = pass
   for (const statement of sourceFile.tree.body) pass.visit(statement, module)
-  const range = extent(sourceFile.tree)
+  const range = getStatementRange(sourceFile.tree)
   if (range) pass.close(module, range.start)
 }
 
 class InstrumentationPass {
   readonly #sourceFile: SourceFile
-  readonly #bindings: Meaning | null
+  readonly #bindings: ServiceSdkBindings | null
   readonly #free: ReadonlySet<AnyNode>
   /** The objects whose properties are written to, which might be built-ins. */
   readonly #written: Set<AnyNode>
-  readonly #coroutines: Coroutines | null
+  readonly #coroutines: CoroutineNodes | null
   /** The file's top level, which is an async function in a service. */
   readonly module: FunctionState
 
-  constructor(sourceFile: SourceFile, bindings: Meaning | null) {
+  constructor(sourceFile: SourceFile, bindings: ServiceSdkBindings | null) {
     this.#sourceFile = sourceFile
     this.#bindings = bindings
-    this.#written = writtenObjects(sourceFile.tree)
+    this.#written = findWrittenObjectNodes(sourceFile.tree)
     this.#free = new Set(bindings?.names.free)
-    this.#coroutines = bindings && findCoroutines(sourceFile.tree, bindings)
+    this.#coroutines = bindings && findCoroutineHandlers(sourceFile.tree, bindings)
     this.module = createFunctionState(bindings !== null)
   }
 
@@ -81,7 +88,7 @@ class InstrumentationPass {
       this.#sourceFile.edits.appendLeft(node.end, '))')
       return
     }
-    if (isFunction(node)) {
+    if (isFunctionNode(node)) {
       this.#function(node)
       return
     }
@@ -96,7 +103,7 @@ class InstrumentationPass {
         this.#instrumentCall(node)
         break
       case 'ImportExpression':
-        this.#sourceFile.refuse(
+        this.#sourceFile.reportError(
           node.start,
           'import',
           `\`import()\` is not available. ${staticImportAdvice}`,
@@ -104,7 +111,11 @@ class InstrumentationPass {
         break
       case 'MetaProperty':
         if (node.meta.name !== 'import') return
-        this.#sourceFile.refuse(node.start, 'import', '`import.meta` is not available. Remove it')
+        this.#sourceFile.reportError(
+          node.start,
+          'import',
+          '`import.meta` is not available. Remove it',
+        )
         return
       case 'CatchClause':
         enclosing.restores.push(node.body.start + 1)
@@ -132,7 +143,7 @@ class InstrumentationPass {
       case 'PropertyDefinition': {
         // Static blocks and field initializers are separate synchronous functions.
         const state = createFunctionState(false)
-        eachChild(node, (child) => {
+        forEachAstChild(node, (child) => {
           const key = node.type === 'PropertyDefinition' && child === node.key
           this.visit(child, key ? enclosing : state)
         })
@@ -143,13 +154,13 @@ class InstrumentationPass {
   }
 
   #children(node: AnyNode, enclosing: FunctionState): void {
-    eachChild(node, (child) => this.visit(child, enclosing))
+    forEachAstChild(node, (child) => this.visit(child, enclosing))
   }
 
   #function(node: FunctionNode): void {
     const state = createFunctionState(this.#bindings !== null && node.async)
     if (this.#coroutines?.handlers.has(node)) {
-      writeGenerator(this.#sourceFile, node)
+      rewriteArrowAsGenerator(this.#sourceFile, node)
       // A generator needs a block body, and setting `waits` creates one.
       state.waits = true
     }
@@ -159,7 +170,7 @@ class InstrumentationPass {
       return
     }
     if (!state.waits) return
-    const head = this.#sourceFile.after('=>', node.params.at(-1)?.end ?? node.start)
+    const head = this.#sourceFile.findTokenEnd('=>', node.params.at(-1)?.end ?? node.start)
     this.#sourceFile.edits.prependRight(head, '{const $c=$g();return(')
     this.#sourceFile.edits.appendLeft(node.end, ')}')
   }
@@ -198,7 +209,7 @@ class InstrumentationPass {
     if (enclosing !== this.module) return
     const reason =
       'top-level `await` is not allowed because this file is evaluated synchronously. Remove it, or move it into an async function'
-    this.#sourceFile.refuse(node.start, 'syntax', reason)
+    this.#sourceFile.reportError(node.start, 'syntax', reason)
   }
 
   #yield(node: YieldExpression, enclosing: FunctionState): void {
@@ -218,7 +229,7 @@ class InstrumentationPass {
     const { edits } = this.#sourceFile
     const { body } = node
     const block = body.type === 'BlockStatement'
-    eachChild(node, (child) => {
+    forEachAstChild(node, (child) => {
       if (child === body)
         edits.appendRight(block ? body.start + 1 : body.start, block ? head : `{${head}`)
       this.visit(child, enclosing)
@@ -289,7 +300,7 @@ class InstrumentationPass {
   #hasTrackedMethod(name: Identifier, method: string): boolean {
     const binding = this.#bindings?.names.bindingOf.get(name)
     if (binding === undefined) return false
-    if (this.#bindings?.words.get(binding) === 'platform') return platformMethodNames.has(method)
+    if (this.#bindings?.sdkNames.get(binding) === 'platform') return platformMethodNames.has(method)
     if (!methods.has(method)) return false
     // A transaction has only `query`, so other methods are rewritten only on the database itself.
     const candidates = method === 'query' ? this.#bindings?.queryables : this.#bindings?.databases
@@ -299,7 +310,7 @@ class InstrumentationPass {
   #getTrackedFunctionName(name: Identifier): string | null {
     if (this.#free.has(name)) return globals.has(name.name) ? name.name : null
     const binding = this.#bindings?.names.bindingOf.get(name)
-    const sdkName = binding && this.#bindings?.words.get(binding)
+    const sdkName = binding && this.#bindings?.sdkNames.get(binding)
     return sdkName !== undefined && lineTrackedFunctions.has(sdkName) ? sdkName : null
   }
 
@@ -307,7 +318,7 @@ class InstrumentationPass {
     const line = this.#sourceFile.lines.at(from)
     const comma = call.arguments.length > 0 ? ',' : ''
     // Only closing parentheses, `?.`, and comments can appear between the callee and the arguments.
-    const open = this.#sourceFile.after('(', call.callee.end)
+    const open = this.#sourceFile.findTokenEnd('(', call.callee.end)
     this.#sourceFile.edits.appendLeft(open, `${line}${comma}`)
   }
 }

@@ -1,6 +1,9 @@
 import { Script } from 'node:vm'
 import { expect, test } from 'vitest'
-import { locatedMethods, locatedWords } from '../../app/protocol/compiled-module.ts'
+import {
+  lineTrackedDbMethods,
+  lineTrackedFunctionNames,
+} from '../../app/protocol/compiled-module.ts'
 import { compileService } from '../compile.ts'
 
 const relay = `import { db, every, handle, log, type Queryable } from 'orrery'
@@ -117,8 +120,8 @@ handle('report', async () => {
 }, { concurrency: 1 })
 `
 
-const functionNames = locatedWords.join('|')
-const methods = locatedMethods.join('|')
+const functionNames = lineTrackedFunctionNames.join('|')
+const methods = lineTrackedDbMethods.join('|')
 
 test.each([
   ['relay', relay, 11],

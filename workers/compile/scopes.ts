@@ -2,10 +2,10 @@
  * Resolves each identifier in a file to its declaration, so that the compiler respects shadowing.
  */
 import type { AnyNode, CallExpression, Identifier, Pattern, Program } from 'acorn'
-import { eachChild, type FunctionNode, isFunction } from './ast.ts'
+import { type FunctionNode, forEachAstChild, isFunctionNode } from './ast.ts'
 
 /** A declared variable, parameter, or import. */
-export interface Binding {
+export interface VariableBinding {
   readonly name: string
   readonly kind: 'import' | 'parameter' | 'local'
   /** Every identifier that refers to the binding, except its declaration. */
@@ -17,11 +17,11 @@ export interface Binding {
 }
 
 /** The result of scope analysis for one file. */
-export interface Names {
+export interface ScopeAnalysis {
   /** The binding that each identifier refers to. Free identifiers have no entry. */
-  readonly bindingOf: ReadonlyMap<Identifier, Binding>
+  readonly bindingOf: ReadonlyMap<Identifier, VariableBinding>
   /** The binding that each declaring identifier creates. */
-  readonly declarationOf: ReadonlyMap<Identifier, Binding>
+  readonly declarationOf: ReadonlyMap<Identifier, VariableBinding>
   /** The identifiers that are not declared in the file. */
   readonly free: readonly Identifier[]
   /** All calls, in source order. */
@@ -32,12 +32,12 @@ interface Scope {
   readonly outer: Scope | null
   /** Whether `var` declarations in nested blocks are hoisted to this scope. */
   readonly holdsVars: boolean
-  readonly names: Map<string, Binding>
+  readonly names: Map<string, VariableBinding>
 }
-type Declare = (name: Identifier) => Binding
+type Declare = (name: Identifier) => VariableBinding
 
 /** Resolves every identifier of a module. */
-export function resolveNames(tree: Program): Names {
+export function analyzeScopes(tree: Program): ScopeAnalysis {
   const analyzer = new ScopeAnalyzer()
   const module = analyzer.open(null, true)
   for (const statement of tree.body) analyzer.visit(statement, module)
@@ -46,7 +46,7 @@ export function resolveNames(tree: Program): Names {
 
 class ScopeAnalyzer {
   readonly #uses: { name: Identifier; scope: Scope; write: boolean }[] = []
-  readonly #declared = new Map<Identifier, Binding>()
+  readonly #declared = new Map<Identifier, VariableBinding>()
   readonly #calls: CallExpression[] = []
 
   open(outer: Scope | null, holdsVars: boolean): Scope {
@@ -56,8 +56,8 @@ class ScopeAnalyzer {
   /**
    * Resolves references after the traversal, because function and `var` declarations are hoisted.
    */
-  resolve(): Names {
-    const bindingOf = new Map<Identifier, Binding>()
+  resolve(): ScopeAnalysis {
+    const bindingOf = new Map<Identifier, VariableBinding>()
     const free: Identifier[] = []
     for (const { name, scope, write } of this.#uses) {
       let current: Scope | null = scope
@@ -75,7 +75,7 @@ class ScopeAnalyzer {
   }
 
   visit(node: AnyNode, scope: Scope): void {
-    if (isFunction(node)) {
+    if (isFunctionNode(node)) {
       this.#function(node, scope)
       return
     }
@@ -90,7 +90,7 @@ class ScopeAnalyzer {
       case 'ClassExpression': {
         const inner = this.open(scope, false)
         if (node.id) this.#createDeclarer(node.type === 'ClassDeclaration' ? scope : inner)(node.id)
-        eachChild(node, (child) => child !== node.id && this.visit(child, inner))
+        forEachAstChild(node, (child) => child !== node.id && this.visit(child, inner))
         return
       }
       case 'StaticBlock':
@@ -176,7 +176,7 @@ class ScopeAnalyzer {
   }
 
   #visitChildren(node: AnyNode, scope: Scope): void {
-    eachChild(node, (child) => this.visit(child, scope))
+    forEachAstChild(node, (child) => this.visit(child, scope))
   }
 
   #variables(node: Extract<AnyNode, { type: 'VariableDeclaration' }>, scope: Scope): void {
@@ -190,7 +190,8 @@ class ScopeAnalyzer {
       const binding = id.type === 'Identifier' ? this.#declared.get(id) : undefined
       // A named function expression can also be called by its own name, so its calls are not all
       // known.
-      const isTrackable = node.kind === 'const' && isFunction(init) && !('id' in init && init.id)
+      const isTrackable =
+        node.kind === 'const' && isFunctionNode(init) && !('id' in init && init.id)
       if (binding && isTrackable) binding.body = init
     }
   }
@@ -202,7 +203,7 @@ class ScopeAnalyzer {
     const head = this.open(scope, true)
     if (node.type === 'FunctionExpression' && node.id) this.#createDeclarer(head)(node.id)
     if (node.type !== 'ArrowFunctionExpression') {
-      const own: Binding = binding('arguments', 'local')
+      const own: VariableBinding = binding('arguments', 'local')
       head.names.set('arguments', own)
     }
     const declare = this.#createDeclarer(head, 'parameter')
@@ -213,7 +214,7 @@ class ScopeAnalyzer {
     else this.visit(node.body, body)
   }
 
-  #createDeclarer(scope: Scope, kind: Binding['kind'] = 'local'): Declare {
+  #createDeclarer(scope: Scope, kind: VariableBinding['kind'] = 'local'): Declare {
     return (name) => {
       const known = scope.names.get(name.name)
       const declared = known && known.kind === kind ? known : binding(name.name, kind)
@@ -263,6 +264,6 @@ class ScopeAnalyzer {
   }
 }
 
-function binding(name: string, kind: Binding['kind']): Binding {
+function binding(name: string, kind: VariableBinding['kind']): VariableBinding {
   return { name, kind, uses: [], reassigned: null, body: null }
 }

@@ -1,24 +1,27 @@
-import type { Compiled } from '../../app/protocol/compiled-module.ts'
-import { findQueryables } from './queryables.ts'
-import type { Binding, Names } from './scopes.ts'
+import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
+import { findQueryableBindings } from './queryables.ts'
+import type { ScopeAnalysis, VariableBinding } from './scopes.ts'
 
 /** The bindings in a service that refer to the SDK. */
-export interface Meaning {
-  readonly names: Names
+export interface ServiceSdkBindings {
+  readonly names: ScopeAnalysis
   /** Maps each import binding to its SDK name, regardless of its local alias. */
-  readonly words: ReadonlyMap<Binding, string>
-  readonly databases: ReadonlySet<Binding>
-  readonly queryables: ReadonlySet<Binding>
+  readonly sdkNames: ReadonlyMap<VariableBinding, string>
+  readonly databases: ReadonlySet<VariableBinding>
+  readonly queryables: ReadonlySet<VariableBinding>
 }
 
-export function meaningOf(imports: Compiled['imports'], names: Names): Meaning {
+export function resolveSdkBindings(
+  imports: CompiledModule['imports'],
+  names: ScopeAnalysis,
+): ServiceSdkBindings {
   const sdkNameByAlias = new Map(imports.map(({ name, as }) => [as, name]))
-  const words = new Map<Binding, string>()
+  const words = new Map<VariableBinding, string>()
   for (const binding of names.declarationOf.values()) {
     const sdkName = binding.kind === 'import' ? sdkNameByAlias.get(binding.name) : undefined
     if (sdkName !== undefined) words.set(binding, sdkName)
   }
-  const databases = new Set<Binding>()
+  const databases = new Set<VariableBinding>()
   for (const [binding, sdkName] of words) if (sdkName === 'db') databases.add(binding)
-  return { names, words, databases, queryables: findQueryables(names, databases) }
+  return { names, sdkNames: words, databases, queryables: findQueryableBindings(names, databases) }
 }

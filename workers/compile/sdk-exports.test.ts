@@ -1,7 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { labWords, sdkTypes, serviceWords } from './sdk-exports.ts'
-import { absentInLabs, absentModules, absentNames } from './unavailable-globals.ts'
+import { labSdkExports, sdkTypeNames, serviceSdkExports } from './sdk-exports.ts'
+import {
+  serviceOnlyGlobalAdvice,
+  unavailableGlobalAdvice,
+  unavailableModuleAdvice,
+} from './unavailable-globals.ts'
 
 const sdk = readFileSync(new URL('../../app/sdk/orrery.d.ts', import.meta.url), 'utf8')
 const declared = (kinds: string) =>
@@ -10,20 +14,23 @@ const sorted = (names: Iterable<string>) => [...names].sort()
 
 test('lists exactly the values and types that orrery.d.ts declares', () => {
   const values = new Set(declared('function|const|class'))
-  expect(sorted([...serviceWords, ...labWords])).toEqual(sorted(values as Set<string>))
-  expect(sorted(sdkTypes)).toEqual(declared('interface|type'))
+  expect(sorted([...serviceSdkExports, ...labSdkExports])).toEqual(sorted(values as Set<string>))
+  expect(sorted(sdkTypeNames)).toEqual(declared('interface|type'))
 })
 
 test('has no export with the name of an unavailable global', () => {
-  for (const name of [...serviceWords, ...labWords]) {
-    expect([name, absentNames.has(name) || absentInLabs.has(name)]).toEqual([name, false])
+  for (const name of [...serviceSdkExports, ...labSdkExports]) {
+    expect([name, unavailableGlobalAdvice.has(name) || serviceOnlyGlobalAdvice.has(name)]).toEqual([
+      name,
+      false,
+    ])
   }
 })
 
 test('suggests only SDK functions that exist', () => {
-  for (const advice of [...absentNames.values(), ...absentModules.values()]) {
+  for (const advice of [...unavailableGlobalAdvice.values(), ...unavailableModuleAdvice.values()]) {
     if (!advice.includes("from 'orrery'") || advice.includes('…')) continue
     const names = [...advice.matchAll(/`(\w+)`/g)].map(([, name]) => name!)
-    expect(names.filter((name) => serviceWords.has(name))).not.toEqual([])
+    expect(names.filter((name) => serviceSdkExports.has(name))).not.toEqual([])
   }
 })

@@ -5,7 +5,7 @@
 import { faultKinds } from '../../app/sdk/fault-kinds.ts'
 
 /** The values that service files can import. */
-export const serviceWords: ReadonlySet<string> = new Set([
+export const serviceSdkExports: ReadonlySet<string> = new Set([
   'self',
   'knob',
   'instances',
@@ -36,7 +36,7 @@ export const serviceWords: ReadonlySet<string> = new Set([
 ])
 
 /** The values that `lab.ts`, `checks.ts`, and `exercises.ts` can import. */
-export const labWords: ReadonlySet<string> = new Set([
+export const labSdkExports: ReadonlySet<string> = new Set([
   'lab',
   'scenario',
   'constant',
@@ -54,7 +54,7 @@ export const labWords: ReadonlySet<string> = new Set([
 ])
 
 /** The types in `orrery.d.ts`. Importing one without the `type` keyword is allowed. */
-export const sdkTypes: ReadonlySet<string> = new Set([
+export const sdkTypeNames: ReadonlySet<string> = new Set([
   'Plain',
   'CheckTest',
   'SqlQuery',

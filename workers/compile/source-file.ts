@@ -1,15 +1,15 @@
 import type { Program } from 'acorn'
 import MagicString from 'magic-string'
-import type { Problem } from '../../app/protocol/run.ts'
+import type { RunProblem } from '../../app/protocol/run.ts'
 
 /**
  * The kind of file to compile. Services are asynchronous and track call lines, and lab files define
  * data.
  */
-export type FileKind = 'service' | 'lab'
+export type CompiledFileKind = 'service' | 'lab'
 
 /** Converts offsets in a text to lines and columns, both of which start at 1. */
-export class Lines {
+export class SourceLineIndex {
   readonly #starts = [0]
   constructor(text: string) {
     for (const end of text.matchAll(/\r\n?|[\n\u2028\u2029]/g)) {
@@ -42,27 +42,27 @@ export class Lines {
 /** A file that is being compiled, with its JavaScript text, pending edits, and errors. */
 export class SourceFile {
   readonly file: string
-  readonly kind: FileKind
+  readonly kind: CompiledFileKind
   readonly text: string
   readonly tree: Program
   readonly edits: MagicString
-  readonly lines: Lines
-  readonly #problems: { offset: number; problem: Problem }[] = []
+  readonly lines: SourceLineIndex
+  readonly #problems: { offset: number; problem: RunProblem }[] = []
 
-  constructor(file: string, kind: FileKind, text: string, tree: Program) {
+  constructor(file: string, kind: CompiledFileKind, text: string, tree: Program) {
     this.file = file
     this.kind = kind
     this.text = text
     this.tree = tree
     this.edits = new MagicString(text)
-    this.lines = new Lines(text)
+    this.lines = new SourceLineIndex(text)
   }
 
   /**
    * Records a compile error. `reason` is the message without its location prefix or final period.
    */
-  refuse(offset: number, code: 'syntax' | 'import', reason: string): void {
-    const problem = problemAt(this.file, code, this.lines.at(offset), reason)
+  reportError(offset: number, code: 'syntax' | 'import', reason: string): void {
+    const problem = createCompileProblem(this.file, code, this.lines.at(offset), reason)
     this.#problems.push({
       offset,
       problem: { ...problem, column: this.lines.column(offset) },
@@ -70,7 +70,7 @@ export class SourceFile {
   }
 
   /** Returns the error that occurs first in the file, or null. */
-  firstProblem(): Problem | null {
+  firstProblem(): RunProblem | null {
     let first = this.#problems[0]
     for (const other of this.#problems) if (first && other.offset < first.offset) first = other
     return first?.problem ?? null
@@ -85,7 +85,7 @@ export class SourceFile {
   }
 
   /** Returns the offset after the next `token` at or after `from`, skipping comments. */
-  after(token: string, from: number): number {
+  findTokenEnd(token: string, from: number): number {
     const { text } = this
     let at = from
     while (at < text.length && !text.startsWith(token, at)) {
@@ -98,11 +98,11 @@ export class SourceFile {
 }
 
 /** Creates a `Problem` whose message starts with the file and line. */
-export function problemAt(
+export function createCompileProblem(
   file: string,
-  code: Problem['code'],
+  code: RunProblem['code'],
   line: number,
   reason: string,
-): Problem {
+): RunProblem {
   return { code, message: `${file}, line ${line}: ${reason}.`, file, line }
 }

@@ -2,14 +2,20 @@
 import { createRequire } from 'node:module'
 import { type Program, parse } from 'acorn'
 import type { transformSync } from 'amaro'
-import type { Problem } from '../../app/protocol/run.ts'
-import { compileSparingly } from '../v8-flags.ts'
-import { fenceIn, fenceReason } from './paste-errors.ts'
-import { problemAt } from './source-file.ts'
-import { parserProblem, place, stripperProblem } from './syntax-errors.ts'
+import type { RunProblem } from '../../app/protocol/run.ts'
+import { enableLazyWasmCompilation } from '../v8-flags.ts'
+import { findMarkdownFence, markdownFenceMessage } from './paste-errors.ts'
+import { createCompileProblem } from './source-file.ts'
+import {
+  convertJsParserError,
+  convertTypeStripperError,
+  createSyntaxProblem,
+} from './syntax-errors.ts'
 
 /** The JavaScript text and its syntax tree, or a compile error. */
-export type Stripped = { ok: true; text: string; tree: Program } | { ok: false; problem: Problem }
+export type StripTypesResult =
+  | { ok: true; text: string; tree: Program }
+  | { ok: false; problem: RunProblem }
 
 const require = createRequire(import.meta.url)
 let transform = load()
@@ -19,23 +25,28 @@ let transform = load()
  * flags are set.
  */
 function load(): typeof transformSync {
-  compileSparingly()
+  enableLazyWasmCompilation()
   return (require('amaro') as { transformSync: typeof transformSync }).transformSync
 }
 
 /** Strips the types of a module and parses it. `topLevelAwait` is for services. */
-export function strip(file: string, source: string, topLevelAwait: boolean): Stripped {
+export function stripTypesAndParse(
+  file: string,
+  source: string,
+  topLevelAwait: boolean,
+): StripTypesResult {
   // A parser accepts a Markdown fence as a chain of tagged templates, so fences are detected first.
-  const fence = fenceIn(source)
-  if (fence >= 0) return { ok: false, problem: place(file, source, fence, fenceReason) }
+  const fence = findMarkdownFence(source)
+  if (fence >= 0)
+    return { ok: false, problem: createSyntaxProblem(file, source, fence, markdownFenceMessage) }
   let text: string
   try {
     text = transform(source, { mode: 'strip-only' }).code
   } catch (error) {
-    const problem = stripperProblem(file, source, error)
+    const problem = convertTypeStripperError(file, source, error)
     if (problem) return { ok: false, problem }
     reload()
-    return { ok: false, problem: tooDeep(file) }
+    return { ok: false, problem: createNestingTooDeepProblem(file) }
   }
   try {
     const tree = parse(text, {
@@ -46,16 +57,16 @@ export function strip(file: string, source: string, topLevelAwait: boolean): Str
     })
     return { ok: true, text, tree }
   } catch (error) {
-    const problem = parserProblem(file, text, error)
-    return { ok: false, problem: problem ?? tooDeep(file) }
+    const problem = convertJsParserError(file, text, error)
+    return { ok: false, problem: problem ?? createNestingTooDeepProblem(file) }
   }
 }
 
 /** Creates the error for code that overflows the stack of a recursive parser. */
-export function tooDeep(file: string): Problem {
+export function createNestingTooDeepProblem(file: string): RunProblem {
   const reason =
     'brackets or operators are nested too deeply to parse. Split the expression into smaller parts'
-  return problemAt(file, 'syntax', 1, reason)
+  return createCompileProblem(file, 'syntax', 1, reason)
 }
 
 /** Reloads the stripper, because a WebAssembly module is unusable after a stack overflow. */

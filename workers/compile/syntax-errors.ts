@@ -3,9 +3,9 @@
  * fix.
  */
 import { tokenizer } from 'acorn'
-import type { Problem } from '../../app/protocol/run.ts'
-import { fenceIn, fenceReason, strangeCharacter } from './paste-errors.ts'
-import { Lines, problemAt } from './source-file.ts'
+import type { RunProblem } from '../../app/protocol/run.ts'
+import { explainPastedCharacter, findMarkdownFence, markdownFenceMessage } from './paste-errors.ts'
+import { createCompileProblem, SourceLineIndex } from './source-file.ts'
 
 /**
  * TypeScript syntax that cannot be erased because it generates code, and the message for each case.
@@ -139,17 +139,21 @@ const unsupportedSyntax: readonly (readonly [before: RegExp, after: RegExp, stri
  * Converts an error from the type stripper to a `Problem`. Returns null if it is not a syntax
  * error.
  */
-export function stripperProblem(file: string, source: string, error: unknown): Problem | null {
+export function convertTypeStripperError(
+  file: string,
+  source: string,
+  error: unknown,
+): RunProblem | null {
   if (typeof error !== 'object' || error === null || !('code' in error)) return null
   const { code, message, startLine, startColumn } = error as Record<string, unknown>
   if (typeof message !== 'string' || typeof startLine !== 'number') return null
-  const lines = new Lines(source)
+  const lines = new SourceLineIndex(source)
   const offset = Math.min(lines.offset(startLine) + Number(startColumn), source.length)
   if (code === 'UnsupportedSyntax') {
     const known = notErasable.find(([pattern]) => pattern.test(message))
     const reason =
       known?.[1] ?? `only erasable TypeScript syntax is supported: ${formatParserMessage(message)}`
-    return place(file, lines, offset, reason)
+    return createSyntaxProblem(file, lines, offset, reason)
   }
   return diagnoseSyntaxError(file, source, message, offset)
 }
@@ -158,7 +162,11 @@ export function stripperProblem(file: string, source: string, error: unknown): P
  * Converts an error from the JavaScript parser to a `Problem`. Returns null if it is not a syntax
  * error.
  */
-export function parserProblem(file: string, text: string, error: unknown): Problem | null {
+export function convertJsParserError(
+  file: string,
+  text: string,
+  error: unknown,
+): RunProblem | null {
   if (!(error instanceof SyntaxError) || !('pos' in error)) return null
   const message = error.message.replace(/ \(\d+:\d+\)$/, '')
   if (message.startsWith('Not enough stack')) return null
@@ -166,19 +174,22 @@ export function parserProblem(file: string, text: string, error: unknown): Probl
   const found = unsupportedSyntax.find(
     ([before, after]) => before.test(text.slice(0, offset)) && after.test(text.slice(offset)),
   )
-  if (found) return place(file, new Lines(text), offset, found[2])
+  if (found) return createSyntaxProblem(file, new SourceLineIndex(text), offset, found[2])
   return diagnoseSyntaxError(file, text, message, offset)
 }
 
 /** Creates a syntax error at an offset. `reason` is the message without its location prefix. */
-export function place(
+export function createSyntaxProblem(
   file: string,
-  source: string | Lines,
+  source: string | SourceLineIndex,
   offset: number,
   reason: string,
-): Problem {
-  const lines = typeof source === 'string' ? new Lines(source) : source
-  return { ...problemAt(file, 'syntax', lines.at(offset), reason), column: lines.column(offset) }
+): RunProblem {
+  const lines = typeof source === 'string' ? new SourceLineIndex(source) : source
+  return {
+    ...createCompileProblem(file, 'syntax', lines.at(offset), reason),
+    column: lines.column(offset),
+  }
 }
 
 /** Determines the likely cause and location of a parser error. */
@@ -187,33 +198,38 @@ function diagnoseSyntaxError(
   source: string,
   message: string,
   offset: number,
-): Problem {
-  const lines = new Lines(source)
-  const pasteError = strangeCharacter(source, offset)
-  if (pasteError !== null) return place(file, lines, offset, pasteError)
-  const fence = fenceIn(source, true)
-  if (fence >= 0) return place(file, lines, fence, fenceReason)
+): RunProblem {
+  const lines = new SourceLineIndex(source)
+  const pasteError = explainPastedCharacter(source, offset)
+  if (pasteError !== null) return createSyntaxProblem(file, lines, offset, pasteError)
+  const fence = findMarkdownFence(source, true)
+  if (fence >= 0) return createSyntaxProblem(file, lines, fence, markdownFenceMessage)
   const bracket = /Unterminated/.test(message) ? null : findUnmatchedBracket(source)
   // A parser often fails long after the unmatched bracket that caused the error.
   if (bracket && bracket.offset <= offset) {
     const { open, close } = bracket
     if (open === null) {
       const reason = `this \`${close.label}\` has no matching opening bracket. Remove it, or add the opening bracket`
-      return place(file, lines, bracket.offset, reason)
+      return createSyntaxProblem(file, lines, bracket.offset, reason)
     }
     const by = close && `closed by the \`${close.label}\` on line ${lines.at(close.offset)}`
     const reason = by
       ? `this \`${open}\` is ${by}. Add or correct a bracket between them`
       : `this \`${open}\` is never closed. Add the closing \`${closingBrackets[open]}\``
-    return place(file, lines, bracket.offset, reason)
+    return createSyntaxProblem(file, lines, bracket.offset, reason)
   }
   for (const [pattern, template] of parserMessages) {
     const found = pattern.exec(message)
     if (found === null) continue
     const reason = template.replace(/\$(\d)/g, (_, group) => found[Number(group)] ?? '')
-    return place(file, lines, offset, reason)
+    return createSyntaxProblem(file, lines, offset, reason)
   }
-  return place(file, lines, offset, `the syntax is invalid: ${formatParserMessage(message)}`)
+  return createSyntaxProblem(
+    file,
+    lines,
+    offset,
+    `the syntax is invalid: ${formatParserMessage(message)}`,
+  )
 }
 
 const closingBrackets: Readonly<Record<string, string>> = {

@@ -1,12 +1,16 @@
 /** A minimal stand-in for the engine, in which tests run compiled code and observe its calls. */
 import { Script } from 'node:vm'
-import { consoleMethods, locatedMethods, locatedWords } from '../../app/protocol/compiled-module.ts'
-import type { Problem } from '../../app/protocol/run.ts'
-import { promisedWords } from '../../app/runtime/sdk/generator-adapter.ts'
+import {
+  consoleMethods,
+  lineTrackedDbMethods,
+  lineTrackedFunctionNames,
+} from '../../app/protocol/compiled-module.ts'
+import type { RunProblem } from '../../app/protocol/run.ts'
+import { createCoroutineAdapters } from '../../app/runtime/sdk/generator-adapter.ts'
 import { compileService } from '../compile.ts'
 
 /** A recorded call to the line-tracking variant of an SDK function. */
-export interface Seen {
+export interface RecordedSdkCall {
   readonly word: string
   readonly line: number
   readonly args: readonly unknown[]
@@ -15,17 +19,17 @@ type Handler = (payload: unknown) => unknown
 type Task = { atMs: number; request: number; run: () => void }
 
 /** Thrown by {@link CompiledServiceHarness.start} if the source does not compile. */
-export class Refused extends Error {
-  readonly problem: Problem
-  constructor(problem: Problem) {
+export class HarnessCompileError extends Error {
+  readonly problem: RunProblem
+  constructor(problem: RunProblem) {
     super(problem.message)
     this.problem = problem
   }
 }
 
 /** Runs one service in virtual time. Each event restores the request that scheduled it. */
-export class Stage {
-  readonly seen: Seen[] = []
+export class CompiledServiceHarness {
+  readonly recordedCalls: RecordedSdkCall[] = []
   /** The first argument of each `log` call, and the request that was current. */
   readonly logged: [value: unknown, request: number][] = []
   readonly errors: string[] = []
@@ -43,13 +47,14 @@ export class Stage {
   #tasks: Task[] = []
 
   /** Compiles and starts a service, and resolves when the startup event has finished. */
-  async play(source: string, file = 'order.ts'): Promise<void> {
+  async start(source: string, file = 'order.ts'): Promise<void> {
     const result = compileService(file, source)
-    if (!result.ok) throw new Refused(result.problem)
+    if (!result.ok) throw new HarnessCompileError(result.problem)
     const { code, imports } = result.module
     const bindings = new Map<string, unknown>(Object.entries(this.#guards()))
-    for (const word of locatedWords) bindings.set(`$${word}`, this.#createTrackedFunction(word))
-    const adapters = promisedWords(Object.fromEntries(bindings))
+    for (const word of lineTrackedFunctionNames)
+      bindings.set(`$${word}`, this.#createTrackedFunction(word))
+    const adapters = createCoroutineAdapters(Object.fromEntries(bindings))
     for (const [name, word] of Object.entries(adapters)) bindings.set(name, word)
     bindings.set('console', this.#console())
     for (const { name, as } of imports)
@@ -62,7 +67,7 @@ export class Stage {
   }
 
   /** Sends requests 1 to `count` to `method`, 1 ms apart. Each request's payload is its number. */
-  async request1To(count: number, method: string): Promise<void> {
+  async sendRequests(count: number, method: string): Promise<void> {
     for (let n = 1; n <= count; n++) {
       this.#tasks.push({ atMs: this.nowMs + n, request: n, run: () => this.#invoke(method, n) })
     }
@@ -131,7 +136,7 @@ export class Stage {
   #createTrackedFunction(word: string) {
     const implementation = this.#createFunction(word)
     return (line: number, ...args: unknown[]) => {
-      this.seen.push({ word, line, args })
+      this.recordedCalls.push({ word, line, args })
       return implementation(...args)
     }
   }
@@ -143,14 +148,14 @@ export class Stage {
 
   #database(): object {
     const connection: Record<string, unknown> = {}
-    for (const method of locatedMethods) {
+    for (const method of lineTrackedDbMethods) {
       const run = (...args: unknown[]) => {
         if (method === 'transaction') return (args[0] as Handler)(connection)
         return this.#implementations.sleep!(1)
       }
       connection[method] = run
       connection[`$${method}`] = (line: number, ...args: unknown[]) => {
-        this.seen.push({ word: method, line, args })
+        this.recordedCalls.push({ word: method, line, args })
         return run(...args)
       }
     }

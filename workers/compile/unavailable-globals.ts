@@ -29,7 +29,7 @@ const noLanguage =
 const noTimes = 'Only services can use it. In a lab file, schedule events with loads and faults'
 
 /** Globals that would expose real time, randomness, scheduling, or the machine. */
-export const absentNames = createAdviceTable([
+export const unavailableGlobalAdvice = createAdviceTable([
   ['fetch XMLHttpRequest Headers Request Response FormData', noNet],
   ['WebSocket EventSource BroadcastChannel MessageEvent CloseEvent ErrorEvent', noBroker],
   ['MessageChannel MessagePort Worker SharedWorker SharedArrayBuffer Atomics', noThreads],
@@ -67,7 +67,7 @@ export const absentNames = createAdviceTable([
 /**
  * Specific advice for members of unavailable globals, which overrides the advice for the global.
  */
-export const absentMembers = createAdviceTable([
+export const unavailableMemberAdvice = createAdviceTable([
   ['process.hrtime process.uptime', 'Use `performance.now()`'],
   ['process.nextTick', 'Use `queueMicrotask(task)`'],
   [
@@ -86,7 +86,7 @@ export const absentMembers = createAdviceTable([
 ])
 
 /** The supported members of partially supported globals. */
-export const partialGlobals = new Map<string, readonly string[]>([
+export const partiallySupportedGlobals = new Map<string, readonly string[]>([
   ['crypto', ['randomUUID', 'getRandomValues', 'subtle']],
   ['crypto.subtle', ['digest']],
   ['performance', ['now', 'timeOrigin']],
@@ -94,7 +94,7 @@ export const partialGlobals = new Map<string, readonly string[]>([
 ])
 
 /** Globals that exist only during a run, so a lab's own files cannot use them. */
-export const absentInLabs = createAdviceTable([
+export const serviceOnlyGlobalAdvice = createAdviceTable([
   ['setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate', noTimes],
   ['queueMicrotask AbortSignal AbortController', noTimes],
   ['console', 'Lab files cannot write to the log. Use `log` in a service'],
@@ -103,7 +103,7 @@ export const absentInLabs = createAdviceTable([
 ])
 
 /** Members of globals that are unavailable only in a lab's own files. */
-export const absentMembersInLabs = createAdviceTable([
+export const serviceOnlyMemberAdvice = createAdviceTable([
   [
     'Math.random',
     "In a lab file, use the load's random number generator: `payload: (n, chance) => …`",
@@ -112,7 +112,7 @@ export const absentMembersInLabs = createAdviceTable([
 ])
 
 /** Modules that learners commonly try to import, without the `node:` prefix. */
-export const absentModules = createAdviceTable([
+export const unavailableModuleAdvice = createAdviceTable([
   ['fs fs/promises path pg postgres mysql2 better-sqlite3 sqlite @electric-sql/pglite', noFiles],
   ['@prisma/client drizzle-orm knex typeorm sequelize mongodb mongoose', noFiles],
   ['redis ioredis', 'Use a `Map`, or a separate service that stores one'],

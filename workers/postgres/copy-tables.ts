@@ -1,11 +1,11 @@
 /** Copies tables between embedded databases, using COPY and in-memory files. */
-import { ownSchema } from '../../app/postgres/sql/bootstrap-sql.ts'
-import { quotedName, schemaOf } from '../../app/postgres/sql/roles.ts'
-import { Wire } from '../../app/postgres/wire/message-writer.ts'
-import { executeText, type TextAnswer } from '../../app/postgres/wire/text-result.ts'
-import type { Database } from './embedded/database.ts'
+import { internalSchemaName } from '../../app/postgres/sql/bootstrap-sql.ts'
+import { getServiceSchema, quoteSqlIdentifier } from '../../app/postgres/sql/roles.ts'
+import { PgMessageWriter } from '../../app/postgres/wire/message-writer.ts'
+import { executeSqlAsText, type TextQueryResult } from '../../app/postgres/wire/text-result.ts'
+import type { EmbeddedDatabase } from './embedded/database.ts'
 import type { PglitePort } from './embedded/port.ts'
-import { command } from './internal-query.ts'
+import { executeInternalSql } from './internal-query.ts'
 
 /** A table with all its rows. */
 export interface CopiedTable {
@@ -21,7 +21,7 @@ export interface CopiedTable {
 }
 
 /** The services whose tables a database stores. */
-export interface Owners {
+export interface DatabaseOwnerServices {
   readonly services: readonly string[]
   readonly isShared: boolean
 }
@@ -30,7 +30,7 @@ const file = '/tmp/orrery_copy'
 const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }
 
 /** Selects the schema, name, and column definitions of every table. */
-export const tablesSql = `
+export const listTableColumnsSql = `
 select s.nspname, t.relname,
   (select string_agg(
     quote_ident(a.attname) || ' ' || case
@@ -41,52 +41,57 @@ select s.nspname, t.relname,
   where a.attrelid = t.oid and a.attnum > 0 and not a.attisdropped)
 from pg_class t join pg_namespace s on s.oid = t.relnamespace
 where t.relkind in ('r', 'p') and t.relpersistence <> 't' and not t.relispartition
-  and s.nspname !~ '^pg_' and s.nspname not in ('information_schema', '${ownSchema}')
+  and s.nspname !~ '^pg_' and s.nspname not in ('information_schema', '${internalSchemaName}')
 order by t.oid`
 
 /** The tables of a database, and the version marker of the catalog from which they were read. */
-export interface Listed {
+export interface CachedTableList {
   readonly mark: number
-  readonly rows: TextAnswer['rows']
+  readonly rows: TextQueryResult['rows']
 }
 
 /**
  * Lists the current tables, so that {@link copyFinalTables} lists them again only after a change.
  */
-export function listForCopies(database: Database): Listed {
+export function listTablesForCopy(database: EmbeddedDatabase): CachedTableList {
   return { rows: listTables(database.port), mark: database.port.catalogueMark }
 }
 
 /** Empties the transfer file. It is not deleted, because a changed directory is slow to restore. */
-function clearCopyFile({ instance }: Database): void {
+function clearCopyFile({ instance }: EmbeddedDatabase): void {
   instance!.module.FS.writeFile(file, new Uint8Array(0))
 }
 
-const listTables = (port: PglitePort): TextAnswer['rows'] =>
-  executeText(port, new Wire(port), tablesSql, limits).rows
+const listTables = (port: PglitePort): TextQueryResult['rows'] =>
+  executeSqlAsText(port, new PgMessageWriter(port), listTableColumnsSql, limits).rows
 
 /** A table to copy, and its qualified name. */
 type SelectedTable = Omit<CopiedTable, 'rows'> & { readonly place: string }
 
 function selectTables(
-  rows: Listed['rows'],
-  { services, isShared }: Owners,
+  rows: CachedTableList['rows'],
+  { services, isShared }: DatabaseOwnerServices,
   names: ReadonlySet<string>,
 ): SelectedTable[] {
   return rows.flatMap((row) => {
     const [schema, table, columns] = row as [string, string, string | null]
-    const service = services.find((entry) => schemaOf(entry, isShared) === schema)
+    const service = services.find((entry) => getServiceSchema(entry, isShared) === schema)
     if (service === undefined || columns === null || !names.has(table)) return []
-    return { service, table, columns, place: `${quotedName(schema)}.${quotedName(table)}` }
+    return {
+      service,
+      table,
+      columns,
+      place: `${quoteSqlIdentifier(schema)}.${quoteSqlIdentifier(table)}`,
+    }
   })
 }
 
 function copyTable(
-  database: Database,
+  database: EmbeddedDatabase,
   { service, table, columns, place: qualifiedName }: SelectedTable,
 ): CopiedTable {
   // A partitioned table has no rows of its own, so COPY needs a query.
-  command(database.port, `copy (select * from ${qualifiedName}) to '${file}'`)
+  executeInternalSql(database.port, `copy (select * from ${qualifiedName}) to '${file}'`)
   const rows = database.instance!.module.FS.readFile(file)
   clearCopyFile(database)
   return { service, table, columns, rows }
@@ -96,9 +101,9 @@ function copyTable(
  * Copies the committed rows of the named tables. The session must be the owner's and must be
  * outside a transaction. The caller must undo any changes to files and settings.
  */
-export function copyOut(
-  database: Database,
-  owners: Owners,
+export function copyTablesOut(
+  database: EmbeddedDatabase,
+  owners: DatabaseOwnerServices,
   names: ReadonlySet<string>,
 ): CopiedTable[] {
   return selectTables(listTables(database.port), owners, names).map((entry) =>
@@ -109,11 +114,11 @@ export function copyOut(
 /**
  * Copies the named tables after a run has ended. `listed` holds the tables at the start of the run.
  */
-export function copyEnded(
-  database: Database,
-  owners: Owners,
+export function copyFinalTables(
+  database: EmbeddedDatabase,
+  owners: DatabaseOwnerServices,
   names: ReadonlySet<string>,
-  listed?: Listed,
+  listed?: CachedTableList,
 ): CopiedTable[] {
   if (names.size === 0 || database.fatal !== null) return []
   const { port } = database
@@ -121,35 +126,47 @@ export function copyEnded(
     listed?.mark === port.catalogueMark ? selectTables(listed.rows, owners, names) : null
   if (cached?.length === 0) return []
   // A transaction that is still open never committed.
-  command(port, 'rollback; reset role')
-  return cached?.map((entry) => copyTable(database, entry)) ?? copyOut(database, owners, names)
+  executeInternalSql(port, 'rollback; reset role')
+  return (
+    cached?.map((entry) => copyTable(database, entry)) ?? copyTablesOut(database, owners, names)
+  )
 }
 
 /** Loads rows in COPY's text format into a table. */
-export function copyIn(database: Database, qualifiedName: string, rows: Uint8Array): void {
+export function copyRowsIntoTable(
+  database: EmbeddedDatabase,
+  qualifiedName: string,
+  rows: Uint8Array,
+): void {
   database.instance!.module.FS.writeFile(file, rows)
-  command(database.port, `copy ${qualifiedName} from '${file}'`)
+  executeInternalSql(database.port, `copy ${qualifiedName} from '${file}'`)
   clearCopyFile(database)
 }
 
 /** Returns the qualified name of a service's table in the query database. */
-export const placeOf = ({ service, table }: Pick<CopiedTable, 'service' | 'table'>): string =>
-  `${quotedName(service)}.${quotedName(table)}`
+export const getQualifiedTableName = ({
+  service,
+  table,
+}: Pick<CopiedTable, 'service' | 'table'>): string =>
+  `${quoteSqlIdentifier(service)}.${quoteSqlIdentifier(table)}`
 
 /** Creates empty tables that the role `reader` can read, and returns their schemas. */
-export function createTables(
-  { port }: Database,
+export function createCopiedTables(
+  { port }: EmbeddedDatabase,
   tables: readonly Omit<CopiedTable, 'rows'>[],
   reader: string,
 ): string[] {
-  const schemas = [...new Set(tables.map(({ service }) => quotedName(service)))]
+  const schemas = [...new Set(tables.map(({ service }) => quoteSqlIdentifier(service)))]
   for (const schema of schemas) {
-    command(port, `create schema ${schema}; grant usage on schema ${schema} to ${reader}`)
+    executeInternalSql(
+      port,
+      `create schema ${schema}; grant usage on schema ${schema} to ${reader}`,
+    )
   }
   for (const table of tables) {
-    const qualifiedName = placeOf(table)
+    const qualifiedName = getQualifiedTableName(table)
     const { columns } = table
-    command(
+    executeInternalSql(
       port,
       `create unlogged table ${qualifiedName} (${columns}); grant select on ${qualifiedName} to ${reader}`,
     )

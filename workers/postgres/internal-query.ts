@@ -1,18 +1,18 @@
 /** Runs Orrery's own statements on a database that is used for inspection. */
 
-import { message, Wire } from '../../app/postgres/wire/message-writer.ts'
-import { errorAt } from '../../app/postgres/wire/response-parser.ts'
+import { PgMessageWriter, pgMessageTypes } from '../../app/postgres/wire/message-writer.ts'
+import { parsePgErrorAt } from '../../app/postgres/wire/response-parser.ts'
 import type { PglitePort } from './embedded/port.ts'
 
 /** Executes a statement and ignores its rows. Throws if the statement fails. */
-export function command(port: PglitePort, sql: string): void {
-  const wire = new Wire(port)
+export function executeInternalSql(port: PglitePort, sql: string): void {
+  const wire = new PgMessageWriter(port)
   wire.query(sql)
   const length = wire.send()
   const { answer } = port
   for (let at = 0; at < length; at += 1 + answer.readInt32BE(at + 1)) {
-    if (answer[at] !== message.error) continue
-    const { message: text, code } = errorAt(port, at + 5)
+    if (answer[at] !== pgMessageTypes.error) continue
+    const { message: text, code } = parsePgErrorAt(port, at + 5)
     throw new Error(`Postgres refused "${sql.slice(0, 200)}": ${text} (${code})`)
   }
 }
@@ -21,4 +21,5 @@ export function command(port: PglitePort, sql: string): void {
  * Returns the transaction status of the final ReadyForQuery, which is the last byte of the
  * response.
  */
-export const lastStatus = (port: PglitePort, length: number): number => port.answer[length - 1]!
+export const readTransactionStatus = (port: PglitePort, length: number): number =>
+  port.answer[length - 1]!

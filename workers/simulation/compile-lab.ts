@@ -2,25 +2,25 @@
  * Compiles a lab's files into a definition and service modules. Errors in the lab are returned as
  * problems.
  */
-import { servicesOf, variantsOf } from '../../app/lab/lab-files.ts'
-import type { Compiled } from '../../app/protocol/compiled-module.ts'
+import { listVariantNames, resolveVariantFiles } from '../../app/lab/lab-files.ts'
+import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
 import { defaultLimits } from '../../app/protocol/limits.ts'
-import type { LabFiles, Problem, RunSpec } from '../../app/protocol/run.ts'
-import type { Definition } from '../../app/runtime/lab-definition.ts'
+import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run.ts'
+import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import { compileLab, compileService } from '../compile.ts'
-import type { Realm } from './realm.ts'
+import type { SimulationRealm } from './realm.ts'
 
 /** Compiled files and definitions are cached by their source text. */
-const moduleCache = new Map<string, Compiled | Problem>()
-const definitionCache = new Map<string, Definition>()
-const modulesByDefinition = new WeakMap<Definition, Record<string, Compiled>>()
+const moduleCache = new Map<string, CompiledModule | RunProblem>()
+const definitionCache = new Map<string, LabDefinition>()
+const modulesByDefinition = new WeakMap<LabDefinition, Record<string, CompiledModule>>()
 
 function compileCached(
   file: string,
   text: string,
   compile: typeof compileService,
-): Compiled | Problem {
+): CompiledModule | RunProblem {
   const key = `${file}\0${text}`
   let module = moduleCache.get(key)
   if (module === undefined) {
@@ -33,12 +33,15 @@ function compileCached(
 }
 
 /** Distinguishes a problem from a successful result. */
-export const isProblem = (value: object): value is Problem =>
+export const isProblem = (value: object): value is RunProblem =>
   'message' in value && 'code' in value && !('file' in value && 'imports' in value)
 
 /** Evaluates `lab.ts`, `checks.ts`, and `exercises.ts`. */
-export function definitionOf(realm: Realm, lab: LabFiles): Definition | Problem {
-  const modules: Record<string, Compiled> = {}
+export function loadLabDefinition(
+  realm: SimulationRealm,
+  lab: LabFiles,
+): LabDefinition | RunProblem {
+  const modules: Record<string, CompiledModule> = {}
   const texts: string[] = [lab.id]
   for (const file of ['lab.ts', 'checks.ts', 'exercises.ts']) {
     const text = lab.files[file]
@@ -66,23 +69,26 @@ export function definitionOf(realm: Realm, lab: LabFiles): Definition | Problem 
  * Evaluates the files of a definition from {@link loadLabDefinition} again. Each run needs its own
  * evaluation, because top-level variables in those files would otherwise carry over between runs.
  */
-export function redefine(realm: Realm, definition: Definition): Definition | Problem {
+export function reevaluateLabDefinition(
+  realm: SimulationRealm,
+  definition: LabDefinition,
+): LabDefinition | RunProblem {
   const modules = modulesByDefinition.get(definition)!
   return realm.api.defineLab(definition.id, modules, realm.makeFunction)
 }
 
 /** Builds everything that a run needs except for its databases. */
-export function partsOf(realm: Realm, spec: RunSpec): RunInputs | Problem {
+export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs | RunProblem {
   const { lab, variant, scenario, knobs, seed } = spec
-  const definition = definitionOf(realm, lab)
+  const definition = loadLabDefinition(realm, lab)
   if (isProblem(definition)) return definition
-  const files = servicesOf(lab.files, variant, spec.code ?? {})
+  const files = resolveVariantFiles(lab.files, variant, spec.code ?? {})
   if (files === null) {
-    const names = variantsOf(lab.files).join(', ')
+    const names = listVariantNames(lab.files).join(', ')
     const message = `The lab '${lab.id}' has no variant '${variant}' (it has: ${names}).`
     return { code: 'lab', message }
   }
-  const services: Record<string, Compiled> = {}
+  const services: Record<string, CompiledModule> = {}
   for (const [file, text] of Object.entries(files)) {
     const name = file.replace(/\.ts$/, '')
     if (definition.spec.services[name.replace(/@.*/, '')] === undefined) continue

@@ -3,17 +3,17 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
-import { Wire } from '../../app/postgres/wire/message-writer.ts'
+import { PgMessageWriter } from '../../app/postgres/wire/message-writer.ts'
 import type { PostgresPort } from '../../app/postgres/wire/port.ts'
-import { executeText } from '../../app/postgres/wire/text-result.ts'
+import { executeSqlAsText } from '../../app/postgres/wire/text-result.ts'
 import * as realm from '../../app/runtime/realm-api.ts'
-import { testImage } from '../postgres/embedded/test-fixtures.ts'
+import { loadTestPostgresImage } from '../postgres/embedded/test-fixtures.ts'
 import { isProblem } from './compile-lab.ts'
 import { DatabasePool } from './database-pool.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-pool-'))
 const image = path.join(folder, 'image.bin')
-beforeAll(async () => writeFileSync(image, await testImage()))
+beforeAll(async () => writeFileSync(image, await loadTestPostgresImage()))
 afterAll(() => rmSync(folder, { recursive: true }))
 
 test('reuses cached databases and supports runs that exceed the cache size', async () => {
@@ -41,14 +41,15 @@ test('hands over an empty database and gives the next run a different one', asyn
   const migrations = [{ service: 'order', sql: 'create table orders (id int)', line: 1 }]
   const limits = { rows: 9, bytes: 999, cellBytes: 99 }
   const hasTable = (port: PostgresPort) =>
-    executeText(port, new Wire(port), 'select * from public.orders', limits).error === null
+    executeSqlAsText(port, new PgMessageWriter(port), 'select * from public.orders', limits)
+      .error === null
   const prepare = async () =>
     (await pool.prepare(realm, [plan], { migrations })) as PreparedDatabase[]
   // Freeze the clock so that preparation counts as fast on any machine.
   const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
   const ended = await prepare()
   clock.mockRestore()
-  const { port } = await pool.giveAway(ended)
+  const { port } = await pool.takeEmpty(ended)
   expect(port).toBe(ended[0]!.port)
   expect(hasTable(port)).toBe(false)
   const [next] = await prepare()

@@ -1,33 +1,33 @@
 import { readFileSync } from 'node:fs'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
-import type { Problem } from '../../app/protocol/run.ts'
+import type { RunProblem } from '../../app/protocol/run.ts'
 import type * as api from '../../app/runtime/realm-api.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
 import {
+  type CachedTableList,
   type CopiedTable,
-  copyEnded,
-  type Listed,
-  listForCopies,
-  type Owners,
+  copyFinalTables,
+  type DatabaseOwnerServices,
+  listTablesForCopy,
 } from '../postgres/copy-tables.ts'
-import { bootPostgres, type Database } from '../postgres/embedded/database.ts'
-import { type MigratingServer, ServerPool } from '../postgres/server/server-pool.ts'
-import type { Unnamed } from '../sql/archived-run.ts'
-import { WireLog } from '../sql/wire-log.ts'
-import type { ThreadData } from './messages.ts'
+import { bootPostgres, type EmbeddedDatabase } from '../postgres/embedded/database.ts'
+import { PostgresServerPool, type ServerMigrationOptions } from '../postgres/server/server-pool.ts'
+import type { ArchivedDatabaseWithoutTables } from '../sql/archived-run.ts'
+import { DatabaseRequestLog } from '../sql/wire-log.ts'
+import type { SimulationThreadData } from './messages.ts'
 
 interface PoolEntry {
   readonly key: string
-  readonly database: Database
+  readonly database: EmbeddedDatabase
   readonly prepared: PreparedDatabase
   /** The tables that exist when a run begins. */
-  readonly listed: Listed
+  readonly listed: CachedTableList
   /** The time that preparation took. */
   readonly tookMs: number
 }
 
 /** A database whose tables are in their final state. */
-interface EndedDatabase extends Owners, Pick<PoolEntry, 'database' | 'listed'> {}
+interface EndedDatabase extends DatabaseOwnerServices, Pick<PoolEntry, 'database' | 'listed'> {}
 
 /**
  * The number of prepared databases cached for later runs. A further database reuses the oldest
@@ -50,13 +50,13 @@ const fastPreparationMs = 250
 export class DatabasePool {
   readonly #imageFile: string
   #image: Uint8Array | null = null
-  readonly #idle: Database[] = []
-  readonly #servers: ServerPool
+  readonly #idle: EmbeddedDatabase[] = []
+  readonly #servers: PostgresServerPool
   #entries: PoolEntry[] = []
 
-  constructor(imageFile: string, servers?: ThreadData['servers']) {
+  constructor(imageFile: string, servers?: SimulationThreadData['servers']) {
     this.#imageFile = imageFile
-    this.#servers = new ServerPool(servers)
+    this.#servers = new PostgresServerPool(servers)
   }
 
   /** Starts one instance ahead of time. */
@@ -70,23 +70,23 @@ export class DatabasePool {
   }
 
   /** Discards the prepared databases and makes their instances available for reuse. */
-  forget(): void {
+  discardPrepared(): void {
     for (const { database } of this.#entries.splice(0)) this.#renew(database)
   }
 
-  #renew(database: Database): void {
-    if (database.renew()) this.#idle.push(database)
+  #renew(database: EmbeddedDatabase): void {
+    if (database.resetToImage()) this.#idle.push(database)
     else database.close()
   }
 
   /** Releases all databases. The next run starts the ones that it needs. */
   close(): void {
-    this.forget()
+    this.discardPrepared()
     this.#servers.close()
     for (const database of this.#idle.splice(0)) database.close()
   }
 
-  #boot(): Promise<Database> {
+  #boot(): Promise<EmbeddedDatabase> {
     this.#image ??= readFileSync(this.#imageFile)
     return bootPostgres(this.#image)
   }
@@ -95,7 +95,7 @@ export class DatabasePool {
    * Removes an empty database from the pool and returns it. The pool prefers a warm instance, then
    * resets one of the `ended` databases, and otherwise boots a new one.
    */
-  async giveAway(ended: readonly PreparedDatabase[] = []): Promise<Database> {
+  async takeEmpty(ended: readonly PreparedDatabase[] = []): Promise<EmbeddedDatabase> {
     const ready = this.#idle.pop()
     if (ready !== undefined) return ready
     const at = this.#entries.findLastIndex(
@@ -108,7 +108,7 @@ export class DatabasePool {
   /**
    * Returns an empty database: a warm instance, the oldest cached one after a reset, or a new one.
    */
-  async #acquireEmpty(keys: readonly string[]): Promise<Database> {
+  async #acquireEmpty(keys: readonly string[]): Promise<EmbeddedDatabase> {
     const ready = this.#idle.pop()
     if (ready !== undefined) return ready
     const oldest = this.#entries.findIndex(({ key }) => !keys.includes(key))
@@ -116,7 +116,7 @@ export class DatabasePool {
       this.#entries.length >= maxCachedDatabases || process.memoryUsage.rss() > memoryPressureBytes
     if (isFull && oldest >= 0) {
       const [{ database }] = this.#entries.splice(oldest, 1) as [PoolEntry]
-      if (database.renew()) return database
+      if (database.resetToImage()) return database
       database.close()
     }
     return this.#boot()
@@ -129,8 +129,8 @@ export class DatabasePool {
   async prepare(
     realm: typeof api,
     plans: readonly DatabasePlan[],
-    migrating: MigratingServer,
-  ): Promise<PreparedDatabase[] | Problem> {
+    migrating: ServerMigrationOptions,
+  ): Promise<PreparedDatabase[] | RunProblem> {
     const { migrations, doing } = migrating
     const prepared: PreparedDatabase[] = []
     const getMigrations = ({ services }: DatabasePlan) =>
@@ -165,7 +165,7 @@ export class DatabasePool {
       }
       database.snapshot()
       // This query follows the snapshot, so a run cannot observe that it was made.
-      const listed = listForCopies(database)
+      const listed = listTablesForCopy(database)
       this.#entries.push({
         key,
         database,
@@ -199,11 +199,14 @@ export class DatabasePool {
   }
 
   /** Copies the named tables of databases whose run has ended. */
-  copies(prepared: readonly PreparedDatabase[], names: ReadonlySet<string>): CopiedTable[] {
+  copyFinalTables(
+    prepared: readonly PreparedDatabase[],
+    names: ReadonlySet<string>,
+  ): CopiedTable[] {
     return prepared.flatMap((item) => {
-      if (item.server !== undefined) return this.#servers.copies(item, names)
+      if (item.server !== undefined) return this.#servers.copyFinalTables(item, names)
       const { database, listed, ...owners } = this.#findInstance(item)
-      return copyEnded(database, owners, names, listed)
+      return copyFinalTables(database, owners, names, listed)
     })
   }
 
@@ -221,7 +224,7 @@ export class DatabasePool {
     prepared: readonly PreparedDatabase[],
     seed: number,
     event: () => number,
-  ): () => Unnamed[] {
+  ): () => ArchivedDatabaseWithoutTables[] {
     const finishers = prepared.map((item) => {
       const metadata = { name: item.name, services: [...item.services], isShared: item.isShared }
       if (item.server !== undefined) {
@@ -229,7 +232,7 @@ export class DatabasePool {
         return () => ({ ...metadata, story: stopRecording() })
       }
       const { database } = this.#findInstance(item)
-      const log = new WireLog()
+      const log = new DatabaseRequestLog()
       database.port.watch = (timeUs, bytes, isTimed) => log.add(event(), timeUs, isTimed, bytes)
       return () => {
         database.port.watch = null

@@ -9,7 +9,7 @@ type Tick = () => void
 const tick = (process as unknown as { _tickCallback?: Tick })._tickCallback
 
 /** Calls `done` from a macrotask with a verified drain function. Throws if none is available. */
-export function withDrain(done: (drain: Tick) => void): void {
+export function withMicrotaskDrain(done: (drain: Tick) => void): void {
   setImmediate(() => {
     if (typeof tick !== 'function' || !verifyDrain(tick)) {
       throw new Error('This version of Node.js cannot drain the microtask queue synchronously')

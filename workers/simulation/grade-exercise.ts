@@ -1,36 +1,36 @@
 /** Grades an exercise submission by executing runs until one fails or all pass. */
-import type { CallSite } from '../../app/engine/faults/crash.ts'
-import { failureIn, suspendedFor } from '../../app/exercise/failure.ts'
-import { worseOf } from '../../app/exercise/targets.ts'
-import { type PlannedTrial, trialsOf } from '../../app/exercise/trials.ts'
+import type { CrashPointSite } from '../../app/engine/faults/crash.ts'
+import { findExerciseFailure, getSuspendedChecks } from '../../app/exercise/failure.ts'
+import { pickWorseMeasurements } from '../../app/exercise/targets.ts'
+import { type PlannedTrial, planTrials } from '../../app/exercise/trials.ts'
 import type {
   ExerciseSubmission,
   ExerciseVerdict,
-  FailedRun,
+  FailedExerciseRun,
   TargetMeasurement,
 } from '../../app/protocol/exercise.ts'
-import type { Problem, RunSpec } from '../../app/protocol/run.ts'
-import type { Definition } from '../../app/runtime/lab-definition.ts'
-import type { Outcome } from '../../app/runtime/run-outcome.ts'
+import type { RunProblem, RunSpec } from '../../app/protocol/run.ts'
+import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
+import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { Exercise, Fault } from '../../app/sdk/orrery.d.ts'
-import { crashSites } from '../../app/sweep/crash-points.ts'
-import { definitionOf, isProblem } from './compile-lab.ts'
-import type { ThreadMessage } from './messages.ts'
+import { planCrashesAtCallSites } from '../../app/sweep/crash-points.ts'
+import { isProblem, loadLabDefinition } from './compile-lab.ts'
+import type { SimulationThreadMessage } from './messages.ts'
 import type { PreparedRun, SimulationRunner } from './simulation-runner.ts'
-import { brokeOff, one } from './sweep/run-schedule.ts'
-import { SweepMemory } from './sweep/trace-buffer-pool.ts'
+import { getAbortProblem, runSchedule } from './sweep/run-schedule.ts'
+import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
-type PostMessage = (message: ThreadMessage) => void
-const stoppedProblem: Problem = { code: 'stopped', message: 'The check was stopped.' }
+type PostMessage = (message: SimulationThreadMessage) => void
+const stoppedProblem: RunProblem = { code: 'stopped', message: 'The check was stopped.' }
 
 /** Grades a submission and reports the verdict. */
-export async function judge(
+export async function gradeExerciseSubmission(
   runner: SimulationRunner,
   run: number,
   spec: ExerciseSubmission,
   post: PostMessage,
 ): Promise<void> {
-  const definition = definitionOf(runner.realm, spec.lab)
+  const definition = loadLabDefinition(runner.realm, spec.lab)
   const exercise = isProblem(definition)
     ? definition
     : (definition.exercises.find(({ id }) => id === spec.exercise) ??
@@ -42,9 +42,16 @@ export async function judge(
     const empty = { variant, solved: false, runs: 0, seeds: 0, measured: [], failed: null }
     verdict = { ...base, ...empty, error: exercise }
   } else {
-    const { exercises } = definition as Definition
-    const grader = new Grader(runner, run, spec, exercise, suspendedFor(exercises, exercise), post)
-    const trials = trialsOf((definition as Definition).spec, exercise, spec.seeds)
+    const { exercises } = definition as LabDefinition
+    const grader = new Grader(
+      runner,
+      run,
+      spec,
+      exercise,
+      getSuspendedChecks(exercises, exercise),
+      post,
+    )
+    const trials = planTrials((definition as LabDefinition).spec, exercise, spec.seeds)
     const { failed, error } = await grader.all(trials)
     const { variant, runs, measured } = grader
     const solved = failed === null && error === null
@@ -55,9 +62,9 @@ export async function judge(
 }
 
 function createUnknownExerciseProblem(
-  { id, exercises }: Definition,
+  { id, exercises }: LabDefinition,
   { exercise }: ExerciseSubmission,
-): Problem {
+): RunProblem {
   const names = exercises.map((candidate) => candidate.id).join(', ') || 'none'
   const message = `The lab '${id}' has no exercise '${exercise}' (it has: ${names}).`
   return { code: 'lab', message }
@@ -65,8 +72,8 @@ function createUnknownExerciseProblem(
 
 /** The result of grading so far. Both fields are null while every run passes. */
 interface GradingResult {
-  readonly failed: FailedRun | null
-  readonly error: Problem | null
+  readonly failed: FailedExerciseRun | null
+  readonly error: RunProblem | null
 }
 const passed: GradingResult = { failed: null, error: null }
 
@@ -121,10 +128,10 @@ class Grader {
     const base: RunSpec = { lab, variant: this.variant, code, limits, ...settings }
     const prepared = await this.#runner.prepare(base)
     if (isProblem(prepared)) return { failed: null, error: prepared }
-    const memory = new SweepMemory(this.#run, this.#post)
+    const memory = new TraceBufferPool(this.#run, this.#post)
     for (let currentSeed = seed; currentSeed < seed + seeds; currentSeed++) {
       if (currentSeed > seed && this.#events >= enoughEvents) break
-      const sites: CallSite[] | null = crashPoints ? [] : null
+      const sites: CrashPointSite[] | null = crashPoints ? [] : null
       const baseline = await this.#runOnce(
         prepared,
         { ...trial, seed: currentSeed },
@@ -133,7 +140,7 @@ class Grader {
         sites,
       )
       if (baseline !== passed) return baseline
-      const plans = crashSites(sites ?? [])
+      const plans = planCrashesAtCallSites(sites ?? [])
       this.#total += plans.length
       for (const plan of plans) {
         const result = await this.#runOnce(
@@ -153,11 +160,11 @@ class Grader {
     prepared: PreparedRun,
     trial: PlannedTrial,
     plan: readonly Fault[],
-    memory: SweepMemory,
-    sites: CallSite[] | null,
+    memory: TraceBufferPool,
+    sites: CrashPointSite[] | null,
   ): Promise<GradingResult> {
     const { seed, scenario } = trial
-    const completed = await one(this.#runner, prepared, { seed, faults: plan }, memory, {
+    const completed = await runSchedule(this.#runner, prepared, { seed, faults: plan }, memory, {
       exercise: this.#exercise.id,
       watch: ({ sim }) => {
         // A repeated run records its sites again.
@@ -173,15 +180,16 @@ class Grader {
     const counts = { done: this.runs, total: this.#total, violations: 0 }
     this.#post({ type: 'report', report: { type: 'sweep-progress', run: this.#run, ...counts } })
     const { outcome } = completed
-    if (this.#isMainTrial) this.measured = worseOf(this.measured, outcome.measured ?? [])
-    const abortProblem = brokeOff(outcome)
+    if (this.#isMainTrial)
+      this.measured = pickWorseMeasurements(this.measured, outcome.measured ?? [])
+    const abortProblem = getAbortProblem(outcome)
     if (abortProblem !== null) {
       return {
         failed: this.#createFailedRun(trial, plan, outcome, describeAbort(abortProblem)),
         error: abortProblem,
       }
     }
-    const failure = failureIn(this.#exercise, this.#suspended, scenario, outcome.checks)
+    const failure = findExerciseFailure(this.#exercise, this.#suspended, scenario, outcome.checks)
     if (failure === null) return passed
     return { failed: this.#createFailedRun(trial, plan, outcome, failure), error: null }
   }
@@ -189,9 +197,9 @@ class Grader {
   #createFailedRun(
     { scenario, seed, knobs, faults, crashPoints }: PlannedTrial,
     plan: readonly Fault[],
-    { error }: Outcome,
-    failureDetails: Pick<FailedRun, 'check' | 'because' | 'event'>,
-  ): FailedRun {
+    { error }: FinishedRunOutcome,
+    failureDetails: Pick<FailedExerciseRun, 'check' | 'because' | 'event'>,
+  ): FailedExerciseRun {
     const all = [...faults, ...plan]
     const { check, because, event } = failureDetails
     const settings = { scenario, seed, knobs, faults: all, withoutScenarioFaults: crashPoints }
@@ -199,7 +207,7 @@ class Grader {
   }
 }
 
-const describeAbort = ({ message, event = 0 }: Problem) => ({
+const describeAbort = ({ message, event = 0 }: RunProblem) => ({
   check: null,
   because: message,
   event,

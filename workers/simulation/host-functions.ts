@@ -1,7 +1,7 @@
 /** Implements web platform APIs with Node.js for the realm, which has no access to Node.js. */
 import { createHash } from 'node:crypto'
 import { types } from 'node:util'
-import { type Platform, urlParts } from '../../app/runtime/globals/host-functions.ts'
+import { type HostFunctions, urlPartNames } from '../../app/runtime/globals/host-functions.ts'
 
 const encoder = new TextEncoder()
 const hashNamePattern = /^SHA-(1|256|384|512)$/i
@@ -21,12 +21,12 @@ function attempt<T>(operation: () => T): T | null {
   }
 }
 
-export const nodePlatform: Platform = {
+export const nodeWebPlatform: HostFunctions = {
   url: (text, base, changed) =>
     attempt(() => {
       const url = new URL(text, base)
       if (changed !== undefined) Reflect.set(url, changed[0], changed[1])
-      return urlParts.map((part) => url[part]).join('\n')
+      return urlPartNames.map((part) => url[part]).join('\n')
     }),
   encode: (text, into) =>
     typeof text === 'string' && isBytes(into)

@@ -1,12 +1,12 @@
 /** Uses the trace to find the handler in which a run has stalled. */
-import { EventKind, type Lane } from '../../app/trace/format.ts'
-import { Handlers } from '../../app/trace/indexes/handlers.ts'
+import { EventKind, type TraceLane } from '../../app/trace/format.ts'
+import { HandlerIndex } from '../../app/trace/indexes/handlers.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 
 /**
  * The name of a handler and the last line that it is known to have reached, or 0 if none is known.
  */
-export interface Whereabouts {
+export interface StallLocation {
   readonly handler: string
   readonly line: number
 }
@@ -16,10 +16,10 @@ export interface Whereabouts {
  * instance interleave at their awaits, so the last one to start is not necessarily the one that is
  * running.
  */
-export function whereaboutsOf(trace: TraceReader, lane: Lane): Whereabouts | null {
+export function locateStalledHandler(trace: TraceReader, lane: TraceLane): StallLocation | null {
   const last = findLastRow(trace, lane)
   if (last === 0) return null
-  const handlers = new Handlers(trace)
+  const handlers = new HandlerIndex(trace)
   handlers.extend(last)
   const handler = handlers.of(last)
   return {
@@ -28,7 +28,7 @@ export function whereaboutsOf(trace: TraceReader, lane: Lane): Whereabouts | nul
   }
 }
 
-function findLastRow(trace: TraceReader, lane: Lane): number {
+function findLastRow(trace: TraceReader, lane: TraceLane): number {
   for (let row = trace.count; row > 0; row--) {
     // A request from a load generator has a single row, which is on the load generator's lane.
     const laneIndex = trace.kind(row) === EventKind.arrive ? trace.peer(row) : trace.instance(row)
@@ -45,7 +45,7 @@ function getHandlerName(trace: TraceReader, handler: number): string {
 
 function findLastLine(
   trace: TraceReader,
-  handlers: Handlers,
+  handlers: HandlerIndex,
   handler: number,
   last: number,
 ): number {

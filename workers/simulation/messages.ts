@@ -1,34 +1,34 @@
-import type { Command, Report } from '../../app/protocol/messages.ts'
-import type { TraceMemory } from '../../app/threads/trace-memory.ts'
-import type { Lane } from '../../app/trace/format.ts'
+import type { LabProcessCommand, LabProcessReport } from '../../app/protocol/messages.ts'
+import type { SharedTraceMemory } from '../../app/threads/trace-memory.ts'
+import type { TraceLane } from '../../app/trace/format.ts'
 import type { ServerPoolOptions } from '../postgres/server/server-pool.ts'
-import type { Sealed, SealedResult } from '../sql/archived-run.ts'
+import type { ArchivedDatabase, ArchivedRunResult } from '../sql/archived-run.ts'
 
 /** A message from the simulation thread to its process. Reports are forwarded unchanged. */
-export type ThreadMessage =
+export type SimulationThreadMessage =
   | { readonly type: 'begin'; readonly run: number; readonly header: SharedArrayBuffer }
   /** A run on the threads host has started. All of its threads write to this trace. */
-  | { readonly type: 'share'; readonly run: number; readonly memory: TraceMemory }
+  | { readonly type: 'share'; readonly run: number; readonly memory: SharedTraceMemory }
   | {
       readonly type: 'chunk'
       readonly kind: 'rows' | 'payloads'
       readonly bytes: SharedArrayBuffer
     }
   | { readonly type: 'name'; readonly name: string }
-  | { readonly type: 'lane'; readonly lane: Lane }
+  | { readonly type: 'lane'; readonly lane: TraceLane }
   /** A run has ended and can be queried. Its trace is the one in shared memory. */
   | {
       readonly type: 'seal'
       readonly run: number
-      readonly databases: readonly Sealed[]
-      readonly result: SealedResult
+      readonly databases: readonly ArchivedDatabase[]
+      readonly result: ArchivedRunResult
     }
-  | { readonly type: 'report'; readonly report: Report }
+  | { readonly type: 'report'; readonly report: LabProcessReport }
 
 /** A command from the process to its simulation thread. */
-export type ThreadCommand = Command
+export type SimulationThreadCommand = LabProcessCommand
 /** The startup data of the simulation thread. */
-export interface ThreadData {
+export interface SimulationThreadData {
   readonly realm: string
   readonly image: string
   /** The worker that communicates with a PostgreSQL server, and the details of this machine. */

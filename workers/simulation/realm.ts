@@ -3,39 +3,41 @@
  */
 import { readFileSync } from 'node:fs'
 import vm from 'node:vm'
-import type { Compiled, MakeFunction } from '../../app/protocol/compiled-module.ts'
-import { aroundFile } from '../../app/runtime/globals/stack.ts'
+import type { CompiledModule, ModuleFunctionFactory } from '../../app/protocol/compiled-module.ts'
+import { moduleWrapperFunctionName } from '../../app/runtime/globals/stack.ts'
 import type * as api from '../../app/runtime/realm-api.ts'
 import type * as threads from '../../app/threads/realm-api.ts'
-import { nodePlatform } from './host-functions.ts'
+import { nodeWebPlatform } from './host-functions.ts'
 
 /** Functions are cached by their code, so that a sweep compiles each one once. */
 const maxCachedFunctions = 200
 
 /** The realm's API, and the function that compiles code in it. */
-export interface Realm {
+export interface SimulationRealm {
   readonly api: typeof api & typeof threads
-  readonly makeFunction: MakeFunction
+  readonly makeFunction: ModuleFunctionFactory
 }
 
 /** Evaluates the realm's script in a new context. `file` is the built `realm.js`. */
-export function openRealm(file: string): Realm {
+export function createSimulationRealm(file: string): SimulationRealm {
   const context = vm.createContext(vm.constants.DONT_CONTEXTIFY as unknown as vm.Context, {
     codeGeneration: { strings: false, wasm: false },
   })
   // The wrapper keeps the script's global variable hidden from services.
   const script = `(() => {\n${readFileSync(file, 'utf8')}\nreturn orreryRealm })()`
-  const realm = vm.runInContext(script, context, { filename: 'orrery.js' }) as Realm['api']
-  realm.installRealm(nodePlatform)
-  const cache = new Map<string, ReturnType<MakeFunction>>()
-  const makeFunction: MakeFunction = (module, names) => {
+  const realm = vm.runInContext(script, context, {
+    filename: 'orrery.js',
+  }) as SimulationRealm['api']
+  realm.installRealm(nodeWebPlatform)
+  const cache = new Map<string, ReturnType<ModuleFunctionFactory>>()
+  const makeFunction: ModuleFunctionFactory = (module, names) => {
     const key = `${module.file}\0${names.join()}\0${module.code}`
     let compiled = cache.get(key)
     if (compiled === undefined) {
       if (cache.size >= maxCachedFunctions) cache.clear()
       compiled = vm.runInContext(wrapModule(module, names), context, {
         filename: module.file,
-      }) as ReturnType<MakeFunction>
+      }) as ReturnType<ModuleFunctionFactory>
       cache.set(key, compiled)
     }
     return compiled
@@ -47,10 +49,10 @@ export function openRealm(file: string): Realm {
  * Wraps a module without changing its line numbers. A service may use top-level await, and a lab
  * file returns its exports.
  */
-function wrapModule({ file, code }: Compiled, names: readonly string[]): string {
+function wrapModule({ file, code }: CompiledModule, names: readonly string[]): string {
   const isLab = /^(lab|checks|exercises)\.ts$/.test(file)
   const asynchronous = isLab ? '' : 'async '
   // A strict function makes `this` undefined, as in a module, instead of the realm's global object.
-  const head = `function ${aroundFile}(${names.join(', ')}) { "use strict"`
+  const head = `function ${moduleWrapperFunctionName}(${names.join(', ')}) { "use strict"`
   return `(${head}; return (${asynchronous}() => {${code}\n})() })`
 }

@@ -2,25 +2,25 @@
  * Executes and measures the runs that a lab's comparisons refer to, and evaluates the comparisons.
  */
 
-import type { Problem, RunSpec } from '../../app/protocol/run.ts'
+import type { RunProblem, RunSpec } from '../../app/protocol/run.ts'
 import type {
   ComparisonResult,
-  MeasuredRun,
+  ComparisonRun,
   SweepResult,
   SweepSpec,
-  Unfinished,
-  Violation,
+  SweepViolation,
+  UnfinishedSchedules,
 } from '../../app/protocol/sweep.ts'
-import type { Definition } from '../../app/runtime/lab-definition.ts'
+import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { ComparedRun, NamedComparison } from '../../app/sdk/orrery.d.ts'
-import { joinedComparisons } from '../../app/sweep/comparisons.ts'
-import { definitionOf, isProblem } from './compile-lab.ts'
-import type { ThreadMessage } from './messages.ts'
+import { mergeComparisonResults } from '../../app/sweep/comparisons.ts'
+import { isProblem, loadLabDefinition } from './compile-lab.ts'
+import type { SimulationThreadMessage } from './messages.ts'
 import type { SimulationRunner } from './simulation-runner.ts'
-import { printed } from './sweep/run-schedule.ts'
-import { SweepMemory } from './sweep/trace-buffer-pool.ts'
+import { runWithFingerprint } from './sweep/run-schedule.ts'
+import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
-type PostMessage = (message: ThreadMessage) => void
+type PostMessage = (message: SimulationThreadMessage) => void
 
 /** The value of each comparison's measure for one run, or the reason it has none. */
 interface RunMeasurements {
@@ -29,18 +29,18 @@ interface RunMeasurements {
 }
 
 /** Evaluates all comparisons of a lab for this part's seeds, and reports the result as a sweep. */
-export async function compareRuns(
+export async function runLabComparisons(
   runner: SimulationRunner,
   run: number,
   spec: SweepSpec,
   post: PostMessage,
 ): Promise<void> {
   const startMs = performance.now()
-  const definition = definitionOf(runner.realm, spec.base.lab)
+  const definition = loadLabDefinition(runner.realm, spec.base.lab)
   const evaluator = new ComparisonEvaluator(runner, run, spec, post)
   const error = isProblem(definition) ? definition : await evaluator.all(definition)
   const { made, violations } = evaluator
-  const comparisons = joinedComparisons([evaluator.found])
+  const comparisons = mergeComparisonResults([evaluator.found])
   const failed = comparisons.filter((entry) => entry.failed > 0)
   const unevaluated = comparisons.filter(({ judged }) => !judged)
   const [first = null] = violations
@@ -66,7 +66,10 @@ export async function compareRuns(
   post({ type: 'report', report: { type: 'sweep-done', run, result } })
 }
 
-function summarizeUnevaluated([first, ...others]: readonly ComparisonResult[]): Unfinished | null {
+function summarizeUnevaluated([
+  first,
+  ...others
+]: readonly ComparisonResult[]): UnfinishedSchedules | null {
   if (first === undefined) return null
   const because = `${first.name}: ${first.because}`
   return { count: 1 + others.length, schedule: 0, because }
@@ -75,12 +78,12 @@ function summarizeUnevaluated([first, ...others]: readonly ComparisonResult[]): 
 class ComparisonEvaluator {
   made = 0
   readonly found: ComparisonResult[] = []
-  readonly violations: Violation[] = []
+  readonly violations: SweepViolation[] = []
   readonly #runner: SimulationRunner
   readonly #run: number
   readonly #spec: SweepSpec
   readonly #post: PostMessage
-  readonly #memory: SweepMemory
+  readonly #memory: TraceBufferPool
   readonly #cache = new Map<string, RunMeasurements>()
 
   constructor(runner: SimulationRunner, run: number, spec: SweepSpec, post: PostMessage) {
@@ -88,10 +91,10 @@ class ComparisonEvaluator {
     this.#run = run
     this.#spec = spec
     this.#post = post
-    this.#memory = new SweepMemory(run, post)
+    this.#memory = new TraceBufferPool(run, post)
   }
 
-  async all({ spec, comparisons }: Definition): Promise<Problem | null> {
+  async all({ spec, comparisons }: LabDefinition): Promise<RunProblem | null> {
     const { base, seeds, part = { index: 0, of: 1 } } = this.#spec
     const defaultScenario = Object.keys(spec.scenarios)[0]!
     for (let i = part.index; i < seeds; i += part.of) {
@@ -115,9 +118,9 @@ class ComparisonEvaluator {
     comparison: NamedComparison,
     seed: number,
     defaultScenario: string,
-  ): Promise<ComparisonResult | Problem> {
+  ): Promise<ComparisonResult | RunProblem> {
     const { name, seeds = 1 } = comparison
-    const runs: MeasuredRun[] = []
+    const runs: ComparisonRun[] = []
     let missing: string | null = null
     for (const [runName, request] of Object.entries<ComparedRun>(comparison.runs)) {
       const { variant = 'pattern', scenario = defaultScenario, knobs = {} } = request
@@ -139,19 +142,19 @@ class ComparisonEvaluator {
         value: Number((sum / seeds).toPrecision(6)),
       })
     }
-    return this.#runner.realm.api.judgeComparison(comparison, runs, missing)
+    return this.#runner.realm.api.evaluateComparisonForSeed(comparison, runs, missing)
   }
 
   async #measure(
     request: Pick<RunSpec, 'variant' | 'scenario' | 'seed' | 'knobs'>,
-  ): Promise<RunMeasurements | Problem> {
+  ): Promise<RunMeasurements | RunProblem> {
     const key = JSON.stringify(request)
     const cached = this.#cache.get(key)
     if (cached !== undefined) return cached
     const { lab, variant, code, limits = {} } = this.#spec.base
     // The user's edits apply only to the variant on which they are based.
     const edits = code !== undefined && request.variant === variant ? { code } : {}
-    const completed = await printed(
+    const completed = await runWithFingerprint(
       this.#runner,
       { lab, limits, ...request, ...edits },
       this.#memory,
@@ -161,7 +164,7 @@ class ComparisonEvaluator {
     const { problem } = session.sim
     if (problem !== null) return problem
     const fingerprint = session.sim.recorder.fingerprint()
-    const measured = { fingerprint, numbers: session.measured(tables()) }
+    const measured = { fingerprint, numbers: session.measureComparisons(tables()) }
     session.release()
     this.#cache.set(key, measured)
     this.made++

@@ -5,21 +5,21 @@
 
 import type { RecorderOptions } from '../../app/engine/recording/recorder-types.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
-import { defaultLimits, type Limits } from '../../app/protocol/limits.ts'
+import { defaultLimits, type RunLimits } from '../../app/protocol/limits.ts'
 import type {
-  Doing,
-  Problem,
-  Progress,
+  RunActivity,
   RunDoneReport,
+  RunProblem,
+  RunProgress,
   RunResult,
   RunSpec,
 } from '../../app/protocol/run.ts'
-import type { Recording } from '../../app/runtime/run-inputs.ts'
-import type { Outcome } from '../../app/runtime/run-outcome.ts'
-import type { TableShape } from '../../app/trace/format.ts'
+import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
+import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
+import type { TableDefinition } from '../../app/trace/format.ts'
 import { isProblem } from './compile-lab.ts'
-import type { ThreadMessage } from './messages.ts'
-import { type SimulationRunner, sha256 } from './simulation-runner.ts'
+import type { SimulationThreadMessage } from './messages.ts'
+import { createTraceHash, type SimulationRunner } from './simulation-runner.ts'
 
 /** The number of float64 fields in the header that is shared with the process. */
 const headerFieldCount = 8
@@ -33,29 +33,31 @@ const seriesMs = 400
  */
 const pointMs = 0.2
 
-type PostMessage = (message: ThreadMessage) => void
+type PostMessage = (message: SimulationThreadMessage) => void
 
 /** Executes a run and reports it. Every failure produces a result that describes it. */
-export async function simulate(
+export async function executeSingleRun(
   runner: SimulationRunner,
   run: number,
   spec: RunSpec,
   post: PostMessage,
 ): Promise<void> {
   const startMs = performance.now()
-  tellPhase(post, run, 'booting')
+  reportRunPhase(post, run, 'booting')
   // The rehearsal has its own recording, because services can already hang when it starts them.
-  const loading = (doing?: Doing) => tellPhase(post, run, 'loading', { doing })
-  const prepared = await runner.prepare(spec, recordingFor(spec, run, post), loading)
-  if (isProblem(prepared)) return post(createDoneMessage(run, failed(spec, prepared, startMs)))
-  const recording = recordingFor(spec, run, post)
+  const loading = (doing?: RunActivity) => reportRunPhase(post, run, 'loading', { doing })
+  const prepared = await runner.prepare(spec, createSharedRecording(spec, run, post), loading)
+  if (isProblem(prepared))
+    return post(createDoneMessage(run, buildStartFailureReport(spec, prepared, startMs)))
+  const recording = createSharedRecording(spec, run, post)
   const ready = await runner.begin(prepared, recording)
-  if (isProblem(ready)) return post(createDoneMessage(run, failed(spec, ready, startMs)))
+  if (isProblem(ready))
+    return post(createDoneMessage(run, buildStartFailureReport(spec, ready, startMs)))
   const { session, changes } = ready
   const { recorder, metrics: runMetrics } = session.sim
   // A request belongs to the row that is written after it has been executed.
   const stopRecording = runner.pool.record(prepared.databases, spec.seed, () => recorder.count + 1)
-  tellPhase(post, run, 'running', { sim: session.sim })
+  reportRunPhase(post, run, 'running', { sim: session.sim })
   let reportedAt = startMs
   let seriesAt = Number.NEGATIVE_INFINITY
   await runner.advance(session, () => {
@@ -64,10 +66,11 @@ export async function simulate(
     reportedAt = now
     const withSeries = now - seriesAt >= Math.max(seriesMs, runMetrics.points * pointMs)
     if (withSeries) seriesAt = now
-    tellPhase(post, run, 'running', { sim: session.sim, withSeries })
+    reportRunPhase(post, run, 'running', { sim: session.sim, withSeries })
   })
   if (runner.stopping) session.sim.end({ code: 'stopped', message: 'The run was stopped.' })
-  const checking = (doing: Doing) => tellPhase(post, run, 'checking', { sim: session.sim, doing })
+  const checking = (doing: RunActivity) =>
+    reportRunPhase(post, run, 'checking', { sim: session.sim, doing })
   checking({ what: 'the query that reads the final tables' })
   const databases = stopRecording()
   const { outcome, tables: finalTables } = await runner.finish(
@@ -77,7 +80,7 @@ export async function simulate(
     checking,
   )
   const fingerprint = session.sim.recorder.fingerprint()
-  const result = resultOf(spec, outcome, fingerprint, session.knobs, finalTables, startMs)
+  const result = buildRunResult(spec, outcome, fingerprint, session.knobs, finalTables, startMs)
   const { checks, metrics, virtualMs } = result
   const archivedDatabases = databases.map((database) => {
     const names = database.services.flatMap((service) => Object.keys(finalTables[service] ?? {}))
@@ -85,7 +88,7 @@ export async function simulate(
   })
   post({ type: 'seal', run, databases: archivedDatabases, result: { checks, metrics, virtualMs } })
   const shapes = prepared.databases.flatMap(
-    (database): readonly TableShape[] => database.state.shapes,
+    (database): readonly TableDefinition[] => database.state.shapes,
   )
   const messages = session.sim.messageLog?.bytes() ?? new Uint8Array(0)
   const replayData = { faults: session.faults, messages, batches: recorder.batches }
@@ -98,14 +101,14 @@ interface ProgressDetails {
   /** Whether to include the metrics so far. */
   readonly withSeries?: boolean
   /** The current activity, for phases that have no events. */
-  readonly doing?: Doing | undefined
+  readonly doing?: RunActivity | undefined
 }
 
 /** Reports the progress of a run. */
-export function tellPhase(
+export function reportRunPhase(
   post: PostMessage,
   run: number,
-  phase: Progress['phase'],
+  phase: RunProgress['phase'],
   { sim, withSeries = false, doing }: ProgressDetails = {},
 ): void {
   const virtualMs = sim === undefined ? 0 : sim.now / 1000
@@ -121,7 +124,7 @@ export function tellPhase(
  * Returns the trace size limits. Checks depend on them, so single runs and sweeps both use this
  * function.
  */
-export function traceLimitsFor(limits: Limits): Omit<RecorderOptions, 'hash'> {
+export function getTraceLimits(limits: RunLimits): Omit<RecorderOptions, 'hash'> {
   const { traceRows, payloadBytes, checkedRows, checkedBytes } = limits
   return {
     rows: Math.max(traceRows, checkedRows),
@@ -131,11 +134,15 @@ export function traceLimitsFor(limits: Limits): Omit<RecorderOptions, 'hash'> {
 }
 
 /** Creates the shared-memory recording of a single-threaded run and announces it to the process. */
-export function recordingFor(spec: RunSpec, run: number, post: PostMessage): Recording {
+export function createSharedRecording(
+  spec: RunSpec,
+  run: number,
+  post: PostMessage,
+): TraceRecordingSetup {
   const header = new SharedArrayBuffer(headerFieldCount * 8)
   post({ type: 'begin', run, header })
   return {
-    options: { ...traceLimitsFor({ ...defaultLimits, ...spec.limits }), hash: sha256() },
+    options: { ...getTraceLimits({ ...defaultLimits, ...spec.limits }), hash: createTraceHash() },
     ports: {
       allocate: (kind, size) => {
         const bytes = new SharedArrayBuffer(size)
@@ -152,14 +159,14 @@ export function recordingFor(spec: RunSpec, run: number, post: PostMessage): Rec
 
 type RunCompletion = Omit<RunDoneReport, 'type' | 'run'>
 
-function createDoneMessage(run: number, completion: RunCompletion): ThreadMessage {
+function createDoneMessage(run: number, completion: RunCompletion): SimulationThreadMessage {
   return { type: 'report', report: { type: 'done', run, ...completion } }
 }
 
 /** Builds the result of a run whose checks have been evaluated. */
-export function resultOf(
+export function buildRunResult(
   spec: RunSpec,
-  outcome: Outcome,
+  outcome: FinishedRunOutcome,
   fingerprint: string,
   knobs: RunResult['knobs'],
   tables: RunResult['tables'],
@@ -189,8 +196,12 @@ export function resultOf(
 }
 
 /** Builds the report of a run that failed to start. */
-export function failed(spec: RunSpec, error: Problem, startMs: number): RunCompletion {
-  const emptyOutcome: Outcome = {
+export function buildStartFailureReport(
+  spec: RunSpec,
+  error: RunProblem,
+  startMs: number,
+): RunCompletion {
+  const emptyOutcome: FinishedRunOutcome = {
     events: 0,
     virtualMs: 0,
     checks: [],
@@ -202,6 +213,6 @@ export function failed(spec: RunSpec, error: Problem, startMs: number): RunCompl
     idleFaults: [],
     remarks: [],
   }
-  const result = resultOf(spec, emptyOutcome, '', spec.knobs, {}, startMs)
+  const result = buildRunResult(spec, emptyOutcome, '', spec.knobs, {}, startMs)
   return { result, series: [], shapes: [], changes: [] }
 }

@@ -1,18 +1,18 @@
 import { createHash } from 'node:crypto'
-import type { Hash } from '../../app/engine/recording/recorder-types.ts'
-import type { Migration, PreparedDatabase } from '../../app/postgres/prepared-database.ts'
-import type { Doing, Problem, RunSpec } from '../../app/protocol/run.ts'
+import type { IncrementalHash } from '../../app/engine/recording/recorder-types.ts'
+import type { PreparedDatabase, ServiceMigration } from '../../app/postgres/prepared-database.ts'
+import type { RunActivity, RunProblem, RunSpec } from '../../app/protocol/run.ts'
 import { type DatabasePlan, databasesOf, type ReadyRun } from '../../app/runtime/realm-api.ts'
-import type { Recording, RunInputs } from '../../app/runtime/run-inputs.ts'
-import type { Outcome } from '../../app/runtime/run-outcome.ts'
+import type { RunInputs, TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
+import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../app/runtime/run-session.ts'
-import { type Asking, namesAsked, SqlChecks } from '../sql/checks.ts'
-import { isProblem, partsOf, redefine } from './compile-lab.ts'
+import { findSqlCheckIdentifiers, type SqlCheckOptions, SqlCheckRunner } from '../sql/checks.ts'
+import { buildRunInputs, isProblem, reevaluateLabDefinition } from './compile-lab.ts'
 import { DatabasePool } from './database-pool.ts'
-import { withDrain } from './drain-microtasks.ts'
-import type { ThreadData } from './messages.ts'
-import { openRealm, type Realm } from './realm.ts'
-import { seesNumbers } from './sweep/find-statements.ts'
+import { withMicrotaskDrain } from './drain-microtasks.ts'
+import type { SimulationThreadData } from './messages.ts'
+import { createSimulationRealm, type SimulationRealm } from './realm.ts'
+import { readsTransactionIds } from './sweep/find-statements.ts'
 
 /**
  * The loop yields to the event loop at least this often in real time, so that it can receive
@@ -26,13 +26,13 @@ const sliceMs = 10
 const rehearsalEvents = 5_000
 
 /** Creates a SHA-256 hash with the interface that the recorder expects. */
-export function sha256(): Hash {
+export function createTraceHash(): IncrementalHash {
   const hash = createHash('sha256')
   return {
     update: (bytes) => {
       hash.update(bytes)
     },
-    sofar: (bytes) => hash.copy().update(bytes).digest('hex'),
+    peekDigest: (bytes) => hash.copy().update(bytes).digest('hex'),
     digest: () => hash.digest('hex'),
   }
 }
@@ -43,16 +43,16 @@ export interface PreparedRun {
   readonly databases: readonly PreparedDatabase[]
 }
 
-type Files = Omit<ThreadData, 'isWarm'>
+type Files = Omit<SimulationThreadData, 'isWarm'>
 
 /**
  * Runs simulations in this thread, one at a time: it rehearses, prepares the databases, advances,
  * and evaluates.
  */
 export class SimulationRunner {
-  readonly realm: Realm
+  readonly realm: SimulationRealm
   readonly pool: DatabasePool
-  readonly checks: SqlChecks
+  readonly checks: SqlCheckRunner
   /** The session whose code may be running, to which unhandled rejections are attributed. */
   current: RunSession | null = null
   /** Set this to stop the current run or sweep at the next time slice. */
@@ -63,9 +63,9 @@ export class SimulationRunner {
 
   constructor(files: Files) {
     this.files = files
-    this.realm = openRealm(files.realm)
+    this.realm = createSimulationRealm(files.realm)
     this.pool = new DatabasePool(files.image, files.servers)
-    this.checks = new SqlChecks(() => this.pool.giveAway())
+    this.checks = new SqlCheckRunner(() => this.pool.takeEmpty())
     process.on('unhandledRejection', (reason, promise) => {
       const { current } = this
       if (current !== null) current.sim.uncaught(reason, current.sim.current, true)
@@ -81,25 +81,25 @@ export class SimulationRunner {
    */
   async prepare(
     spec: RunSpec,
-    recording?: Recording,
-    loading: (doing?: Doing) => void = () => {},
-  ): Promise<PreparedRun | Problem> {
-    const parts = partsOf(this.realm, spec)
+    recording?: TraceRecordingSetup,
+    loading: (doing?: RunActivity) => void = () => {},
+  ): Promise<PreparedRun | RunProblem> {
+    const parts = buildRunInputs(this.realm, spec)
     if (isProblem(parts)) return parts
-    const plans = this.plansOf(parts)
+    const plans = this.planDatabases(parts)
     if (isProblem(plans)) return plans
     if (plans.length === 0) return { parts, databases: [] }
-    const migrations = await this.rehearse(parts, recording)
+    const migrations = await this.startMigrationDiscovery(parts, recording)
     if (isProblem(migrations)) return migrations
     loading()
     const migrating = { migrations, doing: loading }
-    const isExact = seesNumbers(parts)
+    const isExact = readsTransactionIds(parts)
     const databases = await this.pool.prepare(this.realm.api, plans, { ...migrating, isExact })
     return isProblem(databases) ? databases : { parts, databases }
   }
 
   /** Returns the plans for a run's databases. */
-  plansOf(parts: RunInputs): DatabasePlan[] | Problem {
+  planDatabases(parts: RunInputs): DatabasePlan[] | RunProblem {
     const { definition, services, scenario, knobs } = parts
     return this.#catchLabErrors(parts, () =>
       databasesOf(
@@ -111,8 +111,13 @@ export class SimulationRunner {
   }
 
   /** Starts the services once without load to collect their migrations. */
-  async rehearse(parts: RunInputs, recording?: Recording): Promise<Migration[] | Problem> {
-    const rehearsal = this.#catchLabErrors(parts, () => this.realm.api.rehearse(parts, recording))
+  async rehearse(
+    parts: RunInputs,
+    recording?: TraceRecordingSetup,
+  ): Promise<ServiceMigration[] | RunProblem> {
+    const rehearsal = this.#catchLabErrors(parts, () =>
+      this.realm.api.startMigrationDiscovery(parts, recording),
+    )
     if (isProblem(rehearsal)) return rehearsal
     const { session, migrations } = rehearsal
     let steps = 0
@@ -125,10 +130,13 @@ export class SimulationRunner {
   }
 
   /** Restores the databases and creates a new run from the seed and faults. */
-  async begin(prepared: PreparedRun, recording: Recording): Promise<ReadyRun | Problem> {
+  async begin(
+    prepared: PreparedRun,
+    recording: TraceRecordingSetup,
+  ): Promise<ReadyRun | RunProblem> {
     const { databases } = prepared
     await this.pool.restore(databases, prepared.parts.seed)
-    const definition = redefine(this.realm, prepared.parts.definition)
+    const definition = reevaluateLabDefinition(this.realm, prepared.parts.definition)
     if (isProblem(definition)) return definition
     const parts = { ...prepared.parts, definition }
     return this.#catchLabErrors(parts, () => this.realm.api.makeRun(parts, databases, recording))
@@ -142,11 +150,11 @@ export class SimulationRunner {
     prepared: PreparedRun,
     { session, tables, shownTables }: ReadyRun,
     exercise: string | undefined,
-    doing: (activity: Doing) => void,
+    doing: (activity: RunActivity) => void,
   ) {
     const shown = shownTables()
     // All tables have been read, so one of the run's databases can be reused for the checks.
-    const start = () => this.pool.giveAway(prepared.databases)
+    const start = () => this.pool.takeEmpty(prepared.databases)
     const querySql = await this.#prepareSqlChecks(prepared, session, { exercise, start })
     return { outcome: session.finish(tables(), { exercise, ask: querySql, doing }), tables: shown }
   }
@@ -159,20 +167,23 @@ export class SimulationRunner {
     prepared: PreparedRun,
     { session, tables }: ReadyRun,
     exercise?: string,
-  ): Promise<Outcome> {
+  ): Promise<FinishedRunOutcome> {
     // Opening each service's tables removes its session settings, such as DateStyle, from the
     // connection. That must happen before rows are copied for SQL checks, as it does in `finish`.
-    if (namesAsked(session, exercise).size > 0) Object.values(tables())
+    if (findSqlCheckIdentifiers(session, exercise).size > 0) Object.values(tables())
     const querySql = await this.#prepareSqlChecks(prepared, session, { exercise })
     return session.finish(tables(), { exercise, ask: querySql })
   }
 
-  #prepareSqlChecks({ databases }: PreparedRun, session: RunSession, options: Asking) {
-    const tables = this.pool.copies(databases, namesAsked(session, options.exercise))
-    return this.checks.of(session, tables, options)
+  #prepareSqlChecks({ databases }: PreparedRun, session: RunSession, options: SqlCheckOptions) {
+    const tables = this.pool.copyFinalTables(
+      databases,
+      findSqlCheckIdentifiers(session, options.exercise),
+    )
+    return this.checks.prepare(session, tables, options)
   }
 
-  #catchLabErrors<T extends object>(parts: RunInputs, make: () => T): T | Problem {
+  #catchLabErrors<T extends object>(parts: RunInputs, make: () => T): T | RunProblem {
     try {
       return make()
     } catch (error) {
@@ -189,7 +200,7 @@ export class SimulationRunner {
   /** Returns the function that drains this thread's microtask queue. */
   drain(): Promise<() => void> {
     return new Promise((resolve) => {
-      withDrain((drain) => {
+      withMicrotaskDrain((drain) => {
         this.#drain = drain
         resolve(drain)
       })
@@ -217,7 +228,7 @@ export class SimulationRunner {
               return
             }
           }
-          this.realm.api.leaveCode()
+          this.realm.api.leaveLabCode()
           resolve()
         } catch (error) {
           reject(error)
@@ -225,7 +236,7 @@ export class SimulationRunner {
       }
       if (this.#drain !== null) setImmediate(runSlice)
       else {
-        withDrain((drain) => {
+        withMicrotaskDrain((drain) => {
           this.#drain = drain
           runSlice()
         })

@@ -1,22 +1,27 @@
 import { expect, test } from 'vitest'
-import { headerFields } from '../../app/engine/simulation-config.ts'
-import { chunkBytes, chunkOf, EventKind, payloadChunkBytes } from '../../app/trace/format.ts'
+import { progressHeaderFields } from '../../app/engine/simulation-config.ts'
+import {
+  createTraceChunkViews,
+  EventKind,
+  payloadChunkBytes,
+  traceChunkBytes,
+} from '../../app/trace/format.ts'
 import { PayloadWriter } from '../../app/trace/payload.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { Forwarder } from './trace-forwarder.ts'
+import { TraceForwarder } from './trace-forwarder.ts'
 
 /** Fakes a simulation thread that can pause between writing a row and writing its payload. */
 function createFakeThread() {
   const reader = new TraceReader()
-  const forwarder = new Forwarder((part) => reader.append(part))
+  const forwarder = new TraceForwarder((part) => reader.append(part))
   const shared = (bytes: number) => new SharedArrayBuffer(bytes)
   const header = new Float64Array(shared(8 * 8))
-  const rows = shared(chunkBytes)
+  const rows = shared(traceChunkBytes)
   const payloads = shared(payloadChunkBytes)
-  forwarder.hear({ type: 'begin', run: 1, header: header.buffer as SharedArrayBuffer })
-  forwarder.hear({ type: 'chunk', kind: 'rows', bytes: rows })
-  forwarder.hear({ type: 'chunk', kind: 'payloads', bytes: payloads })
-  const chunk = chunkOf(rows)
+  forwarder.handleMessage({ type: 'begin', run: 1, header: header.buffer as SharedArrayBuffer })
+  forwarder.handleMessage({ type: 'chunk', kind: 'rows', bytes: rows })
+  forwarder.handleMessage({ type: 'chunk', kind: 'payloads', bytes: payloads })
+  const chunk = createTraceChunkViews(rows)
   let end = 0
   return {
     reader,
@@ -25,7 +30,7 @@ function createFakeThread() {
       chunk.kind[row - 1] = EventKind.log
       chunk.instance[row - 1] = lane
       chunk.name[row - 1] = name
-      header[headerFields.rows] = row
+      header[progressHeaderFields.rows] = row
     },
     /** Writes a payload without publishing the new payload length. */
     put(row: number, value: unknown) {
@@ -34,7 +39,7 @@ function createFakeThread() {
       chunk.payload[row - 1] = start + 1
     },
     say() {
-      header[headerFields.payloads] = end
+      header[progressHeaderFields.payloads] = end
     },
   }
 }
@@ -65,10 +70,10 @@ test('forwards a payload that is written after its row was sent', () => {
 test('holds a row back until its lane and name are known', () => {
   const { reader, forwarder, row } = createFakeThread()
   const lane = (name: string) =>
-    forwarder.hear({ type: 'lane', lane: { name, service: name, kind: 'service' } })
+    forwarder.handleMessage({ type: 'lane', lane: { name, service: name, kind: 'service' } })
   lane('')
   lane('order')
-  forwarder.hear({ type: 'name', name: '' })
+  forwarder.handleMessage({ type: 'name', name: '' })
   row(1, 1)
   // A replica joins while this thread is busy, so its rows are visible before its name.
   row(2, 2)
@@ -79,7 +84,7 @@ test('holds a row back until its lane and name are known', () => {
   lane('order#2')
   forwarder.flush()
   expect([reader.count, reader.lane(reader.instance(2)).name]).toEqual([2, 'order#2'])
-  forwarder.hear({ type: 'name', name: 'placed' })
+  forwarder.handleMessage({ type: 'name', name: 'placed' })
   forwarder.flush()
   expect([reader.count, reader.name(3)]).toEqual([4, 'placed'])
 })

@@ -1,17 +1,17 @@
-import { headerFields } from '../../app/engine/simulation-config.ts'
+import { progressHeaderFields } from '../../app/engine/simulation-config.ts'
 import type { RunPosition } from '../../app/protocol/run.ts'
 import type { TracePart } from '../../app/trace/format.ts'
 import {
-  type Chunk,
-  chunkOf,
-  chunkRows,
-  type Lane,
+  createTraceChunkViews,
   payloadChunkBytes,
+  type TraceChunk,
+  type TraceLane,
+  traceChunkRows,
 } from '../../app/trace/format.ts'
-import { packRows, rowsTold, TraceReader } from '../../app/trace/reader.ts'
-import type { SealedTrace } from '../sql/archived-run.ts'
-import { type Whereabouts, whereaboutsOf } from './locate-stall.ts'
-import type { ThreadMessage } from './messages.ts'
+import { findResolvableRowsEnd, packTraceRows, TraceReader } from '../../app/trace/reader.ts'
+import type { ArchivedTrace } from '../sql/archived-run.ts'
+import { locateStalledHandler, type StallLocation } from './locate-stall.ts'
+import type { SimulationThreadMessage } from './messages.ts'
 
 /** After this many heartbeats without an event, the trace is searched for the stall location. */
 const heartbeatsUntilStall = 6
@@ -20,14 +20,14 @@ const heartbeatsUntilStall = 6
  * Reads a growing trace from shared memory and forwards it in parts. It runs on the main thread of
  * the lab process.
  */
-export class Forwarder {
+export class TraceForwarder {
   readonly #send: (part: TracePart) => void
   #run = 0
   #header: Float64Array | null = null
-  #chunks: Chunk[] = []
+  #chunks: TraceChunk[] = []
   #arena: Uint8Array[] = []
   #names: string[] = []
-  #lanes: Lane[] = []
+  #lanes: TraceLane[] = []
   /** The amounts that have already been sent. */
   #rows = 0
   #payloads = 0
@@ -43,13 +43,15 @@ export class Forwarder {
    */
   #lastEventCount = -1
   #stalledHeartbeats = 0
-  #stallLocation: Whereabouts | null = null
+  #stallLocation: StallLocation | null = null
 
   constructor(send: (part: TracePart) => void) {
     this.#send = send
   }
 
-  hear(message: Exclude<ThreadMessage, { type: 'report' | 'seal' | 'share' }>): void {
+  handleMessage(
+    message: Exclude<SimulationThreadMessage, { type: 'report' | 'seal' | 'share' }>,
+  ): void {
     switch (message.type) {
       case 'begin':
         this.#run = message.run
@@ -65,7 +67,7 @@ export class Forwarder {
         this.#lanesSent = 0
         break
       case 'chunk':
-        if (message.kind === 'rows') this.#chunks.push(chunkOf(message.bytes))
+        if (message.kind === 'rows') this.#chunks.push(createTraceChunkViews(message.bytes))
         else this.#arena.push(new Uint8Array(message.bytes))
         break
       case 'name':
@@ -78,8 +80,8 @@ export class Forwarder {
   }
 
   /** Returns the trace so far, backed by its shared memory. */
-  sealed(): SealedTrace {
-    const written = this.#header?.[headerFields.rows] ?? 0
+  archive(): ArchivedTrace {
+    const written = this.#header?.[progressHeaderFields.rows] ?? 0
     const count = Math.min(written, this.#capacity)
     return {
       rows: this.#chunks.map(({ time }) => time.buffer as SharedArrayBuffer),
@@ -95,21 +97,21 @@ export class Forwarder {
     const header = this.#header
     if (header === null) return
     // The last row may still receive its payload, unless the thread is stalled or done.
-    const written = header[headerFields.rows]!
+    const written = header[progressHeaderFields.rows]!
     const isStalled = isLast || written === this.#written
     this.#written = written
     // Rows beyond the trace limit are counted but not stored.
     const ready = Math.min(isStalled ? written : written - 1, this.#capacity)
     const known = { names: this.#names.length, lanes: this.#lanes.length }
-    const rows = rowsTold(this.#chunks, this.#rows, ready, known)
-    const end = header[headerFields.payloads]!
+    const rows = findResolvableRowsEnd(this.#chunks, this.#rows, ready, known)
+    const end = header[progressHeaderFields.payloads]!
     let late = this.#findLatePayload(end)
     let payloads = this.#readNewPayloads(end)
     while (this.#rows < rows || payloads.length > 0 || late !== null) {
       const from = this.#rows
-      const to = Math.min(rows, (Math.floor(from / chunkRows) + 1) * chunkRows)
-      const chunk = this.#chunks[Math.floor(from / chunkRows)]
-      const columns = chunk === undefined ? new Uint8Array(0) : packRows(chunk, from, to)
+      const to = Math.min(rows, (Math.floor(from / traceChunkRows) + 1) * traceChunkRows)
+      const chunk = this.#chunks[Math.floor(from / traceChunkRows)]
+      const columns = chunk === undefined ? new Uint8Array(0) : packTraceRows(chunk, from, to)
       this.#send({
         type: 'trace',
         run: this.#run,
@@ -133,7 +135,7 @@ export class Forwarder {
 
   /** The number of rows that the chunks can hold. */
   get #capacity(): number {
-    return this.#chunks.length * chunkRows
+    return this.#chunks.length * traceChunkRows
   }
 
   /**
@@ -148,8 +150,8 @@ export class Forwarder {
 
   /** Returns the 1-based offset of a row's payload, or 0 if it has none. */
   #getPayloadOffset(row: number): number {
-    const chunk = this.#chunks[Math.floor((row - 1) / chunkRows)]
-    return chunk?.payload[(row - 1) % chunkRows] ?? 0
+    const chunk = this.#chunks[Math.floor((row - 1) / traceChunkRows)]
+    return chunk?.payload[(row - 1) % traceChunkRows] ?? 0
   }
 
   #readNewPayloads(end: number): { at: number; bytes: Uint8Array }[] {
@@ -173,27 +175,27 @@ export class Forwarder {
   position(): RunPosition | null {
     const header = this.#header
     if (header === null) return null
-    const events = header[headerFields.events]!
-    const lane = this.#lanes[header[headerFields.lane]!]
+    const events = header[progressHeaderFields.events]!
+    const lane = this.#lanes[header[progressHeaderFields.lane]!]
     const hasNoInstance = lane === undefined || lane.name === ''
     const stall = this.#detectStall(events, hasNoInstance ? null : lane)
     return {
       run: this.#run,
       events,
-      row: header[headerFields.rows]!,
-      virtualMs: header[headerFields.timeUs]! / 1000,
+      row: header[progressHeaderFields.rows]!,
+      virtualMs: header[progressHeaderFields.timeUs]! / 1000,
       instance: lane?.name ?? '',
       handler: hasNoInstance
         ? ''
-        : (stall?.handler ?? this.#names[header[headerFields.name]!] ?? ''),
+        : (stall?.handler ?? this.#names[header[progressHeaderFields.name]!] ?? ''),
       line: hasNoInstance
         ? 0
-        : header[headerFields.loop] || stall?.line || header[headerFields.line]!,
+        : header[progressHeaderFields.loop] || stall?.line || header[progressHeaderFields.line]!,
     }
   }
 
   /** Returns the stall location of a run that has stopped making progress, or null. */
-  #detectStall(events: number, lane: Lane | null): Whereabouts | null {
+  #detectStall(events: number, lane: TraceLane | null): StallLocation | null {
     if (events !== this.#lastEventCount) {
       this.#lastEventCount = events
       this.#stalledHeartbeats = 0
@@ -207,7 +209,7 @@ export class Forwarder {
     trace.names.push(...this.#names)
     trace.lanes.push(...this.#lanes)
     trace.count = this.#rows
-    this.#stallLocation = whereaboutsOf(trace, lane)
+    this.#stallLocation = locateStalledHandler(trace, lane)
     return this.#stallLocation
   }
 

@@ -69,7 +69,7 @@ export default lab({
 `
 
 /** Creates the lab with a database and a SQL check, or with neither and a higher load. */
-export const warmLab = (hasDatabase: boolean): LabFiles => ({
+export const createWarmUpLab = (hasDatabase: boolean): LabFiles => ({
   id: 'warm',
   files: {
     'lab.ts': hasDatabase ? buildLabSource('{ database: true }', 20) : buildLabSource('{}', 1_000),

@@ -4,9 +4,9 @@
  */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { simulate } from './run.ts'
+import { executeSingleRun } from './run.ts'
 import type { SimulationRunner } from './simulation-runner.ts'
-import { warmLab } from './warm-up-lab.ts'
+import { createWarmUpLab } from './warm-up-lab.ts'
 
 /** A user may read for this long before starting a run. */
 const defaultIdleMs = 15 * 60_000
@@ -18,7 +18,7 @@ const firstPauseMs = 1_200
 type Step = () => Promise<void>
 
 /** Keeps a lab process ready for its next request. */
-export class Readiness {
+export class WarmUpScheduler {
   readonly #runner: SimulationRunner
   readonly #enqueue: (step: Step) => Promise<void>
   readonly #idleMs: number
@@ -43,7 +43,7 @@ export class Readiness {
   }
 
   /** Signals a current or expected request. Resolves when the warm-up has finished. */
-  async asked(): Promise<void> {
+  async notifyActivity(): Promise<void> {
     clearTimeout(this.#timer)
     if (this.#isRunning) return
     this.#isRunning = true
@@ -94,13 +94,13 @@ async function executeWarmUpRun(runner: SimulationRunner, hasDatabase: boolean):
   // A real run came first, and its prepared databases must not be discarded.
   if (runner.pool.isUsed) return
   runner.stopping = false
-  const lab = warmLab(hasDatabase)
+  const lab = createWarmUpLab(hasDatabase)
   const spec = { lab, variant: 'pattern', scenario: 'warm', seed: 1, knobs: {} }
-  await simulate(runner, 0, spec, (message) => {
+  await executeSingleRun(runner, 0, spec, (message) => {
     if (message.type !== 'report' || message.report.type !== 'done') return
     const { error } = message.report.result
     if (error !== null && error.code !== 'stopped')
       throw new Error(`The warm-up run failed: ${error.message}`)
   })
-  runner.pool.forget()
+  runner.pool.discardPrepared()
 }

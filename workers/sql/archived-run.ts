@@ -1,10 +1,10 @@
 /** A finished run as it is stored for queries, with everything needed to reconstruct its tables. */
 import type { RunResult } from '../../app/protocol/run.ts'
-import { chunkOf, type Lane } from '../../app/trace/format.ts'
+import { createTraceChunkViews, type TraceLane } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import type { Step } from '../postgres/embedded/database.ts'
-import type { ServerStory } from '../postgres/server/operation-log.ts'
-import type { WireLogData } from './wire-log.ts'
+import type { DatabaseSetupStep } from '../postgres/embedded/database.ts'
+import type { ServerRunRecording } from '../postgres/server/operation-log.ts'
+import type { DatabaseRequestLogData } from './wire-log.ts'
 
 interface ArchivedTables {
   readonly name: string
@@ -15,44 +15,52 @@ interface ArchivedTables {
 }
 
 /** An embedded database of a run: its setup steps and all requests that it received. */
-export interface SealedDatabase extends ArchivedTables {
-  readonly steps: readonly Step[]
+export interface ArchivedEmbeddedDatabase extends ArchivedTables {
+  readonly steps: readonly DatabaseSetupStep[]
   readonly seed: number
-  readonly log: WireLogData
+  readonly log: DatabaseRequestLogData
 }
 
 /** A server database of a run. */
-export interface SealedServer extends ArchivedTables {
-  readonly story: ServerStory
+export interface ArchivedServerDatabase extends ArchivedTables {
+  readonly story: ServerRunRecording
 }
 
-export type Sealed = SealedDatabase | SealedServer
+export type ArchivedDatabase = ArchivedEmbeddedDatabase | ArchivedServerDatabase
 /** An archived database before its table names are added. */
-export type Unnamed = Omit<SealedDatabase, 'tables'> | Omit<SealedServer, 'tables'>
+export type ArchivedDatabaseWithoutTables =
+  | Omit<ArchivedEmbeddedDatabase, 'tables'>
+  | Omit<ArchivedServerDatabase, 'tables'>
 
 /** A trace in the shared memory in which it was recorded. */
-export interface SealedTrace {
+export interface ArchivedTrace {
   readonly rows: readonly SharedArrayBuffer[]
   readonly payloads: readonly SharedArrayBuffer[]
   readonly names: readonly string[]
-  readonly lanes: readonly Lane[]
+  readonly lanes: readonly TraceLane[]
   readonly count: number
 }
 
 /** The parts of a result from which the run's trace tables are built. */
-export type SealedResult = Pick<RunResult, 'checks' | 'metrics' | 'virtualMs'>
+export type ArchivedRunResult = Pick<RunResult, 'checks' | 'metrics' | 'virtualMs'>
 
-export interface SealedRun {
+export interface ArchivedRun {
   readonly run: number
-  readonly databases: readonly Sealed[]
-  readonly trace: SealedTrace
-  readonly result: SealedResult
+  readonly databases: readonly ArchivedDatabase[]
+  readonly trace: ArchivedTrace
+  readonly result: ArchivedRunResult
 }
 
 /** Creates a reader for an archived trace. */
-export function readerOf({ rows, payloads, names, lanes, count }: SealedTrace): TraceReader {
+export function createArchivedTraceReader({
+  rows,
+  payloads,
+  names,
+  lanes,
+  count,
+}: ArchivedTrace): TraceReader {
   const reader = new TraceReader()
-  reader.chunks.push(...rows.map((bytes) => chunkOf(bytes)))
+  reader.chunks.push(...rows.map((bytes) => createTraceChunkViews(bytes)))
   reader.arena.push(...payloads.map((bytes) => new Uint8Array(bytes)))
   reader.names.push(...names)
   reader.lanes.push(...lanes)
@@ -60,10 +68,11 @@ export function readerOf({ rows, payloads, names, lanes, count }: SealedTrace): 
   return reader
 }
 
-const estimateLogBytes = ({ bytes, ends }: WireLogData): number => bytes.length + 24 * ends.length
+const estimateLogBytes = ({ bytes, ends }: DatabaseRequestLogData): number =>
+  bytes.length + 24 * ends.length
 
 /** Returns the approximate memory usage of an archived run. */
-export function sealedBytes({ databases, trace }: SealedRun): number {
+export function estimateArchivedRunBytes({ databases, trace }: ArchivedRun): number {
   const sizes = [
     ...databases.map((database) =>
       'story' in database ? database.story.log.bytes : estimateLogBytes(database.log),

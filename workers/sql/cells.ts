@@ -1,6 +1,6 @@
 /** Converts cells from PostgreSQL's text format to JSON and CSV. */
-import { csvRecord } from '../../app/formats/csv.ts'
-import { fromJson } from '../../app/formats/json.ts'
+import { formatCsvRecord } from '../../app/formats/csv.ts'
+import { parseLosslessJson } from '../../app/formats/json.ts'
 
 const numericTypePattern = /^(smallint|integer|real|double precision)$/
 
@@ -8,7 +8,7 @@ const numericTypePattern = /^(smallint|integer|real|double precision)$/
  * Converts a cell to a JSON value. Exactly representable numbers, booleans, and JSON are parsed;
  * other cells remain strings.
  */
-export function jsonCell(cell: string | null, type: string): unknown {
+export function convertSqlCellToJson(cell: string | null, type: string): unknown {
   if (cell === null) return null
   if (numericTypePattern.test(type)) {
     const value = Number(cell)
@@ -18,7 +18,7 @@ export function jsonCell(cell: string | null, type: string): unknown {
   if (type === 'boolean') return cell === 't'
   if (type !== 'json' && type !== 'jsonb') return cell
   try {
-    return fromJson(cell)
+    return parseLosslessJson(cell)
   } catch {
     // The cell was truncated, so it is not valid JSON.
     return cell
@@ -26,6 +26,6 @@ export function jsonCell(cell: string | null, type: string): unknown {
 }
 
 /** Formats a CSV record without its line ending, in the same dialect as a run's exported files. */
-export function csvLine(cells: readonly (string | null)[]): string {
-  return csvRecord(cells).slice(0, -'\r\n'.length)
+export function formatCsvLine(cells: readonly (string | null)[]): string {
+  return formatCsvRecord(cells).slice(0, -'\r\n'.length)
 }

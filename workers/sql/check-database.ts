@@ -2,14 +2,30 @@
  * The database that evaluates a lab's SQL checks for one run after another. The empty tables and
  * the catalog lookups of the queries are prepared once and shared by all runs.
  */
-import type { RunSource } from '../../app/runtime/checks/copy-format.ts'
-import { type RunTable, runTables } from '../../app/trace/sql-schema.ts'
-import { type CopiedTable, copyIn, createTables, placeOf } from '../postgres/copy-tables.ts'
-import type { Database } from '../postgres/embedded/database.ts'
-import type { State, States } from '../postgres/embedded/snapshots.ts'
-import { command } from '../postgres/internal-query.ts'
-import { ask, nothing, type Told } from './execute-query.ts'
-import { fillTable, namesIn, reader, readerSql, tableSql, whole } from './trace-database.ts'
+import type { RunTableSource } from '../../app/runtime/checks/copy-format.ts'
+import { type RunSqlTable, runSqlTables } from '../../app/trace/sql-schema.ts'
+import {
+  type CopiedTable,
+  copyRowsIntoTable,
+  createCopiedTables,
+  getQualifiedTableName,
+} from '../postgres/copy-tables.ts'
+import type { EmbeddedDatabase } from '../postgres/embedded/database.ts'
+import type { PostgresSnapshot, PostgresSnapshotManager } from '../postgres/embedded/snapshots.ts'
+import { executeInternalSql } from '../postgres/internal-query.ts'
+import {
+  createFailedQueryOutcome,
+  executeUserQuery,
+  type SqlQueryOutcome,
+} from './execute-query.ts'
+import {
+  buildTraceTableSql,
+  createReadOnlyRoleSql,
+  findSqlIdentifiers,
+  loadTraceTable,
+  readOnlyRoleName,
+  wholeRunSchemaName,
+} from './trace-database.ts'
 
 /** The maximum number of witness rows read for one check. */
 const maxWitnesses = 1_000
@@ -17,8 +33,8 @@ const maxWitnesses = 1_000
 const maxMemoryBytes = 512 << 20
 
 /** A finished run and the queries to evaluate on it. */
-export interface Judged {
-  readonly source: RunSource
+export interface SqlCheckInput {
+  readonly source: RunTableSource
   readonly queries: readonly string[]
   /** The final contents of the service tables that the queries may reference. */
   readonly tables: readonly CopiedTable[]
@@ -33,7 +49,7 @@ const insufficientPrivilege = '42501'
  * A trace table and the columns that are loaded and readable. `only` is undefined for all columns.
  */
 interface SelectedTable {
-  readonly table: RunTable
+  readonly table: RunSqlTable
   readonly only: readonly string[] | undefined
 }
 
@@ -41,8 +57,8 @@ interface SelectedTable {
  * A query can use only the tables that it names, and usually uses only the columns that it names.
  */
 function selectTables(queries: readonly string[], readsAll: boolean): SelectedTable[] {
-  const names = namesIn(queries.join('\n'))
-  return runTables
+  const names = findSqlIdentifiers(queries.join('\n'))
+  return runSqlTables
     .filter(({ name }) => names.has(name))
     .map((table) => {
       const named = table.columns.filter(({ name }, i) => i === 0 || names.has(name))
@@ -50,28 +66,28 @@ function selectTables(queries: readonly string[], readsAll: boolean): SelectedTa
     })
 }
 
-export class CheckDatabase {
-  readonly #database: Database
-  readonly #states: States
+export class SqlCheckDatabase {
+  readonly #database: EmbeddedDatabase
+  readonly #states: PostgresSnapshotManager
   readonly #random: Uint32Array
-  readonly #empty: State
+  readonly #empty: PostgresSnapshot
   #selected: readonly SelectedTable[] = []
   /**
    * The snapshot with empty tables, and the key of the queries and schema that it was prepared for.
    */
-  #ready: { readonly kind: string; readonly state: State } | null = null
+  #ready: { readonly kind: string; readonly state: PostgresSnapshot } | null = null
 
   /** `database` must be empty. */
-  constructor(database: Database) {
+  constructor(database: EmbeddedDatabase) {
     database.port.watch = null
     this.#database = database
     this.#states = database.states
-    this.#random = database.port.outside.takeRandom()
+    this.#random = database.port.env.saveRandomState()
     this.#empty = this.#states.first
   }
 
   /** False once the instance can no longer be restored. */
-  get isFit(): boolean {
+  get isReusable(): boolean {
     const { port, instance } = this.#database
     return port.ended === null && (instance?.module.HEAPU8.length ?? 0) <= maxMemoryBytes
   }
@@ -79,7 +95,7 @@ export class CheckDatabase {
   /**
    * Loads a run's tables. The returned function runs queries on them until the next run is loaded.
    */
-  judge(input: Judged): (sql: string) => Told {
+  loadRun(input: SqlCheckInput): (sql: string) => SqlQueryOutcome {
     this.#loadTables(input, false)
     return (sql) => {
       const result = this.#runQuery(sql)
@@ -91,26 +107,27 @@ export class CheckDatabase {
   }
 
   /** Whether a query was denied a column that it does not name, as happens with `select *`. */
-  #needsAllColumns({ problem }: Told): boolean {
+  #needsAllColumns({ problem }: SqlQueryOutcome): boolean {
     return (
       problem?.code === insufficientPrivilege &&
       this.#selected.some(({ only }) => only !== undefined)
     )
   }
 
-  #loadTables({ source, queries, tables, timeUs }: Judged, readsAll: boolean): void {
-    const shapes = tables.map((table) => [placeOf(table), table.columns])
+  #loadTables({ source, queries, tables, timeUs }: SqlCheckInput, readsAll: boolean): void {
+    const shapes = tables.map((table) => [getQualifiedTableName(table), table.columns])
     const kind = JSON.stringify([queries, readsAll, shapes])
     if (this.#ready?.kind !== kind) {
       this.#ready = null
       this.#prepare(queries, tables, readsAll)
-      this.#ready = this.isFit ? { kind, state: this.#states.take() } : null
+      this.#ready = this.isReusable ? { kind, state: this.#states.take() } : null
     }
     if (this.#ready !== null) this.#restore(this.#ready.state)
     this.#database.port.clock(timeUs)
     for (const { table, only } of this.#selected)
-      fillTable(this.#database, table.name, source, only)
-    for (const table of tables) copyIn(this.#database, placeOf(table), table.rows)
+      loadTraceTable(this.#database, table.name, source, only)
+    for (const table of tables)
+      copyRowsIntoTable(this.#database, getQualifiedTableName(table), table.rows)
   }
 
   close(): void {
@@ -122,38 +139,41 @@ export class CheckDatabase {
     this.#restore(this.#empty)
     this.#database.port.clock(0)
     this.#selected = selectTables(queries, readsAll)
-    const createSql = this.#selected.map(({ table, only }) => tableSql(table, only))
-    command(this.#database.port, [readerSql, ...createSql].join(';'))
-    const schemas = createTables(this.#database, tables, reader)
-    command(this.#database.port, `set search_path to ${[whole, ...schemas].join(', ')}`)
-    const traceTables = this.#selected.map(({ table }) => `${whole}.${table.name}`)
-    for (const tableName of [...traceTables, ...tables.map(placeOf)]) {
-      copyIn(this.#database, tableName, new Uint8Array(0))
+    const createSql = this.#selected.map(({ table, only }) => buildTraceTableSql(table, only))
+    executeInternalSql(this.#database.port, [createReadOnlyRoleSql, ...createSql].join(';'))
+    const schemas = createCopiedTables(this.#database, tables, readOnlyRoleName)
+    executeInternalSql(
+      this.#database.port,
+      `set search_path to ${[wholeRunSchemaName, ...schemas].join(', ')}`,
+    )
+    const traceTables = this.#selected.map(({ table }) => `${wholeRunSchemaName}.${table.name}`)
+    for (const tableName of [...traceTables, ...tables.map(getQualifiedTableName)]) {
+      copyRowsIntoTable(this.#database, tableName, new Uint8Array(0))
     }
     // A trial on the empty tables fills the catalog caches and reveals any refused column.
     const trials = queries.map((sql) => this.#runQuery(sql))
-    if (this.isFit && trials.some((result) => this.#needsAllColumns(result))) {
+    if (this.isReusable && trials.some((result) => this.#needsAllColumns(result))) {
       this.#prepare(queries, tables, true)
     }
   }
 
-  #runQuery(sql: string): Told {
+  #runQuery(sql: string): SqlQueryOutcome {
     const { port } = this.#database
-    if (!this.isFit)
-      return nothing({
+    if (!this.isReusable)
+      return createFailedQueryOutcome({
         message:
           'The query could not run, because an earlier query made the check database unusable.',
       })
-    command(port, `begin transaction read only; set local role ${reader}`)
+    executeInternalSql(port, `begin transaction read only; set local role ${readOnlyRoleName}`)
     try {
-      return ask(port, sql, maxWitnesses)
+      return executeUserQuery(port, sql, maxWitnesses)
     } finally {
-      if (this.isFit) command(port, 'rollback')
+      if (this.isReusable) executeInternalSql(port, 'rollback')
     }
   }
 
-  #restore(state: State): void {
+  #restore(state: PostgresSnapshot): void {
     this.#states.restore(state)
-    this.#database.port.outside.putRandom(this.#random)
+    this.#database.port.env.restoreRandomState(this.#random)
   }
 }

@@ -1,27 +1,32 @@
 /** Evaluates a lab's SQL checks on the run that has just ended, in the simulation thread. */
 
-import type { AskSql } from '../../app/runtime/checks/sql-check.ts'
+import type { CheckQueryExecutor } from '../../app/runtime/checks/sql-check.ts'
 import type { RunSession } from '../../app/runtime/run-session.ts'
 import type { CopiedTable } from '../postgres/copy-tables.ts'
-import type { Database } from '../postgres/embedded/database.ts'
-import { CheckDatabase } from './check-database.ts'
-import { namesIn } from './trace-database.ts'
+import type { EmbeddedDatabase } from '../postgres/embedded/database.ts'
+import { SqlCheckDatabase } from './check-database.ts'
+import { findSqlIdentifiers } from './trace-database.ts'
 
 const listQueries = (session: RunSession, exercise?: string): string[] =>
-  session.sim.problem === null ? session.asked(exercise).flatMap(({ sql }) => sql ?? []) : []
+  session.sim.problem === null
+    ? session.listApplicableChecks(exercise).flatMap(({ sql }) => sql ?? [])
+    : []
 
 /**
  * Returns the identifiers that a run's SQL checks may reference. The set is empty if there are no
  * SQL checks.
  */
-export function namesAsked(session: RunSession, exercise?: string): ReadonlySet<string> {
-  return namesIn(listQueries(session, exercise).join('\n'))
+export function findSqlCheckIdentifiers(
+  session: RunSession,
+  exercise?: string,
+): ReadonlySet<string> {
+  return findSqlIdentifiers(listQueries(session, exercise).join('\n'))
 }
 
 /** Returns an empty database. */
-type StartDatabase = () => Promise<Database>
+type StartDatabase = () => Promise<EmbeddedDatabase>
 
-export interface Asking {
+export interface SqlCheckOptions {
   /** The ID of an exercise whose check is also evaluated. */
   readonly exercise?: string | undefined
   /** Overrides how a database is obtained if one is needed. */
@@ -32,9 +37,9 @@ export interface Asking {
  * Manages the database for SQL checks. It starts with the first run that has such a check, so other
  * runs pay nothing.
  */
-export class SqlChecks {
+export class SqlCheckRunner {
   readonly #start: StartDatabase
-  #database: CheckDatabase | null = null
+  #database: SqlCheckDatabase | null = null
 
   constructor(start: StartDatabase) {
     this.#start = start
@@ -50,19 +55,19 @@ export class SqlChecks {
    * Returns a function that queries a finished run, or undefined if it has no SQL checks. `tables`
    * are the final service tables named by {@link findSqlCheckIdentifiers}.
    */
-  async of(
+  async prepare(
     session: RunSession,
     tables: readonly CopiedTable[],
-    { exercise, start = this.#start }: Asking,
-  ): Promise<AskSql | undefined> {
+    { exercise, start = this.#start }: SqlCheckOptions,
+  ): Promise<CheckQueryExecutor | undefined> {
     const queries = listQueries(session, exercise)
     if (queries.length === 0) return undefined
-    if (this.#database?.isFit === false) this.close()
-    this.#database ??= new CheckDatabase(await start())
-    const readsMetrics = namesAsked(session, exercise).has('metrics')
+    if (this.#database?.isReusable === false) this.close()
+    this.#database ??= new SqlCheckDatabase(await start())
+    const readsMetrics = findSqlCheckIdentifiers(session, exercise).has('metrics')
     if (readsMetrics) session.noteMetricsRead()
     const metrics = readsMetrics ? session.totals() : {}
     const source = { reader: session.reader(session.sim.recorder.shown), checks: [], metrics }
-    return this.#database.judge({ source, queries, tables, timeUs: session.sim.now })
+    return this.#database.loadRun({ source, queries, tables, timeUs: session.sim.now })
   }
 }

@@ -3,15 +3,15 @@
  * positions.
  */
 
-import { Wire } from '../../app/postgres/wire/message-writer.ts'
+import { PgMessageWriter } from '../../app/postgres/wire/message-writer.ts'
 import type { PostgresPort } from '../../app/postgres/wire/port.ts'
 import type { DatabaseErrorFields } from '../../app/postgres/wire/response-parser.ts'
 import {
-  executeText,
-  type TextAnswer,
-  type TextColumn,
+  executeSqlAsText,
+  type TextQueryResult,
+  type TextResultColumn,
 } from '../../app/postgres/wire/text-result.ts'
-import type { SqlAnswer, SqlProblem } from '../../app/protocol/sql-query.ts'
+import type { SqlProblem, SqlQueryResult } from '../../app/protocol/sql-query.ts'
 
 /** The size limit for all cells of a result together. */
 const maxResultBytes = 8 << 20
@@ -21,31 +21,31 @@ const cellBytes = 20_000
 const maxRetainedBytes = 8 << 20
 
 /** A connection on which users' queries run. */
-export interface AskedPort extends PostgresPort {
+export interface SqlQueryPort extends PostgresPort {
   answer: Buffer
   /** The reason the backend terminated, or null while it is running. */
   readonly ended: string | null
 }
 
 /** The result of a query, without the event at which it ran. */
-export type Told = Pick<SqlAnswer, 'columns' | 'rows' | 'tag' | 'problem'> & {
+export type SqlQueryOutcome = Pick<SqlQueryResult, 'columns' | 'rows' | 'tag' | 'problem'> & {
   readonly notes: string[]
 }
 
 /**
  * Runs a query in the open transaction. If the backend terminates, that is returned as a problem.
  */
-export function ask(port: AskedPort, sql: string, rows: number): Told {
-  if (sql.trim() === '') return nothing({ message: 'There is no query to run.' })
+export function executeUserQuery(port: SqlQueryPort, sql: string, rows: number): SqlQueryOutcome {
+  if (sql.trim() === '') return createFailedQueryOutcome({ message: 'There is no query to run.' })
   if (sql.includes('\0'))
-    return nothing({
+    return createFailedQueryOutcome({
       message: 'A query cannot contain a NUL character. Remove it and run the query again.',
     })
-  const wire = new Wire(port)
+  const wire = new PgMessageWriter(port)
   try {
     const limits = { rows, bytes: maxResultBytes, cellBytes }
-    const answer = executeText(port, wire, sql, limits)
-    if (answer.error !== null) return nothing(sqlProblem(answer.error, sql))
+    const answer = executeSqlAsText(port, wire, sql, limits)
+    if (answer.error !== null) return createFailedQueryOutcome(toSqlProblem(answer.error, sql))
     const { rows: cells, tag } = answer
     const notes = describeTruncation(answer, rows)
     return {
@@ -58,18 +58,18 @@ export function ask(port: AskedPort, sql: string, rows: number): Told {
   } catch (error) {
     if (port.ended === null) throw error
     const message = `The query terminated its database connection: ${port.ended}. The run is not affected.`
-    return nothing({ message })
+    return createFailedQueryOutcome({ message })
   } finally {
     if (port.answer.length > maxRetainedBytes) port.answer = Buffer.allocUnsafe(1 << 20)
   }
 }
 
 /** Creates a result that contains only a problem. */
-export const nothing = (problem: SqlProblem): Told => {
+export const createFailedQueryOutcome = (problem: SqlProblem): SqlQueryOutcome => {
   return { columns: [], rows: [], tag: '', notes: [], problem }
 }
 
-function describeTruncation({ cut, shortened }: TextAnswer, rows: number): string[] {
+function describeTruncation({ cut, shortened }: TextQueryResult, rows: number): string[] {
   const notes: string[] = []
   if (cut === 'rows') notes.push(`The result was truncated to the first ${rows} rows.`)
   if (cut === 'bytes') notes.push('The result was truncated at 8 MB. Select fewer rows or columns.')
@@ -78,7 +78,11 @@ function describeTruncation({ cut, shortened }: TextAnswer, rows: number): strin
 }
 
 /** Resolves the type name of each column with `format_type`. */
-function resolveColumnTypes(port: AskedPort, wire: Wire, columns: readonly TextColumn[]) {
+function resolveColumnTypes(
+  port: SqlQueryPort,
+  wire: PgMessageWriter,
+  columns: readonly TextResultColumn[],
+) {
   if (columns.length === 0) return []
   const cachedTypes = columns.map((column) => typeNames.get(getTypeKey(column)))
   if (!cachedTypes.includes(undefined))
@@ -87,7 +91,7 @@ function resolveColumnTypes(port: AskedPort, wire: Wire, columns: readonly TextC
     ({ type, modifier }) => `pg_catalog.format_type(${type >>> 0}, ${modifier})`,
   )
   const typeLimits = { rows: 1, bytes: maxResultBytes, cellBytes }
-  const answer = executeText(port, wire, `select ${calls.join(', ')}`, typeLimits)
+  const answer = executeSqlAsText(port, wire, `select ${calls.join(', ')}`, typeLimits)
   return columns.map((column, i) => {
     const type = answer.rows[0]?.[i] ?? 'unknown'
     if (column.type < firstUserTypeOid) typeNames.set(getTypeKey(column), type)
@@ -98,7 +102,7 @@ function resolveColumnTypes(port: AskedPort, wire: Wire, columns: readonly TextC
 /** Built-in types have lower OIDs, and their names are the same in every database. */
 const firstUserTypeOid = 16_384
 const typeNames = new Map<string, string>()
-const getTypeKey = ({ type, modifier }: TextColumn) => `${type >>> 0} ${modifier}`
+const getTypeKey = ({ type, modifier }: TextResultColumn) => `${type >>> 0} ${modifier}`
 
 const explanations: Readonly<Record<string, string>> = {
   '25006': 'Queries are read-only, because a finished run cannot be changed',
@@ -109,7 +113,7 @@ const explanations: Readonly<Record<string, string>> = {
  * Converts a PostgreSQL error into a problem with a position, and explains the restrictions of the
  * SQL pane.
  */
-export function sqlProblem(error: DatabaseErrorFields, sql: string): SqlProblem {
+export function toSqlProblem(error: DatabaseErrorFields, sql: string): SqlProblem {
   const { code, message, hint, position } = error
   const isSeveral = /cannot insert multiple commands/.test(message)
   const explanation = explanations[isSeveral ? '42601 several' : code]

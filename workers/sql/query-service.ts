@@ -3,10 +3,10 @@
  * a separate thread, which is terminated if a query exceeds its time or memory limit.
  */
 import { Worker } from 'node:worker_threads'
-import type { SqlAnswer, SqlQuestion } from '../../app/protocol/sql-query.ts'
-import type { SqlCommand, SqlWord } from '../sql.worker.ts'
-import { type SealedRun, sealedBytes } from './archived-run.ts'
-import { nothing } from './execute-query.ts'
+import type { SqlQueryRequest, SqlQueryResult } from '../../app/protocol/sql-query.ts'
+import type { SqlWorkerCommand, SqlWorkerMessage } from '../sql.worker.ts'
+import { type ArchivedRun, estimateArchivedRunBytes } from './archived-run.ts'
+import { createFailedQueryOutcome } from './execute-query.ts'
 
 /**
  * The limits on stored runs and their total memory. The oldest runs are evicted, but never the
@@ -23,16 +23,16 @@ const maxQueryMemoryMb = 600
 
 interface PendingQuery {
   readonly of: number
-  readonly question: SqlQuestion
+  readonly question: SqlQueryRequest
   readonly askedMs: number
-  readonly told: (answer: SqlAnswer) => void
+  readonly told: (answer: SqlQueryResult) => void
 }
 
 /** Queues and monitors queries. Call {@link enforceLimits} on every heartbeat. */
-export class SqlDesk {
+export class SqlQueryService {
   readonly #thread: URL
   readonly #image: string
-  readonly #runs = new Map<number, SealedRun>()
+  readonly #runs = new Map<number, ArchivedRun>()
   /** The runs that have been sent to the thread. */
   readonly #sentRuns = new Set<number>()
   #worker: Worker | null = null
@@ -54,9 +54,10 @@ export class SqlDesk {
   }
 
   /** Stores a finished run. */
-  keep(archived: SealedRun): void {
+  addRun(archived: ArchivedRun): void {
     this.#runs.set(archived.run, archived)
-    const total = () => [...this.#runs.values()].reduce((sum, run) => sum + sealedBytes(run), 0)
+    const total = () =>
+      [...this.#runs.values()].reduce((sum, run) => sum + estimateArchivedRunBytes(run), 0)
     while (this.#runs.size > 1 && (this.#runs.size > maxRuns || total() > maxBytes)) {
       const [oldest] = this.#runs.keys()
       this.#runs.delete(oldest!)
@@ -65,7 +66,7 @@ export class SqlDesk {
   }
 
   /** Runs a query and never rejects. Resolves to null if the run is not stored here. */
-  ask(of: number, question: SqlQuestion): Promise<SqlAnswer | null> {
+  query(of: number, question: SqlQueryRequest): Promise<SqlQueryResult | null> {
     if (!this.#runs.has(of)) return Promise.resolve(null)
     return new Promise((resolve) => {
       const askedMs = performance.now()
@@ -75,7 +76,7 @@ export class SqlDesk {
   }
 
   /** Terminates the thread if the current query has exceeded a limit. */
-  look(memoryMb: number): void {
+  enforceLimits(memoryMb: number): void {
     const current = this.#current
     if (current === null) return
     const { beganMs, sinceMs } = current
@@ -102,7 +103,7 @@ export class SqlDesk {
     const archived = this.#runs.get(pending.of)
     if (archived === undefined) {
       this.#respond(pending, {
-        ...nothing({
+        ...createFailedQueryOutcome({
           message: 'The run was evicted from memory before the query started. Run the query again.',
         }),
         at: 0,
@@ -126,7 +127,7 @@ export class SqlDesk {
       resourceLimits: { maxOldGenerationSizeMb: 1_024 },
       env: { TZ: 'UTC' },
     })
-    worker.on('message', (message: SqlWord) => {
+    worker.on('message', (message: SqlWorkerMessage) => {
       if (worker !== this.#worker || this.#current === null) return
       if (message.type === 'began') {
         this.#current.beganMs = performance.now()
@@ -145,7 +146,7 @@ export class SqlDesk {
     return worker
   }
 
-  #send(command: SqlCommand): void {
+  #send(command: SqlWorkerCommand): void {
     this.#worker?.postMessage(command)
   }
 
@@ -158,12 +159,15 @@ export class SqlDesk {
     this.#current = null
     if (current !== null) {
       const { pending } = current
-      this.#respond(pending, { ...nothing({ message }), at: pending.question.at ?? 0 })
+      this.#respond(pending, {
+        ...createFailedQueryOutcome({ message }),
+        at: pending.question.at ?? 0,
+      })
     }
     this.#runNext()
   }
 
-  #respond({ told: resolve, askedMs }: PendingQuery, answer: Omit<SqlAnswer, 'tookMs'>): void {
+  #respond({ told: resolve, askedMs }: PendingQuery, answer: Omit<SqlQueryResult, 'tookMs'>): void {
     resolve({ ...answer, tookMs: Math.round((performance.now() - askedMs) * 10) / 10 })
   }
 }

@@ -2,12 +2,16 @@
  * Reproduces an embedded database at any event of a run by replaying the run's requests on a
  * separate instance. The run's own database is never queried, because even a SELECT can change it.
  */
-import { actAsSql } from '../../app/postgres/sql/roles.ts'
-import { bootPostgres, type Database, type Step } from '../postgres/embedded/database.ts'
-import type { State, States } from '../postgres/embedded/snapshots.ts'
-import { command, lastStatus } from '../postgres/internal-query.ts'
-import type { SealedDatabase } from './archived-run.ts'
-import { messagesUpTo } from './wire-log.ts'
+import { buildSetRoleSql } from '../../app/postgres/sql/roles.ts'
+import {
+  bootPostgres,
+  type DatabaseSetupStep,
+  type EmbeddedDatabase,
+} from '../postgres/embedded/database.ts'
+import type { PostgresSnapshot, PostgresSnapshotManager } from '../postgres/embedded/snapshots.ts'
+import { executeInternalSql, readTransactionStatus } from '../postgres/internal-query.ts'
+import type { ArchivedEmbeddedDatabase } from './archived-run.ts'
+import { countLoggedMessagesUpTo } from './wire-log.ts'
 
 /** The maximum number of checkpoints in addition to the initial one. Each uses 2.5 to 3 MB. */
 const maxCheckpoints = 16
@@ -21,38 +25,41 @@ const idle = 73
 interface Checkpoint {
   /** The number of log messages that the checkpoint includes. */
   readonly messages: number
-  readonly state: State
+  readonly state: PostgresSnapshot
   readonly random: Uint32Array
   readonly isOpen: boolean
 }
 
 /** An instance that replays the logs of runs whose databases have the same setup. */
-export class Spare {
-  readonly #database: Database
-  readonly #states: States
+export class ReplayDatabase {
+  readonly #database: EmbeddedDatabase
+  readonly #states: PostgresSnapshotManager
   readonly #start: Checkpoint
   readonly #libraries: number
-  #archived: SealedDatabase | null = null
+  #archived: ArchivedEmbeddedDatabase | null = null
   #checkpoints: Checkpoint[] = []
   /** The checkpoint that matches the instance, or null if a query or replay may have changed it. */
   #current: Checkpoint | null = null
 
-  private constructor(database: Database) {
+  private constructor(database: EmbeddedDatabase) {
     this.#database = database
     this.#states = database.states
-    this.#libraries = database.port.outside.libraries.length
+    this.#libraries = database.port.env.libraries.length
     this.#start = this.#takeCheckpoint(0, false)
   }
 
   /** Boots an instance and applies the setup steps. */
-  static async boot(image: Uint8Array, steps: readonly Step[]): Promise<Spare> {
+  static async boot(
+    image: Uint8Array,
+    steps: readonly DatabaseSetupStep[],
+  ): Promise<ReplayDatabase> {
     const database = await bootPostgres(image)
-    database.follow(steps)
-    return new Spare(database)
+    database.replaySetup(steps)
+    return new ReplayDatabase(database)
   }
 
   /** Returns a key that is equal for runs with the same setup. */
-  static keyOf(steps: readonly Step[]): string {
+  static getSetupKey(steps: readonly DatabaseSetupStep[]): string {
     return steps
       .map((step) =>
         'bytes' in step
@@ -62,7 +69,7 @@ export class Spare {
       .join('\0')
   }
 
-  get database(): Database {
+  get database(): EmbeddedDatabase {
     return this.#database
   }
 
@@ -70,11 +77,11 @@ export class Spare {
    * False once the instance cannot be restored because it terminated, loaded a library, or grew too
    * large.
    */
-  get isFit(): boolean {
+  get isReusable(): boolean {
     const { port, instance } = this.#database
     return (
       port.ended === null &&
-      port.outside.libraries.length === this.#libraries &&
+      port.env.libraries.length === this.#libraries &&
       instance !== null &&
       instance.module.HEAPU8.length <= maxMemoryBytes
     )
@@ -84,12 +91,12 @@ export class Spare {
    * Seeks to the state after an event, and returns whether a transaction was open. That transaction
    * is rolled back before a query runs.
    */
-  seek(archived: SealedDatabase, event: number): { isOpen: boolean } {
+  seek(archived: ArchivedEmbeddedDatabase, event: number): { isOpen: boolean } {
     if (this.#archived !== archived) {
       this.#archived = archived
       this.#checkpoints = []
     }
-    const target = messagesUpTo(archived.log, event)
+    const target = countLoggedMessagesUpTo(archived.log, event)
     const nearest = this.#findNearest(target)
     if (nearest !== this.#current) this.#restore(nearest)
     // Every run starts by seeding the database's randomness.
@@ -110,8 +117,8 @@ export class Spare {
     const { isShared } = this.#archived!
     return this.asOwner(timeUs, () => {
       const { port } = this.#database
-      command(port, actAsSql(service, isShared))
-      command(port, 'begin transaction read only')
+      executeInternalSql(port, buildSetRoleSql(service, isShared))
+      executeInternalSql(port, 'begin transaction read only')
       return runQuery()
     })
   }
@@ -123,11 +130,11 @@ export class Spare {
     try {
       const { port } = this.#database
       port.clock(timeUs)
-      if (current.isOpen) command(port, 'rollback')
-      command(port, 'discard all')
+      if (current.isOpen) executeInternalSql(port, 'rollback')
+      executeInternalSql(port, 'discard all')
       return operation()
     } finally {
-      if (this.isFit) this.#restore(current)
+      if (this.isReusable) this.#restore(current)
     }
   }
 
@@ -144,7 +151,12 @@ export class Spare {
     return nearest
   }
 
-  #replay({ log, seed }: SealedDatabase, from: number, to: number, wasOpen: boolean): Checkpoint {
+  #replay(
+    { log, seed }: ArchivedEmbeddedDatabase,
+    from: number,
+    to: number,
+    wasOpen: boolean,
+  ): Checkpoint {
     const { port } = this.#database
     const { bytes, ends, times } = log
     this.#current = null
@@ -154,13 +166,13 @@ export class Spare {
       if (ends[i] === (ends[i - 1] ?? 0)) {
         // An empty message means that a fault wiped the disk.
         this.#states.restore(this.#start.state)
-        this.#database.port.outside.putRandom(this.#start.random)
+        this.#database.port.env.restoreRandomState(this.#start.random)
         this.#database.reseed(seed + timeUs)
         isOpen = false
         continue
       }
       const length = port.repeat(timeUs, bytes.subarray(ends[i - 1] ?? 0, ends[i]), timeUs >= 0)
-      isOpen = lastStatus(port, length) !== idle
+      isOpen = readTransactionStatus(port, length) !== idle
     }
     const checkpoint = this.#takeCheckpoint(to, isOpen)
     this.#checkpoints.push(checkpoint)
@@ -186,13 +198,13 @@ export class Spare {
   }
 
   #takeCheckpoint(messages: number, isOpen: boolean): Checkpoint {
-    const random = this.#database.port.outside.takeRandom()
+    const random = this.#database.port.env.saveRandomState()
     return { messages, state: this.#states.take(), random, isOpen }
   }
 
   #restore(checkpoint: Checkpoint): void {
     this.#states.restore(checkpoint.state)
-    this.#database.port.outside.putRandom(checkpoint.random)
+    this.#database.port.env.restoreRandomState(checkpoint.random)
     this.#current = checkpoint
   }
 }

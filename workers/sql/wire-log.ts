@@ -1,7 +1,7 @@
 /** Records every request that a database received in a run, with its event and virtual time. */
 
 /** The contents of a finished log. Message `i` is `bytes[ends[i - 1]..ends[i])`. */
-export interface WireLogData {
+export interface DatabaseRequestLogData {
   /** The trace row of each message's statement, in ascending order. */
   readonly events: readonly number[]
   /**
@@ -19,7 +19,7 @@ export interface WireLogData {
 const maxBytes = 64 << 20
 
 /** Collects messages during a run, at about 15 bytes per event. */
-export class WireLog {
+export class DatabaseRequestLog {
   readonly #events: number[] = []
   readonly #times: number[] = []
   readonly #ends: number[] = []
@@ -44,7 +44,7 @@ export class WireLog {
     this.#ends.push(end)
   }
 
-  data(): WireLogData {
+  data(): DatabaseRequestLogData {
     const bytes = this.#bytes.slice(0, this.#length)
     const cutAt = this.#cutAt
     return { events: this.#events, times: this.#times, ends: this.#ends, bytes, cutAt }
@@ -52,7 +52,7 @@ export class WireLog {
 }
 
 /** Returns the number of messages up to and including a trace row. */
-export function messagesUpTo({ events }: WireLogData, event: number): number {
+export function countLoggedMessagesUpTo({ events }: DatabaseRequestLogData, event: number): number {
   let low = 0
   let high = events.length
   while (low < high) {

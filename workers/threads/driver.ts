@@ -1,8 +1,8 @@
 /** Drives the coordinator in real time and watches for threads that hang. */
-import type { Hub } from '../../app/threads/coordinator.ts'
+import type { ThreadCoordinator } from '../../app/threads/coordinator.ts'
 import type { SharedTrace } from '../../app/threads/trace-memory.ts'
 import type { SimulationRunner } from '../simulation/simulation-runner.ts'
-import type { Park } from './thread-manager.ts'
+import type { ThreadManager } from './thread-manager.ts'
 
 /** The coordinator yields to receive messages at least this often. */
 const sliceMs = 10
@@ -12,7 +12,7 @@ const checkIntervalMs = 50
 const maxSettleChecks = 200
 
 /** The event loop of one run. */
-export class Driver {
+export class ThreadsRunLoop {
   readonly #host: SimulationRunner
   readonly #turnMs: number
   #runIteration: () => void = () => {}
@@ -26,7 +26,7 @@ export class Driver {
   }
 
   /** Schedules an iteration of the loop, because an event may be due. */
-  soon(): void {
+  wake(): void {
     if (this.#isQueued) return
     this.#isQueued = true
     setImmediate(() => {
@@ -37,8 +37,8 @@ export class Driver {
 
   /** Resolves when the run finishes or is stopped. */
   drive(
-    coordinator: Hub,
-    threadManager: Park,
+    coordinator: ThreadCoordinator,
+    threadManager: ThreadManager,
     trace: SharedTrace,
     onProgress: () => void,
   ): Promise<void> {
@@ -47,7 +47,7 @@ export class Driver {
       const beats = setInterval(() => {
         onProgress()
         watchdog.look()
-        this.soon()
+        this.wake()
       }, checkIntervalMs)
       const end = () => {
         clearInterval(beats)
@@ -62,15 +62,15 @@ export class Driver {
           coordinator.flush()
           coordinator.tick()
           if (coordinator.finished || this.#host.stopping) return end()
-          if (dueUs === 0) this.soon()
+          if (dueUs === 0) this.wake()
           else if (dueUs < 1e6 * 1e3)
-            this.#timer = setTimeout(() => this.soon(), Math.ceil(dueUs / 1000))
+            this.#timer = setTimeout(() => this.wake(), Math.ceil(dueUs / 1000))
         } catch (error) {
           clearInterval(beats)
           reject(error)
         }
       }
-      this.soon()
+      this.wake()
     })
   }
 }
@@ -82,15 +82,20 @@ interface StallState {
 
 /** Detects a thread whose code does not yield. */
 class TurnWatchdog {
-  readonly #coordinator: Hub
-  readonly #threadManager: Park
+  readonly #coordinator: ThreadCoordinator
+  readonly #threadManager: ThreadManager
   readonly #trace: SharedTrace
   readonly #turnMs: number
   readonly #stalls = new Map<number, StallState>()
   #lastCheckMs = performance.now()
   #cpuMs = 0
 
-  constructor(coordinator: Hub, threadManager: Park, trace: SharedTrace, turnMs: number) {
+  constructor(
+    coordinator: ThreadCoordinator,
+    threadManager: ThreadManager,
+    trace: SharedTrace,
+    turnMs: number,
+  ) {
     this.#coordinator = coordinator
     this.#threadManager = threadManager
     this.#trace = trace
@@ -107,7 +112,7 @@ class TurnWatchdog {
     const elapsedMs = Math.min(now - this.#lastCheckMs, 2 * checkIntervalMs, cpuMs - this.#cpuMs)
     this.#cpuMs = cpuMs
     this.#lastCheckMs = now
-    for (const { lane, instance, service } of this.#threadManager.lives()) {
+    for (const { lane, instance, service } of this.#threadManager.runningInstances()) {
       if (!this.#isStuck(lane, elapsedMs)) continue
       const { name, line } = this.#readPosition(lane)
       const handler = name === '' ? 'the top level' : `handler "${name}"`
@@ -139,13 +144,13 @@ class TurnWatchdog {
    * detected. Resolves when all of them finish or one is found to hang.
    */
   async settle(isStopping: () => boolean): Promise<void> {
-    const threads = [...this.#threadManager.lives().map(({ lane }) => lane)]
+    const threads = [...this.#threadManager.runningInstances().map(({ lane }) => lane)]
     threads.push(...this.#threadManager.databases().map(({ thread }) => thread))
-    const turns = new Map(threads.map((thread) => [thread, this.#trace.turnsOf(thread)]))
+    const turns = new Map(threads.map((thread) => [thread, this.#trace.getTurnCount(thread)]))
     const isInProgress = ([thread, turn]: [number, number]) =>
-      turn % 2 === 1 && this.#trace.turnsOf(thread) === turn
+      turn % 2 === 1 && this.#trace.getTurnCount(thread) === turn
     const { levers: controlFlags } = this.#coordinator
-    const lanes = this.#threadManager.lives().map(({ lane }) => lane)
+    const lanes = this.#threadManager.runningInstances().map(({ lane }) => lane)
     const hasPendingWork = () =>
       [...turns].some(isInProgress) || lanes.some((lane) => controlFlags.isBehind(lane))
     for (let beats = 0; beats < maxSettleChecks || [...turns].some(isInProgress); beats++) {
@@ -160,9 +165,9 @@ class TurnWatchdog {
   }
 
   #isStuck(thread: number, elapsedMs: number): boolean {
-    const steps = this.#trace.stepsOf(thread)
+    const steps = this.#trace.getProgress(thread)
     const known = this.#stalls.get(thread)
-    const isIdle = this.#trace.turnsOf(thread) % 2 === 0
+    const isIdle = this.#trace.getTurnCount(thread) % 2 === 0
     if (known === undefined || known.steps !== steps || isIdle) {
       this.#stalls.set(thread, { steps, forMs: 0 })
       return false

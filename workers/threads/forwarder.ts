@@ -1,23 +1,23 @@
 /** Reads the shared trace of a run on real threads and forwards it in parts. */
 
-import { headerFields } from '../../app/engine/simulation-config.ts'
+import { progressHeaderFields } from '../../app/engine/simulation-config.ts'
 import type { RunPosition } from '../../app/protocol/run.ts'
 import {
-  awaitLine,
-  maxThreads,
+  awaitLineHeaderIndex,
+  maxRunThreads,
   SharedTrace,
-  type TraceMemory,
+  type SharedTraceMemory,
 } from '../../app/threads/trace-memory.ts'
 import type { TracePart } from '../../app/trace/format.ts'
-import { chunkRows, type Lane, payloadChunkBytes } from '../../app/trace/format.ts'
-import { packRows, rowsTold } from '../../app/trace/reader.ts'
+import { payloadChunkBytes, type TraceLane, traceChunkRows } from '../../app/trace/format.ts'
+import { findResolvableRowsEnd, packTraceRows } from '../../app/trace/reader.ts'
 
 /** Forwards the trace of one run from the main thread of the lab process. */
-export class SharedForwarder {
+export class SharedTraceForwarder {
   readonly #send: (part: TracePart) => void
   readonly #run: number
   readonly #trace: SharedTrace
-  readonly #lanes: Lane[] = []
+  readonly #lanes: TraceLane[] = []
   #rows = 0
   #namesSent = 0
   #lanesSent = 0
@@ -28,14 +28,14 @@ export class SharedForwarder {
    */
   readonly #open = new Map<number, number>()
 
-  constructor(send: (part: TracePart) => void, run: number, memory: TraceMemory) {
+  constructor(send: (part: TracePart) => void, run: number, memory: SharedTraceMemory) {
     this.#send = send
     this.#run = run
     // This view never adds names, so it does not need a real thread number.
-    this.#trace = new SharedTrace(memory, maxThreads)
+    this.#trace = new SharedTrace(memory, maxRunThreads)
   }
 
-  joined(lane: Lane): void {
+  addLane(lane: TraceLane): void {
     this.#lanes.push(lane)
   }
 
@@ -44,23 +44,23 @@ export class SharedForwarder {
     const trace = this.#trace
     const isComplete = (thread: number, row: number) => isLast || this.#open.get(thread) === row
     const ready = trace.readyRows(this.#rows, isComplete)
-    for (let thread = 0; thread < maxThreads; thread++)
+    for (let thread = 0; thread < maxRunThreads; thread++)
       this.#open.set(thread, trace.openRow(thread))
     trace.readNames()
     const known = { names: trace.names.length, lanes: this.#lanes.length }
-    const rows = rowsTold(trace.chunks, this.#rows, ready, known)
+    const rows = findResolvableRowsEnd(trace.chunks, this.#rows, ready, known)
     let payloads = this.#newPayloads()
     while (this.#rows < rows || payloads.length > 0) {
       const from = this.#rows
-      const index = Math.floor(from / chunkRows)
-      const to = Math.min(rows, (index + 1) * chunkRows)
+      const index = Math.floor(from / traceChunkRows)
+      const to = Math.min(rows, (index + 1) * traceChunkRows)
       const chunk = trace.chunks[index]
       this.#send({
         type: 'trace',
         run: this.#run,
         from,
         rows: to - from,
-        columns: chunk === undefined ? new Uint8Array(0) : packRows(chunk, from, to),
+        columns: chunk === undefined ? new Uint8Array(0) : packTraceRows(chunk, from, to),
         payloads,
         names: trace.names.slice(this.#namesSent),
         lanes: this.#lanes.slice(this.#lanesSent),
@@ -95,9 +95,9 @@ export class SharedForwarder {
     let busy = 0
     let oldest = Number.POSITIVE_INFINITY
     for (let thread = 1; thread < this.#lanes.length; thread++) {
-      const turnCount = trace.turnsOf(thread)
-      steps += trace.stepsOf(thread)
-      const since = trace.header(thread)[headerFields.timeUs]!
+      const turnCount = trace.getTurnCount(thread)
+      steps += trace.getProgress(thread)
+      const since = trace.header(thread)[progressHeaderFields.timeUs]!
       if (turnCount % 2 === 0 || since >= oldest) continue
       oldest = since
       busy = thread
@@ -110,8 +110,8 @@ export class SharedForwarder {
       row: Math.min(trace.count, trace.capacity),
       virtualMs: timeUs / 1000,
       instance: busy === 0 ? '' : (this.#lanes[busy]?.name ?? ''),
-      handler: trace.names[header[headerFields.name]!] ?? '',
-      line: header[headerFields.line] || header[awaitLine]!,
+      handler: trace.names[header[progressHeaderFields.name]!] ?? '',
+      line: header[progressHeaderFields.line] || header[awaitLineHeaderIndex]!,
     }
   }
 }

@@ -7,17 +7,17 @@ import { parentPort, workerData } from 'node:worker_threads'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import { prepareDatabase } from '../../app/runtime/realm-api.ts'
 import { ControlFlags } from '../../app/threads/control-flags.ts'
-import { DatabaseDesk } from '../../app/threads/database-runtime.ts'
-import { WallAgenda } from '../../app/threads/real-time-simulation.ts'
-import { SharedRecorder } from '../../app/threads/shared-recorder.ts'
+import { DatabaseThreadRuntime } from '../../app/threads/database-runtime.ts'
+import { RealTimeScheduler } from '../../app/threads/real-time-simulation.ts'
+import { SharedTraceRecorder } from '../../app/threads/shared-recorder.ts'
 import { SharedTrace } from '../../app/threads/trace-memory.ts'
-import { copyEnded } from '../postgres/copy-tables.ts'
+import { copyFinalTables } from '../postgres/copy-tables.ts'
 import { bootPostgres } from '../postgres/embedded/database.ts'
-import { wallClock } from './clock.ts'
-import type { DatabaseCommand, DatabaseData } from './thread-data.ts'
+import { createRunWallClock } from './clock.ts'
+import type { DatabaseWorkerCommand, DatabaseWorkerData } from './thread-data.ts'
 
 const port = parentPort!
-const data = workerData as DatabaseData
+const data = workerData as DatabaseWorkerData
 const { thread, memory, levers: flagMemory, origin, plan, migrations, history } = data
 const database = await bootPostgres(readFileSync(data.image))
 for (const bundle of plan.extensions) database.addExtension(bundle)
@@ -31,13 +31,13 @@ database.snapshot()
 database.reseed(data.seed)
 const trace = new SharedTrace(memory, thread)
 const owners = new Map<string, string>()
-const runtime = new DatabaseDesk({
+const runtime = new DatabaseThreadRuntime({
   prepared: prepared as PreparedDatabase,
   history,
   owners,
   owns: (service, table) => port.postMessage({ type: 'owns', service, table }),
-  recorder: new SharedRecorder(trace, thread, []),
-  agenda: new WallAgenda(wallClock(origin)),
+  recorder: new SharedTraceRecorder(trace, thread, []),
+  agenda: new RealTimeScheduler(createRunWallClock(origin)),
   levers: new ControlFlags(flagMemory),
   header: trace.header(thread),
   later: (ms, task) => {
@@ -59,12 +59,12 @@ function close(connection: number): void {
   if (row !== undefined && closed.has(connection)) runtime.close(connection, row)
 }
 
-port.on('message', (command: DatabaseCommand) => {
+port.on('message', (command: DatabaseWorkerCommand) => {
   switch (command.type) {
     case 'open': {
       const { port: clientPort, connection } = command
       runtime.open(command, (bytes) => clientPort.postMessage(bytes, [bytes.buffer]))
-      clientPort.on('message', (bytes: Uint8Array) => runtime.hear(connection, bytes))
+      clientPort.on('message', (bytes: Uint8Array) => runtime.receive(connection, bytes))
       clientPort.on('close', () => {
         closed.add(connection)
         close(connection)
@@ -80,7 +80,7 @@ port.on('message', (command: DatabaseCommand) => {
       break
     case 'finish': {
       const result = runtime.result()
-      const copied = copyEnded(database, plan, command.names)
+      const copied = copyFinalTables(database, plan, command.names)
       port.postMessage({ type: 'result', result: { ...result, copied } })
       break
     }

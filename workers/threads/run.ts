@@ -1,23 +1,28 @@
 /** Executes one run on real threads, from the lab's files to the result. */
 
 import { defaultLimits } from '../../app/protocol/limits.ts'
-import type { Problem, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
+import type { RunDoneReport, RunProblem, RunSpec } from '../../app/protocol/run.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import { ControlFlags } from '../../app/threads/control-flags.ts'
-import type { Threads } from '../../app/threads/coordinator.ts'
+import type { InstanceThreadHost } from '../../app/threads/coordinator.ts'
 import type { ThreadsRun } from '../../app/threads/realm-api.ts'
-import { allocateTrace, SharedTrace } from '../../app/threads/trace-memory.ts'
-import type { Lane } from '../../app/trace/format.ts'
-import { isProblem, partsOf } from '../simulation/compile-lab.ts'
-import type { ThreadMessage } from '../simulation/messages.ts'
-import { failed, recordingFor, resultOf, tellPhase } from '../simulation/run.ts'
+import { allocateSharedTrace, SharedTrace } from '../../app/threads/trace-memory.ts'
+import type { TraceLane } from '../../app/trace/format.ts'
+import { buildRunInputs, isProblem } from '../simulation/compile-lab.ts'
+import type { SimulationThreadMessage } from '../simulation/messages.ts'
+import {
+  buildRunResult,
+  buildStartFailureReport,
+  createSharedRecording,
+  reportRunPhase,
+} from '../simulation/run.ts'
 import type { SimulationRunner } from '../simulation/simulation-runner.ts'
-import { namesAsked } from '../sql/checks.ts'
-import { originMemory, startClock, wallClock } from './clock.ts'
-import { Driver } from './driver.ts'
-import { Park } from './thread-manager.ts'
+import { findSqlCheckIdentifiers } from '../sql/checks.ts'
+import { allocateRunClockOrigin, createRunWallClock, startRunClock } from './clock.ts'
+import { ThreadsRunLoop } from './driver.ts'
+import { ThreadManager } from './thread-manager.ts'
 
-type PostMessage = (message: ThreadMessage) => void
+type PostMessage = (message: SimulationThreadMessage) => void
 type RunOutcome = Omit<RunDoneReport, 'type' | 'run'>
 
 /**
@@ -34,10 +39,10 @@ export async function runOnThreads(
   post: PostMessage,
 ): Promise<void> {
   const startedAt = performance.now()
-  tellPhase(post, run, 'booting')
-  const parts = partsOf(host.realm, spec)
+  reportRunPhase(post, run, 'booting')
+  const parts = buildRunInputs(host.realm, spec)
   const ending = isProblem(parts)
-    ? failed(spec, parts, startedAt)
+    ? buildStartFailureReport(spec, parts, startedAt)
     : await runParts(host, run, spec, parts, post)
   host.current = null
   post({ type: 'report', report: { type: 'done', run, ...ending } })
@@ -54,32 +59,38 @@ async function runParts(
   if (parts.definition.spec.database?.sessions !== undefined) {
     const message =
       'This lab requires a PostgreSQL server, which is not supported on real threads. Run the lab in the simulation instead.'
-    return failed(spec, { code: 'lab', message }, startedAt)
+    return buildStartFailureReport(spec, { code: 'lab', message }, startedAt)
   }
-  const plans = host.plansOf(parts)
-  if (isProblem(plans)) return failed(spec, plans, startedAt)
+  const plans = host.planDatabases(parts)
+  if (isProblem(plans)) return buildStartFailureReport(spec, plans, startedAt)
   // As in the simulation, migrations are applied before the clock starts.
-  const recording = recordingFor(spec, run, post)
-  const migrations = plans.length === 0 ? [] : await host.rehearse(parts, recording)
-  if (isProblem(migrations)) return failed(spec, migrations, startedAt)
+  const recording = createSharedRecording(spec, run, post)
+  const migrations = plans.length === 0 ? [] : await host.startMigrationDiscovery(parts, recording)
+  if (isProblem(migrations)) return buildStartFailureReport(spec, migrations, startedAt)
   const limits = { ...defaultLimits, ...spec.limits }
-  const memory = allocateTrace(limits.traceRows, limits.payloadBytes)
-  const origin = originMemory()
+  const memory = allocateSharedTrace(limits.traceRows, limits.payloadBytes)
+  const origin = allocateRunClockOrigin()
   post({ type: 'share', run, memory })
   const deferred = createDeferredThreads()
   const drain = await host.drain()
   const { api } = host.realm
-  const joined = (lane: Lane) => post({ type: 'lane', lane: { ...lane } })
-  const options = { memory, clock: wallClock(origin), drain, threads: deferred.threads, joined }
+  const joined = (lane: TraceLane) => post({ type: 'lane', lane: { ...lane } })
+  const options = {
+    memory,
+    clock: createRunWallClock(origin),
+    drain,
+    threads: deferred.threads,
+    joined,
+  }
   let threadsRun: ThreadsRun
   try {
-    threadsRun = api.makeThreadsRun(parts, options)
+    threadsRun = api.createThreadsRun(parts, options)
   } catch (error) {
-    return failed(spec, api.labProblem(error, `${spec.lab.id}/lab.ts`), startedAt)
+    return buildStartFailureReport(spec, api.labProblem(error, `${spec.lab.id}/lab.ts`), startedAt)
   }
   const { session, hub: coordinator } = threadsRun
   host.current = session
-  const driver = new Driver(host, limits.stillMs)
+  const driver = new ThreadsRunLoop(host, limits.stillMs)
   const trace = new SharedTrace(memory, 0)
   const { park: threadManager, isBroken } = createThreadManager({
     host,
@@ -92,31 +103,31 @@ async function runParts(
     driver,
   })
   deferred.are(threadManager)
-  tellPhase(post, run, 'loading')
+  reportRunPhase(post, run, 'loading')
   await Promise.race([threadManager.openDatabases(plans, migrations), isBroken])
   await Promise.race([coordinator.load(), isBroken])
-  startClock(origin)
+  startRunClock(origin)
   await driver.drive(coordinator, threadManager, trace, () =>
-    tellPhase(post, run, 'running', { sim: coordinator }),
+    reportRunPhase(post, run, 'running', { sim: coordinator }),
   )
   if (host.stopping) coordinator.end({ code: 'stopped', message: 'The run was stopped.' })
   coordinator.finished = true
-  tellPhase(post, run, 'checking', { sim: coordinator })
+  reportRunPhase(post, run, 'checking', { sim: coordinator })
   coordinator.close()
   await threadManager.endInstances()
-  const names = namesAsked(session, spec.exercise)
+  const names = findSqlCheckIdentifiers(session, spec.exercise)
   const timeoutMs = tableTimeoutsMs[coordinator.problem === null ? 'usually' : 'afterProblem']
   const { tables, shown, shapes, changes, remarks, copied } = await threadManager.results(
     timeoutMs,
     names,
   )
   await threadManager.close()
-  trace.settle()
-  const ask = await host.checks.of(session, copied, { exercise: spec.exercise })
+  trace.finalize()
+  const ask = await host.checks.prepare(session, copied, { exercise: spec.exercise })
   const judging = { exercise: spec.exercise, ask }
   const finished = session.finish(tables, judging)
   const outcome = { ...finished, remarks: [...finished.remarks, ...remarks] }
-  const result = resultOf(spec, outcome, '', session.knobs, shown, startedAt)
+  const result = buildRunResult(spec, outcome, '', session.knobs, shown, startedAt)
   return { result, series: outcome.series, shapes, changes }
 }
 
@@ -125,10 +136,10 @@ interface ThreadManagerInputs {
   readonly spec: RunSpec
   readonly parts: RunInputs
   readonly made: ThreadsRun
-  readonly memory: ReturnType<typeof allocateTrace>
+  readonly memory: ReturnType<typeof allocateSharedTrace>
   readonly origin: SharedArrayBuffer
   readonly trace: SharedTrace
-  readonly driver: Driver
+  readonly driver: ThreadsRunLoop
 }
 
 /** Creates the thread manager and a promise that resolves if a thread fails. */
@@ -147,7 +158,7 @@ function createThreadManager({
   const isBroken = new Promise<void>((resolve) => {
     signalFailure = resolve
   })
-  const threadManager = new Park({
+  const threadManager = new ThreadManager({
     shared: { memory, levers: flagMemory, origin },
     trace,
     levers: new ControlFlags(flagMemory),
@@ -157,11 +168,11 @@ function createThreadManager({
     endMs,
     knobs: session.knobs,
     history: spec.history === true,
-    heard: () => driver.soon(),
-    broken: (problem: Problem) => {
+    onBatch: () => driver.wake(),
+    onWorkerError: (problem: RunProblem) => {
       coordinator.end(problem)
       signalFailure()
-      driver.soon()
+      driver.wake()
     },
   })
   return { park: threadManager, isBroken }
@@ -171,8 +182,11 @@ function createThreadManager({
  * The coordinator is created before the thread manager, but does not start threads until it is
  * loaded.
  */
-function createDeferredThreads(): { threads: Threads; are(threadManager: Park): void } {
-  let threadManager: Park | null = null
+function createDeferredThreads(): {
+  threads: InstanceThreadHost
+  are(threadManager: ThreadManager): void
+} {
+  let threadManager: ThreadManager | null = null
   return {
     are: (threadsRun) => {
       threadManager = threadsRun

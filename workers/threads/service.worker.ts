@@ -3,26 +3,26 @@
  * SDK.
  */
 import { parentPort, workerData } from 'node:worker_threads'
-import { withDrain } from '../simulation/drain-microtasks.ts'
-import { openRealm } from '../simulation/realm.ts'
-import { wallClock } from './clock.ts'
-import type { ServiceData } from './thread-data.ts'
+import { withMicrotaskDrain } from '../simulation/drain-microtasks.ts'
+import { createSimulationRealm } from '../simulation/realm.ts'
+import { createRunWallClock } from './clock.ts'
+import type { ServiceWorkerData } from './thread-data.ts'
 
 /** The thread yields to receive messages at least this often. */
 const sliceMs = 10
 
-withDrain((drain) => {
+withMicrotaskDrain((drain) => {
   const port = parentPort!
-  const { realm: file, database, origin, ...data } = workerData as ServiceData
-  const { api, makeFunction } = openRealm(file)
+  const { realm: file, database, origin, ...data } = workerData as ServiceWorkerData
+  const { api, makeFunction } = createSimulationRealm(file)
   const createPoster = (to: { postMessage: typeof port.postMessage }) => {
     return api.guardHostFunction((bytes: Uint8Array<ArrayBuffer>) =>
       to.postMessage(bytes, [bytes.buffer]),
     )
   }
-  const runtime = api.makeStation({
+  const runtime = api.createInstanceRuntime({
     ...data,
-    clock: api.guardHostFunction(wallClock(origin)),
+    clock: api.guardHostFunction(createRunWallClock(origin)),
     drain,
     post: createPoster(port),
     askDatabase: database === null ? null : createPoster(database),
@@ -32,7 +32,7 @@ withDrain((drain) => {
   let isQueued = false
   const runIteration = () => {
     isQueued = false
-    runtime.processor.slice()
+    runtime.processor.runSlice()
     const dueUs = runtime.pump(sliceMs)
     clearTimeout(timer)
     if (runtime.finished || dueUs === Number.POSITIVE_INFINITY) return
@@ -47,11 +47,11 @@ withDrain((drain) => {
     runtime.uncaught(reason, runtime.instance, true)
   })
   port.on('message', (bytes: Uint8Array) => {
-    runtime.hear(bytes)
+    runtime.receive(bytes)
     scheduleIteration()
   })
   database?.on('message', (bytes: Uint8Array) => {
-    runtime.database!.hear(bytes)
+    runtime.database!.receive(bytes)
     scheduleIteration()
   })
   scheduleIteration()

@@ -1,47 +1,47 @@
 /** The startup data and commands of a run's worker threads. */
 
 import type { MessagePort } from 'node:worker_threads'
-import type { Migration } from '../../app/postgres/prepared-database.ts'
-import type { Compiled } from '../../app/protocol/compiled-module.ts'
+import type { ServiceMigration } from '../../app/postgres/prepared-database.ts'
+import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
-import type { LeverMemory } from '../../app/threads/control-flags.ts'
-import type { LifeSpec } from '../../app/threads/coordinator.ts'
-import type { DeskResult } from '../../app/threads/database-runtime.ts'
-import type { TraceMemory } from '../../app/threads/trace-memory.ts'
+import type { ControlFlagMemory } from '../../app/threads/control-flags.ts'
+import type { InstanceThreadSpec } from '../../app/threads/coordinator.ts'
+import type { DatabaseThreadResult } from '../../app/threads/database-runtime.ts'
+import type { SharedTraceMemory } from '../../app/threads/trace-memory.ts'
 import type { CopiedTable } from '../postgres/copy-tables.ts'
 
 /** The memory that all threads of a run share. */
-export interface SharedData {
-  readonly memory: TraceMemory
-  readonly levers: LeverMemory
+export interface SharedThreadData {
+  readonly memory: SharedTraceMemory
+  readonly levers: ControlFlagMemory
   readonly origin: SharedArrayBuffer
 }
 /** The startup data of an instance thread. */
-export interface ServiceData extends SharedData {
+export interface ServiceWorkerData extends SharedThreadData {
   readonly realm: string
-  readonly life: LifeSpec
+  readonly life: InstanceThreadSpec
   readonly seed: number
   readonly endMs: number
   readonly knobs: Readonly<Record<string, number | string>>
-  readonly module: Compiled
+  readonly module: CompiledModule
   /** The port to the service's database, or null if it has none. */
   readonly database: MessagePort | null
 }
 /** The result that a database thread reports at the end of a run. */
-export interface DatabaseResult extends DeskResult {
+export interface DatabaseWorkerResult extends DatabaseThreadResult {
   readonly copied: readonly CopiedTable[]
 }
 /** The startup data of a database thread. */
-export interface DatabaseData extends SharedData {
+export interface DatabaseWorkerData extends SharedThreadData {
   readonly image: string
   readonly thread: number
   readonly plan: DatabasePlan
-  readonly migrations: readonly Migration[]
+  readonly migrations: readonly ServiceMigration[]
   readonly history: boolean
   readonly seed: number
 }
 /** A command for a database thread. */
-export type DatabaseCommand =
+export type DatabaseWorkerCommand =
   | {
       readonly type: 'open'
       readonly connection: number

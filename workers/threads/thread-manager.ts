@@ -1,19 +1,19 @@
 import { MessageChannel, Worker } from 'node:worker_threads'
-import type { Migration } from '../../app/postgres/prepared-database.ts'
-import type { Compiled } from '../../app/protocol/compiled-module.ts'
-import type { Problem } from '../../app/protocol/run.ts'
+import type { ServiceMigration } from '../../app/postgres/prepared-database.ts'
+import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
+import type { RunProblem } from '../../app/protocol/run.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
 import type { ControlFlags } from '../../app/threads/control-flags.ts'
-import type { LifeSpec, Threads } from '../../app/threads/coordinator.ts'
-import type { Remote } from '../../app/threads/instance-proxy.ts'
-import { maxThreads, type SharedTrace } from '../../app/threads/trace-memory.ts'
-import { programOf, serviceOf } from '../../app/trace/target-names.ts'
+import type { InstanceThreadHost, InstanceThreadSpec } from '../../app/threads/coordinator.ts'
+import type { InstanceThreadProxy } from '../../app/threads/instance-proxy.ts'
+import { maxRunThreads, type SharedTrace } from '../../app/threads/trace-memory.ts'
+import { getServiceFileStem, getServiceOfInstance } from '../../app/trace/target-names.ts'
 import type {
-  DatabaseCommand,
-  DatabaseData,
-  DatabaseResult,
-  ServiceData,
-  SharedData,
+  DatabaseWorkerCommand,
+  DatabaseWorkerData,
+  DatabaseWorkerResult,
+  ServiceWorkerData,
+  SharedThreadData,
 } from './thread-data.ts'
 
 type Utilisation = ReturnType<typeof performance.eventLoopUtilization>
@@ -23,7 +23,7 @@ interface WorkerSlot {
   worker: Worker | null
   /** The messages that were sent before the worker started. */
   readonly early: Uint8Array<ArrayBuffer>[]
-  readonly life: LifeSpec
+  readonly life: InstanceThreadSpec
   readonly connection: number
   seen: Utilisation
 }
@@ -32,27 +32,27 @@ interface DatabaseWorker {
   readonly plan: DatabasePlan
   readonly thread: number
   readonly ready: Promise<void>
-  result: Promise<DatabaseResult>
+  result: Promise<DatabaseWorkerResult>
 }
 
-export interface ParkOptions {
-  readonly shared: SharedData
+export interface ThreadManagerOptions {
+  readonly shared: SharedThreadData
   readonly trace: SharedTrace
   readonly levers: ControlFlags
   readonly files: { readonly realm: string; readonly image: string }
-  readonly modules: Readonly<Record<string, Compiled>>
+  readonly modules: Readonly<Record<string, CompiledModule>>
   readonly seed: number
   readonly endMs: number
   readonly knobs: Readonly<Record<string, number | string>>
   readonly history: boolean
   /** Called after each batch of messages, which may have scheduled new events. */
-  readonly heard: () => void
+  readonly onBatch: () => void
   /** Called when a worker itself fails, as opposed to an exception in service code. */
-  readonly broken: (problem: Problem) => void
+  readonly onWorkerError: (problem: RunProblem) => void
 }
 
-type Tables = Record<string, DatabaseResult['tables'][string]>
-const emptyResult: DatabaseResult = {
+type Tables = Record<string, DatabaseWorkerResult['tables'][string]>
+const emptyResult: DatabaseWorkerResult = {
   tables: {},
   shown: {},
   shapes: [],
@@ -62,36 +62,39 @@ const emptyResult: DatabaseResult = {
 }
 
 /** Starts, monitors, and stops the worker threads of a `--host threads` run. */
-export class Park implements Threads {
-  readonly #options: ParkOptions
+export class ThreadManager implements InstanceThreadHost {
+  readonly #options: ThreadManagerOptions
   readonly #slots = new Map<number, WorkerSlot>()
   readonly #postgres = new Map<string, DatabaseWorker>()
   /** The pending termination of each lane's worker. */
   readonly #terminations = new Map<number, Promise<unknown>>()
   #connections = 0
 
-  constructor(options: ParkOptions) {
+  constructor(options: ThreadManagerOptions) {
     this.#options = options
   }
 
   /** Starts the databases and resolves when they are ready for queries. */
   openDatabases(
     plans: readonly DatabasePlan[],
-    migrations: readonly Migration[],
+    migrations: readonly ServiceMigration[],
   ): Promise<unknown> {
     for (const [index, plan] of plans.entries()) {
-      this.#postgres.set(plan.name, this.#startPostgres(plan, migrations, maxThreads - 1 - index))
+      this.#postgres.set(
+        plan.name,
+        this.#startPostgres(plan, migrations, maxRunThreads - 1 - index),
+      )
     }
     return Promise.all([...this.#postgres.values()].map(({ ready }) => ready))
   }
 
   #startPostgres(
     plan: DatabasePlan,
-    migrations: readonly Migration[],
+    migrations: readonly ServiceMigration[],
     thread: number,
   ): DatabaseWorker {
-    const { shared, files, history, seed, broken: onWorkerError } = this.#options
-    const data: DatabaseData = {
+    const { shared, files, history, seed, onWorkerError } = this.#options
+    const data: DatabaseWorkerData = {
       ...shared,
       plan,
       migrations,
@@ -105,11 +108,11 @@ export class Park implements Threads {
       env: { TZ: 'UTC' },
     })
     let isReady: () => void = () => {}
-    let finished: (result: DatabaseResult) => void = () => {}
+    let finished: (result: DatabaseWorkerResult) => void = () => {}
     const ready = new Promise<void>((resolve) => {
       isReady = resolve
     })
-    const result = new Promise<DatabaseResult>((resolve) => {
+    const result = new Promise<DatabaseWorkerResult>((resolve) => {
       finished = resolve
     })
     worker.on('message', (message) => {
@@ -122,7 +125,7 @@ export class Park implements Threads {
         isReady()
       } else {
         const { line, message: reason } = message
-        const service = serviceOf(message.service)
+        const service = getServiceOfInstance(message.service)
         const file = `${service}.ts`
         const text = `The database of ${message.service} terminated while executing the statement at ${file}:${line}: ${reason}.`
         onWorkerError({ code: 'database', message: text, file, line, service })
@@ -141,7 +144,7 @@ export class Park implements Threads {
     return { worker, plan, thread, ready, result }
   }
 
-  start(spec: LifeSpec, proxy: Remote) {
+  start(spec: InstanceThreadSpec, proxy: InstanceThreadProxy) {
     const { lane } = spec
     const slot: WorkerSlot = {
       worker: null,
@@ -165,23 +168,14 @@ export class Park implements Threads {
     }
   }
 
-  #spawn(slot: WorkerSlot, proxy: Remote): void {
-    const {
-      shared,
-      files,
-      seed,
-      endMs,
-      knobs,
-      modules,
-      heard: onBatch,
-      broken: onWorkerError,
-    } = this.#options
+  #spawn(slot: WorkerSlot, proxy: InstanceThreadProxy): void {
+    const { shared, files, seed, endMs, knobs, modules, onBatch, onWorkerError } = this.#options
     const { life: spec, connection } = slot
     const { service, instance, lane, version } = spec
     const database = this.#connect(spec, connection)
-    const module = modules[programOf(service, version)]!
+    const module = modules[getServiceFileStem(service, version)]!
     const rest = { realm: files.realm, life: spec, seed, endMs, knobs, module, database }
-    const data: ServiceData = { ...shared, ...rest }
+    const data: ServiceWorkerData = { ...shared, ...rest }
     const worker = new Worker(new URL('./service.worker.js', import.meta.url), {
       workerData: data,
       transferList: database === null ? [] : [database],
@@ -189,7 +183,7 @@ export class Park implements Threads {
     })
     worker.on('message', (bytes: Uint8Array) => {
       if (this.#slots.get(lane) !== slot) return
-      proxy.hear(bytes)
+      proxy.receive(bytes)
       onBatch()
     })
     worker.on('error', (error) => {
@@ -200,11 +194,11 @@ export class Park implements Threads {
     for (const bytes of slot.early.splice(0)) worker.postMessage(bytes, [bytes.buffer])
   }
 
-  #connect({ database, service, instance, lane }: LifeSpec, connection: number) {
+  #connect({ database, service, instance, lane }: InstanceThreadSpec, connection: number) {
     if (database === null) return null
     const { port1, port2 } = new MessageChannel()
     const postgres = this.#postgres.get(database)!
-    const command: DatabaseCommand = {
+    const command: DatabaseWorkerCommand = {
       type: 'open',
       connection,
       // A database that is dedicated to one instance uses the instance's name.
@@ -223,10 +217,10 @@ export class Park implements Threads {
     this.#slots.delete(lane)
     const { trace } = this.#options
     const termination = Promise.resolve(slot.worker?.terminate()).then(() => {
-      trace.forget(lane)
+      trace.releaseThread(lane)
       this.#terminations.delete(lane)
       const { database } = slot.life
-      const command: DatabaseCommand = { type: 'close', connection: slot.connection, row }
+      const command: DatabaseWorkerCommand = { type: 'close', connection: slot.connection, row }
       if (database !== null) this.#postgres.get(database)?.worker.postMessage(command)
     })
     this.#terminations.set(lane, termination)
@@ -249,7 +243,7 @@ export class Park implements Threads {
   }
 
   /** Returns the instances that currently have a thread. */
-  lives(): readonly LifeSpec[] {
+  runningInstances(): readonly InstanceThreadSpec[] {
     return [...this.#slots.values()].map(({ life: spec }) => spec)
   }
   /** Returns the thread number and name of each database. */
@@ -267,16 +261,16 @@ export class Park implements Threads {
    * Collects the final tables after all instances have exited. A database that times out
    * contributes nothing.
    */
-  async results(timeoutMs: number, names: ReadonlySet<string>): Promise<DatabaseResult> {
+  async results(timeoutMs: number, names: ReadonlySet<string>): Promise<DatabaseWorkerResult> {
     const tables: Tables = {}
     const shown: Tables = {}
-    const shapes: DatabaseResult['shapes'][number][] = []
-    const changes: DatabaseResult['changes'][number][] = []
-    const remarks: DatabaseResult['remarks'][number][] = []
-    const copied: DatabaseResult['copied'][number][] = []
+    const shapes: DatabaseWorkerResult['shapes'][number][] = []
+    const changes: DatabaseWorkerResult['changes'][number][] = []
+    const remarks: DatabaseWorkerResult['remarks'][number][] = []
+    const copied: DatabaseWorkerResult['copied'][number][] = []
     for (const { worker, result } of this.#postgres.values()) {
-      worker.postMessage({ type: 'finish', names } satisfies DatabaseCommand)
-      const timeout = new Promise<DatabaseResult>((resolve) => {
+      worker.postMessage({ type: 'finish', names } satisfies DatabaseWorkerCommand)
+      const timeout = new Promise<DatabaseWorkerResult>((resolve) => {
         setTimeout(() => resolve(emptyResult), timeoutMs).unref()
       })
       const databaseResult = await Promise.race([result, timeout])
@@ -300,7 +294,7 @@ export class Park implements Threads {
   }
 }
 
-function createThreadProblem(service: string, instance: string, error: Error): Problem {
+function createThreadProblem(service: string, instance: string, error: Error): RunProblem {
   const isMemory = /memory|ERR_WORKER_OUT_OF_MEMORY/i.test(`${error.message}`)
   if (!isMemory) {
     const message = `The thread of ${instance} exited unexpectedly: ${error.message}`

@@ -1,17 +1,17 @@
 /** Matches messages against bindings, following RabbitMQ's rules for each exchange type. */
-import { toText } from '../../trace/text/safe-to-string.ts'
+import { safeToString } from '../../trace/text/safe-to-string.ts'
 
 /** The value of a message header or of a binding's header condition. */
 export type HeaderValue = string | number | boolean | null
 /** Message headers. `CC` and `BCC` contain additional routing keys. */
-export type Headers = Readonly<Record<string, HeaderValue | readonly string[]>>
+export type MessageHeaders = Readonly<Record<string, HeaderValue | readonly string[]>>
 
 /** Splits a routing key into words. The empty key has no words, and `a..b` has three. */
 const splitKey = (key: string): string[] => (key === '' ? [] : key.split('.'))
 
 /** Tests a routing key against a pattern. `*` matches one word, and `#` matches zero or more. */
-export function fitsTopic(pattern: string, key: string): boolean {
-  const [patternWords, words] = [splitKey(toText(pattern)), splitKey(toText(key))]
+export function matchesTopicPattern(pattern: string, key: string): boolean {
+  const [patternWords, words] = [splitKey(safeToString(pattern)), splitKey(safeToString(key))]
   let patternIndex = 0
   let wordIndex = 0
   // The position of the last `#` and the end of its match. Only the last `#` needs backtracking.
@@ -41,8 +41,11 @@ export function fitsTopic(pattern: string, key: string): boolean {
  * (the default) or any condition must hold. Conditions that start with `x-` apply only in the
  * `…-with-x` modes. A condition without a value requires only that the header is present.
  */
-export function fitsHeaders(conditions: Headers, headers: Headers): boolean {
-  const match = toText(conditions['x-match'] ?? 'all')
+export function matchesHeaderConditions(
+  conditions: MessageHeaders,
+  headers: MessageHeaders,
+): boolean {
+  const match = safeToString(conditions['x-match'] ?? 'all')
   const applies = (name: string) =>
     match.endsWith('-with-x') ? name !== 'x-match' : !name.startsWith('x-')
   const applicable = Object.entries(conditions).filter(([name]) => applies(name))
@@ -52,7 +55,7 @@ export function fitsHeaders(conditions: Headers, headers: Headers): boolean {
 }
 
 /** Returns the message's routing key, followed by any keys in its `CC` and `BCC` headers. */
-export function keysOf(key: string, headers: Headers): readonly string[] {
+export function listRoutingKeys(key: string, headers: MessageHeaders): readonly string[] {
   const extraKeys = ['CC', 'BCC'].flatMap((name) => headers[name] ?? [])
-  return extraKeys.length === 0 ? [key] : [key, ...extraKeys.map(toText)]
+  return extraKeys.length === 0 ? [key] : [key, ...extraKeys.map(safeToString)]
 }

@@ -5,8 +5,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { BrokerCore } from './broker-core.ts'
-import { deadSuffix } from './consumer-dispatch.ts'
-import type { Consumer, Delivery, Queue, QueuedMessage } from './queue-types.ts'
+import { deadLetterQueueSuffix } from './consumer-dispatch.ts'
+import type { BrokerQueue, MessageDelivery, QueueConsumer, QueuedMessage } from './queue-types.ts'
 
 const groups = ['mail', 'stock']
 
@@ -38,24 +38,24 @@ type Operation = typeof operationArbitrary extends fc.Arbitrary<infer T> ? T : n
 /** Wraps a broker, records its calls to the host, and checks its invariants. */
 class Ledger {
   readonly core: BrokerCore
-  readonly delivered: Delivery[] = []
-  readonly retries = new Set<Delivery>()
-  readonly consumers: Consumer[] = []
+  readonly delivered: MessageDelivery[] = []
+  readonly retries = new Set<MessageDelivery>()
+  readonly consumers: QueueConsumer[] = []
   /**
    * The number of copies added to each queue. Each is acknowledged, dead-lettered, or still queued.
    */
   readonly put = new Map<string, number>()
   readonly done = new Set<QueuedMessage>()
   readonly buried: { queue: string; attempts: number }[] = []
-  readonly direct: Queue
+  readonly direct: BrokerQueue
   #ids = 0
 
   constructor() {
     this.core = new BrokerCore({
       routed: () => {},
-      moved: () => {},
+      offsetAdvanced: () => {},
       assigned: () => {},
-      forgetAt: () => {},
+      scheduleRetention: () => {},
       deliver: (delivery) => {
         expect(this.done.has(delivery.message)).toBe(false)
         expect(delivery.consumer.closed).toBe(false)
@@ -66,8 +66,8 @@ class Ledger {
       retryAfter: (_, delivery) => this.retries.add(delivery),
       reopen: ({ queue, consumer }) =>
         this.core.consume(queue, { ...consumer, inFlight: 0, closed: false }),
-      tookBack: () => {},
-      putAside: ({ queue, attempt, consumer }) => {
+      requeued: () => {},
+      deadLettered: ({ queue, attempt, consumer }) => {
         expect(attempt).toBeGreaterThanOrEqual(consumer.maxAttempts)
         this.buried.push({ queue: queue.name, attempts: attempt })
       },
@@ -113,7 +113,7 @@ class Ledger {
     const times = { ackTimeoutUs: 30_000, retryDelayUs: 100 }
     const session = `session ${this.consumers.length}`
     const limits = { concurrency, maxAttempts, inFlight: 0, closed: false }
-    const consumer: Consumer = { session, ...times, ...limits }
+    const consumer: QueueConsumer = { session, ...times, ...limits }
     this.consumers.push(consumer)
     const name = groups[group]
     this.core.consume(name === undefined ? this.direct : this.core.bind('paid', name), consumer)
@@ -128,7 +128,7 @@ class Ledger {
     if (delivery === undefined) return
     if (how === 'acknowledge') this.done.add(delivery.message)
     if (how === 'acknowledge' || how === 'late') this.core.acknowledge(delivery)
-    else if (how === 'refuse') this.core.refuse(delivery, 'it threw')
+    else if (how === 'refuse') this.core.reject(delivery, 'it threw')
     else if (how === 'expire') this.core.expire(delivery)
     else {
       this.retries.delete(delivery)
@@ -148,10 +148,11 @@ class Ledger {
       // No message appears twice, and no acknowledged message remains.
       expect(new Set(inside).size).toBe(inside.length)
       expect(inside.some((message) => this.done.has(message))).toBe(false)
-      const isDead = queue.name.endsWith(deadSuffix)
+      const isDead = queue.name.endsWith(deadLetterQueueSuffix)
       const deadLettered = this.buried.filter(({ queue: from }) => from === queue.name).length
       const arrived = isDead
-        ? this.buried.filter(({ queue: from }) => from + deadSuffix === queue.name).length
+        ? this.buried.filter(({ queue: from }) => from + deadLetterQueueSuffix === queue.name)
+            .length
         : (this.put.get(queue.name) ?? 0)
       const done = this.delivered.filter(
         (entry) => entry.queue === queue && this.done.has(entry.message),

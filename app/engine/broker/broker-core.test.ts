@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
 import { BrokerCore } from './broker-core.ts'
-import type { Consumer, Delivery, Queue, QueuedMessage } from './queue-types.ts'
+import type { BrokerQueue, MessageDelivery, QueueConsumer, QueuedMessage } from './queue-types.ts'
 
 /** Creates a broker whose host logs the calls that it receives. */
 function createBroker() {
   const calls: string[] = []
-  const sent: Delivery[] = []
+  const sent: MessageDelivery[] = []
   const core: BrokerCore = new BrokerCore({
     routed: () => {},
-    moved: () => {},
+    offsetAdvanced: () => {},
     assigned: () => {},
-    forgetAt: () => {},
+    scheduleRetention: () => {},
     deliver: (delivery) => {
       const { message, consumer, attempt, queue } = delivery
       sent.push(delivery)
@@ -21,8 +21,8 @@ function createBroker() {
     retryAfter: (us, { message }) => calls.push(`retry ${message.payload} after ${us}`),
     reopen: ({ queue, consumer }) =>
       core.consume(queue, { ...consumer, inFlight: 0, closed: false }),
-    tookBack: ({ message }, why) => calls.push(`took back ${message.payload}: ${why}`),
-    putAside: ({ message }, why) => calls.push(`put aside ${message.payload}: ${why}`),
+    requeued: ({ message }, why) => calls.push(`took back ${message.payload}: ${why}`),
+    deadLettered: ({ message }, why) => calls.push(`put aside ${message.payload}: ${why}`),
   })
   const takeCalls = () => calls.splice(0)
   const findLastDelivery = (payload: unknown) =>
@@ -45,11 +45,11 @@ const message = (name: string, payload: unknown): QueuedMessage => ({
 
 function consume(
   core: BrokerCore,
-  queue: Queue,
+  queue: BrokerQueue,
   session: string,
-  overrides: Partial<Consumer> = {},
+  overrides: Partial<QueueConsumer> = {},
 ) {
-  const consumer: Consumer = {
+  const consumer: QueueConsumer = {
     session,
     concurrency: 1,
     ackTimeoutUs: 30_000,
@@ -69,7 +69,7 @@ test('gives each group one copy and distributes messages round robin within a gr
   const stock = core.bind('paid', 'stock')
   consume(core, stock, 'stock#1')
   consume(core, stock, 'stock#2')
-  expect(core.groupsOf('paid')).toBe(2)
+  expect(core.countGroups('paid')).toBe(2)
   core.publish(message('paid', 'a'))
   core.publish(message('paid', 'b'))
   core.acknowledge(findLastDelivery('a'))
@@ -104,7 +104,7 @@ test('redelivers a rejected message before later messages', () => {
   const { core, told: takeCalls, last: findLastDelivery } = createBroker()
   consume(core, core.queue('jobs'), 'worker')
   for (const name of ['a', 'b']) core.enqueue(message('jobs', name))
-  core.refuse(findLastDelivery('a'), 'no')
+  core.reject(findLastDelivery('a'), 'no')
   expect(takeCalls()).toEqual(['jobs → worker: a (1)', 'retry a after 100'])
   core.retry(findLastDelivery('a'))
   core.acknowledge(findLastDelivery('a'))
@@ -157,9 +157,9 @@ test('moves a message to a consumable dead-letter queue after the last attempt',
   const jobs = core.queue('jobs')
   consume(core, jobs, 'worker', { maxAttempts: 2 })
   for (const name of ['poison', 'good']) core.enqueue(message('jobs', name))
-  core.refuse(findLastDelivery('poison'), 'bad')
+  core.reject(findLastDelivery('poison'), 'bad')
   core.retry(findLastDelivery('poison'))
-  core.refuse(findLastDelivery('poison'), 'bad')
+  core.reject(findLastDelivery('poison'), 'bad')
   consume(core, core.queue('jobs.dead'), 'doctor')
   expect(takeCalls().slice(2)).toEqual([
     'took back poison: its handler threw',

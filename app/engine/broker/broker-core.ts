@@ -3,11 +3,11 @@
  * performs side effects through its host. A topic copies a message to one queue per group, an
  * exchange copies it to the queues with matching bindings, and a log retains it for its readers.
  */
-import { Consuming } from './consumer-dispatch.ts'
-import { TopicLog, type TopicPlan } from './partitioned-log.ts'
+import { ConsumerDispatcher } from './consumer-dispatch.ts'
+import { type LogTopicConfig, TopicLog } from './partitioned-log.ts'
 import type { QueuedMessage } from './queue-types.ts'
 
-export class BrokerCore extends Consuming {
+export class BrokerCore extends ConsumerDispatcher {
   #messageCount = 0
 
   /** Generates an ID for a message whose sender did not specify one. */
@@ -29,7 +29,7 @@ export class BrokerCore extends Consuming {
     const log = this.logs.get(name)
     if (log !== undefined) return this.#append(log, message)
     const routed = this.exchanges.has(name) ? this.exchanges.route(name, { key, headers }) : null
-    const queues = this.boundTo(name)
+    const queues = this.getBoundQueues(name)
     for (const queue of queues) this.put(queue, { ...message })
     for (const to of routed ?? []) {
       this.host.routed(message, to)
@@ -39,7 +39,7 @@ export class BrokerCore extends Consuming {
   }
 
   /** Declares a topic as a partitioned log. */
-  keep(topic: TopicPlan): void {
+  declareLog(topic: LogTopicConfig): void {
     this.logs.set(topic.name, new TopicLog(topic))
   }
 
@@ -56,30 +56,30 @@ export class BrokerCore extends Consuming {
   #scheduleRetention(log: TopicLog, partition: number): void {
     const { records } = log.partitions[partition]!
     if (log.retentionUs === Number.POSITIVE_INFINITY || records.length === 0) return
-    this.host.forgetAt(records.at(0).publishedAt + log.retentionUs, log, partition)
+    this.host.scheduleRetention(records.at(0).publishedAt + log.retentionUs, log, partition)
   }
 
   /** Deletes a partition's expired records, whether or not they have been read. */
-  forget(log: TopicLog, partition: number, now: number): void {
-    for (let old = log.expired(partition, now); old; old = log.expired(partition, now)) {
+  deleteExpiredRecords(log: TopicLog, partition: number, now: number): void {
+    for (let old = log.takeExpired(partition, now); old; old = log.takeExpired(partition, now)) {
       const next = old.offset! + 1
-      this.host.moved(`${log.name}[${partition}]`, next)
+      this.host.offsetAdvanced(`${log.name}[${partition}]`, next)
       for (const group of log.groups) {
         const part = group.parts[partition]!
-        if (group.dropExpired(part)) this.host.moved(part.name, next)
+        if (group.dropExpired(part)) this.host.offsetAdvanced(part.name, next)
       }
     }
     this.#scheduleRetention(log, partition)
   }
 
   /** Discards non-durable state after a crash. All connections must already be closed. */
-  lose(): void {
-    this.exchanges.lose()
+  discardTransientState(): void {
+    this.exchanges.discardTransient()
     for (const queue of this.queues.values()) {
       // A log stores every record, including those published with `persistent: false`.
       if (queue.group !== null) continue
       if (!queue.properties.isDurable) this.remove(queue)
-      else queue.waiting.lose(({ isTransient = false }) => isTransient)
+      else queue.waiting.removeWhere(({ isTransient = false }) => isTransient)
     }
   }
 }

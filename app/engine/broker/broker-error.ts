@@ -9,7 +9,7 @@ const replyNames = {
 } as const
 
 /** Thrown when the broker rejects an operation. The broker's state is unchanged. */
-export class Refusal extends Error {
+export class BrokerError extends Error {
   readonly code: keyof typeof replyNames
 
   constructor(code: keyof typeof replyNames, reason: string) {

@@ -3,13 +3,17 @@
  * messages, and a long one breaks connections.
  */
 import { expect, test } from 'vitest'
-import { once, run, type Words } from '../../../tests/engine/harness.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestServiceSdk,
+} from '../../../tests/engine/harness.ts'
 import { constant, crash, partition } from '../../../tests/engine/lab-words.ts'
 
 const links = [{ from: '*', to: '*', latencyMs: 1 }]
 
 /** Enqueues numbered jobs and logs the outcome of each. */
-const sender = ({ handle, enqueue, log }: Words) =>
+const sender = ({ handle, enqueue, log }: TestServiceSdk) =>
   handle('send', ({ n }) =>
     enqueue('jobs', n, { timeoutMs: 10_000 }).then(
       () => log(`${n} sent`),
@@ -19,14 +23,14 @@ const sender = ({ handle, enqueue, log }: Words) =>
 /** Consumes jobs with the given concurrency and processing time. */
 const worker =
   (concurrency: number, ms: number) =>
-  ({ consume, sleep, log, self }: Words) =>
+  ({ consume, sleep, log, self }: TestServiceSdk) =>
     consume('jobs', { concurrency }, async (n, { attempt }) => {
       log(`${self.instance} ${n} (${attempt})`)
       await sleep(ms)
     })
 
 test('delays but delivers all 20 messages across a 0.5 s partition from the broker', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 5_000,
     services: { sender, worker: worker(1, 1) },
@@ -45,11 +49,11 @@ test('delays but delivers all 20 messages across a 0.5 s partition from the brok
 test("requeues a consumer's messages as soon as a long partition breaks its connection", async () => {
   // The partition starts at 100 ms and breaks the connection at 3,100 ms, well before the 30 s
   // acknowledgement timeout.
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 8_000,
     services: { sender, worker: { replicas: 2, code: worker(1, 4_000) } },
-    loads: [once('sender', 'send', { startMs: 10 })],
+    loads: [singleBurstLoad('sender', 'send', { startMs: 10 })],
     faults: [partition('worker#1', 'broker').from(100).until(5_000)],
   })
   expect(
@@ -70,7 +74,7 @@ test("requeues a consumer's messages as soon as a long partition breaks its conn
 })
 
 test('fails unconfirmed publishes when the connection breaks and publishes again after reconnecting', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 8_000,
     services: { sender, worker: worker(1, 1) },
@@ -94,8 +98,11 @@ test('fails unconfirmed publishes when the connection breaks and publishes again
  * Returns the log of a call from `web` to `store` under faults. Without faults, the call is sent at
  * 2 ms and processed until 102 ms.
  */
-async function runCall(faults: Parameters<typeof run>[0]['faults'], timeoutMs?: number) {
-  const result = await run({
+async function runCall(
+  faults: Parameters<typeof runTestSimulation>[0]['faults'],
+  timeoutMs?: number,
+) {
+  const result = await runTestSimulation({
     links,
     endMs: 20_000,
     services: {
@@ -115,7 +122,7 @@ async function runCall(faults: Parameters<typeof run>[0]['faults'], timeoutMs?: 
         })
       },
     },
-    loads: [once('web', 'page', { startMs: 1 })],
+    loads: [singleBurstLoad('web', 'page', { startMs: 1 })],
     faults: faults!,
   })
   return result.logged
@@ -158,7 +165,7 @@ test('delays a call during a partition and fails it after 3 s', async () => {
 test('records a drop event for each message lost with a broken connection', async () => {
   // The partitions block the response to the first page request, the second job, and the request
   // for the second page.
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 6_000,
     services: {
@@ -167,8 +174,8 @@ test('records a drop event for each message lost with a broken connection', asyn
       store: ({ handle, sleep }) => handle('get', () => sleep(10)),
     },
     loads: [
-      once('web', 'page', { startMs: 1 }),
-      once('web', 'page', { startMs: 3_100 }),
+      singleBurstLoad('web', 'page', { startMs: 1 }),
+      singleBurstLoad('web', 'page', { startMs: 3_100 }),
       constant({ to: 'sender', method: 'send', rate: 100, count: 2 }),
     ],
     faults: [
@@ -202,11 +209,11 @@ test('delays a crash notification during a partition like any other message', as
 })
 
 test('connects an instance that starts during a partition when the partition heals', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 8_000,
     services: { sender, worker: { restartAfterMs: 50, code: worker(1, 1) } },
-    loads: [once('sender', 'send', { startMs: 200 })],
+    loads: [singleBurstLoad('sender', 'send', { startMs: 200 })],
     faults: [crash('worker').at(100), partition('worker', 'broker').from(110).until(1_000)],
   })
   expect(result.logged).toMatchInlineSnapshot(`
@@ -218,7 +225,7 @@ test('connects an instance that starts during a partition when the partition hea
 })
 
 test("requeues all of a channel's deliveries when one acknowledgement times out", async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 1_000,
     services: {

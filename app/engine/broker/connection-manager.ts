@@ -3,28 +3,36 @@
  * connection when nothing gets through, and the instance reconnects as soon as it can.
  */
 import { EventKind } from '../../trace/format.ts'
-import type { Instance } from '../instances/instance.ts'
-import { type Cut, givenUpAfterUs, type SendOutcome } from '../network/retransmission.ts'
+import type { ServiceInstance } from '../instances/instance.ts'
+import {
+  connectionTimeoutUs,
+  type PartitionInterval,
+  type SendOutcome,
+} from '../network/retransmission.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import { Deque } from '../scheduler/deque.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import { Connection, type Joining } from './connection.ts'
-import { GroupRemarks } from './consumer-group-warnings.ts'
-import { type Broker, carryOut, type Declaring } from './declarations.ts'
-import type { Subscriber } from './subscriber.ts'
+import { BrokerConnection, type PendingSubscription } from './connection.ts'
+import { ConsumerGroupWarnings } from './consumer-group-warnings.ts'
+import {
+  applyAndRecordDeclaration,
+  type BrokerEndpoint,
+  type PendingDeclaration,
+} from './declarations.ts'
+import type { BrokerSubscriber } from './subscriber.ts'
 
-export class Connections {
-  readonly groupRemarks = new GroupRemarks()
+export class BrokerConnectionManager {
+  readonly groupWarnings = new ConsumerGroupWarnings()
   readonly #sim: SimulationContext
-  readonly #broker: Broker
+  readonly #broker: BrokerEndpoint
   /** The current connection of each instance that has used the broker. */
-  readonly #open = new Map<Instance, Connection>()
+  readonly #open = new Map<ServiceInstance, BrokerConnection>()
   /** Consumers that were removed from a group and cannot rejoin until their handlers return. */
-  readonly #busyMembers = new Map<Subscriber, Joining>()
+  readonly #busyMembers = new Map<BrokerSubscriber, PendingSubscription>()
 
-  constructor(sim: SimulationContext, broker: Broker) {
+  constructor(sim: SimulationContext, broker: BrokerEndpoint) {
     this.#sim = sim
     this.#broker = broker
   }
@@ -32,20 +40,23 @@ export class Connections {
   /**
    * Returns the instance's connection. One that is created during a partition opens when it heals.
    */
-  of(instance: Instance): Connection {
+  getOrCreate(instance: ServiceInstance): BrokerConnection {
     const open = this.#open.get(instance)
     if (open !== undefined) return open
     const partition = this.#findPartition(instance)
-    const connection = new Connection(instance, partition === null && !this.#broker.core.isDown)
+    const connection = new BrokerConnection(
+      instance,
+      partition === null && !this.#broker.core.isDown,
+    )
     this.#open.set(instance, connection)
     if (partition !== null) this.#scheduleConnect(connection, partition.until, 0)
     return connection
   }
 
   /** Registers a consumer now, or when the partition heals. */
-  join(instance: Instance, joining: Joining): void {
-    this.groupRemarks.addSubscription(joining)
-    const connection = this.of(instance)
+  join(instance: ServiceInstance, joining: PendingSubscription): void {
+    this.groupWarnings.addSubscription(joining)
+    const connection = this.getOrCreate(instance)
     const partition = this.#findPartition(instance)
     if (connection.isOpen && partition === null) {
       this.#consume(connection, joining)
@@ -58,7 +69,7 @@ export class Connections {
   }
 
   /** Lets a consumer that was removed from its group rejoin once its last handler has returned. */
-  rejoinIfIdle(member: Subscriber): void {
+  rejoinIfIdle(member: BrokerSubscriber): void {
     const joining = this.#busyMembers.get(member)
     if (joining === undefined || member.working > 0) return
     this.#busyMembers.delete(member)
@@ -69,8 +80,8 @@ export class Connections {
    * A Kafka consumer joins its group only when it polls. Returns true, and schedules a retry,
    * if the consumer cannot poll because it is still in a handler, paused, or partitioned.
    */
-  #deferUntilPoll(connection: Connection, joining: Joining): boolean {
-    const member = joining.consumer as Subscriber
+  #deferUntilPoll(connection: BrokerConnection, joining: PendingSubscription): boolean {
+    const member = joining.consumer as BrokerSubscriber
     if (member.working > 0) {
       this.#busyMembers.set(member, joining)
       return true
@@ -87,7 +98,7 @@ export class Connections {
    * Returns when the broker is next reachable, in µs. After a partition heals, a connection stays
    * blocked until its next retransmission.
    */
-  #findReachableTime(instance: Instance): number {
+  #findReachableTime(instance: ServiceInstance): number {
     const { network, now } = this.#sim
     return Math.max(
       this.#findPartition(instance)?.until ?? now,
@@ -96,14 +107,14 @@ export class Connections {
     )
   }
 
-  #consume(session: Connection, joining: Joining): void {
+  #consume(session: BrokerConnection, joining: PendingSubscription): void {
     const { queue, consumer } = joining
     if (queue.group !== null && this.#deferUntilPoll(session, joining)) return
     const { core } = this.#broker
     // The queue was deleted with its last consumer or in a broker crash, so redeclare it.
     if (!core.queues.has(queue.name)) this.#applyDeclarations(session, 0)
     // Handlers and prefetched messages of the previous channel must not occupy the new one.
-    const ahead = (consumer as Subscriber).ahead === null ? null : new Deque()
+    const ahead = (consumer as BrokerSubscriber).ahead === null ? null : new Deque()
     const renewed = { ...consumer, session, inFlight: 0, closed: false, working: 0, ahead }
     try {
       core.consume(core.queue(queue.name), renewed)
@@ -113,28 +124,32 @@ export class Connections {
   }
 
   /** Sends a declaration to the broker now, or when the partition heals. */
-  declare(instance: Instance, declaration: Declaring): void {
-    const connection = this.of(instance)
+  declare(instance: ServiceInstance, declaration: PendingDeclaration): void {
+    const connection = this.getOrCreate(instance)
     connection.declared.push(declaration)
     const partition = this.#findPartition(instance)
     if (connection.isOpen && partition === null)
-      this.#applyDeclarations(connection, connection.told)
+      this.#applyDeclarations(connection, connection.appliedCount)
     else if (connection.isOpen) this.#scheduleConnect(connection, partition!.until, 0)
   }
 
   /** Applies the connection's declarations, starting at index `from`. */
-  #applyDeclarations(connection: Connection, from: number): void {
+  #applyDeclarations(connection: BrokerConnection, from: number): void {
     const { declared } = connection
-    connection.told = declared.length
+    connection.appliedCount = declared.length
     for (const declaration of declared.slice(from)) {
-      carryOut(this.#sim, this.#broker, connection, declaration)
+      applyAndRecordDeclaration(this.#sim, this.#broker, connection, declaration)
     }
   }
 
   /**
    * Returns whether a message arrives. If the connection breaks instead, schedules the disconnect.
    */
-  carries(connection: Connection, { arrival, brokenAt }: SendOutcome, row: number): boolean {
+  checkDelivery(
+    connection: BrokerConnection,
+    { arrival, brokenAt }: SendOutcome,
+    row: number,
+  ): boolean {
     if (arrival >= 0) return true
     if (brokenAt >= 0 && brokenAt < connection.brokenAt) {
       connection.brokenAt = brokenAt
@@ -146,7 +161,7 @@ export class Connections {
   /**
    * Stops new deliveries to an instance that is shutting down. It keeps the messages that it has.
    */
-  retire(instance: Instance): void {
+  stopDeliveries(instance: ServiceInstance): void {
     const session = this.#open.get(instance)
     if (session === undefined) return
     session.joining.length = 0
@@ -156,9 +171,9 @@ export class Connections {
   }
 
   /** Notifies the broker, over the network, that the instance has exited. */
-  end(instance: Instance, row: number): void {
+  notifyExit(instance: ServiceInstance, row: number): void {
     const { agenda, network, now } = this.#sim
-    const { arrival, brokenAt } = network.news(now, instance.lane, this.#broker.lane)
+    const { arrival, brokenAt } = network.sendNotification(now, instance.lane, this.#broker.lane)
     const at = arrival < 0 ? brokenAt : arrival
     const connection = this.#open.get(instance) ?? null
     this.#open.delete(instance)
@@ -166,9 +181,9 @@ export class Connections {
   }
 
   /** Handles the event in which the broker learns that a connection's instance has exited. */
-  close(connection: Connection | null): void {
+  close(connection: BrokerConnection | null): void {
     for (const subscription of this.#broker.core.close(connection, 'its consumer died')) {
-      this.groupRemarks.addExit(subscription)
+      this.groupWarnings.addExit(subscription)
     }
   }
 
@@ -176,19 +191,19 @@ export class Connections {
    * Breaks the connection if the partition that began at `from` has outlasted the connection
    * timeout.
    */
-  silence(instance: Instance, from: number, span: number): void {
+  breakIfTimedOut(instance: ServiceInstance, from: number, span: number): void {
     const connection = this.#open.get(instance)
     const link = this.#sim.network.link(instance.lane, this.#broker.lane)
     if (connection !== undefined && link.transmission.isBrokenBy(from)) {
-      this.giveUp(connection, span)
+      this.disconnect(connection, span)
     }
   }
 
   /** Abandons a connection at both ends. `span` is the trace row that caused it. */
-  giveUp(
-    connection: Connection,
+  disconnect(
+    connection: BrokerConnection,
     span: number,
-    reason = `nothing got through for ${givenUpAfterUs / 1e6} s`,
+    reason = `nothing got through for ${connectionTimeoutUs / 1e6} s`,
   ): void {
     const sim = this.#sim
     const { instance, isOpen, joining, unconfirmed } = connection
@@ -196,7 +211,7 @@ export class Connections {
     if (!instance.alive || this.#open.get(instance) !== connection || !isOpen) return
     const row = sim.record(EventKind.disconnect, instance.lane, this.#broker.lane, 0, 0, span, 0, 0)
     sim.payload(reason)
-    const next = new Connection(instance, false)
+    const next = new BrokerConnection(instance, false)
     this.#open.set(instance, next)
     next.declared.push(...connection.declared)
     const closedConsumers = this.#broker.core.close(connection, 'its connection broke')
@@ -220,16 +235,16 @@ export class Connections {
   /** Breaks all connections after a broker crash. */
   breakAll(row: number): void {
     for (const connection of [...this.#open.values()]) {
-      this.giveUp(connection, row, 'the broker died')
+      this.disconnect(connection, row, 'the broker died')
     }
   }
 
   /** Reconnects all running instances after a broker restart. */
-  renewAll(row: number): void {
+  reconnectAll(row: number): void {
     for (const connection of this.#open.values()) this.#reconnect(connection, row)
   }
 
-  #reconnect(connection: Connection, row: number): void {
+  #reconnect(connection: BrokerConnection, row: number): void {
     this.#scheduleConnect(
       connection,
       this.#findPartition(connection.instance)?.until ?? this.#sim.now,
@@ -237,7 +252,7 @@ export class Connections {
     )
   }
 
-  #scheduleConnect(connection: Connection, until: number, row: number): void {
+  #scheduleConnect(connection: BrokerConnection, until: number, row: number): void {
     this.#sim.agenda.add(until, ActionCode.connect, connection.instance, connection, null, row, 0)
   }
 
@@ -246,20 +261,22 @@ export class Connections {
    * awaiting.
    */
   connect({ subject, span }: ScheduledEvent): boolean {
-    const connection = subject as Connection
+    const connection = subject as BrokerConnection
     const { instance, isOpen, joining } = connection
     // If the broker is down, its restart triggers another attempt.
     if (this.#open.get(instance) !== connection || this.#broker.core.isDown) return false
     if (!isOpen)
       this.#sim.record(EventKind.connect, instance.lane, this.#broker.lane, 0, 0, span, 0, 0)
     connection.isOpen = true
-    const hasPendingDeclarations = connection.told < connection.declared.length
-    this.#applyDeclarations(connection, connection.told)
+    const hasPendingDeclarations = connection.appliedCount < connection.declared.length
+    this.#applyDeclarations(connection, connection.appliedCount)
     for (const pending of joining.splice(0)) this.#consume(connection, pending)
     return hasPendingDeclarations
   }
 
-  #findPartition({ lane }: Instance): Cut | null {
-    return this.#sim.network.link(lane, this.#broker.lane).transmission.cutAt(this.#sim.now)
+  #findPartition({ lane }: ServiceInstance): PartitionInterval | null {
+    return this.#sim.network
+      .link(lane, this.#broker.lane)
+      .transmission.findPartitionAt(this.#sim.now)
   }
 }

@@ -4,17 +4,24 @@
  * acknowledge in time loses its channel and every delivery on that channel.
  */
 import type { BrokerHost } from './broker-host.ts'
-import { heldByGone, nextConsumer } from './consumer-selection.ts'
-import type { Consumer, Delivery, Group, Place, Queue, QueuedMessage } from './queue-types.ts'
-import { Routing } from './routing.ts'
+import { listOrphanedDeliveries, selectNextConsumer } from './consumer-selection.ts'
+import type {
+  BrokerQueue,
+  ConsumerGroup,
+  MessageDelivery,
+  QueueConsumer,
+  QueuedMessage,
+  QueueSubscription,
+} from './queue-types.ts'
+import { BrokerRouter } from './routing.ts'
 
 /** The suffix that turns a queue's name into the name of its dead-letter queue. */
-export const deadSuffix = '.dead'
+export const deadLetterQueueSuffix = '.dead'
 
 /** A delivery that crashes its consumer also counts as an attempt. */
-const isLastAttempt = ({ attempt, consumer }: Delivery) => attempt >= consumer.maxAttempts
+const isLastAttempt = ({ attempt, consumer }: MessageDelivery) => attempt >= consumer.maxAttempts
 
-export class Consuming extends Routing {
+export class ConsumerDispatcher extends BrokerRouter {
   protected readonly host: BrokerHost
   /** While the broker is down, it dispatches no messages. */
   isDown = false
@@ -24,29 +31,29 @@ export class Consuming extends Routing {
     this.host = host
   }
 
-  protected put(queue: Queue, message: QueuedMessage): void {
+  protected put(queue: BrokerQueue, message: QueuedMessage): void {
     queue.waiting.push(message)
-    this.serve(queue)
+    this.dispatch(queue)
   }
 
   /** Adds a consumer. Throws a broker error if the queue is exclusive to another connection. */
-  consume(queue: Queue, consumer: Consumer): void {
-    this.mayUse(queue, consumer.session)
+  consume(queue: BrokerQueue, consumer: QueueConsumer): void {
+    this.assertAccess(queue, consumer.session)
     queue.consumers.push(consumer)
     this.#rebalance(queue.group)
-    this.serve(queue)
+    this.dispatch(queue)
   }
 
   /** Reassigns partitions after the membership of a consumer group has changed. */
-  #rebalance(group: Group | null): void {
-    for (const part of group?.deal() ?? []) this.host.assigned(part)
+  #rebalance(group: ConsumerGroup | null): void {
+    for (const part of group?.rebalance() ?? []) this.host.assigned(part)
   }
 
   /**
    * Dispatches waiting messages round robin, skipping consumers that are at their concurrency
    * limit.
    */
-  protected serve(queue: Queue): void {
+  protected dispatch(queue: BrokerQueue): void {
     if (this.isDown) return
     const { group, waiting } = queue
     if (group !== null) {
@@ -57,16 +64,16 @@ export class Consuming extends Routing {
       return
     }
     while (waiting.length > 0) {
-      const consumer = nextConsumer(queue)
+      const consumer = selectNextConsumer(queue)
       if (consumer === null) return
       this.#dispatchTo(queue, consumer)
     }
   }
 
-  #dispatchTo(queue: Queue, consumer: Consumer): void {
+  #dispatchTo(queue: BrokerQueue, consumer: QueueConsumer): void {
     const message = queue.waiting.shift()!
     const attempt = ++message.attempts
-    const delivery: Delivery = {
+    const delivery: MessageDelivery = {
       message,
       queue,
       consumer,
@@ -84,7 +91,7 @@ export class Consuming extends Routing {
   /**
    * Finishes a delivery. Returns false if it had already finished, as with a late acknowledgement.
    */
-  #settle(delivery: Delivery): boolean {
+  #settle(delivery: MessageDelivery): boolean {
     if (delivery.settled) return false
     delivery.settled = true
     delivery.consumer.inFlight--
@@ -93,47 +100,47 @@ export class Consuming extends Routing {
     return true
   }
 
-  acknowledge(delivery: Delivery): void {
+  acknowledge(delivery: MessageDelivery): void {
     if (!this.#settle(delivery)) return
     this.#commitOffset(delivery)
-    this.serve(delivery.queue)
+    this.dispatch(delivery.queue)
   }
 
   /** Advances the group's offset past a finished log record. */
-  #commitOffset({ queue }: Delivery): void {
+  #commitOffset({ queue }: MessageDelivery): void {
     if (queue.group !== null) this.#reportOffset(queue)
   }
 
-  #reportOffset(part: Queue): void {
-    this.host.moved(part.name, part.group!.nextOf(part))
+  #reportOffset(part: BrokerQueue): void {
+    this.host.offsetAdvanced(part.name, part.group!.getNextOffset(part))
   }
 
   /**
    * Handles an exception from the handler. The delivery occupies its slot until the retry, which
    * preserves message order. If `isFinal` is true, the message is dead-lettered without a retry.
    */
-  refuse(delivery: Delivery, reason: string, isFinal = false): void {
+  reject(delivery: MessageDelivery, reason: string, isFinal = false): void {
     if (delivery.settled) return
     if (isFinal || isLastAttempt(delivery)) this.#settleAndDeadLetter(delivery, reason)
     else this.host.retryAfter(delivery.consumer.retryDelayUs, delivery)
   }
 
-  #settleAndDeadLetter(delivery: Delivery, reason: string): void {
+  #settleAndDeadLetter(delivery: MessageDelivery, reason: string): void {
     if (!this.#settle(delivery)) return
     this.#deadLetter(delivery, reason)
-    this.serve(delivery.queue)
+    this.dispatch(delivery.queue)
   }
 
-  #deadLetter(delivery: Delivery, reason: string): void {
+  #deadLetter(delivery: MessageDelivery, reason: string): void {
     const { attempt: attempts, message, queue } = delivery
-    this.host.putAside(delivery, reason)
+    this.host.deadLettered(delivery, reason)
     this.#commitOffset(delivery)
     const { name } = queue.group?.whole ?? queue
     const died = { queue: name, attempts, because: reason }
-    this.put(this.queue(name + deadSuffix), { ...message, attempts: 0, died })
+    this.put(this.queue(name + deadLetterQueueSuffix), { ...message, attempts: 0, died })
   }
 
-  retry(delivery: Delivery): void {
+  retry(delivery: MessageDelivery): void {
     this.#settleAndRequeue(delivery, 'its handler threw')
   }
 
@@ -141,7 +148,7 @@ export class Consuming extends Routing {
    * Handles an acknowledgement timeout by closing the consumer's channel and requeuing its
    * deliveries. The consumer cannot acknowledge those deliveries on its next channel.
    */
-  expire(delivery: Delivery): void {
+  expire(delivery: MessageDelivery): void {
     if (delivery.settled) return
     const { consumer } = delivery
     const queue = delivery.queue.group?.whole ?? delivery.queue
@@ -154,16 +161,16 @@ export class Consuming extends Routing {
     this.host.reopen(subscription)
   }
 
-  #settleAndRequeue(delivery: Delivery, reason: string): void {
+  #settleAndRequeue(delivery: MessageDelivery, reason: string): void {
     if (!this.#settle(delivery)) return
     this.#requeue(delivery, reason)
-    this.serve(delivery.queue)
+    this.dispatch(delivery.queue)
   }
 
-  #requeue(delivery: Delivery, reason: string): void {
-    this.host.tookBack(delivery, reason)
+  #requeue(delivery: MessageDelivery, reason: string): void {
+    this.host.requeued(delivery, reason)
     const { queue, message } = delivery
-    queue.waiting.giveBack(message)
+    queue.waiting.requeue(message)
     // Retention may have deleted the record while the consumer held it.
     if (queue.group?.dropExpired(queue)) this.#reportOffset(queue)
   }
@@ -171,8 +178,8 @@ export class Consuming extends Routing {
   /**
    * Removes a closed connection's consumers, requeues their messages, and returns those consumers.
    */
-  close(session: unknown, reason: string): readonly Place[] {
-    const removed: Place[] = []
+  close(session: unknown, reason: string): readonly QueueSubscription[] {
+    const removed: QueueSubscription[] = []
     for (const queue of this.queues.values()) {
       if (queue.group !== null && queue.group.whole !== queue) continue
       for (const consumer of queue.consumers) {
@@ -192,8 +199,8 @@ export class Consuming extends Routing {
    * cannot be dispatched to a consumer that is about to be removed.
    */
   #removeConsumers(
-    removed: readonly Place[],
-    getReason: (unacknowledged: Delivery) => string,
+    removed: readonly QueueSubscription[],
+    getReason: (unacknowledged: MessageDelivery) => string,
   ): void {
     for (const { queue, consumer } of removed) {
       consumer.closed = true
@@ -201,7 +208,7 @@ export class Consuming extends Routing {
       queue.next = 0
     }
     for (const queue of new Set(removed.map((subscription) => subscription.queue))) {
-      for (const delivery of heldByGone(queue)) {
+      for (const delivery of listOrphanedDeliveries(queue)) {
         this.#settle(delivery)
         const reason = getReason(delivery)
         if (isLastAttempt(delivery)) this.#deadLetter(delivery, reason)
@@ -209,7 +216,7 @@ export class Consuming extends Routing {
       }
       this.#rebalance(queue.group)
       if (queue.properties.isAutoDeleted && queue.consumers.length === 0) this.remove(queue)
-      this.serve(queue)
+      this.dispatch(queue)
     }
   }
 }

@@ -1,26 +1,26 @@
 /** Warnings about consumer groups, each reported once at the line that subscribed. */
 import type { RunWarning } from '../../protocol/run.ts'
 import { pluralize } from '../../trace/text/format-value.ts'
-import type { Joining } from './connection.ts'
-import type { Group, Place } from './queue-types.ts'
-import type { Subscriber } from './subscriber.ts'
+import type { PendingSubscription } from './connection.ts'
+import type { ConsumerGroup, QueueSubscription } from './queue-types.ts'
+import type { BrokerSubscriber } from './subscriber.ts'
 
-type Subscription = Pick<Subscriber, 'instance' | 'line'>
+type Subscription = Pick<BrokerSubscriber, 'instance' | 'line'>
 
 /** Collects what happened to the groups of log topics. Ordinary queues are ignored. */
-export class GroupRemarks {
+export class ConsumerGroupWarnings {
   /** The most recent subscription of each group. */
-  readonly #subscriptions = new Map<Group, Subscription>()
+  readonly #subscriptions = new Map<ConsumerGroup, Subscription>()
   /** The first removal of a member, by cause and source line. */
   readonly #removals = new Map<string, RunWarning>()
 
-  addSubscription({ queue, consumer }: Joining): void {
-    if (queue.group !== null) this.#subscriptions.set(queue.group, consumer as Subscriber)
+  addSubscription({ queue, consumer }: PendingSubscription): void {
+    if (queue.group !== null) this.#subscriptions.set(queue.group, consumer as BrokerSubscriber)
   }
 
-  addTimeout({ queue, consumer }: Place): void {
+  addTimeout({ queue, consumer }: QueueSubscription): void {
     if (queue.group === null) return
-    const member = consumer as Subscriber
+    const member = consumer as BrokerSubscriber
     const message =
       `${member.instance.name} was removed from the consumer group ${queue.name} because a record ` +
       `was not acknowledged within ${member.ackTimeoutUs / 1000} ms (ackTimeoutMs, which ` +
@@ -30,8 +30,8 @@ export class GroupRemarks {
   }
 
   /** Only crashes are reported, because Kafka also removes a member as soon as it shuts down. */
-  addExit({ queue, consumer }: Place): void {
-    const member = consumer as Subscriber
+  addExit({ queue, consumer }: QueueSubscription): void {
+    const member = consumer as BrokerSubscriber
     if (queue.group === null || member.instance.isLeaving) return
     const message =
       `${member.instance.name} was removed from the consumer group ${queue.name} as soon as it ` +
@@ -57,7 +57,7 @@ function createWarning({ instance, line }: Subscription, message: string): RunWa
   return { message, file: `${instance.program}.ts`, line, service: instance.service.name }
 }
 
-function describeLoss({ whole, expiredCount, skippedCount }: Group): string {
+function describeLoss({ whole, expiredCount, skippedCount }: ConsumerGroup): string {
   const expired =
     `${pluralize(expiredCount, 'record')} expired unread because the consumer group ${whole.name} ` +
     "fell behind the topic's retention. Increase retentionMs, or consume faster."

@@ -1,29 +1,40 @@
 import { expect, test } from 'vitest'
-import { type Code, type Ran, run, type Setup } from '../../../tests/engine/harness.ts'
+import {
+  runTestSimulation,
+  type TestRunResult,
+  type TestRunSetup,
+  type TestServiceCode,
+} from '../../../tests/engine/harness.ts'
 import { crash, partition, pause, stop } from '../../../tests/engine/lab-words.ts'
 import type { SubscribeOptions } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 
 /** Publishes the numbers from 0, one every 10 ms, beginning at 10 ms. */
 const producer =
-  (count: number, persistent = true): Code =>
+  (count: number, persistent = true): TestServiceCode =>
   ({ publish, setTimeout }) => {
     for (let n = 0; n < count; n++) {
       setTimeout(() => publish('events', n, { persistent }), 10 * (n + 1))
     }
   }
 const consumer =
-  (options: SubscribeOptions, durationMs: (n: number, attempt: number) => number = () => 1): Code =>
+  (
+    options: SubscribeOptions,
+    durationMs: (n: number, attempt: number) => number = () => 1,
+  ): TestServiceCode =>
   ({ subscribe, sleep, log }) =>
     subscribe('events', options, async (n, { attempt }) => {
       log(n)
       await sleep(durationMs(n, attempt))
     })
-const topics = (partitions: number, retentionMs = Infinity): NonNullable<Setup['topics']> => [
+const topics = (
+  partitions: number,
+  retentionMs = Infinity,
+): NonNullable<TestRunSetup['topics']> => [
   { name: 'events', partitions, retentionUs: retentionMs * 1000 },
 ]
 
-function listRows({ trace }: Ran, kind: number): { atMs: number; lane: string }[] {
+function listRows({ trace }: TestRunResult, kind: number): { atMs: number; lane: string }[] {
   const rows = Array.from({ length: trace.count }, (_, index) => index + 1)
   return rows
     .filter((row) => trace.kind(row) === kind)
@@ -32,13 +43,13 @@ function listRows({ trace }: Ran, kind: number): { atMs: number; lane: string }[
       lane: trace.lane(trace.instance(row)).name,
     }))
 }
-const listRebalances = (result: Ran) =>
+const listRebalances = (result: TestRunResult) =>
   listRows(result, EventKind.assign)
     .filter(({ atMs }) => atMs > 0)
     .map(({ atMs, lane }) => `${atMs} ${lane}`)
-const listRecords = ({ logged }: Ran) => logged.map((line) => Number(line.split(' ')[1]))
-const listWarnings = ({ sim }: Ran) =>
-  sim.messaging.connections.groupRemarks.list().map(({ message }) => message)
+const listRecords = ({ logged }: TestRunResult) => logged.map((line) => Number(line.split(' ')[1]))
+const listWarnings = ({ sim }: TestRunResult) =>
+  sim.messaging.connections.groupWarnings.list().map(({ message }) => message)
 
 const frozen = pause('reader#2').from(15).until(300)
 const isolated = (from: number, until: number) =>
@@ -52,7 +63,7 @@ test.each([
   ['is still paused when a partition heals', [frozen, isolated(15, 200)], 300],
 ])('lets a removed member that %s rejoin when it can poll', async (_, faults, rejoinMs) => {
   const reader = { replicas: 2, code: consumer({ ackTimeoutMs: 50 }) }
-  const result = await run({
+  const result = await runTestSimulation({
     topics: topics(2),
     services: { source: producer(40), reader },
     faults,
@@ -64,14 +75,17 @@ test.each([
 
 test('lets a slow member rejoin after its handler returns and rejects its commit', async () => {
   const reader = consumer({ ackTimeoutMs: 50 }, (n, attempt) => (n + attempt === 1 ? 200 : 1))
-  const result = await run({ topics: topics(1), services: { source: producer(2), reader } })
+  const result = await runTestSimulation({
+    topics: topics(1),
+    services: { source: producer(2), reader },
+  })
   expect(listRebalances(result)).toEqual(['210 reader'])
   expect(result.logged).toEqual(['10 0', '210 0', '211 1'])
   expect(listRows(result, EventKind.offset).map(({ atMs }) => atMs)).toEqual([211, 212])
 })
 
 test('does not let a removed member rejoin while it is being stopped', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     topics: topics(1),
     services: { source: producer(2), reader: consumer({ ackTimeoutMs: 50 }, () => 200) },
     faults: [stop('reader', { drainMs: 500 }).at(100)],
@@ -85,13 +99,13 @@ test.each([
 ])('a %s consumer with prefetch keeps working after a timeout', async (_, topics) => {
   const options = { ackTimeoutMs: 50, prefetch: 3 }
   const reader = consumer(options, (n, attempt) => (n + attempt === 1 ? 80 : 1))
-  const result = await run({ topics, services: { source: producer(3), reader } })
+  const result = await runTestSimulation({ topics, services: { source: producer(3), reader } })
   expect(listRecords(result)).toEqual([0, 0, 1, 2])
 })
 
 /** The consumer is down from 25 ms to 125 ms, while records 2 to 11 are published. */
 const runOutage = (options: SubscribeOptions, retentionMs: number, count = 14) =>
-  run({
+  runTestSimulation({
     topics: topics(1, retentionMs),
     services: { source: producer(count), reader: consumer(options) },
     faults: [crash('reader').at(25, { restartAfterMs: 100 })],
@@ -122,7 +136,7 @@ test('does not skip the next record after a reset in an empty partition', async 
 })
 
 test('does not redeliver a record that expired while it was being handled', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     topics: topics(1, 40),
     services: {
       source: producer(14),
@@ -136,7 +150,10 @@ test('does not redeliver a record that expired while it was being handled', asyn
 
 test('does not move the offset backward when a slow member commits', async () => {
   const reader = consumer({ from: 'start' }, (n) => (n === 0 ? 95 : 1))
-  const result = await run({ topics: topics(1, 40), services: { source: producer(10), reader } })
+  const result = await runTestSimulation({
+    topics: topics(1, 40),
+    services: { source: producer(10), reader },
+  })
   const { trace } = result
   const offsets = Array.from({ length: trace.count }, (_, index) => index + 1)
     .filter((row) => trace.kind(row) === EventKind.offset && trace.name(row) === 'events/reader[0]')
@@ -145,7 +162,7 @@ test('does not move the offset backward when a slow member commits', async () =>
 })
 
 test('keeps transient records in a log after a broker crash', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     topics: topics(1),
     services: { source: producer(3, false), reader: consumer({}, () => 50) },
     faults: [crash('broker').at(40, { restartAfterMs: 5 })],
@@ -156,10 +173,12 @@ test('keeps transient records in a log after a broker crash', async () => {
 test('warns once per subscription about a crash and never about a shutdown', async () => {
   const services = { source: producer(5), reader: { replicas: 3, code: consumer({}) } }
   const crashes = [crash('reader#1').at(20), crash('reader#2').at(30)]
-  expect(listWarnings(await run({ topics: topics(3), services, faults: crashes }))).toEqual([
-    expect.stringMatching(/^reader#1 was removed .* session\.timeout\.ms/),
-  ])
+  expect(
+    listWarnings(await runTestSimulation({ topics: topics(3), services, faults: crashes })),
+  ).toEqual([expect.stringMatching(/^reader#1 was removed .* session\.timeout\.ms/)])
   const shutdown = [stop('reader#1').at(20)]
-  expect(listWarnings(await run({ topics: topics(3), services, faults: shutdown }))).toEqual([])
-  expect(listWarnings(await run({ services, faults: crashes }))).toEqual([])
+  expect(
+    listWarnings(await runTestSimulation({ topics: topics(3), services, faults: shutdown })),
+  ).toEqual([])
+  expect(listWarnings(await runTestSimulation({ services, faults: crashes }))).toEqual([])
 })

@@ -1,7 +1,7 @@
-import type { Consumer, Delivery, Queue } from './queue-types.ts'
+import type { BrokerQueue, MessageDelivery, QueueConsumer } from './queue-types.ts'
 
 /** Selects the next consumer with spare capacity, round robin. Returns null if there is none. */
-export function nextConsumer(queue: Queue): Consumer | null {
+export function selectNextConsumer(queue: BrokerQueue): QueueConsumer | null {
   const { consumers } = queue
   for (let tried = 0; tried < consumers.length; tried++) {
     const consumer = consumers[queue.next % consumers.length]!
@@ -12,7 +12,7 @@ export function nextConsumer(queue: Queue): Consumer | null {
 }
 
 /** Returns the unacknowledged deliveries of closed consumers, in queue order. */
-export function heldByGone(queue: Queue): Delivery[] {
+export function listOrphanedDeliveries(queue: BrokerQueue): MessageDelivery[] {
   const queues = queue.group?.parts ?? [queue]
   const deliveries = queues.flatMap(({ unacknowledged }) => [...unacknowledged])
   return deliveries

@@ -1,13 +1,13 @@
 /** Applies the exchange, queue, and binding declarations that services send to the broker. */
 
 import { EventKind } from '../../trace/format.ts'
-import type { Instance } from '../instances/instance.ts'
+import type { ServiceInstance } from '../instances/instance.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import type { Headers } from './binding-match.ts'
+import type { MessageHeaders } from './binding-match.ts'
 import type { BrokerCore } from './broker-core.ts'
-import { Refusal } from './broker-error.ts'
-import type { ExchangeSpec, Target } from './exchanges.ts'
+import { BrokerError } from './broker-error.ts'
+import type { BindingTarget, ExchangeSpec } from './exchanges.ts'
 
 /** The options of a queue declaration. */
 export interface QueueSpec {
@@ -18,18 +18,18 @@ export interface QueueSpec {
 /** The routing key and header conditions of a binding. */
 export interface BindingSpec {
   readonly key?: string
-  readonly headers?: Headers
+  readonly headers?: MessageHeaders
 }
 /** A declaration as plain data. `name` is the exchange or queue being declared or bound. */
-export type Declaration =
+export type BrokerDeclaration =
   | { readonly name: string; readonly exchange: ExchangeSpec }
   | { readonly name: string; readonly queue: QueueSpec }
   | { readonly name: string; readonly bind: string; readonly by: BindingSpec }
   | { readonly name: string; readonly unbind: string; readonly by: BindingSpec }
 
 /** A declaration, its source line, and the callbacks that settle the service's promise. */
-export interface Declaring {
-  readonly asked: Declaration
+export interface PendingDeclaration {
+  readonly asked: BrokerDeclaration
   readonly line: number
   readonly resolve: (value: undefined) => void
   readonly reject: (failure: CallFailure) => void
@@ -38,7 +38,11 @@ export interface Declaring {
 /**
  * Applies a declaration. Throws a broker error if it is rejected, or a TypeError if it is invalid.
  */
-export function declare(core: BrokerCore, session: unknown, declaration: Declaration): void {
+export function applyBrokerDeclaration(
+  core: BrokerCore,
+  session: unknown,
+  declaration: BrokerDeclaration,
+): void {
   const { name } = declaration
   if ('exchange' in declaration) core.exchanges.declare(name, declaration.exchange)
   else if ('queue' in declaration) {
@@ -53,18 +57,18 @@ export function declare(core: BrokerCore, session: unknown, declaration: Declara
   }
 }
 
-function resolveTarget(core: BrokerCore, session: unknown, name: string): Target {
+function resolveTarget(core: BrokerCore, session: unknown, name: string): BindingTarget {
   const queue = core.queues.get(name)
   if (queue !== undefined) {
-    core.mayUse(queue, session)
+    core.assertAccess(queue, session)
     return { kind: 'queue', name }
   }
   if (core.exchanges.has(name)) return { kind: 'exchange', name }
-  throw new Refusal(404, `no queue '${name}'`)
+  throw new BrokerError(404, `no queue '${name}'`)
 }
 
 /** The broker as its connections see it. */
-export interface Broker {
+export interface BrokerEndpoint {
   readonly core: BrokerCore
   /** The broker's lane in the trace. */
   readonly lane: number
@@ -73,16 +77,16 @@ export interface Broker {
 /**
  * Applies a declaration, records it in the trace, and settles the promise if it is still pending.
  */
-export function carryOut(
+export function applyAndRecordDeclaration(
   sim: SimulationContext,
-  broker: Broker,
-  connection: { readonly instance: Instance },
-  { asked: declaration, line, resolve, reject }: Declaring,
+  broker: BrokerEndpoint,
+  connection: { readonly instance: ServiceInstance },
+  { asked: declaration, line, resolve, reject }: PendingDeclaration,
 ): void {
   const { name, ...details } = declaration
   let refused: string | undefined
   try {
-    declare(broker.core, connection, declaration)
+    applyBrokerDeclaration(broker.core, connection, declaration)
   } catch (error) {
     refused = (error as Error).message
   }

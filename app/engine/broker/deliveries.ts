@@ -1,15 +1,15 @@
 import { EventKind } from '../../trace/format.ts'
-import { leaveWhenDone } from '../instances/shutdown.ts'
-import { copy } from '../network/clone-payload.ts'
+import { stopIfDrained } from '../instances/shutdown.ts'
+import { clonePayload } from '../network/clone-payload.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import type { BrokerHost } from './broker-host.ts'
-import type { Connections } from './connection-manager.ts'
+import type { BrokerConnectionManager } from './connection-manager.ts'
 import type { TopicLog } from './partitioned-log.ts'
-import type { Delivery, Place } from './queue-types.ts'
-import type { Subscriber } from './subscriber.ts'
-import { BrokerRows } from './trace-writer.ts'
+import type { MessageDelivery, QueueSubscription } from './queue-types.ts'
+import type { BrokerSubscriber } from './subscriber.ts'
+import { BrokerTraceWriter } from './trace-writer.ts'
 
 /** The trace payload of an acknowledgement on a closed channel. */
 const lateAckPayload = 'too late: the broker has taken it back'
@@ -17,23 +17,23 @@ const lateAckPayload = 'too late: the broker has taken it back'
 /**
  * Implements the broker host by sending deliveries and acknowledgements over the simulated network.
  */
-export class Deliveries extends BrokerRows implements BrokerHost {
+export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
   readonly #sim: SimulationContext
-  readonly #connections: Connections
+  readonly #connections: BrokerConnectionManager
 
-  constructor(sim: SimulationContext, connections: Connections, lane: number) {
+  constructor(sim: SimulationContext, connections: BrokerConnectionManager, lane: number) {
     super(sim, lane)
     this.#sim = sim
     this.#connections = connections
   }
 
-  deliver(delivery: Delivery): void {
+  deliver(delivery: MessageDelivery): void {
     const sim = this.#sim
     const { message } = delivery
-    const { instance, nameId, session } = delivery.consumer as Subscriber
+    const { instance, nameId, session } = delivery.consumer as BrokerSubscriber
     const outcome = sim.carry(this.lane, instance.lane, 0, nameId, message.span, message.request)
-    if (!this.#connections.carries(session, outcome, message.span)) return
-    const { arrival, second } = outcome
+    if (!this.#connections.checkDelivery(session, outcome, message.span)) return
+    const { arrival, duplicateArrival: second } = outcome
     sim.agenda.add(
       arrival,
       ActionCode.deliver,
@@ -58,11 +58,11 @@ export class Deliveries extends BrokerRows implements BrokerHost {
   /** Handles a message's arrival at its consumer. Returns true if the handler was started. */
   arrive(event: ScheduledEvent): boolean {
     const sim = this.#sim
-    const delivery = event.subject as Delivery
+    const delivery = event.subject as MessageDelivery
     const { message } = delivery
-    const subscriber = delivery.consumer as Subscriber
+    const subscriber = delivery.consumer as BrokerSubscriber
     if (subscriber.closed) return false
-    if (subscriber.ahead !== null && subscriber.working >= subscriber.atOnce) {
+    if (subscriber.ahead !== null && subscriber.working >= subscriber.maxHandlers) {
       subscriber.ahead.push(delivery)
       return false
     }
@@ -88,7 +88,7 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     }
     try {
       sim.begins(subscriber.nameId, subscriber.line)
-      const result = subscriber.run(copy(payload), {
+      const result = subscriber.run(clonePayload(payload), {
         id,
         key,
         headers,
@@ -112,18 +112,18 @@ export class Deliveries extends BrokerRows implements BrokerHost {
   }
 
   #finishHandler(
-    delivery: Delivery,
+    delivery: MessageDelivery,
     row: number,
     deliveredAt: number,
     error: unknown,
     failed: boolean,
   ): void {
     const sim = this.#sim
-    const subscriber = delivery.consumer as Subscriber
+    const subscriber = delivery.consumer as BrokerSubscriber
     const { instance, nameId, session, closed } = subscriber
     if (!instance.alive) return
     instance.messageCount--
-    if (instance.isLeaving) leaveWhenDone(sim, instance)
+    if (instance.isLeaving) stopIfDrained(sim, instance)
     this.#startNextPrefetched(subscriber)
     const { request } = delivery.message
     const kind = failed ? EventKind.nack : EventKind.ack
@@ -141,12 +141,12 @@ export class Deliveries extends BrokerRows implements BrokerHost {
       return
     }
     const outcome = sim.carry(instance.lane, this.lane, 0, nameId, ackRow, request)
-    if (!this.#connections.carries(session, outcome, ackRow)) return
+    if (!this.#connections.checkDelivery(session, outcome, ackRow)) return
     sim.agenda.add(outcome.arrival, ActionCode.acknowledge, null, delivery, thrown, ackRow, request)
   }
 
   /** Releases a handler slot and schedules the next prefetched message, if there is one. */
-  #startNextPrefetched(subscriber: Subscriber): void {
+  #startNextPrefetched(subscriber: BrokerSubscriber): void {
     subscriber.working--
     const next = subscriber.ahead?.shift()
     if (next === undefined) return
@@ -155,26 +155,26 @@ export class Deliveries extends BrokerRows implements BrokerHost {
     agenda.add(agenda.now, ActionCode.takeUp, subscriber.instance, next, null, span, request)
   }
 
-  expireAfter(us: number, delivery: Delivery): void {
+  expireAfter(us: number, delivery: MessageDelivery): void {
     this.#sim.agenda.addDeadline(us, ActionCode.expire, null, delivery, 0, delivery.message.request)
   }
 
-  settled(delivery: Delivery): void {
-    this.#sim.agenda.met(delivery)
+  settled(delivery: MessageDelivery): void {
+    this.#sim.agenda.cancelDeadline(delivery)
   }
 
-  retryAfter(us: number, delivery: Delivery): void {
+  retryAfter(us: number, delivery: MessageDelivery): void {
     const { agenda } = this.#sim
     agenda.add(agenda.now + us, ActionCode.retry, null, delivery, null, 0, delivery.message.request)
   }
 
-  reopen(subscription: Place): void {
-    const { instance } = subscription.consumer as Subscriber
-    this.#connections.groupRemarks.addTimeout(subscription)
+  reopen(subscription: QueueSubscription): void {
+    const { instance } = subscription.consumer as BrokerSubscriber
+    this.#connections.groupWarnings.addTimeout(subscription)
     if (instance.alive && !instance.isLeaving) this.#connections.join(instance, subscription)
   }
 
-  forgetAt(time: number, log: TopicLog, partition: number): void {
+  scheduleRetention(time: number, log: TopicLog, partition: number): void {
     this.#sim.agenda.add(time, ActionCode.forget, null, log, partition, 0, 0)
   }
 }

@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest'
-import { once, run, type Setup } from '../../../tests/engine/harness.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestRunSetup,
+} from '../../../tests/engine/harness.ts'
 import { crash, restart } from '../../../tests/engine/lab-words.ts'
 
 const sendAt = (startMs: number, payload: unknown) =>
-  once('shop', 'send', { startMs, payload: () => payload })
+  singleBurstLoad('shop', 'send', { startMs, payload: () => payload })
 
 test('copies a message only to queues with a matching binding', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links: [{ from: '*', to: 'broker', latencyMs: 1 }],
     services: {
       shop: async ({ exchange, handle, publish }) => {
@@ -52,7 +56,7 @@ test('rejects conflicting declarations and unroutable mandatory messages', async
       () => log('done'),
       ({ code, message }) => log(`${code}: ${message}`),
     )
-  const { logged } = await run({
+  const { logged } = await runTestSimulation({
     services: {
       first: async ({ exchange, queue }) => {
         await exchange('events', { type: 'direct' })
@@ -79,7 +83,7 @@ test('rejects conflicting declarations and unroutable mandatory messages', async
 })
 
 test('keeps queues when an instance that never used the broker crashes', async () => {
-  const { logged } = await run({
+  const { logged } = await runTestSimulation({
     services: {
       shop: ({ handle, enqueue }) => handle('send', (text) => enqueue('jobs', text)),
       stranger: () => {},
@@ -92,7 +96,7 @@ test('keeps queues when an instance that never used the broker crashes', async (
 })
 
 test('deletes an auto-delete queue with its last consumer and an exclusive queue with its owner', async () => {
-  const { sim } = await run({
+  const { sim } = await runTestSimulation({
     services: {
       shop: ({ exchange }) => exchange('news', { type: 'fanout' }),
       reader: async ({ queue, bind, consume, self }) => {
@@ -111,7 +115,7 @@ test('deletes an auto-delete queue with its last consumer and an exclusive queue
 /**
  * Persistent and transient messages wait in durable and non-durable queues during a broker crash.
  */
-const brokerCrashSetup: Setup = {
+const brokerCrashSetup: TestRunSetup = {
   services: {
     shop: async ({ exchange, queue, bind, handle, publish, log }) => {
       await exchange('events', { type: 'fanout' })
@@ -138,7 +142,7 @@ const brokerCrashSetup: Setup = {
 }
 
 test('keeps durable state and repeats declarations after a broker crash', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     ...brokerCrashSetup,
     faults: [crash('broker').at(10, { restartAfterMs: 10 })],
   })
@@ -158,7 +162,7 @@ test('keeps durable state and repeats declarations after a broker crash', async 
     0.020 000 s  shop     connect  · broker connected
     "
   `)
-  const later = await run({
+  const later = await runTestSimulation({
     ...brokerCrashSetup,
     faults: [crash('broker').at(10), restart('broker').at(20)],
   })
@@ -166,7 +170,7 @@ test('keeps durable state and repeats declarations after a broker crash', async 
 })
 
 test('handles prefetched messages one at a time and does not retry after a Nack', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       jobs: {
         replicas: 2,
@@ -181,7 +185,7 @@ test('handles prefetched messages one at a time and does not retry after a Nack'
       dead: ({ consume, log }) => consume('jobs.dead', (n, { died }) => log(n, died)),
       shop: ({ handle, enqueue }) => handle('send', ({ n }) => enqueue('jobs', n)),
     },
-    loads: [once('shop', 'send', { size: 8 })],
+    loads: [singleBurstLoad('shop', 'send', { size: 8 })],
     faults: [crash('jobs#2').at(15)],
   })
   expect(result.logged).toMatchInlineSnapshot(`

@@ -1,8 +1,13 @@
 /**
  * Exchanges and bindings determine which queues receive a message. They refer to queues by name.
  */
-import { fitsHeaders, fitsTopic, type Headers, keysOf } from './binding-match.ts'
-import { Refusal } from './broker-error.ts'
+import {
+  listRoutingKeys,
+  type MessageHeaders,
+  matchesHeaderConditions,
+  matchesTopicPattern,
+} from './binding-match.ts'
+import { BrokerError } from './broker-error.ts'
 
 export const exchangeTypes = ['direct', 'topic', 'fanout', 'headers'] as const
 export type ExchangeType = (typeof exchangeTypes)[number]
@@ -19,43 +24,48 @@ export interface ExchangeSpec {
 }
 
 /** The destination of a binding. */
-export interface Target {
+export interface BindingTarget {
   readonly kind: 'queue' | 'exchange'
   readonly name: string
 }
 
 /** Routes matching messages from an exchange to a destination. */
-export interface Binding {
-  readonly to: Target
+export interface ExchangeBinding {
+  readonly to: BindingTarget
   readonly key: string
   /** Header conditions. Fanout, direct, and topic exchanges ignore them. */
-  readonly headers: Headers
+  readonly headers: MessageHeaders
 }
 
 /** The parts of a message that determine its route. */
-export interface Letter {
+export interface RoutingAttributes {
   readonly key: string
-  readonly headers: Headers
+  readonly headers: MessageHeaders
 }
 
 interface Exchange extends ExchangeSpec {
-  readonly bindings: Map<string, Binding>
+  readonly bindings: Map<string, ExchangeBinding>
 }
 
-const matchers: Record<ExchangeType, (binding: Binding, message: Letter) => boolean> = {
+const matchers: Record<
+  ExchangeType,
+  (binding: ExchangeBinding, message: RoutingAttributes) => boolean
+> = {
   fanout: () => true,
-  direct: ({ key }, message) => keysOf(message.key, message.headers).includes(key),
+  direct: ({ key }, message) => listRoutingKeys(message.key, message.headers).includes(key),
   topic: ({ key }, message) =>
-    keysOf(message.key, message.headers).some((routingKey) => fitsTopic(key, routingKey)),
-  headers: ({ headers }, message) => fitsHeaders(headers, message.headers),
+    listRoutingKeys(message.key, message.headers).some((routingKey) =>
+      matchesTopicPattern(key, routingKey),
+    ),
+  headers: ({ headers }, message) => matchesHeaderConditions(headers, message.headers),
 }
 
 /** Bindings with the same destination, key, and headers are the same binding. */
-const getBindingId = ({ to, key, headers }: Binding): string =>
+const getBindingId = ({ to, key, headers }: ExchangeBinding): string =>
   JSON.stringify([to.kind, to.name, key, Object.entries(headers).sort()])
 
 /** Holds all exchanges except the default exchange, which routes to a queue by its name. */
-export class Exchanges {
+export class ExchangeRegistry {
   readonly #exchanges = new Map<string, Exchange>()
 
   has(name: string): boolean {
@@ -72,7 +82,7 @@ export class Exchanges {
     const { type, alternate, internal = false, durable = true } = spec
     const existing = this.#exchanges.get(name)
     if (existing === undefined) {
-      const bindings = new Map<string, Binding>()
+      const bindings = new Map<string, ExchangeBinding>()
       this.#exchanges.set(name, { type, alternate, internal, durable, bindings })
       return
     }
@@ -84,19 +94,19 @@ export class Exchanges {
     ]) {
       if (current === requested) continue
       const reason = `exchange '${name}' is there with ${setting} '${current}', not '${requested}'`
-      throw new Refusal(406, reason)
+      throw new BrokerError(406, reason)
     }
   }
 
-  bind(from: string, binding: Binding): void {
+  bind(from: string, binding: ExchangeBinding): void {
     this.#getSourceExchange(from, binding).bindings.set(getBindingId(binding), binding)
   }
 
-  unbind(from: string, binding: Binding): void {
+  unbind(from: string, binding: ExchangeBinding): void {
     this.#getSourceExchange(from, binding).bindings.delete(getBindingId(binding))
   }
 
-  #getSourceExchange(from: string, { to }: Binding): Exchange {
+  #getSourceExchange(from: string, { to }: ExchangeBinding): Exchange {
     if (from === '') throw createDefaultExchangeError()
     if (to.kind === 'exchange') this.#getExchange(to.name)
     return this.#getExchange(from)
@@ -104,12 +114,12 @@ export class Exchanges {
 
   #getExchange(name: string): Exchange {
     const exchange = this.#exchanges.get(name)
-    if (exchange === undefined) throw new Refusal(404, `no exchange '${name}'`)
+    if (exchange === undefined) throw new BrokerError(404, `no exchange '${name}'`)
     return exchange
   }
 
   /** Removes the bindings to a deleted queue. */
-  forget(queue: string): void {
+  removeBindingsTo(queue: string): void {
     for (const { bindings } of this.#exchanges.values()) {
       for (const [key, { to }] of bindings) {
         if (to.kind === 'queue' && to.name === queue) bindings.delete(key)
@@ -118,7 +128,7 @@ export class Exchanges {
   }
 
   /** Discards non-durable exchanges after a broker crash. */
-  lose(): void {
+  discardTransient(): void {
     for (const [name, { durable }] of this.#exchanges) if (!durable) this.#exchanges.delete(name)
   }
 
@@ -127,9 +137,9 @@ export class Exchanges {
    * it. A message that matches no binding goes to the alternate exchange. Each exchange is visited
    * only once, so cycles terminate.
    */
-  route(name: string, message: Letter): ReadonlySet<string> {
+  route(name: string, message: RoutingAttributes): ReadonlySet<string> {
     if (this.#getExchange(name).internal) {
-      throw new Refusal(403, `cannot publish to internal exchange '${name}'`)
+      throw new BrokerError(403, `cannot publish to internal exchange '${name}'`)
     }
     const queues = new Set<string>()
     const visited = new Set([name])
@@ -147,4 +157,4 @@ export class Exchanges {
 }
 
 const createDefaultExchangeError = () =>
-  new Refusal(403, 'operation not permitted on the default exchange')
+  new BrokerError(403, 'operation not permitted on the default exchange')

@@ -1,17 +1,17 @@
-import type { Instance } from '../instances/instance.ts'
+import type { ServiceInstance } from '../instances/instance.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import type { Awaited } from '../scheduler/event.ts'
-import type { Headers } from './binding-match.ts'
-import type { Connection } from './connection.ts'
+import type { DeadlineHolder } from '../scheduler/event.ts'
+import type { MessageHeaders } from './binding-match.ts'
+import type { BrokerConnection } from './connection.ts'
 
 /** A service's request to publish or enqueue a message. */
-export interface Sending {
+export interface PublishRequest {
   readonly name: string
   /** True if `name` is a queue rather than a topic. */
   readonly queue: boolean
   readonly payload: unknown
   readonly key?: string | undefined
-  readonly headers?: Headers | undefined
+  readonly headers?: MessageHeaders | undefined
   /** Whether the publish fails if no queue receives the message. */
   readonly mandatory?: boolean | undefined
   /** If false, the message is lost when the broker crashes. */
@@ -22,13 +22,13 @@ export interface Sending {
 }
 
 /** A message that has been sent to the broker and is waiting for confirmation. */
-export interface Outgoing extends Awaited {
-  readonly instance: Instance
-  readonly connection: Connection
+export interface OutgoingBrokerMessage extends DeadlineHolder {
+  readonly instance: ServiceInstance
+  readonly connection: BrokerConnection
   readonly lane: number
   readonly name: string
   readonly nameId: number
-  readonly sent: Sending
+  readonly sent: PublishRequest
   /** A copy of the payload, made when the message was sent. */
   readonly payload: unknown
   readonly row: number

@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest'
-import { once, run, type Setup } from '../../../tests/engine/harness.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestRunSetup,
+} from '../../../tests/engine/harness.ts'
 import { crash, start } from '../../../tests/engine/lab-words.ts'
 
 const topic = { name: 'moves', partitions: 3, retentionUs: Number.POSITIVE_INFINITY }
 
-const bank: Setup['services'] = {
+const bank: TestRunSetup['services'] = {
   bank: ({ handle, publish }) =>
     handle('move', ({ n }) => publish('moves', n, { key: `account ${n % 4}` })),
 }
-const reader = (options = {}): Setup['services'][string] => ({
+const reader = (options = {}): TestRunSetup['services'][string] => ({
   replicas: 2,
   code: ({ subscribe, sleep, log, self }) =>
     subscribe('moves', options, async (n, { partition, offset, attempt }) => {
@@ -26,7 +30,7 @@ const moves = (count: number, startMs = 0) => ({
 })
 
 test('preserves the order of each key and assigns each partition to one group member', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     topics: [topic],
     services: { ...bank, reader: reader() },
     loads: [moves(8)],
@@ -69,11 +73,11 @@ test('starts a new group at the oldest retained record or at the end of the log'
   const late = (from: 'start' | 'end') => ({
     code: (({ subscribe, log, sleep }) => {
       sleep(100).then(() => subscribe('moves', { from }, (n) => log(`${from} ${n}`)))
-    }) satisfies Setup['services'][string],
+    }) satisfies TestRunSetup['services'][string],
   })
   const services = { ...bank, first: late('start'), last: late('end') }
   const loads = [moves(6), moves(1, 150)]
-  const retained = await run({ topics: [topic], services, loads })
+  const retained = await runTestSimulation({ topics: [topic], services, loads })
   expect(retained.logged).toMatchInlineSnapshot(`
     [
       "100 start 1",
@@ -88,7 +92,7 @@ test('starts a new group at the oldest retained record or at the end of the log'
   `)
   // With a retention of 70 ms, the records from the first 30 ms have expired at 100 ms.
   const shortRetention = { ...topic, retentionUs: 70_000 }
-  const truncated = await run({ topics: [shortRetention], services, loads })
+  const truncated = await runTestSimulation({ topics: [shortRetention], services, loads })
   expect(truncated.logged).toMatchInlineSnapshot(`
     [
       "100 start 5",
@@ -118,7 +122,7 @@ test('starts a new group at the oldest retained record or at the end of the log'
 })
 
 test('reassigns partitions when a reader crashes and when another joins', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     topics: [topic],
     services: { ...bank, reader: reader() },
     loads: [moves(12)],
@@ -145,7 +149,7 @@ test('reassigns partitions when a reader crashes and when another joins', async 
 })
 
 test('dead-letters a record after its last attempt and continues with the partition', async () => {
-  const { logged } = await run({
+  const { logged } = await runTestSimulation({
     topics: [{ ...topic, partitions: 1 }],
     services: {
       ...bank,
@@ -156,7 +160,7 @@ test('dead-letters a record after its last attempt and continues with the partit
         }),
       dead: ({ consume, log }) => consume('moves/reader.dead', (n, { died }) => log(n, died)),
     },
-    loads: [once('bank', 'move', { size: 3 })],
+    loads: [singleBurstLoad('bank', 'move', { size: 3 })],
   })
   expect(logged).toMatchInlineSnapshot(`
     [

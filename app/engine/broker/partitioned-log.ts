@@ -5,11 +5,11 @@
  */
 
 import { Deque } from '../scheduler/deque.ts'
-import { dealt, partitionOf } from './partitioner.ts'
-import type { Group, Queue, QueuedMessage } from './queue-types.ts'
+import { assignPartitions, selectPartitionForKey } from './partitioner.ts'
+import type { BrokerQueue, ConsumerGroup, QueuedMessage } from './queue-types.ts'
 
 /** The configuration of a log topic. */
-export interface TopicPlan {
+export interface LogTopicConfig {
   readonly name: string
   readonly partitions: number
   /** The retention period in µs. Infinity retains records for the whole run. */
@@ -28,10 +28,10 @@ export class TopicLog {
   /** The retention period in µs. Infinity retains records for the whole run. */
   readonly retentionUs: number
   readonly partitions: readonly Partition[]
-  readonly groups: LogGroup[] = []
+  readonly groups: LogConsumerGroup[] = []
   #nextPartition = 0
 
-  constructor({ name, partitions, retentionUs }: TopicPlan) {
+  constructor({ name, partitions, retentionUs }: LogTopicConfig) {
     this.name = name
     this.retentionUs = retentionUs
     this.partitions = Array.from({ length: partitions }, () => ({ records: new Deque(), end: 0 }))
@@ -43,7 +43,7 @@ export class TopicLog {
     const partition =
       (message.key ?? null) === null
         ? this.#nextPartition++ % length
-        : partitionOf(message.key!, length)
+        : selectPartitionForKey(message.key!, length)
     const { records } = this.partitions[partition]!
     const record = { ...message, partition, offset: this.partitions[partition]!.end++ }
     records.push(record)
@@ -51,7 +51,7 @@ export class TopicLog {
   }
 
   /** Removes and returns the partition's oldest record if it has expired. */
-  expired(partition: number, now: number): QueuedMessage | undefined {
+  takeExpired(partition: number, now: number): QueuedMessage | undefined {
     const { records } = this.partitions[partition]!
     if (records.length === 0 || records.at(0).publishedAt + this.retentionUs > now) return undefined
     return records.shift()
@@ -59,27 +59,30 @@ export class TopicLog {
 }
 
 /** A consumer group's position in each partition of a log. */
-export class LogGroup implements Group {
-  readonly whole: Queue
-  readonly parts: readonly Queue[]
+export class LogConsumerGroup implements ConsumerGroup {
+  readonly whole: BrokerQueue
+  readonly parts: readonly BrokerQueue[]
   expiredCount = 0
   skippedCount = 0
   readonly #log: TopicLog
   /** Partitions in which retention has passed the group's offset since the last fetch. */
-  readonly #outOfRange = new Set<Queue>()
+  readonly #outOfRange = new Set<BrokerQueue>()
   #nextPartition = 0
 
   /** `createQueue` creates the group's own queue or, given a partition, that partition's queue. */
-  constructor(log: TopicLog, createQueue: (group: LogGroup, partition?: number) => Queue) {
+  constructor(
+    log: TopicLog,
+    createQueue: (group: LogConsumerGroup, partition?: number) => BrokerQueue,
+  ) {
     this.#log = log
     this.whole = createQueue(this)
     this.parts = log.partitions.map((_, partition) => createQueue(this, partition))
     log.groups.push(this)
   }
 
-  deal(): readonly Queue[] {
+  rebalance(): readonly BrokerQueue[] {
     const before = this.parts.map(({ consumers }) => consumers[0] ?? null)
-    const after = dealt(before, this.whole.consumers)
+    const after = assignPartitions(before, this.whole.consumers)
     return this.parts.filter(({ consumers }, i) => {
       const reader = after[i]!
       if (reader === before[i]) return false
@@ -88,7 +91,7 @@ export class LogGroup implements Group {
     })
   }
 
-  dropExpired(part: Queue): boolean {
+  dropExpired(part: BrokerQueue): boolean {
     const { records, end } = this.#log.partitions[this.parts.indexOf(part)]!
     const start = end - records.length
     const before = this.expiredCount
@@ -102,8 +105,8 @@ export class LogGroup implements Group {
   }
 
   /** As with Kafka's `auto.offset.reset`, the policy of the member that fetches decides. */
-  resetOffsets(): readonly Queue[] {
-    const skipped: Queue[] = []
+  resetOffsets(): readonly BrokerQueue[] {
+    const skipped: BrokerQueue[] = []
     for (const part of this.#outOfRange) {
       if (!canFetch(part)) continue
       this.#outOfRange.delete(part)
@@ -114,13 +117,13 @@ export class LogGroup implements Group {
     return skipped
   }
 
-  nextOf(part: Queue): number {
+  getNextOffset(part: BrokerQueue): number {
     const [inFlight] = part.unacknowledged
     const next = inFlight?.message ?? part.waiting.first
     return next?.offset ?? this.#log.partitions[this.parts.indexOf(part)]!.end
   }
 
-  next(): Queue | null {
+  next(): BrokerQueue | null {
     for (let tried = 0; tried < this.parts.length; tried++) {
       const part = this.parts[this.#nextPartition++ % this.parts.length]!
       if (part.waiting.length > 0 && canFetch(part)) return part
@@ -130,7 +133,7 @@ export class LogGroup implements Group {
 }
 
 /** A partition's previous reader may still be processing a record, which must finish first. */
-function canFetch({ consumers, unacknowledged }: Queue): boolean {
+function canFetch({ consumers, unacknowledged }: BrokerQueue): boolean {
   const reader = consumers[0]
   return reader !== undefined && unacknowledged.size === 0 && reader.inFlight < reader.concurrency
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { dealt, murmur2, partitionOf } from './partitioner.ts'
+import { assignPartitions, murmur2, selectPartitionForKey } from './partitioner.ts'
 
 test('hashes keys as Kafka does', () => {
   // The expected values come from the tests of Kafka's own clients.
@@ -10,15 +10,17 @@ test('hashes keys as Kafka does', () => {
   expect(
     ['a-little-bit-longer-string', 'lkjh234lh9fiuh90y23oiuhsafujhadof229phr9h19h89h8'].map(murmur2),
   ).toEqual([-1486304829, -58897971])
-  expect(['k1', 'k2', 'é'].every((key) => [0, 1, 2].includes(partitionOf(key, 3)))).toBe(true)
+  expect(['k1', 'k2', 'é'].every((key) => [0, 1, 2].includes(selectPartitionForKey(key, 3)))).toBe(
+    true,
+  )
 })
 
 test('gives a new member a fair share without moving other partitions', () => {
-  expect(dealt([null, null, null], ['a'])).toEqual(['a', 'a', 'a'])
-  expect(dealt(['a', 'a', 'a'], ['a', 'b'])).toEqual(['a', 'a', 'b'])
-  expect(dealt(['a', 'a', 'b'], ['a', 'b', 'c', 'd'])).toEqual(['a', 'c', 'b'])
-  expect(dealt(['a', 'c', 'b'], ['b', 'c'])).toEqual(['b', 'c', 'b'])
-  expect(dealt(['a', 'b'], [])).toEqual([null, null])
+  expect(assignPartitions([null, null, null], ['a'])).toEqual(['a', 'a', 'a'])
+  expect(assignPartitions(['a', 'a', 'a'], ['a', 'b'])).toEqual(['a', 'a', 'b'])
+  expect(assignPartitions(['a', 'a', 'b'], ['a', 'b', 'c', 'd'])).toEqual(['a', 'c', 'b'])
+  expect(assignPartitions(['a', 'c', 'b'], ['b', 'c'])).toEqual(['b', 'c', 'b'])
+  expect(assignPartitions(['a', 'b'], [])).toEqual([null, null])
 })
 
 test('keeps the assignment balanced as members join and leave', () => {
@@ -28,7 +30,7 @@ test('keeps the assignment balanced as members join and leave', () => {
       let owners: (number | null)[] = Array.from({ length: partitions }, () => null)
       for (const members of steps) {
         const before = owners
-        owners = dealt(owners, members)
+        owners = assignPartitions(owners, members)
         if (members.length === 0) {
           expect(owners.every((owner) => owner === null)).toBe(true)
           continue

@@ -1,5 +1,5 @@
 /** Maps record keys to partitions and assigns partitions to the members of a consumer group. */
-import { toText } from '../../trace/text/safe-to-string.ts'
+import { safeToString } from '../../trace/text/safe-to-string.ts'
 
 const multiplier = 0x5bd1e995
 const seed = 0x9747b28c
@@ -40,15 +40,15 @@ function encodeUtf8(text: string): number[] {
 }
 
 /** Returns the zero-based partition that Kafka's clients choose for a key. */
-export const partitionOf = (key: string, partitions: number): number =>
-  (murmur2(toText(key)) & 0x7fffffff) % partitions
+export const selectPartitionForKey = (key: string, partitions: number): number =>
+  (murmur2(safeToString(key)) & 0x7fffffff) % partitions
 
 /**
  * Assigns partitions to members as evenly as possible while moving as few partitions as possible.
  * `owners` holds the previous owner of each partition. Returns the new owners, which are null if
  * the group has no members.
  */
-export function dealt<Member>(
+export function assignPartitions<Member>(
   owners: readonly (Member | null)[],
   members: readonly Member[],
 ): (Member | null)[] {

@@ -1,11 +1,11 @@
-import type { Awaited } from '../scheduler/event.ts'
-import type { Headers } from './binding-match.ts'
-import type { Waiting } from './ready-queue.ts'
+import type { DeadlineHolder } from '../scheduler/event.ts'
+import type { MessageHeaders } from './binding-match.ts'
+import type { ReadyQueue } from './ready-queue.ts'
 
 export interface QueuedMessage {
   readonly id: string
   readonly key: string | undefined
-  readonly headers?: Headers | undefined
+  readonly headers?: MessageHeaders | undefined
   /** The topic or queue that the message was sent to. */
   readonly name: string
   readonly payload: unknown
@@ -20,7 +20,7 @@ export interface QueuedMessage {
   /** The message's sequence number in its queue, assigned when it is enqueued. */
   place: number
   /** For a message in a dead-letter queue, the reason that it is there. */
-  readonly died: Died | undefined
+  readonly died: DeadLetterInfo | undefined
   /** Whether the message is lost when the broker crashes. */
   readonly isTransient?: boolean
   /** For a log record, its partition and its offset in that partition. Both start at 0. */
@@ -29,7 +29,7 @@ export interface QueuedMessage {
 }
 
 /** Describes why a message was dead-lettered. */
-export interface Died {
+export interface DeadLetterInfo {
   /** The queue that the message came from. `attempts` is its number of deliveries there. */
   readonly queue: string
   readonly attempts: number
@@ -38,7 +38,7 @@ export interface Died {
 }
 
 /** One instance's subscription to one queue. Each consumer has its own channel. */
-export interface Consumer {
+export interface QueueConsumer {
   /** Identifies the connection. Closing a connection removes all of its consumers. */
   readonly session: unknown
   /** Set to 0 when the instance starts to shut down, so that it receives no more messages. */
@@ -54,10 +54,10 @@ export interface Consumer {
 }
 
 /** A message that is in transit to a consumer or being processed by it. */
-export interface Delivery extends Awaited {
+export interface MessageDelivery extends DeadlineHolder {
   readonly message: QueuedMessage
-  readonly queue: Queue
-  readonly consumer: Consumer
+  readonly queue: BrokerQueue
+  readonly consumer: QueueConsumer
   readonly attempt: number
   settled: boolean
 }
@@ -76,44 +76,44 @@ export interface QueueProperties {
 }
 
 /** A consumer group of a log. It has one queue per partition, and each queue has one reader. */
-export interface Group {
+export interface ConsumerGroup {
   /** The queue that members subscribe to. It holds no messages itself. */
-  readonly whole: Queue
+  readonly whole: BrokerQueue
   /** The group's unread records, in one queue per partition. */
-  readonly parts: readonly Queue[]
+  readonly parts: readonly BrokerQueue[]
   /** Records that retention deleted before the group had acknowledged them. */
   readonly expiredCount: number
   /** Retained records that the group skipped when it reset an offset to the end of the log. */
   readonly skippedCount: number
   /** Drops a partition's waiting records that the log has deleted. Returns true if any were. */
-  dropExpired(part: Queue): boolean
+  dropExpired(part: BrokerQueue): boolean
   /** Resets each expired offset whose reader can fetch. Returns the partitions that skipped. */
-  resetOffsets(): readonly Queue[]
+  resetOffsets(): readonly BrokerQueue[]
   /**
    * Reassigns partitions after a membership change. Returns the partitions that have a new reader.
    */
-  deal(): readonly Queue[]
+  rebalance(): readonly BrokerQueue[]
   /** Returns the offset of the first record in the partition that the group has not finished. */
-  nextOf(part: Queue): number
+  getNextOffset(part: BrokerQueue): number
   /**
    * Selects, round robin, a partition that has a waiting record and a reader with spare capacity.
    */
-  next(): Queue | null
+  next(): BrokerQueue | null
 }
 
-export interface Queue {
+export interface BrokerQueue {
   readonly name: string
   readonly properties: QueueProperties
   /** The consumer group, if this is a group's own queue or one of its partition queues. */
-  readonly group: Group | null
-  readonly waiting: Waiting<QueuedMessage>
-  readonly consumers: Consumer[]
-  readonly unacknowledged: Set<Delivery>
+  readonly group: ConsumerGroup | null
+  readonly waiting: ReadyQueue<QueuedMessage>
+  readonly consumers: QueueConsumer[]
+  readonly unacknowledged: Set<MessageDelivery>
   next: number
 }
 
 /** A consumer and the queue that it consumes from. */
-export interface Place {
-  readonly queue: Queue
-  readonly consumer: Consumer
+export interface QueueSubscription {
+  readonly queue: BrokerQueue
+  readonly consumer: QueueConsumer
 }

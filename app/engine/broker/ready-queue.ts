@@ -9,7 +9,7 @@ interface Sequenced {
  * Holds messages that are ready for delivery, in arrival order. A requeued message returns to its
  * original position.
  */
-export class Waiting<M extends Sequenced> {
+export class ReadyQueue<M extends Sequenced> {
   /** Messages that were never delivered. They come after all requeued messages. */
   readonly #fresh = new Deque<M>()
   /** Requeued messages in descending order of `place`, so the next message is the last element. */
@@ -25,7 +25,7 @@ export class Waiting<M extends Sequenced> {
     this.#fresh.push(message)
   }
 
-  giveBack(message: M): void {
+  requeue(message: M): void {
     const requeued = this.#requeued
     let low = 0
     let high = requeued.length
@@ -48,7 +48,7 @@ export class Waiting<M extends Sequenced> {
   }
 
   /** Removes the matching messages and preserves the order of the others. */
-  lose(shouldRemove: (message: M) => boolean): void {
+  removeWhere(shouldRemove: (message: M) => boolean): void {
     const remaining = this.list().filter((message) => !shouldRemove(message))
     if (remaining.length === this.length) return
     while (this.shift() !== undefined);

@@ -1,27 +1,42 @@
-import { Refusal } from './broker-error.ts'
-import { Exchanges } from './exchanges.ts'
-import { LogGroup, type TopicLog } from './partitioned-log.ts'
-import type { Delivery, Group, Queue, QueuedMessage, QueueProperties } from './queue-types.ts'
-import { Waiting } from './ready-queue.ts'
+import { BrokerError } from './broker-error.ts'
+import { ExchangeRegistry } from './exchanges.ts'
+import { LogConsumerGroup, type TopicLog } from './partitioned-log.ts'
+import type {
+  BrokerQueue,
+  ConsumerGroup,
+  MessageDelivery,
+  QueuedMessage,
+  QueueProperties,
+} from './queue-types.ts'
+import { ReadyQueue } from './ready-queue.ts'
 
 /** The properties of a queue that was created implicitly. */
 const defaultProperties: QueueProperties = { isDurable: true, isAutoDeleted: false, owner: null }
 
 /** Holds queues and topics by name. Both are created on first use. */
-export class Routing {
-  readonly queues = new Map<string, Queue>()
-  readonly exchanges = new Exchanges()
+export class BrokerRouter {
+  readonly queues = new Map<string, BrokerQueue>()
+  readonly exchanges = new ExchangeRegistry()
   /** Topics that retain their messages. */
   readonly logs = new Map<string, TopicLog>()
-  readonly #topics = new Map<string, Queue[]>()
+  readonly #topics = new Map<string, BrokerQueue[]>()
 
-  queue(name: string): Queue {
+  queue(name: string): BrokerQueue {
     return this.queues.get(name) ?? this.#createQueue(name, defaultProperties, null)
   }
 
-  #createQueue(name: string, properties: QueueProperties, group: Group | null): Queue {
-    const unacknowledged = new Set<Delivery>()
-    const rest = { waiting: new Waiting<QueuedMessage>(), consumers: [], unacknowledged, next: 0 }
+  #createQueue(
+    name: string,
+    properties: QueueProperties,
+    group: ConsumerGroup | null,
+  ): BrokerQueue {
+    const unacknowledged = new Set<MessageDelivery>()
+    const rest = {
+      waiting: new ReadyQueue<QueuedMessage>(),
+      consumers: [],
+      unacknowledged,
+      next: 0,
+    }
     const queue = { name, properties, group, ...rest }
     this.queues.set(name, queue)
     return queue
@@ -36,32 +51,32 @@ export class Routing {
       this.#createQueue(name, properties, null)
       return
     }
-    this.mayUse(existing, session)
+    this.assertAccess(existing, session)
     const { isDurable, isAutoDeleted, owner } = existing.properties
     const differs =
       isDurable !== properties.isDurable ||
       isAutoDeleted !== properties.isAutoDeleted ||
       owner !== properties.owner
-    if (differs) throw new Refusal(406, `queue '${name}' is there with other settings`)
+    if (differs) throw new BrokerError(406, `queue '${name}' is there with other settings`)
   }
 
   /** Throws if the queue is exclusive to another connection. */
-  mayUse({ name, properties: { owner } }: Queue, session: unknown): void {
+  assertAccess({ name, properties: { owner } }: BrokerQueue, session: unknown): void {
     if (owner === null || owner === session) return
-    throw new Refusal(405, `queue '${name}' is exclusive to another connection`)
+    throw new BrokerError(405, `queue '${name}' is exclusive to another connection`)
   }
 
   /** Deletes a queue together with its messages and bindings. */
-  remove(queue: Queue): void {
+  remove(queue: BrokerQueue): void {
     this.queues.delete(queue.name)
-    this.exchanges.forget(queue.name)
+    this.exchanges.removeBindingsTo(queue.name)
   }
 
   /**
    * Returns a group's queue for a topic, named `topic/group`. The queue outlives its consumers. A
    * new group on a log starts at the end, or at the oldest retained record if `fromStart` is true.
    */
-  bind(topic: string, group: string, fromStart = false): Queue {
+  bind(topic: string, group: string, fromStart = false): BrokerQueue {
     const name = `${topic}/${group}`
     const log = this.logs.get(topic)
     if (log !== undefined) return this.queues.get(name) ?? this.#createGroup(log, name, fromStart)
@@ -72,8 +87,8 @@ export class Routing {
     return queue
   }
 
-  #createGroup(log: TopicLog, name: string, fromStart: boolean): Queue {
-    const { whole } = new LogGroup(log, (group, partition) => {
+  #createGroup(log: TopicLog, name: string, fromStart: boolean): BrokerQueue {
+    const { whole } = new LogConsumerGroup(log, (group, partition) => {
       if (partition === undefined) return this.#createQueue(name, defaultProperties, group)
       const part = this.#createQueue(`${name}[${partition}]`, defaultProperties, group)
       const { records } = log.partitions[partition]!
@@ -84,19 +99,19 @@ export class Routing {
   }
 
   /** Returns the queues of the groups that subscribe to a topic. */
-  boundTo(topic: string): readonly Queue[] {
+  getBoundQueues(topic: string): readonly BrokerQueue[] {
     return this.#topics.get(topic) ?? []
   }
 
-  groupsOf(topic: string): number {
-    return this.boundTo(topic).length
+  countGroups(topic: string): number {
+    return this.getBoundQueues(topic).length
   }
 }
 
 /**
  * Counts the messages that are waiting for delivery, across all partitions for a consumer group.
  */
-export function waitingIn(queue: Queue): number {
+export function countWaitingMessages(queue: BrokerQueue): number {
   const { group, waiting } = queue
   if (group?.whole !== queue) return waiting.length
   return group.parts.reduce((sum, part) => sum + part.waiting.length, 0)

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { once, run } from '../../../tests/engine/harness.ts'
+import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
 import { crash, drop, duplicate } from '../../../tests/engine/lab-words.ts'
 
 const links = [{ from: '*', to: 'broker', latencyMs: 1 }]
 
 test('resolves publish when the broker accepts the message and acknowledges after the handler', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       shop: ({ handle, publish, log }) => {
@@ -21,7 +21,7 @@ test('resolves publish when the broker accepts the message and acknowledges afte
         })
       },
     },
-    loads: [once('shop', 'buy', { startMs: 10 })],
+    loads: [singleBurstLoad('shop', 'buy', { startMs: 10 })],
   })
   expect(result.text()).toMatchInlineSnapshot(`
     "
@@ -49,7 +49,7 @@ test('resolves publish when the broker accepts the message and acknowledges afte
 test('redelivers a message to the restarted instance when its consumer crashes', async () => {
   // The message is delivered at 2 ms, and the consumer crashes at 5 ms. The broker notices at 6 ms.
   // The consumer restarts at 25 ms and receives the message again at 26 ms.
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       shop: ({ handle, enqueue }) => {
@@ -65,7 +65,7 @@ test('redelivers a message to the restarted instance when its consumer crashes',
         },
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
     faults: [crash('stock').at(5)],
   })
   expect(result.text('deliver', 'crash', 'requeue', 'restart', 'ack')).toMatchInlineSnapshot(`
@@ -82,7 +82,7 @@ test('redelivers a message to the restarted instance when its consumer crashes',
 })
 
 test('preserves queue order when a handler throws', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       shop: ({ handle, enqueue }) => {
         handle('buy', async () => {
@@ -98,7 +98,7 @@ test('preserves queue order when a handler throws', async () => {
         consume('orders.dead', (n) => log(`${n} is dead`))
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
   })
   expect(result.logged).toMatchInlineSnapshot(`
     [
@@ -120,7 +120,7 @@ test('preserves queue order when a handler throws', async () => {
 })
 
 test('times out a publish after 5 s when the message is lost', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 10_000,
     links,
     services: {
@@ -130,7 +130,7 @@ test('times out a publish after 5 s when the message is lost', async () => {
         )
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
     faults: [drop('shop', 'broker', 1)],
   })
   expect(result.logged).toEqual([
@@ -139,7 +139,7 @@ test('times out a publish after 5 s when the message is lost', async () => {
 })
 
 test('redelivers a message after the ack timeout when its acknowledgement is lost', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       shop: ({ handle, enqueue }) => {
@@ -149,14 +149,14 @@ test('redelivers a message after the ack timeout when its acknowledgement is los
         consume('orders', { ackTimeoutMs: 30 }, (n, { attempt }) => log(`${n} (${attempt})`))
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
     faults: [drop('stock', 'broker', 1)],
   })
   expect(result.logged).toEqual(['2 1 (1)', '32 1 (2)'])
 })
 
 test('delivers two messages with the same ID when the network duplicates a publish', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       shop: ({ handle, publish }) => {
@@ -166,7 +166,7 @@ test('delivers two messages with the same ID when the network duplicates a publi
         subscribe('bought', (_n, { id, attempt }) => log(`${id} (${attempt})`))
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
     faults: [duplicate('shop', 'broker', 1)],
   })
   expect(result.logged).toEqual(['2 order-1 (1)', '4 order-1 (1)'])

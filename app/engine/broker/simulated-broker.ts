@@ -1,51 +1,51 @@
 /** Connects the broker core to the simulation's network and trace. */
 
 import { EventKind } from '../../trace/format.ts'
-import type { Instance } from '../instances/instance.ts'
+import type { ServiceInstance } from '../instances/instance.ts'
 import { msToUs } from '../instances/timers.ts'
-import { copy } from '../network/clone-payload.ts'
+import { clonePayload } from '../network/clone-payload.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import { BrokerCore } from './broker-core.ts'
-import { Refusal } from './broker-error.ts'
-import { Connections } from './connection-manager.ts'
-import { Deliveries } from './deliveries.ts'
-import type { Outgoing, Sending } from './outgoing-message.ts'
-import type { TopicPlan } from './partitioned-log.ts'
+import { BrokerError } from './broker-error.ts'
+import { BrokerConnectionManager } from './connection-manager.ts'
+import { BrokerDeliveries } from './deliveries.ts'
+import type { OutgoingBrokerMessage, PublishRequest } from './outgoing-message.ts'
+import type { LogTopicConfig } from './partitioned-log.ts'
 import type { QueuedMessage } from './queue-types.ts'
 
 /** The default time that a publisher waits for the broker's confirmation. */
 const confirmTimeoutMs = 5_000
 
 /** Handles published messages and their confirmations. */
-export class Messaging {
+export class SimulatedBroker {
   readonly core: BrokerCore
-  readonly deliveries: Deliveries
-  readonly connections: Connections
+  readonly deliveries: BrokerDeliveries
+  readonly connections: BrokerConnectionManager
   readonly lane: number
   readonly #sim: SimulationContext
 
-  constructor(sim: SimulationContext, topics: readonly TopicPlan[]) {
+  constructor(sim: SimulationContext, topics: readonly LogTopicConfig[]) {
     this.#sim = sim
     this.lane = sim.recorder.lane({ name: 'broker', service: 'broker', kind: 'broker' })
-    this.connections = new Connections(sim, this)
-    this.deliveries = new Deliveries(sim, this.connections, this.lane)
+    this.connections = new BrokerConnectionManager(sim, this)
+    this.deliveries = new BrokerDeliveries(sim, this.connections, this.lane)
     this.core = new BrokerCore(this.deliveries)
-    for (const topic of topics) this.core.keep(topic)
+    for (const topic of topics) this.core.declareLog(topic)
   }
 
   /** Sends a message to a topic or queue and records the `publish` event. */
   send(
-    instance: Instance,
-    publishRequest: Sending,
+    instance: ServiceInstance,
+    publishRequest: PublishRequest,
     resolve: (value: undefined) => void,
     reject: (failure: CallFailure) => void,
   ): void {
     const sim = this.#sim
     const nameId = sim.recorder.nameOf(publishRequest.name)
-    const payload = copy(publishRequest.payload)
+    const payload = clonePayload(publishRequest.payload)
     const { lane } = instance
     const { request } = sim
     const row = sim.record(
@@ -60,8 +60,8 @@ export class Messaging {
     )
     const bytes = sim.payload(payload)
     const { name, timeoutMs = confirmTimeoutMs } = publishRequest
-    const connection = this.connections.of(instance)
-    const outgoing: Outgoing = {
+    const connection = this.connections.getOrCreate(instance)
+    const outgoing: OutgoingBrokerMessage = {
       instance,
       connection,
       lane,
@@ -89,8 +89,8 @@ export class Messaging {
     connection.unconfirmed.add(outgoing)
     const connectionState = connection.isOpen ? 'open' : 'awaited'
     const outcome = sim.carry(lane, this.lane, bytes, nameId, row, request, connectionState)
-    if (!this.connections.carries(connection, outcome, row)) return
-    const { arrival, second } = outcome
+    if (!this.connections.checkDelivery(connection, outcome, row)) return
+    const { arrival, duplicateArrival: second } = outcome
     sim.agenda.add(arrival, ActionCode.accept, null, outgoing, null, row, request)
     if (second >= 0) sim.agenda.add(second, ActionCode.accept, null, outgoing, null, row, request)
   }
@@ -99,7 +99,7 @@ export class Messaging {
   accept(event: ScheduledEvent): void {
     const sim = this.#sim
     const { core, lane: broker } = this
-    const outgoing = event.subject as Outgoing
+    const outgoing = event.subject as OutgoingBrokerMessage
     const { lane, name, nameId, payload } = outgoing
     const { request } = event
     if (core.isDown) {
@@ -107,7 +107,7 @@ export class Messaging {
       return
     }
     const { id = core.nextId(), key, headers, queue, persistent } = outgoing.sent
-    const groups = queue ? 1 : core.groupsOf(name)
+    const groups = queue ? 1 : core.countGroups(name)
     const row = sim.record(EventKind.accept, broker, lane, nameId, 0, event.span, request, groups)
     sim.payload(headers === undefined ? { id, key, payload } : { id, key, headers, payload })
     const failure = this.#submitToCore(outgoing, {
@@ -132,15 +132,15 @@ export class Messaging {
   /**
    * Passes a message to the core. Returns the failure if the core rejects it, or null otherwise.
    */
-  #submitToCore({ sent, name }: Outgoing, message: QueuedMessage): CallFailure | null {
+  #submitToCore({ sent, name }: OutgoingBrokerMessage, message: QueuedMessage): CallFailure | null {
     try {
       if (sent.queue) this.core.enqueue(message)
       else if (this.core.publish(message) === 0 && sent.mandatory) {
-        throw new Refusal(312, `no queue gets what is published to '${name}' with this key`)
+        throw new BrokerError(312, `no queue gets what is published to '${name}' with this key`)
       }
       return null
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error
+      if (!(error instanceof BrokerError)) throw error
       return { code: 'refused', message: error.message }
     }
   }
@@ -148,7 +148,7 @@ export class Messaging {
   /** Sends a confirmation or a rejection to the publisher. */
   #respond({ subject, request }: ScheduledEvent, row: number, failure: CallFailure | null): void {
     const sim = this.#sim
-    const outgoing = subject as Outgoing
+    const outgoing = subject as OutgoingBrokerMessage
     const outcome = sim.carry(
       this.lane,
       outgoing.lane,
@@ -159,14 +159,14 @@ export class Messaging {
       'open',
       true,
     )
-    if (!this.connections.carries(outgoing.connection, outcome, row)) return
+    if (!this.connections.checkDelivery(outgoing.connection, outcome, row)) return
     const actionCode = failure === null ? ActionCode.confirm : ActionCode.unconfirmed
     sim.agenda.add(outcome.arrival, actionCode, outgoing.instance, outgoing, failure, row, request)
   }
 
   /** Handles a confirmation's arrival at the publisher. */
   confirm(event: ScheduledEvent): boolean {
-    const outgoing = event.subject as Outgoing
+    const outgoing = event.subject as OutgoingBrokerMessage
     if (outgoing.settled) return false
     const sim = this.#sim
     settle(sim, outgoing)
@@ -186,14 +186,14 @@ export class Messaging {
 
   /** Handles a confirmation timeout. */
   timedOut(event: ScheduledEvent): boolean {
-    const { name, timeoutMs } = event.subject as Outgoing
+    const { name, timeoutMs } = event.subject as OutgoingBrokerMessage
     const message = `the broker did not confirm '${name}' within ${timeoutMs} ms`
     return this.failed(event, { code: 'timeout', message })
   }
 
   /** Fails a publish that was rejected, timed out, or lost its connection. */
   failed(event: ScheduledEvent, failure: CallFailure): boolean {
-    const outgoing = event.subject as Outgoing
+    const outgoing = event.subject as OutgoingBrokerMessage
     if (outgoing.settled) return false
     const sim = this.#sim
     settle(sim, outgoing)
@@ -206,8 +206,8 @@ export class Messaging {
   }
 }
 
-function settle(sim: SimulationContext, outgoing: Outgoing): void {
+function settle(sim: SimulationContext, outgoing: OutgoingBrokerMessage): void {
   outgoing.settled = true
   outgoing.connection.unconfirmed.delete(outgoing)
-  sim.agenda.met(outgoing)
+  sim.agenda.cancelDeadline(outgoing)
 }

@@ -1,10 +1,10 @@
 import { EventKind } from '../../trace/format.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import type { Delivery, Queue, QueuedMessage } from './queue-types.ts'
-import type { Subscriber } from './subscriber.ts'
+import type { BrokerQueue, MessageDelivery, QueuedMessage } from './queue-types.ts'
+import type { BrokerSubscriber } from './subscriber.ts'
 
 /** Records the broker's internal events in its own lane or in the lane of the affected consumer. */
-export class BrokerRows {
+export class BrokerTraceWriter {
   readonly lane: number
   readonly #sim: SimulationContext
 
@@ -13,11 +13,11 @@ export class BrokerRows {
     this.lane = lane
   }
 
-  tookBack(delivery: Delivery, reason: string): void {
+  requeued(delivery: MessageDelivery, reason: string): void {
     this.#recordDeliveryEvent(EventKind.requeue, delivery, reason)
   }
 
-  putAside(delivery: Delivery, cause: string): void {
+  deadLettered(delivery: MessageDelivery, cause: string): void {
     const reason = `delivered ${delivery.attempt} times: ${cause}`
     this.#recordDeliveryEvent(EventKind.deadLetter, delivery, reason)
   }
@@ -27,14 +27,14 @@ export class BrokerRows {
     this.#sim.record(EventKind.route, this.lane, 0, name, 0, span, request, offset)
   }
 
-  moved(partitionName: string, offset: number): void {
+  offsetAdvanced(partitionName: string, offset: number): void {
     const sim = this.#sim
     sim.record(EventKind.offset, this.lane, 0, sim.recorder.nameOf(partitionName), 0, 0, 0, offset)
   }
 
-  assigned(part: Queue): void {
+  assigned(part: BrokerQueue): void {
     const { name, consumers, group } = part
-    const { lane } = (consumers[0] as Subscriber).instance
+    const { lane } = (consumers[0] as BrokerSubscriber).instance
     const sim = this.#sim
     sim.record(
       EventKind.assign,
@@ -44,12 +44,12 @@ export class BrokerRows {
       0,
       0,
       0,
-      group!.nextOf(part),
+      group!.getNextOffset(part),
     )
   }
 
-  #recordDeliveryEvent(kind: number, delivery: Delivery, reason: string): void {
-    const { instance, nameId } = delivery.consumer as Subscriber
+  #recordDeliveryEvent(kind: number, delivery: MessageDelivery, reason: string): void {
+    const { instance, nameId } = delivery.consumer as BrokerSubscriber
     const { span, request, id } = delivery.message
     this.#sim.record(kind, this.lane, instance.lane, nameId, 0, span, request, delivery.attempt)
     this.#sim.payload({ id, why: reason })

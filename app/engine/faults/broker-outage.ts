@@ -1,38 +1,38 @@
 /** Crashes and restarts the broker. A crash loses everything that is not durable. */
 import { EventKind } from '../../trace/format.ts'
-import type { Connections } from '../broker/connection-manager.ts'
-import type { Broker } from '../broker/declarations.ts'
+import type { BrokerConnectionManager } from '../broker/connection-manager.ts'
+import type { BrokerEndpoint } from '../broker/declarations.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /** The parts of a simulation that a broker outage affects. */
-export interface BrokerRun extends SimulationContext {
-  readonly messaging: Broker & { readonly connections: Connections }
+export interface BrokerOutageContext extends SimulationContext {
+  readonly messaging: BrokerEndpoint & { readonly connections: BrokerConnectionManager }
 }
 
 /** Whether a fault targets the broker. A service named `broker` takes precedence. */
-export const isBroker = (
+export const isBrokerTarget = (
   { deployment }: Pick<SimulationContext, 'deployment'>,
   target: string,
 ): boolean => target === 'broker' && !deployment.services.has(target)
 
 /** Breaks all connections and discards non-durable state. */
-export function crashBroker(sim: BrokerRun): void {
+export function crashBroker(sim: BrokerOutageContext): void {
   const { core, connections, lane } = sim.messaging
   if (core.isDown) return
   const row = sim.record(EventKind.crash, lane, 0, 0, 0, 0, 0, 0)
   sim.payload(`at ${sim.now / 1000} ms`)
   core.isDown = true
   connections.breakAll(row)
-  core.lose()
+  core.discardTransientState()
 }
 
 /**
  * Restarts the broker. Running instances reconnect and repeat their declarations and subscriptions.
  */
-export function restartBroker(sim: BrokerRun): void {
+export function restartBroker(sim: BrokerOutageContext): void {
   const { core, connections, lane } = sim.messaging
   if (!core.isDown) return
   const row = sim.record(EventKind.restart, lane, 0, 0, 0, 0, 0, 0)
   core.isDown = false
-  connections.renewAll(row)
+  connections.reconnectAll(row)
 }

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest'
-import { once, run, type Setup } from '../../../tests/engine/harness.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestRunSetup,
+} from '../../../tests/engine/harness.ts'
 import { crash, deliver, drop, partition } from '../../../tests/engine/lab-words.ts'
-import { firstDivergence } from '../../compare/divergence.ts'
+import { findFirstDivergence } from '../../compare/divergence.ts'
 import { EventKind } from '../../trace/format.ts'
 
 /** A shop that uses most of the SDK, together with a bank service and the broker. */
-const busy: Setup = {
+const busy: TestRunSetup = {
   endMs: 400,
   links: [{ from: '*', to: '*', latencyMs: [1, 4] }],
   services: {
@@ -45,14 +49,14 @@ const busy: Setup = {
 }
 
 test('crashes right after any row and leaves the earlier trace unchanged', async () => {
-  const original = await run(busy)
+  const original = await runTestSimulation(busy)
   const { trace } = original
   expect(trace.count).toBeGreaterThan(150)
   for (let row = 1; row <= trace.count; row++) {
     const lane = trace.lane(trace.instance(row))
     if (lane.kind !== 'service') continue
-    const branch = await run({ ...busy, faults: [crash(lane.name).afterEvent(row)] })
-    const divergence = firstDivergence(trace, branch.trace)!
+    const branch = await runTestSimulation({ ...busy, faults: [crash(lane.name).afterEvent(row)] })
+    const divergence = findFirstDivergence(trace, branch.trace)!
     expect([row, divergence.row > row]).toEqual([row, true])
     // The current event can still add rows before the crash, such as a drop or duplicate of its
     // message.
@@ -64,7 +68,7 @@ test('crashes right after any row and leaves the earlier trace unchanged', async
 })
 
 test('runs no more code after the crash but delivers a message that was already sent', async () => {
-  const setup: Setup = {
+  const setup: TestRunSetup = {
     endMs: 50,
     services: {
       shop: ({ handle, call, log }) => {
@@ -80,11 +84,11 @@ test('runs no more code after the crash but delivers a message that was already 
       },
       bank: ({ handle, log }) => void handle('pay', () => log('paid')),
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
   }
-  const { trace } = await run(setup)
+  const { trace } = await runTestSimulation(setup)
   const send = findRows(trace, EventKind.send)[0]!
-  const cut = await run({ ...setup, faults: [crash('shop').afterEvent(send)] })
+  const cut = await runTestSimulation({ ...setup, faults: [crash('shop').afterEvent(send)] })
   expect(cut.text()).toMatchInlineSnapshot(`
     "
     0.000 000 s  clients  arrive   → shop buy { n: 1 }
@@ -98,26 +102,31 @@ test('runs no more code after the crash but delivers a message that was already 
   `)
 })
 
-function findRows(trace: Awaited<ReturnType<typeof run>>['trace'], kind: number): number[] {
+function findRows(
+  trace: Awaited<ReturnType<typeof runTestSimulation>>['trace'],
+  kind: number,
+): number[] {
   return Array.from({ length: trace.count }, (_, index) => index + 1).filter(
     (row) => trace.kind(row) === kind,
   )
 }
 
 test('crashes an instance that starts at the row and ignores one that is already down', async () => {
-  const setup: Setup = {
+  const setup: TestRunSetup = {
     endMs: 60,
     services: { store: { restartAfterMs: 10, code: ({ log }) => log('born') } },
     faults: [crash('store').at(5)],
   }
-  const { trace } = await run(setup)
+  const { trace } = await runTestSimulation(setup)
   const [crashRow] = findRows(trace, EventKind.crash)
   const [restartRow] = findRows(trace, EventKind.restart)
   const after = async (row: number) => {
     const faults = [...setup.faults!, crash('store').afterEvent(row)]
-    return (await run({ ...setup, faults })).text('crash', 'restart', 'log')
+    return (await runTestSimulation({ ...setup, faults })).text('crash', 'restart', 'log')
   }
-  expect(await after(crashRow!)).toBe((await run(setup)).text('crash', 'restart', 'log'))
+  expect(await after(crashRow!)).toBe(
+    (await runTestSimulation(setup)).text('crash', 'restart', 'log'),
+  )
   expect(await after(restartRow!)).toMatchInlineSnapshot(`
     "
     0.000 000 s  store   log      born
@@ -131,24 +140,24 @@ test('crashes an instance that starts at the row and ignores one that is already
 })
 
 test('crashes all replicas of a service and ignores a row that is never reached', async () => {
-  const setup: Setup = {
+  const setup: TestRunSetup = {
     services: { store: { replicas: 2, code: ({ log }) => log('born') } },
   }
-  const both = await run({ ...setup, faults: [crash('store').afterEvent(2)] })
+  const both = await runTestSimulation({ ...setup, faults: [crash('store').afterEvent(2)] })
   expect(both.text('crash')).toMatchInlineSnapshot(`
     "
     0.000 000 s  store#1  crash    right after event 2
     0.000 000 s  store#2  crash    right after event 2
     "
   `)
-  const none = await run({ ...setup, faults: [crash('store').afterEvent(2_000)] })
-  expect(none.fingerprint).toBe((await run(setup)).fingerprint)
-  const wrong = run({ ...setup, faults: [crash('stroe').afterEvent(2)] })
+  const none = await runTestSimulation({ ...setup, faults: [crash('store').afterEvent(2_000)] })
+  expect(none.fingerprint).toBe((await runTestSimulation(setup)).fingerprint)
+  const wrong = runTestSimulation({ ...setup, faults: [crash('stroe').afterEvent(2)] })
   await expect(wrong).rejects.toThrow("There is no service 'stroe'")
 })
 
 test('delivers a forced message exactly once despite loss, a partition, a drop, or duplication', async () => {
-  const setup = (faults: Setup['faults'], linkOptions: object = {}): Setup => ({
+  const setup = (faults: TestRunSetup['faults'], linkOptions: object = {}): TestRunSetup => ({
     endMs: 60,
     links: [{ from: 'web', to: 'store', latencyMs: [1, 3], ...linkOptions }],
     services: {
@@ -160,8 +169,8 @@ test('delivers a forced message exactly once despite loss, a partition, a drop, 
     loads: [{ shape: 'constant', to: 'web', method: 'page', rate: 200, count: 4 }],
     faults: faults ?? [],
   })
-  const runAndListReceived = async (runSetup: Setup) =>
-    (await run(runSetup)).logged.map((line) => line.slice(-1)).join('')
+  const runAndListReceived = async (runSetup: TestRunSetup) =>
+    (await runTestSimulation(runSetup)).logged.map((line) => line.slice(-1)).join('')
   const dropped = [drop('web', 'store', 2)]
   expect(await runAndListReceived(setup(dropped))).toBe('134')
   expect(await runAndListReceived(setup([...dropped, deliver('web', 'store', 2)]))).toBe('1234')

@@ -3,8 +3,8 @@
  * that row, so the row identifies the same event in both and serves as an exact branch point.
  */
 import type { Fault } from '../../sdk/orrery.d.ts'
-import type { Instance, Replica } from '../instances/instance.ts'
-import { type CrashContext, strike } from './crash.ts'
+import type { Replica, ServiceInstance } from '../instances/instance.ts'
+import { applyCrashFault, type CrashContext } from './crash.ts'
 
 type CrashFault = Extract<Fault, { kind: 'crash' }>
 
@@ -19,10 +19,10 @@ interface PendingCrash {
   /**
    * The instance that stopped at the row. Null if none was running or if one starts at this row.
    */
-  readonly life: Instance | null
+  readonly life: ServiceInstance | null
 }
 
-export class CrashRows {
+export class EventCrashTriggers {
   readonly #sim: CrashContext
   readonly #waiting: RowFault[] = []
   #pending: PendingCrash[] = []
@@ -36,7 +36,7 @@ export class CrashRows {
   add(fault: CrashFault): void {
     if (!('event' in fault.when)) throw new Error('a crash bound to no row')
     // Validates the target, so that an unknown name is reported before the run starts.
-    this.#sim.deployment.meantBy(fault.target)
+    this.#sim.deployment.resolveTarget(fault.target)
     this.#waiting.push({ fault, row: fault.when.event })
     this.#waiting.sort((a, b) => a.row - b.row)
     this.next = this.#waiting[0]!.row
@@ -47,11 +47,11 @@ export class CrashRows {
    * row is written. The event still completes, for example by sending a reply, and then {@link
    * applyCrashes} performs the crash.
    */
-  doom(): void {
+  stopTargets(): void {
     const { deployment } = this.#sim
     while (this.#waiting[0]?.row === this.next) {
       const { fault, row } = this.#waiting.shift()!
-      for (const replica of deployment.meantBy(fault.target)) {
+      for (const replica of deployment.resolveTarget(fault.target)) {
         const { instance } = replica
         this.#pending.push({ fault, row, replica, life: instance.alive ? instance : null })
         instance.alive = false
@@ -68,12 +68,12 @@ export class CrashRows {
   /**
    * Whether the instance has stopped but its crash is not recorded yet. Its exceptions are ignored.
    */
-  isCrashPending(instance: Instance): boolean {
+  isCrashPending(instance: ServiceInstance): boolean {
     return this.#pending.some(({ life: stoppedInstance }) => stoppedInstance === instance)
   }
 
   /** Applies the pending crashes. This must be called while no service code is running. */
-  strike(): void {
+  applyCrashes(): void {
     const sim = this.#sim
     const { current, span, request } = sim
     for (const { fault, row, replica, life: stoppedInstance } of this.#pending.splice(0)) {
@@ -81,7 +81,7 @@ export class CrashRows {
       const { instance } = replica
       if (!instance.alive) continue
       sim.enter(instance, row, 0)
-      strike(sim, instance, fault, `right after event ${row}`)
+      applyCrashFault(sim, instance, fault, `right after event ${row}`)
     }
     sim.current = current
     sim.span = span

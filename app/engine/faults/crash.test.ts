@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { once, run } from '../../../tests/engine/harness.ts'
+import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
 import { crash, restart } from '../../../tests/engine/lab-words.ts'
 
 test('runs no continuation, catch block, finally block, or timer after a crash', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 200,
     services: {
       store: ({ handle, sleep, every, setTimeout, setInterval, log }) => {
@@ -27,7 +27,7 @@ test('runs no continuation, catch block, finally block, or timer after a crash',
         )
       },
     },
-    loads: [once('store', 'get'), once('store', 'chain')],
+    loads: [singleBurstLoad('store', 'get'), singleBurstLoad('store', 'chain')],
     faults: [crash('store').at(19)],
   })
   expect(result.logged).toEqual(['15 every', '15 interval'])
@@ -41,7 +41,7 @@ test('runs no continuation, catch block, finally block, or timer after a crash',
 })
 
 test('restarts a crashed instance with fresh memory', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 100,
     services: {
       store: {
@@ -58,7 +58,7 @@ test('restarts a crashed instance with fresh memory', async () => {
         },
       },
     },
-    loads: [once('store', 'hit', { everyMs: 20, startMs: 1 })],
+    loads: [singleBurstLoad('store', 'hit', { everyMs: 20, startMs: 1 })],
     faults: [crash('store').at(30)],
   })
   expect(result.logged).toMatchInlineSnapshot(`
@@ -83,7 +83,7 @@ test('restarts a crashed instance with fresh memory', async () => {
 })
 
 test('ignores a crash while the instance is down and supports restart faults', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 100,
     services: { store: ({ log }) => log('born') },
     faults: [
@@ -109,7 +109,7 @@ test('ignores a crash while the instance is down and supports restart faults', a
 
 /** Runs a service that calls, sleeps, publishes, and calls again, logging each completed step. */
 const runShop = (fault: ReturnType<ReturnType<typeof crash>['at']>) =>
-  run({
+  runTestSimulation({
     endMs: 50,
     services: {
       shop: ({ handle, call, publish, sleep, log }) => {
@@ -127,7 +127,7 @@ const runShop = (fault: ReturnType<ReturnType<typeof crash>['at']>) =>
         for (const method of ['hold', 'take']) handle(method, () => log(method))
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
     faults: [fault],
   })
 
@@ -160,13 +160,16 @@ test('skips a call when it crashes before the call and sends it when it crashes 
   `)
 })
 
-function findFirstRow({ trace }: Awaited<ReturnType<typeof run>>, kind: string): number {
+function findFirstRow(
+  { trace }: Awaited<ReturnType<typeof runTestSimulation>>,
+  kind: string,
+): number {
   for (let row = 1; row <= trace.count; row++) if (trace.kindName(row) === kind) return row
   return 0
 }
 
 test('counts SDK calls across restarts', async () => {
-  const { sim } = await run({
+  const { sim } = await runTestSimulation({
     endMs: 100,
     services: {
       store: { restartAfterMs: 10, code: ({ every, sleep }) => void every(20, () => sleep(1)) },
@@ -179,10 +182,10 @@ test('counts SDK calls across restarts', async () => {
 
 test('ends the run if the first startup throws and crashes the instance if a later one throws', async () => {
   const broken = { services: { store: () => Promise.reject(new TypeError('no config')) } }
-  const first = await run(broken)
+  const first = await runTestSimulation(broken)
   expect(first.sim.problem).toMatchObject({ code: 'boot', message: 'TypeError: no config' })
   let bootCount = 0
-  const later = await run({
+  const later = await runTestSimulation({
     services: {
       store: {
         restartAfterMs: 10,

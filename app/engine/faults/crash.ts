@@ -1,22 +1,22 @@
 /** Crashes instances, like `kill -9`, at a given time or at an SDK call. */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
-import { databaseNamed } from '../../trace/target-names.ts'
-import { type Databases, databaseOf } from '../database-port.ts'
-import { isOf } from '../instances/deployment.ts'
-import type { Instance, Replica } from '../instances/instance.ts'
-import { gone, tellAskers } from '../instances/shutdown.ts'
+import { parseDatabaseTarget } from '../../trace/target-names.ts'
+import { type DatabasePort, getInstanceDatabaseName } from '../database-port.ts'
+import { replicaMatchesTarget } from '../instances/deployment.ts'
+import type { Replica, ServiceInstance } from '../instances/instance.ts'
+import { markReplicaStopped, notifyPlatformCallers } from '../instances/shutdown.ts'
 import { msToUs } from '../instances/timers.ts'
-import { abandon } from '../rpc/pending-requests.ts'
-import { bounce, type RpcContext, unansweredAt } from '../rpc/send-request.ts'
+import { abandonPendingRequest } from '../rpc/pending-requests.ts'
+import { listUnsettledCalls, notifyCallFailure, type RpcContext } from '../rpc/send-request.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
-import { type BrokerRun, crashBroker, isBroker } from './broker-outage.ts'
+import { type BrokerOutageContext, crashBroker, isBrokerTarget } from './broker-outage.ts'
 import { crashDatabase } from './database-outage.ts'
 
 /** The parts of a simulation that an instance crash affects. */
-export interface CrashContext extends RpcContext, BrokerRun {
-  readonly databases: Databases | null
+export interface CrashContext extends RpcContext, BrokerOutageContext {
+  readonly databases: DatabasePort | null
   /** Faults that have changed the state of an instance, a database, the broker, or the network. */
   readonly triggeredFaults: Set<Fault>
 }
@@ -38,11 +38,11 @@ interface PointFault {
 }
 
 /** Returns the delay from a crash to its restart in µs, or −1 if the fault specifies no restart. */
-export const restartOf = ({ restartAfterMs }: CrashFault): number =>
+export const getRestartDelayUs = ({ restartAfterMs }: CrashFault): number =>
   restartAfterMs === undefined ? -1 : msToUs(restartAfterMs)
 
 /** The source location of an SDK call. */
-export interface CallSite {
+export interface CrashPointSite {
   readonly replica: Replica
   /** The call's position among the instance's SDK calls, starting at 1. */
   readonly call: number
@@ -51,9 +51,9 @@ export interface CallSite {
 }
 
 /** Triggers crashes immediately before or after SDK calls. */
-export class CrashPoints {
+export class SdkCallCrashTriggers {
   /** Records every SDK call when set, so that a search can group equivalent crash points. */
-  sites: CallSite[] | null = null
+  sites: CrashPointSite[] | null = null
   readonly #sim: CrashContext
   readonly #waiting: PointFault[] = []
   /** The crash to apply after the current call. */
@@ -82,7 +82,12 @@ export class CrashPoints {
    * Counts an SDK call. Returns 0 to continue, 1 if the instance crashed before the call, or 2 if
    * the caller must invoke {@link crashAfterCall} after the call.
    */
-  pass(instance: Instance, sdkFunction: string, detail: string, line: number): 0 | 1 | 2 {
+  countCall(
+    instance: ServiceInstance,
+    sdkFunction: string,
+    detail: string,
+    line: number,
+  ): 0 | 1 | 2 {
     const { replica } = instance
     replica.calls++
     this.sites?.push({ replica, call: replica.calls, word: sdkFunction, line })
@@ -93,20 +98,20 @@ export class CrashPoints {
       this.#pendingCrash = { line, ...fault }
       return 2
     }
-    strike(this.#sim, instance, fault.fault, fault.because, line)
+    applyCrashFault(this.#sim, instance, fault.fault, fault.because, line)
     return 1
   }
 
   /** Applies the crash for which {@link countCall} returned 2. */
-  die(instance: Instance): void {
+  crashAfterCall(instance: ServiceInstance): void {
     const { fault, because, line } = this.#pendingCrash!
-    strike(this.#sim, instance, fault, because, line)
+    applyCrashFault(this.#sim, instance, fault, because, line)
   }
 
   /** Removes and returns the crash that this SDK call triggers, or returns null. */
   #takeTriggered(replica: Replica, sdkFunction: string, detail: string): PointFault | null {
     for (const [index, fault] of this.#waiting.entries()) {
-      if (!isOf(replica, fault.target)) continue
+      if (!replicaMatchesTarget(replica, fault.target)) continue
       if (fault.point === null) {
         if (replica.calls !== fault.left) continue
       } else {
@@ -125,9 +130,9 @@ export class CrashPoints {
  * Crashes an instance, which runs no more code and loses its connections. `line` is the source
  * line, or 0 if it is unknown.
  */
-export function crash(
+export function crashInstance(
   sim: CrashContext,
-  instance: Instance,
+  instance: ServiceInstance,
   because: string,
   restartAfterUs: number,
   line = 0,
@@ -138,19 +143,22 @@ export function crash(
   const row = sim.record(EventKind.crash, lane, 0, 0, line, sim.span, sim.request, 0)
   sim.payload(because)
   sim.metrics.count(`${service.name}.crashes`, 1)
-  endLife(sim, instance, row, 'crashed')
+  cleanUpExitedInstance(sim, instance, row, 'crashed')
   const delayUs = restartAfterUs >= 0 ? restartAfterUs : service.restartAfterUs
-  if (instance.isLeaving) gone(sim, replica, row)
+  if (instance.isLeaving) markReplicaStopped(sim, replica, row)
   else if (delayUs >= 0)
     sim.agenda.add(sim.now + delayUs, ActionCode.restart, null, replica, null, row, 0)
   else
-    tellAskers(sim, replica, row, { code: 'failed', message: `${replica.name} died: ${because}` })
+    notifyPlatformCallers(sim, replica, row, {
+      code: 'failed',
+      message: `${replica.name} died: ${because}`,
+    })
 }
 
 /** Applies a crash fault and wipes the instance's disk if the fault specifies it. */
-export function strike(
+export function applyCrashFault(
   sim: CrashContext,
-  instance: Instance,
+  instance: ServiceInstance,
   fault: CrashFault,
   because: string,
   line = 0,
@@ -158,55 +166,56 @@ export function strike(
   if (!instance.alive) return
   sim.triggeredFaults.add(fault)
   const message = fault.losesDisk ? `${because}, with its disk` : because
-  crash(sim, instance, message, restartOf(fault), line)
-  if (fault.losesDisk) sim.databases?.wipe(databaseOf(instance)!, sim.recorder.count)
+  crashInstance(sim, instance, message, getRestartDelayUs(fault), line)
+  if (fault.losesDisk) sim.databases?.wipe(getInstanceDatabaseName(instance)!, sim.recorder.count)
 }
 
 /** Fails the calls and closes the connections of an instance that exited at `row`. */
-export function endLife(
+export function cleanUpExitedInstance(
   sim: CrashContext,
-  instance: Instance,
+  instance: ServiceInstance,
   row: number,
   exitReason: string,
 ): void {
-  for (const call of instance.attempts) abandon(sim, call, 'its sender died before it got through')
+  for (const call of instance.attempts)
+    abandonPendingRequest(sim, call, 'its sender died before it got through')
   const message = `${instance.name} ${exitReason}: connection lost`
-  for (const call of unansweredAt(instance)) bounce(sim, call, 'lost', message)
+  for (const call of listUnsettledCalls(instance)) notifyCallFailure(sim, call, 'lost', message)
   instance.held.length = 0
   // Reset the call count and CPU usage that charts show.
   instance.callCount = 0
   instance.processor.stop(sim.now)
-  sim.messaging.connections.end(instance, row)
+  sim.messaging.connections.notifyExit(instance, row)
   if (instance.connected) sim.databases?.disconnect(instance, row)
 }
 
 /** Whether a fault's target is the broker or a database, and that target is down. */
-export function isDown(sim: CrashContext, target: string): boolean {
-  if (isBroker(sim, target)) return sim.messaging.core.isDown
-  const database = databaseNamed(target)
-  return database !== null && sim.databases?.healthOf(database)?.isDown === true
+export function isBrokerOrDatabaseDown(sim: CrashContext, target: string): boolean {
+  if (isBrokerTarget(sim, target)) return sim.messaging.core.isDown
+  const database = parseDatabaseTarget(target)
+  return database !== null && sim.databases?.getHealth(database)?.isDown === true
 }
 
 /** Schedules the restart of the broker or a database, neither of which restarts automatically. */
 function restartLater(sim: CrashContext, fault: CrashFault): void {
-  const delayUs = restartOf(fault)
+  const delayUs = getRestartDelayUs(fault)
   if (delayUs >= 0) sim.agenda.add(sim.now + delayUs, ActionCode.restart, null, fault, null, 0, 0)
 }
 
 /** Handles a timed crash. */
 export function onCrash(sim: CrashContext, event: ScheduledEvent): boolean {
   const fault = event.subject as CrashFault
-  if (isBroker(sim, fault.target) || databaseNamed(fault.target) !== null) {
-    const wasDown = isDown(sim, fault.target)
-    if (isBroker(sim, fault.target)) crashBroker(sim)
+  if (isBrokerTarget(sim, fault.target) || parseDatabaseTarget(fault.target) !== null) {
+    const wasDown = isBrokerOrDatabaseDown(sim, fault.target)
+    if (isBrokerTarget(sim, fault.target)) crashBroker(sim)
     else crashDatabase(sim, fault.target, fault.losesDisk === true)
-    if (isDown(sim, fault.target) !== wasDown) sim.triggeredFaults.add(fault)
+    if (isBrokerOrDatabaseDown(sim, fault.target) !== wasDown) sim.triggeredFaults.add(fault)
     restartLater(sim, fault)
     return false
   }
-  for (const { instance } of sim.deployment.meantBy(fault.target)) {
+  for (const { instance } of sim.deployment.resolveTarget(fault.target)) {
     sim.enter(instance, 0, 0)
-    strike(sim, instance, fault, `at ${sim.now / 1000} ms`)
+    applyCrashFault(sim, instance, fault, `at ${sim.now / 1000} ms`)
   }
   return false
 }

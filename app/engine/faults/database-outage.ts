@@ -1,13 +1,13 @@
 /** Applies crash, restart, pause, and slowdown faults to databases. */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
-import { databaseNamed } from '../../trace/target-names.ts'
-import type { Databases, Health } from '../database-port.ts'
+import { parseDatabaseTarget } from '../../trace/target-names.ts'
+import type { DatabaseFaultState, DatabasePort } from '../database-port.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /** The parts of a simulation that a database fault affects. */
-export interface DatabaseRun extends SimulationContext {
-  readonly databases: Databases | null
+export interface DatabaseOutageContext extends SimulationContext {
+  readonly databases: DatabasePort | null
 }
 
 type PauseOrSlowFault = Extract<Fault, { kind: 'pause' | 'slow' }>
@@ -16,9 +16,12 @@ type PauseOrSlowFault = Extract<Fault, { kind: 'pause' | 'slow' }>
  * Returns the state of the database that a fault targets, or undefined if the target is not a
  * database. Creates the database's lane on first use.
  */
-export function databaseMeant(sim: DatabaseRun, target: string): Health | undefined {
-  const name = databaseNamed(target)
-  const health = name === null ? undefined : sim.databases?.healthOf(name)
+export function resolveDatabaseTarget(
+  sim: DatabaseOutageContext,
+  target: string,
+): DatabaseFaultState | undefined {
+  const name = parseDatabaseTarget(target)
+  const health = name === null ? undefined : sim.databases?.getHealth(name)
   if (health?.lane === 0) {
     health.lane = sim.recorder.lane({ name: target, service: target, kind: 'database' })
   }
@@ -28,9 +31,13 @@ export function databaseMeant(sim: DatabaseRun, target: string): Health | undefi
 /**
  * Crashes a database and fails its pending statements. Committed data survives unless `losesDisk`.
  */
-export function crashDatabase(sim: DatabaseRun, target: string, losesDisk: boolean): void {
-  const health = databaseMeant(sim, target)
-  const name = databaseNamed(target)!
+export function crashDatabase(
+  sim: DatabaseOutageContext,
+  target: string,
+  losesDisk: boolean,
+): void {
+  const health = resolveDatabaseTarget(sim, target)
+  const name = parseDatabaseTarget(target)!
   if (health === undefined || health.isDown) return
   const row = sim.record(EventKind.crash, health.lane, 0, 0, 0, 0, 0, 0)
   sim.payload(`at ${sim.now / 1000} ms${losesDisk ? ', with its disk' : ''}`)
@@ -38,19 +45,23 @@ export function crashDatabase(sim: DatabaseRun, target: string, losesDisk: boole
   health.pausedBy.clear()
   resumeDeferredEvents(sim, health, row)
   if (losesDisk) sim.databases!.wipe(name, row)
-  else sim.databases!.breakOff(name, row)
+  else sim.databases!.abortConnections(name, row)
 }
 
-export function restartDatabase(sim: DatabaseRun, target: string): void {
-  const health = databaseMeant(sim, target)
+export function restartDatabase(sim: DatabaseOutageContext, target: string): void {
+  const health = resolveDatabaseTarget(sim, target)
   if (!health?.isDown) return
   sim.record(EventKind.restart, health.lane, 0, 0, 0, 0, 0, 0)
   health.isDown = false
 }
 
 /** Starts or ends a pause or a slowdown. */
-export function changePace(sim: DatabaseRun, fault: PauseOrSlowFault, isStart: boolean): void {
-  const health = databaseMeant(sim, fault.target)
+export function applyDatabasePauseOrSlowdown(
+  sim: DatabaseOutageContext,
+  fault: PauseOrSlowFault,
+  isStart: boolean,
+): void {
+  const health = resolveDatabaseTarget(sim, fault.target)
   if (health === undefined) return
   const { lane, pausedBy } = health
   if (fault.kind === 'slow') {
@@ -70,7 +81,11 @@ export function changePace(sim: DatabaseRun, fault: PauseOrSlowFault, isStart: b
 }
 
 /** Reschedules the events that were deferred during a pause, in their original order. */
-function resumeDeferredEvents(sim: DatabaseRun, { held }: Health, row: number): void {
+function resumeDeferredEvents(
+  sim: DatabaseOutageContext,
+  { held }: DatabaseFaultState,
+  row: number,
+): void {
   for (const { action, subject, value, span, request } of held.splice(0)) {
     sim.agenda.add(sim.now, action, null, subject, value, span || row, request)
   }

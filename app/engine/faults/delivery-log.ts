@@ -1,9 +1,9 @@
 import type { ScheduledEvent } from '../scheduler/event.ts'
-import type { Way } from './delivery-route.ts'
+import type { DeliveryRoute } from './delivery-route.ts'
 
 /** A delivery at the time that it became due. */
-export interface Due {
-  readonly way: Way
+export interface DueDelivery {
+  readonly way: DeliveryRoute
   /** The delivery's position among those to the same destination, starting at 1. */
   readonly nth: number
   readonly time: number
@@ -21,25 +21,25 @@ export interface Due {
 /**
  * Records deliveries and their causes, from which a search derives the possible delivery orders.
  */
-export class OrderLog {
+export class DeliveryOrderLog {
   /**
    * Indexed by step (executed event): the virtual time in µs and the step that scheduled the event.
    */
   readonly times: number[] = []
   readonly causes: number[] = []
-  readonly dues: Due[] = []
+  readonly dues: DueDelivery[] = []
   /** The number of events that had been scheduled before each step. */
   readonly #scheduled: number[] = []
 
   /** Records the start of a step and returns its index. */
   step(event: ScheduledEvent, scheduled: number): number {
     this.times.push(event.time)
-    this.causes.push(this.causeOf(event))
+    this.causes.push(this.findCausingStep(event))
     return this.#scheduled.push(scheduled) - 1
   }
 
   /** Returns the step during which an event was scheduled. */
-  causeOf({ order }: ScheduledEvent): number {
+  findCausingStep({ order }: ScheduledEvent): number {
     let low = -1
     let high = this.#scheduled.length - 1
     while (low < high) {

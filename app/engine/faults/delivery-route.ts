@@ -1,19 +1,19 @@
-import type { Delivery } from '../broker/queue-types.ts'
-import type { Subscriber } from '../broker/subscriber.ts'
-import { databaseOf } from '../database-port.ts'
-import type { Call, Instance } from '../instances/instance.ts'
+import type { MessageDelivery } from '../broker/queue-types.ts'
+import type { BrokerSubscriber } from '../broker/subscriber.ts'
+import { getInstanceDatabaseName } from '../database-port.ts'
+import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 
 /** The destination of a delivery and the connection that carries it. */
-export interface Way {
+export interface DeliveryRoute {
   /** The destination, such as `order#2`, `broker/order.created`, or `database/order`. */
   readonly to: string
   /**
    * The other end of an ordered connection. Null for RPC requests and responses, which are
    * unordered.
    */
-  readonly over: Instance | 'broker' | 'database' | null
+  readonly over: ServiceInstance | 'broker' | 'database' | null
   /** The source lane, the destination lane, and the name ID, for the trace. */
   readonly from: number
   readonly at: number
@@ -21,35 +21,35 @@ export interface Way {
 }
 
 /** Returns the route of a delivery event, or null for any other event. */
-export function wayOf(
+export function getDeliveryRoute(
   { action, subject, owner, value }: ScheduledEvent,
   broker: number,
-): Way | null {
+): DeliveryRoute | null {
   switch (action) {
     case ActionCode.receive: {
-      const { to, fromLane, name } = subject as Call
+      const { to, fromLane, name } = subject as RpcCall
       return { to: to!.name, over: null, from: fromLane, at: to!.lane, name }
     }
     case ActionCode.settle: {
       if (owner === null) return null
-      const { to, fromLane, name } = subject as Call
+      const { to, fromLane, name } = subject as RpcCall
       const from = to?.lane ?? fromLane
-      return { to: (owner as Instance).name, over: null, from, at: fromLane, name }
+      return { to: (owner as ServiceInstance).name, over: null, from, at: fromLane, name }
     }
     case ActionCode.deliver: {
-      const { nameId } = (subject as Delivery).consumer as Subscriber
-      return createInboundRoute(owner as Instance, 'broker', broker, nameId)
+      const { nameId } = (subject as MessageDelivery).consumer as BrokerSubscriber
+      return createInboundRoute(owner as ServiceInstance, 'broker', broker, nameId)
     }
     case ActionCode.confirm:
       return createInboundRoute(
-        owner as Instance,
+        owner as ServiceInstance,
         'broker',
         broker,
         (subject as { nameId: number }).nameId,
       )
     case ActionCode.answer:
       return createInboundRoute(
-        owner as Instance,
+        owner as ServiceInstance,
         'database',
         0,
         (subject as { nameId: number }).nameId,
@@ -58,19 +58,24 @@ export function wayOf(
       const { name, nameId, instance } = subject as {
         name: string
         nameId: number
-        instance: Instance
+        instance: ServiceInstance
       }
       return createOutboundRoute(instance, `broker/${name}`, broker, nameId)
     }
     case ActionCode.acknowledge: {
-      const { message, consumer } = subject as Delivery
-      const { instance, nameId } = consumer as Subscriber
+      const { message, consumer } = subject as MessageDelivery
+      const { instance, nameId } = consumer as BrokerSubscriber
       return createOutboundRoute(instance, `broker/${message.name}`, broker, nameId)
     }
     case ActionCode.statement: {
       if (value === 'timeout') return null
-      const { instance, nameId } = subject as { instance: Instance; nameId: number }
-      return createOutboundRoute(instance, `database/${databaseOf(instance)}`, 0, nameId)
+      const { instance, nameId } = subject as { instance: ServiceInstance; nameId: number }
+      return createOutboundRoute(
+        instance,
+        `database/${getInstanceDatabaseName(instance)}`,
+        0,
+        nameId,
+      )
     }
     default:
       return null
@@ -78,14 +83,19 @@ export function wayOf(
 }
 
 function createInboundRoute(
-  to: Instance,
+  to: ServiceInstance,
   over: 'broker' | 'database',
   from: number,
   name: number,
-): Way {
+): DeliveryRoute {
   return { to: to.name, over, from, at: to.lane, name }
 }
 
-function createOutboundRoute(over: Instance, to: string, at: number, name: number): Way {
+function createOutboundRoute(
+  over: ServiceInstance,
+  to: string,
+  at: number,
+  name: number,
+): DeliveryRoute {
   return { to, over, from: over.lane, at, name }
 }

@@ -13,16 +13,16 @@ import { ActionCode } from '../scheduler/action-codes.ts'
 import { Deque } from '../scheduler/deque.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import { type Due, OrderLog } from './delivery-log.ts'
-import { type Way, wayOf } from './delivery-route.ts'
+import { DeliveryOrderLog, type DueDelivery } from './delivery-log.ts'
+import { type DeliveryRoute, getDeliveryRoute } from './delivery-route.ts'
 
 /** The default time that an overtaken delivery waits for later deliveries, in virtual ms. */
-export const patienceMs = 250
+export const defaultOvertakeTimeoutMs = 250
 
 interface HeldDelivery {
   readonly event: ScheduledEvent
-  readonly way: Way
-  readonly due: Due | null
+  readonly way: DeliveryRoute
+  readonly due: DueDelivery | null
   /** The delivery's position among those to the same destination. */
   readonly nth: number
   /** The number of later deliveries that must still be handled first. */
@@ -39,7 +39,7 @@ interface ReorderingContext extends SimulationContext {
 type Overtake = Extract<Fault, { kind: 'overtake' }>
 
 /** Returns null if there are no `overtake` faults, so that such runs pay nothing for reordering. */
-export function ordersOf(
+export function createDeliveryReorderer(
   sim: ReorderingContext,
   faults: readonly Fault[],
 ): DeliveryReorderer | null {
@@ -48,14 +48,16 @@ export function ordersOf(
 }
 
 /** Enables the delivery log. This must be called before the simulation starts. */
-export function watchOrders(sim: ReorderingContext & { orders: DeliveryReorderer | null }): void {
+export function enableDeliveryOrderLog(
+  sim: ReorderingContext & { orders: DeliveryReorderer | null },
+): void {
   sim.orders ??= new DeliveryReorderer(sim, [])
-  sim.orders.log = new OrderLog()
+  sim.orders.log = new DeliveryOrderLog()
 }
 
 /** Takes events from the scheduler and holds back the deliveries that are to be overtaken. */
 export class DeliveryReorderer {
-  log: OrderLog | null = null
+  log: DeliveryOrderLog | null = null
   /** The number of held deliveries that timed out before enough later deliveries arrived. */
   missed = 0
   readonly #sim: ReorderingContext
@@ -82,7 +84,7 @@ export class DeliveryReorderer {
       if (released !== undefined) return this.#resume(released)
       const event = agenda.take()
       if (event === null || event.time > endUs) return event
-      const route = wayOf(event, messaging.lane)
+      const route = getDeliveryRoute(event, messaging.lane)
       const due = route === null ? null : this.#recordDue(event, route)
       if (route !== null && this.#tryHold(event, route, due)) continue
       this.#beginStep(event, route, due, route === null ? 0 : this.#counts.get(route.to)!)
@@ -90,7 +92,12 @@ export class DeliveryReorderer {
     }
   }
 
-  #beginStep(event: ScheduledEvent, route: Way | null, due: Due | null, nth: number): void {
+  #beginStep(
+    event: ScheduledEvent,
+    route: DeliveryRoute | null,
+    due: DueDelivery | null,
+    nth: number,
+  ): void {
     const step = this.log?.step(event, this.#sim.agenda.scheduled) ?? -1
     if (due !== null) due.step = step
     this.#handling = route?.to ?? null
@@ -131,7 +138,7 @@ export class DeliveryReorderer {
   /**
    * Releases a held delivery that has timed out, along with those ahead of it on its connection.
    */
-  giveUp(event: ScheduledEvent): void {
+  releaseOnTimeout(event: ScheduledEvent): void {
     const delivery = event.subject as HeldDelivery
     if (delivery.isFree) return
     this.missed++
@@ -144,20 +151,27 @@ export class DeliveryReorderer {
     this.#releaseReady(held)
   }
 
-  #recordDue(event: ScheduledEvent, route: Way): Due | null {
+  #recordDue(event: ScheduledEvent, route: DeliveryRoute): DueDelivery | null {
     const { to } = route
     const nth = (this.#counts.get(to) ?? 0) + 1
     this.#counts.set(to, nth)
     const { log } = this
     if (log === null) return null
     const least = this.#getInheritedWait(route)
-    const due = { way: route, nth, time: event.time, cause: log.causeOf(event), least, step: -1 }
+    const due = {
+      way: route,
+      nth,
+      time: event.time,
+      cause: log.findCausingStep(event),
+      least,
+      step: -1,
+    }
     log.dues.push(due)
     return due
   }
 
   /** Returns the longest remaining wait among the held deliveries on the same connection. */
-  #getInheritedWait(route: Way): number {
+  #getInheritedWait(route: DeliveryRoute): number {
     let least = 0
     for (const delivery of this.#held.get(route.to) ?? []) {
       if (sharesConnection(route, delivery.way)) least = Math.max(least, delivery.left)
@@ -169,7 +183,7 @@ export class DeliveryReorderer {
    * Holds a delivery that is to be overtaken or that follows a held one. Returns true if it is
    * held.
    */
-  #tryHold(event: ScheduledEvent, route: Way, due: Due | null): boolean {
+  #tryHold(event: ScheduledEvent, route: DeliveryRoute, due: DueDelivery | null): boolean {
     const { to } = route
     const nth = this.#counts.get(to)!
     const fault = this.#faults.get(`${to} ${nth}`)
@@ -179,7 +193,7 @@ export class DeliveryReorderer {
     this.#held.set(to, [...(this.#held.get(to) ?? []), held])
     const { agenda } = this.#sim
     agenda.now = event.time
-    const until = event.time + msToUs(fault?.withinMs ?? patienceMs)
+    const until = event.time + msToUs(fault?.withinMs ?? defaultOvertakeTimeoutMs)
     agenda.add(until, ActionCode.patience, null, held, null, event.span, event.request)
     const { from, at, name } = route
     this.#sim.record(EventKind.delay, from, at, name, 0, event.span, event.request, 0)
@@ -188,5 +202,5 @@ export class DeliveryReorderer {
   }
 }
 
-const sharesConnection = (route: Way, ahead: Way) =>
+const sharesConnection = (route: DeliveryRoute, ahead: DeliveryRoute) =>
   route.over !== null && route.over === ahead.over

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { once, run } from '../../../tests/engine/harness.ts'
+import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
 import { constant, crash, delay, pause, start } from '../../../tests/engine/lab-words.ts'
 
 test('runs the events that were due during a pause in order after it ends', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       store: ({ handle, sleep, setTimeout, log }) => {
         setTimeout(() => log('timer'), 15)
@@ -33,7 +33,7 @@ test('runs the events that were due during a pause in order after it ends', asyn
 })
 
 test('ends overlapping pauses with the last one and does not pause a restarted instance', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: { store: { code: () => {}, restartAfterMs: 5 } },
     faults: [
       pause('store').from(10).until(30),
@@ -54,7 +54,7 @@ test('ends overlapping pauses with the last one and does not pause a restarted i
 })
 
 test("adds a started replica to the service's round robin", async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 50,
     services: {
       web: ({ handle, call, log, instances }) => {
@@ -78,7 +78,7 @@ test("adds a started replica to the service's round robin", async () => {
 
 test('crashes all replicas for a service name and one replica for an instance name', async () => {
   const runCrash = async (target: string) => {
-    const result = await run({
+    const result = await runTestSimulation({
       services: { store: { replicas: 3, code: () => {} } },
       faults: [crash(target).at(5)],
     })
@@ -99,7 +99,7 @@ test('crashes all replicas for a service name and one replica for an instance na
 })
 
 test('delivers a delayed message late', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       web: ({ handle, call, log }) => {
         handle('page', async () => log(await call('store', 'get')))
@@ -108,7 +108,7 @@ test('delivers a delayed message late', async () => {
         handle('get', () => 1)
       },
     },
-    loads: [once('web', 'page', { size: 2 })],
+    loads: [singleBurstLoad('web', 'page', { size: 2 })],
     faults: [delay('web', 'store', 1, 30)],
   })
   expect(result.logged).toEqual(['0 1', '30 1'])
@@ -120,6 +120,9 @@ test('delivers a delayed message late', async () => {
 })
 
 test('rejects a fault that targets an unknown service', async () => {
-  const result = run({ services: { store: () => {} }, faults: [crash('stroe').at(5)] })
+  const result = runTestSimulation({
+    services: { store: () => {} },
+    faults: [crash('stroe').at(5)],
+  })
   await expect(result).rejects.toThrow("There is no service 'stroe' in this lab (there are: store)")
 })

@@ -2,31 +2,31 @@
  * Schedules and applies faults, which act at a point in time, over an interval, or at an SDK call.
  */
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { EventKind, type Lane } from '../../trace/format.ts'
-import { databaseNamed, matchesTarget } from '../../trace/target-names.ts'
-import type { Instance } from '../instances/instance.ts'
-import { launch, retire } from '../instances/platform.ts'
+import { EventKind, type TraceLane } from '../../trace/format.ts'
+import { matchesTarget, parseDatabaseTarget } from '../../trace/target-names.ts'
+import type { ServiceInstance } from '../instances/instance.ts'
+import { drainReplica, launchReplica } from '../instances/platform.ts'
 import { msToUs } from '../instances/timers.ts'
-import { type NamedCut, type NamedLinkFault, Network } from '../network/network.ts'
-import { givenUpAfterUs } from '../network/retransmission.ts'
-import { Random, streams } from '../random.ts'
-import { lose, unansweredAt } from '../rpc/send-request.ts'
+import { type NamedLinkFault, type NamedPartition, SimulatedNetwork } from '../network/network.ts'
+import { connectionTimeoutUs } from '../network/retransmission.ts'
+import { randomStreamIds, SeededRandom } from '../random.ts'
+import { failCallAsLost, listUnsettledCalls } from '../rpc/send-request.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
-import type { Plan } from '../simulation-config.ts'
-import { isBroker } from './broker-outage.ts'
-import { type CrashContext, type CrashPoints, isDown } from './crash.ts'
-import type { CrashRows } from './crash-at-event.ts'
-import { changePace } from './database-outage.ts'
+import type { SimulationConfig } from '../simulation-config.ts'
+import { isBrokerTarget } from './broker-outage.ts'
+import { type CrashContext, isBrokerOrDatabaseDown, type SdkCallCrashTriggers } from './crash.ts'
+import type { EventCrashTriggers } from './crash-at-event.ts'
+import { applyDatabasePauseOrSlowdown } from './database-outage.ts'
 
 /** The parts of a simulation that faults affect. */
-export interface FaultRun extends CrashContext {
-  readonly crashPoints: CrashPoints
-  readonly crashRows: CrashRows
+export interface FaultContext extends CrashContext {
+  readonly crashPoints: SdkCallCrashTriggers
+  readonly crashRows: EventCrashTriggers
 }
 
 /** Returns the faults that apply to a specific message on a link. */
-export function linkFaults(faults: readonly Fault[]): NamedLinkFault[] {
+export function extractLinkFaults(faults: readonly Fault[]): NamedLinkFault[] {
   const result: NamedLinkFault[] = []
   for (const fault of faults) {
     if (fault.kind === 'delay') result.push({ byUs: msToUs(fault.byMs), ...fault })
@@ -36,7 +36,7 @@ export function linkFaults(faults: readonly Fault[]): NamedLinkFault[] {
 }
 
 /** Returns the network partitions, which the network needs to know in advance. */
-export function partitionsIn(faults: readonly Fault[]): NamedCut[] {
+export function extractPartitions(faults: readonly Fault[]): NamedPartition[] {
   return faults.flatMap((fault) => {
     if (fault.kind !== 'partition') return []
     const { a, b, fromMs, untilMs } = fault
@@ -45,10 +45,11 @@ export function partitionsIn(faults: readonly Fault[]): NamedCut[] {
 }
 
 /** Registers faults with the scheduler or the crash triggers. The network handles link faults. */
-export function scheduleFaults(sim: FaultRun, faults: readonly Fault[]): void {
+export function scheduleFaults(sim: FaultContext, faults: readonly Fault[]): void {
   for (const fault of faults) {
-    if ('target' in fault && isBroker(sim, fault.target)) validateBrokerFault(fault)
-    if ('target' in fault && databaseNamed(fault.target) !== null) validateDatabaseFault(fault)
+    if ('target' in fault && isBrokerTarget(sim, fault.target)) validateBrokerFault(fault)
+    if ('target' in fault && parseDatabaseTarget(fault.target) !== null)
+      validateDatabaseFault(fault)
     const schedule = (ms: number, action: number) =>
       sim.agenda.add(msToUs(ms), action, null, fault, null, 0, 0)
     switch (fault.kind) {
@@ -100,20 +101,20 @@ function validateDatabaseFault(fault: Fault): void {
 }
 
 /** Handles a `start` fault, which adds a replica. */
-export function onStart(sim: FaultRun, event: ScheduledEvent): boolean {
+export function onStartFault(sim: FaultContext, event: ScheduledEvent): boolean {
   const fault = event.subject as Extract<Fault, { kind: 'start' }>
   const { service, version, place } = fault
   sim.triggeredFaults.add(fault)
-  launch(sim, sim.deployment.service(service), { version, place }, null)
+  launchReplica(sim, sim.deployment.service(service), { version, place }, null)
   return false
 }
 
 /** Handles a `stop` fault, which shuts down instances. */
-export function onStop(sim: FaultRun, event: ScheduledEvent): boolean {
+export function onStopFault(sim: FaultContext, event: ScheduledEvent): boolean {
   const fault = event.subject as Extract<Fault, { kind: 'stop' }>
-  for (const replica of sim.deployment.meantBy(fault.target)) {
+  for (const replica of sim.deployment.resolveTarget(fault.target)) {
     sim.triggeredFaults.add(fault)
-    retire(sim, replica, msToUs(fault.drainMs ?? 0), null)
+    drainReplica(sim, replica, msToUs(fault.drainMs ?? 0), null)
   }
   return false
 }
@@ -121,7 +122,7 @@ export function onStop(sim: FaultRun, event: ScheduledEvent): boolean {
 type IntervalFault = Extract<Fault, { kind: 'pause' | 'slow' | 'partition' }>
 
 /** Handles the start or end of a pause, a slowdown, or a partition. */
-export function onWindow(sim: FaultRun, event: ScheduledEvent): boolean {
+export function onFaultIntervalBoundary(sim: FaultContext, event: ScheduledEvent): boolean {
   const fault = event.subject as IntervalFault
   const isStart =
     event.action === ActionCode.pause ||
@@ -133,17 +134,17 @@ export function onWindow(sim: FaultRun, event: ScheduledEvent): boolean {
     const row = sim.record(kind, findLane(sim, fault.a), findLane(sim, fault.b), 0, 0, 0, 0, 0)
     sim.payload(`${fault.a} – ${fault.b}`)
     if (isStart)
-      sim.agenda.add(sim.now + givenUpAfterUs, ActionCode.silence, null, fault, null, row, 0)
+      sim.agenda.add(sim.now + connectionTimeoutUs, ActionCode.silence, null, fault, null, row, 0)
     return false
   }
-  if (databaseNamed(fault.target) !== null) {
-    if (isStart && (fault.kind === 'slow' || !isDown(sim, fault.target))) {
+  if (parseDatabaseTarget(fault.target) !== null) {
+    if (isStart && (fault.kind === 'slow' || !isBrokerOrDatabaseDown(sim, fault.target))) {
       sim.triggeredFaults.add(fault)
     }
-    changePace(sim, fault, isStart)
+    applyDatabasePauseOrSlowdown(sim, fault, isStart)
     return false
   }
-  for (const { instance, slowedBy } of sim.deployment.meantBy(fault.target)) {
+  for (const { instance, slowedBy } of sim.deployment.resolveTarget(fault.target)) {
     if (fault.kind === 'slow') {
       // An instance that started after the fault began was never slowed, so it must not speed up.
       if (!isStart && !slowedBy.has(fault)) continue
@@ -176,23 +177,23 @@ export function onWindow(sim: FaultRun, event: ScheduledEvent): boolean {
 }
 
 /** Breaks the connections across a partition that has outlasted the connection timeout. */
-export function onSilence(sim: FaultRun, event: ScheduledEvent): boolean {
+export function onPartitionTimeout(sim: FaultContext, event: ScheduledEvent): boolean {
   const { network, messaging, deployment } = sim
   const from = msToUs((event.subject as IntervalFault).fromMs)
   const isBroken = (lane1: number, lane2: number) =>
     network.link(lane1, lane2).transmission.isBrokenBy(from)
   for (const { instance, lane } of deployment.replicas.values()) {
     if (!instance.alive) continue
-    for (const call of unansweredAt(instance)) {
-      if (isBroken(lane, call.fromLane)) lose(sim, call, sim.now)
+    for (const call of listUnsettledCalls(instance)) {
+      if (isBroken(lane, call.fromLane)) failCallAsLost(sim, call, sim.now)
     }
-    messaging.connections.silence(instance, from, event.span)
+    messaging.connections.breakIfTimedOut(instance, from, event.span)
   }
   return false
 }
 
 /** Reschedules the events that were deferred during the pause, in their original order. */
-function unpause(sim: FaultRun, instance: Instance): void {
+function unpause(sim: FaultContext, instance: ServiceInstance): void {
   instance.paused = false
   const row = sim.record(EventKind.unpause, instance.lane, 0, 0, 0, 0, 0, 0)
   for (const { action, subject, value, span, request } of instance.held.splice(0)) {
@@ -202,7 +203,7 @@ function unpause(sim: FaultRun, instance: Instance): void {
 }
 
 /** Returns the first lane that matches a name, or 0 (no lane) for `*` or no match. */
-function findLane(sim: FaultRun, name: string): number {
+function findLane(sim: FaultContext, name: string): number {
   const { lanes } = sim.recorder
   if (name === '*') return 0
   return Math.max(
@@ -212,7 +213,16 @@ function findLane(sim: FaultRun, name: string): number {
 }
 
 /** Creates the network between the lanes, with the configured links and faults. */
-export function networkOf({ seed, links, faults }: Plan, lanes: readonly Lane[]): Network {
-  const random = new Random(seed, streams.network)
-  return new Network(links, linkFaults(faults), partitionsIn(faults), lanes, random)
+export function createNetwork(
+  { seed, links, faults }: SimulationConfig,
+  lanes: readonly TraceLane[],
+): SimulatedNetwork {
+  const random = new SeededRandom(seed, randomStreamIds.network)
+  return new SimulatedNetwork(
+    links,
+    extractLinkFaults(faults),
+    extractPartitions(faults),
+    lanes,
+    random,
+  )
 }

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { type Code, once, run } from '../../../tests/engine/harness.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestServiceCode,
+} from '../../../tests/engine/harness.ts'
 import {
   crash,
   delay,
@@ -15,7 +19,7 @@ import {
   stop,
 } from '../../../tests/engine/lab-words.ts'
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { idleFaults } from './unmatched-faults.ts'
+import { findUntriggeredFaults } from './unmatched-faults.ts'
 
 test('lists the faults that were not triggered', async () => {
   const triggered = [
@@ -40,27 +44,31 @@ test('lists the faults that were not triggered', async () => {
     pause('store#7').from(10).until(20),
   ]
   const faults = [...triggered, ...untriggered]
-  const { sim } = await run({
+  const { sim } = await runTestSimulation({
     endMs: 100,
     services: { store: ({ handle, publish }) => handle('get', () => publish('got')) },
-    loads: [once('store', 'get'), once('store', 'get'), once('store', 'get')],
+    loads: [
+      singleBurstLoad('store', 'get'),
+      singleBurstLoad('store', 'get'),
+      singleBurstLoad('store', 'get'),
+    ],
     faults,
   })
-  expect(idleFaults(sim, faults)).toEqual(untriggered)
+  expect(findUntriggeredFaults(sim, faults)).toEqual(untriggered)
 })
 
 /**
  * Runs two replicas that each receive calls at 0 ms and 60 ms, and returns the untriggered faults.
  */
 async function runAndFindUntriggered(faults: readonly Fault[]): Promise<Fault[]> {
-  const code: Code = ({ handle, publish }) => handle('get', () => publish('got'))
-  const { sim } = await run({
+  const code: TestServiceCode = ({ handle, publish }) => handle('get', () => publish('got'))
+  const { sim } = await runTestSimulation({
     endMs: 100,
     services: { store: { code, replicas: 2 } },
-    loads: [0, 60].map((startMs) => once('store', 'get', { size: 2, startMs })),
+    loads: [0, 60].map((startMs) => singleBurstLoad('store', 'get', { size: 2, startMs })),
     faults,
   })
-  return idleFaults(sim, faults)
+  return findUntriggeredFaults(sim, faults)
 }
 
 test.each([
@@ -123,7 +131,7 @@ test.each<[string, Fault, Fault[]]>([
 })
 
 test('does not speed up an instance that started during a slowdown when the slowdown ends', async () => {
-  const { logged } = await run({
+  const { logged } = await runTestSimulation({
     services: {
       store: ({ sleep, work, log }) => {
         void sleep(100)

@@ -2,10 +2,10 @@
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { msToUs } from '../instances/timers.ts'
 import type { DeliveryReorderer } from './reordering.ts'
-import type { FaultRun } from './schedule-faults.ts'
+import type { FaultContext } from './schedule-faults.ts'
 
 /** The fault state of a finished run. */
-export interface EndedRun extends FaultRun {
+export interface FinishedFaultContext extends FaultContext {
   readonly endUs: number
   readonly orders: DeliveryReorderer | null
 }
@@ -15,7 +15,10 @@ export interface EndedRun extends FaultRun {
  * Each fault is recorded when it acts, because its target may be gone by the end of the run.
  * Callers identify faults by value, so a fault is not listed if an equal one was triggered.
  */
-export function idleFaults(sim: EndedRun, faults: readonly Fault[]): Fault[] {
+export function findUntriggeredFaults(
+  sim: FinishedFaultContext,
+  faults: readonly Fault[],
+): Fault[] {
   if (faults.length === 0) return []
   const triggered = [
     ...sim.triggeredFaults,
@@ -28,7 +31,7 @@ export function idleFaults(sim: EndedRun, faults: readonly Fault[]): Fault[] {
 }
 
 /** A partition also isolates instances that start after it begins. */
-function isOngoingPartition({ endUs, network }: EndedRun, fault: Fault): boolean {
+function isOngoingPartition({ endUs, network }: FinishedFaultContext, fault: Fault): boolean {
   if (fault.kind !== 'partition') return false
   return msToUs(fault.fromMs) <= endUs && endUs < msToUs(fault.untilMs) && network.separates(fault)
 }

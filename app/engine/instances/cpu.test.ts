@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { Processor } from './cpu.ts'
+import { SimulatedCpu } from './cpu.ts'
 
 test('does not count unfinished work as used CPU time on three cores', () => {
   // The jobs end at 300, 100, and 200 µs. The core that is free at 100 µs is busy again until 400
   // µs.
-  const processor = new Processor<never>(3)
+  const processor = new SimulatedCpu<never>(3)
   for (const us of [300, 100, 200]) processor.begin(us, us)
   expect(processor.utilisation(100, 100)).toBe(1)
   processor.finish()
@@ -18,10 +18,10 @@ test('does not count unfinished work as used CPU time on three cores', () => {
 })
 
 test('dequeues jobs in FIFO order, including after the queue has been empty', () => {
-  const processor = new Processor<string>(1)
+  const processor = new SimulatedCpu<string>(1)
   const enqueue = (waiter: string) =>
-    processor.putOff({ us: 1, waiter, row: 0, request: 0, next: null })
-  const dequeue = () => processor.takeUp()?.waiter
+    processor.enqueue({ us: 1, waiter, row: 0, request: 0, next: null })
+  const dequeue = () => processor.dequeue()?.waiter
   enqueue('a')
   enqueue('b')
   expect([dequeue(), dequeue(), dequeue()]).toEqual(['a', 'b', undefined])

@@ -1,24 +1,24 @@
 /** Work that is waiting for a free core. */
-export interface Job<Waiter> {
+export interface CpuJob<Waiter> {
   /** The CPU time at full speed. */
   readonly us: number
   readonly waiter: Waiter
   readonly row: number
   readonly request: number
   /** The next job in the queue. */
-  next: Job<Waiter> | null
+  next: CpuJob<Waiter> | null
 }
 
 /**
  * The CPU of one instance, driven by `timers.ts`. With a single core it touches no other object,
  * which avoids cache misses in runs with thousands of instances.
  */
-export class Processor<Waiter> {
+export class SimulatedCpu<Waiter> {
   readonly cores: number
   /** The number of running jobs, at most one per core. Other jobs wait in FIFO order. */
   working = 0
-  #first: Job<Waiter> | null = null
-  #last: Job<Waiter> | null = null
+  #first: CpuJob<Waiter> | null = null
+  #last: CpuJob<Waiter> | null = null
   /** The end times of the running jobs in µs: the earliest one, and the others. */
   #earliestEnd = 0
   readonly #laterEnds: number[] = []
@@ -51,14 +51,14 @@ export class Processor<Waiter> {
     later.pop()
   }
 
-  putOff(job: Job<Waiter>): void {
+  enqueue(job: CpuJob<Waiter>): void {
     if (this.#last === null) this.#first = job
     else this.#last.next = job
     this.#last = job
   }
 
   /** Removes and returns the oldest waiting job, or returns null. */
-  takeUp(): Job<Waiter> | null {
+  dequeue(): CpuJob<Waiter> | null {
     const job = this.#first
     if (job === null) return null
     this.#first = job.next

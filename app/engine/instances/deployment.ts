@@ -1,13 +1,13 @@
-import { matchesTarget, placePrefix, serviceOf } from '../../trace/target-names.ts'
-import type { Replica, Service } from './instance.ts'
+import { getServiceOfInstance, matchesTarget, placeTargetPrefix } from '../../trace/target-names.ts'
+import type { DeployedService, Replica } from './instance.ts'
 
 /** Holds a run's services and replicas and resolves names to them. */
 export class Deployment {
-  readonly services = new Map<string, Service>()
+  readonly services = new Map<string, DeployedService>()
   readonly replicas = new Map<string, Replica>()
 
   /** Returns a service. Throws a TypeError that lists the known services if the name is unknown. */
-  service(name: string): Service {
+  service(name: string): DeployedService {
     const service = this.services.get(name)
     if (service !== undefined) return service
     const known = [...this.services.keys()].join(', ')
@@ -26,7 +26,7 @@ export class Deployment {
    * Selects the replica that receives a call. For a service with several replicas, this selects a
    * live one round robin and returns null if all are down. Throws a TypeError for an unknown name.
    */
-  callee(name: string): Replica | null {
+  selectCallee(name: string): Replica | null {
     const service = this.services.get(name)
     if (service === undefined) return this.replica(name) ?? selectLiveReplica(this.service(name))
     return service.replicas.length === 1 ? service.replicas[0]! : selectLiveReplica(service)
@@ -37,22 +37,22 @@ export class Deployment {
    * region. `worker#2` matches nothing if it is not deployed, which is not an error because
    * parameters can change the number of replicas.
    */
-  meantBy(name: string): readonly Replica[] {
-    if (!name.startsWith(placePrefix)) this.service(serviceOf(name))
+  resolveTarget(name: string): readonly Replica[] {
+    if (!name.startsWith(placeTargetPrefix)) this.service(getServiceOfInstance(name))
     return [...this.replicas.values()].filter(
-      (replica) => isPresent(replica) && isOf(replica, name),
+      (replica) => isPresent(replica) && replicaMatchesTarget(replica, name),
     )
   }
 }
 
 const isPresent = ({ standing }: Replica) => standing === 'deployed' || standing === 'leaving'
 
-export function isOf({ name, service, place }: Replica, target: string): boolean {
+export function replicaMatchesTarget({ name, service, place }: Replica, target: string): boolean {
   return matchesTarget(target, { name, service: service.name, place })
 }
 
 /** Selects the next live replica round robin. Returns null if all are down. */
-function selectLiveReplica(service: Service): Replica | null {
+function selectLiveReplica(service: DeployedService): Replica | null {
   const { replicas } = service
   for (let tried = 0; tried < replicas.length; tried++) {
     if (service.turn >= replicas.length) service.turn = 0

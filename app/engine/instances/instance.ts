@@ -2,16 +2,21 @@
  * A service has replicas, and each replica runs as a sequence of instances, one per start or
  * restart.
  */
-import { programOf } from '../../trace/target-names.ts'
-import type { Distribution } from '../metrics/metrics.ts'
-import { Random, streams } from '../random.ts'
-import type { Attempt, Caller, CallFailure, Outcomes } from '../rpc/call-types.ts'
+import { getServiceFileStem } from '../../trace/target-names.ts'
+import type { MetricDistribution } from '../metrics/metrics.ts'
+import { randomStreamIds, SeededRandom } from '../random.ts'
+import type {
+  CallFailure,
+  HandlerCallbacks,
+  LoadCaller,
+  RequestRetransmission,
+} from '../rpc/call-types.ts'
 import { Deque } from '../scheduler/deque.ts'
-import type { Awaited, Held, ScheduledEvent } from '../scheduler/event.ts'
-import { Processor } from './cpu.ts'
+import type { DeadlineHolder, DeferredEvent, ScheduledEvent } from '../scheduler/event.ts'
+import { SimulatedCpu } from './cpu.ts'
 
 /** A method handler that an instance has registered. */
-export interface Handler {
+export interface MethodHandler {
   readonly method: string
   readonly name: number
   readonly line: number
@@ -21,15 +26,15 @@ export interface Handler {
   /**
    * Whether the handler declares a second parameter, which receives information about the caller.
    */
-  readonly asksWho: boolean
+  readonly takesCallerInfo: boolean
   readonly concurrency: number
   active: number
-  readonly waiting: Deque<Call>
-  readonly latency: Distribution
+  readonly waiting: Deque<RpcCall>
+  readonly latency: MetricDistribution
 }
 
 /** The state that all replicas of a service share. */
-export interface Service {
+export interface DeployedService {
   readonly name: string
   /** The name of the service's database, or null if it has none. */
   readonly database: string | null
@@ -51,9 +56,9 @@ export interface Service {
    */
   readonly replicas: Replica[]
   /** All replicas that were ever created, ordered by number. */
-  readonly made: Replica[]
+  readonly allReplicas: Replica[]
   /** Evaluates the service's code for one instance. */
-  readonly boot: (instance: Instance) => unknown
+  readonly boot: (instance: ServiceInstance) => unknown
   /** The round-robin position in `replicas`. */
   turn: number
   /** The initial number of replicas. */
@@ -64,28 +69,28 @@ export interface Service {
 export interface Replica {
   readonly name: string
   readonly lane: number
-  readonly service: Service
+  readonly service: DeployedService
   /** The replica's region, or '' if it has none. */
   readonly place: string
   /** The code version of the current or next instance. */
   version: string
   standing: 'deployed' | 'starting' | 'leaving' | 'gone'
   /** The callers that are waiting for the platform to start or stop this replica. */
-  readonly askers: Asker[]
+  readonly platformRequests: PlatformRequest[]
   /** The trace row of the most recent launch by the platform. */
   launchedBy: number
   /** The `slow` faults that have been applied to this machine. They outlast a restart. */
   readonly slowedBy: Set<unknown>
   /** The current or most recent instance. */
-  instance: Instance
+  instance: ServiceInstance
   lives: number
   /** The number of SDK calls across all restarts. Each call is a possible crash point. */
   calls: number
 }
 
 /** An instance's pending request to the platform to start or stop a replica. */
-export interface Asker {
-  readonly instance: Instance
+export interface PlatformRequest {
+  readonly instance: ServiceInstance
   readonly line: number
   /**
    * The trace row that woke the calling code. `request` is the request that the code is serving.
@@ -99,27 +104,27 @@ export interface Asker {
 }
 
 /** One process lifetime of a replica, from boot to exit. */
-export class Instance {
+export class ServiceInstance {
   readonly replica: Replica
-  readonly service: Service
+  readonly service: DeployedService
   readonly lane: number
   readonly name: string
   readonly version: string
   /** The base name of the source file, such as `shop` or `shop@v2`. */
   readonly program: string
-  readonly random: Random
-  readonly handlers = new Map<string, Handler>()
+  readonly random: SeededRandom
+  readonly handlers = new Map<string, MethodHandler>()
   /** Caches the most recently called handler. It is reset to null when the handlers change. */
-  lastHandler: Handler | null = null
+  lastHandler: MethodHandler | null = null
   /** Calls that arrived before the top-level code finished. */
-  readonly early = new Deque<Call>()
+  readonly early = new Deque<RpcCall>()
   /** A linked list of the calls that are being handled or are waiting at this instance. */
-  calls: Call | null = null
+  calls: RpcCall | null = null
   callCount = 0
   /** The number of broker messages that are being handled. */
   messageCount = 0
   /** Outgoing calls whose request has not reached its destination yet. */
-  readonly attempts = new Set<Call>()
+  readonly attempts = new Set<RpcCall>()
   /** Whether the instance is connected to a database. */
   connected = false
   alive = true
@@ -129,43 +134,46 @@ export class Instance {
   paused = false
   /** The faults that are pausing the instance. It resumes when all of them have ended. */
   readonly pausedBy = new Set<unknown>()
-  readonly held: Held[] = []
+  readonly held: DeferredEvent[] = []
   /** The multiplier for the duration of `work` and of SQL statements. */
   slowness = 1
-  readonly processor: Processor<Waiter>
+  readonly processor: SimulatedCpu<Continuation>
   /** The source line of the last `await`, used to report a startup that never finishes. */
   line = 0
 
   constructor(replica: Replica, seed: number) {
     this.replica = replica
-    this.processor = new Processor(replica.service.cores)
+    this.processor = new SimulatedCpu(replica.service.cores)
     this.service = replica.service
     this.lane = replica.lane
     this.name = replica.name
     this.version = replica.version
-    this.program = programOf(this.service.name, this.version)
+    this.program = getServiceFileStem(this.service.name, this.version)
     replica.lives++
-    this.random = new Random(seed, streams.instance + replica.lane * 1000 + replica.lives)
+    this.random = new SeededRandom(
+      seed,
+      randomStreamIds.instance + replica.lane * 1000 + replica.lives,
+    )
   }
 }
 
 /** A callback that settles a promise, or the call whose coroutine is waiting. */
-export type Waiter = ((value: unknown) => void) | Call
+export type Continuation = ((value: unknown) => void) | RpcCall
 
-const returnFailure = (_: Call, failure: CallFailure): unknown => failure
+const returnFailure = (_: RpcCall, failure: CallFailure): unknown => failure
 
 /** The state of one RPC call at both ends. Calls are pooled; see {@link CallPool.release}. */
-export class Call implements Awaited {
+export class RpcCall implements DeadlineHolder {
   /** The caller, which is either an instance (`from`) or a load generator (`load`). */
-  from: Instance | null = null
-  load: Caller | null = null
+  from: ServiceInstance | null = null
+  load: LoadCaller | null = null
   /**
    * Whether a load generator started the call inline, without the network. The reply then ends it.
    */
-  atTheDoor = false
+  isInline = false
   fromLane = 0
   to: Replica | null = null
-  at: Instance | null = null
+  at: ServiceInstance | null = null
   /** The source line of the call, or 0 if there is none. */
   line = 0
   method = ''
@@ -177,18 +185,18 @@ export class Call implements Awaited {
   /** The trace row under which the callee's handler runs. */
   span = 0
   receivedAt = 0
-  handler: Handler | null = null
-  resolve: Waiter | null = null
-  reject: Waiter | null = null
+  handler: MethodHandler | null = null
+  resolve: Continuation | null = null
+  reject: Continuation | null = null
   /** Creates the error that the caller catches. */
-  errorOf: (call: Call, failure: CallFailure) => unknown = returnFailure
+  createError: (call: RpcCall, failure: CallFailure) => unknown = returnFailure
   /** The outcome that is in transit to the caller. */
   failure: CallFailure | null = null
   result: unknown = undefined
   /** The call's one-based index in the log of untraced requests, or 0 if it is not in the log. */
   late = 0
   /** The retransmission state, if the request did not get through immediately. */
-  attempt: Attempt | null = null
+  attempt: RequestRetransmission | null = null
   /** Whether the caller knows the outcome. */
   settled = false
   /** Whether the callee has responded. */
@@ -199,15 +207,15 @@ export class Call implements Awaited {
   deadline: ScheduledEvent | null = null
   deadlineOrder = 0
   /** Links in the callee's list of calls. */
-  previous: Call | null = null
-  next: Call | null = null
+  previous: RpcCall | null = null
+  next: RpcCall | null = null
   /** The callbacks for the handler's promise. */
   readonly onValue: (value: unknown) => void
   readonly onError: (error: unknown) => void
   /** The suspended handler, if it runs as a coroutine. */
   body: Generator | null = null
 
-  constructor({ finish, fail }: Outcomes<Call>) {
+  constructor({ finish, fail }: HandlerCallbacks<RpcCall>) {
     this.onValue = (value) => finish(this, value)
     this.onError = (error) => fail(this, error)
   }

@@ -1,26 +1,26 @@
 /** Creates services and replicas, and boots and restarts their instances. */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
-import { databaseNamed } from '../../trace/target-names.ts'
-import { databaseOf } from '../database-port.ts'
-import { isBroker, restartBroker } from '../faults/broker-outage.ts'
-import { type CrashContext, crash, isDown } from '../faults/crash.ts'
+import { parseDatabaseTarget } from '../../trace/target-names.ts'
+import { getInstanceDatabaseName } from '../database-port.ts'
+import { isBrokerTarget, restartBroker } from '../faults/broker-outage.ts'
+import { type CrashContext, crashInstance, isBrokerOrDatabaseDown } from '../faults/crash.ts'
 import { restartDatabase } from '../faults/database-outage.ts'
 import { explainStartupFailure } from '../rpc/startup-hints.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
-import type { ServicePlan } from '../simulation-config.ts'
-import { Instance, type Replica, type Service } from './instance.ts'
-import { tellAskers } from './shutdown.ts'
+import type { SimulatedServiceConfig } from '../simulation-config.ts'
+import { type DeployedService, type Replica, ServiceInstance } from './instance.ts'
+import { notifyPlatformCallers } from './shutdown.ts'
 
 /**
  * Creates a service and its replicas. {@link startInstance} schedules the loading of their code.
  */
-export function declare(sim: CrashContext, plan: ServicePlan): void {
+export function declareService(sim: CrashContext, plan: SimulatedServiceConfig): void {
   const { replicas } = plan
   // Spreading the plan would give each service its own V8 hidden class and slow down property
   // access.
-  const service: Service = {
+  const service: DeployedService = {
     name: plan.name,
     database: plan.database,
     hasOwnDisks: plan.hasOwnDisks ?? false,
@@ -31,7 +31,7 @@ export function declare(sim: CrashContext, plan: ServicePlan): void {
     versions: plan.versions,
     boot: plan.boot,
     replicas: [],
-    made: [],
+    allReplicas: [],
     turn: 0,
     declared: replicas,
   }
@@ -43,7 +43,8 @@ export function declare(sim: CrashContext, plan: ServicePlan): void {
   }
 }
 
-const selectPlace = ({ places }: Service, index: number) => places[index % places.length] ?? ''
+const selectPlace = ({ places }: DeployedService, index: number) =>
+  places[index % places.length] ?? ''
 
 /**
  * Creates a replica in the `starting` state, or reuses a stopped one. Its code is not loaded yet. A
@@ -52,11 +53,11 @@ const selectPlace = ({ places }: Service, index: number) => places[index % place
  */
 export function addReplica(
   sim: CrashContext,
-  service: Service,
+  service: DeployedService,
   place: string,
   version: string,
 ): Replica {
-  const { made } = service
+  const { allReplicas: made } = service
   const stopped = made.find((replica) => replica.standing === 'gone' && replica.place === place)
   if (stopped !== undefined) {
     stopped.standing = 'starting'
@@ -68,7 +69,7 @@ export function addReplica(
   }
   const isOnly = service.declared === 1 && made.length === 0 && service.startUs === 0
   const name = isOnly ? service.name : `${service.name}#${made.length + 1}`
-  const database = databaseOf({ name, service })
+  const database = getInstanceDatabaseName({ name, service })
   const lane = sim.recorder.lane({
     name,
     service: service.name,
@@ -87,21 +88,21 @@ export function addReplica(
     version,
     standing: 'starting',
     lives: 0,
-    askers: [],
+    platformRequests: [],
     launchedBy: 0,
     slowedBy: new Set(),
   }
-  replica.instance = new Instance(replica, sim.seed)
+  replica.instance = new ServiceInstance(replica, sim.seed)
   made.push(replica)
   sim.deployment.replicas.set(name, replica)
   return replica
 }
 
 /** Schedules the boot of a replica whose latest instance is either new or dead. */
-export function startLife(sim: CrashContext, replica: Replica, row: number): void {
+export function startInstance(sim: CrashContext, replica: Replica, row: number): void {
   const { alive, slowness } = replica.instance
   if (!alive) {
-    replica.instance = new Instance(replica, sim.seed)
+    replica.instance = new ServiceInstance(replica, sim.seed)
     // A slowdown belongs to the machine, so it survives a restart.
     replica.instance.slowness = slowness
   }
@@ -109,8 +110,8 @@ export function startLife(sim: CrashContext, replica: Replica, row: number): voi
 }
 
 /** Runs an instance's top-level code. */
-export function onBoot(sim: CrashContext, event: ScheduledEvent): boolean {
-  const instance = event.owner as Instance
+export function onInstanceBoot(sim: CrashContext, event: ScheduledEvent): boolean {
+  const instance = event.owner as ServiceInstance
   sim.span = event.span
   sim.request = 0
   sim.begins(0, 0)
@@ -122,15 +123,18 @@ export function onBoot(sim: CrashContext, event: ScheduledEvent): boolean {
     const { replica } = instance
     const problem = sim.uncaught(error, instance)
     const message = `its start failed: ${problem.message}`
-    if (replica.lives === 1 && replica.askers.length === 0) {
+    if (replica.lives === 1 && replica.platformRequests.length === 0) {
       const hint = explainStartupFailure(sim.deployment, instance, error)
       sim.end({
         ...problem,
         code: 'boot',
         message: hint ? `${problem.message}. ${hint}` : problem.message,
       })
-    } else crash(sim, instance, message, -1)
-    tellAskers(sim, replica, sim.span, { code: 'failed', message: `${replica.name}: ${message}` })
+    } else crashInstance(sim, instance, message, -1)
+    notifyPlatformCallers(sim, replica, sim.span, {
+      code: 'failed',
+      message: `${replica.name}: ${message}`,
+    })
   }
   try {
     const booting = instance.service.boot(instance)
@@ -143,10 +147,10 @@ export function onBoot(sim: CrashContext, event: ScheduledEvent): boolean {
 }
 
 /** Marks the instance as ready and dispatches each call that arrived early in its own event. */
-function becomeReady(sim: CrashContext, instance: Instance): void {
+function becomeReady(sim: CrashContext, instance: ServiceInstance): void {
   instance.ready = true
   sim.span = sim.record(EventKind.ready, instance.lane, 0, 0, 0, sim.span, 0, 0)
-  tellAskers(sim, instance.replica, sim.span)
+  notifyPlatformCallers(sim, instance.replica, sim.span)
   for (let call = instance.early.shift(); call !== undefined; call = instance.early.shift()) {
     sim.agenda.add(sim.now, ActionCode.dispatch, instance, call, null, call.span, call.request)
   }
@@ -155,21 +159,22 @@ function becomeReady(sim: CrashContext, instance: Instance): void {
 /** Restarts a crashed replica, a database, or the broker. */
 export function onRestart(sim: CrashContext, event: ScheduledEvent): boolean {
   const subject = event.subject as Replica | Extract<Fault, { kind: 'restart' | 'crash' }>
-  if ('target' in subject && isDown(sim, subject.target)) sim.triggeredFaults.add(subject)
-  if ('target' in subject && isBroker(sim, subject.target)) {
+  if ('target' in subject && isBrokerOrDatabaseDown(sim, subject.target))
+    sim.triggeredFaults.add(subject)
+  if ('target' in subject && isBrokerTarget(sim, subject.target)) {
     restartBroker(sim)
     return false
   }
-  if ('target' in subject && databaseNamed(subject.target) !== null) {
+  if ('target' in subject && parseDatabaseTarget(subject.target) !== null) {
     restartDatabase(sim, subject.target)
     return false
   }
-  const replicas = 'instance' in subject ? [subject] : sim.deployment.meantBy(subject.target)
+  const replicas = 'instance' in subject ? [subject] : sim.deployment.resolveTarget(subject.target)
   for (const replica of replicas) {
     if (replica.instance.alive || replica.standing !== 'deployed') continue
     if ('target' in subject) sim.triggeredFaults.add(subject)
     const row = sim.record(EventKind.restart, replica.lane, 0, 0, 0, event.span, 0, 0)
-    startLife(sim, replica, row)
+    startInstance(sim, replica, row)
   }
   return false
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { type Code, run } from '../../../tests/engine/harness.ts'
+import { runTestSimulation, type TestServiceCode } from '../../../tests/engine/harness.ts'
 import { crash, start, stop } from '../../../tests/engine/lab-words.ts'
 
-const server: Code = ({ handle, self, work }) => {
+const server: TestServiceCode = ({ handle, self, work }) => {
   handle('get', async () => {
     await work(20)
     return self.instance
@@ -12,7 +12,7 @@ const server: Code = ({ handle, self, work }) => {
 test('starts an instance, routes calls to it, and drains it before stopping it', async () => {
   // The instance is requested at 0 ms and ready at 50 ms. It gets the second of two calls at 60 ms
   // and finishes it at 80 ms.
-  const scaler: Code = async ({ call, instances, log, platform, sleep }) => {
+  const scaler: TestServiceCode = async ({ call, instances, log, platform, sleep }) => {
     log(instances('server').join())
     const name = await platform.start('server')
     log(name, instances('server').join())
@@ -23,7 +23,7 @@ test('starts an instance, routes calls to it, and drains it before stopping it',
     await stopped
     log('gone')
   }
-  const result = await run({
+  const result = await runTestSimulation({
     services: { server: { code: server, startMs: 50 }, scaler },
     endMs: 200,
   })
@@ -48,7 +48,7 @@ test('starts an instance, routes calls to it, and drains it before stopping it',
 })
 
 test('fails in-flight calls when the drain period ends and frees the instance name', async () => {
-  const client: Code = async ({ call, log, platform }) => {
+  const client: TestServiceCode = async ({ call, log, platform }) => {
     const lost = call('server#2', 'get').catch((error) => log(error.code, error.message))
     await platform.stop('server#2', { drainMs: 5 })
     await lost
@@ -56,7 +56,9 @@ test('fails in-flight calls when the drain period ends and frees the instance na
     await platform.stop('server#2')
     await call('server#2', 'get').catch((error) => log(error.code, error.message))
   }
-  const result = await run({ services: { server: { code: server, replicas: 2 }, client } })
+  const result = await runTestSimulation({
+    services: { server: { code: server, replicas: 2 }, client },
+  })
   expect(result.logged).toMatchInlineSnapshot(`
     [
       "5 lost server#2 was stopped: connection lost",
@@ -67,10 +69,10 @@ test('fails in-flight calls when the drain period ends and frees the instance na
 })
 
 test('addresses the first replica by number after a service grows from one replica', async () => {
-  const server: Code = ({ handle, self }) => {
+  const server: TestServiceCode = ({ handle, self }) => {
     handle('who', () => self.instance)
   }
-  const client: Code = async ({ call, instances, log, platform }) => {
+  const client: TestServiceCode = async ({ call, instances, log, platform }) => {
     await platform.start('server')
     log(instances('server'))
     for (const name of ['server#1', 'server#1', 'server#2', 'server', 'server']) {
@@ -78,7 +80,7 @@ test('addresses the first replica by number after a service grows from one repli
     }
   }
   const faults = [crash('server#1').at(50), crash('server').at(60)]
-  const result = await run({ services: { server, client }, faults })
+  const result = await runTestSimulation({ services: { server, client }, faults })
   expect(result.logged).toMatchInlineSnapshot(`
     [
       "0 ["server","server#2"]",
@@ -98,8 +100,8 @@ test('addresses the first replica by number after a service grows from one repli
 })
 
 test('uses the requested version and region, or else the first version and the emptiest region', async () => {
-  const shop: Code = ({ log, self }) => log(self.instance, self.version, self.place)
-  const client: Code = async ({ log, platform, instances }) => {
+  const shop: TestServiceCode = ({ log, self }) => log(self.instance, self.version, self.place)
+  const client: TestServiceCode = async ({ log, platform, instances }) => {
     await platform.start('shop', { version: 'v2' })
     await platform.start('shop', { place: 'eu' })
     log(instances('shop', 'eu'))
@@ -110,7 +112,7 @@ test('uses the requested version and region, or else the first version and the e
   }
   const places = ['eu', 'us', 'asia']
   const service = { code: shop, replicas: 4, places, versions: ['v1', 'v2'] }
-  const result = await run({ services: { shop: service, client } })
+  const result = await runTestSimulation({ services: { shop: service, client } })
   expect(result.logged).toMatchInlineSnapshot(`
     [
       "0 shop#1 v1 eu",
@@ -128,10 +130,10 @@ test('uses the requested version and region, or else the first version and the e
 })
 
 test('rejects a start when the instance is stopped first or fails during startup', async () => {
-  const server: Code = ({ self }) => {
+  const server: TestServiceCode = ({ self }) => {
     if (self.version === 'v2') throw new RangeError('no such setting')
   }
-  const client: Code = async ({ log, platform }) => {
+  const client: TestServiceCode = async ({ log, platform }) => {
     const logError = (error: { code: string; message: string }) => log(error.code, error.message)
     const started = platform.start('server').catch(logError)
     await platform.stop('server#2')
@@ -139,7 +141,7 @@ test('rejects a start when the instance is stopped first or fails during startup
     await platform.start('server', { version: 'v2' }).catch(logError)
   }
   const service = { code: server, startMs: 10, versions: ['v1', 'v2'] }
-  const result = await run({ services: { server: service, client } })
+  const result = await runTestSimulation({ services: { server: service, client } })
   expect(result.logged).toMatchInlineSnapshot(`
     [
       "0 refused server#2 was stopped before it had started",
@@ -150,17 +152,20 @@ test('rejects a start when the instance is stopped first or fails during startup
 })
 
 test('lets a draining consumer finish its messages without receiving more', async () => {
-  const worker: Code = ({ consume, log, self, sleep }) => {
+  const worker: TestServiceCode = ({ consume, log, self, sleep }) => {
     consume('jobs', async (job) => {
       await sleep(30)
       log(`${self.instance} did ${job}`)
     })
   }
-  const client: Code = async ({ enqueue }) => {
+  const client: TestServiceCode = async ({ enqueue }) => {
     for (const job of [1, 2, 3, 4]) await enqueue('jobs', job)
   }
   const faults = [stop('worker#1', { drainMs: 1_000 }).at(10), start('worker').at(100)]
-  const result = await run({ services: { worker: { code: worker, replicas: 2 }, client }, faults })
+  const result = await runTestSimulation({
+    services: { worker: { code: worker, replicas: 2 }, client },
+    faults,
+  })
   expect(result.logged).toMatchInlineSnapshot(`
     [
       "30 worker#1 did 1",
@@ -178,24 +183,27 @@ test('lets a draining consumer finish its messages without receiving more', asyn
 })
 
 test("redelivers a stopped consumer's unfinished message to another consumer", async () => {
-  const worker: Code = ({ consume, log, self, sleep }) => {
+  const worker: TestServiceCode = ({ consume, log, self, sleep }) => {
     consume('jobs', async (job) => {
       await sleep(30)
       log(`${self.instance} did ${job}`)
     })
   }
-  const client: Code = ({ enqueue }) => enqueue('jobs', 1)
+  const client: TestServiceCode = ({ enqueue }) => enqueue('jobs', 1)
   const services = { worker: { code: worker, replicas: 2 }, client }
-  const result = await run({ services, faults: [stop('worker#1', { drainMs: 5 }).at(10)] })
+  const result = await runTestSimulation({
+    services,
+    faults: [stop('worker#1', { drainMs: 5 }).at(10)],
+  })
   expect(result.logged).toEqual(['45 worker#2 did 1'])
 })
 
 test('reuses the lowest stopped name but never the name of a crashed instance', async () => {
-  const counter: Code = ({ handle }) => {
+  const counter: TestServiceCode = ({ handle }) => {
     let count = 0
     handle('count', () => ++count)
   }
-  const client: Code = async ({ call, log, platform, sleep }) => {
+  const client: TestServiceCode = async ({ call, log, platform, sleep }) => {
     await call('server#2', 'count')
     await sleep(10)
     await platform.stop('server#3')
@@ -203,7 +211,7 @@ test('reuses the lowest stopped name but never the name of a crashed instance', 
     for (let i = 0; i < 3; i++) log(await platform.start('server'))
     log(await call('server#2', 'count'))
   }
-  const { logged } = await run({
+  const { logged } = await runTestSimulation({
     services: { server: { code: counter, replicas: 3 }, client },
     faults: [crash('server#1').at(5)],
   })
@@ -211,7 +219,7 @@ test('reuses the lowest stopped name but never the name of a crashed instance', 
 })
 
 test('does not reuse a name while its instance drains or in another region', async () => {
-  const client: Code = async ({ call, log, platform, sleep }) => {
+  const client: TestServiceCode = async ({ call, log, platform, sleep }) => {
     void call('server#1', 'get')
     await sleep(1)
     const stopped = platform.stop('server#1', { drainMs: 100 })
@@ -220,7 +228,7 @@ test('does not reuse a name while its instance drains or in another region', asy
     log(await platform.start('server', { place: 'us' }))
     log(await platform.start('server', { place: 'eu' }))
   }
-  const { logged } = await run({
+  const { logged } = await runTestSimulation({
     services: { server: { code: server, replicas: 2, places: ['eu', 'us'] }, client },
   })
   expect(logged).toEqual(['1 server#3', '20 server#4', '20 server#1'])

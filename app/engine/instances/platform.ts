@@ -1,24 +1,27 @@
 /** The simulated platform, which starts and stops instances during a run. */
 import { EventKind } from '../../trace/format.ts'
-import { type CrashContext, endLife } from '../faults/crash.ts'
+import { type CrashContext, cleanUpExitedInstance } from '../faults/crash.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
-import type { Asker, Instance, Replica, Service } from './instance.ts'
-import { addReplica, startLife } from './lifecycle.ts'
-import { gone, leaveWhenDone, tellAskers } from './shutdown.ts'
+import type { DeployedService, PlatformRequest, Replica, ServiceInstance } from './instance.ts'
+import { addReplica, startInstance } from './lifecycle.ts'
+import { markReplicaStopped, notifyPlatformCallers, stopIfDrained } from './shutdown.ts'
 
 /** The options for a new instance. The platform chooses a value for any that are omitted. */
-export interface Wish {
+export interface LaunchOptions {
   readonly version?: string | undefined
   readonly place?: string | undefined
 }
 
-type LaunchableService = Pick<Service, 'name' | 'versions' | 'places' | 'hasOwnDisks'>
+type LaunchableService = Pick<DeployedService, 'name' | 'versions' | 'places' | 'hasOwnDisks'>
 
 /**
  * Throws a TypeError, which lists the valid values, if the service cannot start with these options.
  */
-export function checkWish(service: LaunchableService, { version, place }: Wish): void {
+export function validateLaunchOptions(
+  service: LaunchableService,
+  { version, place }: LaunchOptions,
+): void {
   const { name, versions, places, hasOwnDisks } = service
   if (hasOwnDisks) {
     const reason = `each instance of ${name} has a disk of its own, and there is none for another`
@@ -38,11 +41,11 @@ export function checkWish(service: LaunchableService, { version, place }: Wish):
  * Starts an instance for a caller or, if `requester` is null, for a fault. The options must already
  * be validated.
  */
-export function launch(
+export function launchReplica(
   sim: CrashContext,
-  service: Service,
-  options: Wish,
-  requester: Asker | null,
+  service: DeployedService,
+  options: LaunchOptions,
+  requester: PlatformRequest | null,
 ): void {
   const { startUs, versions } = service
   const { version = versions[0]!, place = findEmptiestPlace(sim, service) } = options
@@ -66,17 +69,17 @@ function recordPlatformRequest(
   kind: number,
   replica: Replica,
   us: number,
-  requester: Asker | null,
+  requester: PlatformRequest | null,
 ): number {
   if (requester === null) return sim.record(kind, 0, replica.lane, 0, 0, 0, 0, us)
   const { instance, line, span, request } = requester
   requester.row = sim.record(kind, instance.lane, replica.lane, 0, line, span, request, us)
-  replica.askers.push(requester)
+  replica.platformRequests.push(requester)
   return requester.row
 }
 
 /** Returns the region with the fewest instances. Ties go to the first region. */
-function findEmptiestPlace({ deployment }: CrashContext, service: Service): string {
+function findEmptiestPlace({ deployment }: CrashContext, service: DeployedService): string {
   const countInstances = (place: string) =>
     [...deployment.replicas.values()].filter(
       (replica) =>
@@ -86,7 +89,7 @@ function findEmptiestPlace({ deployment }: CrashContext, service: Service): stri
 }
 
 /** Handles the end of the startup delay. The replica may have been stopped in the meantime. */
-export function onLaunched(sim: CrashContext, event: ScheduledEvent): boolean {
+export function onReplicaLaunched(sim: CrashContext, event: ScheduledEvent): boolean {
   const replica = event.subject as Replica
   if (replica.standing === 'starting' && replica.launchedBy === event.span) {
     deployReplica(sim, replica, event.span)
@@ -101,43 +104,43 @@ function deployReplica(sim: CrashContext, replica: Replica, cause: number): void
   const nextIndex = replicas.findIndex((other) => other.lane > lane)
   replicas.splice(nextIndex < 0 ? replicas.length : nextIndex, 0, replica)
   replica.standing = 'deployed'
-  startLife(sim, replica, sim.record(EventKind.restart, lane, 0, 0, 0, cause, 0, 0))
+  startInstance(sim, replica, sim.record(EventKind.restart, lane, 0, 0, 0, cause, 0, 0))
 }
 
 /** Stops routing new work to a replica and stops it when it is idle, or after at most `drainUs`. */
-export function retire(
+export function drainReplica(
   sim: CrashContext,
   replica: Replica,
   drainUs: number,
-  requester: Asker | null,
+  requester: PlatformRequest | null,
 ): void {
   const { instance, service, standing } = replica
   if (standing === 'starting') {
     const message = `${replica.name} was stopped before it had started`
-    tellAskers(sim, replica, replica.launchedBy, { code: 'refused', message })
+    notifyPlatformCallers(sim, replica, replica.launchedBy, { code: 'refused', message })
   }
   const row = recordPlatformRequest(sim, EventKind.drain, replica, drainUs, requester)
   if (standing === 'deployed') removeFromRotation(service, replica)
   if (!instance.alive) {
-    if (standing === 'gone') gone(sim, replica, row)
+    if (standing === 'gone') markReplicaStopped(sim, replica, row)
     else recordStop(sim, replica, row, 'it was not running')
     return
   }
   replica.standing = 'leaving'
   instance.isLeaving = true
-  sim.messaging.connections.retire(instance)
-  leaveWhenDone(sim, instance)
+  sim.messaging.connections.stopDeliveries(instance)
+  stopIfDrained(sim, instance)
   if (drainUs === Number.POSITIVE_INFINITY) return
   sim.agenda.add(sim.now + drainUs, ActionCode.leave, null, instance, 'late', row, 0)
 }
 
-function removeFromRotation({ replicas }: Service, replica: Replica): void {
+function removeFromRotation({ replicas }: DeployedService, replica: Replica): void {
   replicas.splice(replicas.indexOf(replica), 1)
 }
 
 /** Stops a draining instance that has finished its work or reached its deadline. */
-export function onLeave(sim: CrashContext, event: ScheduledEvent): boolean {
-  const instance = event.subject as Instance
+export function onDrainFinished(sim: CrashContext, event: ScheduledEvent): boolean {
+  const instance = event.subject as ServiceInstance
   const { replica, callCount, messageCount } = instance
   if (!instance.alive) return false
   const inFlight = callCount + messageCount
@@ -152,13 +155,13 @@ export function onLeave(sim: CrashContext, event: ScheduledEvent): boolean {
     event.span,
     inFlight === 0 ? 'it had finished' : `${what} still in hand`,
   )
-  endLife(sim, instance, row, 'was stopped')
+  cleanUpExitedInstance(sim, instance, row, 'was stopped')
   return false
 }
 
 function recordStop(sim: CrashContext, replica: Replica, cause: number, reason: string): number {
   const row = sim.record(EventKind.stop, replica.lane, 0, 0, 0, cause, 0, 0)
   sim.payload(reason)
-  gone(sim, replica, row)
+  markReplicaStopped(sim, replica, row)
   return row
 }

@@ -6,18 +6,18 @@ import type { CallFailure } from '../rpc/call-types.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import type { Asker, Instance, Replica } from './instance.ts'
+import type { PlatformRequest, Replica, ServiceInstance } from './instance.ts'
 
 /**
  * Schedules a notification for each caller that is waiting for this replica. `row` is the cause.
  */
-export function tellAskers(
+export function notifyPlatformCallers(
   run: Pick<SimulationContext, 'agenda' | 'now'>,
   replica: Replica,
   row: number,
   failure: CallFailure | null = null,
 ): void {
-  for (const requester of replica.askers.splice(0)) {
+  for (const requester of replica.platformRequests.splice(0)) {
     const notification = { asker: requester, replica, failure }
     run.agenda.add(
       run.now,
@@ -32,13 +32,13 @@ export function tellAskers(
 }
 
 /** Settles one caller's platform request. */
-export function onObeyed(run: SimulationContext, event: ScheduledEvent): boolean {
+export function onPlatformResponse(run: SimulationContext, event: ScheduledEvent): boolean {
   const {
     asker: requester,
     replica,
     failure,
   } = event.subject as {
-    asker: Asker
+    asker: PlatformRequest
     replica: Replica
     failure: CallFailure | null
   }
@@ -54,15 +54,15 @@ export function onObeyed(run: SimulationContext, event: ScheduledEvent): boolean
 }
 
 /** Marks a replica as stopped and notifies the callers that are waiting for it. */
-export function gone(run: SimulationContext, replica: Replica, row: number): void {
+export function markReplicaStopped(run: SimulationContext, replica: Replica, row: number): void {
   replica.standing = 'gone'
-  tellAskers(run, replica, row)
+  notifyPlatformCallers(run, replica, row)
 }
 
 /** Schedules the exit of a draining instance if it has no calls or messages in flight. */
-export function leaveWhenDone(
+export function stopIfDrained(
   run: Pick<SimulationContext, 'agenda' | 'now' | 'span'>,
-  instance: Instance,
+  instance: ServiceInstance,
 ): void {
   if (instance.callCount > 0 || instance.messageCount > 0) return
   run.agenda.add(run.now, ActionCode.leave, null, instance, null, run.span, 0)

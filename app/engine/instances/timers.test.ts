@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest'
-import { type Code, once, run } from '../../../tests/engine/harness.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestServiceCode,
+} from '../../../tests/engine/harness.ts'
 import { slow } from '../../../tests/engine/lab-words.ts'
 import { msToUs } from './timers.ts'
 
@@ -8,7 +12,7 @@ test('converts milliseconds to whole, non-negative microseconds', () => {
 })
 
 test('runs sleeps concurrently and queues work for a single core', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       store: ({ handle, sleep, work, log }) => {
         handle('rest', async ({ n }) => {
@@ -21,7 +25,10 @@ test('runs sleeps concurrently and queues work for a single core', async () => {
         })
       },
     },
-    loads: [once('store', 'rest', { size: 2 }), once('store', 'toil', { size: 3 })],
+    loads: [
+      singleBurstLoad('store', 'rest', { size: 2 }),
+      singleBurstLoad('store', 'toil', { size: 3 }),
+    ],
   })
   expect(result.logged).toEqual(['10 rest 1', '10 toil 1', '10 rest 2', '20 toil 2', '30 toil 3'])
   const total = result.sim.deployment.replicas.get('store')!.instance.processor.busyUs
@@ -29,15 +36,15 @@ test('runs sleeps concurrently and queues work for a single core', async () => {
 })
 
 test('runs two jobs at a time on two cores', async () => {
-  const store: Code = ({ handle, work, log }) => {
+  const store: TestServiceCode = ({ handle, work, log }) => {
     handle('toil', async ({ n }) => {
       await work(10 * n)
       log(n)
     })
   }
-  const result = await run({
+  const result = await runTestSimulation({
     services: { store: { code: store, cores: 2 } },
-    loads: [once('store', 'toil', { size: 4 })],
+    loads: [singleBurstLoad('store', 'toil', { size: 4 })],
   })
   // Jobs 1 and 2 start immediately. Job 3 follows job 1 at 10 ms, and job 4 follows job 2 at 20 ms.
   expect(result.logged).toEqual(['10 1', '20 2', '40 3', '60 4'])
@@ -47,7 +54,7 @@ test('runs two jobs at a time on two cores', async () => {
 })
 
 test('applies a slowdown to work that starts during it', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       store: ({ handle, work, log }) => {
         handle('toil', async ({ n }) => {
@@ -56,14 +63,14 @@ test('applies a slowdown to work that starts during it', async () => {
         })
       },
     },
-    loads: [once('store', 'toil', { size: 3 })],
+    loads: [singleBurstLoad('store', 'toil', { size: 3 })],
     faults: [slow('store', 3).from(5).until(25)],
   })
   expect(result.logged).toEqual(['10 1', '40 2', '50 3'])
 })
 
 test('resumes sleep(0) after the other events at the same time', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       store: ({ handle, sleep, log }) => {
         handle('get', async ({ n }) => {
@@ -73,13 +80,13 @@ test('resumes sleep(0) after the other events at the same time', async () => {
         })
       },
     },
-    loads: [once('store', 'get', { size: 3 })],
+    loads: [singleBurstLoad('store', 'get', { size: 3 })],
   })
   expect(result.logged.join(', ')).toBe('0 1 in, 0 2 in, 0 3 in, 0 1 out, 0 2 out, 0 3 out')
 })
 
 test('drains all microtasks before the next event', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       store: ({ handle, log }) => {
         handle('get', async ({ n }) => {
@@ -89,7 +96,7 @@ test('drains all microtasks before the next event', async () => {
         })
       },
     },
-    loads: [once('store', 'get', { size: 2 })],
+    loads: [singleBurstLoad('store', 'get', { size: 2 })],
   })
   expect(result.text('arrive', 'log')).toMatchInlineSnapshot(`
     "
@@ -102,7 +109,7 @@ test('drains all microtasks before the next event', async () => {
 })
 
 test('delays the first run of every() and prevents overlap, whereas setInterval can overlap', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 65,
     services: {
       store: ({ every, setInterval, sleep, log }) => {
@@ -130,7 +137,7 @@ test('delays the first run of every() and prevents overlap, whereas setInterval 
 })
 
 test('does not run canceled timers and keeps repeating a task that throws', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 50,
     services: {
       store: ({ every, setTimeout, clearTimeout, log }) => {
@@ -155,7 +162,7 @@ test('does not run canceled timers and keeps repeating a task that throws', asyn
 })
 
 test('advances time when a task repeats every 0 ms', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 10,
     services: { store: ({ setInterval, log }) => void setInterval(() => log('tick'), 0) },
   })
@@ -163,11 +170,11 @@ test('advances time when a task repeats every 0 ms', async () => {
 })
 
 test('finishes the run even if a handler sleeps forever', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       store: ({ handle, sleep }) => handle('get', () => sleep(Number.POSITIVE_INFINITY)),
     },
-    loads: [once('store', 'get')],
+    loads: [singleBurstLoad('store', 'get')],
   })
   expect(result.sim.finished).toBe(true)
   expect(result.sim.deployment.replicas.get('store')!.instance.callCount).toBe(1)

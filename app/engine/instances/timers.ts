@@ -1,22 +1,22 @@
 /** Implements `sleep`, `work`, and timers in virtual time. */
 import { EventKind } from '../../trace/format.ts'
-import { type CoroutineRun, wake } from '../rpc/wake.ts'
+import { type CoroutineContext, wakeContinuation } from '../rpc/wake.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import type { Instance, Waiter } from './instance.ts'
+import type { Continuation, ServiceInstance } from './instance.ts'
 
 /** Converts milliseconds to whole microseconds. Negative values and NaN become 0. */
 export function msToUs(ms: number): number {
   return ms > 0 ? Math.round(ms * 1000) : 0
 }
 
-export function sleep(
+export function scheduleSleep(
   sim: SimulationContext,
-  instance: Instance,
+  instance: ServiceInstance,
   ms: number,
   line: number,
-  waiter: Waiter,
+  waiter: Continuation,
 ): void {
   const us = msToUs(ms)
   const row = sim.record(EventKind.sleep, instance.lane, 0, 0, line, sim.span, sim.request, us)
@@ -25,10 +25,10 @@ export function sleep(
 }
 
 /** Handles the end of a sleep. */
-export function onWake(sim: CoroutineRun, event: ScheduledEvent): boolean {
-  const { lane } = event.owner as Instance
+export function onSleepFinished(sim: CoroutineContext, event: ScheduledEvent): boolean {
+  const { lane } = event.owner as ServiceInstance
   sim.span = sim.record(EventKind.wake, lane, 0, 0, 0, event.span, event.request, 0)
-  wake(sim, event.subject as Waiter, undefined)
+  wakeContinuation(sim, event.subject as Continuation, undefined)
   return true
 }
 
@@ -36,19 +36,19 @@ export function onWake(sim: CoroutineRun, event: ScheduledEvent): boolean {
 const maxWorkUs = 1e15
 
 /** Runs CPU work on one of the instance's cores, queuing in FIFO order if all cores are busy. */
-export function work(
+export function scheduleCpuWork(
   sim: SimulationContext,
-  instance: Instance,
+  instance: ServiceInstance,
   ms: number,
   line: number,
-  waiter: Waiter,
+  waiter: Continuation,
 ): void {
   const us = Math.min(msToUs(ms), maxWorkUs)
   const { request } = sim
   const row = sim.record(EventKind.work, instance.lane, 0, 0, line, sim.span, request, us)
   const { processor } = instance
   if (processor.working < processor.cores) startJob(sim, instance, us, waiter, row, request)
-  else processor.putOff({ us, waiter, row, request, next: null })
+  else processor.enqueue({ us, waiter, row, request, next: null })
 }
 
 /**
@@ -56,9 +56,9 @@ export function work(
  */
 function startJob(
   sim: SimulationContext,
-  instance: Instance,
+  instance: ServiceInstance,
   fullSpeedUs: number,
-  waiter: Waiter,
+  waiter: Continuation,
   row: number,
   request: number,
 ): void {
@@ -68,19 +68,19 @@ function startJob(
 }
 
 /** Handles the end of a CPU job and starts the next one. */
-export function onWorked(sim: CoroutineRun, event: ScheduledEvent): boolean {
-  const instance = event.owner as Instance
+export function onCpuWorkFinished(sim: CoroutineContext, event: ScheduledEvent): boolean {
+  const instance = event.owner as ServiceInstance
   const { lane, processor } = instance
   sim.span = sim.record(EventKind.worked, lane, 0, 0, 0, event.span, event.request, 0)
   processor.finish()
-  const next = processor.takeUp()
+  const next = processor.dequeue()
   if (next !== null) startJob(sim, instance, next.us, next.waiter, next.row, next.request)
-  wake(sim, event.subject as Waiter, undefined)
+  wakeContinuation(sim, event.subject as Continuation, undefined)
   return true
 }
 
 /** A one-shot or repeating timer. */
-export interface Timer {
+export interface SimulatedTimer {
   readonly task: (...args: unknown[]) => unknown
   readonly args: unknown[]
   /** The repeat interval, or 0 for a one-shot timer. */
@@ -94,8 +94,8 @@ export interface Timer {
 /** Schedules a timer to fire after `us` microseconds. */
 export function startTimer(
   sim: SimulationContext,
-  instance: Instance,
-  timer: Timer,
+  instance: ServiceInstance,
+  timer: SimulatedTimer,
   us: number,
   line: number,
 ): void {
@@ -111,9 +111,9 @@ export function startTimer(
   )
 }
 
-export function onFire(sim: SimulationContext, event: ScheduledEvent): boolean {
-  const timer = event.subject as Timer
-  const instance = event.owner as Instance
+export function onTimerFired(sim: SimulationContext, event: ScheduledEvent): boolean {
+  const timer = event.subject as SimulatedTimer
+  const instance = event.owner as ServiceInstance
   if (timer.stopped) return false
   const nextUs = sim.now + timer.everyUs
   const repeat = () => sim.agenda.add(nextUs, ActionCode.fire, instance, timer, null, event.span, 0)

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { run, type Setup } from '../../../tests/engine/harness.ts'
+import { runTestSimulation, type TestRunSetup } from '../../../tests/engine/harness.ts'
 import { burst, closedLoop, constant, poisson, ramp } from '../../../tests/engine/lab-words.ts'
 
-type Loads = NonNullable<Setup['loads']>
+type Loads = NonNullable<TestRunSetup['loads']>
 
 /** Returns the arrival times of requests in ms. The handler takes 3 ms. */
-async function runArrivals(loads: Loads, overrides: Partial<Setup> = {}) {
+async function runArrivals(loads: Loads, overrides: Partial<TestRunSetup> = {}) {
   const times: number[] = []
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 100,
     services: {
       store: ({ handle, sleep }) => {
@@ -93,7 +93,7 @@ test("numbers payloads from 1 and draws them from the load's own random stream",
         chance.chance(0.5),
       ],
     })
-    await run({
+    await runTestSimulation({
       endMs: 30,
       services: {
         store: ({ handle }) => {

@@ -1,12 +1,12 @@
 import type { Chance, Load } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
-import type { Distribution } from '../metrics/metrics.ts'
-import { copy } from '../network/clone-payload.ts'
-import { Random, streams } from '../random.ts'
+import type { MetricDistribution } from '../metrics/metrics.ts'
+import { clonePayload } from '../network/clone-payload.ts'
+import { randomStreamIds, SeededRandom } from '../random.ts'
 import type { RunRecorder } from '../recording/recorder.ts'
-import type { Caller, CallFailure } from '../rpc/call-types.ts'
-import { receive } from '../rpc/handle-request.ts'
-import { type RpcContext, send, watch } from '../rpc/send-request.ts'
+import type { CallFailure, LoadCaller } from '../rpc/call-types.ts'
+import { receiveRequest } from '../rpc/handle-request.ts'
+import { type RpcContext, scheduleCallTimeout, sendRpcRequest } from '../rpc/send-request.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 
@@ -17,13 +17,13 @@ interface LoadContext extends RpcContext {
 }
 
 /** Generates the requests of one load and records their outcomes. */
-export class LoadSource implements Caller {
+export class LoadGenerator implements LoadCaller {
   readonly #run: LoadContext
   readonly spec: Load
   readonly lane: number
-  readonly random: Random
+  readonly random: SeededRandom
   readonly chance: Chance
-  readonly #latency: Distribution
+  readonly #latency: MetricDistribution
   readonly #name: number
   readonly #startUs: number
   readonly #untilUs: number
@@ -34,8 +34,8 @@ export class LoadSource implements Caller {
     this.#run = run
     this.spec = spec
     this.lane = lane
-    this.random = new Random(run.seed, streams.load + index)
-    this.chance = chanceOf(this.random)
+    this.random = new SeededRandom(run.seed, randomStreamIds.load + index)
+    this.chance = createChance(this.random)
     this.#latency = run.metrics.distribution(`${spec.from ?? 'clients'}.${spec.method}`, 'latency')
     this.#name = run.recorder.nameOf(spec.method)
     this.#startUs = Math.round((spec.startMs ?? 0) * 1000)
@@ -92,14 +92,14 @@ export class LoadSource implements Caller {
     for (let i = 0; i < extraRequests; i++) {
       this.#run.agenda.add(this.#run.now, ActionCode.arrival, null, this, 'further', 0, 0)
     }
-    return this.one()
+    return this.sendOneRequest()
   }
 
   get #exhausted(): boolean {
     return this.spec.count !== undefined && this.#sentCount >= this.spec.count
   }
 
-  one(): boolean {
+  sendOneRequest(): boolean {
     const { spec } = this
     const run = this.#run
     if (this.#exhausted) return false
@@ -109,32 +109,32 @@ export class LoadSource implements Caller {
     call.fromLane = this.lane
     call.method = spec.method
     call.name = this.#name
-    call.payload = spec.payload === undefined ? { n } : copy(spec.payload(n, this.chance))
+    call.payload = spec.payload === undefined ? { n } : clonePayload(spec.payload(n, this.chance))
     call.sentAt = run.now
-    call.to = run.deployment.callee(spec.to)
+    call.to = run.deployment.selectCallee(spec.to)
     const { network } = run
     const to = call.to?.lane ?? 0
     const isUp = call.to?.instance.alive && !call.to.instance.paused
     // When deliveries are reordered, a request must travel as a message so that it can be
     // overtaken.
     const isInline = isUp && run.orders === null && network.isPlain(this.lane, to)
-    const isDirect = isInline && network.passes(run.now, this.lane, to)
+    const isDirect = isInline && network.trySendInline(run.now, this.lane, to)
     if (isDirect) run.messageLog?.inline(this.lane, to, 1)
     const kind = isDirect ? EventKind.arrive : EventKind.send
     const row = run.record(kind, this.lane, to, call.name, 0, 0, 0, n)
     const bytes = run.payload(call.payload)
     call.sentRow = row
     call.request = row
-    if (run.recorder.truncated) run.lateRequests.begins(call)
+    if (run.recorder.truncated) run.lateRequests.recordStart(call)
     if (!isDirect) {
-      send(run, call, spec.to, bytes, this.#timeoutUs)
+      sendRpcRequest(run, call, spec.to, bytes, this.#timeoutUs)
       return false
     }
-    if (this.#timeoutUs >= 0) watch(run, call, this.#timeoutUs)
-    call.atTheDoor = true
+    if (this.#timeoutUs >= 0) scheduleCallTimeout(run, call, this.#timeoutUs)
+    call.isInline = true
     const { instance } = call.to!
     run.enter(instance, row, row)
-    return receive(run, call, instance, row)
+    return receiveRequest(run, call, instance, row)
   }
 
   /** Records the outcome of a request. */
@@ -147,7 +147,7 @@ export class LoadSource implements Caller {
 }
 
 /** Creates a lane for each load. Loads with the same name share a lane. */
-export function lanesOfLoads(recorder: RunRecorder, loads: readonly Load[]): number[] {
+export function createLoadLanes(recorder: RunRecorder, loads: readonly Load[]): number[] {
   const lanes = new Map<string, number>()
   return loads.map((load) => {
     const name = load.from ?? 'clients'
@@ -162,13 +162,13 @@ export function lanesOfLoads(recorder: RunRecorder, loads: readonly Load[]): num
 const getPlaceField = ({ place }: Load) => (place === undefined ? {} : { place })
 
 /** Handles a load's next arrival or an additional request in a burst. */
-export function onArrival(_run: LoadContext, event: ScheduledEvent): boolean {
-  const source = event.subject as LoadSource
-  return event.value === 'further' ? source.one() : source.arrive()
+export function onLoadArrival(_run: LoadContext, event: ScheduledEvent): boolean {
+  const source = event.subject as LoadGenerator
+  return event.value === 'further' ? source.sendOneRequest() : source.arrive()
 }
 
 /** Creates the `Chance` API that payload functions and services use. */
-export function chanceOf(random: Random): Chance {
+export function createChance(random: SeededRandom): Chance {
   return {
     integer: (low, high) => low + random.below(high - low + 1),
     pick: (from) => from[random.below(from.length)]!,

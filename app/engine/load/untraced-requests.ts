@@ -3,7 +3,7 @@
  * trace, so that checks can still see the outcome of every request.
  */
 
-import type { Call } from '../instances/instance.ts'
+import type { RpcCall } from '../instances/instance.ts'
 import type { FailureCode } from '../rpc/call-types.ts'
 
 /** An outcome is stored as its index in this list. */
@@ -19,12 +19,12 @@ const fieldsPerRequest = 8
 const requestsPerPage = 4_096
 
 /** Requests are ordered by start time, or by end time if they started before the truncation. */
-export class LateRequests {
+export class UntracedRequestLog {
   readonly #pages: Float64Array[] = []
   count = 0
 
   /** Records a request that was just sent. */
-  begins(call: Call): void {
+  recordStart(call: RpcCall): void {
     const offset = (this.count % requestsPerPage) * fieldsPerRequest
     if (offset === 0) this.#pages.push(new Float64Array(requestsPerPage * fieldsPerRequest))
     const { sentRow, sentAt, fromLane, to, name } = call
@@ -36,8 +36,8 @@ export class LateRequests {
   }
 
   /** Records a request's outcome. `code` is null for a success. */
-  ends(call: Call, row: number, now: number, code: FailureCode | null): void {
-    if (call.late === 0) this.begins(call)
+  recordEnd(call: RpcCall, row: number, now: number, code: FailureCode | null): void {
+    if (call.late === 0) this.recordStart(call)
     const page = this.#getPage(call.late - 1)
     const offset = ((call.late - 1) % requestsPerPage) * fieldsPerRequest
     page[offset + 2] = now

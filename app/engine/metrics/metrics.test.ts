@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { once, run } from '../../../tests/engine/harness.ts'
+import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
 import { constant } from '../../../tests/engine/lab-words.ts'
-import { Metrics, stepFor } from './metrics.ts'
+import { chooseMetricStepMs, MetricsCollector } from './metrics.ts'
 
 test('chooses a step of 1, 2, or 5 × 10ⁿ ms that gives about 100 points', () => {
   const ends = [1, 100, 126, 1_000, 5_000, 10_000, 60_000, 3_600_000]
-  expect(ends.map((endMs) => [endMs, stepFor(endMs)])).toEqual([
+  expect(ends.map((endMs) => [endMs, chooseMetricStepMs(endMs)])).toEqual([
     [1, 1],
     [100, 1],
     [126, 2],
@@ -18,7 +18,7 @@ test('chooses a step of 1, 2, or 5 × 10ⁿ ms that gives about 100 points', () 
 })
 
 test('reports increments for counters, levels for gauges, and percentiles for latencies', () => {
-  const metrics = new Metrics(10)
+  const metrics = new MetricsCollector(10)
   metrics.count('hits', 2)
   metrics.gauge('level', 7)
   for (let us = 1; us <= 100; us++) metrics.distribution('get', 'latency').step.record(us)
@@ -45,13 +45,13 @@ test('reports increments for counters, levels for gauges, and percentiles for la
 })
 
 test('rejects a sample that is not a number', () => {
-  expect(() => new Metrics(10).observe('size', Number.NaN)).toThrow(
+  expect(() => new MetricsCollector(10).observe('size', Number.NaN)).toThrow(
     "metric.observe('size'): not a number",
   )
 })
 
 test("collects service metrics and the engine's own gauges", async () => {
-  const { sim } = await run({
+  const { sim } = await runTestSimulation({
     endMs: 100,
     services: {
       store: ({ handle, work, metric }) => {
@@ -78,7 +78,7 @@ test("collects service metrics and the engine's own gauges", async () => {
 })
 
 test('reports no calls and no CPU usage for a crashed instance', async () => {
-  const { sim } = await run({
+  const { sim } = await runTestSimulation({
     endMs: 100,
     services: { store: ({ handle, work }) => handle('get', () => work(1_000)) },
     loads: [constant({ to: 'store', method: 'get', rate: 100, count: 3 })],
@@ -98,7 +98,7 @@ test('reports no calls and no CPU usage for a crashed instance', async () => {
 })
 
 test('ends a run with a message when it has too many events or a queue is too long', async () => {
-  const endless = await run({
+  const endless = await runTestSimulation({
     limits: { events: 5_000 },
     services: { store: ({ every, sleep }) => void every(0.001, () => sleep(0)) },
   })
@@ -107,17 +107,17 @@ test('ends a run with a message when it has too many events or a queue is too lo
   expect(endless.text('limit').trim()).toContain('The run was ended after 5,000 events')
   // The `limit` event is recorded in addition to the 5,000 events.
   expect(endless.sim.recorder.count).toBe(5_001)
-  const crowded = await run({
+  const crowded = await runTestSimulation({
     limits: { queueLength: 2_000 },
     services: {
       store: ({ handle, sleep }) => handle('get', () => sleep(1e9), { concurrency: 1 }),
     },
-    loads: [once('store', 'get', { size: 1, everyMs: 0.1 })],
+    loads: [singleBurstLoad('store', 'get', { size: 1, everyMs: 0.1 })],
   })
   expect(crowded.sim.problem!.message).toBe(
     'The run was ended: more than 2,000 calls waited at store.',
   )
-  const piled = await run({
+  const piled = await runTestSimulation({
     endMs: 60_000,
     limits: { queueLength: 2_000 },
     services: { store: ({ every, enqueue }) => void every(5, () => void enqueue('jobs')) },

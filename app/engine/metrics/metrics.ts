@@ -9,7 +9,7 @@ import { Histogram } from './histogram.ts'
 type Point = MetricSeries['points'][number]
 
 /** Holds latencies in µs, or a lab's custom samples in thousandths of their unit. */
-export class Distribution {
+export class MetricDistribution {
   readonly kind: 'latency' | 'observe'
   readonly step = new Histogram()
   /** The samples of earlier steps. Null until a step with samples has been closed. */
@@ -34,21 +34,21 @@ class ScalarMetric {
 }
 
 /** Returns a step width of 1, 2, or 5 × 10ⁿ ms that gives at most 125 points. */
-export function stepFor(endMs: number): number {
+export function chooseMetricStepMs(endMs: number): number {
   let step = 1
   for (let i = 0; endMs / step > 125; i++) step *= i % 3 === 1 ? 2.5 : 2
   return step
 }
 
 /** Absorbs samples when metrics are disabled. All runs share it to avoid the cost of allocation. */
-const discardedSamples = new Distribution('observe')
+const discardedSamples = new MetricDistribution('observe')
 
-export class Metrics {
+export class MetricsCollector {
   readonly stepUs: number
-  readonly #distributions = new Map<string, Distribution>()
+  readonly #distributions = new Map<string, MetricDistribution>()
   readonly #scalars = new Map<string, ScalarMetric>()
   /** False if metrics are disabled. */
-  readonly isKept: boolean
+  readonly isEnabled: boolean
   /** The virtual time at which the current step ends, in µs. */
   nextStep: number
   /** The total number of points in all series. */
@@ -59,15 +59,15 @@ export class Metrics {
   /** `stepMs` is the time between chart points. Infinity disables metrics. */
   constructor(stepMs: number) {
     this.stepUs = stepMs * 1000
-    this.isKept = stepMs < Number.POSITIVE_INFINITY
+    this.isEnabled = stepMs < Number.POSITIVE_INFINITY
     this.nextStep = this.stepUs
   }
 
-  distribution(name: string, kind: 'latency' | 'observe'): Distribution {
-    if (!this.isKept) return discardedSamples
+  distribution(name: string, kind: 'latency' | 'observe'): MetricDistribution {
+    if (!this.isEnabled) return discardedSamples
     let found = this.#distributions.get(name)
     if (found === undefined) {
-      found = new Distribution(kind)
+      found = new MetricDistribution(kind)
       this.#distributions.set(name, found)
     }
     return found
@@ -80,14 +80,14 @@ export class Metrics {
   }
 
   count(name: string, by: number): void {
-    if (!this.isKept) return
+    if (!this.isEnabled) return
     const scalar = this.#getScalar(name, 'count')
     scalar.value += by
     scalar.total += by
   }
 
   gauge(name: string, value: number): void {
-    if (this.isKept) this.#getScalar(name, 'gauge').value = value
+    if (this.isEnabled) this.#getScalar(name, 'gauge').value = value
   }
 
   #getScalar(name: string, kind: 'count' | 'gauge'): ScalarMetric {

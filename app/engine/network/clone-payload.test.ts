@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { copy } from './clone-payload.ts'
+import { clonePayload } from './clone-payload.ts'
 
 test('returns an equal copy that shares no objects with the original', () => {
   const leaf = fc.oneof(
@@ -23,7 +23,7 @@ test('returns an equal copy that shares no objects with the original', () => {
   fc.assert(
     fc.property(tree, (value) => {
       const before = structuredClone(value)
-      const copied = copy(value)
+      const copied = clonePayload(value)
       expect(copied).toEqual(value)
       mutateDeeply(copied)
       expect(value).toEqual(before)
@@ -44,7 +44,7 @@ function mutateDeeply(value: unknown): void {
 
 const getCloneError = (value: unknown) => {
   try {
-    copy(value)
+    clonePayload(value)
   } catch (error) {
     return (error as TypeError).message
   }
@@ -91,7 +91,7 @@ test('rejects a circular or too deeply nested value', () => {
 })
 
 test('ignores a __proto__ key instead of changing a prototype', () => {
-  const copied = copy(JSON.parse('{ "__proto__": { "polluted": true }, "a": 1 }')) as object
+  const copied = clonePayload(JSON.parse('{ "__proto__": { "polluted": true }, "a": 1 }')) as object
   expect(Object.keys(copied)).toEqual(['a'])
   expect((copied as { polluted?: true }).polluted).toBeUndefined()
 })

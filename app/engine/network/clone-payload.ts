@@ -14,7 +14,7 @@ export class NotPlainDataError extends TypeError {}
  * Returns a deep copy of plain data: null, booleans, numbers, strings, bigints, dates, arrays, and
  * plain objects. Throws a TypeError for a cycle or for any other value, whose path it reports.
  */
-export function copy(value: unknown): unknown {
+export function clonePayload(value: unknown): unknown {
   if (value === null || typeof value !== 'object') {
     if (typeof value === 'function' || typeof value === 'symbol') throw createCloneError(value)
     return value

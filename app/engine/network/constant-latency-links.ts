@@ -4,17 +4,17 @@
  * message count only.
  */
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
-import type { Lane } from '../../trace/format.ts'
+import type { TraceLane } from '../../trace/format.ts'
 import { matchesTarget } from '../../trace/target-names.ts'
 
 /** The two endpoint names of a link, a link fault, or a partition. */
-export type NamedPair = readonly [one: string, other: string]
+export type EndpointNamePair = readonly [one: string, other: string]
 
-export class SteadyLinks {
-  readonly #lanes: readonly Lane[]
-  readonly #getLatency: (a: Lane, b: Lane) => number
+export class ConstantLatencyLinks {
+  readonly #lanes: readonly TraceLane[]
+  readonly #getLatency: (a: TraceLane, b: TraceLane) => number
   /** The endpoint pairs that a fault or partition affects. */
-  readonly #faultyPairs: readonly NamedPair[]
+  readonly #faultyPairs: readonly EndpointNamePair[]
   /** Names that refer to a single replica of a service. */
   readonly #replicaNames: readonly string[]
   readonly #groups = new Map<string, number>()
@@ -29,10 +29,10 @@ export class SteadyLinks {
 
   /** `getLatency` returns −1 for a link with random behavior. */
   constructor(
-    lanes: readonly Lane[],
+    lanes: readonly TraceLane[],
     specs: readonly LinkSpec[],
-    faultyPairs: readonly NamedPair[],
-    getLatency: (a: Lane, b: Lane) => number,
+    faultyPairs: readonly EndpointNamePair[],
+    getLatency: (a: TraceLane, b: TraceLane) => number,
   ) {
     this.#lanes = lanes
     this.#getLatency = getLatency

@@ -2,8 +2,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
-import { Random } from '../random.ts'
-import { Link, type LinkFault } from './link.ts'
+import { SeededRandom } from '../random.ts'
+import { type LinkFault, NetworkLink } from './link.ts'
 import { LinkModel } from './link-model.ts'
 import type { SendOutcome } from './retransmission.ts'
 
@@ -33,13 +33,17 @@ function sendAll(
   sends: readonly (readonly [number, number])[],
   faults: LinkFault[] = [],
 ): Sent[] {
-  const link = new Link(new LinkModel({ ...ends, ...spec }), faults)
-  const random = new Random(seed, 1)
-  const out: SendOutcome = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
+  const link = new NetworkLink(new LinkModel({ ...ends, ...spec }), faults)
+  const random = new SeededRandom(seed, 1)
+  const out: SendOutcome = { arrival: 0, leaves: 0, duplicateArrival: -1, brokenAt: -1, reason: '' }
   let at = 0
   return sends.map(([wait, bytes]) => {
     at += wait
-    const { arrival, second, why } = link.send(at, 'own', bytes, random, out)
+    const {
+      arrival,
+      duplicateArrival: second,
+      reason: why,
+    } = link.send(at, 'own', bytes, random, out)
     return { at, bytes, arrival, second, why }
   })
 }

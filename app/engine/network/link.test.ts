@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
-import { Random } from '../random.ts'
-import { Link, type LinkFault } from './link.ts'
+import { SeededRandom } from '../random.ts'
+import { type LinkFault, NetworkLink } from './link.ts'
 import { LinkModel } from './link-model.ts'
 import type { SendOutcome } from './retransmission.ts'
 
-const none: SendOutcome = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
+const none: SendOutcome = { arrival: 0, leaves: 0, duplicateArrival: -1, brokenAt: -1, reason: '' }
 const createLink = (spec: Partial<LinkSpec>, faults: LinkFault[] = []) =>
-  new Link(new LinkModel({ from: 'a', to: 'b', ...spec }), faults)
+  new NetworkLink(new LinkModel({ from: 'a', to: 'b', ...spec }), faults)
 
 /** Sends `count` messages, one per millisecond, and returns their outcomes. */
-function sendMessages(link: Link, count: number, bytes = 0) {
-  const random = new Random(1, 1)
+function sendMessages(link: NetworkLink, count: number, bytes = 0) {
+  const random = new SeededRandom(1, 1)
   return Array.from({ length: count }, (_, index) => ({
     sent: index * 1_000,
     ...link.send(index * 1_000, 'own', bytes, random, { ...none }),
@@ -46,13 +46,17 @@ test('preserves order except for the configured fraction of reordered messages',
 test('loses and duplicates messages at the configured rates and delivers lost messages late', () => {
   const all = sendMessages(createLink({ latencyMs: 1, loss: 0.1, duplication: 0.2 }), 20_000)
   const late = all.filter(({ sent, arrival }) => arrival > sent + 1_000)
-  const twice = all.filter(({ second }) => second >= 0)
+  const twice = all.filter(({ duplicateArrival: second }) => second >= 0)
   // The standard deviations are √(20,000 · 0.1 · 0.9) = 42 and √(20,000 · 0.2 · 0.8) = 57.
   expect(Math.abs(late.length - 2_000)).toBeLessThan(170)
   expect(Math.abs(twice.length - 4_000)).toBeLessThan(230)
-  const once = late.filter(({ second }) => second < 0)
-  expect(new Set(once.map(({ why }) => why))).toEqual(new Set(['lost on its way, and sent again']))
-  expect(new Set(twice.map(({ why }) => why))).toEqual(new Set(['duplicated by the network']))
+  const once = late.filter(({ duplicateArrival: second }) => second < 0)
+  expect(new Set(once.map(({ reason: why }) => why))).toEqual(
+    new Set(['lost on its way, and sent again']),
+  )
+  expect(new Set(twice.map(({ reason: why }) => why))).toEqual(
+    new Set(['duplicated by the network']),
+  )
 })
 
 test('queues messages behind earlier ones when bandwidth is limited', () => {
@@ -71,7 +75,9 @@ test('applies each fault to its nth message only', () => {
     { kind: 'delay', nth: 4, byUs: 700 },
   ]
   const all = sendMessages(createLink({ latencyMs: 1 }, faults), 5)
-  expect(all.map(({ arrival, second, why }) => [arrival, second, why])).toEqual([
+  expect(
+    all.map(({ arrival, duplicateArrival: second, reason: why }) => [arrival, second, why]),
+  ).toEqual([
     [1_000, -1, ''],
     [-1, -1, 'fault: message 2 of this link'],
     [3_000, 4_000, 'duplicated by the network'],

@@ -1,6 +1,11 @@
-import type { Random } from '../random.ts'
+import type { SeededRandom } from '../random.ts'
 import type { LinkModel } from './link-model.ts'
-import { type Cut, type Over, type SendOutcome, Transmission } from './retransmission.ts'
+import {
+  type ConnectionMode,
+  type PartitionInterval,
+  RetransmissionState,
+  type SendOutcome,
+} from './retransmission.ts'
 
 /** A fault that applies to the nth message on a link, counting from 1. */
 export interface LinkFault {
@@ -25,14 +30,14 @@ function indexByMessageNumber(faults: readonly LinkFault[]): Faults {
 }
 
 /** Links that never retransmit have no retransmission state, so they share this object. */
-const noRetransmission = new Transmission([], 0, false)
+const noRetransmission = new RetransmissionState([], 0, false)
 
 /**
  * Models the latency, loss, and faults of one direction between two lanes. A large run can have a
  * million links, so they share identical parts.
  */
-export class Link {
-  readonly transmission: Transmission
+export class NetworkLink {
+  readonly transmission: RetransmissionState
   readonly #model: LinkModel
   readonly #faults: Faults
   /** The number of messages sent, including lost ones. Notifications are not counted. */
@@ -44,14 +49,14 @@ export class Link {
   constructor(
     model: LinkModel,
     faults: readonly LinkFault[],
-    partitions: readonly Cut[] = [],
+    partitions: readonly PartitionInterval[] = [],
     isShared = false,
   ) {
     this.#model = model
     const isClear = partitions.length === 0 && model.loss === 0 && !isShared
     this.transmission = isClear
       ? noRetransmission
-      : new Transmission(partitions, model.loss, isShared)
+      : new RetransmissionState(partitions, model.loss, isShared)
     this.#faults = indexByMessageNumber(faults)
   }
 
@@ -63,9 +68,9 @@ export class Link {
   /** Computes the outcome of a message that is sent at `now`, and writes it to `out`. */
   send(
     now: number,
-    connectionMode: Over,
+    connectionMode: ConnectionMode,
     bytes: number,
-    random: Random,
+    random: SeededRandom,
     out: SendOutcome,
   ): SendOutcome {
     const nth = ++this.sent
@@ -77,8 +82,9 @@ export class Link {
    * Returns true, and counts the next message as sent, if no partition or fault affects it. Faults
    * for other messages are ignored, because they must not change how this message is sent.
    */
-  passes(now: number): boolean {
-    if (!this.transmission.isClear(now) && this.transmission.cutAt(now) !== null) return false
+  trySendInline(now: number): boolean {
+    if (!this.transmission.isClear(now) && this.transmission.findPartitionAt(now) !== null)
+      return false
     if (this.#faults.has(this.sent + 1)) return false
     this.sent++
     return true
@@ -93,21 +99,21 @@ export class Link {
    * Like {@link send}, but for a notification such as a process exit. A notification is not
    * counted, and link faults do not apply to it.
    */
-  tell(now: number, random: Random, out: SendOutcome): SendOutcome {
+  sendNotification(now: number, random: SeededRandom, out: SendOutcome): SendOutcome {
     return this.#computeOutcome(now, 'open', 0, random, out, undefined)
   }
 
   #computeOutcome(
     now: number,
-    connectionMode: Over,
+    connectionMode: ConnectionMode,
     bytes: number,
-    random: Random,
+    random: SeededRandom,
     out: SendOutcome,
     fault: LinkFault | undefined,
   ): SendOutcome {
-    out.why = ''
+    out.reason = ''
     out.leaves = now
-    out.second = -1
+    out.duplicateArrival = -1
     out.brokenAt = -1
     // This is the fast path for a plain link without a partition.
     const isClear = this.transmission.isClear(now)
@@ -122,7 +128,7 @@ export class Link {
       if (isForced) {
         // The random draws above still happened, so later messages get the same random numbers.
         leaves = now
-        out.why = ''
+        out.reason = ''
         out.brokenAt = -1
       } else if (leaves < 0) {
         out.arrival = -1
@@ -142,33 +148,37 @@ export class Link {
   }
 
   /** Applies drop, delay, and duplicate faults, as well as random duplication. */
-  #applyDisruptions(random: Random, out: SendOutcome, fault: LinkFault | undefined): SendOutcome {
+  #applyDisruptions(
+    random: SeededRandom,
+    out: SendOutcome,
+    fault: LinkFault | undefined,
+  ): SendOutcome {
     if (fault?.kind === 'drop') {
       out.arrival = -1
-      out.why = `fault: message ${fault.nth} of this link`
+      out.reason = `fault: message ${fault.nth} of this link`
       return out
     }
     if (fault?.kind === 'delay') {
       out.arrival += fault.byUs
-      out.why = `fault: delayed by ${fault.byUs / 1000} ms`
+      out.reason = `fault: delayed by ${fault.byUs / 1000} ms`
     }
     // Draw only if the link can duplicate, so that a fault does not shift the random stream.
     const isDuplicated = this.#model.duplication > 0 && random.chance(this.#model.duplication)
     if (fault?.kind === 'duplicate' || (isDuplicated && fault?.kind !== 'deliver')) {
-      out.second = out.arrival + this.#drawLatency(random)
-      out.why = 'duplicated by the network'
+      out.duplicateArrival = out.arrival + this.#drawLatency(random)
+      out.reason = 'duplicated by the network'
     }
     return out
   }
 
-  #drawLatency(random: Random): number {
+  #drawLatency(random: SeededRandom): number {
     const { low, spread, mean } = this.#model
     if (mean > 0) return random.exponentialInteger(mean)
     return spread === 0 ? low : low + random.below(spread + 1)
   }
 
   /** Keeps arrivals in order, except for the fraction of messages given by `reordering`. */
-  #enforceOrder(arrival: number, random: Random): number {
+  #enforceOrder(arrival: number, random: SeededRandom): number {
     const { reordering } = this.#model
     if (reordering > 0 && random.chance(reordering)) return arrival
     if (arrival < this.#lastArrival) return this.#lastArrival

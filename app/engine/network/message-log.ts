@@ -3,7 +3,7 @@
  * trace. The log is separate from the trace and is not part of the fingerprint.
  */
 import { EventKind } from '../../trace/format.ts'
-import { messageFields } from '../../trace/indexes/link-messages.ts'
+import { messageLogFieldCount } from '../../trace/indexes/link-messages.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
@@ -21,7 +21,7 @@ export class MessageLog {
   readonly #network: SimulationContext['network']
   /** Full pages, which are never copied during the run. */
   readonly #full: Uint32Array[] = []
-  #numbers = new Uint32Array(firstPageCapacity * messageFields)
+  #numbers = new Uint32Array(firstPageCapacity * messageLogFieldCount)
   #length = 0
 
   constructor({ recorder, network }: Pick<SimulationContext, 'recorder' | 'network'>) {
@@ -57,12 +57,14 @@ export class MessageLog {
     numbers[offset + 2] = network.sent(from, to)
     numbers[offset + 3] = rows
     numbers[offset + 4] = isConfirmation ? 1 : 0
-    this.#length += messageFields
+    this.#length += messageLogFieldCount
   }
 
   #startNewPage(): void {
     this.#full.push(this.#numbers)
-    this.#numbers = new Uint32Array(Math.min(2 * this.#length, maxPageCapacity * messageFields))
+    this.#numbers = new Uint32Array(
+      Math.min(2 * this.#length, maxPageCapacity * messageLogFieldCount),
+    )
     this.#length = 0
   }
 
@@ -80,7 +82,7 @@ export class MessageLog {
 }
 
 /** The payload of the `drop` event for a message whose connection broke. */
-export const brokenWhy = 'its connection broke'
+export const connectionBrokenReason = 'its connection broke'
 
 /** A message that will be lost when its connection breaks. */
 interface UndeliverableMessage {
@@ -90,13 +92,13 @@ interface UndeliverableMessage {
 }
 
 /** Records the loss of a message whose connection has broken. */
-export function onLapse(
+export function onMessageLost(
   sim: SimulationContext,
   { subject, span, request }: ScheduledEvent,
 ): boolean {
   const { from, to, name } = subject as UndeliverableMessage
   sim.record(EventKind.drop, from, to, name, 0, span, request, 0)
-  sim.payload(brokenWhy)
+  sim.payload(connectionBrokenReason)
   return false
 }
 
@@ -104,7 +106,7 @@ export function onLapse(
  * Creates the function that sends a message and records any drop, duplicate, or delay. `log` is
  * null if the message log is not needed.
  */
-export function carrier(
+export function createMessageSender(
   sim: Omit<SimulationContext, 'carry'>,
   log: MessageLog | null,
 ): SimulationContext['carry'] {
@@ -120,15 +122,15 @@ export function carrier(
   ) => {
     const outcome = sim.network.send(sim.now, from, to, connectionMode, bytes)
     log?.sent(span, from, to, isConfirmation)
-    if (outcome.why === '') return outcome
+    if (outcome.reason === '') return outcome
     const isLost = outcome.arrival < 0 && outcome.brokenAt < 0
     const kind = isLost
       ? EventKind.drop
-      : outcome.second >= 0
+      : outcome.duplicateArrival >= 0
         ? EventKind.duplicate
         : EventKind.delay
     sim.record(kind, from, to, name, 0, span, request, 0)
-    sim.payload(outcome.why)
+    sim.payload(outcome.reason)
     // An RPC request is handled by its call, which may time out first.
     if (outcome.brokenAt >= 0 && connectionMode !== 'own') {
       const undeliverable: UndeliverableMessage = { from, to, name }

@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest'
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
-import type { Lane } from '../../trace/format.ts'
-import { Random } from '../random.ts'
-import { type NamedCut, Network } from './network.ts'
+import type { TraceLane } from '../../trace/format.ts'
+import { SeededRandom } from '../random.ts'
+import { type NamedPartition, SimulatedNetwork } from './network.ts'
 
-const lanes: Lane[] = ['', 'clients', 'web', 'order#1', 'order#2', 'broker'].map((name) => ({
+const lanes: TraceLane[] = ['', 'clients', 'web', 'order#1', 'order#2', 'broker'].map((name) => ({
   name,
   service: name.replace(/#.*/, ''),
   kind: name === 'broker' ? 'broker' : 'service',
 }))
 const lane = (name: string) => lanes.findIndex((entry) => entry.name === name)
-const createTestNetwork = (specs: LinkSpec[], cuts: NamedCut[] = []) =>
-  new Network(specs, [], cuts, lanes, new Random(1, 1))
+const createTestNetwork = (specs: LinkSpec[], cuts: NamedPartition[] = []) =>
+  new SimulatedNetwork(specs, [], cuts, lanes, new SeededRandom(1, 1))
 
 /** Returns the latency between two lanes in ms. */
-const getLatencyMs = (network: Network, from: string, to: string) =>
-  network.news(0, lane(from), lane(to)).arrival / 1000
+const getLatencyMs = (network: SimulatedNetwork, from: string, to: string) =>
+  network.sendNotification(0, lane(from), lane(to)).arrival / 1000
 
 test('uses the last of the most specific link specs, in both directions by default', () => {
   const network = createTestNetwork([
@@ -50,7 +50,7 @@ test('blocks both directions until a partition heals and merges overlapping part
     ],
   )
   const cut = (from: string, to: string, at: number) =>
-    network.link(lane(from), lane(to)).transmission.cutAt(at)
+    network.link(lane(from), lane(to)).transmission.findPartitionAt(at)
   expect(cut('web', 'order#2', 9)).toBe(null)
   expect(cut('web', 'order#1', 10)).toEqual({ from: 10, until: 30 })
   expect(cut('order#1', 'web', 29)).toEqual({ from: 10, until: 30 })
@@ -68,13 +68,13 @@ test('matches every lane in a region and does not partition a region from itself
     { from: '*', to: '*', latencyMs: 1 },
   ]
   const cut = { a: 'place:eu', b: '*', from: 0, until: 2_000_000 }
-  const whole = new Network(specs, [], [], placed, new Random(1, 1))
-  const halved = new Network([], [], [cut], placed, new Random(1, 1))
+  const whole = new SimulatedNetwork(specs, [], [], placed, new SeededRandom(1, 1))
+  const halved = new SimulatedNetwork([], [], [cut], placed, new SeededRandom(1, 1))
   expect(getLatencyMs(whole, 'order#1', 'order#2')).toBe(45)
   expect(getLatencyMs(whole, 'web', 'order#2')).toBe(7)
   expect(getLatencyMs(whole, 'web', 'order#1')).toBe(1)
   const isCut = (from: string, to: string) =>
-    halved.link(lane(from), lane(to)).transmission.cutAt(0) !== null
+    halved.link(lane(from), lane(to)).transmission.findPartitionAt(0) !== null
   expect(isCut('web', 'order#1')).toBe(false)
   expect(isCut('web', 'order#2')).toBe(true)
   expect(isCut('order#2', 'broker')).toBe(false)
@@ -89,10 +89,10 @@ test('counts messages on constant-latency links when another instance is partiti
     5_012, 5_012, 5_020,
   ])
   expect(network.isPlain(lane('clients'), lane('web'))).toBe(true)
-  expect(network.passes(12, lane('clients'), lane('web'))).toBe(true)
-  expect(network.passes(12, lane('clients'), lane('order#2'))).toBe(false)
+  expect(network.trySendInline(12, lane('clients'), lane('web'))).toBe(true)
+  expect(network.trySendInline(12, lane('clients'), lane('order#2'))).toBe(false)
   expect(
-    network.used().map(({ from, to, sent }) => [lanes[from]!.name, lanes[to]!.name, sent]),
+    network.listUsedLinks().map(({ from, to, sent }) => [lanes[from]!.name, lanes[to]!.name, sent]),
   ).toEqual([
     ['clients', 'web', 1],
     ['web', 'order#1', 2],

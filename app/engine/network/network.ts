@@ -1,14 +1,19 @@
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
-import type { Lane } from '../../trace/format.ts'
-import { matchesTarget, placePrefix } from '../../trace/target-names.ts'
-import type { Random } from '../random.ts'
-import { SteadyLinks } from './constant-latency-links.ts'
-import { Link, type LinkFault } from './link.ts'
+import type { TraceLane } from '../../trace/format.ts'
+import { matchesTarget, placeTargetPrefix } from '../../trace/target-names.ts'
+import type { SeededRandom } from '../random.ts'
+import { ConstantLatencyLinks } from './constant-latency-links.ts'
+import { type LinkFault, NetworkLink } from './link.ts'
 import { LinkModel } from './link-model.ts'
-import { type Cut, mergedCuts, type Over, type SendOutcome } from './retransmission.ts'
+import {
+  type ConnectionMode,
+  mergePartitions,
+  type PartitionInterval,
+  type SendOutcome,
+} from './retransmission.ts'
 
 /** A network partition with the names of its two sides. */
-export interface NamedCut extends Cut {
+export interface NamedPartition extends PartitionInterval {
   readonly a: string
   readonly b: string
 }
@@ -20,24 +25,30 @@ export interface NamedLinkFault extends LinkFault {
 }
 
 /** Holds all the links of a run. Each link is created on first use. */
-export class Network {
+export class SimulatedNetwork {
   readonly #specs: readonly LinkSpec[]
   readonly #faults: readonly NamedLinkFault[]
-  readonly #partitions: readonly NamedCut[]
-  readonly #lanes: readonly Lane[]
-  readonly #random: Random
+  readonly #partitions: readonly NamedPartition[]
+  readonly #lanes: readonly TraceLane[]
+  readonly #random: SeededRandom
   readonly #models = new Map<LinkSpec | null, LinkModel>()
-  readonly #outcome: SendOutcome = { arrival: 0, leaves: 0, second: -1, brokenAt: -1, why: '' }
-  readonly #constantLinks: SteadyLinks
+  readonly #outcome: SendOutcome = {
+    arrival: 0,
+    leaves: 0,
+    duplicateArrival: -1,
+    brokenAt: -1,
+    reason: '',
+  }
+  readonly #constantLinks: ConstantLatencyLinks
   /** Links that need the full model, by sender and receiver. */
-  readonly #links: (Link | undefined)[][] = []
+  readonly #links: (NetworkLink | undefined)[][] = []
 
   constructor(
     specs: readonly LinkSpec[],
     faults: readonly NamedLinkFault[],
-    partitions: readonly NamedCut[],
-    lanes: readonly Lane[],
-    random: Random,
+    partitions: readonly NamedPartition[],
+    lanes: readonly TraceLane[],
+    random: SeededRandom,
   ) {
     this.#specs = specs
     this.#faults = faults
@@ -48,12 +59,18 @@ export class Network {
       ...faults.map(({ from, to }) => [from, to] as const),
       ...partitions.map(({ a, b }) => [a, b] as const),
     ]
-    const getLatency = (a: Lane, b: Lane) => this.#getModel(a, b).steadyUs
-    this.#constantLinks = new SteadyLinks(lanes, specs, faultyPairs, getLatency)
+    const getLatency = (a: TraceLane, b: TraceLane) => this.#getModel(a, b).steadyUs
+    this.#constantLinks = new ConstantLatencyLinks(lanes, specs, faultyPairs, getLatency)
   }
 
   /** Computes the outcome of a message. The returned object is reused by the next send. */
-  send(now: number, from: number, to: number, connectionMode: Over, bytes: number): SendOutcome {
+  send(
+    now: number,
+    from: number,
+    to: number,
+    connectionMode: ConnectionMode,
+    bytes: number,
+  ): SendOutcome {
     const us = this.#constantLinks.latencyUs(from, to)
     if (us < 0)
       return this.link(from, to).send(now, connectionMode, bytes, this.#random, this.#outcome)
@@ -65,9 +82,9 @@ export class Network {
    * Computes when the other end learns of an event that is not a message, such as a process exit.
    * It learns either from a notification or from a connection timeout.
    */
-  news(now: number, from: number, to: number): SendOutcome {
+  sendNotification(now: number, from: number, to: number): SendOutcome {
     const us = this.#constantLinks.latencyUs(from, to)
-    if (us < 0) return this.link(from, to).tell(now, this.#random, this.#outcome)
+    if (us < 0) return this.link(from, to).sendNotification(now, this.#random, this.#outcome)
     return this.#deliverAfter(now, us)
   }
 
@@ -75,9 +92,9 @@ export class Network {
     const outcome = this.#outcome
     outcome.arrival = now + us
     outcome.leaves = now
-    outcome.second = -1
+    outcome.duplicateArrival = -1
     outcome.brokenAt = -1
-    outcome.why = ''
+    outcome.reason = ''
     return outcome
   }
 
@@ -88,8 +105,8 @@ export class Network {
   }
 
   /** Returns true, and counts the next message as sent, if no partition or fault affects it. */
-  passes(now: number, from: number, to: number): boolean {
-    if (this.#constantLinks.latencyUs(from, to) < 0) return this.link(from, to).passes(now)
+  trySendInline(now: number, from: number, to: number): boolean {
+    if (this.#constantLinks.latencyUs(from, to) < 0) return this.link(from, to).trySendInline(now)
     this.#constantLinks.count(from, to)
     return true
   }
@@ -105,7 +122,7 @@ export class Network {
   }
 
   /** Returns the full model of the link from one lane to another. */
-  link(from: number, to: number): Link {
+  link(from: number, to: number): NetworkLink {
     const known = this.#links[from]?.[to]
     if (known !== undefined) return known
     const a = this.#lanes[from]!
@@ -113,11 +130,11 @@ export class Network {
     const faults = this.#faults.filter(
       (fault) => matchesTarget(fault.from, a) && matchesTarget(fault.to, b),
     )
-    const partitions = mergedCuts(
+    const partitions = mergePartitions(
       this.#partitions.filter((partition) => isBetween(partition, a, b)),
     )
     const isShared = a.kind === 'broker' || b.kind === 'broker'
-    const link = new Link(this.#getModel(a, b), faults, partitions, isShared)
+    const link = new NetworkLink(this.#getModel(a, b), faults, partitions, isShared)
     while (this.#links.length <= from) this.#links.push([])
     const row = this.#links[from]!
     while (row.length < to) row.push(undefined)
@@ -126,7 +143,7 @@ export class Network {
   }
 
   /** Lists the links that carried messages, with their lanes and message counts. */
-  used(): { from: number; to: number; sent: number }[] {
+  listUsedLinks(): { from: number; to: number; sent: number }[] {
     const lanes = [...this.#lanes.keys()]
     return lanes.flatMap((from) =>
       lanes.flatMap((to) => {
@@ -142,14 +159,14 @@ export class Network {
   }
 
   /** Whether a partition has a participant on each side, among those that have existed so far. */
-  separates(sides: Pick<NamedCut, 'a' | 'b'>): boolean {
+  separates(sides: Pick<NamedPartition, 'a' | 'b'>): boolean {
     const findLanes = (name: string) =>
       this.#lanes.filter((lane, index) => index > 0 && matchesTarget(name, lane))
     const others = findLanes(sides.b)
     return findLanes(sides.a).some((lane) => others.some((other) => isBetween(sides, lane, other)))
   }
 
-  #getModel(a: Lane, b: Lane): LinkModel {
+  #getModel(a: TraceLane, b: TraceLane): LinkModel {
     const spec = this.#findSpec(a, b)
     const model = this.#models.get(spec) ?? new LinkModel(spec)
     this.#models.set(spec, model)
@@ -157,7 +174,7 @@ export class Network {
   }
 
   /** Returns the most specific matching spec. Ties go to the last one. */
-  #findSpec(a: Lane, b: Lane): LinkSpec | null {
+  #findSpec(a: TraceLane, b: TraceLane): LinkSpec | null {
     let best: LinkSpec | null = null
     let bestRank = -1
     for (const spec of this.#specs) {
@@ -177,13 +194,17 @@ export class Network {
 /** A name is more specific than a region, and a region is more specific than `*`. */
 function getSpecificity(name: string): number {
   if (name === '*') return 0
-  return name.startsWith(placePrefix) ? 1 : 2
+  return name.startsWith(placeTargetPrefix) ? 1 : 2
 }
 
-function isBetween({ a, b }: Pick<NamedCut, 'a' | 'b'>, from: Lane, to: Lane): boolean {
+function isBetween(
+  { a, b }: Pick<NamedPartition, 'a' | 'b'>,
+  from: TraceLane,
+  to: TraceLane,
+): boolean {
   if (from.name === to.name) return false
   // Partitioning a region does not separate the lanes inside it.
-  const place = [a, b].find((name) => name.startsWith(placePrefix))
+  const place = [a, b].find((name) => name.startsWith(placeTargetPrefix))
   if (place !== undefined && matchesTarget(place, from) && matchesTarget(place, to)) return false
   return (
     (matchesTarget(a, from) && matchesTarget(b, to)) ||

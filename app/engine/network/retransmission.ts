@@ -3,10 +3,10 @@
  * after 0.2 s and then at doubling intervals. If nothing gets through for 3 s, both ends abandon
  * the connection.
  */
-import type { Random } from '../random.ts'
+import type { SeededRandom } from '../random.ts'
 
 /** A partition blocks messages from `from` up to, but not including, `until`, in virtual µs. */
-export interface Cut {
+export interface PartitionInterval {
   readonly from: number
   readonly until: number
 }
@@ -17,7 +17,7 @@ export interface Cut {
  * - `open`: an existing connection.
  * - `awaited`: a connection that opens as soon as there is no partition.
  */
-export type Over = 'own' | 'open' | 'awaited'
+export type ConnectionMode = 'own' | 'open' | 'awaited'
 
 /** The outcome of a send. The object is reused. `arrival` is −1 if the message does not arrive. */
 export interface SendOutcome {
@@ -25,27 +25,33 @@ export interface SendOutcome {
   /** The time of the transmission that gets through, in µs. */
   leaves: number
   /** The arrival time of a duplicate, or −1 if there is none. */
-  second: number
+  duplicateArrival: number
   /** The time at which both ends abandon the connection, or −1 if they do not. */
   brokenAt: number
   /** The reason for a delay, drop, or duplicate, or '' if there was none. */
-  why: string
+  reason: string
 }
 
 const firstRetryUs = 200_000
 /**
  * The time of the fourth and last retransmission. Heartbeats break an idle connection just as fast.
  */
-export const givenUpAfterUs = 3_000_000
+export const connectionTimeoutUs = 3_000_000
 
-const noPartition: Cut = { from: Number.POSITIVE_INFINITY, until: Number.POSITIVE_INFINITY }
+const noPartition: PartitionInterval = {
+  from: Number.POSITIVE_INFINITY,
+  until: Number.POSITIVE_INFINITY,
+}
 
 /** Whether the partition lasts long enough to break existing connections. */
-export const isBreaking = ({ from, until }: Cut): boolean => until - from > givenUpAfterUs
+export const breaksConnections = ({ from, until }: PartitionInterval): boolean =>
+  until - from > connectionTimeoutUs
 
 /** Sorts partitions and merges those that touch or overlap. */
-export function mergedCuts(partitions: readonly Cut[]): readonly Cut[] {
-  const merged: Cut[] = []
+export function mergePartitions(
+  partitions: readonly PartitionInterval[],
+): readonly PartitionInterval[] {
+  const merged: PartitionInterval[] = []
   for (const { from, until } of partitions.toSorted((a, b) => a.from - b.from)) {
     const last = merged.at(-1)
     if (until <= from) continue
@@ -56,20 +62,20 @@ export function mergedCuts(partitions: readonly Cut[]): readonly Cut[] {
 }
 
 /** The retransmission state of one direction of a link. */
-export class Transmission {
-  readonly #partitions: readonly Cut[]
+export class RetransmissionState {
+  readonly #partitions: readonly PartitionInterval[]
   readonly #loss: number
   /** Whether all messages use one ordered connection. Otherwise, each call has its own. */
   readonly isShared: boolean
   /** The current or next partition, and its index. */
-  #partition: Cut
+  #partition: PartitionInterval
   #partitionIndex = 0
   /**
    * On a shared connection, messages wait until the previous one gets through at this time, in µs.
    */
   #clearAt = 0
 
-  constructor(partitions: readonly Cut[], loss: number, isShared: boolean) {
+  constructor(partitions: readonly PartitionInterval[], loss: number, isShared: boolean) {
     this.#partitions = partitions
     this.#partition = partitions[0] ?? noPartition
     this.#loss = loss
@@ -87,7 +93,7 @@ export class Transmission {
   }
 
   /** Returns the active partition, or null. `now` must never decrease between calls. */
-  cutAt(now: number): Cut | null {
+  findPartitionAt(now: number): PartitionInterval | null {
     while (now >= this.#partition.until)
       this.#partition = this.#partitions[++this.#partitionIndex] ?? noPartition
     return now >= this.#partition.from ? this.#partition : null
@@ -95,7 +101,9 @@ export class Transmission {
 
   /** Whether a partition that began at `from` breaks existing connections. */
   isBrokenBy(from: number): boolean {
-    return this.#partitions.some((partition) => partition.from === from && isBreaking(partition))
+    return this.#partitions.some(
+      (partition) => partition.from === from && breaksConnections(partition),
+    )
   }
 
   /**
@@ -105,26 +113,26 @@ export class Transmission {
    */
   send(
     now: number,
-    connectionMode: Over,
-    random: Random,
+    connectionMode: ConnectionMode,
+    random: SeededRandom,
     isForced: boolean,
     out: SendOutcome,
   ): number {
-    const partition = this.cutAt(now)
+    const partition = this.findPartitionAt(now)
     if (partition !== null) {
-      out.why = 'the network is cut: sent again until it gets through'
+      out.reason = 'the network is cut: sent again until it gets through'
       if (connectionMode === 'awaited') return partition.until
-      if (connectionMode === 'open' && isBreaking(partition)) {
-        out.brokenAt = Math.max(now, partition.from + givenUpAfterUs)
+      if (connectionMode === 'open' && breaksConnections(partition)) {
+        out.brokenAt = Math.max(now, partition.from + connectionTimeoutUs)
         return -1
       }
     }
     let time = this.isShared ? Math.max(now, this.#clearAt) : now
-    if (time > now && partition === null) out.why = 'waits behind what is sent again'
+    if (time > now && partition === null) out.reason = 'waits behind what is sent again'
     const first = time
     for (let wait = firstRetryUs; this.#isLost(time, random); wait *= 2) {
-      if (out.why === '') out.why = 'lost on its way, and sent again'
-      if (time - first >= givenUpAfterUs) {
+      if (out.reason === '') out.reason = 'lost on its way, and sent again'
+      if (time - first >= connectionTimeoutUs) {
         out.brokenAt = time
         return -1
       }
@@ -134,7 +142,7 @@ export class Transmission {
     return time
   }
 
-  #isLost(time: number, random: Random): boolean {
+  #isLost(time: number, random: SeededRandom): boolean {
     if (this.#partitions.some(({ from, until }) => time >= from && time < until)) return true
     return this.#loss > 0 && random.chance(this.#loss)
   }

@@ -1,13 +1,18 @@
-import { type Chunk, columns } from '../../trace/format.ts'
-import type { Hash } from './recorder-types.ts'
+import { type TraceChunk, traceColumns } from '../../trace/format.ts'
+import type { IncrementalHash } from './recorder-types.ts'
 
 /**
  * The fingerprint excludes payload offsets and source lines, because they do not describe behavior.
  */
-const hashedColumns = columns.filter(({ name }) => name !== 'payload' && name !== 'line')
+const hashedColumns = traceColumns.filter(({ name }) => name !== 'payload' && name !== 'line')
 
 /** Hashes a range of a chunk's rows, column by column, without copying them. */
-export function hashRows(hash: Hash, chunk: Chunk, first: number, rows: number): void {
+export function hashRows(
+  hash: IncrementalHash,
+  chunk: TraceChunk,
+  first: number,
+  rows: number,
+): void {
   for (const { name, bytes } of hashedColumns) {
     const { buffer, byteOffset } = chunk[name]
     hash.update(new Uint8Array(buffer, byteOffset + first * bytes, rows * bytes))

@@ -1,20 +1,20 @@
 import { payloadChunkBytes } from '../../trace/format.ts'
 import { PayloadWriter } from '../../trace/payload.ts'
-import type { Hash } from './recorder-types.ts'
+import type { IncrementalHash } from './recorder-types.ts'
 
 /**
  * Stores trace payloads in chunks and hashes them. After the size limit is reached, payloads are
  * written to a reused scratch chunk and are only hashed.
  */
-export class Payloads {
+export class PayloadStore {
   readonly chunks: Uint8Array[] = []
   #limitBytes: number
   readonly #shownBytes: number
-  readonly #hash: Hash | null
+  readonly #hash: IncrementalHash | null
   readonly #allocate: (bytes: number) => ArrayBufferLike
   readonly #writer: PayloadWriter
   /** False if payloads are not stored or the limit has been reached. */
-  keeping: boolean
+  isStoring: boolean
   /** Whether the limit has been reached. */
   truncated = false
   /** Whether every stored payload is also visible to observers of the run. */
@@ -26,10 +26,15 @@ export class Payloads {
   #base = 0
 
   constructor(
-    options: { keep: boolean; limitBytes: number; shownBytes: number; hash: Hash | null },
+    options: {
+      keep: boolean
+      limitBytes: number
+      shownBytes: number
+      hash: IncrementalHash | null
+    },
     allocate: (bytes: number) => ArrayBufferLike,
   ) {
-    this.keeping = options.keep
+    this.isStoring = options.keep
     this.#limitBytes = options.limitBytes
     this.#shownBytes = options.shownBytes
     this.#hash = options.hash
@@ -65,7 +70,7 @@ export class Payloads {
   }
 
   /** Makes the current chunk the last one stored, because no row will refer to later payloads. */
-  keepNoMore(): void {
+  stopAfterCurrentChunk(): void {
     this.#limitBytes = 0
   }
 
@@ -73,9 +78,9 @@ export class Payloads {
     this.hashNew()
     this.#offset = 0
     this.#hashedOffset = 0
-    if (!this.keeping) return
+    if (!this.isStoring) return
     if (this.#base + 2 * payloadChunkBytes > this.#limitBytes) {
-      this.keeping = false
+      this.isStoring = false
       this.truncated = true
       this.#writer.bytes = new Uint8Array(payloadChunkBytes)
       return

@@ -1,10 +1,10 @@
-import type { Lane } from '../../trace/format.ts'
+import type { TraceLane } from '../../trace/format.ts'
 
 /** An incremental hash. */
-export interface Hash {
+export interface IncrementalHash {
   update(bytes: Uint8Array): void
   /** Returns the hexadecimal digest of the input so far plus `bytes`, without changing the hash. */
-  sofar(bytes: Uint8Array): string
+  peekDigest(bytes: Uint8Array): string
   /** Finalizes the hash and returns its hexadecimal digest. */
   digest(): string
 }
@@ -16,7 +16,7 @@ export interface RecorderPorts {
    */
   allocate(kind: 'rows' | 'payloads', bytes: number): ArrayBufferLike
   named(name: string): void
-  joined(lane: Lane): void
+  joined(lane: TraceLane): void
 }
 /** Controls how much of the trace is stored and whether it is hashed. */
 export interface RecorderOptions {
@@ -29,5 +29,5 @@ export interface RecorderOptions {
    */
   shown?: { readonly rows: number; readonly payloadBytes: number }
   /** Null disables the fingerprint, as in sweeps. */
-  hash: Hash | null
+  hash: IncrementalHash | null
 }

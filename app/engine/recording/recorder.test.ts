@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest'
-import { readerOf, run, type Setup, sha256 } from '../../../tests/engine/harness.ts'
+import {
+  createSha256Hash,
+  createTraceReader,
+  runTestSimulation,
+  type TestRunSetup,
+} from '../../../tests/engine/harness.ts'
 import { poisson } from '../../../tests/engine/lab-words.ts'
 import { EventKind, payloadChunkBytes } from '../../trace/format.ts'
 import type { Simulation } from '../simulation.ts'
-import { Recorder } from './recorder.ts'
+import { TraceRecorder } from './recorder.ts'
 
 /** Runs thousands of requests whose payloads fill several chunks. */
-const runBusy = (overrides: Partial<Setup>) =>
-  run({
+const runBusy = (overrides: Partial<TestRunSetup>) =>
+  runTestSimulation({
     seed: 5,
     endMs: 4_000,
     services: {
@@ -72,7 +77,7 @@ test('stores rows for checks beyond the limit for observers', async () => {
     allocated.push(kind)
     return new ArrayBuffer(bytes)
   }
-  const recorder = new Recorder(
+  const recorder = new TraceRecorder(
     { rows: 100_000, payloadBytes: 32 * payloadChunkBytes, shown, hash: null },
     { allocate, named: () => {}, joined: () => {} },
   )
@@ -85,7 +90,7 @@ test('stores rows for checks beyond the limit for observers', async () => {
   expect([recorder.shown, recorder.kept]).toEqual([16_384, 20_000])
   expect([recorder.truncated, recorder.isShownWhole]).toEqual([false, false])
   expect(allocated).toEqual(['rows', 'payloads'])
-  expect(readerOf({ recorder } as unknown as Simulation).payload(20_000)).toEqual({
+  expect(createTraceReader({ recorder } as unknown as Simulation).payload(20_000)).toEqual({
     row: 20_000,
     text,
   })
@@ -108,8 +113,8 @@ test('keeps storing rows after the payload limit is reached', async () => {
 test('includes every column except the line and the payload offset in the fingerprint', () => {
   const base = [1, EventKind.log, 1, 2, 1, 10, 3, 4, 5] as const
   const computeFingerprint = (values: readonly number[], payload: unknown = 'x') => {
-    const recorder = new Recorder(
-      { rows: 10, payloadBytes: payloadChunkBytes, hash: sha256() },
+    const recorder = new TraceRecorder(
+      { rows: 10, payloadBytes: payloadChunkBytes, hash: createSha256Hash() },
       { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
     )
     recorder.row(
@@ -131,8 +136,8 @@ test('includes every column except the line and the payload offset in the finger
 
 test('includes the text of names and lanes in the fingerprint', () => {
   const computeFingerprint = (name: string, lane: string) => {
-    const recorder = new Recorder(
-      { rows: 10, payloadBytes: payloadChunkBytes, hash: sha256() },
+    const recorder = new TraceRecorder(
+      { rows: 10, payloadBytes: payloadChunkBytes, hash: createSha256Hash() },
       { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
     )
     recorder.nameOf(name)
@@ -149,7 +154,7 @@ test('includes the text of names and lanes in the fingerprint', () => {
 })
 
 test('gives excess names one shared ID and replaces an oversized payload with a marker', () => {
-  const recorder = new Recorder(
+  const recorder = new TraceRecorder(
     { rows: 10, payloadBytes: 4 * payloadChunkBytes, hash: null },
     { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
   )
@@ -160,14 +165,16 @@ test('gives excess names one shared ID and replaces an oversized payload with a 
   recorder.payload('x'.repeat(payloadChunkBytes))
   recorder.row(0, EventKind.log, 0, 0, 0, 0, 0, 0, 0)
   recorder.payload('next')
-  const trace = readerOf({ recorder } as unknown as Parameters<typeof readerOf>[0])
+  const trace = createTraceReader({ recorder } as unknown as Parameters<
+    typeof createTraceReader
+  >[0])
   expect([trace.payload(1), trace.payload(2)]).toEqual([{ cut: 'too large to keep' }, 'next'])
 })
 
 test('changes the digest of the first batch that contains a difference', () => {
   const batches = (change: { row?: number; name?: string; payload?: unknown }) => {
-    const recorder = new Recorder(
-      { rows: 10, payloadBytes: payloadChunkBytes, hash: sha256() },
+    const recorder = new TraceRecorder(
+      { rows: 10, payloadBytes: payloadChunkBytes, hash: createSha256Hash() },
       { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
     )
     for (let row = 1; row <= 4_000; row++) {

@@ -1,21 +1,27 @@
-import { type Chunk, chunkBytes, chunkOf, chunkRows, type Lane } from '../../trace/format.ts'
+import {
+  createTraceChunkViews,
+  type TraceChunk,
+  type TraceLane,
+  traceChunkBytes,
+  traceChunkRows,
+} from '../../trace/format.ts'
 import { PayloadWriter } from '../../trace/payload.ts'
 import { hashRows } from './fingerprint.ts'
-import { Payloads } from './payload-store.ts'
+import { PayloadStore } from './payload-store.ts'
 import type { RecorderOptions, RecorderPorts } from './recorder-types.ts'
 
-/** The number of rows that are hashed together. It must divide {@link chunkRows}. */
+/** The number of rows that are hashed together. It must divide {@link traceChunkRows}. */
 const batchRows = 1024
 const batchMask = batchRows - 1
-const rowMask = chunkRows - 1
+const rowMask = traceChunkRows - 1
 const maxNames = 60_000
 
 /** Records a run's trace. Rows go into columns, payloads go into chunks, and both are hashed. */
-export class Recorder {
-  readonly chunks: Chunk[] = []
-  readonly payloads: Payloads
+export class TraceRecorder {
+  readonly chunks: TraceChunk[] = []
+  readonly payloads: PayloadStore
   readonly names: string[] = []
-  readonly lanes: Lane[] = []
+  readonly lanes: TraceLane[] = []
   /** The number of rows recorded, which is also the number of the last row. */
   count = 0
   /** The number of rows stored. It is less than {@link count} if a limit truncated the trace. */
@@ -30,7 +36,7 @@ export class Recorder {
   readonly #options: RecorderOptions
   readonly #ports: RecorderPorts
   readonly #nameIds = new Map<string, number>()
-  #chunk: Chunk
+  #chunk: TraceChunk
   #isStoring: boolean
   #isVisible = false
   #rowsTruncated = false
@@ -43,18 +49,19 @@ export class Recorder {
     this.#chunk = this.#newChunk()
     const { hash, payloadBytes: limitBytes, shown } = options
     const shownBytes = shown?.payloadBytes ?? limitBytes
-    this.payloads = new Payloads({ keep: this.#isStoring, limitBytes, shownBytes, hash }, (bytes) =>
-      ports.allocate('payloads', bytes),
+    this.payloads = new PayloadStore(
+      { keep: this.#isStoring, limitBytes, shownBytes, hash },
+      (bytes) => ports.allocate('payloads', bytes),
     )
     this.nameOf('')
     this.lane({ name: '', service: '', kind: 'service' })
   }
 
-  #newChunk(): Chunk {
+  #newChunk(): TraceChunk {
     const { rows, shown } = this.#options
     const isShown = this.count === 0 || this.count < (shown?.rows ?? rows)
-    const chunk = chunkOf(
-      isShown ? this.#ports.allocate('rows', chunkBytes) : new ArrayBuffer(chunkBytes),
+    const chunk = createTraceChunkViews(
+      isShown ? this.#ports.allocate('rows', traceChunkBytes) : new ArrayBuffer(traceChunkBytes),
     )
     this.#isVisible = isShown && this.#isStoring
     if (this.#isStoring) this.chunks.push(chunk)
@@ -84,7 +91,7 @@ export class Recorder {
   }
 
   /** Adds a lane and returns its index. */
-  lane(lane: Lane): number {
+  lane(lane: TraceLane): number {
     this.lanes.push(lane)
     this.#ports.joined(lane)
     return this.lanes.length - 1
@@ -127,8 +134,8 @@ export class Recorder {
       this.#isStoring = false
       this.#isVisible = false
       this.#rowsTruncated = true
-      this.payloads.keepNoMore()
-      this.#chunk = chunkOf(new ArrayBuffer(chunkBytes))
+      this.payloads.stopAfterCurrentChunk()
+      this.#chunk = createTraceChunkViews(new ArrayBuffer(traceChunkBytes))
     }
     if (this.#isStoring) this.#chunk = this.#newChunk()
   }
@@ -137,7 +144,7 @@ export class Recorder {
   payload(value: unknown): number {
     const { payloads } = this
     const bytes = payloads.put(value)
-    if (payloads.keeping && this.#isStoring) {
+    if (payloads.isStoring && this.#isStoring) {
       this.#chunk.payload[(this.count - 1) & rowMask] = payloads.end - bytes + 1
     }
     return bytes
@@ -155,7 +162,7 @@ export class Recorder {
     this.#namesInBatches = this.names.length
     const tables = new PayloadWriter(new Uint8Array(5 + 2 * newNames.length))
     tables.put(newNames, 0)
-    this.batches.push(this.#options.hash!.sofar(tables.bytes).slice(0, 16))
+    this.batches.push(this.#options.hash!.peekDigest(tables.bytes).slice(0, 16))
   }
 
   /**
@@ -177,7 +184,7 @@ export class Recorder {
 
 /** The part of the recorder that a simulation uses. */
 export type RunRecorder = Pick<
-  Recorder,
+  TraceRecorder,
   | 'lanes'
   | 'names'
   | 'count'
@@ -190,6 +197,6 @@ export type RunRecorder = Pick<
   | 'lane'
   | 'row'
 > &
-  Pick<Recorder, 'payload' | 'fingerprint' | 'batches'> & {
-    readonly payloads: Pick<Payloads, 'chunks' | 'end'>
+  Pick<TraceRecorder, 'payload' | 'fingerprint' | 'batches'> & {
+    readonly payloads: Pick<PayloadStore, 'chunks' | 'end'>
   }

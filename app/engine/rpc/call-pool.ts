@@ -1,35 +1,35 @@
-import { Call, type Instance } from '../instances/instance.ts'
-import type { Outcomes } from './call-types.ts'
+import { RpcCall, type ServiceInstance } from '../instances/instance.ts'
+import type { HandlerCallbacks } from './call-types.ts'
 
 /**
  * Reuses call objects, because allocating a call and its two closures costs more than handling it.
  */
 export class CallPool {
   /** The free list, linked by `next`. */
-  #free: Call | null = null
+  #free: RpcCall | null = null
   /** The number of calls that the caller or the callee is still using. */
   open = 0
-  readonly #outcomes: Outcomes<Call>
+  readonly #outcomes: HandlerCallbacks<RpcCall>
 
-  constructor(outcomes: Outcomes<Call>) {
+  constructor(outcomes: HandlerCallbacks<RpcCall>) {
     this.#outcomes = outcomes
   }
 
   /** Returns an unused call. */
-  take(): Call {
+  take(): RpcCall {
     this.open++
-    const call = this.#free ?? new Call(this.#outcomes)
+    const call = this.#free ?? new RpcCall(this.#outcomes)
     this.#free = call.next
     call.next = null
     return call
   }
 
   /** Returns a call to the pool if nothing refers to it anymore. */
-  release(call: Call): void {
+  release(call: RpcCall): void {
     if (!call.settled || !call.answered || call.pending > 0) return
     call.from = null
     call.load = null
-    call.atTheDoor = false
+    call.isInline = false
     call.to = null
     call.line = 0
     call.at = null
@@ -50,7 +50,7 @@ export class CallPool {
 }
 
 /** Adds a call to an instance's list of active calls. */
-export function attach(instance: Instance, call: Call): void {
+export function attachCallToInstance(instance: ServiceInstance, call: RpcCall): void {
   call.previous = null
   call.next = instance.calls
   if (instance.calls !== null) instance.calls.previous = call
@@ -59,7 +59,7 @@ export function attach(instance: Instance, call: Call): void {
 }
 
 /** Removes a call from an instance's list of active calls. */
-export function detach(instance: Instance, call: Call): void {
+export function detachCallFromInstance(instance: ServiceInstance, call: RpcCall): void {
   if (call.previous === null) instance.calls = call.next
   else call.previous.next = call.next
   if (call.next !== null) call.next.previous = call.previous

@@ -10,7 +10,7 @@ export interface CallFailure {
 }
 
 /** The state of a request that is being retransmitted. A duplicate of the request shares it. */
-export interface Attempt {
+export interface RequestRetransmission {
   /**
    * The time at which the request gets through, in µs, or Infinity if its connection breaks first.
    */
@@ -19,13 +19,13 @@ export interface Attempt {
 }
 
 /** The load generator that made a call. */
-export interface Caller {
+export interface LoadCaller {
   /** Records the outcome of a request. */
   settled(latencyUs: number, failure: CallFailure | null): void
 }
 
 /** Callbacks for a handler that returns or throws. */
-export interface Outcomes<Call> {
+export interface HandlerCallbacks<Call> {
   finish(call: Call, value: unknown): void
   fail(call: Call, error: unknown): void
 }

@@ -4,28 +4,28 @@
  * await. Events must occur in the same order as with async functions.
  */
 
-import type { Call } from '../instances/instance.ts'
+import type { RpcCall } from '../instances/instance.ts'
 import type { RpcContext } from './send-request.ts'
-import { failCall, finish } from './send-response.ts'
-import { wake } from './wake.ts'
+import { failCall, finishCall } from './send-response.ts'
+import { wakeContinuation } from './wake.ts'
 
 /** Cached because every instance has its own generator prototype, which makes the lookup slow. */
 const { next } = Object.getPrototypeOf(function* () {}).prototype as Generator
 
 /** Runs the handler up to its first `yield`. */
-export function begin(sim: RpcContext, call: Call, generator: Generator): void {
+export function startCoroutine(sim: RpcContext, call: RpcCall, generator: Generator): void {
   sim.handled = call
   try {
     const { done, value } = next.call(generator)
-    if (done) wake(sim, call, value)
+    if (done) wakeContinuation(sim, call, value)
     else call.body = generator
   } catch (error) {
-    wake(sim, call, error, true)
+    wakeContinuation(sim, call, error, true)
   }
 }
 
 /** Resumes a handler after the event that woke it, before any microtask runs. */
-export function goOn(sim: RpcContext, call: Call): void {
+export function resumeCoroutine(sim: RpcContext, call: RpcCall): void {
   const { body: generator } = call
   const { given: value, isThrown } = sim
   sim.woken = null
@@ -49,10 +49,10 @@ export function goOn(sim: RpcContext, call: Call): void {
 }
 
 /** Completes the call immediately, unless microtasks of the current event may have to run first. */
-function completeCall(sim: RpcContext, call: Call, outcome: unknown, isError: boolean): void {
+function completeCall(sim: RpcContext, call: RpcCall, outcome: unknown, isError: boolean): void {
   if (sim.awaits === 0 && (isError || !isThenable(outcome))) {
     if (isError) failCall(sim, call, outcome)
-    else finish(sim, call, outcome)
+    else finishCall(sim, call, outcome)
     return
   }
   const promise = new Promise((resolve, reject) => (isError ? reject : resolve)(outcome))

@@ -3,23 +3,23 @@
  * request is never delivered if the caller times out or crashes before it gets through.
  */
 import { EventKind } from '../../trace/format.ts'
-import type { Call } from '../instances/instance.ts'
-import type { Journal } from '../simulation-context.ts'
+import type { RpcCall } from '../instances/instance.ts'
+import type { TraceJournal } from '../simulation-context.ts'
 
 /** Marks a request as being retransmitted until the given time. */
-export function attempt(call: Call, until: number): void {
+export function startRetransmission(call: RpcCall, until: number): void {
   call.attempt = { until, isOver: false }
   call.from?.attempts.add(call)
 }
 
 /** Ends a request's retransmission. Returns false if the caller had already abandoned it. */
-export function hasArrived(call: Call): boolean {
+export function finishRetransmission(call: RpcCall): boolean {
   call.from?.attempts.delete(call)
   return !call.attempt!.isOver
 }
 
 /** Stops retransmitting a request that has not gotten through, and records it as dropped. */
-export function abandon(sim: Journal, call: Call, reason: string): void {
+export function abandonPendingRequest(sim: TraceJournal, call: RpcCall, reason: string): void {
   const { attempt, from, fromLane, to, name, sentRow, request } = call
   if (attempt === null || attempt.isOver || attempt.until <= sim.now) return
   attempt.isOver = true

@@ -1,13 +1,17 @@
 import { expect, test } from 'vitest'
-import { once, readerOf, run } from '../../../tests/engine/harness.ts'
+import {
+  createTraceReader,
+  runTestSimulation,
+  singleBurstLoad,
+} from '../../../tests/engine/harness.ts'
 import { crash, drop, duplicate, pause } from '../../../tests/engine/lab-words.ts'
 import { EventKind } from '../../trace/format.ts'
-import { Messages } from '../../trace/indexes/link-messages.ts'
+import { LinkMessageIndex } from '../../trace/indexes/link-messages.ts'
 
 const links = [{ from: '*', to: '*', latencyMs: 2 }]
 
 test('carries a request to its handler and the response back over 2 ms links', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       web: ({ handle, call }) => {
@@ -20,7 +24,7 @@ test('carries a request to its handler and the response back over 2 ms links', a
         })
       },
     },
-    loads: [once('web', 'page')],
+    loads: [singleBurstLoad('web', 'page')],
   })
   expect(result.text()).toMatchInlineSnapshot(`
     "
@@ -40,7 +44,7 @@ test('carries a request to its handler and the response back over 2 ms links', a
 })
 
 test('selects replicas round robin or by instance name', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       web: ({ handle, call, log }) => {
         handle('all', async () => {
@@ -57,19 +61,19 @@ test('selects replicas round robin or by instance name', async () => {
         },
       },
     },
-    loads: [once('web', 'all')],
+    loads: [singleBurstLoad('web', 'all')],
   })
   expect(result.logged).toEqual(['0 store#1 store#2 store#3 store#1 store#1'])
 })
 
 test('handles calls one at a time in arrival order with a concurrency of 1', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       store: ({ handle, sleep }) => {
         handle('get', () => sleep(10), { concurrency: 1 })
       },
     },
-    loads: [once('store', 'get', { size: 3 })],
+    loads: [singleBurstLoad('store', 'get', { size: 3 })],
   })
   expect(result.text('arrive', 'start', 'sleep', 'reply')).toMatchInlineSnapshot(`
     "
@@ -89,9 +93,11 @@ test('handles calls one at a time in arrival order with a concurrency of 1', asy
 })
 
 /** Returns the log of a call from `web` to `store` with the given setup overrides. */
-async function runCall(options: Partial<Parameters<typeof run>[0]> & { timeoutMs?: number }) {
+async function runCall(
+  options: Partial<Parameters<typeof runTestSimulation>[0]> & { timeoutMs?: number },
+) {
   const { timeoutMs, ...overrides } = options
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       web: ({ handle, call, log, CallError }) => {
@@ -117,7 +123,7 @@ async function runCall(options: Partial<Parameters<typeof run>[0]> & { timeoutMs
         })
       },
     },
-    loads: [once('web', 'page')],
+    loads: [singleBurstLoad('web', 'page')],
     ...overrides,
   })
   return result.logged
@@ -155,7 +161,7 @@ test('fails a call with lost when the paused instance that holds it crashes', as
 
 test('handles a duplicated request twice and settles the call once', async () => {
   let handled = 0
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       web: ({ handle, call, log }) => {
@@ -165,7 +171,7 @@ test('handles a duplicated request twice and settles the call once', async () =>
         handle('get', () => ++handled)
       },
     },
-    loads: [once('web', 'page')],
+    loads: [singleBurstLoad('web', 'page')],
     faults: [duplicate('web', 'store', 1)],
   })
   expect(handled).toBe(2)
@@ -219,7 +225,7 @@ test('fails a call to an unknown method or with a response that cannot be copied
 })
 
 test('ignores changes that the sender makes to a payload after sending it', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       web: ({ handle, call }) => {
@@ -234,13 +240,13 @@ test('ignores changes that the sender makes to a payload after sending it', asyn
         handle('get', (basket) => log(basket))
       },
     },
-    loads: [once('web', 'page')],
+    loads: [singleBurstLoad('web', 'page')],
   })
   expect(result.logged).toEqual(['4 {"items":["lamp"]}'])
 })
 
 test("queues calls until the callee's top-level code has finished", async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       store: async ({ handle, sleep, log }) => {
         await sleep(30)
@@ -248,27 +254,27 @@ test("queues calls until the callee's top-level code has finished", async () => 
         log('ready')
       },
     },
-    loads: [once('store', 'get', { size: 2, startMs: 5 })],
+    loads: [singleBurstLoad('store', 'get', { size: 2, startMs: 5 })],
   })
   expect(result.logged).toEqual(['30 ready', '30 1', '30 2'])
 })
 
 test('refuses a call and names the service when all replicas are down', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       web: ({ handle, call, log }) => {
         handle('page', () => call('store', 'get').catch(({ code, message }) => log(code, message)))
       },
       store: { replicas: 2, code: ({ handle }) => handle('get', () => 1) },
     },
-    loads: [once('web', 'page', { startMs: 10 })],
+    loads: [singleBurstLoad('web', 'page', { startMs: 10 })],
     faults: [crash('store').at(5)],
   })
   expect(result.logged).toEqual(['10 refused no instance of store is up: connection refused'])
 })
 
 test('propagates the request ID through calls, timers, and messages', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       web: ({ handle, call, publish, setTimeout, log }) => {
         handle('page', async ({ n }, request) => {
@@ -285,7 +291,7 @@ test('propagates the request ID through calls, timers, and messages', async () =
         subscribe('seen', (n) => log(`${n} seen`))
       },
     },
-    loads: [once('web', 'page', { size: 2, startMs: 1 })],
+    loads: [singleBurstLoad('web', 'page', { size: 2, startMs: 1 })],
   })
   const byRequest = new Map<number, string[]>()
   for (let row = 1; row <= result.trace.count; row++) {
@@ -303,20 +309,20 @@ test('reports a missing SQL parameter as a programming error, but not a constrai
   const throwDatabaseError = (code: string) => () => {
     throw Object.assign(new Error(code), { name: 'DatabaseError', code })
   }
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       store: ({ handle }) => {
         handle('few', throwDatabaseError('08P01'))
         handle('taken', throwDatabaseError('23505'))
       },
     },
-    loads: [once('store', 'few'), once('store', 'taken')],
+    loads: [singleBurstLoad('store', 'few'), singleBurstLoad('store', 'taken')],
   })
   expect([...result.sim.failures.problems.values()]).toMatchObject([{ handler: 'few' }])
 })
 
 test('routes the next call to a handler that replaced the previous one', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       web: ({ handle, call, log }) => {
         handle('all', async () => log(await call('store', 'get'), await call('store', 'get')))
@@ -328,13 +334,13 @@ test('routes the next call to a handler that replaced the previous one', async (
         })
       },
     },
-    loads: [once('web', 'all')],
+    loads: [singleBurstLoad('web', 'all')],
   })
   expect(result.text()).toMatch(/log .*first.*second/)
 })
 
 test('logs thousands of messages with their sequence numbers on the link', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       web: ({ handle, call }) => {
         handle('all', async () => {
@@ -343,10 +349,10 @@ test('logs thousands of messages with their sequence numbers on the link', async
       },
       store: ({ handle }) => handle('get', () => 1),
     },
-    loads: [once('web', 'all')],
+    loads: [singleBurstLoad('web', 'all')],
   })
-  const trace = readerOf(result.sim)
-  const messages = new Messages(trace, result.sim.messageLog!.bytes())
+  const trace = createTraceReader(result.sim)
+  const messages = new LinkMessageIndex(trace, result.sim.messageLog!.bytes())
   const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
   const numbers = rows.flatMap((row) =>
     trace.kind(row) === EventKind.send ? messages.at(row)?.nth : [],

@@ -1,20 +1,20 @@
 /** Sends RPC requests from a load generator or an instance, and schedules their failures. */
 
-import type { Call, Instance } from '../instances/instance.ts'
-import type { LateRequests } from '../load/untraced-requests.ts'
-import { copy } from '../network/clone-payload.ts'
+import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
+import type { UntracedRequestLog } from '../load/untraced-requests.ts'
+import { clonePayload } from '../network/clone-payload.ts'
 import type { MessageLog } from '../network/message-log.ts'
-import { givenUpAfterUs } from '../network/retransmission.ts'
+import { connectionTimeoutUs } from '../network/retransmission.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { CallPool } from './call-pool.ts'
 import type { CallFailure, FailureCode } from './call-types.ts'
-import { attempt } from './pending-requests.ts'
-import type { CoroutineRun } from './wake.ts'
+import { startRetransmission } from './pending-requests.ts'
+import type { CoroutineContext } from './wake.ts'
 
 /** The parts of a simulation that RPC calls use. */
-export interface RpcContext extends CoroutineRun {
+export interface RpcContext extends CoroutineContext {
   readonly calls: CallPool
-  readonly lateRequests: LateRequests
+  readonly lateRequests: UntracedRequestLog
   /** Null if the run is not displayed. */
   readonly messageLog: MessageLog | null
 }
@@ -23,24 +23,24 @@ export interface RpcContext extends CoroutineRun {
  * Sends a call whose fields are set and whose trace row is recorded. `target` is the name that was
  * called, which the error message uses if no replica is up.
  */
-export function send(
+export function sendRpcRequest(
   sim: RpcContext,
-  call: Call,
+  call: RpcCall,
   target: string,
   bytes: number,
   timeoutUs: number,
 ): void {
-  if (timeoutUs >= 0) watch(sim, call, timeoutUs)
+  if (timeoutUs >= 0) scheduleCallTimeout(sim, call, timeoutUs)
   const { to, fromLane, name, sentRow, request } = call
   if (to === null) {
-    bounce(sim, call, 'refused', `no instance of ${target} is up: connection refused`)
+    notifyCallFailure(sim, call, 'refused', `no instance of ${target} is up: connection refused`)
     return
   }
   const outcome = sim.carry(fromLane, to.lane, bytes, name, sentRow, request, 'own')
-  const { arrival, leaves, second, brokenAt } = outcome
-  if (leaves > sim.now) attempt(call, leaves)
+  const { arrival, leaves, duplicateArrival: second, brokenAt } = outcome
+  if (leaves > sim.now) startRetransmission(call, leaves)
   if (arrival < 0) {
-    if (brokenAt >= 0) lose(sim, call, brokenAt)
+    if (brokenAt >= 0) failCallAsLost(sim, call, brokenAt)
     return
   }
   sim.agenda.add(arrival, ActionCode.receive, null, call, null, sentRow, request)
@@ -58,27 +58,27 @@ export function send(
 }
 
 /** Schedules the caller's timeout. */
-export function watch(sim: RpcContext, call: Call, timeoutUs: number): void {
+export function scheduleCallTimeout(sim: RpcContext, call: RpcCall, timeoutUs: number): void {
   call.pending++
   const { from, sentRow, request } = call
   sim.agenda.addDeadline(timeoutUs, ActionCode.timeout, from, call, sentRow, request)
 }
 
 /** Marks the outcome as known to the caller and cancels the timeout. */
-export function settled(sim: RpcContext, call: Call): void {
+export function markCallSettled(sim: RpcContext, call: RpcCall): void {
   call.settled = true
-  if (sim.agenda.met(call)) call.pending--
+  if (sim.agenda.cancelDeadline(call)) call.pending--
 }
 
 /** Creates a duplicate of a request. Its response is discarded. */
-function duplicateCall(sim: RpcContext, call: Call): Call {
+function duplicateCall(sim: RpcContext, call: RpcCall): RpcCall {
   const duplicate = sim.calls.take()
   duplicate.to = call.to
   duplicate.fromLane = call.fromLane
   duplicate.sentRow = call.sentRow
   duplicate.method = call.method
   duplicate.name = call.name
-  duplicate.payload = copy(call.payload)
+  duplicate.payload = clonePayload(call.payload)
   duplicate.request = call.request
   duplicate.attempt = call.attempt
   duplicate.settled = true
@@ -88,32 +88,41 @@ function duplicateCall(sim: RpcContext, call: Call): Call {
 /**
  * Fails a call when the failure notification reaches the caller, or when its connection times out.
  */
-export function bounce(sim: RpcContext, call: Call, code: FailureCode, message: string): void {
+export function notifyCallFailure(
+  sim: RpcContext,
+  call: RpcCall,
+  code: FailureCode,
+  message: string,
+): void {
   const { fromLane } = call
-  const { arrival, brokenAt } = sim.network.news(sim.now, call.to?.lane ?? fromLane, fromLane)
-  if (arrival < 0) lose(sim, call, brokenAt)
+  const { arrival, brokenAt } = sim.network.sendNotification(
+    sim.now,
+    call.to?.lane ?? fromLane,
+    fromLane,
+  )
+  if (arrival < 0) failCallAsLost(sim, call, brokenAt)
   else failAt(sim, call, arrival, { code, message })
 }
 
 /** Fails a call with `lost` at the given time. The caller never learns whether it had an effect. */
-export function lose(sim: RpcContext, call: Call, time: number): void {
-  const duration = `${givenUpAfterUs / 1e6} s`
+export function failCallAsLost(sim: RpcContext, call: RpcCall, time: number): void {
+  const duration = `${connectionTimeoutUs / 1e6} s`
   const message = `nothing got through to ${call.to!.name} for ${duration}: connection lost`
   failAt(sim, call, time, { code: 'lost', message })
 }
 
-function failAt(sim: RpcContext, call: Call, time: number, failure: CallFailure): void {
+function failAt(sim: RpcContext, call: RpcCall, time: number, failure: CallFailure): void {
   call.pending++
   sim.agenda.add(time, ActionCode.settle, call.from, call, failure, sim.span, call.request)
 }
 
 /** Lists an instance's unsettled calls, oldest first, followed by those deferred by a pause. */
-export function unansweredAt(instance: Instance): Call[] {
-  const calls: Call[] = []
+export function listUnsettledCalls(instance: ServiceInstance): RpcCall[] {
+  const calls: RpcCall[] = []
   for (let call = instance.calls; call !== null; call = call.next) calls.push(call)
   calls.reverse()
   for (const { action, subject } of instance.held) {
-    if (action === ActionCode.receive) calls.push(subject as Call)
+    if (action === ActionCode.receive) calls.push(subject as RpcCall)
   }
   return calls.filter(({ settled }) => !settled)
 }

@@ -1,30 +1,30 @@
 /** Sends a handler's result or exception back to the caller. */
 import { EventKind } from '../../trace/format.ts'
 import { withSourceLocation } from '../error-location.ts'
-import type { Call, Instance } from '../instances/instance.ts'
-import { leaveWhenDone } from '../instances/shutdown.ts'
-import { copy } from '../network/clone-payload.ts'
-import { brokenWhy } from '../network/message-log.ts'
+import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
+import { stopIfDrained } from '../instances/shutdown.ts'
+import { clonePayload } from '../network/clone-payload.ts'
+import { connectionBrokenReason } from '../network/message-log.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
-import { detach } from './call-pool.ts'
-import type { CallFailure, Outcomes } from './call-types.ts'
-import { abandon } from './pending-requests.ts'
-import { lose, type RpcContext, settled } from './send-request.ts'
-import { wake } from './wake.ts'
+import { detachCallFromInstance } from './call-pool.ts'
+import type { CallFailure, HandlerCallbacks } from './call-types.ts'
+import { abandonPendingRequest } from './pending-requests.ts'
+import { failCallAsLost, markCallSettled, type RpcContext } from './send-request.ts'
+import { wakeContinuation } from './wake.ts'
 
-export const outcomesOf = (sim: RpcContext): Outcomes<Call> => ({
-  finish: (call, value) => finish(sim, call, value),
+export const createHandlerCallbacks = (sim: RpcContext): HandlerCallbacks<RpcCall> => ({
+  finish: (call, value) => finishCall(sim, call, value),
   fail: (call, error) => failCall(sim, call, error),
 })
 
 /** Responds with the handler's return value. */
-export function finish(sim: RpcContext, call: Call, value: unknown): void {
+export function finishCall(sim: RpcContext, call: RpcCall, value: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.answered) return
   let result: unknown
   try {
-    result = copy(value)
+    result = clonePayload(value)
   } catch (error) {
     // The handler has returned, so the stack has no frame in service code to locate the error.
     failCall(
@@ -43,7 +43,7 @@ export function finish(sim: RpcContext, call: Call, value: unknown): void {
 }
 
 /** Responds with a failure, because the handler threw or does not exist. */
-export function failCall(sim: RpcContext, call: Call, error: unknown): void {
+export function failCall(sim: RpcContext, call: RpcCall, error: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.answered) return
   const cause = sim.thrown(error, instance, call.method)
@@ -58,8 +58,8 @@ export function failCall(sim: RpcContext, call: Call, error: unknown): void {
 /** Sends the response and starts the handler's next queued call. */
 function respond(
   sim: RpcContext,
-  call: Call,
-  instance: Instance,
+  call: RpcCall,
+  instance: ServiceInstance,
   row: number,
   bytes: number,
   result: unknown,
@@ -67,9 +67,10 @@ function respond(
 ): void {
   const { handler } = call
   call.answered = true
-  detach(instance, call)
+  detachCallFromInstance(instance, call)
   if (!call.settled) {
-    const isInline = call.atTheDoor && sim.network.passes(sim.now, instance.lane, call.fromLane)
+    const isInline =
+      call.isInline && sim.network.trySendInline(sim.now, instance.lane, call.fromLane)
     if (isInline) {
       sim.messageLog?.inline(instance.lane, call.fromLane, 0)
       settleLoad(sim, call, failure, row, true)
@@ -86,21 +87,21 @@ function respond(
       sim.agenda.add(sim.now, ActionCode.begin, instance, next, null, next.span, next.request)
     }
   }
-  if (instance.isLeaving) leaveWhenDone(sim, instance)
+  if (instance.isLeaving) stopIfDrained(sim, instance)
   sim.calls.release(call)
 }
 
 function sendBack(
   sim: RpcContext,
-  call: Call,
-  instance: Instance,
+  call: RpcCall,
+  instance: ServiceInstance,
   row: number,
   bytes: number,
 ): void {
   const { fromLane, name, request } = call
   const { arrival, brokenAt } = sim.carry(instance.lane, fromLane, bytes, name, row, request)
   if (arrival < 0) {
-    if (brokenAt >= 0) lose(sim, call, brokenAt)
+    if (brokenAt >= 0) failCallAsLost(sim, call, brokenAt)
     return
   }
   call.pending++
@@ -108,10 +109,10 @@ function sendBack(
 }
 
 /** Handles an outcome's arrival at the caller. */
-export function onSettle(sim: RpcContext, event: ScheduledEvent): boolean {
-  const call = event.subject as Call
+export function onResponseReceived(sim: RpcContext, event: ScheduledEvent): boolean {
+  const call = event.subject as RpcCall
   call.pending--
-  if (event.value !== null) abandon(sim, call, brokenWhy)
+  if (event.value !== null) abandonPendingRequest(sim, call, connectionBrokenReason)
   if (call.settled) {
     sim.calls.release(call)
     return false
@@ -122,14 +123,14 @@ export function onSettle(sim: RpcContext, event: ScheduledEvent): boolean {
 }
 
 /** Handles a call's timeout. */
-export function onTimeout(sim: RpcContext, event: ScheduledEvent): boolean {
-  const call = event.subject as Call
+export function onCallTimeout(sim: RpcContext, event: ScheduledEvent): boolean {
+  const call = event.subject as RpcCall
   call.pending--
   if (call.settled) {
     sim.calls.release(call)
     return false
   }
-  abandon(sim, call, 'given up before it got through')
+  abandonPendingRequest(sim, call, 'given up before it got through')
   const waitedMs = (sim.now - call.sentAt) / 1000
   const calleeName = call.to?.name ?? 'anyone'
   const message = `no answer to ${call.method} from ${calleeName} within ${waitedMs} ms`
@@ -139,21 +140,21 @@ export function onTimeout(sim: RpcContext, event: ScheduledEvent): boolean {
 /** Passes the outcome to the caller. Returns true if the caller is service code. */
 function settle(
   sim: RpcContext,
-  call: Call,
+  call: RpcCall,
   failure: CallFailure | null,
   result: unknown,
   span: number,
 ): boolean {
   if (call.load !== null) return settleLoad(sim, call, failure, span, false)
-  settled(sim, call)
+  markCallSettled(sim, call)
   const kind = failure === null ? EventKind.resume : EventKind.reject
   const to = call.to?.lane ?? 0
   sim.span = sim.record(kind, call.fromLane, to, call.name, 0, span, call.request, call.sentRow)
   sim.request = call.request
-  if (failure === null) wake(sim, call.resolve!, result)
+  if (failure === null) wakeContinuation(sim, call.resolve!, result)
   else {
     sim.payload({ code: failure.code, message: failure.message })
-    wake(sim, call.reject!, call.errorOf(call, failure), true)
+    wakeContinuation(sim, call.reject!, call.createError(call, failure), true)
   }
   sim.calls.release(call)
   return true
@@ -164,12 +165,12 @@ function settle(
  */
 function settleLoad(
   sim: RpcContext,
-  call: Call,
+  call: RpcCall,
   failure: CallFailure | null,
   span: number,
   inline: boolean,
 ): boolean {
-  settled(sim, call)
+  markCallSettled(sim, call)
   const latencyUs = sim.now - call.sentAt
   let row = span
   if (!inline) {
@@ -178,7 +179,7 @@ function settleLoad(
     row = sim.record(kind, call.fromLane, to, call.name, 0, span, call.request, call.sentRow)
     if (failure !== null) sim.payload({ code: failure.code, message: failure.message })
   }
-  if (sim.recorder.truncated) sim.lateRequests.ends(call, row, sim.now, failure?.code ?? null)
+  if (sim.recorder.truncated) sim.lateRequests.recordEnd(call, row, sim.now, failure?.code ?? null)
   call.load!.settled(latencyUs, failure)
   if (!inline) sim.calls.release(call)
   return false

@@ -1,11 +1,11 @@
 /** Explains why a call made by a service's top-level code did not get a response. */
 import type { Deployment } from '../instances/deployment.ts'
-import type { Instance } from '../instances/instance.ts'
+import type { ServiceInstance } from '../instances/instance.ts'
 
 /** Returns advice for an error that ended an instance's top-level code, or '' if there is none. */
 export function explainStartupFailure(
   deployment: Deployment,
-  instance: Instance,
+  instance: ServiceInstance,
   error: unknown,
 ): string {
   const { code, message } = (error ?? {}) as { code?: unknown; message?: unknown }
@@ -25,13 +25,13 @@ export function explainStartupFailure(
 }
 
 /** Returns advice if a call from `caller` is queued at an instance that is not ready, or ''. */
-export function explainQueuedCall(deployment: Deployment, caller: Instance): string {
+export function explainQueuedCall(deployment: Deployment, caller: ServiceInstance): string {
   const callee = findUnreadyCallee(deployment, caller)
   if (callee === undefined) return ''
   const location = callee.line > 0 ? ` (it is waiting at ${callee.program}.ts:${callee.line})` : ''
   const cause = `${callee.name} handles calls only after its top-level code has finished${location}.`
-  const visited = new Set<Instance>()
-  let next: Instance | undefined = callee
+  const visited = new Set<ServiceInstance>()
+  let next: ServiceInstance | undefined = callee
   while (next !== undefined && next !== caller && !visited.has(next)) {
     visited.add(next)
     next = findUnreadyCallee(deployment, next)
@@ -43,7 +43,10 @@ export function explainQueuedCall(deployment: Deployment, caller: Instance): str
   )
 }
 
-function findUnreadyCallee(deployment: Deployment, caller: Instance): Instance | undefined {
+function findUnreadyCallee(
+  deployment: Deployment,
+  caller: ServiceInstance,
+): ServiceInstance | undefined {
   for (const { instance } of deployment.replicas.values()) {
     if (!instance.alive) continue
     const { early } = instance

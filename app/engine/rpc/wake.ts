@@ -1,12 +1,12 @@
-import type { Call, Waiter } from '../instances/instance.ts'
+import type { Continuation, RpcCall } from '../instances/instance.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /** The parts of a simulation that coroutines use. */
-export interface CoroutineRun extends SimulationContext {
+export interface CoroutineContext extends SimulationContext {
   /** The call whose handler is running or ran most recently. */
-  handled: Call | null
+  handled: RpcCall | null
   /** The call whose handler resumes after the current event. An event wakes at most one call. */
-  woken: Call | null
+  woken: RpcCall | null
   /** The value that the handler resumes with, or the result or exception that ended it. */
   given: unknown
   isThrown: boolean
@@ -15,9 +15,9 @@ export interface CoroutineRun extends SimulationContext {
 }
 
 /** Settles a promise now, or marks a coroutine to be resumed after the current event. */
-export function wake(
-  sim: CoroutineRun,
-  continuation: Waiter,
+export function wakeContinuation(
+  sim: CoroutineContext,
+  continuation: Continuation,
   value: unknown,
   isThrown = false,
 ): void {

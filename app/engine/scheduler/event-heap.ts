@@ -1,7 +1,7 @@
 /** A binary min-heap of events, ordered by time and then by scheduling order. */
 import type { ScheduledEvent } from './event.ts'
 
-export function rise(heap: ScheduledEvent[], event: ScheduledEvent): void {
+export function heapPush(heap: ScheduledEvent[], event: ScheduledEvent): void {
   const { time, order } = event
   let index = heap.length
   heap.push(event)
@@ -16,7 +16,7 @@ export function rise(heap: ScheduledEvent[], event: ScheduledEvent): void {
 }
 
 /** Replaces the top of the heap with an event and restores the heap order. */
-export function sink(heap: ScheduledEvent[], event: ScheduledEvent): void {
+export function heapReplaceTop(heap: ScheduledEvent[], event: ScheduledEvent): void {
   const size = heap.length
   const { time, order } = event
   let index = 0

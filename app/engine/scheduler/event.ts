@@ -19,15 +19,15 @@ export class ScheduledEvent {
   request = 0
   next: ScheduledEvent | null = null
   /** The equal-delay queue that holds the event, or null. */
-  delayed: Delayed | null = null
+  delayed: EqualDelayQueue | null = null
   /** The deadline queue that holds the event, or null. `previous` is its predecessor there. */
-  queue: EventQueue | null = null
+  queue: DeadlineQueue | null = null
   previous: ScheduledEvent | null = null
   isWithdrawn = false
 }
 
 /** Events with the same delay. The scheduler's heap holds the first. They cannot be canceled. */
-export class Delayed {
+export class EqualDelayQueue {
   readonly behind = new Deque<ScheduledEvent>()
   /** The time of the last event, or −1 if the queue is empty. */
   latest = -1
@@ -35,7 +35,7 @@ export class Delayed {
 }
 
 /** An event that is deferred while its instance or database is paused. */
-export interface Held {
+export interface DeferredEvent {
   readonly action: number
   readonly subject: unknown
   readonly value: unknown
@@ -44,7 +44,7 @@ export interface Held {
 }
 
 /** An operation with a deadline that is canceled if the operation finishes first. */
-export interface Awaited {
+export interface DeadlineHolder {
   /** The timeout event, or null if there is none or it cannot be canceled. */
   deadline: ScheduledEvent | null
   /** The timeout event's `order`, which detects whether the pooled event has been reused. */
@@ -57,7 +57,7 @@ const maxDeadlineQueues = 16
 /**
  * Deadlines with the same duration. They are due in FIFO order, so the heap needs only the first.
  */
-export class EventQueue {
+export class DeadlineQueue {
   /** The duration of the deadlines. */
   readonly us: number
   first: ScheduledEvent | null = null
@@ -88,10 +88,10 @@ export class EventQueue {
 }
 
 /** Finds or creates the queue for a duration. Returns null if there are already too many queues. */
-export function queueFor(queues: EventQueue[], us: number): EventQueue | null {
+export function getDeadlineQueue(queues: DeadlineQueue[], us: number): DeadlineQueue | null {
   for (const queue of queues) if (queue.us === us) return queue
   if (queues.length >= maxDeadlineQueues) return null
-  const queue = new EventQueue(us)
+  const queue = new DeadlineQueue(us)
   queues.push(queue)
   return queue
 }

@@ -5,13 +5,13 @@
  * results.
  */
 
-import type { Call, Instance, Replica } from '../instances/instance.ts'
+import type { Replica, RpcCall, ServiceInstance } from '../instances/instance.ts'
 import { ActionCode } from './action-codes.ts'
 import type { Deque } from './deque.ts'
 import type { ScheduledEvent } from './event.ts'
 
 /** The number of events that are prefetched together. */
-export const foreseen = 96
+export const prefetchBatchSize = 96
 
 /** The values must be stored somewhere, or the compiler would eliminate the reads. */
 const sink = new Int32Array(1)
@@ -21,16 +21,16 @@ const sink = new Int32Array(1)
  * more pointer for objects of one type, because the CPU reads ahead only while it predicts every
  * branch.
  */
-export function foresee(events: Deque<ScheduledEvent>): void {
+export function prefetchEvents(events: Deque<ScheduledEvent>): void {
   let sum = 0
-  for (let i = 0; i < foreseen; i++) sum ^= events.at(i).action ^ +events.at(i).isWithdrawn
-  const arriving: Call[] = []
-  const settling: Call[] = []
+  for (let i = 0; i < prefetchBatchSize; i++) sum ^= events.at(i).action ^ +events.at(i).isWithdrawn
+  const arriving: RpcCall[] = []
+  const settling: RpcCall[] = []
   const waking: unknown[] = []
-  for (let i = 0; i < foreseen; i++) {
+  for (let i = 0; i < prefetchBatchSize; i++) {
     const { action, subject } = events.at(i)
-    if (action === ActionCode.receive) arriving.push(subject as Call)
-    else if (action === ActionCode.settle) settling.push(subject as Call)
+    if (action === ActionCode.receive) arriving.push(subject as RpcCall)
+    else if (action === ActionCode.settle) settling.push(subject as RpcCall)
     else if (action === ActionCode.worked || action === ActionCode.wake) waking.push(subject)
   }
   for (let i = 0; i < settling.length; i++) {
@@ -41,12 +41,13 @@ export function foresee(events: Deque<ScheduledEvent>): void {
 }
 
 // An object spans several cache lines, so read one field from each.
-const touchCall = (call: Call) => call.fromLane ^ call.sentRow ^ call.late ^ call.deadlineOrder
-const touchInstance = (instance: Instance) => instance.lane ^ instance.callCount ^ instance.line
+const touchCall = (call: RpcCall) => call.fromLane ^ call.sentRow ^ call.late ^ call.deadlineOrder
+const touchInstance = (instance: ServiceInstance) =>
+  instance.lane ^ instance.callCount ^ instance.line
 /** Makes V8 load the hidden class too, which differs between the generators of each instance. */
 const touchCode = (code: unknown) => +(typeof code === 'object')
 
-function touchArriving(calls: readonly Call[]): number {
+function touchArriving(calls: readonly RpcCall[]): number {
   let sum = 0
   const replicas: Replica[] = []
   for (let i = 0; i < calls.length; i++) {
@@ -68,12 +69,12 @@ function touchArriving(calls: readonly Call[]): number {
 /** Prefetches the continuations that are coroutine calls. */
 function touchWaking(waiters: readonly unknown[]): number {
   let sum = 0
-  const calls: Call[] = []
+  const calls: RpcCall[] = []
   for (let i = 0; i < waiters.length; i++) {
     const waiter = waiters[i]
     if (typeof waiter !== 'object' || waiter === null) continue
-    sum ^= touchCall(waiter as Call)
-    if ((waiter as Call).handler !== null) calls.push(waiter as Call)
+    sum ^= touchCall(waiter as RpcCall)
+    if ((waiter as RpcCall).handler !== null) calls.push(waiter as RpcCall)
   }
   const count = calls.length
   for (let i = 0; i < count; i++) {

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Deque } from './deque.ts'
-import type { Awaited } from './event.ts'
-import { Agenda } from './scheduler.ts'
+import type { DeadlineHolder } from './event.ts'
+import { EventScheduler } from './scheduler.ts'
 
 /** A random script. A number adds an event with that delay, and null takes an event. */
 const steps = fc.array(fc.option(fc.integer({ min: 0, max: 20 }), { nil: null, freq: 2 }), {
@@ -12,7 +12,7 @@ const steps = fc.array(fc.option(fc.integer({ min: 0, max: 20 }), { nil: null, f
 test('orders events by time and then by insertion order', () => {
   fc.assert(
     fc.property(steps, (script) => {
-      const scheduler = new Agenda()
+      const scheduler = new EventScheduler()
       const model: { time: number; order: number }[] = []
       let order = 0
       for (const delay of script) {
@@ -48,9 +48,9 @@ test('runs a deadline like any other event unless it is canceled', () => {
   )
   fc.assert(
     fc.property(fc.array(action, { maxLength: 300 }), (script) => {
-      const scheduler = new Agenda()
+      const scheduler = new EventScheduler()
       const model: { time: number; order: number }[] = []
-      const subjects: (Awaited & { readonly order: number })[] = []
+      const subjects: (DeadlineHolder & { readonly order: number })[] = []
       let order = 0
       for (const operation of script) {
         if ('add' in operation) {
@@ -68,7 +68,7 @@ test('runs a deadline like any other event unless it is canceled', () => {
           const index = model.findIndex((known) => known.order === chosen.order)
           // A deadline cannot be canceled if it is due immediately or has no queue.
           const isQueued = chosen.deadline !== null
-          expect(scheduler.met(chosen)).toBe(isQueued && index >= 0)
+          expect(scheduler.cancelDeadline(chosen)).toBe(isQueued && index >= 0)
           if (isQueued && index >= 0) model.splice(index, 1)
         } else {
           model.sort((a, b) => a.time - b.time || a.order - b.order)
@@ -89,7 +89,7 @@ test('keeps the order among hundreds of events with shared, distinct, and very l
   const delay = fc.oneof(fc.constantFrom(0, 5, 500, 500, 500), fc.nat(2_000), fc.constant(1e9))
   fc.assert(
     fc.property(fc.array(delay, { minLength: 400, maxLength: 600 }), (delays) => {
-      const scheduler = new Agenda()
+      const scheduler = new EventScheduler()
       const added: (readonly [time: number, order: number])[] = []
       const taken: unknown[] = []
       const take = () => {
@@ -112,7 +112,7 @@ test('keeps the order among hundreds of events with shared, distinct, and very l
 })
 
 test('clears the references of a freed event and reuses it', () => {
-  const scheduler = new Agenda()
+  const scheduler = new EventScheduler()
   scheduler.add(5, 1, {}, {}, {}, 1, 1)
   const event = scheduler.take()!
   scheduler.free(event)

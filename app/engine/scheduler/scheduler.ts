@@ -1,7 +1,13 @@
 import { Deque } from './deque.ts'
-import { type Awaited, Delayed, type EventQueue, queueFor, ScheduledEvent } from './event.ts'
-import { rise, sink } from './event-heap.ts'
-import { foresee, foreseen } from './prefetch.ts'
+import {
+  type DeadlineHolder,
+  type DeadlineQueue,
+  EqualDelayQueue,
+  getDeadlineQueue,
+  ScheduledEvent,
+} from './event.ts'
+import { heapPush, heapReplaceTop } from './event-heap.ts'
+import { prefetchBatchSize, prefetchEvents } from './prefetch.ts'
 
 /** The number of pending events at which equal-delay queues become worthwhile. */
 const delayQueueThreshold = 24
@@ -15,13 +21,13 @@ const delayBits = 4
  * the heap. Events that become due in insertion order also wait in queues, and the heap holds only
  * the first of each. Thousands of messages with the same latency therefore need one heap entry.
  */
-export class Agenda {
+export class EventScheduler {
   #heap: ScheduledEvent[] = []
   #immediate = new Deque<ScheduledEvent>()
   #free: ScheduledEvent | null = null
   #order = 0
-  readonly #deadlines: EventQueue[] = []
-  readonly #delayed: (Delayed | undefined)[] = []
+  readonly #deadlines: DeadlineQueue[] = []
+  readonly #delayed: (EqualDelayQueue | undefined)[] = []
   /** The number of queued events that are not in the heap. */
   #waiting = 0
   /** The current virtual time in µs. */
@@ -48,18 +54,18 @@ export class Agenda {
   ): void {
     const event = this.#createEvent(time, action, owner, subject, value, span, request)
     if (time === this.now) this.#immediate.push(event)
-    else if (this.#heap.length + this.#waiting < delayQueueThreshold) rise(this.#heap, event)
+    else if (this.#heap.length + this.#waiting < delayQueueThreshold) heapPush(this.#heap, event)
     else this.#addToDelayQueue(event)
   }
 
   #addToDelayQueue(event: ScheduledEvent): void {
     const slot = Math.imul(event.time - this.now, 0x9e3779b9) >>> (32 - delayBits)
-    this.#delayed[slot] ??= new Delayed()
+    this.#delayed[slot] ??= new EqualDelayQueue()
     const delayed = this.#delayed[slot]
-    if (delayed.latest > event.time) rise(this.#heap, event)
+    if (delayed.latest > event.time) heapPush(this.#heap, event)
     else {
       event.delayed = delayed
-      if (delayed.latest < 0) rise(this.#heap, event)
+      if (delayed.latest < 0) heapPush(this.#heap, event)
       else {
         delayed.behind.push(event)
         this.#waiting++
@@ -75,25 +81,25 @@ export class Agenda {
     us: number,
     action: number,
     owner: unknown,
-    subject: Awaited,
+    subject: DeadlineHolder,
     span: number,
     request: number,
   ): void {
-    const queue = us === 0 ? null : queueFor(this.#deadlines, us)
+    const queue = us === 0 ? null : getDeadlineQueue(this.#deadlines, us)
     if (queue === null) {
       this.add(this.now + us, action, owner, subject, null, span, request)
       return
     }
     const event = this.#createEvent(this.now + us, action, owner, subject, null, span, request)
     queue.append(event)
-    if (queue.first === event) rise(this.#heap, event)
+    if (queue.first === event) heapPush(this.#heap, event)
     else this.#waiting++
     subject.deadline = event
     subject.deadlineOrder = event.order
   }
 
   /** Cancels a deadline. Returns false if it has passed or cannot be canceled. */
-  met(subject: Awaited): boolean {
+  cancelDeadline(subject: DeadlineHolder): boolean {
     const { deadline: event, deadlineOrder } = subject
     if (event === null) return false
     subject.deadline = null
@@ -144,10 +150,10 @@ export class Agenda {
       // The next event in the same queue takes its place in the heap.
       if (next !== null) {
         this.#waiting--
-        sink(heap, next)
+        heapReplaceTop(heap, next)
       } else {
         const last = heap.pop()!
-        if (heap.length !== 0) sink(heap, last)
+        if (heap.length !== 0) heapReplaceTop(heap, last)
       }
       if (!event.isWithdrawn) return event
       event.isWithdrawn = false
@@ -175,6 +181,7 @@ function behind(event: ScheduledEvent): ScheduledEvent | null {
   event.delayed = null
   const { behind } = delayed
   if (behind.length === 0) delayed.latest = -1
-  else if (behind.length >= foreseen && ++delayed.taken % foreseen === 0) foresee(behind)
+  else if (behind.length >= prefetchBatchSize && ++delayed.taken % prefetchBatchSize === 0)
+    prefetchEvents(behind)
   return behind.shift() ?? null
 }

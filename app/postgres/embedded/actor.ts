@@ -6,34 +6,43 @@
  * and which row changes became visible.
  */
 import type { RunWarning } from '../../protocol/run.ts'
-import type { TableShape } from '../../trace/format.ts'
-import { type ActorHost, drop, type Job, type Transaction } from '../job.ts'
-import { sessionCodes } from '../sql/session-sql.ts'
-import { findWarnings, warnings } from '../sql/sql-warnings.ts'
-import { Queue } from '../statement-queue.ts'
-import { closesConnection, type Deadline } from '../timeouts.ts'
+import type { TableDefinition } from '../../trace/format.ts'
+import {
+  abandonDatabaseJob,
+  type DatabaseActorHost,
+  type DatabaseJob,
+  type DbTransaction,
+} from '../job.ts'
+import { sessionNoticeCodes } from '../sql/session-sql.ts'
+import { findSqlWarnings, sqlWarningMessages } from '../sql/sql-warnings.ts'
+import { FifoQueue } from '../statement-queue.ts'
+import { isConnectionClosingTimeout, type SqlTimeoutDeadline } from '../timeouts.ts'
 import type { PostgresPort } from '../wire/port.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
-import { History } from './change-log.ts'
-import { Connection, type ConnectionOptions, type ConnectionState } from './connection.ts'
-import { Execution, type ExecutionOptions } from './execution.ts'
-import { Sleepers } from './lock-waiters.ts'
-import { type Catalogue, readCatalogue } from './schema-cache.ts'
+import { RowChangeLog } from './change-log.ts'
+import {
+  EmbeddedConnection,
+  type EmbeddedConnectionOptions,
+  type EmbeddedConnectionState,
+} from './connection.ts'
+import { EmbeddedJobExecutor, type SqlExecutionOptions } from './execution.ts'
+import { AdvisoryLockWaiters } from './lock-waiters.ts'
+import { type CachedSchema, readDatabaseSchema } from './schema-cache.ts'
 import { classifyStatement } from './statement-info.ts'
 import {
+  createTableLocator,
   type FinalTables,
-  type Place,
-  placesOf,
   readFinalTables,
-  readTables,
-  shapeOf,
-  type TableState,
+  readInitialTables,
+  type TableLocation,
+  type TableTextSnapshot,
+  toTableShape,
 } from './tables.ts'
-import { Remarks } from './warnings.ts'
+import { EmbeddedWarningCollector } from './warnings.ts'
 
 const listenPattern = /^\s*listen\b/i
 
-export interface ActorOptions extends ConnectionOptions, ExecutionOptions {
+export interface DatabaseActorOptions extends EmbeddedConnectionOptions, SqlExecutionOptions {
   /** The services that use this database. */
   readonly services: readonly string[]
   /** Whether the code of any service mentions `currval` or `lastval`. */
@@ -44,47 +53,50 @@ export interface ActorOptions extends ConnectionOptions, ExecutionOptions {
  * The state that {@link DatabaseActor.reset} restores. It is captured together with the port's
  * snapshot.
  */
-export interface ActorState {
+export interface DatabaseActorState {
   readonly applied: ReadonlySet<string>
-  readonly connection: ConnectionState
-  readonly tables: readonly TableState[]
-  readonly shapes: readonly TableShape[]
+  readonly connection: EmbeddedConnectionState
+  readonly tables: readonly TableTextSnapshot[]
+  readonly shapes: readonly TableDefinition[]
   /** The tables that exist when a run begins. */
-  readonly catalogue: Catalogue
+  readonly catalogue: CachedSchema
 }
 
 /** Schedules the jobs of one embedded database on its single connection. */
-export class DatabaseActor<J extends Job> {
-  readonly connection: Connection
-  readonly #history: History | null
-  readonly #locateTable: (schema: string, table: string) => Place
-  readonly #host: ActorHost<J>
+export class DatabaseActor<J extends DatabaseJob> {
+  readonly connection: EmbeddedConnection
+  readonly #history: RowChangeLog | null
+  readonly #locateTable: (schema: string, table: string) => TableLocation
+  readonly #host: DatabaseActorHost<J>
   readonly #port: PostgresPort
-  readonly #options: ActorOptions
+  readonly #options: DatabaseActorOptions
   /** The job that has been executed and whose virtual cost has not yet elapsed. */
   #running: J | null = null
-  readonly #execution: Execution
+  readonly #execution: EmbeddedJobExecutor
   /** FIFO queues: the first for all sessions, and the second for the open transaction. */
-  readonly #queue = new Queue<J>()
-  readonly #transactionQueue = new Queue<J>()
-  #initialSchema: Catalogue | null = null
-  readonly #warnings = new Remarks()
-  readonly #lockWaiters = new Sleepers<J>()
+  readonly #queue = new FifoQueue<J>()
+  readonly #transactionQueue = new FifoQueue<J>()
+  #initialSchema: CachedSchema | null = null
+  readonly #warnings = new EmbeddedWarningCollector()
+  readonly #lockWaiters = new AdvisoryLockWaiters<J>()
   /** When each job arrived. This is recorded only in runs that use timeouts. */
   readonly #arrivedUs = new WeakMap<J, number>()
   /** When a job began to wait for an advisory lock, and when that wait times out. */
-  readonly #lockWaits = new Map<J, { readonly sinceUs: number; readonly deadline: Deadline }>()
+  readonly #lockWaits = new Map<
+    J,
+    { readonly sinceUs: number; readonly deadline: SqlTimeoutDeadline }
+  >()
   /** When the open transaction times out unless it sends another statement. */
-  #idleDeadline: Deadline | null = null
+  #idleDeadline: SqlTimeoutDeadline | null = null
 
-  constructor(port: PostgresPort, host: ActorHost<J>, options: ActorOptions) {
+  constructor(port: PostgresPort, host: DatabaseActorHost<J>, options: DatabaseActorOptions) {
     this.#port = port
     this.#host = host
     this.#options = options
-    this.connection = new Connection(port, options)
-    this.#locateTable = placesOf(options.services, options.isShared)
-    this.#history = options.history ? new History(this.#locateTable) : null
-    this.#execution = new Execution(this.connection, port, this.#history, options, {
+    this.connection = new EmbeddedConnection(port, options)
+    this.#locateTable = createTableLocator(options.services, options.isShared)
+    this.#history = options.history ? new RowChangeLog(this.#locateTable) : null
+    this.#execution = new EmbeddedJobExecutor(this.connection, port, this.#history, options, {
       nowUs: () => host.nowUs(),
       slownessOf: (job) => host.timers?.slownessOf(job as J) ?? 1,
       warn: (job, message) => this.#warnings.warn(job, message),
@@ -105,11 +117,11 @@ export class DatabaseActor<J extends Job> {
   }
 
   /** Creates the roles of the services. Call this once per database, before anything else. */
-  admit(): void {
-    for (const service of this.#options.services) this.connection.admit(service)
+  createRoles(): void {
+    for (const service of this.#options.services) this.connection.createRole(service)
     // Tracking must start before the first `nextval`, and it slows down every change of session.
     if (this.#options.readsSequences) {
-      this.connection.sessions.note({ settings: [], things: ['sequences'] })
+      this.connection.sessions.trackEffects({ settings: [], things: ['sequences'] })
     }
   }
 
@@ -118,7 +130,7 @@ export class DatabaseActor<J extends Job> {
     const { control, session, transaction } = job
     if (this.#execution.timeouts.isInUse) this.#arrivedUs.set(job, this.#host.nowUs())
     if (control === 'gone') this.#disconnect(job)
-    else if (!session.isOpen) drop(job)
+    else if (!session.isOpen) abandonDatabaseJob(job)
     else if (control === 'begin') this.#enqueueBegin(job, transaction!)
     else if (transaction !== null && transaction === this.#execution.holder)
       this.#transactionQueue.push(job)
@@ -126,7 +138,7 @@ export class DatabaseActor<J extends Job> {
     this.#runNext()
   }
 
-  #enqueueBegin(job: J, transaction: Transaction): void {
+  #enqueueBegin(job: J, transaction: DbTransaction): void {
     this.#warnings.arrived(transaction, this.#host.nowUs())
     this.#queue.push(job)
   }
@@ -151,7 +163,7 @@ export class DatabaseActor<J extends Job> {
   #applyTimeouts(job: J): void {
     const { holder, timeouts } = this.#execution
     if (job.control === 'gone' || !job.session.isOpen) return
-    if (closesConnection(job.error) && job.transaction?.terminatedBy == null) {
+    if (isConnectionClosingTimeout(job.error) && job.transaction?.terminatedBy == null) {
       this.#terminate(job, job.error!)
     } else if (holder !== null && this.#transactionQueue.length === 0) {
       const nowUs = this.#host.nowUs()
@@ -168,7 +180,7 @@ export class DatabaseActor<J extends Job> {
     const idle = this.#idleDeadline
     if (wait !== undefined && this.isAsleep(job)) {
       this.#lockWaiters.remove(job)
-      if (closesConnection(wait.deadline.error)) {
+      if (isConnectionClosingTimeout(wait.deadline.error)) {
         // The session can be reset only between transactions, so the job fails when its turn comes.
         this.#queue.push(job)
       } else {
@@ -194,7 +206,7 @@ export class DatabaseActor<J extends Job> {
 
   /** The database has crashed, so no job that is still waiting will run. */
   dropWaiting(): void {
-    for (const job of this.waiting()) drop(job)
+    for (const job of this.waiting()) abandonDatabaseJob(job)
     this.#queue.replace([])
     // The rollback of an instance that has crashed must still run.
     this.#transactionQueue.replace(
@@ -214,11 +226,11 @@ export class DatabaseActor<J extends Job> {
    * forever.
    */
   isAsleep(job: J): boolean {
-    return this.#lockWaiters.keeperOf(job) !== undefined
+    return this.#lockWaiters.getLockHolder(job) !== undefined
   }
 
   /** Returns the open transaction that blocks this job, or null if there is none. */
-  blockedBy(job: J): Transaction | null {
+  blockedBy(job: J): DbTransaction | null {
     return this.#queue.list().includes(job) ? this.#execution.holder : null
   }
 
@@ -227,7 +239,7 @@ export class DatabaseActor<J extends Job> {
    * waiting.
    */
   waitingFor(job: J): string | null {
-    const lockHolder = this.#lockWaiters.keeperOf(job)
+    const lockHolder = this.#lockWaiters.getLockHolder(job)
     if (lockHolder !== undefined)
       return `waits for an advisory lock that ${lockHolder.instance} holds`
     const holder = this.blockedBy(job)
@@ -247,11 +259,11 @@ export class DatabaseActor<J extends Job> {
    * Fails a job that would otherwise wait forever. The default SQLSTATE is `lock_not_available`;
    * the caller can pass a more specific one.
    */
-  giveUp(job: J, code = '55P03'): void {
+  failWaitingJob(job: J, code = '55P03'): void {
     const reason = this.waitingFor(job)
     if (reason === null) throw new Error('a job was given up that does not wait')
     this.#queue.replace(this.#queue.list().filter((waiting) => waiting !== job))
-    drop(job)
+    abandonDatabaseJob(job)
     job.error = createPgError(code, `the statement ${reason}`)
     this.#host.answer(job)
   }
@@ -260,7 +272,7 @@ export class DatabaseActor<J extends Job> {
    * Discards all state of the run. The port must already have been restored to the matching
    * snapshot.
    */
-  reset(state: ActorState): void {
+  reset(state: DatabaseActorState): void {
     this.#running = null
     this.#execution.reset(state.applied)
     this.#queue.replace([])
@@ -278,7 +290,7 @@ export class DatabaseActor<J extends Job> {
    * Resets the database during a run to simulate a lost disk, and returns the resulting row
    * changes.
    */
-  wipe(state: ActorState): ReturnType<History['wipe']> {
+  wipe(state: DatabaseActorState): ReturnType<RowChangeLog['wipe']> {
     const changes = this.#history?.wipe(state.tables) ?? []
     this.reset(state)
     return changes
@@ -289,11 +301,11 @@ export class DatabaseActor<J extends Job> {
    * always call this immediately before the port's snapshot. Otherwise, runs with and without
    * history would differ.
    */
-  state(): ActorState {
-    this.assertQuiet()
-    const catalogue = readCatalogue(this.connection)
-    const tables = readTables(this.connection, catalogue)
-    const shapes = tables.map((table) => shapeOf(table, this.#locateTable))
+  state(): DatabaseActorState {
+    this.assertNotStuck()
+    const catalogue = readDatabaseSchema(this.connection)
+    const tables = readInitialTables(this.connection, catalogue)
+    const shapes = tables.map((table) => toTableShape(table, this.#locateTable))
     const connection = this.connection.state()
     return { applied: new Set(this.applied), connection, tables, shapes, catalogue }
   }
@@ -311,7 +323,7 @@ export class DatabaseActor<J extends Job> {
    * Asserts that no crashed instance holds the connection and that no job is waiting for an idle
    * database.
    */
-  assertQuiet(): void {
+  assertNotStuck(): void {
     const holder = this.#execution.holder
     if (holder !== null && !holder.session.isOpen && this.#running === null) {
       throw new Error(`the dead ${holder.session.instance} holds the database`)
@@ -351,14 +363,14 @@ export class DatabaseActor<J extends Job> {
       this.#warnings.begun(this.#execution.holder, nowUs)
     }
     if (job.error === null) {
-      if (listenPattern.test(job.sql)) this.#warnings.listens(job)
-      for (const message of findWarnings(job, 'embedded')) this.#warnings.warn(job, message)
+      if (listenPattern.test(job.sql)) this.#warnings.warnAboutListen(job)
+      for (const message of findSqlWarnings(job, 'embedded')) this.#warnings.warn(job, message)
     }
     if (!trackedSequences && sessions.tracksSequences) {
-      this.#warnings.warn(job, warnings.sharedSequences)
+      this.#warnings.warn(job, sqlWarningMessages.sharedSequences)
     }
-    if (job.error?.code === sessionCodes.taken) {
-      job.error = this.#lockWaiters.add(job, sessions.holderOf(job.error.message))
+    if (job.error?.code === sessionNoticeCodes.taken) {
+      job.error = this.#lockWaiters.add(job, sessions.findLockHolder(job.error.message))
       if (job.error === null) {
         if (wait === undefined) this.#limitLockWait(job, nowUs)
         this.#running = null
@@ -385,7 +397,7 @@ export class DatabaseActor<J extends Job> {
     this.#host.timers?.expireAfter(deadline.atUs - nowUs, job)
   }
 
-  #failLockWait(job: J, { error }: Deadline): void {
+  #failLockWait(job: J, { error }: SqlTimeoutDeadline): void {
     this.#lockWaits.delete(job)
     job.result = null
     job.error = error
@@ -400,7 +412,8 @@ export class DatabaseActor<J extends Job> {
     const timeouts = this.#execution.timeouts.get(job.session)
     for (const name of ['lock_timeout', 'statement_timeout'] as const) {
       const limitUs = timeouts?.valueUs(name) ?? 0
-      if (limitUs > 0 && queuedUs > limitUs) this.#warnings.warn(job, warnings.queueNotLimited)
+      if (limitUs > 0 && queuedUs > limitUs)
+        this.#warnings.warn(job, sqlWarningMessages.queueNotLimited)
     }
   }
 
@@ -423,7 +436,7 @@ export class DatabaseActor<J extends Job> {
     const remaining: J[] = []
     for (const waiting of this.#queue.list()) {
       const willRun = waiting.transaction === null && waiting.isAnswered !== true
-      if (waiting.session === session && !willRun) drop(waiting)
+      if (waiting.session === session && !willRun) abandonDatabaseJob(waiting)
       else remaining.push(waiting)
     }
     this.#queue.replace(remaining)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { History } from './change-log.ts'
+import { RowChangeLog } from './change-log.ts'
 
 const createNotice = (code: string, row: string, table = 't') => ({
   code,
@@ -13,8 +13,8 @@ const after = (row: string) => createNotice('HISTA', row)
 const remove = (row: string) => createNotice('HISTD', row)
 const truncate = createNotice('HISTT', '')
 
-const createChangeLog = () => new History((_schema, table) => ({ service: 'order', table }))
-const commitAndFormat = (changeLog: History) =>
+const createChangeLog = () => new RowChangeLog((_schema, table) => ({ service: 'order', table }))
+const commitAndFormat = (changeLog: RowChangeLog) =>
   changeLog.commit().map(({ op, before, after }) => `${op} ${before ?? '·'} → ${after ?? '·'}`)
 
 test('pairs the old and new rows of an update by position', () => {

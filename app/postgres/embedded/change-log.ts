@@ -6,12 +6,12 @@
  * so those changes are still reported.
  */
 
-import type { HistoryRow } from '../job.ts'
-import { told } from '../sql/bootstrap-sql.ts'
-import { rowCells } from '../wire/decode-values.ts'
-import type { ToldRow } from '../wire/response-parser.ts'
-import type { Statement } from './statement-info.ts'
-import type { Place, TableState } from './tables.ts'
+import type { CommittedRowChange } from '../job.ts'
+import { infoNoticeCodes } from '../sql/bootstrap-sql.ts'
+import { parsePgRowText } from '../wire/decode-values.ts'
+import type { RowChangeNotice } from '../wire/response-parser.ts'
+import type { SqlStatementInfo } from './statement-info.ts'
+import type { TableLocation, TableTextSnapshot } from './tables.ts'
 
 /** Maps the text of each row in a table to its number of occurrences. */
 type RowCounts = Map<string, number>
@@ -22,15 +22,15 @@ type RowCounts = Map<string, number>
 export type CommittedRows = Map<string, RowCounts>
 
 /** Buffers the row changes of one connection until their transaction commits. */
-export class History {
-  readonly #locateTable: (schema: string, table: string) => Place
+export class RowChangeLog {
+  readonly #locateTable: (schema: string, table: string) => TableLocation
   readonly #rows: CommittedRows
-  #pending: ToldRow[] = []
+  #pending: RowChangeNotice[] = []
   #savepoints: { readonly name: string; readonly length: number }[] = []
 
   /** All connections to one database share `rows`. */
   constructor(
-    locateTable: (schema: string, table: string) => Place,
+    locateTable: (schema: string, table: string) => TableLocation,
     rows: CommittedRows = new Map(),
   ) {
     this.#locateTable = locateTable
@@ -38,7 +38,7 @@ export class History {
   }
 
   /** Resets the log to the contents of these tables. */
-  start(tables: readonly TableState[]): void {
+  start(tables: readonly TableTextSnapshot[]): void {
     this.rollback()
     this.#rows.clear()
     for (const { schema, table, rows } of tables) {
@@ -47,8 +47,8 @@ export class History {
   }
 
   /** Replaces all rows with the contents of these tables, and returns the deletes and inserts. */
-  wipe(tables: readonly TableState[]): HistoryRow[] {
-    const changes: HistoryRow[] = []
+  wipe(tables: readonly TableTextSnapshot[]): CommittedRowChange[] {
+    const changes: CommittedRowChange[] = []
     for (const key of [...this.#rows.keys()]) {
       const [schema, table] = key.split('\0') as [string, string]
       this.#truncate(schema, table, this.#locateTable(schema, table), changes)
@@ -56,7 +56,7 @@ export class History {
     for (const { schema, table, rows } of tables) {
       const location = this.#locateTable(schema, table)
       for (const row of rows) {
-        changes.push({ op: 'insert', before: null, after: rowCells(row), ...location })
+        changes.push({ op: 'insert', before: null, after: parsePgRowText(row), ...location })
       }
     }
     this.start(tables)
@@ -64,7 +64,7 @@ export class History {
   }
 
   /** Records the effect of a statement: either a savepoint operation or changed rows. */
-  follow({ kind, target }: Statement, rows: readonly ToldRow[]): void {
+  recordStatement({ kind, target }: SqlStatementInfo, rows: readonly RowChangeNotice[]): void {
     if (kind === 'savepoint') this.savepoint(target)
     else if (kind === 'release') this.release(target)
     else if (kind === 'rollbackTo') this.rollbackTo(target)
@@ -72,14 +72,14 @@ export class History {
   }
 
   /** Ends a transaction and returns the changes that became visible. */
-  end(isCommitted: boolean): readonly HistoryRow[] {
+  end(isCommitted: boolean): readonly CommittedRowChange[] {
     if (isCommitted) return this.commit()
     this.rollback()
     return []
   }
 
   /** Buffers changes whose transaction has not yet ended. */
-  add(rows: readonly ToldRow[]): void {
+  add(rows: readonly RowChangeNotice[]): void {
     for (const row of rows) this.#pending.push(row)
   }
 
@@ -109,22 +109,22 @@ export class History {
   }
 
   /** Commits the buffered changes and returns them in order. */
-  commit(): HistoryRow[] {
+  commit(): CommittedRowChange[] {
     const pending = this.#pending
     this.rollback()
-    const changes: HistoryRow[] = []
+    const changes: CommittedRowChange[] = []
     for (let i = 0; i < pending.length; i++) {
       const { code, schema, table, row } = pending[i]!
       const location = this.#locateTable(schema, table)
-      if (code === told.inserted) {
+      if (code === infoNoticeCodes.inserted) {
         this.#adjustCount(schema, table, row, 1)
-        changes.push({ op: 'insert', before: null, after: rowCells(row), ...location })
-      } else if (code === told.deleted) {
+        changes.push({ op: 'insert', before: null, after: parsePgRowText(row), ...location })
+      } else if (code === infoNoticeCodes.deleted) {
         this.#adjustCount(schema, table, row, -1)
-        changes.push({ op: 'delete', before: rowCells(row), after: null, ...location })
-      } else if (code === told.truncated) {
+        changes.push({ op: 'delete', before: parsePgRowText(row), after: null, ...location })
+      } else if (code === infoNoticeCodes.truncated) {
         this.#truncate(schema, table, location, changes)
-      } else if (code === told.before) {
+      } else if (code === infoNoticeCodes.before) {
         i += this.#update(pending, i, location, changes) - 1
       }
     }
@@ -136,27 +136,37 @@ export class History {
    * number of notices consumed.
    */
   #update(
-    pending: readonly ToldRow[],
+    pending: readonly RowChangeNotice[],
     from: number,
-    location: Place,
-    changes: HistoryRow[],
+    location: TableLocation,
+    changes: CommittedRowChange[],
   ): number {
     let count = 0
-    while (pending[from + count]?.code === told.before) count++
+    while (pending[from + count]?.code === infoNoticeCodes.before) count++
     for (let i = from; i < from + count; i++) {
       const { schema, table, row } = pending[i]!
       const after = pending[i + count]!.row
       this.#adjustCount(schema, table, row, -1)
       this.#adjustCount(schema, table, after, 1)
-      changes.push({ op: 'update', before: rowCells(row), after: rowCells(after), ...location })
+      changes.push({
+        op: 'update',
+        before: parsePgRowText(row),
+        after: parsePgRowText(after),
+        ...location,
+      })
     }
     return 2 * count
   }
 
-  #truncate(schema: string, table: string, location: Place, changes: HistoryRow[]): void {
+  #truncate(
+    schema: string,
+    table: string,
+    location: TableLocation,
+    changes: CommittedRowChange[],
+  ): void {
     for (const [row, copies] of this.#rows.get(getTableKey(schema, table)) ?? []) {
       for (let i = 0; i < copies; i++) {
-        changes.push({ op: 'delete', before: rowCells(row), after: null, ...location })
+        changes.push({ op: 'delete', before: parsePgRowText(row), after: null, ...location })
       }
     }
     this.#rows.delete(getTableKey(schema, table))

@@ -1,29 +1,38 @@
-import { ended, explainParameterCount, mustSucceed } from '../sql/rejected-statements.ts'
-import type { DateClass, Times } from '../wire/decode-values.ts'
+import {
+  assertInternalSqlSucceeded,
+  createBackendTerminatedError,
+  explainParameterCount,
+} from '../sql/rejected-statements.ts'
+import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-values.ts'
 import { AmbiguousJsonParam, type EncodedParams } from '../wire/encode-params.ts'
-import { Wire } from '../wire/message-writer.ts'
+import { PgMessageWriter } from '../wire/message-writer.ts'
 import type { PostgresPort } from '../wire/port.ts'
-import { Answer, type Description, Status, undescribed } from '../wire/response-parser.ts'
+import {
+  createEmptyPgDescription,
+  PgResponseParser,
+  type PgStatementDescription,
+  PgTransactionStatus,
+} from '../wire/response-parser.ts'
 
 /**
  * Exchanges wire protocol messages with the embedded backend. {@link answer} holds the latest
  * response.
  */
-export class Line {
-  readonly answer: Answer
-  readonly wire: Wire
+export class EmbeddedChannel {
+  readonly answer: PgResponseParser
+  readonly wire: PgMessageWriter
   /** The reason the backend terminated, or null while it is running. */
   fatal: string | null = null
 
-  constructor(port: PostgresPort, dates: DateClass) {
-    this.answer = new Answer(port, dates)
-    this.wire = new Wire(port)
+  constructor(port: PostgresPort, dates: RealmDateConstructor) {
+    this.answer = new PgResponseParser(port, dates)
+    this.wire = new PgMessageWriter(port)
   }
 
   /** Resets the channel after the database has been restored. */
   reset(): void {
     this.wire.clear()
-    this.answer.status = Status.idle
+    this.answer.status = PgTransactionStatus.idle
     this.fatal = null
   }
 
@@ -33,7 +42,7 @@ export class Line {
    */
   execute(sql: string, params: EncodedParams): void {
     const { answer, wire } = this
-    const description = undescribed()
+    const description = createEmptyPgDescription()
     // The text of a date or an array depends on whether the parameter has a JSON type.
     if (params.some((param) => param instanceof AmbiguousJsonParam)) {
       wire.parse('', sql)
@@ -52,10 +61,10 @@ export class Line {
   }
 
   /** Executes an internal statement and returns its rows. Throws if the statement fails. */
-  command(sql: string, times?: Times): unknown[] {
+  command(sql: string, times?: TimestampConstructor): unknown[] {
     this.wire.query(sql)
-    this.send(undescribed(), times)
-    mustSucceed(this.answer.error)
+    this.send(createEmptyPgDescription(), times)
+    assertInternalSqlSucceeded(this.answer.error)
     return this.answer.rows
   }
 
@@ -63,7 +72,7 @@ export class Line {
    * Like {@link command}, but returns no rows if the backend terminates, so that the service's next
    * statement reports the failure.
    */
-  commandOrEnd(sql: string): unknown[] {
+  commandUnlessTerminated(sql: string): unknown[] {
     try {
       return this.command(sql)
     } catch (error) {
@@ -73,7 +82,10 @@ export class Line {
   }
 
   /** Sends the messages in {@link wire} and reads the response into {@link answer}. */
-  send(description: Description = undescribed(), times?: Times): void {
+  send(
+    description: PgStatementDescription = createEmptyPgDescription(),
+    times?: TimestampConstructor,
+  ): void {
     if (this.fatal === null) {
       try {
         this.answer.read(this.wire.send(), description, times)
@@ -84,7 +96,7 @@ export class Line {
       }
     }
     this.wire.clear()
-    this.answer.refuse(ended(this.fatal))
-    this.answer.status = Status.idle
+    this.answer.setError(createBackendTerminatedError(this.fatal))
+    this.answer.status = PgTransactionStatus.idle
   }
 }

@@ -4,26 +4,26 @@
  */
 
 import type { DbSession } from '../job.ts'
-import { installHistorySql, planWithoutOwnTriggers } from '../sql/bootstrap-sql.ts'
+import { installHistorySql, removeHistoryTriggersFromPlan } from '../sql/bootstrap-sql.ts'
 import {
-  discardRefusal,
-  mustSucceed,
-  refusalBefore,
-  refusalOfScript,
+  assertInternalSqlSucceeded,
+  discardTempTablesError,
+  getScriptRejection,
+  getStatementRejection,
 } from '../sql/rejected-statements.ts'
-import { admitSql } from '../sql/roles.ts'
-import { type Possessions, possessionsOf } from '../sql/session-effects.ts'
-import { statementWords } from '../sql/tokenizer.ts'
-import type { DateClass, Times } from '../wire/decode-values.ts'
+import { buildCreateRoleSql } from '../sql/roles.ts'
+import { inferSessionEffects, type SqlSessionEffects } from '../sql/session-effects.ts'
+import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
+import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-values.ts'
 import type { EncodedParams } from '../wire/encode-params.ts'
 import type { PostgresPort } from '../wire/port.ts'
-import { type Answer, Status } from '../wire/response-parser.ts'
-import { Line } from './channel.ts'
-import { Sessions, type SessionsState } from './sessions.ts'
-import { classifyStatement, type Statement } from './statement-info.ts'
+import { type PgResponseParser, PgTransactionStatus } from '../wire/response-parser.ts'
+import { EmbeddedChannel } from './channel.ts'
+import { SessionMultiplexer, type SessionMultiplexerState } from './sessions.ts'
+import { classifyStatement, type SqlStatementInfo } from './statement-info.ts'
 
-export interface ConnectionOptions {
-  readonly dates: DateClass
+export interface EmbeddedConnectionOptions {
+  readonly dates: RealmDateConstructor
   /** Whether several services use the database, each with its own role and schema. */
   readonly isShared: boolean
   /** Whether triggers report changed rows. */
@@ -31,25 +31,25 @@ export interface ConnectionOptions {
 }
 
 /** The state that {@link EmbeddedConnection.reset} restores. */
-export interface ConnectionState {
-  readonly sessions: SessionsState
+export interface EmbeddedConnectionState {
+  readonly sessions: SessionMultiplexerState
 }
 
 /** The single connection to an embedded database. */
-export class Connection {
-  readonly answer: Answer
+export class EmbeddedConnection {
+  readonly answer: PgResponseParser
   readonly port: PostgresPort
-  readonly #channel: Line
-  readonly #options: ConnectionOptions
-  readonly sessions: Sessions
+  readonly #channel: EmbeddedChannel
+  readonly #options: EmbeddedConnectionOptions
+  readonly sessions: SessionMultiplexer
 
-  constructor(port: PostgresPort, options: ConnectionOptions) {
+  constructor(port: PostgresPort, options: EmbeddedConnectionOptions) {
     this.port = port
-    this.#channel = new Line(port, options.dates)
+    this.#channel = new EmbeddedChannel(port, options.dates)
     this.#options = options
     this.answer = this.#channel.answer
-    this.sessions = new Sessions({
-      command: (sql) => this.#channel.commandOrEnd(sql),
+    this.sessions = new SessionMultiplexer({
+      command: (sql) => this.#channel.commandUnlessTerminated(sql),
       ...options,
     })
   }
@@ -61,7 +61,7 @@ export class Connection {
 
   /** Whether no transaction is open. */
   get isIdle(): boolean {
-    return this.answer.status === Status.idle
+    return this.answer.status === PgTransactionStatus.idle
   }
 
   /**
@@ -74,7 +74,7 @@ export class Connection {
     sql: string,
     params: EncodedParams,
     isControl = false,
-  ): Statement | null {
+  ): SqlStatementInfo | null {
     const statement = this.#run(session, sql, params, isControl)
     if (statement !== null) this.#afterStatement(statement)
     return statement
@@ -82,19 +82,19 @@ export class Connection {
 
   /** Executes a multi-statement script, such as a migration, as one transaction. */
   executeScript(session: DbSession, sql: string): void {
-    const statements = statementWords(sql)
-    const rejection = refusalOfScript(sql, statements)
+    const statements = tokenizeSqlStatements(sql)
+    const rejection = getScriptRejection(sql, statements)
     if (rejection !== null) {
-      this.answer.refuse(rejection)
+      this.answer.setError(rejection)
       return
     }
     this.#enterSession(session)
     if (this.fatal !== null) return
     this.#channel.wire.query(sql)
     this.#channel.send()
-    this.#trackSessionEffects(possessionsOf(sql, statements))
+    this.#trackSessionEffects(inferSessionEffects(sql, statements))
     // A dump starts by clearing the search path, which must not affect later statements.
-    this.sessions.upset()
+    this.sessions.invalidateRole()
     if (this.answer.error !== null || !this.isIdle) return
     this.#installTriggers()
   }
@@ -103,7 +103,7 @@ export class Connection {
    * Runs SQL as the database owner, outside any transaction, and returns the rows of the last
    * statement.
    */
-  ask(sql: string, times?: Times): unknown[] {
+  queryAsOwner(sql: string, times?: TimestampConstructor): unknown[] {
     this.becomeOwner()
     return this.#channel.command(sql, times)
   }
@@ -115,17 +115,17 @@ export class Connection {
   }
 
   /** Creates a service's role. Call this once per service and database. */
-  admit(service: string): void {
-    this.ask(admitSql(service, this.#options.isShared))
+  createRole(service: string): void {
+    this.queryAsOwner(buildCreateRoleSql(service, this.#options.isShared))
   }
 
   /**
    * Runs an internal query in a session without changing {@link answer}. Returns no rows if the
    * transaction has failed or the backend has terminated.
    */
-  askAside(session: DbSession, sql: string): readonly unknown[] {
+  queryInSession(session: DbSession, sql: string): readonly unknown[] {
     let rows: readonly unknown[] = []
-    if (this.fatal !== null || this.answer.status === Status.failed) return rows
+    if (this.fatal !== null || this.answer.status === PgTransactionStatus.failed) return rows
     this.#preserveResponse(() => {
       this.#run(session, sql, [], false)
       rows = this.answer.rows
@@ -134,13 +134,13 @@ export class Connection {
   }
 
   /** Continues as a new connection after the snapshot has been restored. */
-  reset({ sessions }: ConnectionState): void {
+  reset({ sessions }: EmbeddedConnectionState): void {
     this.sessions.reset(sessions)
     this.#channel.reset()
   }
 
   /** Captures the state for {@link reset}. The connection must be acting as the database owner. */
-  state(): ConnectionState {
+  state(): EmbeddedConnectionState {
     return { sessions: this.sessions.state() }
   }
 
@@ -150,14 +150,15 @@ export class Connection {
     sql: string,
     params: EncodedParams,
     isControl: boolean,
-  ): Statement | null {
+  ): SqlStatementInfo | null {
     this.#enterSession(session)
     if (this.fatal !== null) return null
     const statement = classifyStatement(sql)
-    let rejection = isControl ? null : refusalBefore(statement, this.isIdle)
-    if (statement.discardsTables && this.sessions.othersHaveTables) rejection ??= discardRefusal
+    let rejection = isControl ? null : getStatementRejection(statement, this.isIdle)
+    if (statement.discardsTables && this.sessions.othersHaveTables)
+      rejection ??= discardTempTablesError
     if (rejection !== null) {
-      this.answer.refuse(rejection)
+      this.answer.setError(rejection)
       return null
     }
     if (isControl) {
@@ -167,10 +168,15 @@ export class Connection {
     return statement
   }
 
-  #afterStatement({ kind, upsets, isPlan, leaves }: Statement): void {
-    if (isPlan) this.answer.rows = planWithoutOwnTriggers(this.answer.rows)
+  #afterStatement({
+    kind,
+    resetsSession: upsets,
+    isPlan,
+    sessionEffects: leaves,
+  }: SqlStatementInfo): void {
+    if (isPlan) this.answer.rows = removeHistoryTriggersFromPlan(this.answer.rows)
     this.#trackSessionEffects(leaves)
-    if (upsets) this.sessions.upset()
+    if (upsets) this.sessions.invalidateRole()
     if (kind === 'schema' && this.answer.error === null) this.#installTriggers()
   }
 
@@ -178,10 +184,10 @@ export class Connection {
    * Tracks session state. A failed statement changes no settings, but it keeps any advisory lock
    * that it acquired.
    */
-  #trackSessionEffects(leaves: Possessions | null): void {
+  #trackSessionEffects(leaves: SqlSessionEffects | null): void {
     const { error, session } = this.answer
-    if (error === null) this.sessions.note(leaves)
-    this.sessions.noteTold(session)
+    if (error === null) this.sessions.trackEffects(leaves)
+    this.sessions.trackNotices(session)
   }
 
   /** Adds history triggers to new tables without changing the last response. */
@@ -197,7 +203,7 @@ export class Connection {
     const { rows, tag, told, session, sleptUs, error } = this.answer
     operation()
     if (this.fatal !== null) return
-    mustSucceed(this.answer.error)
+    assertInternalSqlSucceeded(this.answer.error)
     Object.assign(this.answer, { rows, tag, told, session, sleptUs, error })
   }
 

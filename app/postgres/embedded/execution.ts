@@ -1,40 +1,46 @@
-import type { Costs, DbSession, HistoryRow, Job, Transaction } from '../job.ts'
-import { explained } from '../sql/error-hints.ts'
-import { sessionCodes } from '../sql/session-sql.ts'
-import { warnings } from '../sql/sql-warnings.ts'
+import type {
+  CommittedRowChange,
+  DatabaseCostsUs,
+  DatabaseJob,
+  DbSession,
+  DbTransaction,
+} from '../job.ts'
+import { addPgErrorHint } from '../sql/error-hints.ts'
+import { sessionNoticeCodes } from '../sql/session-sql.ts'
+import { sqlWarningMessages } from '../sql/sql-warnings.ts'
 import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
 import {
-  abortSql,
-  canRunInBlock,
-  type Deadline,
+  abortTransactionSql,
+  canRunInTransactionBlock,
   failAtDeadline,
   missesDeadline,
   needsAutocommit,
+  type SqlTimeoutDeadline,
 } from '../timeouts.ts'
 import type { PostgresPort } from '../wire/port.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
-import type { History } from './change-log.ts'
-import type { Connection } from './connection.ts'
-import { PageCount } from './page-counter.ts'
+import type { RowChangeLog } from './change-log.ts'
+import type { EmbeddedConnection } from './connection.ts'
+import { PageAccessCounter } from './page-counter.ts'
 import { SessionTimeouts } from './session-timeouts.ts'
-import { classifyStatement, type Statement } from './statement-info.ts'
+import { classifyStatement, type SqlStatementInfo } from './statement-info.ts'
 
-export interface ExecutionOptions {
-  readonly costs: Costs
+export interface SqlExecutionOptions {
+  readonly costs: DatabaseCostsUs
   /** Maps each table in the run to the service that owns it, for error hints. */
   readonly owners: ReadonlyMap<string, string>
 }
 
 /** What the execution of one job needs to know about the run. */
-export interface JobContext {
+export interface DatabaseJobContext {
   nowUs(): number
-  slownessOf(job: Job): number
+  slownessOf(job: DatabaseJob): number
   /** Reports a warning at the line of the job. */
-  warn(job: Job, message: string): void
+  warn(job: DatabaseJob, message: string): void
 }
 
 /** Errors for misuse of transactions that PostgreSQL itself would handle differently. */
-export const mistakes = {
+export const transactionMisuseErrors = {
   over: createPgError(
     '25P01',
     'this transaction has ended: its statements must be awaited inside its body',
@@ -56,44 +62,44 @@ const writeTagPattern = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
  * Whether a statement is a write command. Any other statement counts as a write if PostgreSQL
  * assigned a transaction ID to it.
  */
-export const hasWritten = (statement: Statement | null, tag: string): boolean =>
+export const isWriteCommand = (statement: SqlStatementInfo | null, tag: string): boolean =>
   statement !== null && (statement.kind === 'schema' || writeTagPattern.test(tag))
 
 /** Returns the key that identifies a migration in {@link EmbeddedJobExecutor.applied}. */
-export const migrationKey = (service: string, sql: string): string => `${service}\0${sql}`
+export const getMigrationKey = (service: string, sql: string): string => `${service}\0${sql}`
 
 /**
  * Executes jobs one at a time on the connection, computes their virtual cost, and tracks the open
  * transaction.
  */
-export class Execution {
+export class EmbeddedJobExecutor {
   /** The {@link getMigrationKey} of each applied migration. */
   readonly applied = new Set<string>()
   /** The open transaction. */
-  holder: Transaction | null = null
+  holder: DbTransaction | null = null
   /** Whether the last job released an advisory lock. */
   hasUnlocked = false
   readonly timeouts: SessionTimeouts
-  readonly #context: JobContext
-  readonly #connection: Connection
+  readonly #context: DatabaseJobContext
+  readonly #connection: EmbeddedConnection
   readonly #port: PostgresPort
-  readonly #history: History | null
-  readonly #options: ExecutionOptions
+  readonly #history: RowChangeLog | null
+  readonly #options: SqlExecutionOptions
   /** Whether the last statement changed only session settings. */
   #wasSetting = false
   /** Whether the last statement wrote. */
   #hasWritten = false
   /** The deadline of the current job, until the job has been checked against it. */
-  #deadline: Deadline | null = null
+  #deadline: SqlTimeoutDeadline | null = null
   /** The page counter, or null if page accesses have no cost. */
-  readonly #pages: PageCount | null
+  readonly #pages: PageAccessCounter | null
 
   constructor(
-    connection: Connection,
+    connection: EmbeddedConnection,
     port: PostgresPort,
-    history: History | null,
-    options: ExecutionOptions,
-    context: JobContext,
+    history: RowChangeLog | null,
+    options: SqlExecutionOptions,
+    context: DatabaseJobContext,
   ) {
     this.#context = context
     this.timeouts = new SessionTimeouts(connection)
@@ -101,7 +107,7 @@ export class Execution {
     this.#port = port
     this.#history = history
     this.#options = options
-    this.#pages = options.costs.pageUs ? new PageCount(connection) : null
+    this.#pages = options.costs.pageUs ? new PageAccessCounter(connection) : null
   }
 
   /** Starts a run on a database to which these migrations have been applied. */
@@ -117,14 +123,14 @@ export class Execution {
    * Executes a job and returns the row changes that it made visible. `startedUs` is earlier than
    * the current time if the job has waited for an advisory lock.
    */
-  execute(job: Job, startedUs: number): readonly HistoryRow[] {
+  execute(job: DatabaseJob, startedUs: number): readonly CommittedRowChange[] {
     const { session, control, transaction } = job
     this.hasUnlocked = false
     job.result = null
     job.error = null
     job.costUs = this.#options.costs.statementUs
     if (transaction !== null && control !== 'begin' && transaction !== this.holder) {
-      this.#fail(job, transaction.terminatedBy ?? mistakes.over)
+      this.#fail(job, transaction.terminatedBy ?? transactionMisuseErrors.over)
       return []
     }
     if (this.#pages !== null) job.pages = 0
@@ -136,11 +142,11 @@ export class Execution {
     const changes = this.#execute(job)
     this.#chargePages(job)
     if (timeouts === undefined) return changes
-    if (this.#missesDeadline(job)) this.#context.warn(job, warnings.notCanceled)
+    if (this.#missesDeadline(job)) this.#context.warn(job, sqlWarningMessages.notCanceled)
     const wasIdleLimited = timeouts.valueUs('idle_session_timeout') > 0
     this.timeouts.read(session, nowUs)
     if (!wasIdleLimited && timeouts.valueUs('idle_session_timeout') > 0) {
-      this.#context.warn(job, warnings.idleSession)
+      this.#context.warn(job, sqlWarningMessages.idleSession)
     }
     return changes
   }
@@ -153,7 +159,7 @@ export class Execution {
     this.timeouts.forget(session)
   }
 
-  #chargePages(job: Job): void {
+  #chargePages(job: DatabaseJob): void {
     // SET TRANSACTION must precede the first query of a transaction, so the counters are not read
     // yet.
     const shouldSkip = job.control === 'begin' || job.control === 'gone' || this.#wasSetting
@@ -163,15 +169,15 @@ export class Execution {
     job.costUs += Math.round(pages * this.#options.costs.pageUs!)
   }
 
-  #missesDeadline(job: Job): boolean {
+  #missesDeadline(job: DatabaseJob): boolean {
     // A job that must wait for an advisory lock runs again later.
-    if (this.#deadline === null || job.error?.code === sessionCodes.taken) return false
+    if (this.#deadline === null || job.error?.code === sessionNoticeCodes.taken) return false
     const context = this.#context
     return missesDeadline(job, this.#deadline, context.nowUs(), context.slownessOf(job))
   }
 
   /** Makes the job fail if it took too long, and returns whether it did. */
-  #enforceDeadline(job: Job): boolean {
+  #enforceDeadline(job: DatabaseJob): boolean {
     const deadline = this.#deadline
     if (deadline === null) return false
     this.#chargePages(job)
@@ -181,7 +187,7 @@ export class Execution {
     return isLate
   }
 
-  #execute(job: Job): readonly HistoryRow[] {
+  #execute(job: DatabaseJob): readonly CommittedRowChange[] {
     const { control, transaction } = job
     this.#wasSetting = false
     switch (control) {
@@ -201,7 +207,7 @@ export class Execution {
     }
   }
 
-  #begin(job: Job, transaction: Transaction): readonly HistoryRow[] {
+  #begin(job: DatabaseJob, transaction: DbTransaction): readonly CommittedRowChange[] {
     this.#connection.execute(job.session, 'begin', [], true)
     this.#copyResponse(job)
     if (job.error !== null) {
@@ -213,7 +219,7 @@ export class Execution {
     return []
   }
 
-  #end(job: Job, transaction: Transaction): readonly HistoryRow[] {
+  #end(job: DatabaseJob, transaction: DbTransaction): readonly CommittedRowChange[] {
     const { session } = job
     const command = job.control === 'commit' ? 'commit' : 'rollback'
     this.#connection.execute(session, command, [], true)
@@ -226,46 +232,50 @@ export class Execution {
     const isCommitted = command === 'commit' && job.error === null && tag === 'COMMIT'
     if (isCommitted && transaction.wrote) job.costUs += this.#options.costs.commitUs
     if (command === 'commit' && job.error === null && !isCommitted)
-      this.#fail(job, mistakes.rolledBack)
+      this.#fail(job, transactionMisuseErrors.rolledBack)
     return this.#history?.end(isCommitted) ?? []
   }
 
-  #executeInTransaction(job: Job, transaction: Transaction): readonly HistoryRow[] {
+  #executeInTransaction(
+    job: DatabaseJob,
+    transaction: DbTransaction,
+  ): readonly CommittedRowChange[] {
     const statement = this.#executeStatement(job)
-    if (this.#enforceDeadline(job)) this.#connection.execute(job.session, abortSql, [], true)
+    if (this.#enforceDeadline(job))
+      this.#connection.execute(job.session, abortTransactionSql, [], true)
     if (job.error === null && statement !== null) {
-      this.#history?.follow(statement, this.#connection.answer.told)
+      this.#history?.recordStatement(statement, this.#connection.answer.told)
     }
     transaction.wrote ||= this.#hasWritten
     if (this.#connection.isIdle) {
       // A procedure ended the transaction, or the backend terminated.
       this.#release(transaction)
-      if (job.error === null) this.#fail(job, mistakes.endedInside)
+      if (job.error === null) this.#fail(job, transactionMisuseErrors.endedInside)
       return this.#history?.end(false) ?? []
     }
     return []
   }
 
-  #executeStandalone(job: Job): readonly HistoryRow[] {
+  #executeStandalone(job: DatabaseJob): readonly CommittedRowChange[] {
     const { session } = job
-    if (this.#deadline !== null && canRunInBlock(classifyStatement(job.sql))) {
+    if (this.#deadline !== null && canRunInTransactionBlock(classifyStatement(job.sql))) {
       const changes = this.#executeInBlock(job)
       if (changes !== null) return changes
     }
-    if (mentionsVacuum(job.sql)) this.#connection.askAside(session, flushWalSql)
+    if (mentionsVacuum(job.sql)) this.#connection.queryInSession(session, flushWalSql)
     this.#executeStatement(job)
     const { answer } = this.#connection
     this.#history?.add(answer.told)
     if (!this.#connection.isIdle) {
       this.#connection.execute(session, 'rollback', [], true)
-      this.#fail(job, mistakes.begunAlone)
+      this.#fail(job, transactionMisuseErrors.begunAlone)
     }
     if (job.error === null && this.#hasWritten) job.costUs += this.#options.costs.commitUs
     return this.#history?.end(job.error === null) ?? []
   }
 
   /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
-  #executeInBlock(job: Job): readonly HistoryRow[] | null {
+  #executeInBlock(job: DatabaseJob): readonly CommittedRowChange[] | null {
     const { session } = job
     const connection = this.#connection
     const { answer } = connection
@@ -285,27 +295,27 @@ export class Execution {
     return this.#history?.end(job.error === null) ?? []
   }
 
-  #migrate(job: Job): readonly HistoryRow[] {
+  #migrate(job: DatabaseJob): readonly CommittedRowChange[] {
     const { session } = job
-    const key = migrationKey(session.service, job.sql)
+    const key = getMigrationKey(session.service, job.sql)
     if (this.applied.has(key)) {
       job.result = { rows: [], rowCount: 0 }
       return []
     }
-    if (mentionsVacuum(job.sql)) this.#connection.askAside(session, flushWalSql)
+    if (mentionsVacuum(job.sql)) this.#connection.queryInSession(session, flushWalSql)
     this.#connection.executeScript(session, job.sql)
     this.#copyResponse(job)
     this.#history?.add(this.#connection.answer.told)
     if (!this.#connection.isIdle) {
       this.#connection.execute(session, 'rollback', [], true)
-      this.#fail(job, mistakes.leftOpen)
+      this.#fail(job, transactionMisuseErrors.leftOpen)
     }
     if (job.error === null) this.applied.add(key)
     job.costUs += this.#options.costs.commitUs
     return this.#history?.end(job.error === null) ?? []
   }
 
-  #executeStatement(job: Job): Statement | null {
+  #executeStatement(job: DatabaseJob): SqlStatementInfo | null {
     const connection = this.#connection
     // Switching sessions can write to the catalog, which must not count as the statement's write.
     if (connection.isIdle && connection.fatal === null) connection.sessions.enter(job.session)
@@ -313,29 +323,31 @@ export class Execution {
     const statement = connection.execute(job.session, job.sql, job.params ?? [])
     this.#copyResponse(job)
     this.#hasWritten =
-      hasWritten(statement, connection.answer.tag) || this.#port.nextTransactionId !== transactionId
+      isWriteCommand(statement, connection.answer.tag) ||
+      this.#port.nextTransactionId !== transactionId
     this.#wasSetting = statement?.kind === 'session'
     return statement
   }
 
   /** Copies the connection's response and its cost to the job. */
-  #copyResponse(job: Job): void {
+  #copyResponse(job: DatabaseJob): void {
     const { answer } = this.#connection
-    job.error = answer.error && explained(answer.error, job.session.service, this.#options.owners)
+    job.error =
+      answer.error && addPgErrorHint(answer.error, job.session.service, this.#options.owners)
     job.costUs += answer.sleptUs + this.#port.waitedUs
-    this.hasUnlocked ||= answer.session.some(({ code }) => code === sessionCodes.unlock)
+    this.hasUnlocked ||= answer.session.some(({ code }) => code === sessionNoticeCodes.unlock)
     if (answer.error !== null) return
     const { rows, rowCount } = answer
     job.result = { rows, rowCount }
     job.costUs += rowCount * this.#options.costs.rowUs
   }
 
-  #release(transaction: Transaction): void {
+  #release(transaction: DbTransaction): void {
     transaction.state = 'over'
     this.holder = null
   }
 
-  #fail(job: Job, error: DatabaseErrorFields): void {
+  #fail(job: DatabaseJob, error: DatabaseErrorFields): void {
     job.result = null
     job.error = error
   }

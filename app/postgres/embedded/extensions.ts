@@ -23,7 +23,7 @@ export const extensionBundles: ReadonlyMap<string, readonly string[]> = new Map<
 const createExtensionPattern = /\bcreate\s+extension\s+(?:if\s+not\s+exists\s+)?\\?"?([\w-]+)/gi
 
 /** Returns the sorted names of the bundles for the extensions that a service's code creates. */
-export function bundlesIn(code: string): string[] {
+export function findExtensionBundles(code: string): string[] {
   const bundles = new Set<string>()
   for (const [, name] of code.matchAll(createExtensionPattern)) {
     for (const bundle of extensionBundles.get(name!.toLowerCase()) ?? []) bundles.add(bundle)
@@ -34,7 +34,7 @@ export function bundlesIn(code: string): string[] {
 const unavailablePattern = /^extension "(.+)" is not available$/
 
 /** Returns a hint for an "extension is not available" error, or null for any other message. */
-export function extensionAdvice(message: string): string | null {
+export function getExtensionHint(message: string): string | null {
   const [, name] = unavailablePattern.exec(message) ?? []
   if (name === undefined) return null
   if (extensionBundles.has(name)) {

@@ -1,12 +1,12 @@
-import type { DbSession, Job } from '../job.ts'
+import type { DatabaseJob, DbSession } from '../job.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 
 /** Tracks the jobs that are waiting for another session's advisory lock while other jobs run. */
-export class Sleepers<J extends Job> {
+export class AdvisoryLockWaiters<J extends DatabaseJob> {
   readonly #holderByJob = new Map<J, DbSession>()
 
   /** Returns the session that holds the lock that a job is waiting for, if any. */
-  keeperOf(job: J): DbSession | undefined {
+  getLockHolder(job: J): DbSession | undefined {
     return this.#holderByJob.get(job)
   }
 

@@ -1,6 +1,6 @@
 import type { DbSession } from '../job.ts'
-import { Status } from '../wire/response-parser.ts'
-import type { Connection } from './connection.ts'
+import { PgTransactionStatus } from '../wire/response-parser.ts'
+import type { EmbeddedConnection } from './connection.ts'
 
 /** PostgreSQL counts the current transaction separately from the earlier ones. */
 const buildTotalSql = (counter: string): string =>
@@ -36,12 +36,12 @@ interface Counters {
  * Counts the 8 kB table and index pages that each statement accesses, using PostgreSQL's
  * statistics.
  */
-export class PageCount {
-  readonly #connection: Connection
+export class PageAccessCounter {
+  readonly #connection: EmbeddedConnection
   /** Null until the first statement of a run. */
   #counters: ReadonlyMap<number, Counters> | null = null
 
-  constructor(connection: Connection) {
+  constructor(connection: EmbeddedConnection) {
     this.#connection = connection
   }
 
@@ -75,7 +75,7 @@ export class PageCount {
    */
   #estimateDistinctPages(session: DbSession, increases: readonly Counters[]): number {
     const sql = buildSizesSql(increases.map(({ id }) => id))
-    const rows = this.#connection.askAside(session, sql) as { id: number; size: number }[]
+    const rows = this.#connection.queryInSession(session, sql) as { id: number; size: number }[]
     const sizes = new Map(rows.map(({ id, size }) => [id, size]))
     let pages = 0
     for (const { id, accesses, inserted, size: growth } of increases) {
@@ -86,8 +86,8 @@ export class PageCount {
   }
 
   #read(session: DbSession): Map<number, Counters> | null {
-    if (this.#connection.answer.status === Status.failed) return null
-    const rows = this.#connection.askAside(session, countersSql) as Counters[]
+    if (this.#connection.answer.status === PgTransactionStatus.failed) return null
+    const rows = this.#connection.queryInSession(session, countersSql) as Counters[]
     return new Map(rows.map((row) => [row.id, row]))
   }
 }

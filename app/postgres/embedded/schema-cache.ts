@@ -1,10 +1,10 @@
 /** Caches the list of tables in a database, because most runs do not change the schema. */
 
-import { ownSchema } from '../sql/bootstrap-sql.ts'
-import type { Connection } from './connection.ts'
+import { internalSchemaName } from '../sql/bootstrap-sql.ts'
+import type { EmbeddedConnection } from './connection.ts'
 
 /** A table's name, columns, and primary key. */
-export interface Table {
+export interface CatalogTable {
   readonly schema: string
   readonly table: string
   readonly columns: readonly string[]
@@ -15,9 +15,9 @@ export interface Table {
 }
 
 /** All tables, and the version marker of the system catalog from which they were read. */
-export interface Catalogue {
+export interface CachedSchema {
   readonly mark: number | undefined
-  readonly tables: readonly Table[]
+  readonly tables: readonly CatalogTable[]
 }
 
 /** Partitions are excluded, because their rows belong to the parent table. */
@@ -37,17 +37,20 @@ select s.nspname as schema, t.relname as table,
   t.relpages as pages
 from pg_class t join pg_namespace s on s.oid = t.relnamespace
 where t.relkind in ('r', 'p') and t.relpersistence <> 't' and not t.relispartition
-  and s.nspname !~ '^pg_' and s.nspname not in ('information_schema', '${ownSchema}')
+  and s.nspname !~ '^pg_' and s.nspname not in ('information_schema', '${internalSchemaName}')
 order by t.oid`
 
 /** Returns the current tables, reusing `cached` if the system catalog has not changed. */
-export function tablesOf(connection: Connection, cached: Catalogue | null): readonly Table[] {
+export function listCatalogTables(
+  connection: EmbeddedConnection,
+  cached: CachedSchema | null,
+): readonly CatalogTable[] {
   if (cached?.mark !== undefined && connection.port.catalogueMark === cached.mark)
     return cached.tables
-  return connection.ask(tablesSql) as Table[]
+  return connection.queryAsOwner(tablesSql) as CatalogTable[]
 }
 
 /** Reads the tables and the catalog's version marker for later reuse. */
-export function readCatalogue(connection: Connection): Catalogue {
-  return { tables: tablesOf(connection, null), mark: connection.port.catalogueMark }
+export function readDatabaseSchema(connection: EmbeddedConnection): CachedSchema {
+  return { tables: listCatalogTables(connection, null), mark: connection.port.catalogueMark }
 }

@@ -1,16 +1,21 @@
 /** The timeout settings of the sessions that share the embedded database's one connection. */
 
-import type { DbSession, Job } from '../job.ts'
-import { shownTimeoutUs, type TimeoutName, Timeouts, UsedTimeouts } from '../timeouts.ts'
-import { Status } from '../wire/response-parser.ts'
-import type { Connection } from './connection.ts'
+import type { DatabaseJob, DbSession } from '../job.ts'
+import {
+  ConnectionTimeouts,
+  parseShowTimeoutUs,
+  ReferencedTimeoutSettings,
+  type TimeoutName,
+} from '../timeouts.ts'
+import { PgTransactionStatus } from '../wire/response-parser.ts'
+import type { EmbeddedConnection } from './connection.ts'
 
 export class SessionTimeouts {
-  readonly #connection: Connection
-  readonly #used = new UsedTimeouts()
-  readonly #bySession = new Map<DbSession, Timeouts>()
+  readonly #connection: EmbeddedConnection
+  readonly #used = new ReferencedTimeoutSettings()
+  readonly #bySession = new Map<DbSession, ConnectionTimeouts>()
 
-  constructor(connection: Connection) {
+  constructor(connection: EmbeddedConnection) {
     this.#connection = connection
   }
 
@@ -26,12 +31,12 @@ export class SessionTimeouts {
     for (const sql of migrations) this.#used.addFromText(sql)
   }
 
-  get(session: DbSession): Timeouts | undefined {
+  get(session: DbSession): ConnectionTimeouts | undefined {
     return this.#bySession.get(session)
   }
 
   /** Returns the timeouts that apply to a job that is about to run. */
-  before(job: Job, nowUs: number): Timeouts | undefined {
+  before(job: DatabaseJob, nowUs: number): ConnectionTimeouts | undefined {
     this.#used.addFromJob(job)
     if (!this.isInUse) return undefined
     // The first session of a service inherits the settings that its migrations made.
@@ -42,13 +47,13 @@ export class SessionTimeouts {
   /** Reads the session's current values. Unlike a query, `SHOW` takes no snapshot. */
   read(session: DbSession, nowUs: number): void {
     const connection = this.#connection
-    const timeouts = this.#bySession.get(session) ?? new Timeouts()
+    const timeouts = this.#bySession.get(session) ?? new ConnectionTimeouts()
     this.#bySession.set(session, timeouts)
     const values = new Map<TimeoutName, number>()
     for (const name of this.#used.names) {
-      values.set(name, shownTimeoutUs(connection.askAside(session, `show ${name}`)))
+      values.set(name, parseShowTimeoutUs(connection.queryInSession(session, `show ${name}`)))
     }
-    const hasFailed = connection.answer.status === Status.failed
+    const hasFailed = connection.answer.status === PgTransactionStatus.failed
     timeouts.update(hasFailed ? null : values, !connection.isIdle, nowUs)
   }
 

@@ -5,13 +5,17 @@
  */
 
 import type { DbSession } from '../job.ts'
-import { historySql } from '../sql/bootstrap-sql.ts'
-import { actAsSql, pathOf, roleOf } from '../sql/roles.ts'
-import type { Possessions, Thing } from '../sql/session-effects.ts'
-import { putInSql, sessionCodes, takeOutSql } from '../sql/session-sql.ts'
+import { buildHistorySettingSql } from '../sql/bootstrap-sql.ts'
+import { buildSetRoleSql, getQuotedServiceRole, getServiceSearchPath } from '../sql/roles.ts'
+import type { SessionStateKind, SqlSessionEffects } from '../sql/session-effects.ts'
+import {
+  buildRestoreSessionSql,
+  buildSaveSessionSql,
+  sessionNoticeCodes,
+} from '../sql/session-sql.ts'
 
 /** The saved state of a session, as returned by `orrery.take_out`. */
-export interface Held {
+export interface SavedSessionState {
   readonly settings: Readonly<Record<string, string | null>>
   readonly locks: readonly { readonly lock: string; readonly how: string; readonly times: number }[]
   /** Maps the placeholder name of each temporary table to its original name. */
@@ -23,17 +27,17 @@ export interface Held {
 }
 
 /** The state that {@link SessionMultiplexer.reset} restores. */
-export interface SessionsState {
+export interface SessionMultiplexerState {
   readonly settings: readonly string[]
-  readonly things: readonly Thing[]
+  readonly things: readonly SessionStateKind[]
   /** The session state left by each service's migrations, which its first session inherits. */
-  readonly left: ReadonlyMap<string, Held>
+  readonly left: ReadonlyMap<string, SavedSessionState>
   /** The service whose role the connection is using. */
   readonly acts: string | null
 }
 
 /** The connection that the sessions share. */
-export interface Desk {
+export interface SharedSessionConnection {
   readonly isShared: boolean
   readonly history: boolean
   /**
@@ -46,23 +50,23 @@ export interface Desk {
 const owner = ''
 
 /** Tracks the active session of the connection and the saved state of the other sessions. */
-export class Sessions {
-  readonly #connection: Desk
+export class SessionMultiplexer {
+  readonly #connection: SharedSessionConnection
   /** The session whose state is loaded into the connection, if any. */
   #active: DbSession | null = null
   /** The service or owner whose role is active, or null if the role must be set again. */
   #activeService: string | null = null
   /** The settings and kinds of state that any session has used. */
   readonly #settings = new Set<string>()
-  readonly #stateKinds = new Set<Thing>()
-  readonly #saved = new Map<DbSession, Held>()
-  readonly #inherited = new Map<string, Held>()
+  readonly #stateKinds = new Set<SessionStateKind>()
+  readonly #saved = new Map<DbSession, SavedSessionState>()
+  readonly #inherited = new Map<string, SavedSessionState>()
   /** Temporary tables of ended sessions that must be dropped. */
   #orphanedTables: string[] = []
   /** Whether a session has ended and the connection still considers its locks to be held. */
   #isStale = false
 
-  constructor(connection: Desk) {
+  constructor(connection: SharedSessionConnection) {
     this.#connection = connection
   }
 
@@ -90,22 +94,22 @@ export class Sessions {
   }
 
   /** Starts tracking the settings and state that a statement may have created. */
-  note(effects: Possessions | null): void {
+  trackEffects(effects: SqlSessionEffects | null): void {
     if (effects === null) return
     for (const name of effects.settings) this.#settings.add(name)
     for (const kind of effects.things) this.#stateKinds.add(kind)
   }
 
   /** Starts tracking the settings and locks that SQL functions reported in notices. */
-  noteTold(notices: readonly { readonly code: string; readonly text: string }[]): void {
+  trackNotices(notices: readonly { readonly code: string; readonly text: string }[]): void {
     for (const { code, text } of notices) {
-      if (code === sessionCodes.set) this.#settings.add(text)
+      if (code === sessionNoticeCodes.set) this.#settings.add(text)
       else this.#stateKinds.add('locks')
     }
   }
 
   /** Forces the role to be set again, because a statement changed the role or Orrery's settings. */
-  upset(): void {
+  invalidateRole(): void {
     this.#activeService = null
   }
 
@@ -127,7 +131,7 @@ export class Sessions {
   }
 
   /** Returns the inactive session that holds an advisory lock, if any. */
-  holderOf(lock: string): DbSession | null {
+  findLockHolder(lock: string): DbSession | null {
     for (const [session, { locks }] of this.#saved) {
       if (locks.some((held) => held.lock === lock)) return session
     }
@@ -135,7 +139,7 @@ export class Sessions {
   }
 
   /** Captures the state of all sessions. No session may be active. */
-  state(): SessionsState {
+  state(): SessionMultiplexerState {
     const left = new Map([...this.#saved].map(([{ service }, held]) => [service, held]))
     return {
       settings: [...this.#settings],
@@ -145,13 +149,13 @@ export class Sessions {
     }
   }
 
-  reset({ settings, things, left, acts }: SessionsState): void {
+  reset({ settings, things, left, acts }: SessionMultiplexerState): void {
     this.#active = null
     // Row change reporting is enabled together with the role.
     this.#activeService = this.#connection.history ? null : acts
     this.#settings.clear()
     this.#stateKinds.clear()
-    this.note({ settings, things })
+    this.trackEffects({ settings, things })
     this.#saved.clear()
     this.#inherited.clear()
     for (const [service, held] of left) this.#inherited.set(service, held)
@@ -161,7 +165,9 @@ export class Sessions {
 
   #switchRole(service: string): void {
     const { history, isShared } = this.#connection
-    this.#connection.command(`reset role; ${historySql(history)}; ${actAsSql(service, isShared)}`)
+    this.#connection.command(
+      `reset role; ${buildHistorySettingSql(history)}; ${buildSetRoleSql(service, isShared)}`,
+    )
   }
 
   #swapState(session: DbSession | null): void {
@@ -169,19 +175,26 @@ export class Sessions {
     const settings = ['search_path', ...this.#settings]
     if (this.#active !== null) this.#saveState(this.#active, settings)
     const held = this.#takeSaved(session)
-    const path = session === null ? null : pathOf(session.service, isShared)
+    const path = session === null ? null : getServiceSearchPath(session.service, isShared)
     const state = { ...held, settings: { search_path: path, ...held?.settings } }
-    const restoreSql = putInSql(settings, state, this.#listHeldLocks(), this.#orphanedTables)
-    const role = session === null ? '' : `; set role ${roleOf(session.service)}`
-    this.#connection.command(`reset role; ${historySql(history)}; ${restoreSql}${role}`)
+    const restoreSql = buildRestoreSessionSql(
+      settings,
+      state,
+      this.#listHeldLocks(),
+      this.#orphanedTables,
+    )
+    const role = session === null ? '' : `; set role ${getQuotedServiceRole(session.service)}`
+    this.#connection.command(`reset role; ${buildHistorySettingSql(history)}; ${restoreSql}${role}`)
     this.#orphanedTables = []
     this.#isStale = false
   }
 
   #saveState(session: DbSession, settings: readonly string[]): void {
     if (this.#activeService === null) this.#switchRole(session.service)
-    const saveSql = takeOutSql(settings, [...this.#stateKinds])
-    const [row] = this.#connection.command(`reset role; ${saveSql}`) as { held: Held }[]
+    const saveSql = buildSaveSessionSql(settings, [...this.#stateKinds])
+    const [row] = this.#connection.command(`reset role; ${saveSql}`) as {
+      held: SavedSessionState
+    }[]
     // The backend terminated during the command.
     if (row === undefined) return
     const { held } = row
@@ -190,7 +203,7 @@ export class Sessions {
     else this.#orphanedTables.push(...tables)
   }
 
-  #takeSaved(session: DbSession | null): Held | undefined {
+  #takeSaved(session: DbSession | null): SavedSessionState | undefined {
     if (session === null) return undefined
     const held = this.#saved.get(session) ?? this.#inherited.get(session.service)
     this.#saved.delete(session)

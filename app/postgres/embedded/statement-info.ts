@@ -1,16 +1,20 @@
-import { type Possessions, possessionsOf } from '../sql/session-effects.ts'
-import { kindOf, type SqlKind, statementWords } from '../sql/tokenizer.ts'
+import { inferSessionEffects, type SqlSessionEffects } from '../sql/session-effects.ts'
+import {
+  getSqlStatementKind,
+  type SqlStatementKind,
+  tokenizeSqlStatements,
+} from '../sql/tokenizer.ts'
 
 /** The properties of a statement that can be derived from its text. */
-export class Statement {
+export class SqlStatementInfo {
   readonly sql: string
-  readonly kind: SqlKind
+  readonly kind: SqlStatementKind
   /** The first keyword, in lower case. */
   readonly command: string
   /** Whether it may reset the role or settings, so that the session must be set up again. */
-  readonly upsets: boolean
+  readonly resetsSession: boolean
   /** The session state that it may create. This is null for nearly all statements. */
-  readonly leaves: Possessions | null
+  readonly sessionEffects: SqlSessionEffects | null
   /** Whether it drops every temporary table of the connection. */
   readonly discardsTables: boolean
   /** Whether it returns a query plan. */
@@ -20,28 +24,28 @@ export class Statement {
 
   constructor(sql: string) {
     this.sql = sql
-    const [tokens = []] = statementWords(sql)
-    this.kind = kindOf(tokens)
+    const [tokens = []] = tokenizeSqlStatements(sql)
+    this.kind = getSqlStatementKind(tokens)
     this.command = tokens[0] ?? ''
-    this.leaves = possessionsOf(sql, [tokens])
+    this.sessionEffects = inferSessionEffects(sql, [tokens])
     this.discardsTables = tokens[0] === 'discard' && /^(all|temp|temporary)$/.test(tokens[1] ?? '')
     this.isPlan = tokens[0] === 'explain'
     this.target = tokens.at(-1) ?? ''
-    this.upsets =
+    this.resetsSession =
       this.kind === 'session' &&
       tokens.some((token) => token === 'role' || token === 'authorization' || token === 'all')
   }
 }
 
 const maxCachedStatements = 1_000
-const cache = new Map<string, Statement>()
+const cache = new Map<string, SqlStatementInfo>()
 
 /** Classifies a statement. The result depends only on the text, so it is safe to cache. */
-export function classifyStatement(sql: string): Statement {
+export function classifyStatement(sql: string): SqlStatementInfo {
   let statement = cache.get(sql)
   if (statement === undefined) {
     if (cache.size >= maxCachedStatements) cache.clear()
-    statement = new Statement(sql)
+    statement = new SqlStatementInfo(sql)
     cache.set(sql, statement)
   }
   return statement

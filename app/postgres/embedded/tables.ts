@@ -1,9 +1,9 @@
 /** Reads the contents of a database's tables before and after a run. */
-import type { TableShape } from '../../trace/format.ts'
-import { quotedName } from '../sql/roles.ts'
-import { rowCells } from '../wire/decode-values.ts'
-import type { Connection } from './connection.ts'
-import { type Catalogue, type Table, tablesOf } from './schema-cache.ts'
+import type { TableDefinition } from '../../trace/format.ts'
+import { quoteSqlIdentifier } from '../sql/roles.ts'
+import { parsePgRowText } from '../wire/decode-values.ts'
+import type { EmbeddedConnection } from './connection.ts'
+import { type CachedSchema, type CatalogTable, listCatalogTables } from './schema-cache.ts'
 
 /**
  * The maximum number of rows per table in a run's result. Longer tables are truncated and reported.
@@ -18,16 +18,16 @@ const longTablePages = 2_048
 const firstRowsLimit = 20_000
 
 /** Identifies a table in the trace. */
-export interface Place {
+export interface TableLocation {
   readonly service: string
   readonly table: string
 }
 
 /** Returns a function that maps a schema and table name to the table's identity in the trace. */
-export function placesOf(
+export function createTableLocator(
   services: readonly string[],
   isShared: boolean,
-): (schema: string, table: string) => Place {
+): (schema: string, table: string) => TableLocation {
   return (schema, table) => {
     if (isShared && services.includes(schema)) return { service: schema, table }
     const isPlain = schema === 'public'
@@ -36,7 +36,7 @@ export function placesOf(
 }
 
 /** A table and its rows in PostgreSQL's text format. */
-export interface TableState {
+export interface TableTextSnapshot {
   readonly schema: string
   readonly table: string
   readonly columns: readonly string[]
@@ -50,57 +50,62 @@ export interface TableState {
 /**
  * Builds the FROM and ORDER BY clauses. A table without a primary key is read in physical order.
  */
-function buildFromSql({ schema, table, key }: Table): string {
-  const order = key.length > 0 ? key.map(quotedName).join(', ') : 'orrery_row.ctid'
-  return `from ${quotedName(schema)}.${quotedName(table)} orrery_row order by ${order}`
+function buildFromSql({ schema, table, key }: CatalogTable): string {
+  const order = key.length > 0 ? key.map(quoteSqlIdentifier).join(', ') : 'orrery_row.ctid'
+  return `from ${quoteSqlIdentifier(schema)}.${quoteSqlIdentifier(table)} orrery_row order by ${order}`
 }
 
 /** Reads the initial rows of every table. */
-export function readTables(connection: Connection, catalogue: Catalogue): TableState[] {
+export function readInitialTables(
+  connection: EmbeddedConnection,
+  catalogue: CachedSchema,
+): TableTextSnapshot[] {
   return catalogue.tables.map((row) => {
     const isLong = row.pages > longTablePages
     const limit = isLong ? ` limit ${firstRowsLimit}` : ''
-    const results = connection.ask(`select orrery_row::text as row ${buildFromSql(row)}${limit}`)
+    const results = connection.queryAsOwner(
+      `select orrery_row::text as row ${buildFromSql(row)}${limit}`,
+    )
     const rows = (results as { row: string }[]).map((cells) => cells.row)
     if (!isLong) return toTableState(row, rows)
-    const name = `${quotedName(row.schema)}.${quotedName(row.table)}`
-    const [all] = connection.ask(`select count(*)::integer as count from ${name}`)
+    const name = `${quoteSqlIdentifier(row.schema)}.${quoteSqlIdentifier(row.table)}`
+    const [all] = connection.queryAsOwner(`select count(*)::integer as count from ${name}`)
     return toTableState(row, rows, (all as { count: number }).count - rows.length)
   })
 }
 
 function toTableState(
-  { schema, table, columns, key }: Table,
+  { schema, table, columns, key }: CatalogTable,
   rows: readonly string[],
   more = 0,
-): TableState {
+): TableTextSnapshot {
   return { schema, table, columns, key: key.map((name) => columns.indexOf(name)), rows, more }
 }
 
 /** Converts a table to its representation in the trace. */
-export function shapeOf(
-  { schema, table, columns, key, rows, more }: TableState,
-  locateTable: (schema: string, table: string) => Place,
-): TableShape {
-  const shape = { columns, key, rows: rows.map(rowCells), ...locateTable(schema, table) }
+export function toTableShape(
+  { schema, table, columns, key, rows, more }: TableTextSnapshot,
+  locateTable: (schema: string, table: string) => TableLocation,
+): TableDefinition {
+  const shape = { columns, key, rows: rows.map(parsePgRowText), ...locateTable(schema, table) }
   return more === 0 ? shape : { ...shape, more }
 }
 
 /** Rows by service and table name. */
-export type Tables = Record<string, Record<string, unknown[]>>
+export type RowsByServiceTable = Record<string, Record<string, unknown[]>>
 /** Lazily read rows by service and table name. A service without tables maps to undefined. */
-export type TablesOnDemand = Record<string, Tables[string] | undefined>
+export type LazyTableRows = Record<string, RowsByServiceTable[string] | undefined>
 
 /** The rows of every table at the end of a run, as objects. */
 export interface FinalTables {
   /** Rows by service and table name. Each table is read on first access. */
-  readonly tables: Tables
+  readonly tables: RowsByServiceTable
   /** The same rows for display. Timestamps are strings, because a `Date` has no microseconds. */
-  readonly shown: Tables
+  readonly shown: RowsByServiceTable
   /** The schema of every table, including tables created during the run, without rows. */
-  readonly shapes: readonly TableShape[]
+  readonly shapes: readonly TableDefinition[]
   /** The accessed entries of {@link tables} that were truncated. */
-  readonly cut: readonly Place[]
+  readonly cut: readonly TableLocation[]
 }
 
 /**
@@ -108,26 +113,26 @@ export interface FinalTables {
  * schema at the start of the run, if it was read.
  */
 export function readFinalTables(
-  connection: Connection,
-  locateTable: (schema: string, table: string) => Place,
-  initialSchema: Catalogue | null,
+  connection: EmbeddedConnection,
+  locateTable: (schema: string, table: string) => TableLocation,
+  initialSchema: CachedSchema | null,
 ): FinalTables {
-  const tables: Tables = {}
-  const shown: Tables = {}
-  const shapes: TableShape[] = []
-  const cut: Place[] = []
-  for (const row of tablesOf(connection, initialSchema)) {
+  const tables: RowsByServiceTable = {}
+  const shown: RowsByServiceTable = {}
+  const shapes: TableDefinition[] = []
+  const cut: TableLocation[] = []
+  for (const row of listCatalogTables(connection, initialSchema)) {
     const location = locateTable(row.schema, row.table)
     const sql = `select orrery_row.* ${buildFromSql(row)} limit ${finalRowsLimit + 1}`
     const read = (times?: null) => {
-      const rows = connection.ask(sql, times)
+      const rows = connection.queryAsOwner(sql, times)
       if (rows.length > finalRowsLimit) {
         rows.length = finalRowsLimit
         if (times !== null) cut.push(location)
       }
       return rows
     }
-    shapes.push(shapeOf(toTableState(row, []), locateTable))
+    shapes.push(toTableShape(toTableState(row, []), locateTable))
     tables[location.service] ??= {}
     shown[location.service] ??= {}
     const serviceTables = tables[location.service]!
@@ -162,12 +167,15 @@ function defineLazy<T>(object: Record<string, T>, name: string, compute: () => T
  * Combines the tables of several databases. Each database is read when one of its services is first
  * accessed.
  */
-export function tablesOnDemand(
-  databases: readonly { readonly services: readonly string[]; readonly read: () => Tables }[],
-): TablesOnDemand {
-  const tables: TablesOnDemand = {}
+export function combineLazyTables(
+  databases: readonly {
+    readonly services: readonly string[]
+    readonly read: () => RowsByServiceTable
+  }[],
+): LazyTableRows {
+  const tables: LazyTableRows = {}
   for (const { services, read } of databases) {
-    let serviceTables: Tables | null = null
+    let serviceTables: RowsByServiceTable | null = null
     const compute = () => {
       serviceTables ??= read()
       return serviceTables
@@ -178,8 +186,8 @@ export function tablesOnDemand(
 }
 
 /** Reads all lazy tables immediately. */
-export function allOf(tables: TablesOnDemand): Tables {
-  const all: Tables = {}
+export function readAllLazyTables(tables: LazyTableRows): RowsByServiceTable {
+  const all: RowsByServiceTable = {}
   for (const [service, serviceTables] of Object.entries(tables)) {
     if (serviceTables !== undefined) all[service] = { ...serviceTables }
   }

@@ -2,7 +2,7 @@
  * Warns when the single connection made a run behave differently than it would on a real server.
  */
 import type { RunWarning } from '../../protocol/run.ts'
-import type { Job, Transaction } from '../job.ts'
+import type { DatabaseJob, DbTransaction } from '../job.ts'
 
 /** Shorter waits are ordinary database latency and are not reported. */
 const longWaitUs = 10_000
@@ -18,20 +18,20 @@ interface WaitStats {
 }
 
 /** Observes the transactions of one database and collects warnings for the end of the run. */
-export class Remarks {
-  readonly #arrivedUs = new Map<Transaction, number>()
+export class EmbeddedWarningCollector {
+  readonly #arrivedUs = new Map<DbTransaction, number>()
   readonly #waits = new Map<string, WaitStats>()
   readonly #listening = new Map<string, RunWarning>()
   readonly #warnings = new Map<string, RunWarning>()
   #openedUs = 0
 
   /** Records when a transaction's BEGIN reached the database. */
-  arrived(transaction: Transaction, nowUs: number): void {
+  arrived(transaction: DbTransaction, nowUs: number): void {
     this.#arrivedUs.set(transaction, nowUs)
   }
 
   /** Records that a transaction has acquired the connection. */
-  begun(transaction: Transaction, nowUs: number): void {
+  begun(transaction: DbTransaction, nowUs: number): void {
     const waitedUs = nowUs - (this.#arrivedUs.get(transaction) ?? nowUs)
     this.#arrivedUs.delete(transaction)
     this.#openedUs = nowUs
@@ -47,19 +47,19 @@ export class Remarks {
   }
 
   /** Records a warning for a LISTEN statement. */
-  listens({ session: { service }, line }: Job): void {
+  warnAboutListen({ session: { service }, line }: DatabaseJob): void {
     const advice = 'Use publish and subscribe, or poll for new rows'
     const message = `Orrery does not deliver notifications to a session that runs LISTEN. ${advice}.`
     this.#listening.set(`${service} ${line}`, { message, file: `${service}.ts`, line, service })
   }
 
   /** Records a warning once for each line. */
-  warn({ session: { service, file }, line }: Job, message: string): void {
+  warn({ session: { service, file }, line }: DatabaseJob, message: string): void {
     this.#warnings.set(`${file} ${line} ${message}`, { message, file, line, service })
   }
 
   /** Returns all warnings. `open` is the transaction that has not ended, if any. */
-  list(open: Transaction | null, nowUs: number): RunWarning[] {
+  list(open: DbTransaction | null, nowUs: number): RunWarning[] {
     const warnings = [
       ...this.#listening.values(),
       ...[...this.#waits.values()].map(createWaitWarning),
@@ -68,7 +68,7 @@ export class Remarks {
     const openUs = nowUs - this.#openedUs
     if (open === null || openUs < longOpenUs) return warnings
     const waiting = [...this.#arrivedUs.keys()].filter(({ state }) => state === 'waiting').length
-    return [neverEnded(open, openUs, waiting), ...warnings]
+    return [createOpenTransactionWarning(open, openUs, waiting), ...warnings]
   }
 
   clear(): void {
@@ -87,8 +87,8 @@ function createWaitWarning({ service, line, count, longestUs }: WaitStats): RunW
 }
 
 /** Creates the warning for a transaction that was still open when the run ended. */
-export function neverEnded(
-  { session, line }: Transaction,
+export function createOpenTransactionWarning(
+  { session, line }: DbTransaction,
   openUs: number,
   waiting: number,
 ): RunWarning {

@@ -6,48 +6,53 @@
  */
 
 import type { RunWarning } from '../../protocol/run.ts'
-import type { ActorOptions, ActorState } from '../embedded/actor.ts'
-import { Connection as OwnerConnection } from '../embedded/connection.ts'
-import { mistakes } from '../embedded/execution.ts'
+import type { DatabaseActorOptions, DatabaseActorState } from '../embedded/actor.ts'
+import { EmbeddedConnection as OwnerConnection } from '../embedded/connection.ts'
+import { transactionMisuseErrors } from '../embedded/execution.ts'
 import { type FinalTables, readFinalTables } from '../embedded/tables.ts'
-import { brokenOff } from '../health.ts'
-import { type ActorHost, type DbSession, drop, type Job } from '../job.ts'
-import { Queue } from '../statement-queue.ts'
-import { closesConnection } from '../timeouts.ts'
+import { crashedDuringStatementError } from '../health.ts'
+import {
+  abandonDatabaseJob,
+  type DatabaseActorHost,
+  type DatabaseJob,
+  type DbSession,
+} from '../job.ts'
+import { FifoQueue } from '../statement-queue.ts'
+import { isConnectionClosingTimeout } from '../timeouts.ts'
 import type { PostgresPort } from '../wire/port.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import type { ActiveConnection } from './active-connection.ts'
-import { findExhaustion, type Pool } from './connection-pool.ts'
-import type { ServerPort } from './port.ts'
-import { Stepper } from './stepper.ts'
-import { Remarks } from './warnings.ts'
+import { findPoolExhaustion, type InstanceConnectionPool } from './connection-pool.ts'
+import type { PostgresServerPort } from './port.ts'
+import { ServerConnectionStepper } from './stepper.ts'
+import { ServerWarningCollector } from './warnings.ts'
 
 /** Schedules the jobs of one database across concurrent connections. */
-export class ServerActor<J extends Job> {
-  readonly #server: ServerPort
-  readonly #host: ActorHost<J>
-  readonly #options: ActorOptions
+export class ServerDatabaseActor<J extends DatabaseJob> {
+  readonly #server: PostgresServerPort
+  readonly #host: DatabaseActorHost<J>
+  readonly #options: DatabaseActorOptions
   readonly #owner: PostgresPort
-  readonly #pools = new Map<DbSession, Pool<J>>()
-  readonly #stepper: Stepper<J>
-  readonly #warnings: Remarks<J>
+  readonly #pools = new Map<DbSession, InstanceConnectionPool<J>>()
+  readonly #stepper: ServerConnectionStepper<J>
+  readonly #warnings: ServerWarningCollector<J>
   /** What each blocked job was waiting for when the run ended. */
   #lastWaits: ReadonlyMap<J, string> | null = null
 
   /** `owner` is a connection that may read all tables. */
   constructor(
-    server: ServerPort,
+    server: PostgresServerPort,
     owner: PostgresPort,
-    host: ActorHost<J>,
-    state: ActorState,
-    options: ActorOptions,
+    host: DatabaseActorHost<J>,
+    state: DatabaseActorState,
+    options: DatabaseActorOptions,
   ) {
     this.#server = server
     this.#host = host
     this.#owner = owner
     this.#options = options
-    this.#warnings = new Remarks(server.isRepeatable)
-    this.#stepper = new Stepper(server, host, options, this.#warnings, state)
+    this.#warnings = new ServerWarningCollector(server.isRepeatable)
+    this.#stepper = new ServerConnectionStepper(server, host, options, this.#warnings, state)
   }
 
   /** The reason the server terminated, or null while it is running. */
@@ -59,17 +64,18 @@ export class ServerActor<J extends Job> {
   arrive(job: J): void {
     const { control, session, transaction } = job
     if (control === 'gone') this.#disconnect(job)
-    else if (!session.isOpen) drop(job)
+    else if (!session.isOpen) abandonDatabaseJob(job)
     else if (transaction === null || control === 'begin') {
       const pool = this.#getPool(session)
       pool.queue.push(job)
       this.#drainQueue(pool)
     } else {
-      const { seats: connectionsInPool } = this.#getPool(session)
+      const { connections: connectionsInPool } = this.#getPool(session)
       const active = connectionsInPool.find(
         ({ connection }) => connection.transaction === transaction,
       )
-      if (active === undefined) this.#stepper.refuse(job, transaction.terminatedBy ?? mistakes.over)
+      if (active === undefined)
+        this.#stepper.reject(job, transaction.terminatedBy ?? transactionMisuseErrors.over)
       else {
         active.inbox.push(job)
         this.#runNext(active)
@@ -79,11 +85,11 @@ export class ServerActor<J extends Job> {
 
   /** Completes a job whose virtual cost has elapsed. */
   finished(job: J): void {
-    const active = this.#stepper.seatOf(job)
+    const active = this.#stepper.findConnection(job)
     if (active !== undefined) active.job = null
     if (job.control !== 'gone') this.#host.answer(job)
     if (active === undefined) return
-    if (active.gone === null && closesConnection(job.error)) {
+    if (active.gone === null && isConnectionClosingTimeout(job.error)) {
       this.#terminate(active, job, job.error!)
       return
     }
@@ -102,7 +108,7 @@ export class ServerActor<J extends Job> {
 
   /** Handles a timer that was started for a job. The job may have continued since then. */
   expire(job: J): void {
-    const active = this.#stepper.seats.find(
+    const active = this.#stepper.connections.find(
       (candidate) =>
         candidate.job === job ||
         (job.transaction !== null && candidate.connection.transaction === job.transaction),
@@ -117,8 +123,8 @@ export class ServerActor<J extends Job> {
     const { transaction } = active.connection
     if (transaction !== null) transaction.terminatedBy = error
     const pool = this.#getPool(job.session)
-    pool.seats.splice(pool.seats.indexOf(active), 1)
-    for (const waiting of active.inbox.list()) this.#stepper.refuse(waiting, error)
+    pool.connections.splice(pool.connections.indexOf(active), 1)
+    for (const waiting of active.inbox.list()) this.#stepper.reject(waiting, error)
     active.inbox.replace([])
     active.gone = this.#host.timers!.createRollback(job)
     this.#runNext(active)
@@ -128,13 +134,13 @@ export class ServerActor<J extends Job> {
   /** The database has crashed, so no statement that is queued or waiting for a lock will run. */
   dropWaiting(): void {
     for (const { queue } of this.#pools.values()) {
-      for (const job of queue.list()) drop(job)
+      for (const job of queue.list()) abandonDatabaseJob(job)
       queue.replace([])
     }
-    const waiting = this.#stepper.seats.filter(({ waitsSinceUs }) => waitsSinceUs !== null)
+    const waiting = this.#stepper.connections.filter(({ waitsSinceUs }) => waitsSinceUs !== null)
     // Canceling a statement releases its locks, so the statements behind it are canceled first.
-    const isBlocking = ({ line }: ActiveConnection<J>) =>
-      waiting.some((other) => this.#server.blockersOf(other.line).includes(line))
+    const isBlocking = ({ port: line }: ActiveConnection<J>) =>
+      waiting.some((other) => this.#server.blockersOf(other.port).includes(line))
     while (waiting.length > 0 && this.fatal === null) {
       const [active] = waiting.splice(
         Math.max(
@@ -143,7 +149,7 @@ export class ServerActor<J extends Job> {
         ),
         1,
       )
-      if (active!.waitsSinceUs !== null) this.#stepper.cancel(active!, brokenOff)
+      if (active!.waitsSinceUs !== null) this.#stepper.cancel(active!, crashedDuringStatementError)
     }
   }
 
@@ -158,7 +164,7 @@ export class ServerActor<J extends Job> {
    */
   waitingFor(job: J): string | null {
     if (this.#lastWaits !== null) return this.#lastWaits.get(job) ?? null
-    const active = this.#stepper.seatOf(job)
+    const active = this.#stepper.findConnection(job)
     if (active !== undefined)
       return active.waitsSinceUs === null ? null : this.#describeBlockers(active)
     const isQueued = this.#pools.get(job.session)?.queue.list().includes(job)
@@ -167,9 +173,9 @@ export class ServerActor<J extends Job> {
     return `waits for the connection pool of ${job.session.instance}, which has no free connection (pool size ${connections})`
   }
 
-  #describeBlockers({ line }: ActiveConnection<J>): string {
+  #describeBlockers({ port: line }: ActiveConnection<J>): string {
     const names = this.#server.blockersOf(line).map((other) => {
-      const active = this.#stepper.seats.find((candidate) => candidate.line === other)
+      const active = this.#stepper.connections.find((candidate) => candidate.port === other)
       const transaction = active?.connection.transaction
       if (!transaction) return active?.instance ?? 'another'
       const { session, line: openedLine } = transaction
@@ -182,20 +188,20 @@ export class ServerActor<J extends Job> {
   remarks(endUs: number): RunWarning[] {
     const size = this.#server.connections
     const exhausted = [...this.#pools.values()].flatMap(
-      (pool) => findExhaustion(pool, size, endUs) ?? [],
+      (pool) => findPoolExhaustion(pool, size, endUs) ?? [],
     )
     // The warning about a pool replaces the warnings about each of its transactions.
     const explained = new Set(
       exhausted.flatMap(({ seats: connectionsInPool }) => connectionsInPool),
     )
-    const others = this.#stepper.seats.filter((active) => !explained.has(active))
+    const others = this.#stepper.connections.filter((active) => !explained.has(active))
     const warnings = this.#warnings.list(others, endUs, (job) => this.waitingFor(job))
     return [...exhausted.map(({ remark: warning }) => warning), ...warnings]
   }
 
   /** Returns the committed rows of every table. The run cannot continue afterward. */
   finalTables(): FinalTables {
-    const jobs = [...this.#pools.values()].flatMap(({ seats: connectionsInPool, queue }) => [
+    const jobs = [...this.#pools.values()].flatMap(({ connections: connectionsInPool, queue }) => [
       ...connectionsInPool.flatMap(({ job }) => job ?? []),
       ...queue.list(),
     ])
@@ -206,20 +212,20 @@ export class ServerActor<J extends Job> {
     this.#server.rest()
     const { dates, isShared } = this.#options
     const connection = new OwnerConnection(this.#owner, { dates, isShared, history: false })
-    return readFinalTables(connection, this.#stepper.placeOf, null)
+    return readFinalTables(connection, this.#stepper.locateTable, null)
   }
 
-  #getPool(session: DbSession): Pool<J> {
+  #getPool(session: DbSession): InstanceConnectionPool<J> {
     let pool = this.#pools.get(session)
     if (pool === undefined) {
-      pool = { session, seats: [], queue: new Queue() }
+      pool = { session, connections: [], queue: new FifoQueue() }
       this.#pools.set(session, pool)
     }
     return pool
   }
 
   /** Runs queued jobs while the pool has a free connection or can open one. */
-  #drainQueue({ session, seats: connectionsInPool, queue }: Pool<J>): void {
+  #drainQueue({ session, connections: connectionsInPool, queue }: InstanceConnectionPool<J>): void {
     while (queue.length > 0) {
       let active = connectionsInPool.find(({ isFree }) => isFree)
       if (active === undefined) {
@@ -228,7 +234,7 @@ export class ServerActor<J extends Job> {
         if (active !== undefined) connectionsInPool.push(active)
       }
       const job = queue.shift()!
-      if (active === undefined) this.#stepper.refuse(job)
+      if (active === undefined) this.#stepper.reject(job)
       else this.#stepper.run(active, job)
     }
   }
@@ -246,11 +252,11 @@ export class ServerActor<J extends Job> {
     const next = inbox.shift()
     if (next !== undefined && isOpen) this.#stepper.run(active, next)
     else if (next !== undefined) {
-      this.#stepper.refuse(next, mistakes.over)
+      this.#stepper.reject(next, transactionMisuseErrors.over)
       this.#runNext(active)
     } else if (!isOpen) {
       for (const pool of this.#pools.values())
-        if (pool.seats.includes(active)) this.#drainQueue(pool)
+        if (pool.connections.includes(active)) this.#drainQueue(pool)
     }
   }
 
@@ -258,8 +264,8 @@ export class ServerActor<J extends Job> {
   #disconnect(job: J): void {
     const { session } = job
     session.isOpen = false
-    const { seats: connectionsInPool, queue } = this.#getPool(session)
-    for (const waiting of queue.list()) drop(waiting)
+    const { connections: connectionsInPool, queue } = this.#getPool(session)
+    for (const waiting of queue.list()) abandonDatabaseJob(waiting)
     queue.replace([])
     for (const active of connectionsInPool.splice(0)) {
       active.gone = job

@@ -1,23 +1,23 @@
 /** The connection pool of one instance, and the warning for a pool that is exhausted. */
 
 import type { RunWarning } from '../../protocol/run.ts'
-import type { DbSession, Job } from '../job.ts'
-import type { Queue } from '../statement-queue.ts'
+import type { DatabaseJob, DbSession } from '../job.ts'
+import type { FifoQueue } from '../statement-queue.ts'
 import type { ActiveConnection } from './active-connection.ts'
 
 /** The connections of one instance, and the jobs that wait for one of them to become free. */
-export interface Pool<J extends Job> {
+export interface InstanceConnectionPool<J extends DatabaseJob> {
   readonly session: DbSession
-  readonly seats: ActiveConnection<J>[]
-  readonly queue: Queue<J>
+  readonly connections: ActiveConnection<J>[]
+  readonly queue: FifoQueue<J>
 }
 
 /** A pool in which no transaction has made progress for this long is stuck and not just busy. */
 const stuckUs = 1_000_000
 
 /** Describes a pool whose connections are all held by idle transactions when the run ends. */
-export function findExhaustion<J extends Job>(
-  { session, seats: connections, queue }: Pool<J>,
+export function findPoolExhaustion<J extends DatabaseJob>(
+  { session, connections, queue }: InstanceConnectionPool<J>,
   size: number,
   nowUs: number,
 ): { readonly remark: RunWarning; readonly seats: readonly ActiveConnection<J>[] } | null {

@@ -1,26 +1,35 @@
-import { classifyStatement, type Statement } from '../embedded/statement-info.ts'
-import type { Transaction } from '../job.ts'
-import { installHistorySql, planWithoutOwnTriggers } from '../sql/bootstrap-sql.ts'
+import { classifyStatement, type SqlStatementInfo } from '../embedded/statement-info.ts'
+import type { DbTransaction } from '../job.ts'
+import { installHistorySql, removeHistoryTriggersFromPlan } from '../sql/bootstrap-sql.ts'
 import {
+  assertInternalSqlSucceeded,
   explainParameterCount,
-  mustSucceed,
-  refusalBefore,
-  refusalOfScript,
+  getScriptRejection,
+  getStatementRejection,
 } from '../sql/rejected-statements.ts'
-import { statementWords } from '../sql/tokenizer.ts'
+import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
 import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
-import { abortSql, shownTimeoutUs, type TimeoutName, Timeouts } from '../timeouts.ts'
+import {
+  abortTransactionSql,
+  ConnectionTimeouts,
+  parseShowTimeoutUs,
+  type TimeoutName,
+} from '../timeouts.ts'
 import { AmbiguousJsonParam, type EncodedParams } from '../wire/encode-params.ts'
-import { Wire } from '../wire/message-writer.ts'
-import { Answer, Status, undescribed } from '../wire/response-parser.ts'
+import { PgMessageWriter } from '../wire/message-writer.ts'
+import {
+  createEmptyPgDescription,
+  PgResponseParser,
+  PgTransactionStatus,
+} from '../wire/response-parser.ts'
 import type { ConnectionPort } from './port.ts'
-import { needsProbe, probeSql } from './transaction-probe.ts'
+import { needsTransactionProbe, transactionProbeSql } from './transaction-probe.ts'
 
 /**
  * A generator that yields after each request and is resumed when the server has responded. Other
  * connections run in between.
  */
-export type Exchange<T> = Generator<void, T, void>
+export type ServerExchange<T> = Generator<void, T, void>
 
 /** These commands change planner statistics, which reloading the tables does not undo. */
 const changesStatisticsPattern = /^\s*(analyze|vacuum|cluster|reindex)\b/i
@@ -29,38 +38,38 @@ const changesStatisticsPattern = /^\s*(analyze|vacuum|cluster|reindex)\b/i
  * A connection to a real server, on which any request may block on a lock. {@link answer} holds the
  * latest response.
  */
-export class Connection {
+export class ServerConnection {
   readonly line: ConnectionPort
-  readonly answer: Answer
+  readonly answer: PgResponseParser
   /** The open transaction, if any. */
-  transaction: Transaction | null = null
-  readonly timeouts = new Timeouts()
+  transaction: DbTransaction | null = null
+  readonly timeouts = new ConnectionTimeouts()
   /** The SQL that configures the session for its service. */
-  acts = ''
-  readonly #wire: Wire
+  setupSql = ''
+  readonly #wire: PgMessageWriter
   readonly #markDirty: () => void
 
   constructor(line: ConnectionPort, markDirty: () => void) {
     this.line = line
-    this.answer = new Answer(line, Date)
-    this.#wire = new Wire(line)
+    this.answer = new PgResponseParser(line, Date)
+    this.#wire = new PgMessageWriter(line)
     this.#markDirty = markDirty
   }
 
   /** Whether no transaction is open. */
   get isIdle(): boolean {
-    return this.answer.status === Status.idle
+    return this.answer.status === PgTransactionStatus.idle
   }
 
   /**
    * Executes one statement and returns its classification, or null if it was rejected before it was
    * sent.
    */
-  *execute(sql: string, params: EncodedParams): Exchange<Statement | null> {
+  *execute(sql: string, params: EncodedParams): ServerExchange<SqlStatementInfo | null> {
     const statement = classifyStatement(sql)
-    const rejection = refusalBefore(statement, this.isIdle)
+    const rejection = getStatementRejection(statement, this.isIdle)
     if (rejection !== null) {
-      this.answer.refuse(rejection)
+      this.answer.setError(rejection)
       return null
     }
     if (this.isIdle && mentionsVacuum(sql)) yield* this.#queryInternal(flushWalSql)
@@ -73,49 +82,50 @@ export class Connection {
     wire.bind('', params, types)
     wire.describePortal()
     wire.execute()
-    if (needsProbe(statement)) {
-      wire.parse('', probeSql)
+    if (needsTransactionProbe(statement)) {
+      wire.parse('', transactionProbeSql)
       wire.bind('', [], [])
       wire.execute()
     }
     wire.sync()
-    yield* this.#exchange(undescribed(), true)
+    yield* this.#exchange(createEmptyPgDescription(), true)
     this.answer.error = explainParameterCount(this.answer.error, params.length)
     if (changesStatisticsPattern.test(sql)) this.#markDirty()
-    if (statement.isPlan) this.answer.rows = planWithoutOwnTriggers(this.answer.rows)
+    if (statement.isPlan) this.answer.rows = removeHistoryTriggersFromPlan(this.answer.rows)
     if (this.answer.error !== null) return statement
-    if (statement.upsets) yield* this.#queryInternal(this.acts)
+    if (statement.resetsSession) yield* this.#queryInternal(this.setupSql)
     if (statement.kind === 'schema') yield* this.#queryInternal(installHistorySql)
     return statement
   }
 
   /** Begins or ends a transaction. */
-  *control(sql: 'begin' | 'commit' | 'rollback'): Exchange<void> {
+  *control(sql: 'begin' | 'commit' | 'rollback'): ServerExchange<void> {
     this.#wire.query(sql)
     yield* this.#exchange()
   }
 
   /** Puts the open transaction into the failed state, as a canceled statement does. */
-  *abort(): Exchange<void> {
-    this.#wire.query(abortSql)
+  *abort(): ServerExchange<void> {
+    this.#wire.query(abortTransactionSql)
     yield* this.#exchange()
   }
 
   /** Reads the current values of these timeouts. Unlike a query, `SHOW` takes no snapshot. */
-  *readTimeouts(names: Iterable<TimeoutName>, nowUs: number): Exchange<void> {
-    const values = this.answer.status === Status.failed ? null : new Map<TimeoutName, number>()
+  *readTimeouts(names: Iterable<TimeoutName>, nowUs: number): ServerExchange<void> {
+    const values =
+      this.answer.status === PgTransactionStatus.failed ? null : new Map<TimeoutName, number>()
     for (const name of values === null ? [] : [...names]) {
-      values!.set(name, shownTimeoutUs(yield* this.#queryInternal(`show orrery.${name}`)))
+      values!.set(name, parseShowTimeoutUs(yield* this.#queryInternal(`show orrery.${name}`)))
     }
     this.timeouts.update(values, !this.isIdle, nowUs)
   }
 
   /** Executes a multi-statement script, such as a migration, as one transaction. */
-  *script(sql: string): Exchange<void> {
-    const statements = statementWords(sql)
-    const rejection = refusalOfScript(sql, statements)
+  *script(sql: string): ServerExchange<void> {
+    const statements = tokenizeSqlStatements(sql)
+    const rejection = getScriptRejection(sql, statements)
     if (rejection !== null) {
-      this.answer.refuse(rejection)
+      this.answer.setError(rejection)
       return
     }
     this.#wire.query(sql)
@@ -123,8 +133,8 @@ export class Connection {
     if (this.answer.error === null && this.isIdle) yield* this.#queryInternal(installHistorySql)
   }
 
-  *#describeParamTypes(sql: string): Exchange<readonly number[]> {
-    const description = undescribed()
+  *#describeParamTypes(sql: string): ServerExchange<readonly number[]> {
+    const description = createEmptyPgDescription()
     this.#wire.parse('', sql)
     this.#wire.describe('')
     this.#wire.sync()
@@ -133,17 +143,17 @@ export class Connection {
   }
 
   /** Runs internal statements without changing the last response. */
-  *#queryInternal(sql: string): Exchange<readonly unknown[]> {
+  *#queryInternal(sql: string): ServerExchange<readonly unknown[]> {
     const { rows, tag, told, session, sleptUs } = this.answer
     this.#wire.query(sql)
     yield* this.#exchange()
-    mustSucceed(this.answer.error)
+    assertInternalSqlSucceeded(this.answer.error)
     const internalRows = this.answer.rows
     Object.assign(this.answer, { rows, tag, told, session, sleptUs })
     return internalRows
   }
 
-  *#exchange(description = undescribed(), keepsFirst = false): Exchange<void> {
+  *#exchange(description = createEmptyPgDescription(), keepsFirst = false): ServerExchange<void> {
     this.#wire.send()
     yield
     this.answer.read(this.line.answered, description, Date, keepsFirst)

@@ -1,58 +1,62 @@
-import type { History } from '../embedded/change-log.ts'
+import type { RowChangeLog } from '../embedded/change-log.ts'
 import {
-  type ExecutionOptions,
-  hasWritten,
-  type JobContext,
-  migrationKey,
-  mistakes,
+  type DatabaseJobContext,
+  getMigrationKey,
+  isWriteCommand,
+  type SqlExecutionOptions,
+  transactionMisuseErrors,
 } from '../embedded/execution.ts'
-import { classifyStatement, type Statement } from '../embedded/statement-info.ts'
-import type { HistoryRow, Job, Transaction } from '../job.ts'
-import { explained } from '../sql/error-hints.ts'
-import { warnings } from '../sql/sql-warnings.ts'
+import { classifyStatement, type SqlStatementInfo } from '../embedded/statement-info.ts'
+import type { CommittedRowChange, DatabaseJob, DbTransaction } from '../job.ts'
+import { addPgErrorHint } from '../sql/error-hints.ts'
+import { sqlWarningMessages } from '../sql/sql-warnings.ts'
 import {
-  canRunInBlock,
-  type Deadline,
+  canRunInTransactionBlock,
   failAtDeadline,
   missesDeadline,
   needsAutocommit,
-  type UsedTimeouts,
+  type ReferencedTimeoutSettings,
+  type SqlTimeoutDeadline,
 } from '../timeouts.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
-import type { Connection, Exchange } from './connection.ts'
-import { probeCodes } from './transaction-probe.ts'
+import type { ServerConnection, ServerExchange } from './connection.ts'
+import { transactionProbeCodes } from './transaction-probe.ts'
 
 /** The default `deadlock_timeout`: PostgreSQL looks for a deadlock after this wait, in µs. */
 const deadlockUs = 1_000_000
-export const deadlock = '40P01'
+export const deadlockSqlState = '40P01'
 
 /** The state that all connections to one database share. */
-export interface Common extends ExecutionOptions, JobContext {
-  readonly usedTimeouts: UsedTimeouts
+export interface ServerExecutionContext extends SqlExecutionOptions, DatabaseJobContext {
+  readonly usedTimeouts: ReferencedTimeoutSettings
   /** The applied migrations, identified by `getMigrationKey`. */
   readonly applied: Set<string>
   /** Rewrites an error so that it does not depend on the server's process IDs or real clock. */
-  readonly told: (error: DatabaseErrorFields) => DatabaseErrorFields
+  readonly normalizeError: (error: DatabaseErrorFields) => DatabaseErrorFields
 }
 
 /** Executes the jobs of one server connection and computes their virtual cost. */
-export class Execution {
-  readonly #connection: Connection
-  readonly #history: History | null
-  readonly #context: Common
+export class ServerJobExecutor {
+  readonly #connection: ServerConnection
+  readonly #history: RowChangeLog | null
+  readonly #context: ServerExecutionContext
   /** Whether the last statement wrote. */
   #hasWritten = false
   /** The deadline of the current job, until the job has been checked against it. */
-  #deadline: Deadline | null = null
+  #deadline: SqlTimeoutDeadline | null = null
 
-  constructor(connection: Connection, history: History | null, context: Common) {
+  constructor(
+    connection: ServerConnection,
+    history: RowChangeLog | null,
+    context: ServerExecutionContext,
+  ) {
     this.#connection = connection
     this.#history = history
     this.#context = context
   }
 
   /** Executes a job, which may block on locks, and returns the row changes that it made visible. */
-  *execute(job: Job): Exchange<readonly HistoryRow[]> {
+  *execute(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
     const context = this.#context
     const { timeouts } = this.#connection
     context.usedTimeouts.addFromJob(job)
@@ -60,7 +64,7 @@ export class Execution {
     const startedUs = context.nowUs()
     this.#deadline = isLimited ? timeouts.forStatement(startedUs) : null
     const changes = yield* this.#execute(job)
-    if (job.error?.code === deadlock) {
+    if (job.error?.code === deadlockSqlState) {
       job.costUs += deadlockUs
       // A timeout that is shorter than the wait for the deadlock check expires first.
       this.#deadline = timeouts.forLockWait(startedUs, context.nowUs())
@@ -68,22 +72,23 @@ export class Execution {
     }
     const { names } = context.usedTimeouts
     if (names.size === 0) return changes
-    if (job.error === null && this.#missesDeadline(job)) context.warn(job, warnings.notCanceled)
+    if (job.error === null && this.#missesDeadline(job))
+      context.warn(job, sqlWarningMessages.notCanceled)
     const wasIdleLimited = timeouts.valueUs('idle_session_timeout') > 0
     yield* this.#connection.readTimeouts(names, context.nowUs())
     if (!wasIdleLimited && timeouts.valueUs('idle_session_timeout') > 0) {
-      context.warn(job, warnings.idleSession)
+      context.warn(job, sqlWarningMessages.idleSession)
     }
     return changes
   }
 
-  #missesDeadline(job: Job): boolean {
+  #missesDeadline(job: DatabaseJob): boolean {
     if (this.#deadline === null) return false
     return missesDeadline(job, this.#deadline, this.#context.nowUs(), this.#context.slownessOf(job))
   }
 
   /** Makes the job fail if it took too long, and returns whether it did. */
-  #enforceDeadline(job: Job): boolean {
+  #enforceDeadline(job: DatabaseJob): boolean {
     const deadline = this.#missesDeadline(job) ? this.#deadline : null
     this.#deadline = null
     if (deadline === null) return false
@@ -91,7 +96,7 @@ export class Execution {
     return true
   }
 
-  *#execute(job: Job): Exchange<readonly HistoryRow[]> {
+  *#execute(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
     job.result = null
     job.error = null
     job.costUs = this.#context.costs.statementUs
@@ -111,7 +116,10 @@ export class Execution {
     }
   }
 
-  *#begin(job: Job, transaction: Transaction): Exchange<readonly HistoryRow[]> {
+  *#begin(
+    job: DatabaseJob,
+    transaction: DbTransaction,
+  ): ServerExchange<readonly CommittedRowChange[]> {
     yield* this.#connection.control('begin')
     this.#copyResponse(job)
     transaction.state = job.error === null ? 'open' : 'over'
@@ -120,10 +128,10 @@ export class Execution {
   }
 
   *#end(
-    job: Job,
+    job: DatabaseJob,
     command: 'commit' | 'rollback',
-    transaction: Transaction,
-  ): Exchange<readonly HistoryRow[]> {
+    transaction: DbTransaction,
+  ): ServerExchange<readonly CommittedRowChange[]> {
     const connection = this.#connection
     yield* connection.control(command)
     this.#copyResponse(job)
@@ -134,26 +142,30 @@ export class Execution {
     this.#release(transaction)
     const isCommitted = command === 'commit' && job.error === null && tag === 'COMMIT'
     if (isCommitted && transaction.wrote) job.costUs += this.#context.costs.commitUs
-    if (command === 'commit' && job.error === null && !isCommitted) fail(job, mistakes.rolledBack)
+    if (command === 'commit' && job.error === null && !isCommitted)
+      fail(job, transactionMisuseErrors.rolledBack)
     return this.#history?.end(isCommitted) ?? []
   }
 
-  *#executeInTransaction(job: Job, transaction: Transaction): Exchange<readonly HistoryRow[]> {
+  *#executeInTransaction(
+    job: DatabaseJob,
+    transaction: DbTransaction,
+  ): ServerExchange<readonly CommittedRowChange[]> {
     const statement = yield* this.#executeStatement(job)
     if (this.#enforceDeadline(job)) yield* this.#connection.abort()
     if (job.error === null && statement !== null) {
-      this.#history?.follow(statement, this.#connection.answer.told)
+      this.#history?.recordStatement(statement, this.#connection.answer.told)
     }
     transaction.wrote ||= this.#hasWritten
     if (!this.#connection.isIdle) return []
     // A procedure ended the transaction.
     this.#release(transaction)
-    if (job.error === null) fail(job, mistakes.endedInside)
+    if (job.error === null) fail(job, transactionMisuseErrors.endedInside)
     return this.#history?.end(false) ?? []
   }
 
-  *#executeStandalone(job: Job): Exchange<readonly HistoryRow[]> {
-    if (this.#deadline !== null && canRunInBlock(classifyStatement(job.sql))) {
+  *#executeStandalone(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
+    if (this.#deadline !== null && canRunInTransactionBlock(classifyStatement(job.sql))) {
       const changes = yield* this.#executeInBlock(job)
       if (changes !== null) return changes
     }
@@ -161,17 +173,17 @@ export class Execution {
     this.#history?.add(this.#connection.answer.told)
     if (!this.#connection.isIdle) {
       yield* this.#connection.control('rollback')
-      fail(job, mistakes.begunAlone)
+      fail(job, transactionMisuseErrors.begunAlone)
     }
     if (job.error === null && this.#hasWritten) job.costUs += this.#context.costs.commitUs
     return this.#history?.end(job.error === null) ?? []
   }
 
   /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
-  *#executeInBlock(job: Job): Exchange<readonly HistoryRow[] | null> {
+  *#executeInBlock(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[] | null> {
     const connection = this.#connection
     const { answer } = connection
-    const { costs, told } = this.#context
+    const { costs, normalizeError: told } = this.#context
     yield* connection.control('begin')
     yield* this.#executeStatement(job)
     if (needsAutocommit(job.error)) {
@@ -188,9 +200,9 @@ export class Execution {
     return this.#history?.end(job.error === null) ?? []
   }
 
-  *#migrate(job: Job): Exchange<readonly HistoryRow[]> {
+  *#migrate(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
     const { applied, costs } = this.#context
-    const key = migrationKey(job.session.service, job.sql)
+    const key = getMigrationKey(job.session.service, job.sql)
     if (applied.has(key)) {
       job.result = { rows: [], rowCount: 0 }
       return []
@@ -200,28 +212,29 @@ export class Execution {
     this.#history?.add(this.#connection.answer.told)
     if (!this.#connection.isIdle) {
       yield* this.#connection.control('rollback')
-      fail(job, mistakes.leftOpen)
+      fail(job, transactionMisuseErrors.leftOpen)
     }
     if (job.error === null) applied.add(key)
     job.costUs += costs.commitUs
     return this.#history?.end(job.error === null) ?? []
   }
 
-  *#executeStatement(job: Job): Exchange<Statement | null> {
+  *#executeStatement(job: DatabaseJob): ServerExchange<SqlStatementInfo | null> {
     const statement = yield* this.#connection.execute(job.sql, job.params ?? [])
     this.#copyResponse(job)
     const { tag, session } = this.#connection.answer
     const hasNotice = (code: string) => session.some((notice) => notice.code === code)
-    this.#hasWritten = hasWritten(statement, tag) || hasNotice(probeCodes.wrote)
-    if (hasNotice(probeCodes.realTimeout)) this.#context.warn(job, warnings.computedTimeout)
+    this.#hasWritten = isWriteCommand(statement, tag) || hasNotice(transactionProbeCodes.wrote)
+    if (hasNotice(transactionProbeCodes.realTimeout))
+      this.#context.warn(job, sqlWarningMessages.computedTimeout)
     return statement
   }
 
   /** Copies the connection's response and its cost to the job. */
-  #copyResponse(job: Job): void {
+  #copyResponse(job: DatabaseJob): void {
     const { answer } = this.#connection
-    const { costs, told, owners } = this.#context
-    job.error = answer.error && explained(told(answer.error), job.session.service, owners)
+    const { costs, normalizeError: told, owners } = this.#context
+    job.error = answer.error && addPgErrorHint(told(answer.error), job.session.service, owners)
     job.costUs += answer.sleptUs
     if (answer.error !== null) return
     const { rows, rowCount } = answer
@@ -229,13 +242,13 @@ export class Execution {
     job.costUs += rowCount * costs.rowUs
   }
 
-  #release(transaction: Transaction): void {
+  #release(transaction: DbTransaction): void {
     transaction.state = 'over'
     this.#connection.transaction = null
   }
 }
 
-function fail(job: Job, error: DatabaseErrorFields): void {
+function fail(job: DatabaseJob, error: DatabaseErrorFields): void {
   job.result = null
   job.error = error
 }

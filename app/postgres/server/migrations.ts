@@ -1,26 +1,26 @@
 /** Applies a lab's migrations to a server before its runs, each under its service's own login. */
 
-import { type ActorState, DatabaseActor } from '../embedded/actor.ts'
-import { migrationKey } from '../embedded/execution.ts'
-import { type Control, DbSession, type Job } from '../job.ts'
-import type { Migration } from '../prepared-database.ts'
-import { connectAsSql } from '../sql/roles.ts'
+import { DatabaseActor, type DatabaseActorState } from '../embedded/actor.ts'
+import { getMigrationKey } from '../embedded/execution.ts'
+import { type DatabaseJob, type DatabaseJobKind, DbSession } from '../job.ts'
+import type { ServiceMigration } from '../prepared-database.ts'
+import { buildSessionSetupSql } from '../sql/roles.ts'
 import { migrationTimeUs, type PostgresPort } from '../wire/port.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
-import { ServerActor } from './actor.ts'
-import type { ServerPort } from './port.ts'
+import { ServerDatabaseActor } from './actor.ts'
+import type { PostgresServerPort } from './port.ts'
 
 export interface ServerMigrations {
   readonly services: readonly string[]
   readonly isShared: boolean
-  readonly migrations: readonly Migration[]
+  readonly migrations: readonly ServiceMigration[]
   /** Called before each migration is sent. */
-  readonly onMigration: (migration: Migration, file: string) => void
+  readonly onMigration: (migration: ServiceMigration, file: string) => void
 }
 
-export interface RefusedMigration {
+export interface FailedMigration {
   readonly fields: DatabaseErrorFields
-  readonly migration: Migration
+  readonly migration: ServiceMigration
 }
 
 /**
@@ -28,41 +28,60 @@ export interface RefusedMigration {
  * connection that reads the tables; no migration is sent to it.
  */
 export function migrateServer(
-  server: ServerPort,
+  server: PostgresServerPort,
   maintenance: PostgresPort,
   { services, isShared, migrations, onMigration }: ServerMigrations,
-): ActorState | RefusedMigration {
-  const finished: Job[] = []
+): DatabaseActorState | FailedMigration {
+  const finished: DatabaseJob[] = []
   const host = {
     nowUs: () => migrationTimeUs,
     executed: () => {},
     changed: () => {},
-    finishAfter: (_us: number, job: Job) => void finished.push(job),
+    finishAfter: (_us: number, job: DatabaseJob) => void finished.push(job),
     answer: () => {},
   }
   const costs = { statementUs: 0, rowUs: 0, commitUs: 0 }
   const owners = new Map<string, string>()
   const options = { dates: Date, history: false, costs, owners, services, isShared }
-  const reader = new DatabaseActor<Job>(maintenance, host, options)
-  const actor = new ServerActor<Job>(server, maintenance, host, reader.state(), options)
+  const reader = new DatabaseActor<DatabaseJob>(maintenance, host, options)
+  const actor = new ServerDatabaseActor<DatabaseJob>(
+    server,
+    maintenance,
+    host,
+    reader.state(),
+    options,
+  )
 
-  const execute = (session: DbSession, control: Control, sql: string, line: number): Job => {
+  const execute = (
+    session: DbSession,
+    control: DatabaseJobKind,
+    sql: string,
+    line: number,
+  ): DatabaseJob => {
     const outcome = { result: null, error: null, costUs: 0 }
-    const job: Job = { session, transaction: null, control, sql, params: null, line, ...outcome }
+    const job: DatabaseJob = {
+      session,
+      transaction: null,
+      control,
+      sql,
+      params: null,
+      line,
+      ...outcome,
+    }
     actor.arrive(job)
     while (finished.length > 0) actor.finished(finished.shift()!)
     return job
   }
 
   const sessions = new Map(services.map((name) => [name, new DbSession(name, name)]))
-  const jobs: Job[] = []
+  const jobs: DatabaseJob[] = []
   for (const migration of migrations) {
     const { service, sql, line } = migration
     const session = sessions.get(service)
     if (session === undefined) continue
     onMigration(migration, session.file)
     // A dump empties the search path, which must not affect the next migration.
-    execute(session, 'none', connectAsSql(service, isShared), line)
+    execute(session, 'none', buildSessionSetupSql(service, isShared), line)
     const job = execute(session, 'migrate', sql, line)
     if (job.error !== null) return { fields: job.error, migration }
     jobs.push(job)
@@ -71,6 +90,6 @@ export function migrateServer(
   server.rest()
   const applied = jobs
     .filter(({ result }) => result !== null)
-    .map(({ session, sql }) => migrationKey(session.service, sql))
+    .map(({ session, sql }) => getMigrationKey(session.service, sql))
   return { ...reader.state(), applied: new Set(applied) }
 }

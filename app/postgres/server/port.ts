@@ -4,7 +4,7 @@
  */
 import type { PostgresPort } from '../wire/port.ts'
 
-/** One connection. `exec` only sends; {@link ServerPort.settle} waits for responses. */
+/** One connection. `exec` only sends; {@link PostgresServerPort.settle} waits for responses. */
 export interface ConnectionPort extends PostgresPort {
   /** The length in bytes of the latest response in `answer`. */
   readonly answered: number
@@ -13,7 +13,7 @@ export interface ConnectionPort extends PostgresPort {
 }
 
 /** A server whose connections all use the same database. */
-export interface ServerPort {
+export interface PostgresServerPort {
   /**
    * False if backends cannot be suspended, in which case the operating system decides which one
    * resumes first.

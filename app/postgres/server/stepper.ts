@@ -2,51 +2,55 @@
  * Executes the jobs of several connections, each at its virtual time. One message is sent at a
  * time, and any connection that it unblocks resumes at the same virtual time.
  */
-import type { ActorOptions } from '../embedded/actor.ts'
-import { type CommittedRows, History } from '../embedded/change-log.ts'
-import { type Place, placesOf, type TableState } from '../embedded/tables.ts'
-import type { ActorHost, DbSession, HistoryRow, Job } from '../job.ts'
-import { historySql } from '../sql/bootstrap-sql.ts'
-import { ended } from '../sql/rejected-statements.ts'
-import { connectAsSql } from '../sql/roles.ts'
-import { UsedTimeouts } from '../timeouts.ts'
+import type { DatabaseActorOptions } from '../embedded/actor.ts'
+import { type CommittedRows, RowChangeLog } from '../embedded/change-log.ts'
+import {
+  createTableLocator,
+  type TableLocation,
+  type TableTextSnapshot,
+} from '../embedded/tables.ts'
+import type { CommittedRowChange, DatabaseActorHost, DatabaseJob, DbSession } from '../job.ts'
+import { buildHistorySettingSql } from '../sql/bootstrap-sql.ts'
+import { createBackendTerminatedError } from '../sql/rejected-statements.ts'
+import { buildSessionSetupSql } from '../sql/roles.ts'
+import { ReferencedTimeoutSettings } from '../timeouts.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import { ActiveConnection } from './active-connection.ts'
-import { type Common, deadlock } from './execution.ts'
-import type { ConnectionPort, ServerPort } from './port.ts'
-import type { Remarks } from './warnings.ts'
+import { deadlockSqlState, type ServerExecutionContext } from './execution.ts'
+import type { ConnectionPort, PostgresServerPort } from './port.ts'
+import type { ServerWarningCollector } from './warnings.ts'
 
-export class Stepper<J extends Job> {
+export class ServerConnectionStepper<J extends DatabaseJob> {
   /** The reason the server terminated, or null while it is running. */
   fatal: string | null = null
-  readonly placeOf: (schema: string, table: string) => Place
-  readonly #server: ServerPort
-  readonly #host: ActorHost<J>
-  readonly #options: ActorOptions
-  readonly #warnings: Remarks<J>
+  readonly locateTable: (schema: string, table: string) => TableLocation
+  readonly #server: PostgresServerPort
+  readonly #host: DatabaseActorHost<J>
+  readonly #options: DatabaseActorOptions
+  readonly #warnings: ServerWarningCollector<J>
   readonly #committed: CommittedRows = new Map()
-  readonly #context: Common
+  readonly #context: ServerExecutionContext
   readonly #connections = new Map<ConnectionPort, ActiveConnection<J>>()
 
   constructor(
-    server: ServerPort,
-    host: ActorHost<J>,
-    options: ActorOptions,
-    warnings: Remarks<J>,
-    { applied, tables }: { applied: ReadonlySet<string>; tables: readonly TableState[] },
+    server: PostgresServerPort,
+    host: DatabaseActorHost<J>,
+    options: DatabaseActorOptions,
+    warnings: ServerWarningCollector<J>,
+    { applied, tables }: { applied: ReadonlySet<string>; tables: readonly TableTextSnapshot[] },
   ) {
     this.#server = server
     this.#host = host
     this.#options = options
     this.#warnings = warnings
-    this.placeOf = placesOf(options.services, options.isShared)
-    const usedTimeouts = new UsedTimeouts()
+    this.locateTable = createTableLocator(options.services, options.isShared)
+    const usedTimeouts = new ReferencedTimeoutSettings()
     for (const migration of applied) usedTimeouts.addFromText(migration)
     this.#context = {
       ...options,
       applied: new Set(applied),
       usedTimeouts,
-      told: (error) => this.#normalizeError(error),
+      normalizeError: (error) => this.#normalizeError(error),
       nowUs: () => host.nowUs(),
       slownessOf: (job) => host.timers?.slownessOf(job as J) ?? 1,
       warn: (job, message) => warnings.warn(job, message),
@@ -54,24 +58,24 @@ export class Stepper<J extends Job> {
     this.#createChangeLog()?.start(tables)
   }
 
-  #createChangeLog(): History | null {
-    return this.#options.history ? new History(this.placeOf, this.#committed) : null
+  #createChangeLog(): RowChangeLog | null {
+    return this.#options.history ? new RowChangeLog(this.locateTable, this.#committed) : null
   }
 
   /** All open connections. */
-  get seats(): ActiveConnection<J>[] {
+  get connections(): ActiveConnection<J>[] {
     return [...this.#connections.values()]
   }
 
   /** Returns the connection whose current job this is. */
-  seatOf(job: J): ActiveConnection<J> | undefined {
-    return this.seats.find((active) => active.job === job)
+  findConnection(job: J): ActiveConnection<J> | undefined {
+    return this.connections.find((active) => active.job === job)
   }
 
   /** Opens a connection for an instance. Returns undefined if the server has terminated. */
   open({ service, instance }: DbSession): ActiveConnection<J> | undefined {
     const { history, isShared } = this.#options
-    const setupSql = `${connectAsSql(service, isShared)}; ${historySql(history)}`
+    const setupSql = `${buildSessionSetupSql(service, isShared)}; ${buildHistorySettingSql(history)}`
     const line = this.#attempt(() => this.#server.open(service, setupSql))
     if (line === undefined) return undefined
     const active = new ActiveConnection<J>(
@@ -81,15 +85,15 @@ export class Stepper<J extends Job> {
       this.#createChangeLog(),
       this.#context,
     )
-    active.connection.acts = setupSql
+    active.connection.setupSql = setupSql
     this.#connections.set(line, active)
     return active
   }
 
   /** Closes an idle connection. */
   close(active: ActiveConnection<J>): void {
-    this.#connections.delete(active.line)
-    this.#attempt(() => this.#server.leave(active.line))
+    this.#connections.delete(active.port)
+    this.#attempt(() => this.#server.leave(active.port))
     this.#resume(this.#settle() ?? [], 0)
   }
 
@@ -101,15 +105,15 @@ export class Stepper<J extends Job> {
 
   /** Cancels the statement with which a connection is waiting for a lock. */
   cancel(active: ActiveConnection<J>, error: DatabaseErrorFields): void {
-    active.givenUp = error
-    this.#attempt(() => this.#server.cancel(active.line))
+    active.cancelError = error
+    this.#attempt(() => this.#server.cancel(active.port))
     const settled = this.#settle()
     if (settled === undefined) this.#failTerminated(active)
     else this.#resume(settled, 0)
   }
 
   /** Fails a job without sending it to the server. */
-  refuse(job: J, error: DatabaseErrorFields = ended(this.fatal)): void {
+  reject(job: J, error: DatabaseErrorFields = createBackendTerminatedError(this.fatal)): void {
     job.result = null
     job.error = error
     job.costUs = this.#options.costs.statementUs
@@ -167,7 +171,7 @@ export class Stepper<J extends Job> {
     return ports?.flatMap((line) => this.#connections.get(line) ?? [])
   }
 
-  #complete(active: ActiveConnection<J>, changes: readonly HistoryRow[]): void {
+  #complete(active: ActiveConnection<J>, changes: readonly CommittedRowChange[]): void {
     const job = active.job!
     active.work = null
     job.costUs += active.heldUs
@@ -180,7 +184,7 @@ export class Stepper<J extends Job> {
   /** Fails the current job because the server has terminated. */
   #failTerminated(active: ActiveConnection<J>): void {
     active.work = null
-    this.refuse(active.job!)
+    this.reject(active.job!)
   }
 
   /**
@@ -204,9 +208,10 @@ export class Stepper<J extends Job> {
    * runs.
    */
   #normalizeError(error: DatabaseErrorFields): DatabaseErrorFields {
-    if (error.code !== deadlock || error.detail === undefined) return error
+    if (error.code !== deadlockSqlState || error.detail === undefined) return error
     const findInstanceName = (process: string) =>
-      this.seats.find(({ line }) => line.process === Number(process))?.instance ?? 'another'
+      this.connections.find(({ port: line }) => line.process === Number(process))?.instance ??
+      'another'
     const detail = error.detail
       .replaceAll(/process (\d+)/gi, (_, process: string) => findInstanceName(process))
       .replaceAll(/ on transaction \d+/g, ' on a transaction')

@@ -1,15 +1,15 @@
 /** An internal statement that follows a service's statement in the same transaction. */
-import type { Statement } from '../embedded/statement-info.ts'
+import type { SqlStatementInfo } from '../embedded/statement-info.ts'
 
 /** The SQLSTATEs of the notices that the probe sends. */
-export const probeCodes = {
+export const transactionProbeCodes = {
   /** The transaction has an ID, which PostgreSQL assigns at the first write. */
   wrote: 'SESSX',
   /** A timeout was set on the server itself, and the probe has disabled it again. */
   realTimeout: 'SESST',
 } as const
 
-export const probeSql = 'select orrery.probe()'
+export const transactionProbeSql = 'select orrery.probe()'
 
 const probedCommands = new Set([
   'select',
@@ -26,4 +26,5 @@ const probedCommands = new Set([
  * Whether a statement can run arbitrary code. The probe takes a snapshot, so it must not follow a
  * statement such as SET or LOCK, after which the isolation level can still change.
  */
-export const needsProbe = ({ command }: Statement): boolean => probedCommands.has(command)
+export const needsTransactionProbe = ({ command }: SqlStatementInfo): boolean =>
+  probedCommands.has(command)

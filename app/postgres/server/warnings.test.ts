@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { DbSession, type Job } from '../job.ts'
-import { Remarks } from './warnings.ts'
+import { type DatabaseJob, DbSession } from '../job.ts'
+import { ServerWarningCollector } from './warnings.ts'
 
-const job: Job = {
+const job: DatabaseJob = {
   session: new DbSession('shop', 'shop#1'),
   transaction: null,
   control: 'none',
@@ -16,7 +16,7 @@ const job: Job = {
 
 test('warns that a run with lock waits is not reproducible if backends cannot be suspended', () => {
   const collectWarnings = (isRepeatable: boolean, waits: boolean) => {
-    const collector = new Remarks<Job>(isRepeatable)
+    const collector = new ServerWarningCollector<DatabaseJob>(isRepeatable)
     if (waits) collector.waits(job)
     return collector.list([], 0, () => null).map(({ message, line }) => `${line} ${message}`)
   }

@@ -4,9 +4,12 @@
  */
 
 import type { RunWarning } from '../../protocol/run.ts'
-import { Remarks as Heard, neverEnded } from '../embedded/warnings.ts'
-import type { Job } from '../job.ts'
-import { findWarnings } from '../sql/sql-warnings.ts'
+import {
+  createOpenTransactionWarning,
+  EmbeddedWarningCollector as Heard,
+} from '../embedded/warnings.ts'
+import type { DatabaseJob } from '../job.ts'
+import { findSqlWarnings } from '../sql/sql-warnings.ts'
 import type { ActiveConnection } from './active-connection.ts'
 
 /** A wait or transaction that has lasted this long at the end of a run is considered stuck. */
@@ -14,7 +17,7 @@ const stuckUs = 1_000_000
 const listenPattern = /^\s*listen\b/i
 
 /** Observes one database and collects warnings for the end of the run. */
-export class Remarks<J extends Job> {
+export class ServerWarningCollector<J extends DatabaseJob> {
   readonly #isRepeatable: boolean
   readonly #collector = new Heard()
   #firstWait: J | null = null
@@ -26,11 +29,11 @@ export class Remarks<J extends Job> {
   /** Records the warnings for a job that has been executed. */
   executed(job: J): void {
     if (job.error !== null) return
-    if (listenPattern.test(job.sql)) this.#collector.listens(job)
-    for (const message of findWarnings(job, 'server')) this.warn(job, message)
+    if (listenPattern.test(job.sql)) this.#collector.warnAboutListen(job)
+    for (const message of findSqlWarnings(job, 'server')) this.warn(job, message)
   }
 
-  warn(job: Job, message: string): void {
+  warn(job: DatabaseJob, message: string): void {
     this.#collector.warn(job, message)
   }
 
@@ -62,7 +65,7 @@ export class Remarks<J extends Job> {
         const message = `This statement had been blocked for ${seconds} s when the run ended. It ${describeWait(job)}.`
         warnings.push(createWarning(message, job))
       } else if (transaction !== null && nowUs - openedUs >= stuckUs) {
-        warnings.push(neverEnded(transaction, nowUs - openedUs, 0))
+        warnings.push(createOpenTransactionWarning(transaction, nowUs - openedUs, 0))
       }
     }
     // Several connections can be stuck at one line in the same way.
@@ -71,6 +74,6 @@ export class Remarks<J extends Job> {
   }
 }
 
-function createWarning(message: string, { session: { service }, line }: Job): RunWarning {
+function createWarning(message: string, { session: { service }, line }: DatabaseJob): RunWarning {
   return { message, file: `${service}.ts`, line, service }
 }

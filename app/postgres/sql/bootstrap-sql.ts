@@ -3,10 +3,10 @@
  * report each changed row. Both report through INFO messages, which do not modify the database.
  */
 
-import { sessionSql } from './session-sql.ts'
+import { sessionFunctionsSql } from './session-sql.ts'
 
 /** The SQLSTATE of each kind of INFO message. */
-export const told = {
+export const infoNoticeCodes = {
   /** The message is the number of seconds slept. */
   sleep: 'SLEEP',
   inserted: 'HISTI',
@@ -18,7 +18,7 @@ export const told = {
 } as const
 
 /** The schema that holds Orrery's own objects in a lab's database. */
-export const ownSchema = 'orrery'
+export const internalSchemaName = 'orrery'
 
 /**
  * PostgreSQL calls built-in functions by OID, so the original is renamed and a new function takes
@@ -30,7 +30,7 @@ revoke execute on function pg_catalog.pg_sleep_in_real_time(double precision) fr
 create function pg_catalog.pg_sleep(double precision) returns void
   language plpgsql volatile strict as $$
 begin
-  raise info using message = $1::text, errcode = '${told.sleep}';
+  raise info using message = $1::text, errcode = '${infoNoticeCodes.sleep}';
 end $$;
 create or replace function pg_catalog.pg_sleep_for(interval) returns void
   language plpgsql volatile strict as $$
@@ -55,27 +55,27 @@ const buildNoticeLoop = (code: string, rows: string) => `
  * produce.
  */
 const recordSql = `
-create schema ${ownSchema};
-grant usage on schema ${ownSchema} to public;
-create function ${ownSchema}.record() returns trigger
+create schema ${internalSchemaName};
+grant usage on schema ${internalSchemaName} to public;
+create function ${internalSchemaName}.record() returns trigger
   language plpgsql security definer set search_path = pg_catalog as $$
 declare
   row_text text;
 begin
-  if tg_op = 'INSERT' then${buildNoticeLoop(told.inserted, 'fresh')}
-  elsif tg_op = 'DELETE' then${buildNoticeLoop(told.deleted, 'gone')}
-  elsif tg_op = 'UPDATE' then${buildNoticeLoop(told.before, 'gone')}${buildNoticeLoop(told.after, 'fresh')}
+  if tg_op = 'INSERT' then${buildNoticeLoop(infoNoticeCodes.inserted, 'fresh')}
+  elsif tg_op = 'DELETE' then${buildNoticeLoop(infoNoticeCodes.deleted, 'gone')}
+  elsif tg_op = 'UPDATE' then${buildNoticeLoop(infoNoticeCodes.before, 'gone')}${buildNoticeLoop(infoNoticeCodes.after, 'fresh')}
   else
-    raise info using message = '', errcode = '${told.truncated}',
+    raise info using message = '', errcode = '${infoNoticeCodes.truncated}',
       schema = tg_table_schema, table = tg_table_name;
   end if;
   return null;
 end $$;`
 
 const buildTriggerSql = (event: string, rows: string) =>
-  `'create trigger ${ownSchema}_${event} after ${event} on %s ${rows} for each statement ' ||
-      'when (current_setting(''${ownSchema}.history'', true) = ''on'') ' ||
-      'execute function ${ownSchema}.record()'`
+  `'create trigger ${internalSchemaName}_${event} after ${event} on %s ${rows} for each statement ' ||
+      'when (current_setting(''${internalSchemaName}.history'', true) = ''on'') ' ||
+      'execute function ${internalSchemaName}.record()'`
 
 /**
  * Adds the triggers to every table that lacks them. Statement-level triggers are the cheapest kind.
@@ -84,9 +84,9 @@ const triggersSql = `  for place in
     select format('%I.%I', s.nspname, t.relname)
     from pg_class t join pg_namespace s on s.oid = t.relnamespace
     where t.relkind in ('r', 'p') and t.relpersistence <> 't'
-      and s.nspname !~ '^pg_' and s.nspname not in ('information_schema', '${ownSchema}')
+      and s.nspname !~ '^pg_' and s.nspname not in ('information_schema', '${internalSchemaName}')
       and not exists (
-        select from pg_trigger g where g.tgrelid = t.oid and g.tgname = '${ownSchema}_insert')
+        select from pg_trigger g where g.tgrelid = t.oid and g.tgname = '${internalSchemaName}_insert')
     order by t.oid
   loop
     execute format(${buildTriggerSql('insert', 'referencing new table as fresh')}, place);
@@ -98,7 +98,7 @@ const triggersSql = `  for place in
 
 /** Defines the function that runs after every schema change. */
 const installSql = `
-create or replace function ${ownSchema}.install() returns void
+create or replace function ${internalSchemaName}.install() returns void
   language plpgsql security definer set search_path = pg_catalog as $$
 declare
   place text;
@@ -113,26 +113,26 @@ begin
 ${triggersSql}end $$;`
 
 /** The SQL that the image builder runs once. */
-export const installedSql = [sleepSql, recordSql, installSql, sessionSql].join('\n')
+export const imageBootstrapSql = [sleepSql, recordSql, installSql, sessionFunctionsSql].join('\n')
 
 /**
  * Adds triggers to new tables. It runs whether or not history is enabled, so that all runs are
  * identical.
  */
-export const installHistorySql = `select ${ownSchema}.install()`
+export const installHistorySql = `select ${internalSchemaName}.install()`
 
 /** Returns the SQL that enables or disables row change reporting. */
-export const historySql = (on: boolean): string =>
-  `set ${ownSchema}.history = '${on ? 'on' : 'off'}'`
+export const buildHistorySettingSql = (on: boolean): string =>
+  `set ${internalSchemaName}.history = '${on ? 'on' : 'off'}'`
 
 /**
  * Removes the history triggers from a query plan, because they appear only when history is enabled.
  */
-export function planWithoutOwnTriggers(rows: readonly unknown[]): unknown[] {
-  const isInternal = (name: unknown) => String(name).startsWith(`${ownSchema}_`)
+export function removeHistoryTriggersFromPlan(rows: readonly unknown[]): unknown[] {
+  const isInternal = (name: unknown) => String(name).startsWith(`${internalSchemaName}_`)
   return rows.filter((row) => {
     const plan = (row as Record<string, unknown>)['QUERY PLAN']
-    if (typeof plan === 'string') return !plan.startsWith(`Trigger ${ownSchema}_`)
+    if (typeof plan === 'string') return !plan.startsWith(`Trigger ${internalSchemaName}_`)
     for (const entry of plan as { Triggers?: { 'Trigger Name': unknown }[] }[]) {
       if (entry.Triggers)
         entry.Triggers = entry.Triggers.filter(

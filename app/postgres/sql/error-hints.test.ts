@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { createPgError } from '../wire/response-parser.ts'
-import { explained } from './error-hints.ts'
+import { addPgErrorHint } from './error-hints.ts'
 
 const owners = new Map([
   ['orders', 'order'],
   ['stock', 'warehouse'],
 ])
 const getMessage = (code: string, message: string, service = 'order') =>
-  explained(createPgError(code, message), service, owners).message
+  addPgErrorHint(createPgError(code, message), service, owners).message
 
 test("names the owner of another service's table", () => {
   const hint = 'table stock belongs to service warehouse: call one of its methods instead'

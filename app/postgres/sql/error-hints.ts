@@ -1,5 +1,5 @@
-import { unseenIn } from '../../formats/pasted-code.ts'
-import { extensionAdvice } from '../embedded/extensions.ts'
+import { findInvisibleCharacter } from '../../formats/pasted-code.ts'
+import { getExtensionHint } from '../embedded/extensions.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 
 const missingRelationPattern = /^relation "(?:([^".]+)\.)?([^"]+)" does not exist/
@@ -10,7 +10,7 @@ const severalStatements = 'cannot insert multiple commands into a prepared state
  * Adds a hint to a PostgreSQL error, for example when a service accesses another service's table or
  * sends several statements in one call. `owners` maps every table in the run to its service.
  */
-export function explained(
+export function addPgErrorHint(
   error: DatabaseErrorFields,
   service: string,
   owners: ReadonlyMap<string, string>,
@@ -20,7 +20,7 @@ export function explained(
     return { ...error, message }
   }
   const hint =
-    extensionAdvice(error.message) ??
+    getExtensionHint(error.message) ??
     getCursorHint(error.message) ??
     getVacuumHint(error.message) ??
     getInvisibleCharacterHint(error)
@@ -49,7 +49,7 @@ const getVacuumHint = (message: string): string | null =>
 
 /** PostgreSQL treats a no-break space as a letter. Errors about data values are ignored. */
 function getInvisibleCharacterHint({ code, message }: DatabaseErrorFields): string | null {
-  const codePoint = code.startsWith('42') ? unseenIn(message) : null
+  const codePoint = code.startsWith('42') ? findInvisibleCharacter(message) : null
   return (
     codePoint && `in there is the invisible character ${codePoint}: write a space, or delete it`
   )

@@ -3,7 +3,7 @@
  * generates.
  */
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
-import { kindOf, type SqlKind } from './tokenizer.ts'
+import { getSqlStatementKind, type SqlStatementKind } from './tokenizer.ts'
 
 const nulCharacterError = createPgError('22021', 'a statement cannot contain a zero character')
 /** The statement would wait for data forever and terminate the backend. */
@@ -23,21 +23,21 @@ const nonEnglishCollationPattern =
   /\bcreate\s+collation\b[^;]*\b(?:locale|lc_collate)\s*=\s*'(?!(?:und|root|en|c|posix)\b)/i
 
 /** All sessions share one temporary schema, which DISCARD would empty. */
-export const discardRefusal = createPgError(
+export const discardTempTablesError = createPgError(
   '0A000',
   'DISCARD would take other instances’ temporary tables too: drop yours by their names',
 )
 
 /** Whether statements of this kind are always rejected. */
-const isRejectedKind = (kind: SqlKind): boolean =>
+const isRejectedKind = (kind: SqlStatementKind): boolean =>
   kind === 'begin' || kind === 'commit' || kind === 'rollback' || kind === 'copyIn'
 
 /**
  * Returns the error that prevents a statement from being sent, or null. `isIdle` means that no
  * transaction is open.
  */
-export function refusalBefore(
-  { kind, sql }: { readonly kind: SqlKind; readonly sql: string },
+export function getStatementRejection(
+  { kind, sql }: { readonly kind: SqlStatementKind; readonly sql: string },
   isIdle: boolean,
 ): DatabaseErrorFields | null {
   if (sql.includes('\0')) return nulCharacterError
@@ -59,11 +59,11 @@ export function refusalBefore(
  * Returns the error that prevents a script from being sent, or null. `statements` holds the tokens
  * of each statement.
  */
-export function refusalOfScript(
+export function getScriptRejection(
   sql: string,
   statements: readonly (readonly string[])[],
 ): DatabaseErrorFields | null {
-  if (statements.some((tokens) => kindOf(tokens) === 'copyIn')) return copyInError
+  if (statements.some((tokens) => getSqlStatementKind(tokens) === 'copyIn')) return copyInError
   if (nonEnglishCollationPattern.test(sql)) return collationError
   return sql.includes('\0') ? nulCharacterError : null
 }
@@ -82,10 +82,10 @@ export function explainParameterCount(
 }
 
 /** Creates the error that every statement receives after the backend has terminated. */
-export const ended = (reason: string | null): DatabaseErrorFields =>
+export const createBackendTerminatedError = (reason: string | null): DatabaseErrorFields =>
   createPgError('57P02', `the database has ended: ${reason}`)
 
 /** Asserts that an internal statement succeeded. */
-export function mustSucceed(error: DatabaseErrorFields | null): void {
+export function assertInternalSqlSucceeded(error: DatabaseErrorFields | null): void {
   if (error !== null) throw new Error(`a statement of ours failed: ${error.code} ${error.message}`)
 }

@@ -5,22 +5,23 @@
  */
 
 /** Quotes an SQL identifier. */
-export const quotedName = (name: string): string => `"${name.replaceAll('"', '""')}"`
+export const quoteSqlIdentifier = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
 /** The name of a service's role, which is also its login on a server. */
-export const loginOf = (service: string): string => `${service}_role`
+export const getServiceLogin = (service: string): string => `${service}_role`
 
 /** Returns the quoted name of a service's role. */
-export const roleOf = (service: string): string => quotedName(loginOf(service))
+export const getQuotedServiceRole = (service: string): string =>
+  quoteSqlIdentifier(getServiceLogin(service))
 
 /** The schema that holds a service's tables. */
-export const schemaOf = (service: string, isShared: boolean): string =>
+export const getServiceSchema = (service: string, isShared: boolean): string =>
   isShared ? service : 'public'
 
 /** Returns the SQL that creates a service's role, and its schema if the database is shared. */
-export function admitSql(service: string, isShared: boolean): string {
-  const role = roleOf(service)
-  const schema = quotedName(schemaOf(service, isShared))
+export function buildCreateRoleSql(service: string, isShared: boolean): string {
+  const role = getQuotedServiceRole(service)
+  const schema = quoteSqlIdentifier(getServiceSchema(service, isShared))
   const schemaSql = isShared
     ? `create schema ${schema} authorization ${role}`
     : `alter schema ${schema} owner to ${role}; grant create on database postgres to ${role}`
@@ -31,8 +32,8 @@ export function admitSql(service: string, isShared: boolean): string {
 export const allowExtensionsSql = 'grant create on database postgres to public'
 
 /** Returns a service's search path. It includes `public`, where extensions are installed. */
-export function pathOf(service: string, isShared: boolean): string {
-  const schema = quotedName(schemaOf(service, isShared))
+export function getServiceSearchPath(service: string, isShared: boolean): string {
+  const schema = quoteSqlIdentifier(getServiceSchema(service, isShared))
   return isShared ? `${schema}, public` : schema
 }
 
@@ -40,9 +41,9 @@ export function pathOf(service: string, isShared: boolean): string {
  * Returns the SQL that switches to a service. The role and the search path change together to avoid
  * replanning.
  */
-export const actAsSql = (service: string, isShared: boolean): string =>
-  `set role ${roleOf(service)}; set search_path to ${pathOf(service, isShared)}`
+export const buildSetRoleSql = (service: string, isShared: boolean): string =>
+  `set role ${getQuotedServiceRole(service)}; set search_path to ${getServiceSearchPath(service, isShared)}`
 
 /** Sets up a server session that has logged in with the service's own role. */
-export const connectAsSql = (service: string, isShared: boolean): string =>
-  `set search_path to ${pathOf(service, isShared)}`
+export const buildSessionSetupSql = (service: string, isShared: boolean): string =>
+  `set search_path to ${getServiceSearchPath(service, isShared)}`

@@ -2,17 +2,23 @@
  * Infers from a statement's text which session state it may create. Other changes are reported
  * through notices; see `session-sql.ts`.
  */
-import { kindOf, statementWords } from './tokenizer.ts'
+import { getSqlStatementKind, tokenizeSqlStatements } from './tokenizer.ts'
 
 /** The kinds of session state other than settings. */
-export type Thing = 'channels' | 'cursors' | 'locks' | 'prepared' | 'sequences' | 'tables'
+export type SessionStateKind =
+  | 'channels'
+  | 'cursors'
+  | 'locks'
+  | 'prepared'
+  | 'sequences'
+  | 'tables'
 
 /**
  * The settings and kinds of state that a statement may affect. A false positive only costs time.
  */
-export interface Possessions {
+export interface SqlSessionEffects {
   readonly settings: readonly string[]
-  readonly things: readonly Thing[]
+  readonly things: readonly SessionStateKind[]
 }
 
 const setSource = String.raw`set\s+(?:session\s+)?("?[a-z_][\w.$"]*)`
@@ -21,14 +27,15 @@ const setPattern = new RegExp(String.raw`\b${setSource}`, 'gi')
 const beforeCommand = String.raw`(?:;|\$|'|\bbegin|\bthen|\belse|\bloop)\s*`
 /** A function body needs a stricter pattern, because SET also appears inside UPDATE. */
 const setInBodyPattern = new RegExp(`${beforeCommand}${setSource}`, 'gi')
-const stateInBodyPatterns: readonly (readonly [Thing, RegExp])[] = [
+const stateInBodyPatterns: readonly (readonly [SessionStateKind, RegExp])[] = [
   ['prepared', new RegExp(String.raw`${beforeCommand}prepare\s`, 'i')],
   ['channels', new RegExp(String.raw`${beforeCommand}listen\s`, 'i')],
   ['cursors', /\bwith\s+hold\b/i],
 ]
 
 /** Whether SQL or service code reads the last value that a session took from a sequence. */
-export const readsSequences = (text: string): boolean => /\b(?:currval|lastval)\b/i.test(text)
+export const mentionsCurrvalOrLastval = (text: string): boolean =>
+  /\b(?:currval|lastval)\b/i.test(text)
 
 /** The settings changed by SET forms whose keyword is not the name of the setting. */
 const settingAliases: Readonly<Record<string, readonly string[]>> = {
@@ -53,11 +60,14 @@ const findSettings = (text: string, pattern: RegExp): string[] =>
   })
 
 /** Returns the session state that the statements may create, or null if there is none. */
-export function possessionsOf(text: string, statements = statementWords(text)): Possessions | null {
+export function inferSessionEffects(
+  text: string,
+  statements = tokenizeSqlStatements(text),
+): SqlSessionEffects | null {
   const settings: string[] = []
-  const things = new Set<Thing>()
+  const things = new Set<SessionStateKind>()
   for (const tokens of statements) {
-    const kind = kindOf(tokens)
+    const kind = getSqlStatementKind(tokens)
     if (kind === 'session' && tokens[0] === 'set') settings.push(...findSettings(text, setPattern))
     else if (tokens[0] === 'prepare') things.add('prepared')
     else if (tokens[0] === 'declare' && tokens.includes('hold')) things.add('cursors')
@@ -69,6 +79,6 @@ export function possessionsOf(text: string, statements = statementWords(text)): 
       if (/(?:\b|pg_)temp(?:orary)?\b/i.test(text)) things.add('tables')
     }
   }
-  if (readsSequences(text)) things.add('sequences')
+  if (mentionsCurrvalOrLastval(text)) things.add('sequences')
   return settings.length + things.size === 0 ? null : { settings, things: [...things] }
 }

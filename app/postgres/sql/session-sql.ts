@@ -4,7 +4,7 @@
  */
 
 /** The SQLSTATEs of the notices and errors that these functions raise. */
-export const sessionCodes = {
+export const sessionNoticeCodes = {
   /** A notice that a session setting changed. The message is the name of the setting. */
   set: 'SESSS',
   /** Notices that the session acquired or released an advisory lock. */
@@ -40,7 +40,7 @@ const lockFunctionsSql = lockSignatures.flatMap(({ types, values, lock }) =>
       const name = `pg_${kind}_lock${modeSuffix}`
       const isTry = kind.startsWith('try')
       const isFree = `orrery.is_free(${lock}, ${modeSuffix !== ''}, ${!isTry})`
-      const noticeSql = kind.endsWith('xact') ? '' : buildNoticeSql(sessionCodes.lock)
+      const noticeSql = kind.endsWith('xact') ? '' : buildNoticeSql(sessionNoticeCodes.lock)
       return isTry
         ? wrapBuiltin(
             name,
@@ -65,7 +65,7 @@ const unlockFunctionsSql = [
         name,
         types,
         'boolean',
-        `${buildNoticeSql(sessionCodes.unlock)} return orrery.${name}(${values});`,
+        `${buildNoticeSql(sessionNoticeCodes.unlock)} return orrery.${name}(${values});`,
       ),
     ),
   ),
@@ -73,7 +73,7 @@ const unlockFunctionsSql = [
     'pg_advisory_unlock_all',
     '',
     'void',
-    `${buildNoticeSql(sessionCodes.unlock)} perform orrery.pg_advisory_unlock_all();`,
+    `${buildNoticeSql(sessionNoticeCodes.unlock)} perform orrery.pg_advisory_unlock_all();`,
   ),
 ]
 
@@ -82,7 +82,7 @@ const setConfigSql = wrapBuiltin(
   'text, text, boolean',
   'text',
   // The notice follows the change, because a setting that cannot be set cannot be restored either.
-  `$2 := orrery.set_config($1, $2, $3); if not $3 then ${buildNoticeSql(sessionCodes.set, '$1')} end if;
+  `$2 := orrery.set_config($1, $2, $3); if not $3 then ${buildNoticeSql(sessionNoticeCodes.set, '$1')} end if;
   return $2;`,
 )
 
@@ -134,7 +134,7 @@ declare
   exclusive boolean := nullif(current_setting('orrery.taken', true), '')::jsonb -> lock;
 begin
   if exclusive is null or (shares and not exclusive) then return true; end if;
-  if waits then raise exception using message = lock, errcode = '${sessionCodes.taken}'; end if;
+  if waits then raise exception using message = lock, errcode = '${sessionNoticeCodes.taken}'; end if;
   return false;
 end $$;`
 
@@ -253,7 +253,7 @@ begin
 end $$;`
 
 /** The SQL that the image builder runs once, after it creates the `orrery` schema. */
-export const sessionSql = [
+export const sessionFunctionsSql = [
   isFreeSql,
   ...lockFunctionsSql,
   ...unlockFunctionsSql,
@@ -271,14 +271,17 @@ const toJsonLiteral = (value: unknown): string =>
 /**
  * Returns the SQL that saves the given parts of the active session's state in the column `held`.
  */
-export const takeOutSql = (settings: readonly string[], stateKinds: readonly string[]): string =>
+export const buildSaveSessionSql = (
+  settings: readonly string[],
+  stateKinds: readonly string[],
+): string =>
   `select orrery.take_out(${toJsonLiteral(settings)}, ${toJsonLiteral(stateKinds)}) as held`
 
 /**
  * Returns the SQL that restores a session's state, registers the locks of other sessions, and drops
  * orphaned tables.
  */
-export const putInSql = (
+export const buildRestoreSessionSql = (
   settings: readonly string[],
   saved: object,
   otherLocks: object,

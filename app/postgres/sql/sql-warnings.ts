@@ -1,11 +1,11 @@
 /** Warnings about SQL that the simulation cannot treat as a production PostgreSQL server does. */
-import type { Job } from '../job.ts'
-import { parseTimeoutMs, timeoutNames } from '../timeouts.ts'
-import { statementWords } from './tokenizer.ts'
+import type { DatabaseJob } from '../job.ts'
+import { parseTimeoutMs, pgTimeoutSettingNames } from '../timeouts.ts'
+import { tokenizeSqlStatements } from './tokenizer.ts'
 
 const useServer = 'To simulate separate connections, set database: { sessions } in lab.ts.'
 
-export const warnings = {
+export const sqlWarningMessages = {
   idleSession:
     'Orrery does not enforce idle_session_timeout. PostgreSQL would close an idle connection and discard its settings, temporary tables, and advisory locks.',
   defaultTimeout:
@@ -35,42 +35,43 @@ const settingsUpdate = /\bupdate\s+(?:pg_catalog\.)?pg_settings\b/i
 const lockTimeoutSetter =
   /\b(?:set\s+(?:local\s+|session\s+)?|set_config\s*\(\s*'+)lock_timeout\b/gi
 const sessionTimeout = new RegExp(
-  String.raw`(?:^|;)\s*set\s+(?:session\s+)?(?:${timeoutNames.join('|')})\s*(?:=|to\b)\s*'?([^';]*)`,
+  String.raw`(?:^|;)\s*set\s+(?:session\s+)?(?:${pgTimeoutSettingNames.join('|')})\s*(?:=|to\b)\s*'?([^';]*)`,
   'gim',
 )
 const noWarnings: readonly string[] = []
 
 const namesTimeout = (tokens: readonly string[]): boolean =>
-  timeoutNames.some((name) => tokens[tokens.indexOf(name) - 1] === 'set')
+  pgTimeoutSettingNames.some((name) => tokens[tokens.indexOf(name) - 1] === 'set')
 
 const isRoutine = (tokens: readonly string[]): boolean =>
   tokens[0] === 'do' ||
   tokens.slice(1, 4).some((token) => token === 'function' || token === 'procedure')
 
 /** The warnings that follow from the text of a statement or migration that has succeeded. */
-export function findWarnings(
-  { sql, control }: Pick<Job, 'sql' | 'control'>,
+export function findSqlWarnings(
+  { sql, control }: Pick<DatabaseJob, 'sql' | 'control'>,
   backend: 'embedded' | 'server',
 ): readonly string[] {
   if (!candidate.test(sql)) return noWarnings
-  const statements = statementWords(sql)
+  const statements = tokenizeSqlStatements(sql)
   const messages: string[] = []
   const setsDefault = (tokens: readonly string[]) =>
     /^alter (?:role|user|database)$/.test(tokens.slice(0, 2).join(' ')) && namesTimeout(tokens)
-  if (statements.some(setsDefault)) messages.push(warnings.defaultTimeout)
+  if (statements.some(setsDefault)) messages.push(sqlWarningMessages.defaultTimeout)
   const direct = statements.filter(
     (tokens) => !isRoutine(tokens) && tokens.includes('lock_timeout'),
   )
   if (statements.some(isRoutine) && [...sql.matchAll(lockTimeoutSetter)].length > direct.length) {
-    messages.push(warnings.lockTimeoutInRoutine)
+    messages.push(sqlWarningMessages.lockTimeoutInRoutine)
   }
   if (backend === 'server') {
     const values = control === 'migrate' ? [...sql.matchAll(sessionTimeout)] : []
-    if (values.some(([, value]) => parseTimeoutMs(value!))) messages.push(warnings.migrationTimeout)
+    if (values.some(([, value]) => parseTimeoutMs(value!)))
+      messages.push(sqlWarningMessages.migrationTimeout)
     return messages
   }
-  if (backendState.test(sql)) messages.push(warnings.sharedBackend)
-  if (temporaryObject.test(sql)) messages.push(warnings.sharedTemporary)
-  if (settingsUpdate.test(sql)) messages.push(warnings.sharedSetting)
+  if (backendState.test(sql)) messages.push(sqlWarningMessages.sharedBackend)
+  if (temporaryObject.test(sql)) messages.push(sqlWarningMessages.sharedTemporary)
+  if (settingsUpdate.test(sql)) messages.push(sqlWarningMessages.sharedSetting)
   return messages
 }

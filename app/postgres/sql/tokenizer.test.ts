@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { kindOf, statementWords } from './tokenizer.ts'
+import { getSqlStatementKind, tokenizeSqlStatements } from './tokenizer.ts'
 
-const getKinds = (sql: string) => statementWords(sql).map(kindOf)
+const getKinds = (sql: string) => tokenizeSqlStatements(sql).map(getSqlStatementKind)
 
 test('skips strings, quoted identifiers, comments, and dollar-quoted bodies', () => {
   const sql = `
@@ -9,12 +9,12 @@ test('skips strings, quoted identifiers, comments, and dollar-quoted bodies', ()
     Select 'it''s; begin', "a;""b", $1, E'\\'; commit', x'ff' /* ; /* begin */ ; */ from T1;
     do $body$ begin; commit; $x$ $body$ language plpgsql;;
     select $$a;b$$, a$b, $1::int`
-  expect(statementWords(sql)).toEqual([
+  expect(tokenizeSqlStatements(sql)).toEqual([
     ['select', 'x', 'from', 't1'],
     ['do', 'language', 'plpgsql'],
     ['select', 'a$b', 'int'],
   ])
-  expect(statementWords(' ; -- nothing')).toEqual([])
+  expect(tokenizeSqlStatements(' ; -- nothing')).toEqual([])
 })
 
 test.each([
@@ -24,7 +24,7 @@ test.each([
   'select /* unclosed',
   '--',
 ])('tolerates input that ends with %s', (sql) => {
-  expect(statementWords(sql).length).toBeLessThan(2)
+  expect(tokenizeSqlStatements(sql).length).toBeLessThan(2)
 })
 
 test.each([

@@ -1,7 +1,7 @@
 /** A minimal SQL tokenizer that is sufficient to classify statements without PostgreSQL. */
 
 /** The category that determines how Orrery handles a statement. */
-export type SqlKind =
+export type SqlStatementKind =
   | 'plain'
   /** The statement may change the schema. */
   | 'schema'
@@ -24,7 +24,7 @@ const dollarTag = /\$(?:[A-Za-z_\u0080-\uffff][\w\u0080-\uffff]*)?\$/y
  * Returns the keywords and unquoted identifiers of each statement, in lowercase. Strings, quoted
  * identifiers, comments, and dollar-quoted bodies are skipped.
  */
-export function statementWords(sql: string): string[][] {
+export function tokenizeSqlStatements(sql: string): string[][] {
   const statements: string[][] = []
   let tokens: string[] = []
   let offset = 0
@@ -106,7 +106,7 @@ const plainCommands = new Set(
 )
 
 /** Classifies a statement by its tokens. */
-export function kindOf(tokens: readonly string[]): SqlKind {
+export function getSqlStatementKind(tokens: readonly string[]): SqlStatementKind {
   const [first = '', second = ''] = tokens
   switch (first) {
     case 'begin':

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { cellOf, fromText, rowCells } from './decode-values.ts'
+import { decodePgText, getDecoderForOid, parsePgRowText } from './decode-values.ts'
 
-const decode = (oid: number, text: string) => fromText(cellOf(oid), text, Date)
+const decode = (oid: number, text: string) => decodePgText(getDecoderForOid(oid), text, Date)
 const decodeToIso = (oid: number, text: string) => {
   const value = decode(oid, text)
   return value instanceof Date ? value.toISOString() : value
@@ -68,8 +68,8 @@ test.each([
 })
 
 test('parses row text and distinguishes null, empty strings, and special characters', () => {
-  expect(rowCells('(1,"a ""b""",,"")')).toEqual(['1', 'a "b"', null, ''])
-  expect(rowCells('()')).toEqual([null])
+  expect(parsePgRowText('(1,"a ""b""",,"")')).toEqual(['1', 'a "b"', null, ''])
+  expect(parsePgRowText('()')).toEqual([null])
   // Mimics PostgreSQL's record_out, which quotes where necessary and doubles quotes and
   // backslashes.
   const formatRow = (cells: readonly (string | null)[]) =>
@@ -83,7 +83,7 @@ test('parses row text and distinguishes null, empty strings, and special charact
   const cell = fc.option(fc.string({ unit: fc.constantFrom(...'ab"\\,() \n{}é日') }))
   fc.assert(
     fc.property(fc.array(cell, { minLength: 1 }), (cells) => {
-      expect(rowCells(formatRow(cells))).toEqual(cells)
+      expect(parsePgRowText(formatRow(cells))).toEqual(cells)
     }),
   )
 })

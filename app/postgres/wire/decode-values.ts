@@ -1,17 +1,17 @@
 /** Decodes values from PostgreSQL's text format into values of the services' realm. */
-import { fromJson } from '../../formats/json.ts'
+import { parseLosslessJson } from '../../formats/json.ts'
 import type { PostgresPort } from './port.ts'
 
 /** The `Date` constructor of the run's realm. */
-export type DateClass = new (ms: number) => unknown
+export type RealmDateConstructor = new (ms: number) => unknown
 /**
  * The constructor for timestamps, or null to decode them as ISO strings that keep their
  * microseconds.
  */
-export type Times = DateClass | null
+export type TimestampConstructor = RealmDateConstructor | null
 
 /** The decoder to use for a column. */
-export const Cell = {
+export const PgColumnDecoder = {
   text: 0,
   integer: 1,
   bigint: 2,
@@ -25,34 +25,35 @@ export const Cell = {
 
 /** The decoders by type OID. Any other type is decoded as text. */
 const scalars: readonly (readonly [oid: number, arrayOid: number, cell: number])[] = [
-  [16, 1000, Cell.boolean],
-  [17, 1001, Cell.text], // bytea, printed in hex
-  [19, 1003, Cell.text], // name
-  [20, 1016, Cell.bigint],
-  [21, 1005, Cell.integer],
-  [23, 1007, Cell.integer],
-  [25, 1009, Cell.text],
-  [26, 1028, Cell.integer], // oid
-  [114, 199, Cell.json],
-  [700, 1021, Cell.float],
-  [701, 1022, Cell.float],
-  [1042, 1014, Cell.text], // char(n)
-  [1043, 1015, Cell.text], // varchar
-  [1082, 1182, Cell.text], // date, as 'YYYY-MM-DD'
-  [1114, 1115, Cell.time], // timestamp: read as UTC
-  [1184, 1185, Cell.time], // timestamptz
-  [1700, 1231, Cell.text], // numeric keeps all its digits
-  [2950, 2951, Cell.text], // uuid
-  [3802, 3807, Cell.json], // jsonb
+  [16, 1000, PgColumnDecoder.boolean],
+  [17, 1001, PgColumnDecoder.text], // bytea, printed in hex
+  [19, 1003, PgColumnDecoder.text], // name
+  [20, 1016, PgColumnDecoder.bigint],
+  [21, 1005, PgColumnDecoder.integer],
+  [23, 1007, PgColumnDecoder.integer],
+  [25, 1009, PgColumnDecoder.text],
+  [26, 1028, PgColumnDecoder.integer], // oid
+  [114, 199, PgColumnDecoder.json],
+  [700, 1021, PgColumnDecoder.float],
+  [701, 1022, PgColumnDecoder.float],
+  [1042, 1014, PgColumnDecoder.text], // char(n)
+  [1043, 1015, PgColumnDecoder.text], // varchar
+  [1082, 1182, PgColumnDecoder.text], // date, as 'YYYY-MM-DD'
+  [1114, 1115, PgColumnDecoder.time], // timestamp: read as UTC
+  [1184, 1185, PgColumnDecoder.time], // timestamptz
+  [1700, 1231, PgColumnDecoder.text], // numeric keeps all its digits
+  [2950, 2951, PgColumnDecoder.text], // uuid
+  [3802, 3807, PgColumnDecoder.json], // jsonb
 ]
 const decoderByOid = new Map<number, number>()
 for (const [oid, arrayOid, cell] of scalars) {
   decoderByOid.set(oid, cell)
-  decoderByOid.set(arrayOid, cell + Cell.array)
+  decoderByOid.set(arrayOid, cell + PgColumnDecoder.array)
 }
 
 /** Returns the decoder for a type OID. */
-export const cellOf = (oid: number): number => decoderByOid.get(oid) ?? Cell.text
+export const getDecoderForOid = (oid: number): number =>
+  decoderByOid.get(oid) ?? PgColumnDecoder.text
 
 /** ASCII strings up to this length are decoded inline, and longer ones by the port. */
 const maxInlineLength = 24
@@ -60,27 +61,27 @@ const minus = 45
 const maxExactDigits = 15
 
 /** Decodes the value in `port.answer[from..to)`. */
-export function readCell(
+export function decodePgCell(
   cell: number,
   port: PostgresPort,
   from: number,
   to: number,
-  dates: Times,
+  dates: TimestampConstructor,
 ): unknown {
   const bytes = port.answer
   switch (cell) {
-    case Cell.integer:
+    case PgColumnDecoder.integer:
       return parseInteger(bytes, from, to)
-    case Cell.bigint:
+    case PgColumnDecoder.bigint:
       if (to - from <= maxExactDigits) return parseInteger(bytes, from, to)
       break
-    case Cell.boolean:
+    case PgColumnDecoder.boolean:
       return bytes[from] === 116 // t
     default:
       break
   }
   const text = readText(port, bytes, from, to)
-  return cell === Cell.text ? text : fromText(cell, text, dates)
+  return cell === PgColumnDecoder.text ? text : decodePgText(cell, text, dates)
 }
 
 function parseInteger(bytes: Uint8Array, from: number, to: number): number {
@@ -102,22 +103,22 @@ function readText(port: PostgresPort, bytes: Uint8Array, from: number, to: numbe
 }
 
 /** Decodes a value from its text. */
-export function fromText(cell: number, text: string, dates: Times): unknown {
-  if (cell >= Cell.array) return parseArray(cell - Cell.array, text, dates)
+export function decodePgText(cell: number, text: string, dates: TimestampConstructor): unknown {
+  if (cell >= PgColumnDecoder.array) return parseArray(cell - PgColumnDecoder.array, text, dates)
   switch (cell) {
-    case Cell.integer:
-    case Cell.float:
+    case PgColumnDecoder.integer:
+    case PgColumnDecoder.float:
       return Number(text)
-    case Cell.bigint: {
+    case PgColumnDecoder.bigint: {
       const value = BigInt(text)
       const isSafe = value <= Number.MAX_SAFE_INTEGER && value >= Number.MIN_SAFE_INTEGER
       return isSafe ? Number(value) : value
     }
-    case Cell.boolean:
+    case PgColumnDecoder.boolean:
       return text === 't'
-    case Cell.json:
-      return fromJson(text)
-    case Cell.time:
+    case PgColumnDecoder.json:
+      return parseLosslessJson(text)
+    case PgColumnDecoder.time:
       return parseTimestamp(text, dates)
     default:
       return text
@@ -133,7 +134,7 @@ const fourCenturiesMs = 146_097 * 86_400_000
  * Parses an ISO timestamp. A `Date` is truncated to milliseconds. `infinity`, BC dates, and other
  * date styles remain strings.
  */
-function parseTimestamp(text: string, dates: Times): unknown {
+function parseTimestamp(text: string, dates: TimestampConstructor): unknown {
   const parts = timestampPattern.exec(text)
   if (parts === null) return text
   const [, year, month, day, hour, minute, second, fraction, sign, ...offset] = parts
@@ -151,7 +152,7 @@ function parseTimestamp(text: string, dates: Times): unknown {
 }
 
 /** Parses an array such as `{1,NULL,"a \"b\"",{…}}`, ignoring any bounds prefix. */
-function parseArray(cell: number, text: string, dates: Times): unknown[] {
+function parseArray(cell: number, text: string, dates: TimestampConstructor): unknown[] {
   let position = text.indexOf('{')
   const parseList = (): unknown[] => {
     const items: unknown[] = []
@@ -159,7 +160,7 @@ function parseArray(cell: number, text: string, dates: Times): unknown[] {
     while (text[position] !== '}') {
       if (text[position] === ',') position++
       else if (text[position] === '{') items.push(parseList())
-      else if (text[position] === '"') items.push(fromText(cell, parseQuoted(), dates))
+      else if (text[position] === '"') items.push(decodePgText(cell, parseQuoted(), dates))
       else items.push(parseUnquoted())
     }
     position++ // }
@@ -178,7 +179,7 @@ function parseArray(cell: number, text: string, dates: Times): unknown[] {
     const from = position
     while (text[position] !== ',' && text[position] !== '}') position++
     const value = text.slice(from, position)
-    return value === 'NULL' ? null : fromText(cell, value, dates)
+    return value === 'NULL' ? null : decodePgText(cell, value, dates)
   }
   return parseList()
 }
@@ -187,7 +188,7 @@ function parseArray(cell: number, text: string, dates: Times): unknown[] {
  * Parses the text form of a row, such as `(1,"a ""b""",,"")`. An empty field is null and an empty
  * string is quoted, so the form is unambiguous.
  */
-export function rowCells(text: string): (string | null)[] {
+export function parsePgRowText(text: string): (string | null)[] {
   const row: (string | null)[] = []
   let position = 1
   for (;;) {

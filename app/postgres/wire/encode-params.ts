@@ -20,7 +20,9 @@ export class AmbiguousJsonParam {
 /** Encoded parameters. `null` is SQL NULL. */
 export type EncodedParams = readonly (string | AmbiguousJsonParam | null)[]
 /** The encoded parameters, or the reason they cannot be encoded. */
-export type EncodeResult = { ok: true; params: EncodedParams } | { ok: false; message: string }
+export type ParamEncodingResult =
+  | { ok: true; params: EncodedParams }
+  | { ok: false; message: string }
 
 const jsonType = 114
 const jsonbType = 3802
@@ -30,14 +32,14 @@ const maxParams = 65_535
 /** Whether parameters of this type are sent as JSON. */
 export const isJsonType = (type: number): boolean => type === jsonType || type === jsonbType
 
-const noParams: EncodeResult = { ok: true, params: [] }
+const noParams: ParamEncodingResult = { ok: true, params: [] }
 
 /**
  * Encodes `$1, $2, …`. Strings are unchanged; numbers, bigints, and booleans are printed; dates use
  * ISO format; arrays become PostgreSQL arrays or JSON; bytes become bytea; and other objects become
  * JSON. An error message identifies the parameter.
  */
-export function encodeParams(values: unknown): EncodeResult {
+export function encodeParams(values: unknown): ParamEncodingResult {
   if (values === undefined || values === null) return noParams
   if (!Array.isArray(values)) {
     return {

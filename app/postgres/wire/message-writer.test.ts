@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { AmbiguousJsonParam } from './encode-params.ts'
-import { Wire } from './message-writer.ts'
+import { PgMessageWriter } from './message-writer.ts'
 import type { PostgresPort } from './port.ts'
 
 /** Creates a port that records each request as text, with nonprintable bytes in hex. */
@@ -34,7 +34,7 @@ function createRecordingPort(bytes: number): PostgresPort & { sent: string[] } {
 
 test('writes the exact bytes of each message', () => {
   const port = createRecordingPort(1024)
-  const wire = new Wire(port)
+  const wire = new PgMessageWriter(port)
   wire.parse('s1', 'select $1')
   wire.describe('s1')
   wire.sync()
@@ -60,7 +60,7 @@ test('writes the exact bytes of each message', () => {
 
 test('grows the buffer to fit long strings, including multibyte text', () => {
   const port = createRecordingPort(16)
-  const wire = new Wire(port)
+  const wire = new PgMessageWriter(port)
   const long = '日本'.repeat(5_000)
   wire.parse('s1', long)
   wire.bind('s1', [long, 'x'.repeat(70_000)], [25, 25])

@@ -5,7 +5,7 @@ import { AmbiguousJsonParam, isJsonType } from './encode-params.ts'
 import type { PostgresPort } from './port.ts'
 
 /** The type byte of each protocol message. */
-export const message = {
+export const pgMessageTypes = {
   bind: 66,
   describe: 68,
   execute: 69,
@@ -31,7 +31,7 @@ const statementByte = 83
 const portalByte = 80
 
 /** Buffers a sequence of messages until {@link send} executes them. */
-export class Wire {
+export class PgMessageWriter {
   readonly #port: PostgresPort
   #offset = 0
   #messageStart = 0
@@ -53,7 +53,7 @@ export class Wire {
   }
 
   parse(name: string, sql: string): void {
-    this.#begin(message.parse, name.length + 3 * sql.length)
+    this.#begin(pgMessageTypes.parse, name.length + 3 * sql.length)
     this.#text(name)
     this.#text(sql)
     this.#int16(0)
@@ -62,7 +62,7 @@ export class Wire {
 
   /** Requests the parameter and column types of a named statement. */
   describe(name: string): void {
-    this.#begin(message.describe, name.length)
+    this.#begin(pgMessageTypes.describe, name.length)
     this.#byte(statementByte)
     this.#text(name)
     this.#end()
@@ -70,7 +70,7 @@ export class Wire {
 
   /** Requests the column types of the unnamed portal. */
   describePortal(): void {
-    this.#begin(message.describe, 0)
+    this.#begin(pgMessageTypes.describe, 0)
     this.#byte(portalByte)
     this.#text('')
     this.#end()
@@ -78,7 +78,7 @@ export class Wire {
 
   /** Binds text parameters to a named statement, creating the unnamed portal. */
   bind(name: string, params: EncodedParams, types: readonly number[]): void {
-    this.#begin(message.bind, name.length + 6 * params.length)
+    this.#begin(pgMessageTypes.bind, name.length + 6 * params.length)
     this.#text('')
     this.#text(name)
     this.#int16(0)
@@ -90,14 +90,14 @@ export class Wire {
 
   /** Executes the unnamed portal and fetches at most `rows` rows, or all rows for 0. */
   execute(rows = 0): void {
-    this.#begin(message.execute, 0)
+    this.#begin(pgMessageTypes.execute, 0)
     this.#text('')
     this.#int32(rows)
     this.#end()
   }
 
   sync(): void {
-    this.#begin(message.sync, 0)
+    this.#begin(pgMessageTypes.sync, 0)
     this.#end()
   }
 
@@ -106,7 +106,7 @@ export class Wire {
    * parameters.
    */
   query(sql: string): void {
-    this.#begin(message.query, 3 * sql.length)
+    this.#begin(pgMessageTypes.query, 3 * sql.length)
     this.#text(sql)
     this.#end()
   }

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
 import type { PostgresPort } from './port.ts'
-import { Answer, type Description, Status } from './response-parser.ts'
+import {
+  PgResponseParser,
+  type PgStatementDescription,
+  PgTransactionStatus,
+} from './response-parser.ts'
 
 const utf8 = new TextEncoder()
 const int16 = (value: number) => [(value >> 8) & 255, value & 255]
@@ -46,8 +50,8 @@ function parse(...messages: number[][]) {
     answer: bytes,
     text: (from: number, to: number) => new TextDecoder().decode(bytes.subarray(from, to)),
   } as PostgresPort
-  const answer = new Answer(port, Date)
-  const description: Description = { columns: [], cells: [], types: [] }
+  const answer = new PgResponseParser(port, Date)
+  const description: PgStatementDescription = { columns: [], cells: [], types: [] }
   answer.read(bytes.length, description)
   return { answer, description }
 }
@@ -122,7 +126,7 @@ test('returns every field of an error and discards the rows', () => {
     ready('E'),
   )
   expect(answer.rows).toEqual([])
-  expect(answer.status).toBe(Status.failed)
+  expect(answer.status).toBe(PgTransactionStatus.failed)
   expect(answer.error).toEqual({
     severity: 'ERROR',
     code: '23505',
@@ -142,7 +146,7 @@ test('keeps the first error and the last transaction status', () => {
   const second = fields('E', { C: '25P02', M: 'second' })
   const { answer } = parse(first, ready('E'), second, ready('I'))
   expect(answer.error?.message).toBe('first')
-  expect(answer.status).toBe(Status.idle)
+  expect(answer.status).toBe(PgTransactionStatus.idle)
 })
 
 test('collects sleep and row change notices, and ignores other notices', () => {

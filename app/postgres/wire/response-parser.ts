@@ -1,8 +1,13 @@
 /** Parses PostgreSQL responses into rows, counts, errors, and Orrery's own notices. */
 
-import { told } from '../sql/bootstrap-sql.ts'
-import { cellOf, type DateClass, readCell, type Times } from './decode-values.ts'
-import { message } from './message-writer.ts'
+import { infoNoticeCodes } from '../sql/bootstrap-sql.ts'
+import {
+  decodePgCell,
+  getDecoderForOid,
+  type RealmDateConstructor,
+  type TimestampConstructor,
+} from './decode-values.ts'
+import { pgMessageTypes } from './message-writer.ts'
 import type { PostgresPort } from './port.ts'
 
 /** The fields of a PostgreSQL error response. */
@@ -38,7 +43,7 @@ export interface QueryResult {
  * A row change reported by a trigger. `code` is the kind of change, and `row` is the row's text
  * form.
  */
-export interface ToldRow {
+export interface RowChangeNotice {
   readonly code: string
   readonly schema: string
   readonly table: string
@@ -46,36 +51,40 @@ export interface ToldRow {
 }
 
 /** The column names, column decoders, and parameter types of a statement. */
-export interface Description {
+export interface PgStatementDescription {
   columns: readonly string[]
   cells: readonly number[]
   types: readonly number[]
 }
 
 /** Creates an empty description, which a response fills in if it returns rows. */
-export const undescribed = (): Description => ({ columns: [], cells: [], types: [] })
+export const createEmptyPgDescription = (): PgStatementDescription => ({
+  columns: [],
+  cells: [],
+  types: [],
+})
 
 /** The transaction status bytes of ReadyForQuery. */
-export const Status = { idle: 73, open: 84, failed: 69 } as const
+export const PgTransactionStatus = { idle: 73, open: 84, failed: 69 } as const
 
 const maxSleepS = 1e9
 
 /** Parses the responses of one connection. The fields hold the result of the last {@link read}. */
-export class Answer {
+export class PgResponseParser {
   rows: unknown[] = []
   /** The command tag, such as `SELECT 3` or `INSERT 0 1`. Empty if the statement failed. */
   tag = ''
   error: DatabaseErrorFields | null = null
   /** The {@link PgTransactionStatus} after the last message. */
-  status: number = Status.idle
+  status: number = PgTransactionStatus.idle
   sleptUs = 0
-  told: ToldRow[] = []
+  told: RowChangeNotice[] = []
   /** The notices about changes to session state. */
   session: { readonly code: string; readonly text: string }[] = []
   readonly #port: PostgresPort
-  readonly #dates: DateClass
+  readonly #dates: RealmDateConstructor
 
-  constructor(port: PostgresPort, dates: DateClass) {
+  constructor(port: PostgresPort, dates: RealmDateConstructor) {
     this.#port = port
     this.#dates = dates
   }
@@ -94,8 +103,8 @@ export class Answer {
    */
   read(
     length: number,
-    description: Description,
-    times: Times = this.#dates,
+    description: PgStatementDescription,
+    times: TimestampConstructor = this.#dates,
     keepsFirst = false,
   ): void {
     const port = this.#port
@@ -106,27 +115,27 @@ export class Answer {
       const end = offset + 1 + int32(bytes, offset + 1)
       const body = offset + 5
       switch (bytes[offset]) {
-        case message.dataRow:
+        case pgMessageTypes.dataRow:
           if (!keepsFirst || this.tag === '')
             this.rows.push(this.#readRow(body, description, times))
           break
-        case message.commandComplete:
+        case pgMessageTypes.commandComplete:
           if (!keepsFirst || this.tag === '') this.tag = port.text(body, end - 1)
           break
-        case message.ready:
+        case pgMessageTypes.ready:
           this.status = bytes[body]!
           break
-        case message.error:
+        case pgMessageTypes.error:
           this.error ??= toError(readFields(port, body))
           break
-        case message.notice:
+        case pgMessageTypes.notice:
           this.#handleNotice(readFields(port, body))
           break
-        case message.rowDescription:
+        case pgMessageTypes.rowDescription:
           this.rows = []
           this.#readDescription(body, description)
           break
-        case message.parameterTypes:
+        case pgMessageTypes.parameterTypes:
           description.types = readInt32List(bytes, body)
           break
         default:
@@ -138,7 +147,7 @@ export class Answer {
   }
 
   /** Records an error for a statement that was never sent. */
-  refuse(error: DatabaseErrorFields): void {
+  setError(error: DatabaseErrorFields): void {
     this.#clear(error)
   }
 
@@ -151,7 +160,11 @@ export class Answer {
     this.session = []
   }
 
-  #readRow(from: number, { columns, cells }: Description, times: Times): unknown {
+  #readRow(
+    from: number,
+    { columns, cells }: PgStatementDescription,
+    times: TimestampConstructor,
+  ): unknown {
     const port = this.#port
     const bytes = port.answer
     const row: Record<string, unknown> = {}
@@ -160,7 +173,8 @@ export class Answer {
       const length = int32(bytes, offset)
       offset += 4
       const name = columns[i]!
-      const value = length < 0 ? null : readCell(cells[i]!, port, offset, offset + length, times)
+      const value =
+        length < 0 ? null : decodePgCell(cells[i]!, port, offset, offset + length, times)
       if (length > 0) offset += length
       if (name === '__proto__') defineColumn(row, name, value)
       else row[name] = value
@@ -168,7 +182,7 @@ export class Answer {
     return row
   }
 
-  #readDescription(from: number, description: Description): void {
+  #readDescription(from: number, description: PgStatementDescription): void {
     const bytes = this.#port.answer
     const columns: string[] = []
     const cells: number[] = []
@@ -178,7 +192,7 @@ export class Answer {
       columns.push(this.#port.text(offset, end))
       // The name is followed by table (4 bytes), column (2), type (4), size (2), modifier (4), and
       // format (2).
-      cells.push(cellOf(int32(bytes, end + 7)))
+      cells.push(getDecoderForOid(int32(bytes, end + 7)))
       offset = end + 19
     }
     description.columns = columns
@@ -188,7 +202,7 @@ export class Answer {
   #handleNotice(fields: Map<string, string>): void {
     const code = fields.get('C') ?? ''
     const text = fields.get('M') ?? ''
-    if (code === told.sleep) {
+    if (code === infoNoticeCodes.sleep) {
       const seconds = Math.min(maxSleepS, Math.max(0, Number(text) || 0))
       this.sleptUs += Math.round(seconds * 1e6)
     } else if (code.startsWith('HIST')) {
@@ -223,7 +237,7 @@ function readFields(port: PostgresPort, from: number): Map<string, string> {
 }
 
 /** Parses the error message whose body starts at `from` in the port's response. */
-export const errorAt = (port: PostgresPort, from: number): DatabaseErrorFields =>
+export const parsePgErrorAt = (port: PostgresPort, from: number): DatabaseErrorFields =>
   toError(readFields(port, from))
 
 function toError(fields: Map<string, string>): DatabaseErrorFields {

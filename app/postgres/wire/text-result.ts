@@ -1,18 +1,18 @@
 /** Executes a statement for display, returning its column names, types, and cells as text. */
 
-import { message, type Wire } from './message-writer.ts'
+import { type PgMessageWriter, pgMessageTypes } from './message-writer.ts'
 import type { PostgresPort } from './port.ts'
-import { type DatabaseErrorFields, errorAt } from './response-parser.ts'
+import { type DatabaseErrorFields, parsePgErrorAt } from './response-parser.ts'
 
 /** A column's name, type OID, and type modifier. */
-export interface TextColumn {
+export interface TextResultColumn {
   readonly name: string
   readonly type: number
   readonly modifier: number
 }
 
 /** Limits on the size of a result. */
-export interface TextLimits {
+export interface TextResultLimits {
   readonly rows: number
   /** The limit for all cells together. */
   readonly bytes: number
@@ -21,8 +21,8 @@ export interface TextLimits {
 }
 
 /** A query result whose cells are text. */
-export interface TextAnswer {
-  columns: TextColumn[]
+export interface TextQueryResult {
+  columns: TextResultColumn[]
   rows: (string | null)[][]
   /** The command tag, such as `SELECT 3` or `SHOW`. Empty if the query was not read to its end. */
   tag: string
@@ -43,12 +43,12 @@ const batchRows = 100
  * Executes one statement in the open transaction and reads rows up to the limits. Rethrows the
  * port's error if the backend terminates.
  */
-export function executeText(
+export function executeSqlAsText(
   port: PostgresPort,
-  wire: Wire,
+  wire: PgMessageWriter,
   sql: string,
-  limits: TextLimits,
-): TextAnswer {
+  limits: TextResultLimits,
+): TextQueryResult {
   const reader = new TextResultReader(port, limits)
   wire.parse('', sql)
   wire.describe('')
@@ -62,7 +62,7 @@ export function executeText(
 }
 
 class TextResultReader {
-  readonly answer: TextAnswer = {
+  readonly answer: TextQueryResult = {
     columns: [],
     rows: [],
     tag: '',
@@ -72,10 +72,10 @@ class TextResultReader {
   }
   isSuspended = false
   readonly #port: PostgresPort
-  readonly #limits: TextLimits
+  readonly #limits: TextResultLimits
   #bytes = 0
 
-  constructor(port: PostgresPort, limits: TextLimits) {
+  constructor(port: PostgresPort, limits: TextResultLimits) {
     this.#port = port
     this.#limits = limits
   }
@@ -87,36 +87,36 @@ class TextResultReader {
     while (offset < length) {
       this.#handleMessage(answer[offset]!, offset + 5)
       offset += 1 + int32(answer, offset + 1)
-      if (answer[offset] === message.ready) return
+      if (answer[offset] === pgMessageTypes.ready) return
     }
   }
 
   #handleMessage(kind: number, body: number): void {
     const { answer } = this
     switch (kind) {
-      case message.rowDescription:
+      case pgMessageTypes.rowDescription:
         answer.columns = this.#readColumns(body)
         break
-      case message.dataRow:
+      case pgMessageTypes.dataRow:
         this.#readRow(body)
         break
-      case message.commandComplete:
+      case pgMessageTypes.commandComplete:
         answer.tag = this.#readString(body)
         break
-      case message.suspended:
+      case pgMessageTypes.suspended:
         this.isSuspended = true
         break
-      case message.error:
-        answer.error ??= errorAt(this.#port, body)
+      case pgMessageTypes.error:
+        answer.error ??= parsePgErrorAt(this.#port, body)
         break
       default:
         break
     }
   }
 
-  #readColumns(from: number): TextColumn[] {
+  #readColumns(from: number): TextResultColumn[] {
     const bytes = this.#port.answer
-    const columns: TextColumn[] = []
+    const columns: TextResultColumn[] = []
     let offset = from + 2
     for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
       const end = bytes.indexOf(0, offset)

@@ -1,14 +1,14 @@
 /** Reconstructs the calls of a finished run, with their parents and outcomes, for use in checks. */
 import type { CallView } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
-import { Handlers } from '../../trace/indexes/handlers.ts'
-import { isBefallen } from '../../trace/message-endpoints.ts'
+import { HandlerIndex } from '../../trace/indexes/handlers.ts'
+import { hasMessageFault } from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 /** Payloads are decoded on access, because most checks read only a few of them. */
 class CallRecord implements CallView {
   readonly #reader: TraceReader
-  readonly #calls: Calls
+  readonly #calls: CallViewIndex
   readonly event: number
   endEvent = -1
   to: string
@@ -17,7 +17,7 @@ class CallRecord implements CallView {
   /** The trace row at which the callee responded. */
   answered = 0
 
-  constructor(reader: TraceReader, row: number, calls: Calls) {
+  constructor(reader: TraceReader, row: number, calls: CallViewIndex) {
     this.#reader = reader
     this.#calls = calls
     this.event = row
@@ -62,7 +62,7 @@ class CallRecord implements CallView {
     // An `arrive` row is a load request and also the first row of its own handler, so it has no
     // parent.
     const isLoadArrival = this.#reader.kind(this.event) === EventKind.arrive
-    return isLoadArrival ? undefined : this.#calls.around(this.event)
+    return isLoadArrival ? undefined : this.#calls.findEnclosingCall(this.event)
   }
   get payloadBytes(): number {
     return this.#reader.payloadBytes(this.event)
@@ -73,13 +73,13 @@ class CallRecord implements CallView {
 }
 
 /** An index of the calls in one trace and their outcomes. */
-export class Calls {
+export class CallViewIndex {
   readonly all: CallRecord[] = []
   readonly #reader: TraceReader
   /** The calls, indexed by the row at which they begin. */
   readonly #callsByRow: (CallRecord | undefined)[]
   /** Built on first use, because few checks read a call's parent. */
-  #handlers: Handlers | null = null
+  #handlers: HandlerIndex | null = null
 
   constructor(reader: TraceReader) {
     this.#reader = reader
@@ -90,10 +90,10 @@ export class Calls {
   /**
    * Returns the call whose handler recorded the row, or undefined if no call handler recorded it.
    */
-  around(row: number): CallView | undefined {
+  findEnclosingCall(row: number): CallView | undefined {
     const reader = this.#reader
     if (this.#handlers === null) {
-      this.#handlers = new Handlers(reader)
+      this.#handlers = new HandlerIndex(reader)
       this.#handlers.extend(reader.count)
     }
     const handler = this.#handlers.of(row)
@@ -104,7 +104,7 @@ export class Calls {
       case EventKind.receive:
         return this.#callsByRow[reader.parent(handler)]
       case EventKind.rejoin:
-        return this.around(reader.value(handler))
+        return this.findEnclosingCall(reader.value(handler))
       default:
         return undefined
     }
@@ -150,7 +150,7 @@ export class Calls {
       call.answered = row
       // Without a network link, the response row ends the call, unless a fault affects the
       // response.
-      if (reader.kind(call.event) !== EventKind.arrive || isBefallen(reader, row)) return
+      if (reader.kind(call.event) !== EventKind.arrive || hasMessageFault(reader, row)) return
       call.outcome = kind === EventKind.reply ? 'ok' : 'failed'
     } else if (kind === EventKind.resume) call.outcome = 'ok'
     else call.outcome = (reader.payload(row) as { code: CallView['outcome'] }).code
@@ -159,4 +159,5 @@ export class Calls {
 }
 
 /** Returns every call in a trace, in order. */
-export const callsOf = (reader: TraceReader): readonly CallView[] => new Calls(reader).all
+export const listCallViews = (reader: TraceReader): readonly CallView[] =>
+  new CallViewIndex(reader).all

@@ -3,15 +3,20 @@
 import type { CheckResult, MetricTotal } from '../../protocol/run.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
-import { Handlers } from '../../trace/indexes/handlers.ts'
-import { Outages } from '../../trace/indexes/outages.ts'
-import { departureOf, endsOf, findRequestRow, isBefallen } from '../../trace/message-endpoints.ts'
+import { HandlerIndex } from '../../trace/indexes/handlers.ts'
+import { OutageIndex } from '../../trace/indexes/outages.ts'
+import {
+  findDepartureRow,
+  findRequestRow,
+  getMessageEndpoints,
+  hasMessageFault,
+} from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
-import { allSpans } from '../../trace/spans.ts'
-import { callsOf } from './call-views.ts'
+import { buildAllRequestSpans } from '../../trace/spans.ts'
+import { listCallViews } from './call-views.ts'
 
 /** The run data from which the tables are built. */
-export interface RunSource {
+export interface RunTableSource {
   readonly reader: TraceReader
   readonly checks: readonly CheckResult[]
   readonly metrics: Readonly<Record<string, MetricTotal>>
@@ -27,7 +32,9 @@ class Json {
 }
 
 /** The row generator of each table. Cells follow the column order in `runTables`. */
-const rowGenerators: Readonly<Record<string, (source: RunSource) => Iterable<readonly Cell[]>>> = {
+const rowGenerators: Readonly<
+  Record<string, (source: RunTableSource) => Iterable<readonly Cell[]>>
+> = {
   events: ({ reader }) => events(reader),
   messages: ({ reader }) => messages(reader),
   calls: ({ reader }) => calls(reader),
@@ -40,9 +47,9 @@ const rowGenerators: Readonly<Record<string, (source: RunSource) => Iterable<rea
  * Formats one of `runTables` for COPY. If `columnIndexes` is given, only those columns are
  * included.
  */
-export function copyText(
+export function formatTableForCopy(
   table: string,
-  source: RunSource,
+  source: RunTableSource,
   columnIndexes?: readonly number[],
 ): string {
   let text = ''
@@ -144,14 +151,14 @@ const immediateKinds = new Set<number>([EventKind.arrive, EventKind.deliver])
  */
 function isImmediateResponse(reader: TraceReader, row: number): boolean {
   const call = findRequestRow(reader, row)
-  return call > 0 && reader.kind(call) === EventKind.arrive && !isBefallen(reader, row)
+  return call > 0 && reader.kind(call) === EventKind.arrive && !hasMessageFault(reader, row)
 }
 
 function* messages(reader: TraceReader): Generator<readonly Cell[]> {
   /** Maps the row at which a message was sent to its arrival row, or to its negated drop row. */
   const endRows = new Map<number, number>()
   for (let row = 1; row <= reader.count; row++) {
-    const sentRow = departureOf(reader, row)
+    const sentRow = findDepartureRow(reader, row)
     if (sentRow === 0 || endRows.has(sentRow)) continue
     endRows.set(sentRow, reader.kind(row) === EventKind.drop ? -row : row)
   }
@@ -159,7 +166,7 @@ function* messages(reader: TraceReader): Generator<readonly Cell[]> {
     const kind = reader.kind(row)
     const messageKind = messageKinds.get(kind)
     if (messageKind === undefined) continue
-    const ends = endsOf(reader, row)
+    const ends = getMessageEndpoints(reader, row)
     const to = reader.lane(ends.to)
     const hasArrived = immediateKinds.has(kind) || isImmediateResponse(reader, row)
     const end = endRows.get(row) ?? (hasArrived ? row : 0)
@@ -181,7 +188,7 @@ function* messages(reader: TraceReader): Generator<readonly Cell[]> {
 }
 
 function* calls(reader: TraceReader): Generator<readonly Cell[]> {
-  for (const call of callsOf(reader)) {
+  for (const call of listCallViews(reader)) {
     const { endMs, sentMs, outcome } = call
     yield [
       call.event,
@@ -209,11 +216,11 @@ function computeLatencyMs({ sentMs, endMs }: CallView): number | null {
 }
 
 function* spans(reader: TraceReader): Generator<readonly Cell[]> {
-  const handlers = new Handlers(reader)
-  const outages = new Outages(reader)
+  const handlers = new HandlerIndex(reader)
+  const outages = new OutageIndex(reader)
   handlers.extend(reader.count)
   outages.extend(reader.count)
-  for (const span of allSpans(reader, handlers, outages)) {
+  for (const span of buildAllRequestSpans(reader, handlers, outages)) {
     const lane = reader.lane(span.lane)
     yield [
       span.row,
@@ -238,7 +245,7 @@ function* checks(results: readonly CheckResult[]): Generator<readonly Cell[]> {
   }
 }
 
-function* metrics(totals: RunSource['metrics']): Generator<readonly Cell[]> {
+function* metrics(totals: RunTableSource['metrics']): Generator<readonly Cell[]> {
   for (const [name, total] of Object.entries(totals)) {
     const { count, rate, mean, p50, p95, p99, p999, max, value } = total
     yield [name, count, rate, mean, p50, p95, p99, p999, max, value]

@@ -1,20 +1,20 @@
 /** Tests the possible results of a check: passed, failed, not applicable, and not evaluated. */
 import { expect, test } from 'vitest'
-import { LateRequests } from '../../engine/load/untraced-requests.ts'
+import { UntracedRequestLog } from '../../engine/load/untraced-requests.ts'
 import type { always as Always, Run, sql as Sql } from '../../sdk/orrery.d.ts'
 import { TraceReader } from '../../trace/reader.ts'
 import { labBuilders } from '../sdk/lab-builders.ts'
-import { type JudgedRun, judge } from './evaluate-check.ts'
-import { viewRun } from './run-view.ts'
+import { type CheckEvaluationContext, evaluateCheck } from './evaluate-check.ts'
+import { createRunView } from './run-view.ts'
 
 const always = labBuilders.always as typeof Always
 const sometimes = labBuilders.sometimes as typeof Always
 const sql = labBuilders.sql as typeof Sql
 
 const empty = { reader: new TraceReader(), tables: { shop: { orders: [{ id: 'o-1' }] } } }
-const view = viewRun({ ...empty, knobs: { rate: 5 }, scenario: 'calm', endMs: 1_000 })
-const rest = { requests: new LateRequests(), isMissed: false }
-const completeRun: JudgedRun = {
+const view = createRunView({ ...empty, knobs: { rate: 5 }, scenario: 'calm', endMs: 1_000 })
+const rest = { requests: new UntracedRequestLog(), isMissed: false }
+const completeRun: CheckEvaluationContext = {
   view,
   rest,
   lastEvent: 9,
@@ -22,7 +22,7 @@ const completeRun: JudgedRun = {
   cutForSql: null,
   ask: undefined,
 }
-const cut: JudgedRun = {
+const cut: CheckEvaluationContext = {
   ...completeRun,
   cut: '0.5 s, event 9 of 20',
   cutForSql: '0.5 s, event 9 of 20',
@@ -35,27 +35,36 @@ const findViolation = (run: Run) => {
 test('fails an always check and passes a sometimes check when there is a witness', () => {
   const held = { judged: true, held: true, witness: null, count: 0 }
   expect(
-    judge(
+    evaluateCheck(
       always('a', () => undefined),
       completeRun,
     ),
   ).toEqual({ name: 'a', kind: 'always', ...held })
   const found = { judged: true, witness: { event: 3, because: 'o-1 was lost' }, count: 1 }
-  expect(judge(always('a', findViolation), completeRun)).toMatchObject({ ...found, held: false })
-  expect(judge(sometimes('a', findViolation), completeRun)).toMatchObject({ ...found, held: true })
+  expect(evaluateCheck(always('a', findViolation), completeRun)).toMatchObject({
+    ...found,
+    held: false,
+  })
+  expect(evaluateCheck(sometimes('a', findViolation), completeRun)).toMatchObject({
+    ...found,
+    held: true,
+  })
 })
 
 test('reports missing rows only if they are fully specified', () => {
   const row = { service: 'shop', table: 'orders', column: 'id', value: 2 }
   const named = [{ missing: row }, {}, { missing: { table: 'orders' } as unknown as typeof row }]
   const check = always('a', () => named.map((witness) => ({ because: 'lost', ...witness })))
-  expect(judge(check, completeRun)).toMatchObject({ count: 3, missing: [{ ...row, value: '2' }] })
-  expect(judge(always('a', findViolation), completeRun)).not.toHaveProperty('missing')
+  expect(evaluateCheck(check, completeRun)).toMatchObject({
+    count: 3,
+    missing: [{ ...row, value: '2' }],
+  })
+  expect(evaluateCheck(always('a', findViolation), completeRun)).not.toHaveProperty('missing')
 })
 
 test('rounds long decimals in an explanation to three digits', () => {
   const because = `${9.317000000000002} ms, ${11 / 15} of them, not ${1 / 8} or 1.2345678e-9`
-  const explanation = judge(
+  const explanation = evaluateCheck(
     always('a', () => ({ because })),
     completeRun,
   )?.witness?.because
@@ -64,32 +73,34 @@ test('rounds long decimals in an explanation to three digits', () => {
 
 test('skips a check whose precondition is false', () => {
   const when = (run: Run) => run.knobs.rate > 5
-  expect(judge(always('a', findViolation, { when }), completeRun)).toBeNull()
-  expect(judge(always('a', findViolation, { when: () => true }), completeRun)?.held).toBe(false)
+  expect(evaluateCheck(always('a', findViolation, { when }), completeRun)).toBeNull()
+  expect(evaluateCheck(always('a', findViolation, { when: () => true }), completeRun)?.held).toBe(
+    false,
+  )
 })
 
 test('does not evaluate checks that read a truncated trace, but evaluates checks that read tables', () => {
   const because =
     'the trace was truncated at 0.5 s, event 9 of 20, but this check needs the complete trace'
   const notEvaluated = { judged: false, held: false, witness: { event: 9, because }, count: 0 }
-  expect(judge(always('a', findViolation), cut)).toMatchObject(notEvaluated)
-  expect(judge(always('a', sql`select * from calls`), cut)).toMatchObject(notEvaluated)
+  expect(evaluateCheck(always('a', findViolation), cut)).toMatchObject(notEvaluated)
+  expect(evaluateCheck(always('a', sql`select * from calls`), cut)).toMatchObject(notEvaluated)
   const reads = (run: Run) => run.events('crash').length > 0
   expect(
-    judge(
+    evaluateCheck(
       always('a', () => undefined, { when: reads }),
       cut,
     ),
   ).toMatchObject(notEvaluated)
   const counts = always('a', (run) => (run.requests().length === 0 ? undefined : []))
-  expect(judge(counts, cut)).toMatchObject({ judged: true, held: true })
+  expect(evaluateCheck(counts, cut)).toMatchObject({ judged: true, held: true })
   const lost = always('a', (run) => (run.table('shop', 'orders').length === 1 ? undefined : []))
-  expect(judge(lost, cut)).toMatchObject({ judged: true, held: true })
+  expect(evaluateCheck(lost, cut)).toMatchObject({ judged: true, held: true })
 })
 
 test('reports a check that throws as not evaluated, with the cause', () => {
   const because = (test: (run: Run) => undefined) => {
-    const verdict = judge(always('a', test), completeRun)
+    const verdict = evaluateCheck(always('a', test), completeRun)
     expect(verdict).toMatchObject({ judged: false, held: false })
     return verdict?.witness?.because
   }

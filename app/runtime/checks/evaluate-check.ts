@@ -7,16 +7,16 @@ import type { CheckResult } from '../../protocol/run.ts'
 import type { Check, MissingRow, Run, Witness } from '../../sdk/orrery.d.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 import { formatCount, formatTime } from '../../trace/text/format-value.ts'
-import { locate } from '../locate-error.ts'
-import { freshTurns } from '../loop-budget.ts'
-import { type AskSql, evaluateSql, readsTrace } from './sql-check.ts'
-import type { Rest } from './untraced-request.ts'
+import { findErrorSourceLocation } from '../locate-error.ts'
+import { resetLabLoopBudget } from '../loop-budget.ts'
+import { type CheckQueryExecutor, evaluateSqlCheck, queryReadsTraceTables } from './sql-check.ts'
+import type { TruncatedTraceRemainder } from './untraced-request.ts'
 
 /** A finished run with the data that is needed to evaluate its checks. */
-export interface JudgedRun {
+export interface CheckEvaluationContext {
   readonly view: Run
   /** The data that is available beyond the end of a truncated trace. */
-  readonly rest: Rest
+  readonly rest: TruncatedTraceRemainder
   /** The last row of the trace, which is the default event of a witness. */
   readonly lastEvent: number
   /** Where the trace was truncated, or null if it is complete. See {@link formatTraceEnd}. */
@@ -27,45 +27,52 @@ export interface JudgedRun {
    */
   readonly cutForSql: string | null
   /** Undefined if the lab has no SQL checks. */
-  readonly ask: AskSql | undefined
+  readonly ask: CheckQueryExecutor | undefined
 }
 
 /** Describes the point at which a trace was truncated. */
-export function traceEnd(reader: TraceReader, last: number, events: number): string {
+export function formatTraceEnd(reader: TraceReader, last: number, events: number): string {
   const until = formatTime(last === 0 ? 0 : reader.time(last))
   return `${until}, event ${formatCount(last)} of ${formatCount(events)}`
 }
 
 /** Evaluates a check. Returns null if the check does not apply to this run. */
-export function judge(check: Check, run: JudgedRun): CheckResult | null {
+export function evaluateCheck(check: Check, run: CheckEvaluationContext): CheckResult | null {
   const { rest } = run
   rest.isMissed = false
   const view = run.cut === null ? run.view : trackIncompleteReads(run.view, rest)
-  freshTurns()
+  resetLabLoopBudget()
   try {
     const applies = check.when?.(view) ?? true
-    if (rest.isMissed) return unjudged(check, run, formatTruncationReason(run.cut))
+    if (rest.isMissed) return createUnevaluatedResult(check, run, formatTruncationReason(run.cut))
     if (!applies) return null
     if (check.sql !== undefined) {
-      const until = readsTrace(check.sql) ? run.cutForSql : null
-      if (until !== null) return unjudged(check, run, formatTruncationReason(until))
-      return evaluateSql(check, run.lastEvent, run.ask)
+      const until = queryReadsTraceTables(check.sql) ? run.cutForSql : null
+      if (until !== null) return createUnevaluatedResult(check, run, formatTruncationReason(until))
+      return evaluateSqlCheck(check, run.lastEvent, run.ask)
     }
     const found = toWitnessList(check.test(view))
     return rest.isMissed
-      ? unjudged(check, run, formatTruncationReason(run.cut))
+      ? createUnevaluatedResult(check, run, formatTruncationReason(run.cut))
       : createResult(check, found, run.lastEvent)
   } catch (error) {
     // The truncated trace might have caused the exception.
-    return unjudged(check, run, rest.isMissed ? formatTruncationReason(run.cut) : faultOf(error))
+    return createUnevaluatedResult(
+      check,
+      run,
+      rest.isMissed ? formatTruncationReason(run.cut) : formatCheckException(error),
+    )
   }
 }
 
 /** Applies a measurement function to a run. Returns the value, or an error message on failure. */
-export function measured(measure: (view: Run) => number, run: JudgedRun): number | string {
+export function evaluateRunMeasurement(
+  measure: (view: Run) => number,
+  run: CheckEvaluationContext,
+): number | string {
   const { rest, cut, view } = run
   rest.isMissed = false
-  freshTurns()
+  resetLabLoopBudget()
   try {
     const value = measure(cut === null ? view : trackIncompleteReads(view, rest))
     if (rest.isMissed) return formatTruncationReason(cut)
@@ -73,7 +80,7 @@ export function measured(measure: (view: Run) => number, run: JudgedRun): number
       ? value
       : `the measure function returned ${value} instead of a finite number`
   } catch (error) {
-    return rest.isMissed ? formatTruncationReason(cut) : faultOf(error)
+    return rest.isMissed ? formatTruncationReason(cut) : formatCheckException(error)
   }
 }
 
@@ -119,9 +126,9 @@ const roundDecimals = (because: unknown): string =>
   })
 
 /** Creates the result of a check that could not be evaluated. */
-export function unjudged(
+export function createUnevaluatedResult(
   { name, kind }: Check,
-  { lastEvent }: Pick<JudgedRun, 'lastEvent'>,
+  { lastEvent }: Pick<CheckEvaluationContext, 'lastEvent'>,
   because: string,
 ): CheckResult {
   return {
@@ -141,13 +148,13 @@ const formatTruncationReason = (until: string | null) =>
  * Formats an exception from a check. Adds the source location, unless the error already explains
  * which data is missing.
  */
-export function faultOf(error: unknown): string {
+export function formatCheckException(error: unknown): string {
   const { message = String(error), isMissing = false } = (error ?? {}) as {
     message?: string
     isMissing?: boolean
   }
   if (isMissing) return message
-  const { file, line } = locate(error)
+  const { file, line } = findErrorSourceLocation(error)
   const location = file === undefined ? '' : ` at ${file}:${line}`
   return `the check threw an error${location}, possibly because this run lacks data that it expects: ${message}`
 }
@@ -156,7 +163,7 @@ export function faultOf(error: unknown): string {
  * Wraps the view of a truncated trace to detect reads of incomplete data. Only the load's requests
  * are complete, so reading other trace data sets `isMissed`.
  */
-function trackIncompleteReads(view: Run, rest: Rest): Run {
+function trackIncompleteReads(view: Run, rest: TruncatedTraceRemainder): Run {
   const markIncomplete =
     <Args extends unknown[], Result>(read: (...args: Args) => Result) =>
     (...args: Args): Result => {

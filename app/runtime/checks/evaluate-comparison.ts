@@ -1,17 +1,17 @@
 /** Validates and evaluates comparisons, which are claims about measurements from several runs. */
 
-import type { ComparisonResult, MeasuredRun } from '../../protocol/sweep.ts'
+import type { ComparisonResult, ComparisonRun } from '../../protocol/sweep.ts'
 import type { ComparedRun, LabSpec, NamedComparison } from '../../sdk/orrery.d.ts'
 import { formatCount } from '../../trace/text/format-value.ts'
-import { freshTurns } from '../loop-budget.ts'
-import { faultOf } from './evaluate-check.ts'
+import { resetLabLoopBudget } from '../loop-budget.ts'
+import { formatCheckException } from './evaluate-check.ts'
 
 /**
  * Evaluates a comparison for one seed. `missing` is the reason why a measurement failed, if any.
  */
-export function judgeComparison(
+export function evaluateComparisonForSeed(
   { name, unit = '', holds }: NamedComparison,
-  runs: readonly MeasuredRun[],
+  runs: readonly ComparisonRun[],
   missing: string | null,
 ): ComparisonResult {
   const result = { name, unit, runs, seeds: 1 }
@@ -19,19 +19,22 @@ export function judgeComparison(
     return { ...result, judged: false, held: false, because, failed: 0 }
   }
   if (missing !== null) return notEvaluated(missing)
-  freshTurns()
+  resetLabLoopBudget()
   try {
     const held = holds(Object.fromEntries(runs.map((run) => [run.name, run.value]))) === true
     const numbers = runs.map((run) => `${run.name} ${formatCount(run.value)}`).join(', ')
     const because = `${numbers} ${unit}`.trimEnd()
     return { ...result, judged: true, held, because, failed: held ? 0 : 1 }
   } catch (error) {
-    return notEvaluated(faultOf(error))
+    return notEvaluated(formatCheckException(error))
   }
 }
 
 /** Returns an error message if the comparison's run settings are invalid, or an empty string. */
-export function wrongRuns(spec: LabSpec, { name, runs, seeds = 1 }: NamedComparison): string {
+export function validateComparisonRuns(
+  spec: LabSpec,
+  { name, runs, seeds = 1 }: NamedComparison,
+): string {
   const formatError = (problem: string) => `The comparison '${name}' ${problem}`
   if (!Number.isSafeInteger(seeds) || seeds < 1) {
     return formatError(`requires seeds to be a positive integer, but it is ${seeds}.`)

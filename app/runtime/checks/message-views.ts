@@ -4,16 +4,19 @@ import { EventKind } from '../../trace/format.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 /** Returns the trace rows of one event kind. */
-export function rowsOf(reader: TraceReader, kind: number): number[] {
+export function findRowsOfKind(reader: TraceReader, kind: number): number[] {
   const rows: number[] = []
   for (let row = 1; row <= reader.count; row++) if (reader.kind(row) === kind) rows.push(row)
   return rows
 }
 
 /** Returns the messages of one event kind, grouped by topic or queue name. */
-export function messagesOf(reader: TraceReader, kind: number): Map<string, MessageView[]> {
+export function groupMessageViewsByName(
+  reader: TraceReader,
+  kind: number,
+): Map<string, MessageView[]> {
   const messagesByName = new Map<string, MessageView[]>()
-  for (const row of rowsOf(reader, kind)) {
+  for (const row of findRowsOfKind(reader, kind)) {
     push(messagesByName, reader.name(row), new MessageRecord(reader, row))
   }
   return messagesByName

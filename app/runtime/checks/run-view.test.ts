@@ -1,17 +1,21 @@
 import { expect, test } from 'vitest'
-import { once, run, type Setup } from '../../../tests/engine/harness.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestRunSetup,
+} from '../../../tests/engine/harness.ts'
 import { crash, delay, drop, partition } from '../../../tests/engine/lab-words.ts'
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { percentile, viewRun } from './run-view.ts'
+import { createRunView, percentile } from './run-view.ts'
 
 /** Runs a simulation and returns the view that checks receive. */
-async function runAndView(setup: Setup, tables = {}) {
-  const { trace: reader, sim } = await run(setup)
+async function runAndView(setup: TestRunSetup, tables = {}) {
+  const { trace: reader, sim } = await runTestSimulation(setup)
   const measures = () => ({ totals: sim.metrics.totals(1_000), series: sim.metrics.series() })
-  return viewRun({ reader, tables, knobs: {}, scenario: 'calm', endMs: 1_000, measures })
+  return createRunView({ reader, tables, knobs: {}, scenario: 'calm', endMs: 1_000, measures })
 }
 
-const shop: Setup['services'] = {
+const shop: TestRunSetup['services'] = {
   web: ({ handle, call }) => {
     handle('page', ({ n }) => call('store', 'get', n, { timeoutMs: 50 }))
   },
@@ -29,7 +33,7 @@ test('lists calls with their outcomes, times, and results', async () => {
   const view = await runAndView({
     links,
     services: shop,
-    loads: [once('web', 'page', { size: 2, startMs: 5 })],
+    loads: [singleBurstLoad('web', 'page', { size: 2, startMs: 5 })],
   })
   const rows = view
     .calls('store', 'get')
@@ -50,12 +54,12 @@ test('lists calls with their outcomes, times, and results', async () => {
 })
 
 test('reports refused, lost, timed-out, and pending calls', async () => {
-  const outcomes = async (faults: Setup['faults']) => {
+  const outcomes = async (faults: TestRunSetup['faults']) => {
     const view = await runAndView({
       links,
       services: shop,
       faults: faults!,
-      loads: [once('web', 'page')],
+      loads: [singleBurstLoad('web', 'page')],
     })
     return view.calls('store').map(({ outcome, endMs }) => [outcome, endMs])
   }
@@ -69,7 +73,7 @@ test('ends a client request when its response arrives', async () => {
   const outcomes = async (fault: Fault) => {
     const view = await runAndView({
       services: shop,
-      loads: [once('web', 'page'), once('web', 'page', { timeoutMs: 40 })],
+      loads: [singleBurstLoad('web', 'page'), singleBurstLoad('web', 'page', { timeoutMs: 40 })],
       faults: [fault],
     })
     return view.requests().map(({ outcome, endMs }) => [outcome, endMs])
@@ -101,7 +105,7 @@ test('lists accepted messages and each delivery', async () => {
         })
       },
     },
-    loads: [once('web', 'page')],
+    loads: [singleBurstLoad('web', 'page')],
   })
   expect(view.published('seen')).toMatchObject([{ id: 'page-1', from: 'web', payload: { n: 1 } }])
   expect(view.deliveries('seen').map(({ to, attempt, atMs }) => [to, attempt, atMs])).toEqual([
@@ -126,7 +130,7 @@ test("reports a call's parent, including through a resumed trace, and its size",
         void call('store', 'get', 9)
       },
     },
-    loads: [once('web', 'page', { startMs: 5 })],
+    loads: [singleBurstLoad('web', 'page', { startMs: 5 })],
   })
   const [page] = view.requests()
   const calls = view.calls('store').map(({ payload, parent }) => [payload, parent?.method])
@@ -171,7 +175,10 @@ test('attributes a call to the handler that made it, regardless of what resolved
         })
       },
     },
-    loads: [once('web', 'waits', { size: 2, startMs: 5 }), once('web', 'opens', { startMs: 9 })],
+    loads: [
+      singleBurstLoad('web', 'waits', { size: 2, startMs: 5 }),
+      singleBurstLoad('web', 'opens', { startMs: 9 }),
+    ],
   })
   const calls = view
     .calls('store')
@@ -220,7 +227,7 @@ test('returns metric series and totals', async () => {
         })
       },
     },
-    loads: [once('web', 'page', { size: 2, startMs: 100 })],
+    loads: [singleBurstLoad('web', 'page', { size: 2, startMs: 100 })],
   })
   const { count, points } = view.metric('web.sold')
   expect([count, points.reduce((sum, { value }) => sum + value, 0)]).toEqual([3, 3])

@@ -11,13 +11,13 @@ import type {
   MetricView,
   Run,
 } from '../../sdk/orrery.d.ts'
-import { EventKind, kindNames, type MetricSeries } from '../../trace/format.ts'
+import { EventKind, eventKindNames, type MetricSeries } from '../../trace/format.ts'
 import type { TraceReader } from '../../trace/reader.ts'
-import { serviceOf } from '../../trace/target-names.ts'
-import { Calls } from './call-views.ts'
-import { messagesOf, rowsOf } from './message-views.ts'
-import { stateAt, stateRows } from './state-view.ts'
-import { type Rest, withLate } from './untraced-request.ts'
+import { getServiceOfInstance } from '../../trace/target-names.ts'
+import { CallViewIndex } from './call-views.ts'
+import { findRowsOfKind, groupMessageViewsByName } from './message-views.ts'
+import { findStateChangeRows, reconstructInstanceState } from './state-view.ts'
+import { mergeUntracedRequests, type TruncatedTraceRemainder } from './untraced-request.ts'
 
 type Tables = Readonly<Record<string, Readonly<Record<string, readonly unknown[]>> | undefined>>
 
@@ -53,7 +53,7 @@ class EventRecord implements EventView {
 }
 
 /** The metrics of a run, by name. */
-export interface Measures {
+export interface RunMetricData {
   readonly totals: Readonly<Record<string, MetricTotal>>
   readonly series: readonly MetricSeries[]
 }
@@ -65,9 +65,9 @@ export interface RunViewInput {
   readonly scenario: string
   readonly endMs: number
   /** Called when a check reads a metric. Returns null if the run recorded none. */
-  readonly measures?: () => Measures | null
+  readonly measures?: () => RunMetricData | null
   /** What happened after a truncated trace ended, or null if the trace is complete. */
-  readonly rest?: Rest | null
+  readonly rest?: TruncatedTraceRemainder | null
 }
 
 /** Memoizes a lookup. Each call returns a copy, so the caller may sort it. */
@@ -84,39 +84,39 @@ function memoize<T>(find: (key: string) => T[]): (key: string) => T[] {
 }
 
 /** Creates lazy queries over the trace. Nothing is computed until a check requests it. */
-function createQueries(reader: TraceReader, rest: Rest | null) {
-  let calls: Calls | undefined
+function createQueries(reader: TraceReader, rest: TruncatedTraceRemainder | null) {
+  let calls: CallViewIndex | undefined
   let published: Map<string, MessageView[]> | undefined
   let delivered: Map<string, MessageView[]> | undefined
   const allCalls = () => {
-    calls ??= new Calls(reader)
+    calls ??= new CallViewIndex(reader)
     return calls.all
   }
   const isLoad = ({ event }: CallView) => reader.lane(reader.instance(event)).kind === 'load'
   return {
     requests: memoize((): CallView[] => {
       const recorded = allCalls().filter(isLoad)
-      return rest === null ? recorded : withLate(recorded, reader, rest)
+      return rest === null ? recorded : mergeUntracedRequests(recorded, reader, rest)
     }),
     callsTo: memoize((service) => allCalls().filter((call) => call.service === service)),
     published: (name: string) => {
-      published ??= messagesOf(reader, EventKind.accept)
+      published ??= groupMessageViewsByName(reader, EventKind.accept)
       return published.get(name) ?? []
     },
     delivered: (name: string) => {
-      delivered ??= messagesOf(reader, EventKind.deliver)
+      delivered ??= groupMessageViewsByName(reader, EventKind.deliver)
       return delivered.get(name) ?? []
     },
     events: memoize((kind) => {
-      const code = kindNames.indexOf(kind)
+      const code = eventKindNames.indexOf(kind)
       if (code < 0) throw new TypeError(`There is no kind of event '${kind}'`)
-      return rowsOf(reader, code).map((row) => new EventRecord(reader, row))
+      return findRowsOfKind(reader, code).map((row) => new EventRecord(reader, row))
     }),
   }
 }
 
 /** Returns a metric. A metric that was never recorded has a count of zero. */
-function getMetric(measures: Measures | null, name: string): MetricView {
+function getMetric(measures: RunMetricData | null, name: string): MetricView {
   if (measures === null)
     throw new Error('Metrics are recorded only for checks that call run.metric(…)')
   const points = measures.series.find((series) => series.name === name)?.points ?? []
@@ -138,15 +138,15 @@ function createStateReader(reader: TraceReader): Run['state'] {
     const known = own.map(({ name }) => name).filter((name) => name !== '')
     throw createMissingError(`There is no instance '${instance}' (there are: ${known.join(', ')})`)
   }
-  const rowsOfLane = memoize((lane) => stateRows(reader, Number(lane)))
+  const rowsOfLane = memoize((lane) => findStateChangeRows(reader, Number(lane)))
   return (instance, atMs) => {
     const last = atMs === undefined ? reader.count : reader.rowAt(Math.round(atMs * 1000))
-    return stateAt(reader, rowsOfLane(String(findLane(instance))), last)
+    return reconstructInstanceState(reader, rowsOfLane(String(findLane(instance))), last)
   }
 }
 
 /** Creates the view that checks receive. */
-export function viewRun(input: RunViewInput): Run {
+export function createRunView(input: RunViewInput): Run {
   const { reader, tables, knobs, scenario, endMs, measures, rest = null } = input
   const { requests, callsTo, published, delivered, events } = createQueries(reader, rest)
   return {
@@ -170,7 +170,7 @@ export function viewRun(input: RunViewInput): Run {
       if (rows !== undefined) return rows as readonly Row[]
       const known = Object.keys(own ?? {}).join(', ') || 'none'
       const instanceName = Object.keys(tables).find(
-        (name) => name !== service && serviceOf(name) === service,
+        (name) => name !== service && getServiceOfInstance(name) === service,
       )
       throw createMissingError(
         instanceName === undefined

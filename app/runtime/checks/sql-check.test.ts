@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { always as Always, Check, sql as Sql } from '../../sdk/orrery.d.ts'
 import { labBuilders } from '../sdk/lab-builders.ts'
-import { type AskSql, evaluateSql } from './sql-check.ts'
+import { type CheckQueryExecutor, evaluateSqlCheck } from './sql-check.ts'
 
 const always = labBuilders.always as typeof Always
 const sometimes = labBuilders.sometimes as typeof Always
@@ -9,15 +9,15 @@ const eventually = labBuilders.eventually as typeof Always
 const sql = labBuilders.sql as typeof Sql
 
 const mockQuery =
-  (names: readonly string[], ...rows: (string | null)[][]): AskSql =>
+  (names: readonly string[], ...rows: (string | null)[][]): CheckQueryExecutor =>
   () => ({
     columns: names.map((name) => ({ name, type: 'text' })),
     rows,
     notes: [],
     problem: null,
   })
-const evaluate = (check: Check, runQuery?: AskSql) => {
-  const { name: _, kind: __, ...verdict } = evaluateSql(check, 99, runQuery)
+const evaluate = (check: Check, runQuery?: CheckQueryExecutor) => {
+  const { name: _, kind: __, ...verdict } = evaluateSqlCheck(check, 99, runQuery)
   return verdict
 }
 
@@ -58,7 +58,7 @@ test("defaults to the last event and to the row's values as the explanation", ()
 })
 
 test('does not evaluate a check whose query fails, and reports the error and its position', () => {
-  const failingQuery: AskSql = () => ({
+  const failingQuery: CheckQueryExecutor = () => ({
     columns: [],
     rows: [],
     notes: [],

@@ -1,26 +1,32 @@
 /** Evaluates SQL checks. Each row that the query returns is a witness. */
 
 import type { CheckResult } from '../../protocol/run.ts'
-import type { SqlAnswer } from '../../protocol/sql-query.ts'
+import type { SqlQueryResult } from '../../protocol/sql-query.ts'
 import type { Check } from '../../sdk/orrery.d.ts'
-import { runTables, wholeRunTables } from '../../trace/sql-schema.ts'
+import { runSqlTables, wholeRunTableNames } from '../../trace/sql-schema.ts'
 
 /** Executes a query against the run tables and the services' tables. */
-export type AskSql = (sql: string) => Pick<SqlAnswer, 'columns' | 'rows' | 'notes' | 'problem'>
+export type CheckQueryExecutor = (
+  sql: string,
+) => Pick<SqlQueryResult, 'columns' | 'rows' | 'notes' | 'problem'>
 
-const traceTables = runTables
+const traceTables = runSqlTables
   .map(({ name }) => name)
-  .filter((table) => !wholeRunTables.includes(table))
+  .filter((table) => !wholeRunTableNames.includes(table))
 const traceTable = new RegExp(`\\b(${traceTables.join('|')})\\b`, 'i')
 
 /** Returns whether a query might read a table that is derived from the trace. */
-export const readsTrace = (query: string): boolean => traceTable.test(query)
+export const queryReadsTraceTables = (query: string): boolean => traceTable.test(query)
 
 /**
  * Evaluates a SQL check. If the query fails, the check is not evaluated, and the result contains
  * the PostgreSQL error and its position in the query.
  */
-export function evaluateSql(check: Check, lastEvent: number, runQuery?: AskSql): CheckResult {
+export function evaluateSqlCheck(
+  check: Check,
+  lastEvent: number,
+  runQuery?: CheckQueryExecutor,
+): CheckResult {
   const { name, kind } = check
   const notEvaluated = (because: string): CheckResult => {
     const witness = { event: lastEvent, because }

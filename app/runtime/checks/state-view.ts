@@ -1,15 +1,15 @@
 /** Reconstructs the `state` object of an instance by replaying the changes in the trace. */
-import { EventKind, endsLife } from '../../trace/format.ts'
+import { EventKind, terminatesInstance } from '../../trace/format.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 type StateObject = Record<string, unknown>
 
 /** Returns the rows at which the instance on this lane changed its `state` or lost it. */
-export function stateRows(reader: TraceReader, lane: number): number[] {
+export function findStateChangeRows(reader: TraceReader, lane: number): number[] {
   const rows: number[] = []
   for (let row = 1; row <= reader.count; row++) {
     const kind = reader.kind(row)
-    const affectsState = kind === EventKind.state || endsLife(kind)
+    const affectsState = kind === EventKind.state || terminatesInstance(kind)
     if (affectsState && reader.instance(row) === lane) rows.push(row)
   }
   return rows
@@ -18,7 +18,11 @@ export function stateRows(reader: TraceReader, lane: number): number[] {
 /**
  * Returns an instance's `state` after row `last`. `rows` comes from {@link findStateChangeRows}.
  */
-export function stateAt(reader: TraceReader, rows: readonly number[], last: number): StateObject {
+export function reconstructInstanceState(
+  reader: TraceReader,
+  rows: readonly number[],
+  last: number,
+): StateObject {
   let state: StateObject = {}
   for (const row of rows) {
     if (row > last) break

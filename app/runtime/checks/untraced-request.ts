@@ -1,11 +1,11 @@
 /** Exposes to checks the load requests that ended after the trace was truncated. */
-import type { LateRequests } from '../../engine/load/untraced-requests.ts'
+import type { UntracedRequestLog } from '../../engine/load/untraced-requests.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 /** The data that is available beyond the end of a truncated trace. */
-export interface Rest {
-  readonly requests: LateRequests
+export interface TruncatedTraceRemainder {
+  readonly requests: UntracedRequestLog
   /** Set when a check reads data that was not recorded. */
   isMissed: boolean
 }
@@ -13,12 +13,12 @@ export interface Rest {
 /**
  * A request whose timing and outcome are known, but whose payload and response were not recorded.
  */
-export class LateRequest implements CallView {
+export class UntracedRequestView implements CallView {
   readonly #reader: TraceReader
-  readonly #remainder: Rest
+  readonly #remainder: TruncatedTraceRemainder
   readonly #index: number
 
-  constructor(reader: TraceReader, rest: Rest, index: number) {
+  constructor(reader: TraceReader, rest: TruncatedTraceRemainder, index: number) {
     this.#reader = reader
     this.#remainder = rest
     this.#index = index
@@ -86,10 +86,14 @@ export class LateRequest implements CallView {
 }
 
 /** Merges the load requests in the trace with those that ended after the trace was truncated. */
-export function withLate(traced: readonly CallView[], reader: TraceReader, rest: Rest): CallView[] {
-  const untraced = new Map<number, LateRequest>()
+export function mergeUntracedRequests(
+  traced: readonly CallView[],
+  reader: TraceReader,
+  rest: TruncatedTraceRemainder,
+): CallView[] {
+  const untraced = new Map<number, UntracedRequestView>()
   for (let index = 0; index < rest.requests.count; index++) {
-    untraced.set(rest.requests.row(index), new LateRequest(reader, rest, index))
+    untraced.set(rest.requests.row(index), new UntracedRequestView(reader, rest, index))
   }
   const all = traced.map((call) => {
     const ended = untraced.get(call.event)

@@ -1,16 +1,16 @@
 /** Implements the standard `AbortController` and `AbortSignal` with timeouts in virtual time. */
 import { DOMException, Event, EventTarget } from './events.ts'
-import { checkUint32, createTypeError } from './node-errors.ts'
+import { assertUint32Argument, createNodeArgumentTypeError } from './node-errors.ts'
 
 /** Runs a task after a delay in virtual milliseconds. */
-export type Later = (ms: number, task: () => void) => void
+export type VirtualTimeoutScheduler = (ms: number, task: () => void) => void
 
 const constructorKey = Symbol('made by a controller')
 let abort: (signal: AbortSignal, reason: unknown) => void
-let schedule: Later = () => {}
+let schedule: VirtualTimeoutScheduler = () => {}
 
 /** Sets the scheduler that `AbortSignal.timeout` uses. */
-export function setLater(scheduler: Later): void {
+export function setAbortTimeoutScheduler(scheduler: VirtualTimeoutScheduler): void {
   schedule = scheduler
 }
 
@@ -69,7 +69,7 @@ export class AbortSignal extends EventTarget {
     return signal
   }
   static timeout(ms: number): AbortSignal {
-    checkUint32('delay', ms)
+    assertUint32Argument('delay', ms)
     const signal = new AbortSignal(constructorKey)
     const message = 'The operation was aborted due to timeout'
     schedule(ms, () => abort(signal, new DOMException(message, 'TimeoutError')))
@@ -77,12 +77,12 @@ export class AbortSignal extends EventTarget {
   }
   static any(signals: Iterable<AbortSignal>): AbortSignal {
     if (typeof signals?.[Symbol.iterator] !== 'function') {
-      throw createTypeError('signals', 'an iterable of AbortSignal', signals)
+      throw createNodeArgumentTypeError('signals', 'an iterable of AbortSignal', signals)
     }
     const given = [...signals]
     for (const [index, one] of given.entries()) {
       if (one instanceof AbortSignal) continue
-      throw createTypeError(`signals[${index}]`, 'an instance of AbortSignal', one)
+      throw createNodeArgumentTypeError(`signals[${index}]`, 'an instance of AbortSignal', one)
     }
     const any = new AbortSignal(constructorKey)
     const aborted = given.find((one) => one.#aborted)

@@ -29,7 +29,7 @@ let getCurrentOwner: () => object | null = () => null
 const engineBuiltins = new Set<object>()
 
 /** Registers every object that is reachable from `roots` as a built-in. */
-export function addBuiltins(roots: readonly unknown[]): void {
+export function registerBuiltinObjects(roots: readonly unknown[]): void {
   const pending = [...roots]
   while (pending.length > 0) {
     const builtin = pending.pop()
@@ -48,7 +48,7 @@ export function addBuiltins(roots: readonly unknown[]): void {
  * Marks an object that is about to be written to, and returns it. An owner's first write identifies
  * the owner through the callback that was passed to {@link installBuiltinIsolation}.
  */
-export function written<T>(target: T): T {
+export function trackBuiltinWrite<T>(target: T): T {
   if (builtins.has(target) && !snapshots.has(target as object)) {
     if (snapshots.size === 0) owner = getCurrentOwner()
     if (engineBuiltins.delete(target as object)) lockMethods(target as object)
@@ -77,7 +77,7 @@ function lockMethods(target: object): void {
 }
 
 /** Switches the built-ins to the given owner's version. Null restores the original built-ins. */
-export function turnTo(next: object | null): void {
+export function switchBuiltinOwner(next: object | null): void {
   if (next === owner) return
   if (snapshots.size > 0) revertChanges()
   owner = next
@@ -90,7 +90,7 @@ export function turnTo(next: object | null): void {
 }
 
 /** Returns whether the owner has changes that must be hidden from other owners. */
-export const isChanged = (candidate: object): boolean => changes.has(candidate)
+export const hasModifiedBuiltins = (candidate: object): boolean => changes.has(candidate)
 
 function revertChanges(): void {
   const ownerChanges: Changes = new Map()
@@ -148,7 +148,10 @@ function applyChanges(
  * frozen or sealed, because every change must be reversible for the next owner. `getOwner`
  * identifies the running code, and `shared` lists the classes that the engine also uses.
  */
-export function installBuiltins(getOwner: () => object | null, shared: readonly object[]): void {
+export function installBuiltinIsolation(
+  getOwner: () => object | null,
+  shared: readonly object[],
+): void {
   getCurrentOwner = getOwner
   for (const builtin of shared) {
     engineBuiltins.add(builtin)
@@ -157,16 +160,25 @@ export function installBuiltins(getOwner: () => object | null, shared: readonly 
   }
   const ofObject = { ...getMethods(Object) }
   replaceMethods(Object, {
-    assign: (target: object, ...from: unknown[]) => ofObject.assign!(written(target), ...from),
+    assign: (target: object, ...from: unknown[]) =>
+      ofObject.assign!(trackBuiltinWrite(target), ...from),
     setPrototypeOf: (target: object, to: object | null) =>
-      ofObject.setPrototypeOf!(written(target), to),
+      ofObject.setPrototypeOf!(trackBuiltinWrite(target), to),
     defineProperty: (target: object, key: Key, descriptor: PropertyDescriptor) =>
-      ofObject.defineProperty!(written(target), key, makeConfigurable(target, descriptor)),
+      ofObject.defineProperty!(
+        trackBuiltinWrite(target),
+        key,
+        makeConfigurable(target, descriptor),
+      ),
     defineProperties(target: object, all: Record<Key, PropertyDescriptor>) {
       if (!builtins.has(target)) return ofObject.defineProperties!(target, all)
       for (const key of ownKeys(all)) {
         if (getOwnPropertyDescriptor(all, key)!.enumerable) {
-          ofObject.defineProperty!(written(target), key, makeConfigurable(target, all[key]!))
+          ofObject.defineProperty!(
+            trackBuiltinWrite(target),
+            key,
+            makeConfigurable(target, all[key]!),
+          )
         }
       }
       return target
@@ -179,22 +191,23 @@ export function installBuiltins(getOwner: () => object | null, shared: readonly 
   const { set, preventExtensions } = Reflect
   replaceMethods(Reflect, {
     set: (target: object, key: Key, value: unknown, ...receiver: unknown[]) => {
-      written(receiver.length > 0 ? receiver[0] : target)
+      trackBuiltinWrite(receiver.length > 0 ? receiver[0] : target)
       return (set as (...all: unknown[]) => boolean)(target, key, value, ...receiver)
     },
-    setPrototypeOf: (target: object, to: object | null) => setPrototypeOf(written(target), to),
-    deleteProperty: (target: object, key: Key) => deleteProperty(written(target), key),
+    setPrototypeOf: (target: object, to: object | null) =>
+      setPrototypeOf(trackBuiltinWrite(target), to),
+    deleteProperty: (target: object, key: Key) => deleteProperty(trackBuiltinWrite(target), key),
     defineProperty: (target: object, key: Key, descriptor: PropertyDescriptor) =>
-      defineProperty(written(target), key, makeConfigurable(target, descriptor)),
+      defineProperty(trackBuiltinWrite(target), key, makeConfigurable(target, descriptor)),
     preventExtensions: (target: object) => builtins.has(target) || preventExtensions(target),
   })
   const { __defineGetter__, __defineSetter__ } = getMethods(Object.prototype)
   replaceMethods(Object.prototype, {
     __defineGetter__(this: unknown, key: Key, get: unknown) {
-      __defineGetter__!.call(written(this), key, get)
+      __defineGetter__!.call(trackBuiltinWrite(this), key, get)
     },
     __defineSetter__(this: unknown, key: Key, set: unknown) {
-      __defineSetter__!.call(written(this), key, set)
+      __defineSetter__!.call(trackBuiltinWrite(this), key, set)
     },
   })
 }

@@ -1,6 +1,6 @@
 /** Reads the virtual clock for lab code and detects busy-waiting on it. */
 import type { Simulation } from '../../engine/simulation.ts'
-import { locate } from '../locate-error.ts'
+import { findErrorSourceLocation } from '../locate-error.ts'
 
 /**
  * The limit on clock reads in one event. It is high because a long loop can timestamp each item.
@@ -22,7 +22,7 @@ const busyWaitCounts = new WeakMap<Simulation, number>()
 /**
  * Returns the virtual time in microseconds. Throws a RangeError if one event reads it too often.
  */
-export function lookAtClock(sim: Simulation): number {
+export function readVirtualClockUs(sim: Simulation): number {
   const { now, events } = sim
   if (now !== clockReads.nowUs || events !== clockReads.event) {
     clockReads.nowUs = now
@@ -43,7 +43,13 @@ function reportBusyWait(sim: Simulation): RangeError {
     const message = `${busyWaitMessage}. It came back in ${count} requests, so the run was ended.`
     const { current, recorder } = sim
     const service = current === null ? {} : { service: current.service.name }
-    sim.end({ code: 'hang', message, ...locate(error), ...service, event: recorder.count })
+    sim.end({
+      code: 'hang',
+      message,
+      ...findErrorSourceLocation(error),
+      ...service,
+      event: recorder.count,
+    })
   }
   return error
 }

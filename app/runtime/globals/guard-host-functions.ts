@@ -3,7 +3,7 @@
  * throws the host's `RangeError`, whose prototype chain leads to the host's built-in objects. The
  * host cannot reliably catch that error, because the overflow can occur on entry to the function.
  */
-import type { Platform } from './host-functions.ts'
+import type { HostFunctions } from './host-functions.ts'
 
 /** Returns a function that calls `host` and rethrows its errors as errors of this realm. */
 export function guardHostFunction<A extends unknown[], R>(
@@ -36,7 +36,7 @@ export function guardHostFunctions<T extends object>(host: T): T {
   return guarded
 }
 
-export function guardPlatform(platform: Platform): Platform {
+export function guardPlatform(platform: HostFunctions): HostFunctions {
   const guarded = guardHostFunctions(platform)
   return {
     ...guarded,

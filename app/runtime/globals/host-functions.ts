@@ -2,7 +2,7 @@
  * Pure host functions that implement large web standards. They return only strings and numbers and
  * are held in closures, so that no host object leaks into the realm.
  */
-export interface Platform {
+export interface HostFunctions {
   /**
    * Parses a URL and returns its {@link urlPartNames}, one per line, or null if the URL is invalid.
    * `changed` specifies a part to replace and its new value.
@@ -11,25 +11,25 @@ export interface Platform {
   /** Encodes text as UTF-8 into `into` and returns the number of bytes written. */
   encode(text: string, into: Uint8Array): number
   /** Creates a streaming decoder. Returns null for an unknown encoding. */
-  decoder(encoding: string, options: DecoderOptions): Decoder | null
+  decoder(encoding: string, options: HostTextDecoderOptions): HostTextDecoder | null
   /**
    * Writes a SHA-1, SHA-256, SHA-384, or SHA-512 digest into `into`. Returns its size in bytes, or
    * 0 for an unknown algorithm.
    */
   digest(name: string, bytes: Uint8Array, into: Uint8Array): number
 }
-export interface DecoderOptions {
+export interface HostTextDecoderOptions {
   readonly fatal?: boolean
   readonly ignoreBOM?: boolean
 }
 /** Decodes bytes to text. `decode` returns null for invalid input if `fatal` is set. */
-export interface Decoder {
+export interface HostTextDecoder {
   readonly encoding: string
   readonly decode: (bytes: Uint8Array | undefined, isStream: boolean) => string | null
 }
 
 /** The readable properties of a URL. */
-export const urlParts = [
+export const urlPartNames = [
   ...(['href', 'origin', 'protocol', 'username', 'password'] as const),
   ...(['host', 'hostname', 'port', 'pathname', 'search', 'hash'] as const),
 ] as const

@@ -1,48 +1,53 @@
 /** Replaces the realm's clock, randomness, and locale with deterministic versions. */
 
 import { msToUs, startTimer } from '../../engine/instances/timers.ts'
-import { Random } from '../../engine/random.ts'
+import { SeededRandom } from '../../engine/random.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { runEpochMs } from '../../protocol/run-epoch.ts'
 import { toTimerDelay } from '../sdk/timer-delay.ts'
-import { addBuiltins, installBuiltins, isChanged, turnTo } from './builtin-isolation.ts'
-import { lookAtClock } from './clock.ts'
-import type { Platform } from './host-functions.ts'
-import { trimLanguage } from './language-allowlist.ts'
-import { installLanguage } from './locale.ts'
-import { installNewer } from './polyfills.ts'
-import { installStacks } from './stack.ts'
-import { installWeb } from './web-globals.ts'
+import {
+  hasModifiedBuiltins,
+  installBuiltinIsolation,
+  registerBuiltinObjects,
+  switchBuiltinOwner,
+} from './builtin-isolation.ts'
+import { readVirtualClockUs } from './clock.ts'
+import type { HostFunctions } from './host-functions.ts'
+import { removeUnlistedBuiltins } from './language-allowlist.ts'
+import { installFixedLocale } from './locale.ts'
+import { installPolyfills } from './polyfills.ts'
+import { installStackTraceFormatter } from './stack.ts'
+import { installWebGlobals } from './web-globals.ts'
 
 /** The active simulation. A realm runs one simulation at a time. */
 let running: Simulation | null = null
 /** The lab definition, which owns the built-ins while no instance is running. */
 let lab: object | null = null
 /** The random number generator for code that runs outside an instance. */
-let fallbackRandom = new Random(0, 0)
+let fallbackRandom = new SeededRandom(0, 0)
 
 /**
  * Switches to the context of the lab's own files, to define the lab, plan a run, or evaluate
  * checks.
  */
-export function enterLab(definition: object): void {
+export function enterLabContext(definition: object): void {
   lab = definition
-  turnTo(definition)
+  switchBuiltinOwner(definition)
 }
 
 /** Sets the simulation that supplies the realm's clock and randomness. */
-export function enterRun(sim: Simulation | null): void {
-  leaveCode()
+export function setActiveSimulation(sim: Simulation | null): void {
+  leaveLabCode()
   running = sim
-  fallbackRandom = new Random(sim?.seed ?? 0, 0)
+  fallbackRandom = new SeededRandom(sim?.seed ?? 0, 0)
   // Reset the last match, which `RegExp` stores globally.
   ;/^/.test('')
-  if (sim !== null && lab !== null && isChanged(lab)) trackInstanceSwitches(sim)
+  if (sim !== null && lab !== null && hasModifiedBuiltins(lab)) trackInstanceSwitches(sim)
 }
 
 /** Leaves lab code and restores the original built-ins. */
-export function leaveCode(): void {
-  turnTo(null)
+export function leaveLabCode(): void {
+  switchBuiltinOwner(null)
 }
 
 /**
@@ -67,7 +72,7 @@ function trackInstanceSwitches(sim: Simulation): void {
     get: () => current,
     set: (next: typeof current) => {
       current = next
-      turnTo(next ?? lab)
+      switchBuiltinOwner(next ?? lab)
     },
   })
 }
@@ -75,15 +80,15 @@ function trackInstanceSwitches(sim: Simulation): void {
 const chance = () => running?.current?.random ?? fallbackRandom
 
 function nowMs(): number {
-  return runEpochMs + (running === null ? 0 : Math.floor(lookAtClock(running) / 1000))
+  return runEpochMs + (running === null ? 0 : Math.floor(readVirtualClockUs(running) / 1000))
 }
 
-const sinceMs = () => (running === null ? 0 : lookAtClock(running) / 1000)
+const sinceMs = () => (running === null ? 0 : readVirtualClockUs(running) / 1000)
 
 /**
  * The original `then`, before {@link installDeterministicGlobals} wraps it, for use by the engine.
  */
-export const nativeThen = Promise.prototype.then
+export const nativePromiseThen = Promise.prototype.then
 
 /** Runs a task in the current instance after a delay in virtual milliseconds. */
 function later(ms: number, task: () => void): void {
@@ -101,16 +106,19 @@ function later(ms: number, task: () => void): void {
  * Replaces the realm's globals. Call it once, and only inside a lab's realm. `sharedObjects` are
  * additional objects that all code in the realm shares.
  */
-export function installWorld(platform: Platform, sharedObjects: readonly unknown[]): void {
+export function installDeterministicGlobals(
+  platform: HostFunctions,
+  sharedObjects: readonly unknown[],
+): void {
   const realm = globalThis as unknown as Record<string, unknown>
-  installNewer(realm)
-  installLanguage()
-  trimLanguage(realm)
+  installPolyfills(realm)
+  installFixedLocale()
+  removeUnlistedBuiltins(realm)
   installDate(realm)
   Math.random = () => chance().float()
-  installWeb(realm, { platform, chance, later, sinceMs })
+  installWebGlobals(realm, { platform, chance, later, sinceMs })
   installThen()
-  installStacks()
+  installStackTraceFormatter()
   const engineBuiltins = [
     Array,
     Map,
@@ -124,8 +132,8 @@ export function installWorld(platform: Platform, sharedObjects: readonly unknown
     Reflect,
     Date,
   ]
-  installBuiltins(getCurrentOwner, engineBuiltins)
-  addBuiltins([realm, ...sharedObjects])
+  installBuiltinIsolation(getCurrentOwner, engineBuiltins)
+  registerBuiltinObjects([realm, ...sharedObjects])
 }
 
 function installDate(realm: Record<string, unknown>): void {
@@ -168,7 +176,7 @@ type Callback = ((value: unknown) => unknown) | null | undefined
 function installThen(): void {
   const wrapped = function (this: Promise<unknown>, onValue: Callback, onError: Callback) {
     const sim = running
-    if (sim === null) return nativeThen.call(this, onValue, onError)
+    if (sim === null) return nativePromiseThen.call(this, onValue, onError)
     const { request, current } = sim
     if (++sim.awaits > sim.budgets.awaits) return abortPromiseChain(sim)
     const bindContext = (callback: Callback) =>
@@ -179,7 +187,7 @@ function installThen(): void {
             sim.request = request
             return callback(value)
           }
-    return nativeThen.call(this, bindContext(onValue), bindContext(onError))
+    return nativePromiseThen.call(this, bindContext(onValue), bindContext(onError))
   }
   Object.defineProperty(Promise.prototype, 'then', { value: wrapped, writable: true })
 }

@@ -183,7 +183,7 @@ function listAllMembers(realm: object): Member[] {
 }
 
 /** Removes every built-in that is not on the allowlist. */
-export function trimLanguage(realm: object): void {
+export function removeUnlistedBuiltins(realm: object): void {
   for (const { name, owner, key } of listAllMembers(realm)) {
     if (!allowedNames.has(name)) Reflect.deleteProperty(owner, key)
   }
@@ -192,7 +192,7 @@ export function trimLanguage(realm: object): void {
 /**
  * Returns the built-ins that neither list mentions, and the required built-ins that are missing.
  */
-export function differences(realm: object): { unknown: string[]; missing: string[] } {
+export function diffBuiltinsWithAllowlist(realm: object): { unknown: string[]; missing: string[] } {
   const names = listAllMembers(realm).map(({ name }) => name)
   const listed = new Set([...allowedNames.keys(), ...splitNames(denylist)])
   return {

@@ -9,7 +9,7 @@ type Languages = string | readonly string[] | undefined
 type Compare = (one: string, other: string) => number
 
 /** Replaces the machine's default locale. `Intl` itself is removed later by the allowlist. */
-export function installLanguage(): void {
+export function installFixedLocale(): void {
   const { Collator, NumberFormat } = Intl
   const comparators = new Map<string, Compare>()
   const getComparator = (

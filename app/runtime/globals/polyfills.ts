@@ -7,7 +7,7 @@ interface SetLike {
   keys(): Iterator<unknown>
 }
 
-export function installNewer(realm: Record<string, unknown>): void {
+export function installPolyfills(realm: Record<string, unknown>): void {
   defineMissing(Object, {
     groupBy: (items: Iterable<unknown>, keyOf: Callback) => {
       const groups = Object.create(null) as Record<string, unknown[]>

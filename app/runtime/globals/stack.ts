@@ -10,7 +10,7 @@ interface Frame {
 }
 
 /** The name of the function that wraps a compiled file. Its frame is omitted from stack traces. */
-export const aroundFile = '$file'
+export const moduleWrapperFunctionName = '$file'
 
 /** The number of frames that V8 captures. */
 const maxFrames = 10
@@ -25,13 +25,13 @@ export function resetStackLimit(): void {
  * Installs a stack trace formatter that omits frames outside the lab's files. It also omits
  * columns, because compilation shifts them. As in Node.js, a service can replace the formatter.
  */
-export function installStacks(): void {
+export function installStackTraceFormatter(): void {
   const head = Error.prototype.toString
   const prepare = (error: Error, frames: readonly Frame[]): string => {
     const labFrames = frames.filter(
       (frame) =>
         /^[\w-]+(@[\w-]+)?\.ts$/.test(frame.getFileName() ?? '') &&
-        frame.getFunctionName() !== aroundFile,
+        frame.getFunctionName() !== moduleWrapperFunctionName,
     )
     const lines = labFrames.map((frame) => `\n    at ${String(frame).replace(/:\d+(\)?)$/, '$1')}`)
     return head.call(error) + lines.join('')

@@ -1,9 +1,9 @@
 /** Implements `TextEncoder` and `TextDecoder` with host functions, as well as `atob` and `btoa`. */
-import type { DecoderOptions, Platform } from './host-functions.ts'
+import type { HostFunctions, HostTextDecoderOptions } from './host-functions.ts'
 
 const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
-export function byteWords(platform: Platform): Record<string, unknown> {
+export function createEncodingGlobals(platform: HostFunctions): Record<string, unknown> {
   class TextEncoder {
     get encoding(): string {
       return 'utf-8'
@@ -27,10 +27,10 @@ export function byteWords(platform: Platform): Record<string, unknown> {
   }
 
   class TextDecoder {
-    readonly #decoder: NonNullable<ReturnType<Platform['decoder']>>
-    readonly #options: DecoderOptions
+    readonly #decoder: NonNullable<ReturnType<HostFunctions['decoder']>>
+    readonly #options: HostTextDecoderOptions
 
-    constructor(encoding: unknown = 'utf-8', options: DecoderOptions = {}) {
+    constructor(encoding: unknown = 'utf-8', options: HostTextDecoderOptions = {}) {
       const decoder = platform.decoder(String(encoding), { ...options })
       if (decoder === null) {
         throw new RangeError(`The "${String(encoding)}" encoding is not supported`)
@@ -49,7 +49,7 @@ export function byteWords(platform: Platform): Record<string, unknown> {
     }
     decode(bytes?: ArrayBuffer | ArrayBufferView, options: { stream?: boolean } = {}): string {
       const text = this.#decoder.decode(
-        bytes === undefined ? undefined : bytesOf(bytes),
+        bytes === undefined ? undefined : toUint8Array(bytes),
         options.stream === true,
       )
       if (text !== null) return text
@@ -61,7 +61,7 @@ export function byteWords(platform: Platform): Record<string, unknown> {
 }
 
 /** Returns the bytes of a buffer or a view, without copying them. */
-export function bytesOf(data: ArrayBuffer | ArrayBufferView): Uint8Array {
+export function toUint8Array(data: ArrayBuffer | ArrayBufferView): Uint8Array {
   if (!ArrayBuffer.isView(data)) return new Uint8Array(data)
   return new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
 }

@@ -128,7 +128,7 @@ export class URLSearchParams {
  * Creates the search parameters of a URL. `onChange` reports their changes to the URL, and `refill`
  * updates them when the URL changes.
  */
-export function queryOf(text: string, onChange: (text: string) => void) {
+export function createLinkedSearchParams(text: string, onChange: (text: string) => void) {
   const query = new URLSearchParams(text)
   changeListeners.set(query, onChange)
   return { query, refill: (other: string) => refill(query, other) }

@@ -1,16 +1,16 @@
 /** Implements the standard `URL` class with the host's parser. */
-import { type Platform, urlParts } from './host-functions.ts'
-import { queryOf, type URLSearchParams } from './url-search-params.ts'
+import { type HostFunctions, urlPartNames } from './host-functions.ts'
+import { createLinkedSearchParams, type URLSearchParams } from './url-search-params.ts'
 
-type Part = (typeof urlParts)[number]
+type Part = (typeof urlPartNames)[number]
 
-export function urlClass(platform: Platform): unknown {
+export function createUrlClass(platform: HostFunctions): unknown {
   const parseParts = (text: unknown, base?: unknown) =>
     platform.url(String(text), base === undefined ? undefined : String(base))?.split('\n')
 
   class URL {
     #parts: readonly string[]
-    #query: ReturnType<typeof queryOf> | null = null
+    #query: ReturnType<typeof createLinkedSearchParams> | null = null
 
     constructor(text: unknown, base?: unknown) {
       const parts = parseParts(text, base)
@@ -27,7 +27,7 @@ export function urlClass(platform: Platform): unknown {
       return URL.canParse(text, base) ? new URL(text, base) : null
     }
     static {
-      for (const part of urlParts) {
+      for (const part of urlPartNames) {
         const get = function (this: URL) {
           return this.#part(part)
         }
@@ -44,7 +44,7 @@ export function urlClass(platform: Platform): unknown {
     }
 
     #part(part: Part): string {
-      return this.#parts[urlParts.indexOf(part)]!
+      return this.#parts[urlPartNames.indexOf(part)]!
     }
     /** An invalid value for a component is ignored, but an invalid `href` throws. */
     #change(part: Part, value: string): void {
@@ -54,7 +54,7 @@ export function urlClass(platform: Platform): unknown {
     }
 
     get searchParams(): URLSearchParams {
-      this.#query ??= queryOf(this.#part('search'), (text) => {
+      this.#query ??= createLinkedSearchParams(this.#part('search'), (text) => {
         const href = this.#part('href')
         this.#parts = platform.url(href, undefined, ['search', text])!.split('\n')
       })

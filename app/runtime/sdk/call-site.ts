@@ -1,14 +1,14 @@
 /** Errors and warnings about one call of an SDK function, located at the line of service code. */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
-import type { Instance } from '../../engine/instances/instance.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { locate } from '../locate-error.ts'
+import { findErrorSourceLocation } from '../locate-error.ts'
 
 /** One call of an SDK function. */
-export interface CallSite {
+export interface SdkCallSite {
   readonly sim: Simulation
-  readonly instance: Instance
+  readonly instance: ServiceInstance
   /** The function as services write it, such as `db.query`. */
   readonly name: string
   /** 0 if the compiler did not supply the line, which is then read from the stack. */
@@ -16,7 +16,7 @@ export interface CallSite {
 }
 
 /** Creates a TypeError whose message starts with the function's name. */
-export function createArgumentError(site: CallSite, problem: string): TypeError {
+export function createArgumentError(site: SdkCallSite, problem: string): TypeError {
   return withSourceLocation(
     new TypeError(`${site.name}(): ${problem}`),
     site.instance.program,
@@ -25,10 +25,10 @@ export function createArgumentError(site: CallSite, problem: string): TypeError 
 }
 
 /** Warns once per line and `subject`. `explain` runs only the first time. */
-export function warn(site: CallSite, subject: string, explain: () => string): void {
+export function warnAtCallSite(site: SdkCallSite, subject: string, explain: () => string): void {
   const { sim, instance, name } = site
   if (!instance.alive) return
-  const line = site.line || (locate(new Error()).line ?? 0)
+  const line = site.line || (findErrorSourceLocation(new Error()).line ?? 0)
   const file = `${instance.program}.ts`
   sim.warnings.add(`${file}:${line}:${name}:${subject}`, () => ({
     message: `${name}(): ${explain()}`,

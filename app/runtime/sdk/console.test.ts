@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { consoleOf } from './console.ts'
+import { createServiceConsole } from './console.ts'
 
 /** Returns the lines that a program logs. The clock advances by 5 ms on each read. */
 function captureLog(program: (console: Console) => void): string[] {
   const lines: string[] = []
   let nowMs = 0
   const log = (_line: number, ...parts: unknown[]) => void lines.push(parts.join('|'))
-  program(consoleOf(log, () => (nowMs += 5)) as unknown as Console)
+  program(createServiceConsole(log, () => (nowMs += 5)) as unknown as Console)
   return lines
 }
 

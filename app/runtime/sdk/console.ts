@@ -1,13 +1,16 @@
 /** Implements `console` for an instance. All output goes to the run's log. */
 import { consoleMethods } from '../../protocol/compiled-module.ts'
-import { formatLogArgs, shown } from './format-log-value.ts'
+import { formatLogArgs, formatNestedLogValue } from './format-log-value.ts'
 import { withoutSourceLine } from './source-line.ts'
 
 type Write = (line: number, ...parts: unknown[]) => void
 type Methods = Record<(typeof consoleMethods)[number], Write>
 
 /** Creates a console that writes through `$log`. `nowMs` returns the virtual time. */
-export function consoleOf($log: Write, nowMs: () => number): Readonly<Record<string, unknown>> {
+export function createServiceConsole(
+  $log: Write,
+  nowMs: () => number,
+): Readonly<Record<string, unknown>> {
   const counts = new Map<string, number>()
   const started = new Map<string, number>()
   let indent = ''
@@ -80,7 +83,7 @@ function formatMessage(parts: readonly unknown[]): string {
     if (kind === 'd') return String(typeof value === 'object' ? Number.NaN : Number(value))
     if (kind === 'i') return String(Number.parseInt(String(value), 10))
     if (kind === 'f') return String(Number.parseFloat(String(value)))
-    return shown(value)
+    return formatNestedLogValue(value)
   })
   return formatLogArgs([filled, ...values])
 }
@@ -102,7 +105,7 @@ function formatTable(data: unknown, columns: unknown): string[] {
   const head = ['', ...names]
   const lines = cells.map(({ index, fields }) => [
     index,
-    ...[...names].map((name) => (fields.has(name) ? shown(fields.get(name)) : '')),
+    ...[...names].map((name) => (fields.has(name) ? formatNestedLogValue(fields.get(name)) : '')),
   ])
   const widths = head.map((name, column) =>
     Math.max(name.length, ...lines.map((line) => line[column]!.length)),

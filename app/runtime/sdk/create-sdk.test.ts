@@ -1,11 +1,16 @@
 import { expect, test } from 'vitest'
-import { type Code, once, run, type Setup } from '../../../tests/engine/harness.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestRunSetup,
+  type TestServiceCode,
+} from '../../../tests/engine/harness.ts'
 
 /** Sends one request to a service and returns its log lines. */
-async function logged(code: Code, overrides: Partial<Setup> = {}) {
-  const ran = await run({
+async function logged(code: TestServiceCode, overrides: Partial<TestRunSetup> = {}) {
+  const ran = await runTestSimulation({
     services: { shop: code },
-    loads: [once('shop', 'buy', { startMs: 1 })],
+    loads: [singleBurstLoad('shop', 'buy', { startMs: 1 })],
     ...overrides,
   })
   return ran.logged.map((line) => line.replace(/^\S+ /, ''))
@@ -51,7 +56,7 @@ test('lists the valid names for an unknown parameter or service', async () => {
 
 test('rejects a handler or callback that is not a function', async () => {
   const getStartupError = async (code: Parameters<typeof logged>[0]) => {
-    const { sim } = await run({ services: { shop: code } })
+    const { sim } = await runTestSimulation({ services: { shop: code } })
     return sim.problem?.message
   }
   const nothing = undefined as never
@@ -94,7 +99,7 @@ test('generates the same random numbers for the same seed', async () => {
 })
 
 test('records each state change with its path and ignores assignments of the same value', async () => {
-  const ran = await run({
+  const ran = await runTestSimulation({
     services: {
       shop: ({ handle, state }) => {
         state.orders = []
@@ -109,7 +114,7 @@ test('records each state change with its path and ignores assignments of the sam
         })
       },
     },
-    loads: [once('shop', 'buy', { startMs: 1 })],
+    loads: [singleBurstLoad('shop', 'buy', { startMs: 1 })],
   })
   expect(ran.text('state')).toMatchInlineSnapshot(`
     "

@@ -5,31 +5,31 @@
  */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
-import type { Instance } from '../../engine/instances/instance.ts'
-import { sleep, work } from '../../engine/instances/timers.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
+import { scheduleCpuWork, scheduleSleep } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { guardNames } from '../../protocol/compiled-module.ts'
-import { databaseWords } from './database.ts'
-import { latest, promise } from './deferred.ts'
+import { createDatabaseBindings } from './database.ts'
+import { createDeferredPromise, latestResolvers } from './deferred.ts'
 import { CallError, DatabaseError, Nack } from './errors.ts'
-import { guards, requestGuards } from './guards.ts'
-import { consoleWords, logWords, metricWord } from './log-and-metrics.ts'
-import { messageWords, type Post, take } from './messaging.ts'
-import { deskOf, platformWords } from './platform.ts'
-import { createRandom } from './random.ts'
-import { callWords, yieldedCall } from './rpc.ts'
-import { watchedState } from './state.ts'
-import { timeWords, yieldedWait } from './time.ts'
-import { timerWords } from './timers.ts'
-import { contextWords } from './trace-context.ts'
-import { checkArgument, rules } from './validate-arguments.ts'
+import { createInstanceGuards, createRequestContextGuards } from './guards.ts'
+import { createConsoleBindings, createLogBindings, createMetricApi } from './log-and-metrics.ts'
+import { type BrokerClient, createMessagingBindings, registerLocalConsumer } from './messaging.ts'
+import { createLocalPlatformClient, createPlatformBindings } from './platform.ts'
+import { createSdkRandom } from './random.ts'
+import { createCoroutineCall, createRpcBindings } from './rpc.ts'
+import { createTracedState } from './state.ts'
+import { createCoroutineWait, createSleepAndWorkBindings } from './time.ts'
+import { createTimerBindings } from './timers.ts'
+import { createTraceContextBindings } from './trace-context.ts'
+import { checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 type SdkBindings = Record<string, unknown>
 
 type BindingFactory = (
   sim: Simulation,
-  instance: Instance,
+  instance: ServiceInstance,
   knobs: Record<string, unknown>,
 ) => SdkBindings
 
@@ -43,22 +43,30 @@ const timers = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [
  * the `$` variants.
  */
 const groups: readonly (readonly [words: readonly string[], make: BindingFactory])[] = [
-  [guardNames, guards],
+  [guardNames, createInstanceGuards],
   [['CallError', 'DatabaseError', 'Nack'], () => errors],
-  [['call', 'handle'], callWords],
+  [['call', 'handle'], createRpcBindings],
   [
     ['publish', 'enqueue', 'subscribe', 'consume', 'exchange', 'queue', 'bind', 'unbind'],
-    (sim, instance) => messageWords(sim, instance, createLocalBrokerClient(sim, instance)),
+    (sim, instance) =>
+      createMessagingBindings(sim, instance, createLocalBrokerClient(sim, instance)),
   ],
-  [['platform'], (sim, instance) => platformWords(sim, instance, deskOf(sim, instance))],
-  [['sleep', 'work'], (sim, instance) => timeWords(sim, instance, work)],
-  [['every', ...timers], timerWords],
-  [['traceContext', 'resumeTrace'], contextWords],
-  [['log'], logWords],
+  [
+    ['platform'],
+    (sim, instance) =>
+      createPlatformBindings(sim, instance, createLocalPlatformClient(sim, instance)),
+  ],
+  [
+    ['sleep', 'work'],
+    (sim, instance) => createSleepAndWorkBindings(sim, instance, scheduleCpuWork),
+  ],
+  [['every', ...timers], createTimerBindings],
+  [['traceContext', 'resumeTrace'], createTraceContextBindings],
+  [['log'], createLogBindings],
   [['metric'], createMetricBindings],
-  [['console'], consoleWords],
-  [['db'], databaseWords],
-  [['self', 'state', 'random', 'knob', 'instances'], identityWords],
+  [['console'], createConsoleBindings],
+  [['db'], createDatabaseBindings],
+  [['self', 'state', 'random', 'knob', 'instances'], createInstanceInfoBindings],
 ]
 /** Maps each SDK name and its variants to an index in {@link groups}. */
 const groupIndexByName = new Map(
@@ -70,7 +78,7 @@ const groupIndexByName = new Map(
 )
 
 /** All names that {@link createSdkBindings} can create. */
-export const allWords: readonly string[] = [...groupIndexByName.keys()]
+export const allSdkBindingNames: readonly string[] = [...groupIndexByName.keys()]
 
 let shared: { readonly sim: Simulation; readonly words: SdkBindings } | null = null
 
@@ -82,10 +90,13 @@ let shared: { readonly sim: Simulation; readonly words: SdkBindings } | null = n
 function getSharedBindings(sim: Simulation): SdkBindings {
   if (shared?.sim === sim) return shared.words
   const waits = {
-    $$sleep: yieldedWait(sim, 'sleep', sleep),
-    $$work: yieldedWait(sim, 'work', work),
+    $$sleep: createCoroutineWait(sim, 'sleep', scheduleSleep),
+    $$work: createCoroutineWait(sim, 'work', scheduleCpuWork),
   }
-  shared = { sim, words: { ...requestGuards(sim), $$call: yieldedCall(sim), ...waits } }
+  shared = {
+    sim,
+    words: { ...createRequestContextGuards(sim), $$call: createCoroutineCall(sim), ...waits },
+  }
   return shared.words
 }
 
@@ -93,9 +104,9 @@ function getSharedBindings(sim: Simulation): SdkBindings {
  * Creates the named SDK bindings for an instance, in order. `knobs` contains the run's parameter
  * values.
  */
-export function makeWords(
+export function createSdkBindings(
   sim: Simulation,
-  instance: Instance,
+  instance: ServiceInstance,
   knobs: Record<string, unknown>,
   names: readonly string[],
 ): unknown[] {
@@ -110,9 +121,9 @@ export function makeWords(
 }
 
 /** Creates `self`, `state`, `random`, `knob`, and `instances` for an instance. */
-export function identityWords(
+export function createInstanceInfoBindings(
   sim: Simulation,
-  instance: Instance,
+  instance: ServiceInstance,
   knobs: Record<string, unknown>,
 ): SdkBindings {
   const { service } = instance
@@ -124,18 +135,23 @@ export function identityWords(
       place: instance.replica.place,
       replicas: service.declared,
     }),
-    state: watchedState(sim, instance),
-    random: createRandom(sim, instance),
+    state: createTracedState(sim, instance),
+    random: createSdkRandom(sim, instance),
     knob: (given: string) => {
-      const id = checkArgument({ sim, instance, name: 'knob', line: 0 }, 'id', rules.name, given)
+      const id = checkArgument(
+        { sim, instance, name: 'knob', line: 0 },
+        'id',
+        commonArgumentRules.name,
+        given,
+      )
       if (id in knobs) return knobs[id]
       const known = Object.keys(knobs).join(', ') || 'none'
       throw new TypeError(`This lab has no knob '${id}' (it has: ${known})`)
     },
     instances: (name: string, place?: string) => {
       const site = { sim, instance, name: 'instances', line: 0 }
-      checkArgument(site, 'service', rules.serviceName, name)
-      if (place !== undefined) checkArgument(site, 'place', rules.label, place)
+      checkArgument(site, 'service', commonArgumentRules.serviceName, name)
+      if (place !== undefined) checkArgument(site, 'place', commonArgumentRules.label, place)
       const { replicas } = sim.deployment.service(name)
       const matching =
         place === undefined ? replicas : replicas.filter((replica) => replica.place === place)
@@ -144,27 +160,35 @@ export function identityWords(
   }
 }
 
-function createMetricBindings(sim: Simulation, instance: Instance): SdkBindings {
+function createMetricBindings(sim: Simulation, instance: ServiceInstance): SdkBindings {
   const { metrics } = sim
-  return { metric: metricWord(sim, instance, (kind, name, value) => metrics[kind](name, value)) }
+  return {
+    metric: createMetricApi(sim, instance, (kind, name, value) => metrics[kind](name, value)),
+  }
 }
 
 /** Creates a client for the broker in the same simulation. */
-function createLocalBrokerClient(sim: Simulation, instance: Instance): Post {
-  const wrapReject = (reject: typeof latest.reject, line: number) => (failure: CallFailure) =>
-    reject(withSourceLocation(new CallError(failure), instance.program, line))
+function createLocalBrokerClient(sim: Simulation, instance: ServiceInstance): BrokerClient {
+  const wrapReject =
+    (reject: typeof latestResolvers.reject, line: number) => (failure: CallFailure) =>
+      reject(withSourceLocation(new CallError(failure), instance.program, line))
   return {
     send(request) {
-      const sent = promise()
-      sim.messaging.send(instance, request, latest.resolve, wrapReject(latest.reject, request.line))
+      const sent = createDeferredPromise()
+      sim.messaging.send(
+        instance,
+        request,
+        latestResolvers.resolve,
+        wrapReject(latestResolvers.reject, request.line),
+      )
       return sent
     },
     declare(declaration, line) {
-      const declared = promise()
-      const [resolve, reject] = [latest.resolve, wrapReject(latest.reject, line)]
+      const declared = createDeferredPromise()
+      const [resolve, reject] = [latestResolvers.resolve, wrapReject(latestResolvers.reject, line)]
       sim.messaging.connections.declare(instance, { asked: declaration, line, resolve, reject })
       return declared
     },
-    take: (request) => take(sim, instance, request),
+    take: (request) => registerLocalConsumer(sim, instance, request),
   }
 }

@@ -1,15 +1,15 @@
 import { withSourceLocation } from '../../engine/error-location.ts'
-import type { Instance } from '../../engine/instances/instance.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import type { Transaction } from '../../postgres/job.ts'
-import type { Ask } from '../../postgres/pending-statement.ts'
+import type { DbTransaction } from '../../postgres/job.ts'
+import type { StatementRequest } from '../../postgres/pending-statement.ts'
 import type { SimulatedDatabases } from '../../postgres/simulated-databases.ts'
 import { encodeParams } from '../../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/response-parser.ts'
-import { describeValue, warn } from './call-site.ts'
+import { describeValue, warnAtCallSite } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
 import { pendingForever } from './source-line.ts'
-import { checkArgument, rules } from './validate-arguments.ts'
+import { checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 interface Tx {
   query: (sql: string, params?: unknown) => Promise<unknown>
@@ -17,38 +17,42 @@ interface Tx {
 }
 
 /** Returns the crash point name for a kind of statement. */
-const getCrashPointName = (control: Ask['control']) => (control === 'none' ? 'query' : control)
+const getCrashPointName = (control: StatementRequest['control']) =>
+  control === 'none' ? 'query' : control
 
 /** Creates the `db` object for an instance. */
-export function databaseWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+export function createDatabaseBindings(
+  sim: Simulation,
+  instance: ServiceInstance,
+): Record<string, unknown> {
   const databases = sim.databases as SimulatedDatabases | null
   const service = instance.service.name
 
   const execute = (
-    control: Ask['control'],
+    control: StatementRequest['control'],
     line: number,
     sql: string,
     given: unknown,
-    transaction: Transaction | null,
+    transaction: DbTransaction | null,
   ): Promise<unknown> => {
     if (!instance.alive) return pendingForever()
     if (databases === null || instance.service.database === null) {
       throw new TypeError(`Service '${service}' has no database: give it one in lab.ts`)
     }
     const site = { sim, instance, name: control === 'migrate' ? 'db.migrate' : 'db.query', line }
-    checkArgument(site, 'sql', rules.string, sql)
+    checkArgument(site, 'sql', commonArgumentRules.string, sql)
     const encoded = encodeParams(given)
     if (!encoded.ok) throw new TypeError(`db.query: ${encoded.message}`)
-    const side = sim.crashPoints.pass(instance, getCrashPointName(control), sql, line)
+    const side = sim.crashPoints.countCall(instance, getCrashPointName(control), sql, line)
     if (side === 1) return pendingForever()
     const { params } = encoded
-    const statement: Ask = { control, sql, params, shown: given, transaction, line }
+    const statement: StatementRequest = { control, sql, params, shown: given, transaction, line }
     const promise = new Promise<QueryResult>((resolve, reject) => {
       const onError = (fields: DatabaseErrorFields) =>
         reject(createDatabaseError(fields, service, line))
       databases.ask(instance, statement, resolve, onError)
     })
-    if (side === 2) sim.crashPoints.die(instance)
+    if (side === 2) sim.crashPoints.crashAfterCall(instance)
     return promise
   }
 
@@ -59,10 +63,10 @@ export function databaseWords(sim: Simulation, instance: Instance): Record<strin
   }
   const $transaction = async (line: number, body: (tx: Tx) => unknown, extra?: unknown) => {
     const site = { sim, instance, name: 'db.transaction', line }
-    checkArgument(site, 'body', rules.function, body)
+    checkArgument(site, 'body', commonArgumentRules.function, body)
     if (extra !== undefined) {
       const advice = 'To choose an isolation level, run `set transaction` in the body.'
-      warn(
+      warnAtCallSite(
         site,
         'options',
         () => `there are no options, so ${describeValue(extra)} is ignored. ${advice}`,

@@ -7,12 +7,12 @@ type Settle = (value: unknown) => void
 const noop: Settle = () => {}
 
 /** The `resolve` and `reject` functions of the most recently created promise. */
-export const latest = { resolve: noop, reject: noop }
+export const latestResolvers = { resolve: noop, reject: noop }
 
 const executor = (resolve: Settle, reject: Settle) => {
-  latest.resolve = resolve
-  latest.reject = reject
+  latestResolvers.resolve = resolve
+  latestResolvers.reject = reject
 }
 
 /** Creates a promise that is settled through {@link latestResolvers}. */
-export const promise = (): Promise<unknown> => new Promise(executor)
+export const createDeferredPromise = (): Promise<unknown> => new Promise(executor)

@@ -24,7 +24,7 @@ export function formatLogArgs(parts: readonly unknown[]): string {
 }
 
 /** Formats a value as it would appear inside an object, so a string is quoted. */
-export function shown(value: unknown): string {
+export function formatNestedLogValue(value: unknown): string {
   const line = new LineBuilder()
   line.value(value, 0)
   return line.text

@@ -23,7 +23,7 @@ const toAsyncHandler = (run: Coroutine) => async (payload: unknown, request: unk
 }
 
 /** Creates the `$$` coroutine variants of SDK functions from their `$` variants. */
-export function promisedWords(
+export function createCoroutineAdapters(
   bindings: Readonly<Record<string, unknown>>,
 ): Record<string, SdkFunction> {
   const { $handle, $call, $sleep, $work } = bindings as Record<string, SdkFunction>

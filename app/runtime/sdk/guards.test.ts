@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { simulationOf } from '../../../tests/engine/harness.ts'
-import { guards } from './guards.ts'
+import { createTestSimulation } from '../../../tests/engine/harness.ts'
+import { createInstanceGuards } from './guards.ts'
 
 const createLoopGuard = (turns: number) => {
   const budgets = { turns, awaits: 100 }
-  const sim = simulationOf({ services: { shop: () => {} }, budgets })
+  const sim = createTestSimulation({ services: { shop: () => {} }, budgets })
   const { instance } = sim.deployment.replicas.get('shop')!
-  const { $t } = guards(sim, instance)
+  const { $t } = createInstanceGuards(sim, instance)
   return { sim, turn: $t as (line: number) => void }
 }
 

@@ -2,9 +2,9 @@
  * Implements the calls that the compiler inserts to propagate the request context and enforce
  * budgets.
  */
-import type { Instance } from '../../engine/instances/instance.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { written } from '../globals/builtin-isolation.ts'
+import { trackBuiltinWrite } from '../globals/builtin-isolation.ts'
 
 const noop = () => {}
 
@@ -25,7 +25,7 @@ const groupDigits = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g,
  * Creates the guards of `app/protocol/compiled-module.ts` that propagate the request context. All
  * instances of a run share them.
  */
-export function requestGuards(sim: Simulation): Record<string, unknown> {
+export function createRequestContextGuards(sim: Simulation): Record<string, unknown> {
   return {
     $g: () => sim.request,
     $r: (value: unknown, context: number) => {
@@ -39,7 +39,10 @@ export function requestGuards(sim: Simulation): Record<string, unknown> {
 }
 
 /** Creates the guards that are specific to one instance. */
-export function guards(sim: Simulation, instance: Instance): Record<string, unknown> {
+export function createInstanceGuards(
+  sim: Simulation,
+  instance: ServiceInstance,
+): Record<string, unknown> {
   const file = `${instance.service.name}.ts`
   let loops = 0
   const reportInfiniteLoop = (kind: string, line: number, usage: string): RangeError => {
@@ -76,6 +79,6 @@ export function guards(sim: Simulation, instance: Instance): Record<string, unkn
       }
       throw reportInfiniteLoop('loop', line, `${groupDigits(turns)} turns`)
     },
-    $b: written,
+    $b: trackBuiltinWrite,
   }
 }

@@ -1,25 +1,25 @@
 /** Implements `log`, `console`, and `metric` for services. */
-import type { Instance } from '../../engine/instances/instance.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { EventKind } from '../../trace/format.ts'
-import type { CallSite } from './call-site.ts'
-import { consoleOf } from './console.ts'
+import type { SdkCallSite } from './call-site.ts'
+import { createServiceConsole } from './console.ts'
 import { formatLogArgs } from './format-log-value.ts'
-import { countOptions } from './option-schemas.ts'
+import { metricCountOptionRules } from './option-schemas.ts'
 import { withoutSourceLine } from './source-line.ts'
 import {
+  type ArgumentRule,
   checkArgument,
   checkOptions,
+  commonArgumentRules,
   numberRule,
-  type Rule,
-  rules,
   tryNumber,
 } from './validate-arguments.ts'
 
 type SdkBindings = Record<string, unknown>
 
 /** Creates the function that writes an instance's log lines to the trace. */
-function createLogger(sim: Simulation, instance: Instance) {
+function createLogger(sim: Simulation, instance: ServiceInstance) {
   return (line: number, ...parts: unknown[]): void => {
     if (!instance.alive) return
     const text = formatLogArgs(parts)
@@ -29,7 +29,11 @@ function createLogger(sim: Simulation, instance: Instance) {
 }
 
 /** Receives a metric value from a service. The name is prefixed with the name of the service. */
-export type TakeNumber = (kind: 'count' | 'gauge' | 'observe', name: string, value: number) => void
+export type MetricValueRecorder = (
+  kind: 'count' | 'gauge' | 'observe',
+  name: string,
+  value: number,
+) => void
 
 /** The event time of a count, in virtual milliseconds since the start of the run. */
 interface EventTime {
@@ -40,7 +44,7 @@ interface EventTime {
 const maxSample = 1e13
 
 /** Charts and totals need numbers, so every other value is converted. */
-const amountRule: Rule = {
+const amountRule: ArgumentRule = {
   expected: 'a finite number',
   accepts: Number.isFinite,
   recover: (value) => tryNumber(value) ?? Number.NaN,
@@ -51,23 +55,27 @@ const sampleRule = numberRule(
   () => 'The nearest number in that range is recorded.',
 )
 /** A histogram cannot record NaN or Infinity. */
-const recordableRule: Rule = {
+const recordableRule: ArgumentRule = {
   expected: sampleRule.expected,
   accepts: (value) => (tryNumber(value) ?? Number.NaN) < Number.POSITIVE_INFINITY,
 }
 
 /** Creates the `metric` object of an instance, which passes its values to `record`. */
-export function metricWord(sim: Simulation, instance: Instance, record: TakeNumber): object {
-  const createSite = (name: string): CallSite => ({ sim, instance, name, line: 0 })
-  const qualify = (site: CallSite, name: string) =>
-    `${instance.service.name}.${checkArgument(site, 'name', rules.name, name)}`
+export function createMetricApi(
+  sim: Simulation,
+  instance: ServiceInstance,
+  record: MetricValueRecorder,
+): object {
+  const createSite = (name: string): SdkCallSite => ({ sim, instance, name, line: 0 })
+  const qualify = (site: SdkCallSite, name: string) =>
+    `${instance.service.name}.${checkArgument(site, 'name', commonArgumentRules.name, name)}`
   return Object.freeze({
     count: (name: string, by = 1, happened?: EventTime) => {
       if (!instance.alive) return
       const site = createSite('metric.count')
       const metric = qualify(site, name)
       const amount = checkArgument(site, 'by', amountRule, by)
-      const atMs = checkOptions(site, countOptions, happened, 'happened')?.atMs
+      const atMs = checkOptions(site, metricCountOptionRules, happened, 'happened')?.atMs
       if (atMs !== undefined) {
         const nameId = sim.recorder.nameOf(metric)
         sim.record(EventKind.count, instance.lane, 0, nameId, 0, sim.span, sim.request, amount)
@@ -91,11 +99,11 @@ export function metricWord(sim: Simulation, instance: Instance, record: TakeNumb
   })
 }
 
-export function logWords(sim: Simulation, instance: Instance): SdkBindings {
+export function createLogBindings(sim: Simulation, instance: ServiceInstance): SdkBindings {
   const $log = createLogger(sim, instance)
   return { $log, log: withoutSourceLine($log) }
 }
 
-export const consoleWords = (sim: Simulation, instance: Instance): SdkBindings => ({
-  console: consoleOf(createLogger(sim, instance), () => sim.now / 1000),
+export const createConsoleBindings = (sim: Simulation, instance: ServiceInstance): SdkBindings => ({
+  console: createServiceConsole(createLogger(sim, instance), () => sim.now / 1000),
 })

@@ -2,38 +2,38 @@
  * Implements the messaging functions of the SDK, whether the broker is local or on another thread.
  */
 
-import type { BindingSpec, Declaration, QueueSpec } from '../../engine/broker/declarations.ts'
+import type { BindingSpec, BrokerDeclaration, QueueSpec } from '../../engine/broker/declarations.ts'
 import type { ExchangeSpec } from '../../engine/broker/exchanges.ts'
-import type { Sending } from '../../engine/broker/outgoing-message.ts'
-import type { MessageInfo, Subscriber } from '../../engine/broker/subscriber.ts'
-import type { Instance } from '../../engine/instances/instance.ts'
+import type { PublishRequest } from '../../engine/broker/outgoing-message.ts'
+import type { BrokerSubscriber, MessageInfo } from '../../engine/broker/subscriber.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
-import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
+import { clonePayload, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { type CallSite, describeValue, warn } from './call-site.ts'
+import { describeValue, type SdkCallSite, warnAtCallSite } from './call-site.ts'
 import {
-  bindingOptions,
-  consumeOptions,
-  exchangeOptions,
-  publishOptions,
-  queueOptions,
-  subscribeOptions,
+  bindingOptionRules,
+  consumeOptionRules,
+  exchangeOptionRules,
+  publishOptionRules,
+  queueOptionRules,
+  subscribeOptionRules,
 } from './option-schemas.ts'
 import { pendingForever, withoutSourceLine } from './source-line.ts'
 import {
   checkArgument,
   checkOptions,
+  commonArgumentRules,
   copyArgument,
   explainCopyError,
   type OptionRules,
-  rules,
 } from './validate-arguments.ts'
 
 type Handler = (payload: unknown, message: MessageInfo) => unknown
-type PublishSettings = Omit<Sending, 'name' | 'queue' | 'payload' | 'line'>
+type PublishSettings = Omit<PublishRequest, 'name' | 'queue' | 'payload' | 'line'>
 /** The consumer options that service code passes. */
-export interface ConsumeSettings {
+export interface MessageConsumerSettings {
   group?: string
   from?: 'start' | 'end'
   concurrency?: number
@@ -43,19 +43,19 @@ export interface ConsumeSettings {
   retryDelayMs?: number
 }
 /** A request to register a consumer. */
-export interface Taking {
+export interface ConsumerRegistration {
   readonly name: string
   /** True for a queue, and false for a topic. */
   readonly queue: boolean
-  readonly options: ConsumeSettings
+  readonly options: MessageConsumerSettings
   readonly line: number
   readonly run: Handler
 }
 /** The connection from an instance to the broker. */
-export interface Post {
-  send(request: Sending): Promise<unknown>
-  take(request: Taking): void
-  declare(declaration: Declaration, line: number): Promise<unknown>
+export interface BrokerClient {
+  send(request: PublishRequest): Promise<unknown>
+  take(request: ConsumerRegistration): void
+  declare(declaration: BrokerDeclaration, line: number): Promise<unknown>
 }
 
 /**
@@ -68,7 +68,7 @@ function createSendRequest(
   payload: unknown,
   line: number,
   options?: PublishSettings,
-): Sending {
+): PublishRequest {
   const { key, headers, mandatory, persistent, id, timeoutMs } = options ?? {}
   return {
     name,
@@ -90,7 +90,7 @@ function createSendRequest(
  */
 function snapshot<T>(value: T): T {
   try {
-    return copy(value) as T
+    return clonePayload(value) as T
   } catch (error) {
     if (!(error instanceof NotPlainDataError)) throw error
     return value
@@ -98,7 +98,7 @@ function snapshot<T>(value: T): T {
 }
 
 /** Validates and copies the options of a declaration, because the broker stores them. */
-function copyOptions<T extends object>(site: CallSite, schema: OptionRules, given?: T): T {
+function copyOptions<T extends object>(site: SdkCallSite, schema: OptionRules, given?: T): T {
   const options = checkOptions(site, schema, given) ?? {}
   // Each option is copied separately first, so that an error can name the option.
   for (const [name, value] of Object.entries(options)) copyArgument(site, `options.${name}`, value)
@@ -106,27 +106,27 @@ function copyOptions<T extends object>(site: CallSite, schema: OptionRules, give
 }
 
 /** Selects the known options, because unknown ones may hold values that cannot cross threads. */
-function pickConsumeSettings(options: ConsumeSettings = {}): ConsumeSettings {
-  const names = [...subscribeOptions.rules.keys()] as (keyof ConsumeSettings)[]
+function pickConsumeSettings(options: MessageConsumerSettings = {}): MessageConsumerSettings {
+  const names = [...subscribeOptionRules.rules.keys()] as (keyof MessageConsumerSettings)[]
   return Object.fromEntries(names.map((name) => [name, options[name]]))
 }
 
 /** Creates the messaging functions of an instance on top of a broker client. */
-export function messageWords(
+export function createMessagingBindings(
   sim: Simulation,
-  instance: Instance,
-  broker: Post,
+  instance: ServiceInstance,
+  broker: BrokerClient,
 ): Record<string, unknown> {
-  const createSite = (name: string, line: number): CallSite => ({ sim, instance, name, line })
+  const createSite = (name: string, line: number): SdkCallSite => ({ sim, instance, name, line })
   const createSender =
     (functionName: 'publish' | 'enqueue') =>
     (line: number, to: string, payload?: unknown, settings?: PublishSettings) => {
       if (!instance.alive) return pendingForever()
       const site = createSite(functionName, line)
       const isQueue = functionName === 'enqueue'
-      const name = checkArgument(site, isQueue ? 'queue' : 'topic', rules.name, to)
-      const options = checkOptions(site, publishOptions, settings)
-      const side = sim.crashPoints.pass(instance, functionName, name, line)
+      const name = checkArgument(site, isQueue ? 'queue' : 'topic', commonArgumentRules.name, to)
+      const options = checkOptions(site, publishOptionRules, settings)
+      const side = sim.crashPoints.countCall(instance, functionName, name, line)
       if (side === 1) return pendingForever()
       let sent: Promise<unknown>
       try {
@@ -134,31 +134,36 @@ export function messageWords(
       } catch (error) {
         throw explainCopyError(site, 'payload', error)
       }
-      if (side === 2) sim.crashPoints.die(instance)
+      if (side === 2) sim.crashPoints.crashAfterCall(instance)
       return sent
     }
   const createSubscriber =
     (functionName: 'subscribe' | 'consume') =>
-    (line: number, from: string, ...rest: [ConsumeSettings | Handler, Handler?]) => {
+    (line: number, from: string, ...rest: [MessageConsumerSettings | Handler, Handler?]) => {
       const site = createSite(functionName, line)
       const queue = functionName === 'consume'
-      const name = checkArgument(site, queue ? 'queue' : 'topic', rules.name, from)
+      const name = checkArgument(site, queue ? 'queue' : 'topic', commonArgumentRules.name, from)
       const [first, second] = rest
       const hasOptions = typeof first !== 'function' && rest.length > 1
-      const run = checkArgument(site, 'handler', rules.function, hasOptions ? second : first)
+      const run = checkArgument(
+        site,
+        'handler',
+        commonArgumentRules.function,
+        hasOptions ? second : first,
+      )
       if (!hasOptions && second !== undefined) {
         const advice = 'It is ignored. Pass the options before the handler.'
         const problem = `options must be the second argument, but received ${describeValue(second)} after the handler.`
-        warn(site, 'order', () => `${problem} ${advice}`)
+        warnAtCallSite(site, 'order', () => `${problem} ${advice}`)
       }
-      const schema = queue ? consumeOptions : subscribeOptions
+      const schema = queue ? consumeOptionRules : subscribeOptionRules
       const options = pickConsumeSettings(hasOptions ? checkOptions(site, schema, first) : {})
       if (instance.alive) broker.take({ name, queue, options, line, run: run as Handler })
     }
   const createDeclarer =
     <Args extends unknown[]>(
       functionName: string,
-      buildDeclaration: (site: CallSite, ...given: Args) => Declaration,
+      buildDeclaration: (site: SdkCallSite, ...given: Args) => BrokerDeclaration,
     ) =>
     (line: number, ...given: Args) => {
       if (!instance.alive) return pendingForever()
@@ -166,28 +171,28 @@ export function messageWords(
       return broker.declare(buildDeclaration(site, ...given), line)
     }
   const $exchange = createDeclarer('exchange', (site, name: string, options?: ExchangeSpec) => ({
-    name: checkArgument(site, 'name', rules.name, name),
+    name: checkArgument(site, 'name', commonArgumentRules.name, name),
     // The broker rejects a declaration without a type and lists the valid types in its error.
-    exchange: copyOptions(site, exchangeOptions, options),
+    exchange: copyOptions(site, exchangeOptionRules, options),
   }))
   const $queue = createDeclarer('queue', (site, name: string, options?: QueueSpec) => ({
-    name: checkArgument(site, 'name', rules.name, name),
-    queue: copyOptions(site, queueOptions, options),
+    name: checkArgument(site, 'name', commonArgumentRules.name, name),
+    queue: copyOptions(site, queueOptionRules, options),
   }))
   const $bind = createDeclarer(
     'bind',
     (site, to: string, exchange: string, options?: BindingSpec) => ({
-      name: checkArgument(site, 'to', rules.name, to),
-      bind: checkArgument(site, 'exchange', rules.name, exchange),
-      by: copyOptions(site, bindingOptions, options),
+      name: checkArgument(site, 'to', commonArgumentRules.name, to),
+      bind: checkArgument(site, 'exchange', commonArgumentRules.name, exchange),
+      by: copyOptions(site, bindingOptionRules, options),
     }),
   )
   const $unbind = createDeclarer(
     'unbind',
     (site, to: string, from: string, options?: BindingSpec) => ({
-      name: checkArgument(site, 'to', rules.name, to),
-      unbind: checkArgument(site, 'exchange', rules.name, from),
-      by: copyOptions(site, bindingOptions, options),
+      name: checkArgument(site, 'to', commonArgumentRules.name, to),
+      unbind: checkArgument(site, 'exchange', commonArgumentRules.name, from),
+      by: copyOptions(site, bindingOptionRules, options),
     }),
   )
   const $publish = createSender('publish')
@@ -215,17 +220,21 @@ export function messageWords(
 }
 
 /** Registers an instance as a consumer with the broker in the same simulation. */
-export function take(sim: Simulation, instance: Instance, request: Taking): void {
+export function registerLocalConsumer(
+  sim: Simulation,
+  instance: ServiceInstance,
+  request: ConsumerRegistration,
+): void {
   const { name, queue, options, line, run } = request
   const { core } = sim.messaging
   const { concurrency = 1, prefetch = concurrency } = options
-  const consumer: Omit<Subscriber, 'session' | 'inFlight' | 'closed'> = {
+  const consumer: Omit<BrokerSubscriber, 'session' | 'inFlight' | 'closed'> = {
     instance,
     nameId: sim.recorder.nameOf(name),
     line,
     run,
     concurrency: prefetch,
-    atOnce: concurrency,
+    maxHandlers: concurrency,
     working: 0,
     ahead: prefetch > concurrency ? new Deque() : null,
     ackTimeoutUs: msToUs(options.ackTimeoutMs ?? 30_000),

@@ -1,18 +1,18 @@
 /** The options of the SDK's functions. A test compares these tables with `orrery.d.ts`. */
 import { exchangeTypes } from '../../engine/broker/exchanges.ts'
-import { copy } from '../../engine/network/clone-payload.ts'
-import { toText } from '../../trace/text/safe-to-string.ts'
+import { clonePayload } from '../../engine/network/clone-payload.ts'
+import { safeToString } from '../../trace/text/safe-to-string.ts'
 import {
+  type ArgumentRule,
   choiceRule,
+  commonArgumentRules,
   isRecord,
   numberRule,
   type OptionRules,
-  type Rule,
-  rules,
 } from './validate-arguments.ts'
 
 function defineOptions(
-  ruleByName: Record<string, Rule>,
+  ruleByName: Record<string, ArgumentRule>,
   adviceByName: Record<string, string> = {},
 ): OptionRules {
   return {
@@ -29,7 +29,7 @@ const isHeaderValue = (value: unknown) =>
   ['undefined', 'string', 'number', 'boolean'].includes(typeof value) ||
   (Array.isArray(value) && value.every((item) => typeof item === 'string'))
 
-const headers: Rule = {
+const headers: ArgumentRule = {
   expected: 'an object whose values are strings, numbers, booleans, null, or arrays of strings',
   accepts: (value) => isRecord(value) && Object.values(value as object).every(isHeaderValue),
   recover: (value) => value,
@@ -38,10 +38,10 @@ const headers: Rule = {
 /** The broker identifies a binding by its JSON text, which cannot contain a bigint. */
 function toSerializable(value: unknown): unknown {
   try {
-    JSON.stringify(copy(value))
+    JSON.stringify(clonePayload(value))
     return value
   } catch {
-    return toText(value)
+    return safeToString(value)
   }
 }
 
@@ -53,18 +53,21 @@ function recoverBindingHeaders(value: unknown): unknown {
   )
 }
 
-export const callOptions = defineOptions({ timeoutMs: rules.duration }, { signal: signalAdvice })
+export const callOptionRules = defineOptions(
+  { timeoutMs: commonArgumentRules.duration },
+  { signal: signalAdvice },
+)
 
-export const handleOptions = defineOptions({ concurrency: rules.limit })
+export const handleOptionRules = defineOptions({ concurrency: commonArgumentRules.limit })
 
-export const publishOptions = defineOptions(
+export const publishOptionRules = defineOptions(
   {
-    key: rules.label,
+    key: commonArgumentRules.label,
     headers,
-    mandatory: rules.boolean,
-    persistent: rules.boolean,
-    id: rules.label,
-    timeoutMs: rules.duration,
+    mandatory: commonArgumentRules.boolean,
+    persistent: commonArgumentRules.boolean,
+    id: commonArgumentRules.label,
+    timeoutMs: commonArgumentRules.duration,
   },
   {
     signal: signalAdvice,
@@ -75,41 +78,41 @@ export const publishOptions = defineOptions(
   },
 )
 
-export const exchangeOptions = defineOptions(
+export const exchangeOptionRules = defineOptions(
   {
     type: choiceRule(exchangeTypes),
-    alternate: rules.label,
-    internal: rules.boolean,
-    durable: rules.boolean,
+    alternate: commonArgumentRules.label,
+    internal: commonArgumentRules.boolean,
+    durable: commonArgumentRules.boolean,
   },
   { alternateExchange: didYouMean('alternate') },
 )
 
-export const queueOptions = defineOptions({
-  durable: rules.boolean,
-  exclusive: rules.boolean,
-  autoDelete: rules.boolean,
+export const queueOptionRules = defineOptions({
+  durable: commonArgumentRules.boolean,
+  exclusive: commonArgumentRules.boolean,
+  autoDelete: commonArgumentRules.boolean,
 })
 
-export const bindingOptions = defineOptions(
+export const bindingOptionRules = defineOptions(
   {
-    key: { ...rules.label, recover: toSerializable },
+    key: { ...commonArgumentRules.label, recover: toSerializable },
     headers: { ...headers, recover: recoverBindingHeaders },
   },
   { routingKey: didYouMean('key'), pattern: didYouMean('key') },
 )
 
 const consumerRules = {
-  concurrency: rules.limit,
-  prefetch: rules.limit,
+  concurrency: commonArgumentRules.limit,
+  prefetch: commonArgumentRules.limit,
   ackTimeoutMs: numberRule(
     'a positive number of milliseconds',
     (ms) => ms > 0,
     (ms) =>
       Number(ms) > 0 ? '' : 'Every delivery times out at once, so the message is redelivered.',
   ),
-  maxAttempts: rules.limit,
-  retryDelayMs: rules.duration,
+  maxAttempts: commonArgumentRules.limit,
+  retryDelayMs: commonArgumentRules.duration,
 }
 const consumerAdvice = {
   prefetchCount: didYouMean('prefetch'),
@@ -117,7 +120,7 @@ const consumerAdvice = {
   maxRetries: didYouMean('maxAttempts'),
 }
 
-export const consumeOptions = defineOptions(consumerRules, consumerAdvice)
+export const consumeOptionRules = defineOptions(consumerRules, consumerAdvice)
 
 const kafkaOffsetResets = new Map([
   ['earliest', 'start'],
@@ -128,23 +131,26 @@ const kafkaOffsetResets = new Map([
 ])
 const from = choiceRule(['start', 'end'], kafkaOffsetResets)
 
-export const subscribeOptions = defineOptions(
+export const subscribeOptionRules = defineOptions(
   {
     ...consumerRules,
     group: {
-      ...rules.label,
+      ...commonArgumentRules.label,
       // A null group selects the default group, like an absent one.
-      recover: (value) => (value === null ? value : rules.name.recover(value)),
+      recover: (value) => (value === null ? value : commonArgumentRules.name.recover(value)),
     },
     from: { ...from, advise: (value) => `It is treated as 'end'. ${from.advise!(value)}` },
   },
   { ...consumerAdvice, groupId: didYouMean('group'), fromBeginning: "Use from: 'start' instead." },
 )
 
-export const startOptions = defineOptions({ version: rules.string, place: rules.string })
+export const platformStartOptionRules = defineOptions({
+  version: commonArgumentRules.string,
+  place: commonArgumentRules.string,
+})
 
-export const stopOptions = defineOptions({ drainMs: rules.duration })
+export const platformStopOptionRules = defineOptions({ drainMs: commonArgumentRules.duration })
 
-export const countOptions = defineOptions({
+export const metricCountOptionRules = defineOptions({
   atMs: { expected: 'a number of milliseconds since the run began', accepts: Number.isFinite },
 })

@@ -1,48 +1,65 @@
 /** Implements the SDK's `platform` object, whether the platform is local or on another thread. */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
-import type { Instance, Replica, Service } from '../../engine/instances/instance.ts'
-import { checkWish, launch, retire, type Wish } from '../../engine/instances/platform.ts'
+import type { DeployedService, Replica, ServiceInstance } from '../../engine/instances/instance.ts'
+import {
+  drainReplica,
+  type LaunchOptions,
+  launchReplica,
+  validateLaunchOptions,
+} from '../../engine/instances/platform.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { CallError } from './errors.ts'
-import { startOptions, stopOptions } from './option-schemas.ts'
+import { platformStartOptionRules, platformStopOptionRules } from './option-schemas.ts'
 import { pendingForever, withoutSourceLine } from './source-line.ts'
-import { checkArgument, checkOptions, type Rule, rules } from './validate-arguments.ts'
+import {
+  type ArgumentRule,
+  checkArgument,
+  checkOptions,
+  commonArgumentRules,
+} from './validate-arguments.ts'
 
-const instanceRule: Rule = { ...rules.string, expected: 'the name of an instance' }
+const instanceRule: ArgumentRule = {
+  ...commonArgumentRules.string,
+  expected: 'the name of an instance',
+}
 
 /**
  * The connection from an instance to the platform. Both methods resolve with the instance's name on
  * completion.
  */
-export interface PlatformDesk {
-  start(service: Service, options: Wish, line: number): Promise<string>
+export interface PlatformClient {
+  start(service: DeployedService, options: LaunchOptions, line: number): Promise<string>
   stop(replica: Replica, drainUs: number, line: number): Promise<string>
 }
 
 /** Creates the `platform` object of an instance on top of a platform client. */
-export function platformWords(sim: Simulation, instance: Instance, client: PlatformDesk) {
+export function createPlatformBindings(
+  sim: Simulation,
+  instance: ServiceInstance,
+  client: PlatformClient,
+) {
   const withCrashPoint = (
     operation: string,
     target: string,
     line: number,
     action: () => Promise<string>,
   ) => {
-    const side = sim.crashPoints.pass(instance, operation, target, line)
+    const side = sim.crashPoints.countCall(instance, operation, target, line)
     if (side === 1) return pendingForever()
     const done = action()
-    if (side === 2) sim.crashPoints.die(instance)
+    if (side === 2) sim.crashPoints.crashAfterCall(instance)
     return done
   }
-  const $start = (line: number, name: string, options?: Wish) => {
+  const $start = (line: number, name: string, options?: LaunchOptions) => {
     if (!instance.alive) return pendingForever()
     const site = { sim, instance, name: 'platform.start', line }
-    checkArgument(site, 'service', rules.serviceName, name)
-    const { version, place } = checkOptions(site, startOptions, options) ?? {}
+    checkArgument(site, 'service', commonArgumentRules.serviceName, name)
+    const { version, place } = checkOptions(site, platformStartOptionRules, options) ?? {}
     const service = sim.deployment.service(name)
-    checkWish(service, { version, place })
+    validateLaunchOptions(service, { version, place })
     return withCrashPoint('start', name, line, () =>
       client.start(service, { version, place }, line),
     )
@@ -53,7 +70,7 @@ export function platformWords(sim: Simulation, instance: Instance, client: Platf
     checkArgument(site, 'instance', instanceRule, name)
     const replica = sim.deployment.replica(name)
     if (replica === undefined) throw new TypeError(`There is no instance '${name}' to stop`)
-    const drainUs = msToUs(checkOptions(site, stopOptions, options)?.drainMs ?? 0)
+    const drainUs = msToUs(checkOptions(site, platformStopOptionRules, options)?.drainMs ?? 0)
     await withCrashPoint('stop', name, line, () => client.stop(replica, drainUs, line))
   }
   return {
@@ -67,10 +84,13 @@ export function platformWords(sim: Simulation, instance: Instance, client: Platf
 }
 
 /** Creates a client for the platform in the same simulation. */
-export function deskOf(sim: Simulation, instance: Instance): PlatformDesk {
+export function createLocalPlatformClient(
+  sim: Simulation,
+  instance: ServiceInstance,
+): PlatformClient {
   const sendRequest = (
     line: number,
-    submit: (requester: NonNullable<Parameters<typeof launch>[3]>) => void,
+    submit: (requester: NonNullable<Parameters<typeof launchReplica>[3]>) => void,
   ) =>
     new Promise<string>((resolve, rejectPromise) => {
       const { span, request } = sim
@@ -80,8 +100,8 @@ export function deskOf(sim: Simulation, instance: Instance): PlatformDesk {
     })
   return {
     start: (service, options, line) =>
-      sendRequest(line, (requester) => launch(sim, service, options, requester)),
+      sendRequest(line, (requester) => launchReplica(sim, service, options, requester)),
     stop: (replica, drainUs, line) =>
-      sendRequest(line, (requester) => retire(sim, replica, drainUs, requester)),
+      sendRequest(line, (requester) => drainReplica(sim, replica, drainUs, requester)),
   }
 }

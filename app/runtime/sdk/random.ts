@@ -1,25 +1,25 @@
-import type { Instance } from '../../engine/instances/instance.ts'
-import { chanceOf } from '../../engine/load/load-generator.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
+import { createChance } from '../../engine/load/load-generator.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { type CallSite, warn } from './call-site.ts'
-import { checkArgument, numberRule, type Rule } from './validate-arguments.ts'
+import { type SdkCallSite, warnAtCallSite } from './call-site.ts'
+import { type ArgumentRule, checkArgument, numberRule } from './validate-arguments.ts'
 
 const meanRule = numberRule('a finite, non-negative number', (n) => n >= 0 && Number.isFinite(n))
 const integerRule = numberRule('an integer', Number.isInteger)
-const presentRule: Rule = {
+const presentRule: ArgumentRule = {
   expected: 'an array with at least one item',
   accepts: (value) => value !== undefined && value !== null,
 }
-const itemsRule: Rule = {
+const itemsRule: ArgumentRule = {
   expected: presentRule.expected,
   accepts: (value) => Array.isArray(value) && value.length > 0,
   recover: (value) => value,
 }
 
 /** Creates the SDK's `random` object, which uses the instance's random number generator. */
-export function createRandom(sim: Simulation, instance: Instance): object {
-  const generator = chanceOf(instance.random)
-  const createSite = (name: string): CallSite => ({ sim, instance, name, line: 0 })
+export function createSdkRandom(sim: Simulation, instance: ServiceInstance): object {
+  const generator = createChance(instance.random)
+  const createSite = (name: string): SdkCallSite => ({ sim, instance, name, line: 0 })
   return Object.freeze({
     exponential: (mean: number) =>
       generator.exponential(
@@ -30,7 +30,11 @@ export function createRandom(sim: Simulation, instance: Instance): object {
       const low = checkArgument(site, 'low', integerRule, givenLow)
       const high = checkArgument(site, 'high', integerRule, givenHigh)
       if (low > high) {
-        warn(site, 'range', () => `low must not exceed high, but received ${low} and ${high}.`)
+        warnAtCallSite(
+          site,
+          'range',
+          () => `low must not exceed high, but received ${low} and ${high}.`,
+        )
       }
       return generator.integer(low, high)
     },

@@ -1,57 +1,62 @@
 /** Implements the SDK's `call` and `handle` functions. */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
-import type { Call, Handler, Instance, Waiter } from '../../engine/instances/instance.ts'
+import type {
+  Continuation,
+  MethodHandler,
+  RpcCall,
+  ServiceInstance,
+} from '../../engine/instances/instance.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
-import { copy } from '../../engine/network/clone-payload.ts'
+import { clonePayload } from '../../engine/network/clone-payload.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
-import { send } from '../../engine/rpc/send-request.ts'
+import { sendRpcRequest } from '../../engine/rpc/send-request.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { EventKind } from '../../trace/format.ts'
-import { latest, promise } from './deferred.ts'
+import { createDeferredPromise, latestResolvers } from './deferred.ts'
 import { CallError } from './errors.ts'
 import { withoutSourceLine } from './source-line.ts'
 import { explainCopyError } from './validate-arguments.ts'
 import {
   type CallSettings,
-  checkCall,
-  checkHandle,
+  checkCallArguments,
+  checkHandleArguments,
   type HandleSettings,
-  isValidCall,
+  hasValidCallArguments,
 } from './validate-rpc-arguments.ts'
 
 /** A limit that no run can reach. Unlike Infinity, V8 stores it without a heap allocation. */
 const unlimited = 1_000_000_000
 
 /** Creates the error for a failed call, located at the line that sent the call. */
-const createCallError = ({ from, line }: Call, failure: CallFailure) =>
+const createCallError = ({ from, line }: RpcCall, failure: CallFailure) =>
   withSourceLocation(new CallError(failure), from!.program, line)
 
 /** Sends a call. The result is delivered to `resolve` or `reject`. */
 function sendCall(
   sim: Simulation,
-  instance: Instance,
+  instance: ServiceInstance,
   line: number,
   target: string,
   method: string,
   payload: unknown,
   options: CallSettings | undefined,
-  resolve: Waiter,
-  reject: Waiter,
+  resolve: Continuation,
+  reject: Continuation,
 ): void {
   if (!instance.alive) return
-  if (!isValidCall(target, method, options)) {
-    ;({ method, options } = checkCall(
+  if (!hasValidCallArguments(target, method, options)) {
+    ;({ method, options } = checkCallArguments(
       { sim, instance, name: 'call', line },
       target,
       method,
       options,
     ))
   }
-  const side = sim.crashPoints.pass(instance, 'call', method, line)
+  const side = sim.crashPoints.countCall(instance, 'call', method, line)
   if (side === 1) return
-  const to = sim.deployment.callee(target)
+  const to = sim.deployment.selectCallee(target)
   const call = sim.calls.take()
   call.from = instance
   call.fromLane = instance.lane
@@ -59,7 +64,7 @@ function sendCall(
   call.method = method
   call.name = sim.recorder.nameOf(method)
   try {
-    call.payload = copy(payload)
+    call.payload = clonePayload(payload)
   } catch (error) {
     throw explainCopyError({ sim, instance, name: 'call', line }, 'payload', error)
   }
@@ -78,10 +83,16 @@ function sendCall(
   const bytes = sim.payload(call.payload)
   call.resolve = resolve
   call.reject = reject
-  call.errorOf = createCallError
+  call.createError = createCallError
   call.line = line
-  send(sim, call, target, bytes, options?.timeoutMs === undefined ? -1 : msToUs(options.timeoutMs))
-  if (side === 2) sim.crashPoints.die(instance)
+  sendRpcRequest(
+    sim,
+    call,
+    target,
+    bytes,
+    options?.timeoutMs === undefined ? -1 : msToUs(options.timeoutMs),
+  )
+  if (side === 2) sim.crashPoints.crashAfterCall(instance)
 }
 
 type CallFunction = (
@@ -93,7 +104,7 @@ type CallFunction = (
 ) => unknown
 
 /** Creates the coroutine variant of `call`, which all instances of a run share. */
-export function yieldedCall(sim: Simulation): CallFunction {
+export function createCoroutineCall(sim: Simulation): CallFunction {
   return (line, target, method, payload, options) => {
     const handled = sim.handled!
     sendCall(sim, handled.at!, line, target, method, payload, options, handled, handled)
@@ -101,34 +112,47 @@ export function yieldedCall(sim: Simulation): CallFunction {
 }
 
 /** Creates `call` and `handle` for an instance. */
-export function callWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+export function createRpcBindings(
+  sim: Simulation,
+  instance: ServiceInstance,
+): Record<string, unknown> {
   const $call: CallFunction = (line, target, method, payload, options) => {
-    const response = promise()
-    sendCall(sim, instance, line, target, method, payload, options, latest.resolve, latest.reject)
+    const response = createDeferredPromise()
+    sendCall(
+      sim,
+      instance,
+      line,
+      target,
+      method,
+      payload,
+      options,
+      latestResolvers.resolve,
+      latestResolvers.reject,
+    )
     return response
   }
   const register = (
     isCoroutine: boolean,
     line: number,
     name: string,
-    run: Handler['run'],
+    run: MethodHandler['run'],
     options?: HandleSettings,
   ) => {
     const site = { sim, instance, name: 'handle', line }
-    const { method, concurrency } = checkHandle(site, name, run, options)
-    const handler: Handler = {
+    const { method, concurrency } = checkHandleArguments(site, name, run, options)
+    const handler: MethodHandler = {
       method,
       name: sim.recorder.nameOf(method),
       line,
       run,
       isCoroutine,
-      asksWho: run.length > 1,
+      takesCallerInfo: run.length > 1,
       concurrency: concurrency ?? unlimited,
       active: 0,
       waiting: new Deque(),
       latency: sim.metrics.distribution(`${instance.service.name}.${method}`, 'latency'),
     }
-    tellSecond(sim, instance, instance.handlers.get(method), line)
+    reportDuplicateHandler(sim, instance, instance.handlers.get(method), line)
     instance.handlers.set(method, handler)
     instance.lastHandler = null
   }
@@ -147,10 +171,10 @@ export function callWords(sim: Simulation, instance: Instance): Record<string, u
  * Reports a handler that replaces another one during startup, which is almost always a
  * copy-and-paste mistake. Replacing a handler after startup is assumed to be intentional.
  */
-export function tellSecond(
+export function reportDuplicateHandler(
   sim: Simulation,
-  instance: Instance,
-  first: Pick<Handler, 'method' | 'line'> | undefined,
+  instance: ServiceInstance,
+  first: Pick<MethodHandler, 'method' | 'line'> | undefined,
   line: number,
 ): void {
   if (first === undefined || instance.ready) return

@@ -1,5 +1,5 @@
-import type { Instance } from '../../engine/instances/instance.ts'
-import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
+import { clonePayload, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { EventKind } from '../../trace/format.ts'
 
@@ -7,7 +7,7 @@ import { EventKind } from '../../trace/format.ts'
  * Creates the SDK's `state` object, which records every change in the trace, including changes to
  * nested objects and arrays.
  */
-export function watchedState(sim: Simulation, instance: Instance): object {
+export function createTracedState(sim: Simulation, instance: ServiceInstance): object {
   const recordChange = (path: string, value: unknown) => {
     if (!instance.alive) return
     const name = sim.recorder.nameOf(path)
@@ -16,7 +16,7 @@ export function watchedState(sim: Simulation, instance: Instance): object {
   }
   const copyValue = (path: string, key: string | symbol, value: unknown) => {
     try {
-      return copy(value)
+      return clonePayload(value)
     } catch (error) {
       if (!(error instanceof NotPlainDataError)) throw error
       throw new TypeError(`state.${path}${String(key)} must be plain data. ${error.message}`)

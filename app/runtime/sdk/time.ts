@@ -1,28 +1,28 @@
 /** Implements the SDK's `sleep` and `work` functions. */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
-import type { Instance, Waiter } from '../../engine/instances/instance.ts'
-import { sleep } from '../../engine/instances/timers.ts'
+import type { Continuation, ServiceInstance } from '../../engine/instances/instance.ts'
+import { scheduleSleep } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { type CallSite, warn } from './call-site.ts'
-import { latest, promise } from './deferred.ts'
+import { type SdkCallSite, warnAtCallSite } from './call-site.ts'
+import { createDeferredPromise, latestResolvers } from './deferred.ts'
 import { withoutSourceLine } from './source-line.ts'
-import { checkArgument, rules } from './validate-arguments.ts'
+import { checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 type WaitKind = 'sleep' | 'work'
 /** Starts a wait. The engine and the worker threads have different implementations. */
 type StartWait<Target> = (
   sim: Simulation,
-  instance: Instance,
+  instance: ServiceInstance,
   ms: number,
   line: number,
   waiter: Target,
 ) => void
-type Resolve = typeof latest.resolve
+type Resolve = typeof latestResolvers.resolve
 
 function wait<Target>(
   sim: Simulation,
-  instance: Instance,
+  instance: ServiceInstance,
   kind: WaitKind,
   begin: StartWait<Target>,
   line: number,
@@ -32,11 +32,11 @@ function wait<Target>(
   if (!instance.alive) return
   const isPositive = typeof givenMs === 'number' && givenMs > 0
   const ms = isPositive ? givenMs : checkWait({ sim, instance, name: kind, line }, givenMs)
-  const side = sim.crashPoints.pass(instance, kind, '', line)
+  const side = sim.crashPoints.countCall(instance, kind, '', line)
   if (side === 1) return
   begin(sim, instance, ms, line, waiter)
   if (kind === 'work' && ms === Number.POSITIVE_INFINITY) reportInfiniteWork(sim, instance, line)
-  if (side === 2) sim.crashPoints.die(instance)
+  if (side === 2) sim.crashPoints.crashAfterCall(instance)
 }
 
 /** After this many waits of 0 ms at one instant, the code is assumed to be polling. */
@@ -44,7 +44,7 @@ const maxZeroWaits = 100_000
 const zeroWaits = new WeakMap<Simulation, { nowUs: number; count: number }>()
 
 /** Checks a duration that is not a positive number, and returns the duration to use. */
-function checkWait(site: CallSite, ms: number): number {
+function checkWait(site: SdkCallSite, ms: number): number {
   const { sim, name } = site
   let waits = zeroWaits.get(sim)
   if (waits === undefined) {
@@ -56,39 +56,44 @@ function checkWait(site: CallSite, ms: number): number {
   if (waits.count === maxZeroWaits) {
     const problem =
       'a wait of 0 ms takes no virtual time, so a loop that polls with it stops the clock.'
-    warn(site, 'polling', () => `${problem} Wait for at least 1 ms in each iteration.`)
+    warnAtCallSite(site, 'polling', () => `${problem} Wait for at least 1 ms in each iteration.`)
   }
-  return checkArgument(site, 'ms', name === 'sleep' ? rules.delay : rules.duration, ms)
+  return checkArgument(
+    site,
+    'ms',
+    name === 'sleep' ? commonArgumentRules.delay : commonArgumentRules.duration,
+    ms,
+  )
 }
 
 /** Reports `work(Infinity)`, which occupies a core of the instance permanently. */
-function reportInfiniteWork(sim: Simulation, instance: Instance, line: number): void {
+function reportInfiniteWork(sim: Simulation, instance: ServiceInstance, line: number): void {
   const message = `work(Infinity) never ends: ${instance.name} works on nothing else from here on`
   sim.uncaught(withSourceLocation(new RangeError(message), instance.program, line), instance)
 }
 
 /** Creates the coroutine variant of `sleep` or `work`, which all instances of a run share. */
-export function yieldedWait(
+export function createCoroutineWait(
   sim: Simulation,
   kind: WaitKind,
-  begin: StartWait<Waiter>,
+  begin: StartWait<Continuation>,
 ): (line: number, ms: number) => void {
   return (line, ms) => wait(sim, sim.handled!.at!, kind, begin, line, ms, sim.handled!)
 }
 
 /** Creates `sleep` and `work` for an instance. */
-export function timeWords(
+export function createSleepAndWorkBindings(
   sim: Simulation,
-  instance: Instance,
+  instance: ServiceInstance,
   work: StartWait<Resolve>,
 ): Record<string, unknown> {
   const createAsyncWait =
     (kind: WaitKind, begin: StartWait<Resolve>) => (line: number, ms: number) => {
-      const done = promise()
-      wait(sim, instance, kind, begin, line, ms, latest.resolve)
+      const done = createDeferredPromise()
+      wait(sim, instance, kind, begin, line, ms, latestResolvers.resolve)
       return done
     }
-  const $sleep = createAsyncWait('sleep', sleep)
+  const $sleep = createAsyncWait('sleep', scheduleSleep)
   const $work = createAsyncWait('work', work)
   return { $sleep, sleep: withoutSourceLine($sleep), $work, work: withoutSourceLine($work) }
 }

@@ -1,11 +1,16 @@
 /** Implements the SDK's `every` function and the Node.js timers. */
-import type { Instance } from '../../engine/instances/instance.ts'
-import { msToUs, startTimer, type Timer } from '../../engine/instances/timers.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
+import { msToUs, type SimulatedTimer, startTimer } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { type CallSite, createArgumentError, describeValue, warn } from './call-site.ts'
+import {
+  createArgumentError,
+  describeValue,
+  type SdkCallSite,
+  warnAtCallSite,
+} from './call-site.ts'
 import { withoutSourceLine } from './source-line.ts'
 import { toTimerDelay } from './timer-delay.ts'
-import { checkArgument, numberRule, rules } from './validate-arguments.ts'
+import { checkArgument, commonArgumentRules, numberRule } from './validate-arguments.ts'
 
 type Task = (...args: unknown[]) => unknown
 
@@ -18,7 +23,7 @@ const immediateTurnUs = 10
 interface Schedule {
   readonly isImmediate: boolean
   /** Starts a new engine timer. */
-  readonly start: () => Timer
+  readonly start: () => SimulatedTimer
   /** Returns the handle's numeric ID, which is assigned on first use. */
   readonly identify: (handle: Timeout) => number
 }
@@ -31,7 +36,7 @@ let getSchedule: (handle: Timeout) => Schedule
  */
 class Timeout {
   readonly #schedule: Schedule
-  #timer: Timer
+  #timer: SimulatedTimer
   #hasRef = true
   #isCleared = false
 
@@ -85,23 +90,33 @@ const periodRule = numberRule(
   (ms) => (Number(ms) < 0 ? 'The task runs only once.' : ''),
 )
 
-function checkCallback(site: CallSite, callback: unknown): void {
+function checkCallback(site: SdkCallSite, callback: unknown): void {
   if (typeof callback === 'function') return
   const problem = `callback must be a function, but received ${describeValue(callback)}.`
   throw Object.assign(createArgumentError(site, problem), { code: 'ERR_INVALID_ARG_TYPE' })
 }
 
 /** Creates the timer functions for an instance. */
-export function timerWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+export function createTimerBindings(
+  sim: Simulation,
+  instance: ServiceInstance,
+): Record<string, unknown> {
   Timeout.addDispose()
   const handlesById = new Map<string, Timeout>()
   const idsByHandle = new WeakMap<Timeout, number>()
   /** When the last immediate ran, and in which consecutive turn of the event loop. */
   const lastImmediate = { atUs: -1, turn: 0 }
 
-  const createSite = (name: string, line: number): CallSite => ({ sim, instance, name, line })
+  const createSite = (name: string, line: number): SdkCallSite => ({ sim, instance, name, line })
   const start = (line: number, us: number, task: () => unknown, everyUs = 0, exclusive = false) => {
-    const timer: Timer = { task, args: [], everyUs, exclusive, running: false, stopped: false }
+    const timer: SimulatedTimer = {
+      task,
+      args: [],
+      everyUs,
+      exclusive,
+      running: false,
+      stopped: false,
+    }
     if (instance.alive) startTimer(sim, instance, timer, us, line)
     return timer
   }
@@ -133,7 +148,7 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
     const startImmediate = () => {
       const turn = lastImmediate.atUs === sim.now ? lastImmediate.turn + 1 : 1
       const isFree = turn <= freeImmediateTurns
-      if (!isFree) warn(site, 'polling', explainImmediateLoop)
+      if (!isFree) warnAtCallSite(site, 'polling', explainImmediateLoop)
       const timer = start(line, isFree ? 0 : immediateTurnUs, () => {
         timer.stopped = true
         lastImmediate.atUs = sim.now
@@ -159,7 +174,7 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
       }
       const advice = `Use ${isImmediate ? 'clearImmediate' : 'clearTimeout'}() instead.`
       const kind = isImmediate ? 'an immediate' : 'a timeout or an interval'
-      warn(
+      warnAtCallSite(
         createSite(name, 0),
         'timer',
         () => `as in Node.js, this does not cancel ${kind}. ${advice}`,
@@ -168,7 +183,7 @@ export function timerWords(sim: Simulation, instance: Instance): Record<string, 
 
   const $every = (line: number, period: number, task: Task) => {
     const site = createSite('every', line)
-    checkArgument(site, 'task', rules.function, task)
+    checkArgument(site, 'task', commonArgumentRules.function, task)
     const ms = checkArgument(site, 'ms', periodRule, period)
     // A period of 0 would stop the clock.
     const everyUs = ms < 0 ? 0 : Math.max(1, msToUs(ms))

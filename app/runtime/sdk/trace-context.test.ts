@@ -1,16 +1,20 @@
 import { expect, test } from 'vitest'
-import { once, type Ran, run } from '../../../tests/engine/harness.ts'
-import { contextText } from '../../trace/traceparent.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestRunResult,
+} from '../../../tests/engine/harness.ts'
+import { formatTraceparent } from '../../trace/traceparent.ts'
 
 /** Returns the request ID of each event of the given kind. */
-const getRequestIds = ({ trace }: Ran, kind: string) =>
+const getRequestIds = ({ trace }: TestRunResult, kind: string) =>
   Array.from({ length: trace.count }, (_, i) => i + 1)
     .filter((row) => trace.kindName(row) === kind)
     .map((row) => trace.request(row))
 
 test('attributes work that a timer resumes to the request that stored the context', async () => {
   const stored: (string | null)[] = []
-  const ran = await run({
+  const ran = await runTestSimulation({
     services: {
       shop: ({ handle, every, publish, resumeTrace, traceContext, log }) => {
         handle('buy', () => {
@@ -24,7 +28,7 @@ test('attributes work that a timer resumes to the request that stored the contex
       },
       mail: ({ subscribe, log }) => subscribe('bought', () => log('mailed')),
     },
-    loads: [once('shop', 'buy', { startMs: 1 })],
+    loads: [singleBurstLoad('shop', 'buy', { startMs: 1 })],
     endMs: 30,
   })
   const [request] = getRequestIds(ran, 'ack')
@@ -36,10 +40,16 @@ test('attributes work that a timer resumes to the request that stored the contex
 })
 
 test('runs the body when the context is missing or invalid', async () => {
-  const ran = await run({
+  const ran = await runTestSimulation({
     services: {
       shop: ({ resumeTrace, traceContext, log }) => {
-        const others = [null, undefined, '', 'order-7', contextText({ request: 9_999, row: 1 })]
+        const others = [
+          null,
+          undefined,
+          '',
+          'order-7',
+          formatTraceparent({ request: 9_999, row: 1 }),
+        ]
         for (const other of others) log(resumeTrace(other, () => 1))
         log(traceContext())
         resumeTrace(null, 'work' as never)

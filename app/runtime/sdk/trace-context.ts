@@ -1,27 +1,32 @@
 /**
  * Implements `traceContext` and `resumeTrace`, which link deferred work to its original request.
  */
-import type { Instance } from '../../engine/instances/instance.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { EventKind } from '../../trace/format.ts'
-import { contextOf, contextText } from '../../trace/traceparent.ts'
+import { formatTraceparent, parseTraceparent } from '../../trace/traceparent.ts'
 import { withoutSourceLine } from './source-line.ts'
-import { checkArgument, type Rule, rules } from './validate-arguments.ts'
+import { type ArgumentRule, checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
-const contextRule: Rule = {
+const contextRule: ArgumentRule = {
   expected: 'a string from traceContext(), null, or undefined',
   accepts: (value) => value === undefined || value === null || typeof value === 'string',
   recover: (value) => value,
   advise: () => 'The body runs without resuming a trace.',
 }
 
-export function contextWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+export function createTraceContextBindings(
+  sim: Simulation,
+  instance: ServiceInstance,
+): Record<string, unknown> {
   const traceContext = () =>
-    sim.request === 0 ? null : contextText({ request: sim.request, row: sim.span || sim.request })
+    sim.request === 0
+      ? null
+      : formatTraceparent({ request: sim.request, row: sim.span || sim.request })
   const $resumeTrace = (line: number, stored: unknown, body: () => unknown) => {
     const site = { sim, instance, name: 'resumeTrace', line }
-    checkArgument(site, 'body', rules.function, body)
-    const context = contextOf(checkArgument(site, 'context', contextRule, stored))
+    checkArgument(site, 'body', commonArgumentRules.function, body)
+    const context = parseTraceparent(checkArgument(site, 'context', contextRule, stored))
     const { request, span } = sim
     const isOfThisRun =
       context !== null && Math.max(context.request, context.row) <= sim.recorder.count

@@ -3,18 +3,23 @@
  * work produces a warning, so that existing programs keep running. Any other throws a TypeError.
  */
 
-import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
-import { formatList, nearest } from '../../lab/suggestions.ts'
-import { toText } from '../../trace/text/safe-to-string.ts'
-import { type CallSite, createArgumentError, describeValue, warn } from './call-site.ts'
+import { clonePayload, NotPlainDataError } from '../../engine/network/clone-payload.ts'
+import { findClosestName, formatList } from '../../lab/suggestions.ts'
+import { safeToString } from '../../trace/text/safe-to-string.ts'
+import {
+  createArgumentError,
+  describeValue,
+  type SdkCallSite,
+  warnAtCallSite,
+} from './call-site.ts'
 
-/** What {@link Rule.recover} returns for a value that the function cannot work with. */
+/** What {@link ArgumentRule.recover} returns for a value that the function cannot work with. */
 const unusable = Symbol('unusable')
 
 const objectToString = Object.prototype.toString
 
 /** The requirement for one argument or option. */
-export interface Rule {
+export interface ArgumentRule {
   /** Completes the sentence "The argument must be …". */
   readonly expected: string
   readonly accepts: (value: unknown) => boolean
@@ -26,19 +31,24 @@ export interface Rule {
 
 /** The options of one function. */
 export interface OptionRules {
-  readonly rules: ReadonlyMap<string, Rule>
+  readonly rules: ReadonlyMap<string, ArgumentRule>
   /** Advice for unknown options that are familiar from other libraries. */
   readonly advice: ReadonlyMap<string, string>
 }
 
 /** Returns the value that the function should use. Warns or throws if `value` breaks the rule. */
-export function checkArgument<T>(site: CallSite, argument: string, rule: Rule, value: T): T {
+export function checkArgument<T>(
+  site: SdkCallSite,
+  argument: string,
+  rule: ArgumentRule,
+  value: T,
+): T {
   if (rule.accepts(value)) return value
   const problem = () =>
     `${argument} must be ${rule.expected}, but received ${describeValue(value)}.`
   const used = rule.recover === undefined ? unusable : rule.recover(value)
   if (used === unusable) throw createArgumentError(site, problem())
-  warn(site, argument, () => `${problem()} ${rule.advise?.(value) ?? ''}`.trimEnd())
+  warnAtCallSite(site, argument, () => `${problem()} ${rule.advise?.(value) ?? ''}`.trimEnd())
   return used as T
 }
 
@@ -47,14 +57,14 @@ export function checkArgument<T>(site: CallSite, argument: string, rule: Rule, v
  * the trace records the options of declarations as they were given.
  */
 export function checkOptions<T extends object>(
-  site: CallSite,
+  site: SdkCallSite,
   schema: OptionRules,
   options: T | undefined,
   argument = 'options',
 ): T | undefined {
   if (options === undefined || options === null) return undefined
   if (!isRecord(options)) {
-    warn(site, argument, () => {
+    warnAtCallSite(site, argument, () => {
       const problem = `${argument} must be an object, but received ${describeValue(options)}.`
       return `${problem} It is ignored. ${listOptions(schema)}`
     })
@@ -62,7 +72,7 @@ export function checkOptions<T extends object>(
   }
   for (const name in options) {
     if (schema.rules.has(name) || options[name] === undefined) continue
-    warn(site, `${argument}.${name}`, () => explainUnknownOption(name, schema))
+    warnAtCallSite(site, `${argument}.${name}`, () => explainUnknownOption(name, schema))
   }
   let checked = options
   for (const [name, rule] of schema.rules) {
@@ -80,7 +90,7 @@ export function isRecord(value: unknown): boolean {
 }
 
 function explainUnknownOption(name: string, schema: OptionRules): string {
-  const suggestion = nearest(name, [...schema.rules.keys()])
+  const suggestion = findClosestName(name, [...schema.rules.keys()])
   const advice =
     schema.advice.get(name) ?? (suggestion ? `Did you mean '${suggestion}'?` : listOptions(schema))
   return `the option ${describeValue(name)} is unknown and has no effect. ${advice}`
@@ -92,16 +102,16 @@ function listOptions({ rules }: OptionRules): string {
 }
 
 /** Copies plain data. If `value` is anything else, the error names the function and argument. */
-export function copyArgument(site: CallSite, argument: string, value: unknown): unknown {
+export function copyArgument(site: SdkCallSite, argument: string, value: unknown): unknown {
   try {
-    return copy(value)
+    return clonePayload(value)
   } catch (error) {
     throw explainCopyError(site, argument, error)
   }
 }
 
 /** Adds the function and the argument to an error of `copy`. Returns other errors unchanged. */
-export function explainCopyError(site: CallSite, argument: string, error: unknown): unknown {
+export function explainCopyError(site: SdkCallSite, argument: string, error: unknown): unknown {
   if (!(error instanceof NotPlainDataError)) return error
   return createArgumentError(site, `${argument} must be plain data. ${error.message}`)
 }
@@ -121,15 +131,15 @@ function recoverNumber(value: unknown): unknown {
   if (isCoercible || value === null) return value
   const number = tryNumber(value)
   if (number === undefined) return unusable
-  return Number.isNaN(number) ? toText(value) : number
+  return Number.isNaN(number) ? safeToString(value) : number
 }
 
 /** A rule for a number that satisfies `isInRange`. */
 export function numberRule(
   expected: string,
   isInRange: (value: number) => boolean,
-  advise?: Rule['advise'],
-): Rule {
+  advise?: ArgumentRule['advise'],
+): ArgumentRule {
   const accepts = (value: unknown) => typeof value === 'number' && isInRange(value)
   return { expected, accepts, recover: recoverNumber, ...(advise && { advise }) }
 }
@@ -138,14 +148,14 @@ export function numberRule(
 export function choiceRule(
   choices: readonly string[],
   synonyms: ReadonlyMap<unknown, string> = new Map(),
-): Rule {
+): ArgumentRule {
   return {
     expected: formatList(choices.map((choice) => `'${choice}'`)).replace(' and ', ' or '),
     accepts: (value) => choices.includes(value as string),
-    recover: (value) => (isRecord(value) ? toText(value) : value),
+    recover: (value) => (isRecord(value) ? safeToString(value) : value),
     advise: (value) => {
       const suggestion =
-        synonyms.get(value) ?? (isString(value) ? nearest(value, choices) : undefined)
+        synonyms.get(value) ?? (isString(value) ? findClosestName(value, choices) : undefined)
       return suggestion === undefined ? '' : `Did you mean '${suggestion}'?`
     },
   }
@@ -159,7 +169,7 @@ function adviseDuration(value: unknown): string {
 }
 
 /** The rules that several functions share. */
-export const rules = {
+export const commonArgumentRules = {
   function: { expected: 'a function', accepts: (value) => typeof value === 'function' },
   string: { expected: 'a string', accepts: isString },
   serviceName: { expected: 'the name of a service', accepts: isString },
@@ -167,8 +177,8 @@ export const rules = {
   name: {
     expected: 'a string',
     accepts: isString,
-    recover: (value) => (typeof value === 'symbol' ? unusable : toText(value)),
-    advise: (value) => `It is treated as ${describeValue(toText(value))}.`,
+    recover: (value) => (typeof value === 'symbol' ? unusable : safeToString(value)),
+    advise: (value) => `It is treated as ${describeValue(safeToString(value))}.`,
   },
   /** A string that is only compared or passed on, so that any value can stand in for it. */
   label: {
@@ -186,4 +196,4 @@ export const rules = {
   /** A negative value is common and harmless here, as in `sleep(deadline - Date.now())`. */
   delay: numberRule('a number of milliseconds', (ms) => !Number.isNaN(ms), adviseDuration),
   limit: numberRule('a positive integer or Infinity', (n) => n >= 1 && Math.floor(n) === n),
-} satisfies Record<string, Rule>
+} satisfies Record<string, ArgumentRule>

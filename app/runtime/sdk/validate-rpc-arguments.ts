@@ -1,8 +1,13 @@
 /** Validation of the arguments of `call` and `handle`, which both hosts share. */
 
-import type { CallSite } from './call-site.ts'
-import { callOptions, handleOptions } from './option-schemas.ts'
-import { checkArgument, checkOptions, type Rule, rules } from './validate-arguments.ts'
+import type { SdkCallSite } from './call-site.ts'
+import { callOptionRules, handleOptionRules } from './option-schemas.ts'
+import {
+  type ArgumentRule,
+  checkArgument,
+  checkOptions,
+  commonArgumentRules,
+} from './validate-arguments.ts'
 
 /** The options of `call`. */
 export interface CallSettings {
@@ -13,10 +18,13 @@ export interface HandleSettings {
   concurrency?: number
 }
 
-const targetRule: Rule = { ...rules.string, expected: 'the name of a service or an instance' }
+const targetRule: ArgumentRule = {
+  ...commonArgumentRules.string,
+  expected: 'the name of a service or an instance',
+}
 
-/** A test without allocations for the hot path. If it fails, use {@link checkCall}. */
-export function isValidCall(target: unknown, method: unknown, options: unknown): boolean {
+/** A test without allocations for the hot path. If it fails, use {@link checkCallArguments}. */
+export function hasValidCallArguments(target: unknown, method: unknown, options: unknown): boolean {
   if (typeof target !== 'string' || typeof method !== 'string') return false
   if (options === undefined) return true
   if (typeof options !== 'object' || options === null) return false
@@ -26,27 +34,27 @@ export function isValidCall(target: unknown, method: unknown, options: unknown):
 }
 
 /** Returns the method and the options that `call` should use. */
-export function checkCall(
-  site: CallSite,
+export function checkCallArguments(
+  site: SdkCallSite,
   target: string,
   method: string,
   options: CallSettings | undefined,
 ): { method: string; options: CallSettings | undefined } {
   checkArgument(site, 'target', targetRule, target)
   return {
-    method: checkArgument(site, 'method', rules.name, method),
-    options: checkOptions(site, callOptions, options),
+    method: checkArgument(site, 'method', commonArgumentRules.name, method),
+    options: checkOptions(site, callOptionRules, options),
   }
 }
 
 /** Returns the method and the concurrency that `handle` should use. */
-export function checkHandle(
-  site: CallSite,
+export function checkHandleArguments(
+  site: SdkCallSite,
   method: string,
   handler: unknown,
   options: HandleSettings | undefined,
 ): { method: string; concurrency: number | undefined } {
-  const name = checkArgument(site, 'method', rules.name, method)
-  checkArgument(site, 'handler', rules.function, handler)
-  return { method: name, concurrency: checkOptions(site, handleOptions, options)?.concurrency }
+  const name = checkArgument(site, 'method', commonArgumentRules.name, method)
+  checkArgument(site, 'handler', commonArgumentRules.function, handler)
+  return { method: name, concurrency: checkOptions(site, handleOptionRules, options)?.concurrency }
 }

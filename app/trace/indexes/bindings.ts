@@ -2,10 +2,13 @@
 
 import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
-import { type Declared, wanted } from '../text/describe-broker-event.ts'
+import {
+  type BrokerDeclarationPayload,
+  formatBindingFilter,
+} from '../text/describe-broker-event.ts'
 
 /** A binding from an exchange to a queue or another exchange. */
-export interface BindingSeen {
+export interface DeclaredBinding {
   readonly exchange: string
   readonly to: string
   /** A description of the routing filter. */
@@ -13,9 +16,9 @@ export interface BindingSeen {
 }
 
 /** All exchanges and bindings declared so far in a growing trace. */
-export class Bindings {
+export class ExchangeBindingIndex {
   seen = 0
-  readonly all: BindingSeen[] = []
+  readonly all: DeclaredBinding[] = []
   /** Maps each exchange to its type. */
   readonly types = new Map<string, string>()
   readonly #trace: TraceReader
@@ -35,13 +38,13 @@ export class Bindings {
   }
 
   #indexDeclaration(name: string, payload: unknown): void {
-    const { exchange, bind, by, refused } = payload as Declared
+    const { exchange, bind, by, refused } = payload as BrokerDeclarationPayload
     if (refused !== undefined) return
     if (exchange !== undefined) this.types.set(name, exchange.type)
     if (bind === undefined) return
     // An exchange matches on either the routing key or the headers, but not both.
     const filter = this.types.get(bind) === 'headers' ? { headers: by?.headers ?? {} } : by
-    const binding = { exchange: bind, to: name, by: wanted(filter) }
+    const binding = { exchange: bind, to: name, by: formatBindingFilter(filter) }
     const isKnown = this.all.some(
       (existing) =>
         existing.exchange === bind && existing.to === name && existing.by === binding.by,
@@ -50,7 +53,7 @@ export class Bindings {
   }
 
   /** Describes the routing filters of a queue, or returns '' if it has no bindings. */
-  of(queue: string): string {
+  describeFilters(queue: string): string {
     const bindings = this.all.filter(({ to }) => to === queue)
     return bindings.map(({ by }) => by.replaceAll("'", '')).join(', ')
   }

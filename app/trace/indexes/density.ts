@@ -1,6 +1,11 @@
 /** Counts the events of each lane in equal time bins, for the timeline. */
 import type { TraceReader } from '../reader.ts'
-import { type Folding, type TimeMap, timeMapOf, windowMapOf } from '../time-map.ts'
+import {
+  createRangeTimeScale,
+  createRunTimeScale,
+  type IdleFoldingOptions,
+  type TimelineScale,
+} from '../time-map.ts'
 
 /**
  * The number of bins. When the run outgrows them, adjacent bins are merged and the width doubles.
@@ -8,13 +13,13 @@ import { type Folding, type TimeMap, timeMapOf, windowMapOf } from '../time-map.
 const binCount = 4_096
 
 /** The number of events of one lane in each pixel column. */
-export interface Strip {
+export interface LaneDensityStrip {
   readonly lane: number
   readonly counts: Float64Array
 }
 
 /** The event density of a growing trace. */
-export class Density {
+export class EventDensityIndex {
   seen = 0
   binUs = 16
   readonly #trace: TraceReader
@@ -54,22 +59,22 @@ export class Density {
   }
 
   /** Returns a time axis from 0 to `endUs` on which idle periods are collapsed. */
-  timeMap(endUs: number): TimeMap {
+  timeMap(endUs: number): TimelineScale {
     const all = this.#counts[0]
-    return timeMapOf((bin) => (all?.[bin] ?? 0) > 0, this.binUs, Math.max(1, endUs))
+    return createRunTimeScale((bin) => (all?.[bin] ?? 0) > 0, this.binUs, Math.max(1, endUs))
   }
 
   /**
    * Returns a time axis for part of the run, on which long idle periods are collapsed to a fraction
    * of the width.
    */
-  windowMap(fromUs: number, toUs: number, folding: Folding): TimeMap {
+  windowMap(fromUs: number, toUs: number, folding: IdleFoldingOptions): TimelineScale {
     const all = this.#counts[0]
-    return windowMapOf((bin) => (all?.[bin] ?? 0) > 0, this.binUs, fromUs, toUs, folding)
+    return createRangeTimeScale((bin) => (all?.[bin] ?? 0) > 0, this.binUs, fromUs, toUs, folding)
   }
 
   /** Returns the events per column for each lane, for a bar that is `width` columns wide. */
-  strips(lanes: readonly number[], map: TimeMap, width: number): Strip[] {
+  strips(lanes: readonly number[], map: TimelineScale, width: number): LaneDensityStrip[] {
     const { binUs } = this
     const columns = Math.max(1, Math.floor(width))
     const strips = lanes.map((lane) => ({ lane, counts: new Float64Array(columns) }))

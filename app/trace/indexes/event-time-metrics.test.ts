@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { run } from '../../../tests/engine/harness.ts'
-import { Happenings } from './event-time-metrics.ts'
+import { runTestSimulation } from '../../../tests/engine/harness.ts'
+import { EventTimeMetricIndex } from './event-time-metrics.ts'
 
 test('indexes only the counter increments that have an event time', async () => {
-  const { trace, sim, logged } = await run({
+  const { trace, sim, logged } = await runTestSimulation({
     services: {
       board: async ({ metric, sleep, log }) => {
         metric.count('votes', 2, { atMs: 3 })
@@ -20,14 +20,14 @@ test('indexes only the counter increments that have an event time', async () => 
     },
     endMs: 20,
   })
-  const index = new Happenings(trace)
+  const index = new EventTimeMetricIndex(trace)
   index.extend(trace.count)
-  const samples = index.of('board.votes').map(({ toldUs, atMs, by }) => [toldUs, atMs, by])
+  const samples = index.getSamples('board.votes').map(({ toldUs, atMs, by }) => [toldUs, atMs, by])
   expect(samples).toEqual([
     [0, 3, 2],
     [10_000, 4, 1],
   ])
-  expect(index.of('board.none')).toEqual([])
+  expect(index.getSamples('board.none')).toEqual([])
   expect(index.rows.length).toBe(3)
   // The counter itself includes every increment, at its processing time.
   sim.metrics.advance(20_000)

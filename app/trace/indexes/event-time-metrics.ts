@@ -4,7 +4,7 @@ import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
 
 /** An increment of `by` with event time `atMs`, recorded in `row` at processing time `toldUs`. */
-export interface Happening {
+export interface EventTimeSample {
   readonly row: number
   readonly toldUs: number
   readonly atMs: number
@@ -12,7 +12,7 @@ export interface Happening {
 }
 
 /** The event-time samples of a growing trace. */
-export class Happenings {
+export class EventTimeMetricIndex {
   seen = 0
   /** The rows of all samples. */
   readonly rows = new Uint32List()
@@ -20,7 +20,7 @@ export class Happenings {
   /** The sample rows of each metric. */
   readonly #byMetric = new Map<number, Uint32List>()
   /** The samples of each metric that have been decoded so far. */
-  readonly #decoded = new Map<string, Happening[]>()
+  readonly #decoded = new Map<string, EventTimeSample[]>()
 
   constructor(trace: TraceReader) {
     this.#trace = trace
@@ -41,7 +41,7 @@ export class Happenings {
   }
 
   /** Returns all samples of a metric in recording order. */
-  of(metric: string): readonly Happening[] {
+  getSamples(metric: string): readonly EventTimeSample[] {
     const trace = this.#trace
     const rows = this.#byMetric.get(trace.names.indexOf(metric))
     const samples = this.#decoded.get(metric) ?? []

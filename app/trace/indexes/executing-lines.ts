@@ -1,11 +1,11 @@
 /** Finds the source line that each service is executing or awaiting at a given row. */
-import { EventKind, endsLife } from '../format.ts'
+import { EventKind, terminatesInstance } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
-import { firstVersion, programOf } from '../target-names.ts'
+import { getServiceFileStem, initialServiceVersion } from '../target-names.ts'
 import { Uint32List } from '../uint32-list.ts'
 
 /** The current source location of an instance. */
-export interface Executing {
+export interface ExecutingLocation {
   readonly lane: number
   readonly service: string
   /** For example, `order.ts`, or `order@v2.ts` for another version. */
@@ -18,7 +18,7 @@ export interface Executing {
 }
 
 /** The executing lines of a growing trace. */
-export class ExecutingLines {
+export class ExecutingLineIndex {
   seen = 0
   readonly #trace: TraceReader
   /** For each lane, the rows that have a source line, in ascending order. */
@@ -43,7 +43,7 @@ export class ExecutingLines {
     for (let row = this.seen + 1; row <= to; row++) {
       const kind = trace.kind(row)
       if (kind === EventKind.launch) this.#launched[trace.peer(row)]?.push(row)
-      if (endsLife(kind)) this.#crashes[trace.instance(row)]?.push(row)
+      if (terminatesInstance(kind)) this.#crashes[trace.instance(row)]?.push(row)
       else if (trace.line(row) !== 0) this.#located[trace.instance(row)]?.push(row)
     }
     this.seen = Math.max(this.seen, to)
@@ -52,8 +52,10 @@ export class ExecutingLines {
   /** Returns the service version that an instance is running or starting at a row. */
   versionAt(lane: number, row: number): string {
     const launch = this.#launched[lane]?.lastUpTo(row) ?? 0
-    if (launch === 0) return firstVersion
-    const { version = firstVersion } = (this.#trace.payload(launch) ?? {}) as { version?: string }
+    if (launch === 0) return initialServiceVersion
+    const { version = initialServiceVersion } = (this.#trace.payload(launch) ?? {}) as {
+      version?: string
+    }
     return version
   }
 
@@ -61,7 +63,7 @@ export class ExecutingLines {
    * Returns the last source location of an instance at or before a row, or null if there is none. A
    * crashed instance stays at the line of the crash until it runs again.
    */
-  at(lane: number, row: number): Executing | null {
+  at(lane: number, row: number): ExecutingLocation | null {
     const trace = this.#trace
     const located = this.#located[lane]?.lastUpTo(row) ?? 0
     if (located === 0) return null
@@ -71,7 +73,7 @@ export class ExecutingLines {
     return {
       lane,
       service,
-      file: `${programOf(service, this.versionAt(lane, row))}.ts`,
+      file: `${getServiceFileStem(service, this.versionAt(lane, row))}.ts`,
       // A crash that is bound to a call has a line, but a timed crash does not.
       line: trace.line(sourceRow) || trace.line(located),
       row: sourceRow,
@@ -83,14 +85,14 @@ export class ExecutingLines {
    * Returns the current location in a file. It prefers the row's own instance, and otherwise uses
    * the most recently active instance that runs the file.
    */
-  ofFile(file: string, row: number): Executing | null {
+  ofFile(file: string, row: number): ExecutingLocation | null {
     const trace = this.#trace
     if (row > 0 && row <= trace.count) {
       const current = this.at(trace.instance(row), row)
       if (current?.file === file) return current
     }
     const service = file.replace(/(@.*)?\.ts$/, '')
-    let latest: Executing | null = null
+    let latest: ExecutingLocation | null = null
     for (const [lane, { service: owner, kind }] of trace.lanes.entries()) {
       if (owner !== service || kind !== 'service') continue
       const executing = this.at(lane, row)

@@ -8,7 +8,7 @@
  */
 
 import { EventKind } from '../format.ts'
-import { findRequestRow, isBefallen } from '../message-endpoints.ts'
+import { findRequestRow, hasMessageFault } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
 
@@ -30,7 +30,7 @@ const responseKinds = new Set<number>([
 const getHandlerKey = (request: number, lane: number) => request * 2 ** 20 + lane
 
 /** The handlers of a growing trace. */
-export class Handlers {
+export class HandlerIndex {
   readonly #trace: TraceReader
   /** The handler of each row, indexed by row - 1. */
   readonly #handlers = new Uint32List()
@@ -151,10 +151,10 @@ export class Handlers {
    * Returns whether a response reaches its load immediately, without an arrival row. This applies
    * to `arrive` calls unless a fault affects the response.
    */
-  answersAtOnce(row: number): boolean {
+  respondsImmediately(row: number): boolean {
     const trace = this.#trace
     if (trace.lane(trace.peer(row)).kind !== 'load') return false
     const handler = this.of(row)
-    return handler !== 0 && trace.kind(handler) === EventKind.arrive && !isBefallen(trace, row)
+    return handler !== 0 && trace.kind(handler) === EventKind.arrive && !hasMessageFault(trace, row)
   }
 }

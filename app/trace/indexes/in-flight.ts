@@ -7,16 +7,25 @@
  */
 
 import { EventKind } from '../format.ts'
-import { departureOf, endsOf, findRequestRow, rejectCode } from '../message-endpoints.ts'
+import {
+  findDepartureRow,
+  findRequestRow,
+  getMessageEndpoints,
+  getRejectionCode,
+} from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
-import type { Handlers } from './handlers.ts'
-import { Flights, type Tally, tallyOf } from './interval-counts.ts'
+import type { HandlerIndex } from './handlers.ts'
+import {
+  getIntervalCounter,
+  LinkMessageIntervals,
+  type OpenIntervalCounter,
+} from './interval-counts.ts'
 
 /**
  * A message in flight. `left` is its send row. `landed` is the row at which it arrives or is lost,
  * or 0 if there is none.
  */
-export interface Flight {
+export interface InFlightMessage {
   readonly from: number
   readonly to: number
   readonly left: number
@@ -24,20 +33,20 @@ export interface Flight {
 }
 
 /** The number of messages in flight from one lane to another. */
-export interface Flow {
+export interface InFlightLinkCount {
   readonly from: number
   readonly to: number
   readonly count: number
 }
 
 /** The numbers of queued and active handlers at an instance. */
-export interface Load {
+export interface InstanceLoad {
   readonly waiting: number
   readonly working: number
 }
 
 /** The number of messages waiting at the broker for a topic or queue. */
-export interface Backlog {
+export interface BrokerBacklog {
   readonly name: string
   readonly count: number
 }
@@ -45,16 +54,16 @@ export interface Backlog {
 const pairBase = 65_536
 
 /** The work in progress in a growing trace. */
-export class Queues {
+export class InFlightIndex {
   seen = 0
   readonly #trace: TraceReader
-  readonly #handlers: Handlers
-  readonly #flows = new Map<number, Flights>()
-  readonly #waiting = new Map<number, Tally>()
-  readonly #working = new Map<number, Tally>()
-  readonly #backlogs = new Map<string, Tally>()
+  readonly #handlers: HandlerIndex
+  readonly #flows = new Map<number, LinkMessageIntervals>()
+  readonly #waiting = new Map<number, OpenIntervalCounter>()
+  readonly #working = new Map<number, OpenIntervalCounter>()
+  readonly #backlogs = new Map<string, OpenIntervalCounter>()
   /** Maps the send row of each message in flight to its link and its index on that link. */
-  readonly #inFlight = new Map<number, { flights: Flights; index: number }>()
+  readonly #inFlight = new Map<number, { flights: LinkMessageIntervals; index: number }>()
   /**
    * The arrivals whose handler has not started. `#begun` holds the handlers that have not finished.
    */
@@ -67,7 +76,7 @@ export class Queues {
   readonly #duplicates = new Set<number>()
 
   /** `handlers` must already cover the rows that are passed to {@link extend}. */
-  constructor(trace: TraceReader, handlers: Handlers) {
+  constructor(trace: TraceReader, handlers: HandlerIndex) {
     this.#trace = trace
     this.#handlers = handlers
   }
@@ -79,8 +88,8 @@ export class Queues {
   }
 
   /** Returns the links that have messages in flight at a row. */
-  flowsAt(row: number): Flow[] {
-    const flows: Flow[] = []
+  flowsAt(row: number): InFlightLinkCount[] {
+    const flows: InFlightLinkCount[] = []
     for (const [link, tally] of this.#flows) {
       const count = tally.countAt(row)
       if (count > 0) flows.push({ from: Math.floor(link / pairBase), to: link % pairBase, count })
@@ -89,8 +98,8 @@ export class Queues {
   }
 
   /** Returns up to `maxPerLink` messages in flight on each link at a row, newest first. */
-  flightsAt(row: number, maxPerLink = 12): Flight[] {
-    const found: Flight[] = []
+  flightsAt(row: number, maxPerLink = 12): InFlightMessage[] {
+    const found: InFlightMessage[] = []
     for (const [link, flights] of this.#flows) {
       const [from, to] = [Math.floor(link / pairBase), link % pairBase]
       let left = Math.min(maxPerLink, flights.countAt(row))
@@ -113,7 +122,7 @@ export class Queues {
   }
 
   /** Returns the queued and active calls and deliveries of an instance. */
-  loadAt(lane: number, row: number): Load {
+  loadAt(lane: number, row: number): InstanceLoad {
     return {
       waiting: this.#waiting.get(lane)?.countAt(row) ?? 0,
       working: this.#working.get(lane)?.countAt(row) ?? 0,
@@ -121,8 +130,8 @@ export class Queues {
   }
 
   /** Returns the topics and queues that have undelivered messages. */
-  backlogsAt(row: number): Backlog[] {
-    const backlogs: Backlog[] = []
+  backlogsAt(row: number): BrokerBacklog[] {
+    const backlogs: BrokerBacklog[] = []
     for (const [name, tally] of this.#backlogs) {
       const count = tally.countAt(row)
       if (count > 0) backlogs.push({ name, count })
@@ -193,19 +202,19 @@ export class Queues {
     const handler = this.#handlers.of(row)
     if (handler === row || !this.#arrived.delete(handler)) return
     const lane = this.#handlers.laneOf(handler)
-    tallyOf(this.#waiting, lane).closed.push(row)
-    tallyOf(this.#working, lane).opened.push(row)
+    getIntervalCounter(this.#waiting, lane).closed.push(row)
+    getIntervalCounter(this.#working, lane).opened.push(row)
     this.#begun.add(handler)
   }
 
   #finish(row: number): void {
     const handler = this.#handlers.of(row)
     if (!this.#begun.delete(handler)) return
-    tallyOf(this.#working, this.#handlers.laneOf(handler)).closed.push(row)
+    getIntervalCounter(this.#working, this.#handlers.laneOf(handler)).closed.push(row)
   }
 
   #depart(row: number): void {
-    const { from, to } = endsOf(this.#trace, row)
+    const { from, to } = getMessageEndpoints(this.#trace, row)
     // A response without an arrival row must not be counted as in flight.
     if (to === 0 || this.#hasNoArrival(row)) return
     const flights = this.#link(from, to)
@@ -214,11 +223,11 @@ export class Queues {
     flights.landings.push(0)
   }
 
-  #link(from: number, to: number): Flights {
+  #link(from: number, to: number): LinkMessageIntervals {
     const key = from * pairBase + to
     const known = this.#flows.get(key)
     if (known !== undefined) return known
-    const flights = new Flights()
+    const flights = new LinkMessageIntervals()
     this.#flows.set(key, flights)
     return flights
   }
@@ -231,17 +240,17 @@ export class Queues {
     if (kind !== EventKind.reply && kind !== EventKind.fail) return false
     const call = findRequestRow(this.#trace, row)
     const isDuplicate = this.#duplicates.delete(this.#handlers.of(row))
-    return isDuplicate || this.#timedOut.delete(call) || this.#handlers.answersAtOnce(row)
+    return isDuplicate || this.#timedOut.delete(call) || this.#handlers.respondsImmediately(row)
   }
 
   /** Registers the link of a message that is sent and received in the same row. */
   #registerLink(row: number): void {
-    const { from, to } = endsOf(this.#trace, row)
+    const { from, to } = getMessageEndpoints(this.#trace, row)
     this.#link(from, to)
   }
 
   /** Records that a message arrived or was lost. A duplicate may have arrived earlier. */
-  #land(row: number, departure = departureOf(this.#trace, row)): void {
+  #land(row: number, departure = findDepartureRow(this.#trace, row)): void {
     const flight = this.#inFlight.get(departure)
     if (flight === undefined) {
       if (this.#trace.kind(row) === EventKind.receive) this.#duplicates.add(row)
@@ -254,41 +263,41 @@ export class Queues {
 
   /** Handles a failed call. The callee may still be processing it. */
   #handleRejection(row: number): void {
-    const departure = departureOf(this.#trace, row)
+    const departure = findDepartureRow(this.#trace, row)
     if (departure !== 0) {
       this.#land(row, departure)
       return
     }
     const call = findRequestRow(this.#trace, row)
-    const code = rejectCode(this.#trace, row)
+    const code = getRejectionCode(this.#trace, row)
     if (code === 'refused') this.#land(row, call)
     else if (code === 'timeout') this.#timedOut.add(call)
   }
 
   #arrive(row: number): void {
     this.#arrived.add(row)
-    tallyOf(this.#waiting, this.#handlers.laneOf(row)).opened.push(row)
+    getIntervalCounter(this.#waiting, this.#handlers.laneOf(row)).opened.push(row)
   }
 
   #store(name: string, row: number, copies: number): void {
-    const tally = tallyOf(this.#backlogs, name)
+    const tally = getIntervalCounter(this.#backlogs, name)
     for (let copy = 0; copy < copies; copy++) tally.opened.push(row)
   }
 
   #handleDelivery(row: number): void {
     const trace = this.#trace
     this.#registerLink(row)
-    tallyOf(this.#backlogs, trace.name(row)).closed.push(row)
+    getIntervalCounter(this.#backlogs, trace.name(row)).closed.push(row)
     this.#begun.add(row)
-    tallyOf(this.#working, trace.instance(row)).opened.push(row)
+    getIntervalCounter(this.#working, trace.instance(row)).opened.push(row)
   }
 
-  #closeOnCrash(open: Set<number>, tallies: Map<number, Tally>, row: number): void {
+  #closeOnCrash(open: Set<number>, tallies: Map<number, OpenIntervalCounter>, row: number): void {
     const lane = this.#trace.instance(row)
     for (const handler of open) {
       if (this.#handlers.laneOf(handler) !== lane) continue
       open.delete(handler)
-      tallyOf(tallies, lane).closed.push(row)
+      getIntervalCounter(tallies, lane).closed.push(row)
     }
   }
 }

@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest'
-import { drawn, drawnBy } from '../../../tests/fixtures/trace.ts'
-import { causesOf } from '../causes.ts'
-import { criticalPath } from '../critical-path.ts'
+import { parseTestTrace, parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
+import { findCausalChain } from '../causes.ts'
+import { computeCriticalPath } from '../critical-path.ts'
 import type { TraceReader } from '../reader.ts'
-import { spansOf } from '../spans.ts'
-import { timeMapOf } from '../time-map.ts'
-import { Density } from './density.ts'
-import { ExecutingLines } from './executing-lines.ts'
-import { Handlers } from './handlers.ts'
-import { Queues } from './in-flight.ts'
-import { LaneOrder, servicesOf } from './lane-order.ts'
-import { Outages } from './outages.ts'
+import { buildRequestSpans } from '../spans.ts'
+import { createRunTimeScale } from '../time-map.ts'
+import { EventDensityIndex } from './density.ts'
+import { ExecutingLineIndex } from './executing-lines.ts'
+import { HandlerIndex } from './handlers.ts'
+import { InFlightIndex } from './in-flight.ts'
+import { LaneOrderIndex, listTraceServices } from './lane-order.ts'
+import { OutageIndex } from './outages.ts'
 
-function indexHandlers(trace: TraceReader): Handlers {
-  const handlers = new Handlers(trace)
+function indexHandlers(trace: TraceReader): HandlerIndex {
+  const handlers = new HandlerIndex(trace)
   handlers.extend(trace.count)
   return handlers
 }
 
 test('attributes the code after a response to the handler that made the call', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop
     1  shop   arrive  →order placeOrder
     2  order  send    →stock reserve <1 #1
@@ -43,7 +43,7 @@ test('attributes the code after a response to the handler that made the call', (
 test('attributes a call that is lost in a crash to the handler that made it', () => {
   // The crash follows row 5, which belongs to another request, so only the call row identifies the
   // handler.
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     1  a  receive  →x  one #1
     2  a  send     →b  two <1 #1
     3  b  receive  →a  two <2 #1
@@ -58,15 +58,15 @@ test('attributes a call that is lost in a crash to the handler that made it', ()
   expect(handlers.of(8)).toBe(1)
 })
 
-function indexInFlight(trace: TraceReader): Queues {
-  const queues = new Queues(trace, indexHandlers(trace))
+function indexInFlight(trace: TraceReader): InFlightIndex {
+  const queues = new InFlightIndex(trace, indexHandlers(trace))
   queues.extend(trace.count)
   return queues
 }
 
 test('tracks a call while it is in flight, queued, active, and returning', () => {
   //  1 send ─── 2 receive ─── 3 start ─── 4 work ─ 5 worked ─── 6 reply ─── 7 resume
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop
     1  shop   send     →order placeOrder
     2  order  receive  →shop  placeOrder <1 #1
@@ -98,7 +98,7 @@ test('tracks a call while it is in flight, queued, active, and returning', () =>
 })
 
 test("clears active work at a crash and keeps the broker's backlog", () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     broker broker
     1  order   publish  →broker order.created
     2  broker  accept   →order  order.created <1 =2
@@ -119,7 +119,7 @@ test("clears active work at a crash and keeps the broker's backlog", () => {
 })
 
 test('leaves nothing in flight after refused, dropped, and timed-out calls', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop
     1  shop  send    →a one
     2  shop  reject  →a one <1 #1 =1 {"code":"refused"}
@@ -149,18 +149,18 @@ test('leaves nothing in flight after refused, dropped, and timed-out calls', () 
 })
 
 test("hides an unused broker and lists services in the lab's order", () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop · service email · service order · broker broker
     1  shop  arrive  →order placeOrder
   `)
-  const lanes = new LaneOrder(trace)
+  const lanes = new LaneOrderIndex(trace)
   lanes.extend(trace.count)
   expect(lanes.shown.map((lane) => trace.lane(lane).name)).toEqual(['shop', 'order', 'email'])
-  expect(servicesOf(trace)).toEqual(['email', 'order'])
+  expect(listTraceServices(trace)).toEqual(['email', 'order'])
 })
 
 test('orders lanes with loads first, then by first message, with replicas together', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop · service email · service stock#1 · service order · service stock#2 · broker broker
     0  email    ready
     1  shop     arrive   →order placeOrder
@@ -168,7 +168,7 @@ test('orders lanes with loads first, then by first message, with replicas togeth
     3  broker   accept   →order order.created <2
     4  stock#2  deliver  →broker order.created <3
   `)
-  const lanes = new LaneOrder(trace)
+  const lanes = new LaneOrderIndex(trace)
   lanes.extend(trace.count)
   expect(lanes.order.map((lane) => trace.lane(lane).name)).toEqual([
     'shop',
@@ -181,7 +181,7 @@ test('orders lanes with loads first, then by first message, with replicas togeth
 })
 
 test('tracks a crash until its restart and a partition until it heals', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     1  order  crash      'at 1'
     2  stock  pause
     3  order  partition  →stock 'order – stock'
@@ -189,7 +189,7 @@ test('tracks a crash until its restart and a partition until it heals', () => {
     5  order  heal       →stock 'order – stock'
     6  order  crash      'again'
   `)
-  const outages = new Outages(trace)
+  const outages = new OutageIndex(trace)
   outages.extend(trace.count)
   const kinds = (row: number) => outages.at(row).map(({ kind }) => kind)
   expect(kinds(1)).toEqual(['crash'])
@@ -201,14 +201,14 @@ test('tracks a crash until its restart and a partition until it heals', () => {
 })
 
 test('reports the last line of each instance, including after a crash', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     1  order#1  query  commit :12
     2  order#2  query  commit :14
     3  stock    query  update :5
     4  order#1  crash  'after commit'
     5  order#2  rows   <2
   `)
-  const lines = new ExecutingLines(trace)
+  const lines = new ExecutingLineIndex(trace)
   lines.extend(trace.count)
   expect(lines.at(1, 3)).toMatchObject({ file: 'order.ts', line: 12, row: 1, now: false })
   expect(lines.at(1, 4)).toMatchObject({ line: 12, row: 4, now: true })
@@ -220,11 +220,11 @@ test('reports the last line of each instance, including after a crash', () => {
 })
 
 test('counts events by lane and column as the bins widen', () => {
-  const writer = drawnBy('service a · service b')
+  const writer = parseTestTraceToWriter('service a · service b')
   for (let i = 0; i < 1_000; i++)
     writer.row('log', { timeUs: i * 1_000, lane: i < 500 ? 'a' : 'b' })
   const trace = writer.reader()
-  const density = new Density(trace)
+  const density = new EventDensityIndex(trace)
   density.extend(trace.count)
   const map = density.timeMap(1_000_000)
   const [a, b] = density.strips([1, 2], map, 10)
@@ -234,14 +234,14 @@ test('counts events by lane and column as the bins widen', () => {
   }
   const total = (counts: Float64Array) => counts.reduce((sum, count) => sum + count, 0)
   expect([total(a!.counts), total(b!.counts)].map(Math.round)).toEqual([500, 500])
-  const incremental = new Density(trace)
+  const incremental = new EventDensityIndex(trace)
   for (let row = 1; row <= trace.count; row++) incremental.extend(row)
   expect(incremental.strips([1], map, 50)).toEqual(density.strips([1], map, 50))
 })
 
 test('collapses idle periods and maps every time to a position', () => {
   //  0 ▐███ 100        (idle)        900 ▐███ 1000
-  const map = timeMapOf((bin) => bin < 10 || bin >= 90, 10, 1_000)
+  const map = createRunTimeScale((bin) => bin < 10 || bin >= 90, 10, 1_000)
   expect(map.segments.map(({ fromUs, toUs, folded }) => [fromUs, toUs, folded])).toEqual([
     [0, 100, false],
     [100, 900, true],
@@ -254,12 +254,12 @@ test('collapses idle periods and maps every time to a position', () => {
   for (const timeUs of [0, 1, 99, 500, 950, 1_000]) {
     expect(map.timeOf(map.positionOf(timeUs))).toBeCloseTo(timeUs, 6)
   }
-  expect(timeMapOf(() => false, 10, 500).segments).toHaveLength(1)
-  expect(timeMapOf(() => true, 10, 500).segments).toHaveLength(1)
+  expect(createRunTimeScale(() => false, 10, 500).segments).toHaveLength(1)
+  expect(createRunTimeScale(() => true, 10, 500).segments).toHaveLength(1)
 })
 
 test('builds the spans of a request across two services and the broker', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load clients · broker broker
     0   clients  arrive   →order  placeOrder {"id":"o-1"}
     1   order    query    begin   <1 #1
@@ -276,9 +276,9 @@ test('builds the spans of a request across two services and the broker', () => {
     15  stock    worked   <11 #1
     15  stock    ack      →broker order.created <13 #1 =10
   `)
-  const outages = new Outages(trace)
+  const outages = new OutageIndex(trace)
   outages.extend(trace.count)
-  const { spans } = spansOf(trace, indexHandlers(trace), outages, 1)
+  const { spans } = buildRequestSpans(trace, indexHandlers(trace), outages, 1)
   const lines = spans.map(
     ({ kind, name, lane, fromUs, toUs, depth }) =>
       `${'  '.repeat(depth)}${trace.lane(lane).name} ${kind} ${name} ${fromUs}–${toUs}`,
@@ -294,7 +294,7 @@ clients call placeOrder 0–9
 })
 
 test('follows the critical path through stored work', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load clients · broker broker
     0   clients  arrive   →order  placeOrder {"id":"o-1"}
     1   order    query    "insert into outbox" <1 #1
@@ -317,8 +317,8 @@ test('follows the critical path through stored work', () => {
   const handlers = indexHandlers(trace)
   // The relay's next statement belongs to its timer again.
   expect([10, 12, 13].map((row) => handlers.of(row))).toEqual([9, 9, 8])
-  const { spans } = spansOf(trace, handlers, new Outages(trace), 1)
-  const path = criticalPath(trace, spans)
+  const { spans } = buildRequestSpans(trace, handlers, new OutageIndex(trace), 1)
+  const path = computeCriticalPath(trace, spans)
   const lines = spans.map((span) => {
     const waits = (path.get(span) ?? []).map(({ fromUs, toUs }) => `${fromUs}–${toUs}`)
     const { kind, name, fromUs, toUs, depth } = span
@@ -337,7 +337,7 @@ call placeOrder 0–5 []
 })
 
 test('fails the spans that a crash interrupts and shows the wait of a queued call', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load clients
     0   clients  send     →order placeOrder
     2   order    receive  →clients placeOrder <1 #1
@@ -346,9 +346,9 @@ test('fails the spans that a crash interrupts and shows the wait of a queued cal
     20  order    crash    'at 20'
     22  clients  reject   →order placeOrder <4 #1 =1 {"code":"lost"}
   `)
-  const outages = new Outages(trace)
+  const outages = new OutageIndex(trace)
   outages.extend(trace.count)
-  const { spans } = spansOf(trace, indexHandlers(trace), outages, 1)
+  const { spans } = buildRequestSpans(trace, indexHandlers(trace), outages, 1)
   expect(spans.map(({ kind, fromUs, toUs, failed }) => [kind, fromUs, toUs, failed])).toEqual([
     ['call', 0, 22, true],
     ['handler', 2, 20, true],
@@ -358,13 +358,13 @@ test('fails the spans that a crash interrupts and shows the wait of a queued cal
 })
 
 test('finds the causal chain of a row', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     1  a  send  →b one
     2  b  receive →a one <1
     3  c  log   'unrelated'
     4  b  log   <2 'here'
   `)
-  expect(causesOf(trace, 4)).toEqual([1, 2, 4])
-  expect(causesOf(trace, 3)).toEqual([3])
-  expect(causesOf(trace, 4, 2)).toEqual([1, 4])
+  expect(findCausalChain(trace, 4)).toEqual([1, 2, 4])
+  expect(findCausalChain(trace, 3)).toEqual([3])
+  expect(findCausalChain(trace, 4, 2)).toEqual([1, 4])
 })

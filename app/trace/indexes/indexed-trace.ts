@@ -1,18 +1,18 @@
 /** Maintains all indexes that the UI queries, and updates them in slices as the trace grows. */
 
 import { TraceReader } from '../reader.ts'
-import { Bindings } from './bindings.ts'
-import { Density } from './density.ts'
-import { Happenings } from './event-time-metrics.ts'
-import { ExecutingLines } from './executing-lines.ts'
-import { Handlers } from './handlers.ts'
-import { Queues } from './in-flight.ts'
-import { LaneOrder } from './lane-order.ts'
-import { Outages } from './outages.ts'
-import { Partitions } from './partitions.ts'
-import { type StepFilter, Steps } from './sequence-steps.ts'
-import { StateValues } from './state-history.ts'
-import { Traffics } from './traffic.ts'
+import { ExchangeBindingIndex } from './bindings.ts'
+import { EventDensityIndex } from './density.ts'
+import { EventTimeMetricIndex } from './event-time-metrics.ts'
+import { ExecutingLineIndex } from './executing-lines.ts'
+import { HandlerIndex } from './handlers.ts'
+import { InFlightIndex } from './in-flight.ts'
+import { LaneOrderIndex } from './lane-order.ts'
+import { OutageIndex } from './outages.ts'
+import { LogPartitionIndex } from './partitions.ts'
+import { type SequenceStepFilter, SequenceStepIndex } from './sequence-steps.ts'
+import { StateHistoryIndex } from './state-history.ts'
+import { TrafficIndex } from './traffic.ts'
 
 /** The number of rows to index between deadline checks. A slice takes well under a millisecond. */
 const rowsPerSlice = 1_024
@@ -20,19 +20,19 @@ const rowsPerSlice = 1_024
 /** A trace and its indexes. */
 export class IndexedTrace {
   readonly trace: TraceReader
-  readonly handlers: Handlers
-  readonly outages: Outages
-  readonly lanes: LaneOrder
-  readonly queues: Queues
-  readonly density: Density
-  readonly lines: ExecutingLines
-  readonly traffic: Traffics
-  readonly values: StateValues
-  readonly happened: Happenings
-  readonly partitions: Partitions
-  readonly bindings: Bindings
+  readonly handlers: HandlerIndex
+  readonly outages: OutageIndex
+  readonly lanes: LaneOrderIndex
+  readonly queues: InFlightIndex
+  readonly density: EventDensityIndex
+  readonly lines: ExecutingLineIndex
+  readonly traffic: TrafficIndex
+  readonly values: StateHistoryIndex
+  readonly eventTimeMetrics: EventTimeMetricIndex
+  readonly partitions: LogPartitionIndex
+  readonly bindings: ExchangeBindingIndex
   /** The sequence diagram steps that match the user's filter. */
-  steps: Steps
+  steps: SequenceStepIndex
   /** The number of rows that every index covers, and that the UI can therefore show. */
   rows = 0
   /** Rows after this one are ignored, as if they had not arrived yet. */
@@ -41,18 +41,18 @@ export class IndexedTrace {
   constructor(trace = new TraceReader(), until = Number.POSITIVE_INFINITY) {
     this.trace = trace
     this.until = until
-    this.handlers = new Handlers(trace)
-    this.outages = new Outages(trace)
-    this.lanes = new LaneOrder(trace)
-    this.queues = new Queues(trace, this.handlers)
-    this.density = new Density(trace)
-    this.lines = new ExecutingLines(trace)
-    this.traffic = new Traffics(trace)
-    this.values = new StateValues(trace)
-    this.happened = new Happenings(trace)
-    this.partitions = new Partitions(trace)
-    this.bindings = new Bindings(trace)
-    this.steps = new Steps(trace, this.handlers)
+    this.handlers = new HandlerIndex(trace)
+    this.outages = new OutageIndex(trace)
+    this.lanes = new LaneOrderIndex(trace)
+    this.queues = new InFlightIndex(trace, this.handlers)
+    this.density = new EventDensityIndex(trace)
+    this.lines = new ExecutingLineIndex(trace)
+    this.traffic = new TrafficIndex(trace)
+    this.values = new StateHistoryIndex(trace)
+    this.eventTimeMetrics = new EventTimeMetricIndex(trace)
+    this.partitions = new LogPartitionIndex(trace)
+    this.bindings = new ExchangeBindingIndex(trace)
+    this.steps = new SequenceStepIndex(trace, this.handlers)
   }
 
   /** The number of rows that are available for indexing. */
@@ -61,8 +61,8 @@ export class IndexedTrace {
   }
 
   /** Replaces the step filter. {@link indexRows} then rebuilds the steps. */
-  choose(filter: StepFilter): void {
-    this.steps = new Steps(this.trace, this.handlers, filter)
+  setStepFilter(filter: SequenceStepFilter): void {
+    this.steps = new SequenceStepIndex(this.trace, this.handlers, filter)
   }
 
   /** True if there are new rows to index or steps to rebuild. */
@@ -74,7 +74,7 @@ export class IndexedTrace {
    * Indexes at least one slice, and continues until `shouldYield` returns true. Returns true if no
    * work remains.
    */
-  fold(shouldYield: () => boolean): boolean {
+  indexRows(shouldYield: () => boolean): boolean {
     while (this.behind) {
       if (this.rows < this.#count) this.#indexSlice()
       else this.steps.extend(Math.min(this.rows, this.steps.seen + rowsPerSlice * 4))
@@ -93,7 +93,7 @@ export class IndexedTrace {
     this.lines.extend(to)
     this.traffic.extend(to)
     this.values.extend(to)
-    this.happened.extend(to)
+    this.eventTimeMetrics.extend(to)
     this.partitions.extend(to)
     this.bindings.extend(to)
     // Steps for a new filter catch up separately, so extend them here only if they are current.

@@ -2,7 +2,7 @@
 import { Uint32List } from '../uint32-list.ts'
 
 /** A set of half-open row intervals, `[opened, closed)`. */
-export class Tally {
+export class OpenIntervalCounter {
   readonly opened = new Uint32List()
   readonly closed = new Uint32List()
 
@@ -12,7 +12,7 @@ export class Tally {
 }
 
 /** The messages of one link, with the row at which each arrived. */
-export class Flights extends Tally {
+export class LinkMessageIntervals extends OpenIntervalCounter {
   /**
    * For each entry of {@link opened}, the row at which the message arrived or was lost, or 0 while
    * it is in flight.
@@ -21,10 +21,13 @@ export class Flights extends Tally {
 }
 
 /** Returns the counter for a key, and creates it on first use. */
-export function tallyOf<Key>(counters: Map<Key, Tally>, key: Key): Tally {
+export function getIntervalCounter<Key>(
+  counters: Map<Key, OpenIntervalCounter>,
+  key: Key,
+): OpenIntervalCounter {
   let counter = counters.get(key)
   if (counter === undefined) {
-    counter = new Tally()
+    counter = new OpenIntervalCounter()
     counters.set(key, counter)
   }
   return counter

@@ -3,7 +3,7 @@ import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 
 /** The lane order of a growing trace. */
-export class LaneOrder {
+export class LaneOrderIndex {
   seen = 0
   readonly #trace: TraceReader
   readonly #activeLanes: number[] = []
@@ -77,7 +77,7 @@ export class LaneOrder {
 }
 
 /** Returns the services of a trace in the lab's order, which determines their colors. */
-export function servicesOf(trace: TraceReader): string[] {
+export function listTraceServices(trace: TraceReader): string[] {
   const names = trace.lanes.filter(({ kind, service }) => kind === 'service' && service !== '')
   return [...new Set(names.map(({ service }) => service))]
 }

@@ -4,7 +4,7 @@
  */
 
 import { EventKind } from '../format.ts'
-import { fates } from '../message-endpoints.ts'
+import { messageFaultKinds } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import { matchesTarget } from '../target-names.ts'
 
@@ -12,10 +12,10 @@ import { matchesTarget } from '../target-names.ts'
  * The number of fields per message in the log: the sending row, the lanes (from × 2¹⁶ + to), the
  * message's number on its link, the row count at send time, and 1 for a broker confirmation.
  */
-export const messageFields = 5
+export const messageLogFieldCount = 5
 
 /** A message as a fault identifies it. */
-export interface LinkMessage {
+export interface LinkMessageId {
   /** The name of the sending lane. */
   readonly from: string
   readonly to: string
@@ -24,7 +24,7 @@ export interface LinkMessage {
 }
 
 /** A message that was sent in a run. */
-export interface SentMessage extends LinkMessage {
+export interface SentLinkMessage extends LinkMessageId {
   /** The row count at send time. A fault on this message cannot affect those rows. */
   readonly after: number
 }
@@ -48,7 +48,7 @@ const arrivalKinds = new Set<number>([
 ])
 
 /** The link messages of a finished run. */
-export class Messages {
+export class LinkMessageIndex {
   readonly #trace: TraceReader
   readonly #log: Uint32Array
   /** The log offset of the first message that each row sent. `#next` links the later ones. */
@@ -67,7 +67,7 @@ export class Messages {
     if (this.#isIndexed) return
     this.#isIndexed = true
     const last = new Map<number, number>()
-    for (let at = 0; at < this.#log.length; at += messageFields) {
+    for (let at = 0; at < this.#log.length; at += messageLogFieldCount) {
       const span = this.#log[at]!
       const before = last.get(span)
       if (before === undefined) this.#first.set(span, at)
@@ -80,7 +80,7 @@ export class Messages {
    * Returns the message that a row sent, received, lost, duplicated, or delayed. Returns null if
    * the row has no message, the message stayed within a process, or the run has no message log.
    */
-  at(row: number): SentMessage | null {
+  at(row: number): SentLinkMessage | null {
     const trace = this.#trace
     if (row < 1 || row > trace.count) return null
     this.#index()
@@ -90,7 +90,7 @@ export class Messages {
     const parent = trace.parent(row)
     if (departureKinds.has(kind))
       return this.#find(row, instance, peer, Number.POSITIVE_INFINITY, false)
-    if (fates.has(kind)) return this.#find(parent, instance, peer, row, null)
+    if (messageFaultKinds.has(kind)) return this.#find(parent, instance, peer, row, null)
     if (!arrivalKinds.has(kind) || parent === 0) return null
     return this.#find(parent, peer, instance, row, kind === EventKind.confirm)
   }
@@ -105,7 +105,7 @@ export class Messages {
     to: number,
     before: number,
     isConfirmation: boolean | null,
-  ): SentMessage | null {
+  ): SentLinkMessage | null {
     const log = this.#log
     const lanes = ((from << 16) | to) >>> 0
     let found = -1
@@ -127,7 +127,7 @@ export class Messages {
     const matchLanes = (name: string) => trace.lanes.map((lane) => matchesTarget(name, lane))
     const [sends, receives] = [matchLanes(from), matchLanes(to)]
     const found: { nth: number; row: number }[] = []
-    for (let at = 0; at < log.length; at += messageFields) {
+    for (let at = 0; at < log.length; at += messageLogFieldCount) {
       const pair = log[at + 1]!
       if (!sends[pair >>> 16] || !receives[pair & 0xffff]) continue
       // Use the sending row, or the last row at send time if that is later.

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { drawn } from '../../../tests/fixtures/trace.ts'
-import { Outages } from './outages.ts'
+import { parseTestTrace } from '../../../tests/fixtures/trace.ts'
+import { OutageIndex } from './outages.ts'
 
 test('ends a pause at a crash, without an unpause event', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     100 order pause
     200 stock pause
     300 order crash
     400 order restart
     500 stock unpause
   `)
-  const outages = new Outages(trace)
+  const outages = new OutageIndex(trace)
   outages.extend(trace.count)
   const summaries = outages.all.map(({ kind, lane, from, to }) => {
     return `${trace.lane(lane).name} ${kind} ${from}–${to}`

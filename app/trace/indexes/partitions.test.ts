@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { run } from '../../../tests/engine/harness.ts'
+import { runTestSimulation } from '../../../tests/engine/harness.ts'
 import { pause } from '../../../tests/engine/lab-words.ts'
 import { IndexedTrace } from './indexed-trace.ts'
 
 const writing = { shape: 'constant' as const, to: 'bank', method: 'move', rate: 100 }
 
 test('reports the offsets of a log and its consumer groups at any row', async () => {
-  const { trace } = await run({
+  const { trace } = await runTestSimulation({
     topics: [{ name: 'moves', partitions: 2, retentionUs: 60_000 }],
     services: {
       bank: ({ handle, publish }) => handle('move', ({ n }) => publish('moves', n)),
@@ -17,7 +17,7 @@ test('reports the offsets of a log and its consumer groups at any row', async ()
     endMs: 100,
   })
   const indexed = new IndexedTrace(trace)
-  indexed.fold(() => false)
+  indexed.indexRows(() => false)
   const { partitions } = indexed
   expect(partitions.countOf('moves')).toBe(2)
   expect(partitions.countOf('jobs')).toBe(0)
@@ -33,7 +33,7 @@ test('reports the offsets of a log and its consumer groups at any row', async ()
 })
 
 test('reports the exchange and routing keys that a queue is bound to', async () => {
-  const { trace } = await run({
+  const { trace } = await runTestSimulation({
     services: {
       shop: async ({ exchange, queue, bind }) => {
         await exchange('events', { type: 'topic' })
@@ -45,8 +45,8 @@ test('reports the exchange and routing keys that a queue is bound to', async () 
     },
   })
   const indexed = new IndexedTrace(trace)
-  indexed.fold(() => false)
+  indexed.indexRows(() => false)
   expect(indexed.bindings.types.get('events')).toBe('topic')
-  expect(indexed.bindings.of('invoices')).toBe('order.created, order.paid')
+  expect(indexed.bindings.describeFilters('invoices')).toBe('order.created, order.paid')
   expect(indexed.bindings.all.map(({ exchange }) => exchange)).toEqual(['events', 'events'])
 })

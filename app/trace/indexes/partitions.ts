@@ -21,16 +21,16 @@ class OffsetHistory {
 }
 
 /** The next offset that a consumer group will process in a partition. */
-export interface ReaderAt {
+export interface ConsumerGroupOffset {
   readonly group: string
   readonly next: number
 }
 /** A partition that holds the offsets `[first, end)`. */
-export interface PartitionAt {
+export interface LogPartitionState {
   readonly number: number
   readonly first: number
   readonly end: number
-  readonly readers: readonly ReaderAt[]
+  readonly readers: readonly ConsumerGroupOffset[]
 }
 
 /** Matches names such as `payments[2]` and `payments/ledger[2]`. */
@@ -43,7 +43,7 @@ interface Partition {
 }
 
 /** The log partitions of a growing trace. */
-export class Partitions {
+export class LogPartitionIndex {
   seen = 0
   /** The number of partitions seen so far. */
   count = 0
@@ -96,7 +96,7 @@ export class Partitions {
   }
 
   /** Returns the state of a topic's partitions after `row`. */
-  at(topic: string, row: number): PartitionAt[] {
+  at(topic: string, row: number): LogPartitionState[] {
     return (this.#topics.get(topic) ?? []).map(({ first, end, readers }, number) => ({
       number,
       first: first.at(row) ?? 0,

@@ -1,15 +1,21 @@
 import { expect, test } from 'vitest'
-import { drawn } from '../../../tests/fixtures/trace.ts'
+import { parseTestTrace } from '../../../tests/fixtures/trace.ts'
 import type { TraceReader } from '../reader.ts'
-import { Handlers } from './handlers.ts'
-import { Shape, type StepFilter, StepFilterFlag, Steps, usualShow } from './sequence-steps.ts'
+import { HandlerIndex } from './handlers.ts'
+import {
+  defaultStepFilterFlags,
+  type SequenceStepFilter,
+  SequenceStepIndex,
+  SequenceStepShape,
+  StepFilterFlag,
+} from './sequence-steps.ts'
 
-const shapeNames = Object.keys(Shape)
+const shapeNames = Object.keys(SequenceStepShape)
 
-function indexSteps(trace: TraceReader, filter?: StepFilter): Steps {
-  const handlers = new Handlers(trace)
+function indexSteps(trace: TraceReader, filter?: SequenceStepFilter): SequenceStepIndex {
+  const handlers = new HandlerIndex(trace)
   handlers.extend(trace.count)
-  const steps = new Steps(trace, handlers, filter)
+  const steps = new SequenceStepIndex(trace, handlers, filter)
   steps.extend(trace.count)
   return steps
 }
@@ -18,7 +24,7 @@ function indexSteps(trace: TraceReader, filter?: StepFilter): Steps {
  * Formats each step as its shape and row range, such as `message 1–2`, with `~n` for its partner
  * step.
  */
-function formatSteps(steps: Steps): string[] {
+function formatSteps(steps: SequenceStepIndex): string[] {
   return Array.from({ length: steps.count }, (_, index) => {
     const { shape, first, row, departure, partner } = steps.at(index)
     const from = departure !== 0 && departure !== first ? ` of ${departure}` : ''
@@ -29,7 +35,7 @@ function formatSteps(steps: Steps): string[] {
 test('shows a call, its statement, and its response as three steps', () => {
   //  1 ── 2     3 ─ 4 ─ 5     6 ── 7
   //  message    statement     message
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop
     10  shop   send     →order placeOrder {"id":"o-1"}
     20  order  receive  →shop  placeOrder <1 #1
@@ -47,7 +53,7 @@ test('shows a call, its statement, and its response as three steps', () => {
 })
 
 test('splits a message into two steps if an event occurs while it is in flight', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     10  a  send     →b  hello
     15  c  log      'meanwhile'
     20  b  receive  →a  hello <1
@@ -60,7 +66,7 @@ test('splits a message into two steps if an event occurs while it is in flight',
 })
 
 test('does not split a message for a hidden event', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     10  a  send     →b  hello
     15  c  log      'meanwhile'
     20  b  receive  →a  hello <1
@@ -70,7 +76,7 @@ test('does not split a message for a hidden event', () => {
 })
 
 test('shows dropped, refused, and timed-out calls', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop
     10  a     send    →b  hello
     10  a     drop    →b  hello <1 'fault: message 1 of this link'
@@ -91,7 +97,7 @@ test('shows dropped, refused, and timed-out calls', () => {
 })
 
 test('shows a response to a direct call from a load as one complete step', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop
     10  shop   arrive  →order placeOrder =1 {"id":"o-1"}
     12  order  reply   →shop  placeOrder <1 #1 =1
@@ -100,7 +106,7 @@ test('shows a response to a direct call from a load as one complete step', () =>
 })
 
 test('shows a publish, a failed delivery, and a redelivery', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     broker broker
     10  order   publish  →broker order.created #0
     20  broker  accept   →order  order.created <1 =1
@@ -121,7 +127,7 @@ test('shows a publish, a failed delivery, and a redelivery', () => {
 })
 
 test('keeps all faults visible when filtering by request', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop
     10  shop   arrive  →order placeOrder
     11  shop   arrive  →order placeOrder
@@ -129,12 +135,12 @@ test('keeps all faults visible when filtering by request', () => {
     13  order  log     <2 #2 'two'
     14  order  crash   'at 14 ms'
   `)
-  const steps = indexSteps(trace, { show: usualShow, request: 2 })
+  const steps = indexSteps(trace, { show: defaultStepFilterFlags, request: 2 })
   expect(formatSteps(steps)).toEqual(['message 2–2', 'mark 4–4', 'mark 5–5'])
 })
 
 test('moves a cursor inside a step to the end of that step before the next', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     10  a  send     →b  hello
     20  b  receive  →a  hello <1
     20  b  query    commit <2
@@ -159,10 +165,10 @@ test('produces the same steps for incremental and batch indexing', () => {
     21  b  reply    →a  hello <3 =1
     25  a  resume   →b  hello <4 =1
   `
-  const trace = drawn(text)
-  const handlers = new Handlers(trace)
+  const trace = parseTestTrace(text)
+  const handlers = new HandlerIndex(trace)
   handlers.extend(trace.count)
-  const incremental = new Steps(trace, handlers)
+  const incremental = new SequenceStepIndex(trace, handlers)
   for (let row = 1; row <= trace.count; row++) incremental.extend(row)
   expect(formatSteps(incremental)).toEqual(formatSteps(indexSteps(trace)))
 })

@@ -6,14 +6,14 @@
  *   steps  └─ message ──┘   └──── statement ──────┘  └─ message ──┘
  */
 
-import { EventKind, kindNames } from '../format.ts'
-import { departureOf, findRequestRow, rejectCode } from '../message-endpoints.ts'
+import { EventKind, eventKindNames } from '../format.ts'
+import { findDepartureRow, findRequestRow, getRejectionCode } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
-import type { Handlers } from './handlers.ts'
+import type { HandlerIndex } from './handlers.ts'
 
 /** How a step is drawn. */
-export const Shape = {
+export const SequenceStepShape = {
   /** A message with no visible event between its departure and arrival. */
   message: 1,
   /** A departure. The arrival, if any, is a separate step. */
@@ -25,7 +25,7 @@ export const Shape = {
   /** An event on one lane, such as a crash, a log line, or the start of a handler. */
   mark: 6,
 } as const
-export type ShapeCode = (typeof Shape)[keyof typeof Shape]
+export type SequenceStepShapeCode = (typeof SequenceStepShape)[keyof typeof SequenceStepShape]
 
 /** The event categories that the user can show or hide, as bit flags. */
 export const StepFilterFlag = {
@@ -38,11 +38,11 @@ export const StepFilterFlag = {
 } as const
 
 /** The categories that are shown by default. */
-export const usualShow =
+export const defaultStepFilterFlags =
   StepFilterFlag.messages | StepFilterFlag.statements | StepFilterFlag.logs | StepFilterFlag.faults
 
 const flagByKind: readonly number[] = (() => {
-  const flags = new Array<number>(kindNames.length).fill(0)
+  const flags = new Array<number>(eventKindNames.length).fill(0)
   const assign = (show: number, kinds: readonly number[]) => {
     for (const kind of kinds) flags[kind] = show
   }
@@ -118,9 +118,9 @@ const arrivalKinds = new Set<number>([
 const singleRowKinds = new Set<number>([EventKind.arrive, EventKind.deliver])
 
 /** A visible step of the sequence diagram. */
-export interface Step {
+export interface SequenceStep {
   readonly index: number
-  readonly shape: ShapeCode
+  readonly shape: SequenceStepShapeCode
   /** The row that completes the step. Clicking the step seeks to this row. */
   readonly row: number
   /** The row that starts the step. It equals `row` for a single-row step. */
@@ -132,20 +132,20 @@ export interface Step {
 }
 
 /** Selects the categories in `show`, for one request or for all requests if `request` is 0. */
-export interface StepFilter {
+export interface SequenceStepFilter {
   readonly show: number
   readonly request: number
 }
 
-const defaultFilter: StepFilter = { show: usualShow, request: 0 }
+const defaultFilter: SequenceStepFilter = { show: defaultStepFilterFlags, request: 0 }
 
 /** The sequence diagram steps of a growing trace. */
-export class Steps {
-  readonly filter: StepFilter
+export class SequenceStepIndex {
+  readonly filter: SequenceStepFilter
   /** The number of rows indexed so far. */
   seen = 0
   readonly #trace: TraceReader
-  readonly #handlers: Handlers
+  readonly #handlers: HandlerIndex
   readonly #rows = new Uint32List()
   readonly #firsts = new Uint32List()
   readonly #departures = new Uint32List()
@@ -154,7 +154,11 @@ export class Steps {
   readonly #partners = new Uint32List()
 
   /** `handlers` must already cover the rows that are passed to {@link extend}. */
-  constructor(trace: TraceReader, handlers: Handlers, filter: StepFilter = defaultFilter) {
+  constructor(
+    trace: TraceReader,
+    handlers: HandlerIndex,
+    filter: SequenceStepFilter = defaultFilter,
+  ) {
     this.#trace = trace
     this.#handlers = handlers
     this.filter = filter
@@ -170,10 +174,10 @@ export class Steps {
     this.seen = Math.max(this.seen, to)
   }
 
-  at(index: number): Step {
+  at(index: number): SequenceStep {
     return {
       index,
-      shape: this.#shapes.at(index) as ShapeCode,
+      shape: this.#shapes.at(index) as SequenceStepShapeCode,
       row: this.#rows.at(index),
       first: this.#firsts.at(index),
       departure: this.#departures.at(index),
@@ -215,13 +219,13 @@ export class Steps {
     }
     if (departureKinds.has(kind)) this.#addDeparture(row)
     else if (arrivalKinds.has(kind)) this.#addArrival(kind, row)
-    else if (singleRowKinds.has(kind)) this.#add(Shape.message, row, row, 0)
+    else if (singleRowKinds.has(kind)) this.#add(SequenceStepShape.message, row, row, 0)
     else if (kind === EventKind.drop) this.#addLoss(row)
     else if (kind === EventKind.execute || kind === EventKind.refuse) this.#addStatement(kind, row)
-    else this.#add(Shape.mark, row, row, 0)
+    else this.#add(SequenceStepShape.mark, row, row, 0)
   }
 
-  #add(shape: ShapeCode, row: number, first: number, departure: number): void {
+  #add(shape: SequenceStepShapeCode, row: number, first: number, departure: number): void {
     this.#rows.push(row)
     this.#firsts.push(first)
     this.#departures.push(departure)
@@ -230,44 +234,49 @@ export class Steps {
   }
 
   #addDeparture(row: number): void {
-    const shape = this.#handlers.answersAtOnce(row) ? Shape.message : Shape.leaves
+    const shape = this.#handlers.respondsImmediately(row)
+      ? SequenceStepShape.message
+      : SequenceStepShape.leaves
     this.#add(shape, row, row, row)
   }
 
   #addArrival(kind: number, row: number): void {
-    const departure = departureOf(this.#trace, row)
+    const departure = findDepartureRow(this.#trace, row)
     if (kind === EventKind.reject && departure === 0) this.#addRejection(row)
-    else if (!this.#tryMerge(Shape.message, row, departure))
-      this.#addSeparate(Shape.arrives, row, departure)
+    else if (!this.#tryMerge(SequenceStepShape.message, row, departure))
+      this.#addSeparate(SequenceStepShape.arrives, row, departure)
   }
 
   /**
    * Handles a call without a response, which was either never received or abandoned by its caller.
    */
   #addRejection(row: number): void {
-    const call = rejectCode(this.#trace, row) === 'refused' ? findRequestRow(this.#trace, row) : 0
-    if (call === 0) this.#add(Shape.mark, row, row, 0)
-    else if (!this.#tryMerge(Shape.lost, row, call)) this.#addSeparate(Shape.lost, row, call)
+    const call =
+      getRejectionCode(this.#trace, row) === 'refused' ? findRequestRow(this.#trace, row) : 0
+    if (call === 0) this.#add(SequenceStepShape.mark, row, row, 0)
+    else if (!this.#tryMerge(SequenceStepShape.lost, row, call))
+      this.#addSeparate(SequenceStepShape.lost, row, call)
   }
 
   #addLoss(row: number): void {
-    const departure = departureOf(this.#trace, row)
-    if (!this.#tryMerge(Shape.lost, row, departure)) this.#addSeparate(Shape.lost, row, departure)
+    const departure = findDepartureRow(this.#trace, row)
+    if (!this.#tryMerge(SequenceStepShape.lost, row, departure))
+      this.#addSeparate(SequenceStepShape.lost, row, departure)
   }
 
   /**
    * Merges an outcome into its departure if that is still the last step. Returns true on success.
    */
-  #tryMerge(shape: ShapeCode, row: number, departure: number): boolean {
+  #tryMerge(shape: SequenceStepShapeCode, row: number, departure: number): boolean {
     const last = this.count - 1
     if (last < 0 || departure === 0 || this.#rows.at(last) !== departure) return false
-    if (this.#shapes.at(last) !== Shape.leaves) return false
+    if (this.#shapes.at(last) !== SequenceStepShape.leaves) return false
     this.#shapes.set(last, shape)
     this.#rows.set(last, row)
     return true
   }
 
-  #addSeparate(shape: ShapeCode, row: number, departure: number): void {
+  #addSeparate(shape: SequenceStepShapeCode, row: number, departure: number): void {
     this.#add(shape, row, row, departure)
     if (departure === 0) return
     const partner = this.#rows.countUpTo(departure) - 1
@@ -283,6 +292,6 @@ export class Steps {
     // An error from the database is already shown at its `execute` row.
     if (kind === EventKind.refuse && queryRow === 0) return
     if ((queryRow === 0 ? trace.name(row) : trace.name(queryRow)) === 'begin') return
-    this.#add(Shape.statement, row, row, queryRow)
+    this.#add(SequenceStepShape.statement, row, row, queryRow)
   }
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { run } from '../../../tests/engine/harness.ts'
+import { runTestSimulation } from '../../../tests/engine/harness.ts'
 import { crash } from '../../../tests/engine/lab-words.ts'
-import { StateValues } from './state-history.ts'
+import { StateHistoryIndex } from './state-history.ts'
 
 test('omits state values that were deleted or lost in a crash', async () => {
-  const { trace } = await run({
+  const { trace } = await runTestSimulation({
     services: {
       web: async ({ state, sleep }) => {
         Object.assign(state, { open: 2, breaker: 'closed' })
@@ -14,7 +14,7 @@ test('omits state values that were deleted or lost in a crash', async () => {
     },
     faults: [crash('web').at(20)],
   })
-  const values = new StateValues(trace)
+  const values = new StateHistoryIndex(trace)
   values.extend(trace.count)
   const web = trace.lanes.findIndex(({ name }) => name === 'web')
   const shownAt = (ms: number) =>

@@ -1,10 +1,10 @@
 /** Indexes the `state` values of each instance at any row of a run. */
-import { EventKind, endsLife } from '../format.ts'
+import { EventKind, terminatesInstance } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
 
 /** The most recent value of a state entry. */
-export interface StateValue {
+export interface InstanceStateValue {
   /** The path in `state`. */
   readonly name: string
   readonly value: unknown
@@ -13,7 +13,7 @@ export interface StateValue {
 }
 
 /** The state history of a growing trace. */
-export class StateValues {
+export class StateHistoryIndex {
   seen = 0
   readonly #trace: TraceReader
   /** For each lane and name, the rows that set the value. Names are in order of first use. */
@@ -34,7 +34,7 @@ export class StateValues {
     }
     for (let row = this.seen + 1; row <= to; row++) {
       const kind = trace.kind(row)
-      if (endsLife(kind)) this.#crashes[trace.instance(row)]!.push(row)
+      if (terminatesInstance(kind)) this.#crashes[trace.instance(row)]!.push(row)
       else if (kind === EventKind.state) this.#addWrite(row)
     }
     this.seen = Math.max(this.seen, to)
@@ -75,10 +75,10 @@ export class StateValues {
   }
 
   /** Returns up to `limit` values of an instance after `row`, in order of first use. */
-  at(lane: number, row: number, limit: number): StateValue[] {
+  at(lane: number, row: number, limit: number): InstanceStateValue[] {
     const trace = this.#trace
     const lastCrash = this.#crashes[lane]?.lastUpTo(row) ?? 0
-    const values: StateValue[] = []
+    const values: InstanceStateValue[] = []
     for (const [name, rows] of this.#writes[lane] ?? []) {
       if (values.length === limit) break
       const last = rows.lastUpTo(row)

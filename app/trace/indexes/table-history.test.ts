@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { RowChange, TableShape } from '../format.ts'
-import { type Cells, TableHistory } from './table-history.ts'
+import type { TableDefinition, TableRowChange } from '../format.ts'
+import { TableHistory, type TableRowCells } from './table-history.ts'
 
-const orders: TableShape = {
+const orders: TableDefinition = {
   service: 'order',
   table: 'orders',
   columns: ['id', 'status'],
@@ -11,10 +11,10 @@ const orders: TableShape = {
 }
 const change = (
   event: number,
-  before: Cells | null,
-  after: Cells | null,
+  before: TableRowCells | null,
+  after: TableRowCells | null,
   table = 'orders',
-): RowChange => ({
+): TableRowChange => ({
   event,
   service: 'order',
   table,
@@ -23,9 +23,9 @@ const change = (
   after,
 })
 
-function createHistory(shapes: TableShape[], changes: RowChange[]): TableHistory {
+function createHistory(shapes: TableDefinition[], changes: TableRowChange[]): TableHistory {
   const rows = new TableHistory(shapes, changes)
-  while (rows.left > 0) rows.extend(100)
+  while (rows.remaining > 0) rows.extend(100)
   return rows
 }
 
@@ -81,7 +81,13 @@ test('reports the most recent changes with their previous values', () => {
 })
 
 test("keeps a row's slot when its key changes and distinguishes equal rows without a key", () => {
-  const log: TableShape = { service: 'order', table: 'log', columns: ['line'], key: [], rows: [] }
+  const log: TableDefinition = {
+    service: 'order',
+    table: 'log',
+    columns: ['line'],
+    key: [],
+    rows: [],
+  }
   const rows = createHistory(
     [orders, log],
     [
@@ -104,8 +110,8 @@ test('gives the same result for long seeks as for stepping (6,000 changes, 400 r
     state = (state * 1_103_515_245 + 12_345) % 2_147_483_648
     return state % limit
   }
-  const current = new Map<string, Cells>([['o-1', ['o-1', 'pending']]])
-  const changes: RowChange[] = []
+  const current = new Map<string, TableRowCells>([['o-1', ['o-1', 'pending']]])
+  const changes: TableRowChange[] = []
   const expected = new Map<number, string>()
   for (let event = 1; event <= 6_000; event++) {
     const id = `o-${randomBelow(400)}`

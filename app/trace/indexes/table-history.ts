@@ -9,13 +9,13 @@
  *
  * A long seek starts from the nearest checkpoint, and a short one from the current position.
  */
-import type { RowChange, TableShape } from '../format.ts'
+import type { TableDefinition, TableRowChange } from '../format.ts'
 
 /** The cells of one row in PostgreSQL's text format. Null is SQL NULL. */
-export type Cells = readonly (string | null)[]
+export type TableRowCells = readonly (string | null)[]
 
 /** A table at one point in a run. */
-export interface TableAt {
+export interface TableSnapshot {
   readonly service: string
   readonly table: string
   readonly columns: readonly string[]
@@ -26,9 +26,9 @@ export interface TableAt {
   /**
    * The rows by slot, with null for an empty slot. Valid until the next {@link TableHistory.seek}.
    */
-  readonly slots: readonly (Cells | null)[]
+  readonly slots: readonly (TableRowCells | null)[]
   /** Maps each slot in the most recent change to its previous cells, or to null for an insert. */
-  readonly changed: ReadonlyMap<number, Cells | null>
+  readonly changed: ReadonlyMap<number, TableRowCells | null>
   /** The trace row of the most recent change, or 0 for none. */
   readonly changedAt: number
   /** Returns the trace row that last wrote a slot, or 0 if there is no recent write. */
@@ -38,8 +38,8 @@ export interface TableAt {
 interface Change {
   readonly event: number
   readonly slot: number
-  readonly before: Cells | null
-  readonly after: Cells | null
+  readonly before: TableRowCells | null
+  readonly after: TableRowCells | null
 }
 
 /**
@@ -50,9 +50,9 @@ const checkpointSpacing = 2_048
 const maxWriteLookback = 256
 
 class Table {
-  readonly shape: TableShape
+  readonly shape: TableDefinition
   readonly changes: Change[] = []
-  readonly #checkpoints: { at: number; count: number; slots: (Cells | null)[] }[] = []
+  readonly #checkpoints: { at: number; count: number; slots: (TableRowCells | null)[] }[] = []
   /**
    * Maps the identity of each live row to its slots, oldest first. Used only while adding changes.
    */
@@ -60,10 +60,10 @@ class Table {
   #slotCount = 0
   /** The number of changes that are currently applied. */
   #position = 0
-  #slots: (Cells | null)[] = []
+  #slots: (TableRowCells | null)[] = []
   #count = 0
 
-  constructor(shape: TableShape) {
+  constructor(shape: TableDefinition) {
     this.shape = shape
     for (const cells of shape.rows) {
       this.#addLiveRow(cells, this.#slotCount)
@@ -74,17 +74,17 @@ class Table {
     this.#checkpoints.push({ at: 0, count: this.#count, slots: this.#slots.slice() })
   }
 
-  #identity(cells: Cells): string {
+  #identity(cells: TableRowCells): string {
     const { key } = this.shape
     return JSON.stringify(key.length === 0 ? cells : key.map((column) => cells[column]))
   }
-  #addLiveRow(cells: Cells, slot: number): void {
+  #addLiveRow(cells: TableRowCells, slot: number): void {
     const identity = this.#identity(cells)
     const slots = this.#live.get(identity)
     if (slots === undefined) this.#live.set(identity, [slot])
     else slots.push(slot)
   }
-  #removeLiveRow(cells: Cells): number {
+  #removeLiveRow(cells: TableRowCells): number {
     const identity = this.#identity(cells)
     const slots = this.#live.get(identity)
     if (slots === undefined) return -1
@@ -94,7 +94,7 @@ class Table {
   }
 
   /** Changes must be added in order. A change to an unknown row is treated as an insert. */
-  add(change: RowChange): void {
+  add(change: TableRowChange): void {
     const { event, before, after } = change
     let slot = before === null ? -1 : this.#removeLiveRow(before)
     const known = slot >= 0
@@ -104,7 +104,7 @@ class Table {
   }
 
   /** Applies all changes up to a trace row. */
-  seek(row: number): TableAt {
+  seek(row: number): TableSnapshot {
     const to = this.#countUpTo(row)
     this.#restoreCheckpoint(to)
     while (this.#position < to) this.#apply(1)
@@ -131,8 +131,8 @@ class Table {
     return 0
   }
 
-  #changedBy(event: number, to: number): Map<number, Cells | null> {
-    const changed = new Map<number, Cells | null>()
+  #changedBy(event: number, to: number): Map<number, TableRowCells | null> {
+    const changed = new Map<number, TableRowCells | null>()
     // Iterate backward, so that a row that changed twice reports its original value.
     for (let at = to - 1; at >= 0 && this.changes[at]!.event === event; at--) {
       changed.set(this.changes[at]!.slot, this.changes[at]!.before)
@@ -194,17 +194,17 @@ class Table {
 /** The history of all tables in a run. */
 export class TableHistory {
   readonly #tables = new Map<string, Table>()
-  readonly #pending: readonly RowChange[]
+  readonly #pending: readonly TableRowChange[]
   #added = 0
 
-  constructor(shapes: readonly TableShape[], changes: readonly RowChange[]) {
+  constructor(shapes: readonly TableDefinition[], changes: readonly TableRowChange[]) {
     for (const shape of shapes)
       this.#tables.set(getTableKey(shape.service, shape.table), new Table(shape))
     this.#pending = changes
   }
 
   /** The number of changes that have not been indexed. */
-  get left(): number {
+  get remaining(): number {
     return this.#pending.length - this.#added
   }
 
@@ -218,7 +218,7 @@ export class TableHistory {
   }
 
   /** Returns the tables as they are after a trace row. */
-  seek(row: number): TableAt[] {
+  seek(row: number): TableSnapshot[] {
     return [...this.#tables.values()].map((table) => table.seek(row))
   }
 }

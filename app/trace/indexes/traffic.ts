@@ -1,11 +1,11 @@
 /** Indexes which lanes send messages to which, for drawing the system map. */
 
 import { EventKind } from '../format.ts'
-import { endsOf } from '../message-endpoints.ts'
+import { getMessageEndpoints } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 
 /** A route that carried at least one message. Lane 0 represents a topic or queue of the broker. */
-export interface Traffic {
+export interface TrafficRoute {
   readonly from: number
   readonly to: number
   /** The topic or queue of a message, or the first method that was called. */
@@ -22,10 +22,10 @@ const secondUs = 1_000_000
 const minWindowUs = 100_000
 
 /** The traffic of a growing trace, in order of first message. */
-export class Traffics {
+export class TrafficIndex {
   seen = 0
   readonly #trace: TraceReader
-  readonly #routes = new Map<number, Traffic>()
+  readonly #routes = new Map<number, TrafficRoute>()
   /** For each load, the rows at which it sent a request. */
   readonly #sent = new Map<number, number[]>()
 
@@ -56,7 +56,7 @@ export class Traffics {
     return Math.round(((countAt(nowUs) - countAt(nowUs - windowUs)) * secondUs) / windowUs)
   }
 
-  get all(): Traffic[] {
+  get all(): TrafficRoute[] {
     return [...this.#routes.values()]
   }
   /** The number of distinct routes. */
@@ -70,14 +70,14 @@ export class Traffics {
     for (let row = this.seen + 1; row <= to; row++) {
       const kind = trace.kind(row)
       if (kind === EventKind.send || kind === EventKind.arrive) {
-        const { from, to } = endsOf(trace, row)
+        const { from, to } = getMessageEndpoints(trace, row)
         this.#add(from * keyBase + to, row, from, to)
         if (trace.lane(from).kind === 'load') this.#request(from, row)
       } else if (kind === EventKind.publish) {
         const from = trace.instance(row)
         this.#add(keyBase * keyBase + from * keyBase + trace.nameIndex(row), row, from, 0)
       } else if (kind === EventKind.deliver) {
-        const { to } = endsOf(trace, row)
+        const { to } = getMessageEndpoints(trace, row)
         this.#add(2 * keyBase * keyBase + to * keyBase + trace.nameIndex(row), row, 0, to)
       }
     }

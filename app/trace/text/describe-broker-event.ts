@@ -6,7 +6,7 @@ import type { TraceReader } from '../reader.ts'
 import { formatValue } from './format-value.ts'
 
 /** The payload of a `declare` event. */
-export interface Declared {
+export interface BrokerDeclarationPayload {
   readonly exchange?: { readonly type: string }
   readonly queue?: Readonly<Record<string, boolean>>
   readonly bind?: string
@@ -18,7 +18,7 @@ export interface Declared {
 /**
  * Describes a `route`, `offset`, `assign`, or `declare` event. Returns undefined for other kinds.
  */
-export function ofBroker(trace: TraceReader, row: number): string | undefined {
+export function describeBrokerEvent(trace: TraceReader, row: number): string | undefined {
   const value = trace.value(row)
   const name = trace.name(row)
   switch (trace.kind(row)) {
@@ -29,24 +29,34 @@ export function ofBroker(trace: TraceReader, row: number): string | undefined {
     case EventKind.assign:
       return `reads from offset ${value}`
     case EventKind.declare:
-      return describeDeclaration((trace.payload(row) ?? {}) as Declared)
+      return describeDeclaration((trace.payload(row) ?? {}) as BrokerDeclarationPayload)
     default:
       return undefined
   }
 }
 
-function describeDeclaration({ exchange, queue, bind, unbind, by, refused }: Declared): string {
+function describeDeclaration({
+  exchange,
+  queue,
+  bind,
+  unbind,
+  by,
+  refused,
+}: BrokerDeclarationPayload): string {
   const declaration =
     exchange !== undefined
       ? `exchange of type ${exchange.type}`
       : queue !== undefined
         ? ['queue', ...Object.keys(queue).map((name) => `${name}: ${queue[name]}`)].join(', ')
-        : `${bind === undefined ? 'stops receiving' : 'receives'} ${wanted(by)} from ${bind ?? unbind}`
+        : `${bind === undefined ? 'stops receiving' : 'receives'} ${formatBindingFilter(by)} from ${bind ?? unbind}`
   return refused === undefined ? declaration : `${declaration}: rejected, ${refused}`
 }
 
 /** Describes the routing key or headers that a binding matches. */
-export function wanted({ key, headers }: NonNullable<Declared['by']> = {}): string {
+export function formatBindingFilter({
+  key,
+  headers,
+}: NonNullable<BrokerDeclarationPayload['by']> = {}): string {
   if (key !== undefined) return `'${key}'`
   return headers === undefined ? 'all messages' : formatValue(headers)
 }

@@ -3,8 +3,8 @@
 import { EventKind } from '../format.ts'
 import { findRequestRow } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
-import { ofBroker } from './describe-broker-event.ts'
-import { formatDuration, formatValue, pluralize, statement } from './format-value.ts'
+import { describeBrokerEvent } from './describe-broker-event.ts'
+import { formatDuration, formatSqlStatement, formatValue, pluralize } from './format-value.ts'
 
 const departures = new Set<number>([
   EventKind.send,
@@ -30,7 +30,7 @@ const arrivals = new Set<number>([
 ])
 
 /** Formats an event's peer and its method, topic, or queue, such as `→ order placeOrder`. */
-export function partnersOf(trace: TraceReader, row: number): string {
+export function formatEventPeer(trace: TraceReader, row: number): string {
   const kind = trace.kind(row)
   const name = trace.name(row)
   const peer = trace.lane(trace.peer(row)).name
@@ -44,7 +44,7 @@ export function partnersOf(trace: TraceReader, row: number): string {
 /** Describes an event's payload, statement, reason, or duration. The result can be empty. */
 export function describeEventDetail(trace: TraceReader, row: number, maxLength = 200): string {
   const kind = trace.kind(row)
-  const brokerDetail = ofBroker(trace, row)
+  const brokerDetail = describeBrokerEvent(trace, row)
   if (brokerDetail !== undefined) return brokerDetail
   if (kind < EventKind.publish) return describeCall(trace, row, maxLength)
   if (kind < EventKind.query) return describeMessage(trace, row, maxLength)
@@ -59,13 +59,13 @@ function describeCall(trace: TraceReader, row: number, maxLength: number): strin
     case EventKind.arrive:
     case EventKind.receive:
     case EventKind.reply:
-      return formatPayload(trace, payloadRow(trace, row), maxLength)
+      return formatPayload(trace, findPayloadRow(trace, row), maxLength)
     case EventKind.start: {
       const waited = formatElapsed(trace, trace.parent(row), row)
       return waited === '' ? 'started' : `started after waiting ${waited}`
     }
     case EventKind.resume: {
-      const result = formatPayload(trace, payloadRow(trace, row), maxLength)
+      const result = formatPayload(trace, findPayloadRow(trace, row), maxLength)
       const took = formatElapsed(trace, findRequestRow(trace, row), row)
       if (took === '') return result || 'completed'
       return result === '' ? `completed after ${took}` : `${result} after ${took}`
@@ -102,7 +102,7 @@ function describeMessage(trace: TraceReader, row: number, maxLength: number): st
     case EventKind.confirm:
       return 'confirmed by the broker'
     case EventKind.deliver: {
-      const text = formatPayload(trace, payloadRow(trace, row), maxLength)
+      const text = formatPayload(trace, findPayloadRow(trace, row), maxLength)
       return value > 1 ? `attempt ${value}${text === '' ? '' : `, ${text}`}` : text
     }
     case EventKind.ack:
@@ -120,7 +120,7 @@ function describeMessage(trace: TraceReader, row: number, maxLength: number): st
 
 function describeAccept(trace: TraceReader, row: number, maxLength: number): string {
   const queues = trace.value(row)
-  const text = formatPayload(trace, payloadRow(trace, row), maxLength)
+  const text = formatPayload(trace, findPayloadRow(trace, row), maxLength)
   const message = trace.payload(row)
   const key = isMessage(message) && message.key !== undefined ? `key ${message.key}` : ''
   const copies = queues > 1 ? `for ${pluralize(queues, 'queue')}` : ''
@@ -141,11 +141,11 @@ function readReason(trace: TraceReader, row: number): string {
 }
 
 function describeStatement(trace: TraceReader, row: number, maxLength: number): string {
-  const queryRow = trace.kind(row) === EventKind.query ? row : statementRow(trace, row)
+  const queryRow = trace.kind(row) === EventKind.query ? row : findStatementRow(trace, row)
   const sql =
     queryRow === 0
       ? trace.name(row)
-      : statement(trace.name(queryRow), trace.payload(queryRow), maxLength)
+      : formatSqlStatement(trace.name(queryRow), trace.payload(queryRow), maxLength)
   switch (trace.kind(row)) {
     case EventKind.query:
       return sql
@@ -280,7 +280,7 @@ function isNewReplica(trace: TraceReader, row: number): boolean {
  * Returns the row that holds an event's payload, or 0 if there is none. An arrival often has no
  * payload because the sending event stores it.
  */
-export function payloadRow(trace: TraceReader, row: number): number {
+export function findPayloadRow(trace: TraceReader, row: number): number {
   for (let at = row, hops = 0; at !== 0 && hops < 4; at = trace.parent(at), hops++) {
     if (trace.hasPayload(at)) return at
     const kind = trace.kind(at)
@@ -293,7 +293,7 @@ export function payloadRow(trace: TraceReader, row: number): number {
  * Returns the `query` row of an `execute`, `rows`, or `refuse` event, or 0 if it is not in the
  * trace.
  */
-export function statementRow(trace: TraceReader, row: number): number {
+export function findStatementRow(trace: TraceReader, row: number): number {
   for (let at = row, hops = 0; at !== 0 && hops < 4; at = trace.parent(at), hops++) {
     if (trace.kind(at) === EventKind.query) return at
   }
@@ -301,8 +301,8 @@ export function statementRow(trace: TraceReader, row: number): number {
 }
 
 /** Describes an event on one line: its instance, kind, peer, and details. */
-export function sentence(trace: TraceReader, row: number, maxLength = 200): string {
-  const partners = partnersOf(trace, row)
+export function describeEvent(trace: TraceReader, row: number, maxLength = 200): string {
+  const partners = formatEventPeer(trace, row)
   const what = describeEventDetail(trace, row, maxLength)
   return [trace.lane(trace.instance(row)).name, trace.kindName(row), partners, what]
     .filter((part) => part !== '')

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { drawn } from '../../../tests/fixtures/trace.ts'
-import { sentence } from './describe-event.ts'
-import { rowText, traceText } from './format-trace.ts'
+import { parseTestTrace } from '../../../tests/fixtures/trace.ts'
+import { describeEvent } from './describe-event.ts'
+import { formatTrace, formatTraceRow } from './format-trace.ts'
 import {
   formatDuration,
+  formatSqlStatement,
   formatTime,
   formatTimestamp,
   formatValue,
-  statement,
 } from './format-value.ts'
 
 test('formats an order that is committed but never published', () => {
   // The order becomes durable at 10,118 µs, and the process crashes in the same microsecond.
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     load shop · broker broker
     8000   shop   send     →order placeOrder #1 {"id":"o-118","item":"lens"}
     8400   order  receive  →shop  placeOrder <1 #1
@@ -27,7 +27,7 @@ test('formats an order that is committed but never published', () => {
     30118  order  restart
     31000  shop   reject   →order placeOrder <7 #1 =1 {"code":"lost","message":"it broke"}
   `)
-  expect(`\n${traceText(trace)}\n`).toMatchInlineSnapshot(`
+  expect(`\n${formatTrace(trace)}\n`).toMatchInlineSnapshot(`
     "
           8.000 ms  shop      send     → order placeOrder { id: 'o-118', item: 'lens' }
           8.400 ms  order     receive  ← shop placeOrder { id: 'o-118', item: 'lens' }
@@ -46,7 +46,7 @@ test('formats an order that is committed but never published', () => {
 })
 
 test('formats a message that the broker delivers twice', () => {
-  const trace = drawn(`
+  const trace = parseTestTrace(`
     broker broker
     1000  order  publish  →broker order.created {"id":"o-1"}
     1400  broker accept   →order  order.created <1 =2 {"id":"m-1","key":"k-1","payload":[1]}
@@ -61,7 +61,7 @@ test('formats a message that the broker delivers twice', () => {
     2400  stock  work     =3250
     2500  -      limit    'The run was ended after 20,000,000 events.'
   `)
-  expect(`\n${traceText(trace)}\n`).toMatchInlineSnapshot(`
+  expect(`\n${formatTrace(trace)}\n`).toMatchInlineSnapshot(`
     "
           1.000 ms  order     publish  → broker order.created { id: 'o-1' }
           1.400 ms  broker    accept   ← order order.created [1], key k-1, for 2 queues
@@ -80,13 +80,13 @@ test('formats a message that the broker delivers twice', () => {
 })
 
 test('widens the lane column to fit the longest name', () => {
-  const trace = drawn('1 payments-gateway#12 ready\n2 a ready')
+  const trace = parseTestTrace('1 payments-gateway#12 ready\n2 a ready')
   expect(
-    traceText(trace)
+    formatTrace(trace)
       .split('\n')
       .map((line) => line.indexOf('ready')),
   ).toEqual([37, 37])
-  expect(rowText(trace, 2, 3)).toBe('      0.002 ms  a    ready    code loaded')
+  expect(formatTraceRow(trace, 2, 3)).toBe('      0.002 ms  a    ready    code loaded')
 })
 
 test('formats values as code on one line and truncates them', () => {
@@ -105,11 +105,11 @@ test('formats values as code on one line and truncates them', () => {
 })
 
 test('substitutes parameters into a SQL statement', () => {
-  expect(statement('insert into t\n  values ($1, $2, $10)', ["it's", null])).toBe(
+  expect(formatSqlStatement('insert into t\n  values ($1, $2, $10)', ["it's", null])).toBe(
     "insert into t values ('it''s', null, $10)",
   )
-  expect(statement('select $1', [{ a: 1 }])).toBe("select '{ a: 1 }'")
-  expect(statement('select 1', undefined)).toBe('select 1')
+  expect(formatSqlStatement('select $1', [{ a: 1 }])).toBe("select '{ a: 1 }'")
+  expect(formatSqlStatement('select 1', undefined)).toBe('select 1')
 })
 
 test('formats timestamps and durations in a suitable unit', () => {
@@ -128,6 +128,6 @@ test('formats timestamps and durations in a suitable unit', () => {
 })
 
 test('describes an event on one line', () => {
-  const trace = drawn(`5 order crash 'after commit'`)
-  expect(sentence(trace, 1)).toBe('order crash after commit')
+  const trace = parseTestTrace(`5 order crash 'after commit'`)
+  expect(describeEvent(trace, 1)).toBe('order crash after commit')
 })

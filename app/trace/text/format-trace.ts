@@ -4,39 +4,39 @@
  */
 
 import type { TraceReader } from '../reader.ts'
-import { describeEventDetail, partnersOf } from './describe-event.ts'
+import { describeEventDetail, formatEventPeer } from './describe-event.ts'
 import { formatTimestamp } from './format-value.ts'
 
 const timeWidth = 14
 const kindWidth = 8
 
 /** Returns the width of the longest lane name, but at least `minimum`. */
-export function laneWidthOf(trace: TraceReader, minimum = 8): number {
+export function computeLaneColumnWidth(trace: TraceReader, minimum = 8): number {
   let width = minimum
   for (const { name } of trace.lanes) width = Math.max(width, name.length)
   return width
 }
 
 /** Formats one event as a line. Pass `laneWidth` to avoid recomputing it for each of many lines. */
-export function rowText(
+export function formatTraceRow(
   trace: TraceReader,
   row: number,
-  laneWidth = laneWidthOf(trace),
+  laneWidth = computeLaneColumnWidth(trace),
   maxLength = 160,
 ): string {
   const time = formatTimestamp(trace.time(row)).padStart(timeWidth)
   const lane = trace.lane(trace.instance(row)).name.padEnd(laneWidth)
   const kind = trace.kindName(row).padEnd(kindWidth)
-  const rest = [partnersOf(trace, row), describeEventDetail(trace, row, maxLength)].filter(
+  const rest = [formatEventPeer(trace, row), describeEventDetail(trace, row, maxLength)].filter(
     (part) => part !== '',
   )
   return `${time}  ${lane}  ${kind} ${rest.join(' ')}`.trimEnd()
 }
 
 /** Formats the rows from `from` to `to`, inclusive. */
-export function traceText(trace: TraceReader, from = 1, to = trace.count): string {
-  const width = laneWidthOf(trace)
+export function formatTrace(trace: TraceReader, from = 1, to = trace.count): string {
+  const width = computeLaneColumnWidth(trace)
   const lines: string[] = []
-  for (let row = from; row <= to; row++) lines.push(rowText(trace, row, width))
+  for (let row = from; row <= to; row++) lines.push(formatTraceRow(trace, row, width))
   return lines.join('\n')
 }

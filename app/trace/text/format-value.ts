@@ -75,7 +75,7 @@ function quoteString(text: string): string {
 /**
  * Formats a SQL statement on one line, with its parameters substituted for `$1`, `$2`, and so on.
  */
-export function statement(sql: string, params: unknown, maxLength = 400): string {
+export function formatSqlStatement(sql: string, params: unknown, maxLength = 400): string {
   const values = Array.isArray(params) ? params : []
   const line = sql.replace(/\s+/g, ' ').trim()
   const filled = line.replace(/\$(\d+)/g, (placeholder, digits: string) => {

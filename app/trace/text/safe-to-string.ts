@@ -1,5 +1,5 @@
 /** Converts any value to a string, including an object for which `String` throws. */
-export function toText(value: unknown): string {
+export function safeToString(value: unknown): string {
   try {
     return String(value)
   } catch {

@@ -4,7 +4,7 @@
 import type { RunState } from '../../current-run/run-state.ts'
 import { t } from '../../i18n/translate.ts'
 
-export interface Caption {
+export interface ImageCaption {
   /** Describes the content, such as `Sequence, steps 12–40 of 312`. */
   readonly title: string
   /**
@@ -18,7 +18,7 @@ export interface Caption {
 
 const emptyRun = { lab: '', variant: '', scenario: '', seed: 0 }
 
-export function captionOf(title: string, { spec, result }: RunState): Caption {
+export function createImageCaption(title: string, { spec, result }: RunState): ImageCaption {
   const { lab, variant, scenario, seed } = result ?? spec ?? emptyRun
   const measured = result?.host === 'threads'
   const hostLabel = measured ? t('picture.measuredOnThisMachine') : t('picture.simulated')

@@ -1,16 +1,16 @@
 /** Converts CSS colors to `#rrggbb` plus an opacity, which every SVG viewer supports. */
 
 /** `opacity` ranges from 0 to 1. */
-export interface Colour {
+export interface HexColorWithOpacity {
   readonly hex: string
   readonly opacity: number
 }
 
-const cache = new Map<string, Colour>()
+const cache = new Map<string, HexColorWithOpacity>()
 let sharedContext: CanvasRenderingContext2D | null = null
 
 /** Resolves any CSS color, including `oklab(…)` and mixes, by painting it on a canvas. */
-export function colourFrom(css: string): Colour {
+export function resolveCssColor(css: string): HexColorWithOpacity {
   const cached = cache.get(css)
   if (cached !== undefined) return cached
   sharedContext ??= createContext()
@@ -36,8 +36,11 @@ function createContext(): CanvasRenderingContext2D {
 /**
  * Returns the SVG fill or stroke attributes for a CSS color. A transparent color becomes `none`.
  */
-export function painted(name: 'fill' | 'stroke', css: string): Record<string, string | number> {
-  const { hex, opacity } = colourFrom(css)
+export function getSvgPaintAttributes(
+  name: 'fill' | 'stroke',
+  css: string,
+): Record<string, string | number> {
+  const { hex, opacity } = resolveCssColor(css)
   if (opacity === 0) return { [name]: 'none' }
   return opacity === 1 ? { [name]: hex } : { [name]: hex, [`${name}-opacity`]: opacity }
 }

@@ -1,9 +1,9 @@
 /** Converts the visible boxes, text, and inline SVG of the DOM to SVG, in paint order. */
-import { drawBox, length } from './boxes.ts'
-import { clipTo, drawDrawing } from './inline-svg.ts'
-import { element, opening } from './markup.ts'
+import { drawCssBoxAsSvg, parseCssLength } from './boxes.ts'
+import { copyInlineSvg, defineSvgClipPath } from './inline-svg.ts'
+import { serializeSvgElement, svgOpeningTag } from './markup.ts'
 import type { SvgDocument } from './svg-document.ts'
-import { drawText } from './text.ts'
+import { drawTextNodeAsSvg } from './text.ts'
 
 /** The values that an element passes to its descendants. */
 interface Inherited {
@@ -18,7 +18,7 @@ const rootInherited: Inherited = { scale: 1, cutAt: Number.POSITIVE_INFINITY, de
  * Draws an element and its visible descendants, except those marked `data-picture="none"`. A
  * scrollable root is drawn at its full length.
  */
-export function drawPage(doc: SvgDocument, root: HTMLElement): void {
+export function drawDomAsSvg(doc: SvgDocument, root: HTMLElement): void {
   drawElement(doc, root, rootInherited, true)
 }
 
@@ -29,7 +29,7 @@ function drawElement(
   isRoot = false,
 ): void {
   if (source instanceof SVGSVGElement) {
-    if (isVisible(source, getComputedStyle(source))) drawDrawing(doc, source)
+    if (isVisible(source, getComputedStyle(source))) copyInlineSvg(doc, source)
     return
   }
   if (!(source instanceof HTMLElement) || source.dataset.picture === 'none') return
@@ -37,14 +37,14 @@ function drawElement(
   if (!isVisible(source, style)) return
   const current = computeInherited(source, style, inherited)
   const opacity = Number(style.opacity)
-  const clip = !isRoot && clipsContent(source, style) ? clipTo(doc, source) : ''
-  if (opacity < 1) doc.body.push(opening('g', { opacity }))
+  const clip = !isRoot && clipsContent(source, style) ? defineSvgClipPath(doc, source) : ''
+  if (opacity < 1) doc.body.push(svgOpeningTag('g', { opacity }))
   // The root's box is skipped because its background must extend under all of its scrolled content.
-  if (!isRoot) drawBox(doc, getBox(doc, source), style, current.scale)
-  if (clip !== '') doc.body.push(opening('g', { 'clip-path': clip }))
+  if (!isRoot) drawCssBoxAsSvg(doc, getBox(doc, source), style, current.scale)
+  if (clip !== '') doc.body.push(svgOpeningTag('g', { 'clip-path': clip }))
   drawPseudo(doc, source, current.scale)
   for (const child of getChildrenInPaintOrder(source)) {
-    if (child instanceof Text) drawText(doc, child, { style, ...current })
+    if (child instanceof Text) drawTextNodeAsSvg(doc, child, { style, ...current })
     else if (child instanceof Element) drawElement(doc, child, current)
   }
   if (clip !== '') doc.body.push('</g>')
@@ -73,7 +73,7 @@ function computeInherited(
   if (style.transform !== 'none') scale *= new DOMMatrix(style.transform).a
   if (style.textOverflow === 'ellipsis' && style.overflowX !== 'visible') {
     const { right } = source.getBoundingClientRect()
-    const edge = length(style.paddingRight) + length(style.borderRightWidth)
+    const edge = parseCssLength(style.paddingRight) + parseCssLength(style.borderRightWidth)
     cutAt = Math.min(cutAt, right - edge * scale)
   }
   const line = style.textDecorationLine
@@ -107,14 +107,19 @@ function drawPseudo(doc: SvgDocument, source: HTMLElement, scale: number): void 
   if (style.content === 'none' || style.content === 'normal') return
   if (style.position !== 'absolute') return
   const { left, top } = source.getBoundingClientRect()
-  const x = left - doc.left + length(style.left) * scale
-  const y = top - doc.top + length(style.top) * scale
-  const height = length(style.height) + length(style.borderTopWidth)
-  const box = { x, y, width: length(style.width) * scale, height: Math.max(1, height) * scale }
-  drawBox(doc, box, style, scale)
+  const x = left - doc.left + parseCssLength(style.left) * scale
+  const y = top - doc.top + parseCssLength(style.top) * scale
+  const height = parseCssLength(style.height) + parseCssLength(style.borderTopWidth)
+  const box = {
+    x,
+    y,
+    width: parseCssLength(style.width) * scale,
+    height: Math.max(1, height) * scale,
+  }
+  drawCssBoxAsSvg(doc, box, style, scale)
 }
 
 /** Returns a solid background rectangle for the whole image. */
-export function ground(width: number, height: number, fill: string): string {
-  return element('rect', { width, height, fill })
+export function createSvgBackground(width: number, height: number, fill: string): string {
+  return serializeSvgElement('rect', { width, height, fill })
 }

@@ -13,7 +13,7 @@ const fontCache = new Map<string, Promise<string>>()
  * Returns `@font-face` rules that embed the given families. A name ending in ` italic` selects the
  * italic face. An unavailable font is omitted, so the viewer falls back to its own.
  */
-export async function letterRules(families: Iterable<string>): Promise<string> {
+export async function createEmbeddedFontRules(families: Iterable<string>): Promise<string> {
   const faces = listFontFaces()
   const rules = [...families].sort().map(async (name) => {
     const isItalic = name.endsWith(' italic')

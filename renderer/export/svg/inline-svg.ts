@@ -1,8 +1,8 @@
 /** Copies inline SVG elements, writing their computed styles as attributes. */
-import { painted } from './colour.ts'
-import { element, escaped, px } from './markup.ts'
+import { getSvgPaintAttributes } from './colour.ts'
+import { escapeXmlText, roundSvgPixels, serializeSvgElement } from './markup.ts'
 import type { SvgDocument } from './svg-document.ts'
-import { letters } from './text.ts'
+import { getSvgFontAttributes } from './text.ts'
 
 /** Geometry attributes, which are copied from the original element. */
 const geometry = [
@@ -22,27 +22,29 @@ const groupTags = new Set(['g', 'svg', 'defs', 'a'])
 const textTags = new Set(['text', 'tspan'])
 const skippedTags = new Set(['script', 'style', 'foreignObject', 'title', 'desc', 'metadata'])
 
-export function drawDrawing(doc: SvgDocument, svg: SVGSVGElement): void {
+export function copyInlineSvg(doc: SvgDocument, svg: SVGSVGElement): void {
   const matrix = svg.getScreenCTM()
   if (matrix === null) return
   const { a, b, c, d, e, f } = matrix
-  const transform = [a, b, c, d, e - doc.left, f - doc.top].map(px).join(' ')
+  const transform = [a, b, c, d, e - doc.left, f - doc.top].map(roundSvgPixels).join(' ')
   const copier = new SvgCopier(doc, svg)
   const content = copier.children(svg)
   if (content === '') return
-  const markup = element('g', { transform: `matrix(${transform})` }, content)
+  const markup = serializeSvgElement('g', { transform: `matrix(${transform})` }, content)
   const opacity = Number(getComputedStyle(svg).opacity)
-  const clip = getComputedStyle(svg).overflow === 'visible' ? '' : clipTo(doc, svg)
+  const clip = getComputedStyle(svg).overflow === 'visible' ? '' : defineSvgClipPath(doc, svg)
   const wrapperAttributes = { 'clip-path': clip, opacity: opacity === 1 ? undefined : opacity }
-  doc.body.push(clip === '' && opacity === 1 ? markup : element('g', wrapperAttributes, markup))
+  doc.body.push(
+    clip === '' && opacity === 1 ? markup : serializeSvgElement('g', wrapperAttributes, markup),
+  )
 }
 
 /** Defines a clip path for an element's box, and returns its `clip-path` value. */
-export function clipTo(doc: SvgDocument, clipped: Element): string {
+export function defineSvgClipPath(doc: SvgDocument, clipped: Element): string {
   const { left, top, width, height } = clipped.getBoundingClientRect()
-  const id = doc.id()
+  const id = doc.nextId()
   const box = { x: left - doc.left, y: top - doc.top, width, height }
-  doc.definitions.push(element('clipPath', { id }, element('rect', box)))
+  doc.definitions.push(serializeSvgElement('clipPath', { id }, serializeSvgElement('rect', box)))
   return `url(#${id})`
 }
 
@@ -62,7 +64,7 @@ class SvgCopier {
     for (const child of parent.childNodes) {
       if (child instanceof SVGElement) markup += this.#copy(child)
       else if (child instanceof Text && textTags.has(parent.localName))
-        markup += escaped(child.data)
+        markup += escapeXmlText(child.data)
     }
     return markup
   }
@@ -77,7 +79,7 @@ class SvgCopier {
     const content = this.children(original)
     const isGroup = groupTags.has(name)
     if ((isGroup || textTags.has(name)) && content === '') return ''
-    return element(
+    return serializeSvgElement(
       name === 'svg' || name === 'a' ? 'g' : name,
       {
         ...this.#getLayoutAttributes(original, style),
@@ -111,10 +113,10 @@ class SvgCopier {
     const paint: Record<string, string | number> = {}
     if (style.fill.startsWith('url(')) paint.fill = this.#copyReference(style.fill) ?? 'none'
     else if (style.fill === 'none') paint.fill = 'none'
-    else Object.assign(paint, painted('fill', style.fill))
+    else Object.assign(paint, getSvgPaintAttributes('fill', style.fill))
     if (style.fillOpacity !== '1') paint['fill-opacity'] = style.fillOpacity
     if (style.stroke !== 'none') {
-      Object.assign(paint, painted('stroke', style.stroke))
+      Object.assign(paint, getSvgPaintAttributes('stroke', style.stroke))
       paint['stroke-width'] = style.strokeWidth.replace('px', '')
       if (style.strokeOpacity !== '1') paint['stroke-opacity'] = style.strokeOpacity
     }
@@ -123,7 +125,7 @@ class SvgCopier {
       if (computed !== '' && computed !== value) paint[property] = computed.replaceAll('px', '')
     }
     if (textTags.has(original.localName))
-      Object.assign(paint, omitUndefined(letters(this.#doc, style)))
+      Object.assign(paint, omitUndefined(getSvgFontAttributes(this.#doc, style)))
     return paint
   }
 
@@ -135,11 +137,13 @@ class SvgCopier {
     if (existingId !== undefined) return `url(#${existingId})`
     const original = this.#svg.querySelector(`#${CSS.escape(id)}`) ?? document.getElementById(id)
     if (!(original instanceof SVGElement)) return undefined
-    const newId = this.#doc.id()
+    const newId = this.#doc.nextId()
     this.#ids.set(id, newId)
     const layout = this.#getLayoutAttributes(original, getComputedStyle(original))
     const attributes = { id: newId, ...layout }
-    this.#doc.definitions.push(element(original.localName, attributes, this.children(original)))
+    this.#doc.definitions.push(
+      serializeSvgElement(original.localName, attributes, this.children(original)),
+    )
     return `url(#${newId})`
   }
 }

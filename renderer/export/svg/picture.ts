@@ -1,16 +1,16 @@
 /**
  * Renders a pane as a self-contained SVG image with embedded fonts, resolved colors, and a caption.
  */
-import type { Caption } from './caption.ts'
-import { colourFrom } from './colour.ts'
-import { drawPage, ground } from './dom-to-svg.ts'
-import { letterRules } from './fonts.ts'
-import { element, escaped } from './markup.ts'
+import type { ImageCaption } from './caption.ts'
+import { resolveCssColor } from './colour.ts'
+import { createSvgBackground, drawDomAsSvg } from './dom-to-svg.ts'
+import { createEmbeddedFontRules } from './fonts.ts'
+import { escapeXmlText, serializeSvgElement } from './markup.ts'
 import { SvgDocument } from './svg-document.ts'
-import { widthOf } from './text.ts'
+import { measureTextWidthPx } from './text.ts'
 
 /** An SVG image and its intrinsic size in pixels. */
-export interface Picture {
+export interface ExportedSvgImage {
   readonly svg: string
   readonly width: number
   readonly height: number
@@ -24,17 +24,17 @@ const minWidthPx = 240
  * Renders an element in the current theme, or in the light theme if `light` is set. The DOM is read
  * synchronously; only the fonts are awaited.
  */
-export async function pictureOf(
+export async function renderElementAsSvg(
   root: HTMLElement,
-  caption: Caption,
+  caption: ImageCaption,
   light: boolean,
-): Promise<Picture> {
+): Promise<ExportedSvgImage> {
   const { sheet: doc, width, height, colours, lines } = captureElement(root, caption, light)
   const totalHeight = height + marginPx + lines.length * linePx + marginPx / 2
-  doc.letters.add('Inter')
-  const rules = await letterRules(doc.letters)
+  doc.fontFamilies.add('Inter')
+  const rules = await createEmbeddedFontRules(doc.fontFamilies)
   const captionElements = lines.map(({ text, weight }, i) =>
-    element(
+    serializeSvgElement(
       'text',
       {
         x: marginPx,
@@ -44,11 +44,11 @@ export async function pictureOf(
         'font-weight': weight,
         fill: weight === 600 ? colours.ink : colours.dim,
       },
-      escaped(text),
+      escapeXmlText(text),
     ),
   )
   const rule = { x2: width, y1: height + 0.5, y2: height + 0.5, stroke: colours.line }
-  const svg = element(
+  const svg = serializeSvgElement(
     'svg',
     {
       xmlns: 'http://www.w3.org/2000/svg',
@@ -60,20 +60,22 @@ export async function pictureOf(
       style: "font-feature-settings:'cv11','ss03'",
     },
     [
-      element('title', { id: 'title' }, escaped(caption.title)),
-      element('desc', { id: 'description' }, escaped(caption.description)),
-      rules === '' ? '' : element('style', {}, escaped(rules).replaceAll('&quot;', '"')),
-      doc.definitions.length > 0 ? element('defs', {}, doc.definitions.join('')) : '',
-      ground(width, totalHeight, colours.paper),
-      element('g', { 'clip-path': 'url(#pane)' }, doc.body.join('\n')),
-      element('line', { x1: 0, ...rule }),
+      serializeSvgElement('title', { id: 'title' }, escapeXmlText(caption.title)),
+      serializeSvgElement('desc', { id: 'description' }, escapeXmlText(caption.description)),
+      rules === ''
+        ? ''
+        : serializeSvgElement('style', {}, escapeXmlText(rules).replaceAll('&quot;', '"')),
+      doc.definitions.length > 0 ? serializeSvgElement('defs', {}, doc.definitions.join('')) : '',
+      createSvgBackground(width, totalHeight, colours.paper),
+      serializeSvgElement('g', { 'clip-path': 'url(#pane)' }, doc.body.join('\n')),
+      serializeSvgElement('line', { x1: 0, ...rule }),
       ...captionElements,
     ].join('\n'),
   )
   return { svg: `<?xml version="1.0" encoding="UTF-8"?>\n${svg}\n`, width, height: totalHeight }
 }
 
-function captureElement(root: HTMLElement, caption: Caption, light: boolean) {
+function captureElement(root: HTMLElement, caption: ImageCaption, light: boolean) {
   const previousScheme = root.dataset.scheme
   // Colors depend on the element's color scheme, which is overridden while the DOM is read.
   if (light) root.dataset.scheme = 'light'
@@ -85,9 +87,9 @@ function captureElement(root: HTMLElement, caption: Caption, light: boolean) {
       top - (scrolled ? root.scrollTop : 0),
     )
     const { width, height } = measureContent(root)
-    const pane = element('rect', { width, height })
-    doc.definitions.push(element('clipPath', { id: 'pane' }, pane))
-    drawPage(doc, root)
+    const pane = serializeSvgElement('rect', { width, height })
+    doc.definitions.push(serializeSvgElement('clipPath', { id: 'pane' }, pane))
+    drawDomAsSvg(doc, root)
     const colours = readThemeColors(root)
     return { sheet: doc, width, height, colours, lines: wrapCaption(caption, width) }
   } finally {
@@ -110,7 +112,7 @@ function canDrawInFull(root: HTMLElement): boolean {
 function measureContent(root: HTMLElement): { width: number; height: number } {
   const { top, height, width } = root.getBoundingClientRect()
   const isScrollable = canDrawInFull(root)
-  const last = isScrollable ? [...root.children] : linesInSight(root)
+  const last = isScrollable ? [...root.children] : getVisibleListLines(root)
   const bottom = Math.max(...last.map((child) => child.getBoundingClientRect().bottom))
   const content = bottom - top + (isScrollable ? root.scrollTop + marginPx / 2 : 0)
   return {
@@ -120,7 +122,7 @@ function measureContent(root: HTMLElement): { width: number; height: number } {
 }
 
 /** Returns the lines of a list whose bottom edges are visible. */
-export function linesInSight(root: HTMLElement): Element[] {
+export function getVisibleListLines(root: HTMLElement): Element[] {
   const list = root.matches('[role=listbox]') ? root : root.querySelector('[role=listbox]')
   if (list === null) return []
   const frame = list.getBoundingClientRect()
@@ -135,7 +137,7 @@ function readThemeColors(root: HTMLElement) {
   root.append(probe)
   const colour = (token: string) => {
     probe.style.color = `var(--${token})`
-    return colourFrom(getComputedStyle(probe).color).hex
+    return resolveCssColor(getComputedStyle(probe).color).hex
   }
   const colours = {
     paper: colour('paper'),
@@ -148,9 +150,10 @@ function readThemeColors(root: HTMLElement) {
 }
 
 /** Wraps the caption to the given width. */
-function wrapCaption({ title, run }: Caption, width: number) {
+function wrapCaption({ title, run }: ImageCaption, width: number) {
   const style = getComputedStyle(document.body)
-  const fits = (text: string) => (widthOf(text, style) * 11) / 12.5 <= width - 2 * marginPx
+  const fits = (text: string) =>
+    (measureTextWidthPx(text, style) * 11) / 12.5 <= width - 2 * marginPx
   const lines = [{ text: title, weight: 600 }]
   let line = ''
   for (const part of run.split(' · ')) {

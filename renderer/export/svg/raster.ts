@@ -1,4 +1,4 @@
-import type { Picture } from './picture.ts'
+import type { ExportedSvgImage } from './picture.ts'
 
 /** Device pixels per CSS pixel, as on a high-density display. */
 const pixelRatio = 2
@@ -6,7 +6,7 @@ const pixelRatio = 2
 const maxCanvasPx = 16_384
 
 /** Converts an SVG image to a PNG at twice its size. Rejects if the browser cannot draw it. */
-export async function pngOf({ svg, width, height }: Picture): Promise<Blob> {
+export async function rasterizeSvgToPng({ svg, width, height }: ExportedSvgImage): Promise<Blob> {
   const image = new Image()
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`
   await image.decode()

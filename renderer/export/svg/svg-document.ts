@@ -8,7 +8,7 @@ export class SvgDocument {
   readonly body: string[] = []
   readonly definitions: string[] = []
   /** The primary names of the font families in use, with ` italic` appended for italic faces. */
-  readonly letters = new Set<string>()
+  readonly fontFamilies = new Set<string>()
   #lastId = 0
 
   /** `left` and `top` are the viewport position of the captured element. */
@@ -18,7 +18,7 @@ export class SvgDocument {
   }
 
   /** Returns an ID that is unique in this document. */
-  id(): string {
+  nextId(): string {
     this.#lastId++
     return `p${this.#lastId}`
   }

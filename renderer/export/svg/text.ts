@@ -1,11 +1,11 @@
 /** Converts DOM text to SVG, placing each line where the browser laid it out. */
-import { length } from './boxes.ts'
-import { painted } from './colour.ts'
-import { element, escaped, px } from './markup.ts'
+import { parseCssLength } from './boxes.ts'
+import { getSvgPaintAttributes } from './colour.ts'
+import { escapeXmlText, roundSvgPixels, serializeSvgElement } from './markup.ts'
 import type { SvgDocument } from './svg-document.ts'
 
 /** The inherited properties that affect how a text node is drawn. */
-export interface Surroundings {
+export interface SvgTextContext {
   readonly style: CSSStyleDeclaration
   /** The accumulated CSS transform scale. */
   readonly scale: number
@@ -20,45 +20,45 @@ interface Line {
   readonly rect: DOMRect
 }
 
-export function drawText(doc: SvgDocument, node: Text, context: Surroundings): void {
+export function drawTextNodeAsSvg(doc: SvgDocument, node: Text, context: SvgTextContext): void {
   for (const line of splitIntoLines(node, context.style.whiteSpace.startsWith('pre'))) {
     const text = truncateLine(node, line, context)
     if (text !== '') drawLine(doc, text, line.rect, context)
   }
 }
 
-function drawLine(doc: SvgDocument, text: string, rect: DOMRect, context: Surroundings): void {
+function drawLine(doc: SvgDocument, text: string, rect: DOMRect, context: SvgTextContext): void {
   const { style, scale, decoration } = context
   const displayText = style.textTransform === 'uppercase' ? text.toUpperCase() : text
   const { ascent, descent } = getFontMetrics(style)
   const keepsSpaces = /\s\s|\t/.test(displayText)
-  const font = letters(doc, style, scale)
+  const font = getSvgFontAttributes(doc, style, scale)
   doc.body.push(
-    element(
+    serializeSvgElement(
       'text',
       {
         x: rect.left - doc.left,
         y: rect.top - doc.top + (rect.height * ascent) / (ascent + descent),
         ...font,
-        ...painted('fill', style.color),
+        ...getSvgPaintAttributes('fill', style.color),
         'text-decoration': decoration,
         style: [font.style, keepsSpaces ? 'white-space:pre' : ''].filter(Boolean).join(';'),
       },
-      escaped(displayText),
+      escapeXmlText(displayText),
     ),
   )
 }
 
 /** Returns the font attributes for a style, and records the font family in the document. */
-export function letters(doc: SvgDocument, style: CSSStyleDeclaration, scale = 1) {
+export function getSvgFontAttributes(doc: SvgDocument, style: CSSStyleDeclaration, scale = 1) {
   const family = style.fontFamily.split(',')[0]!.replaceAll('"', '').trim()
   const isItalic = style.fontStyle === 'italic'
-  doc.letters.add(isItalic ? `${family} italic` : family)
-  const spacing = length(style.letterSpacing) * scale
+  doc.fontFamilies.add(isItalic ? `${family} italic` : family)
+  const spacing = parseCssLength(style.letterSpacing) * scale
   const numeric = style.fontVariantNumeric
   return {
     'font-family': style.fontFamily.replaceAll('"', "'"),
-    'font-size': px(length(style.fontSize) * scale),
+    'font-size': roundSvgPixels(parseCssLength(style.fontSize) * scale),
     'font-weight': style.fontWeight === '400' ? undefined : style.fontWeight,
     'font-style': isItalic ? 'italic' : undefined,
     'letter-spacing': spacing === 0 ? undefined : spacing,
@@ -105,11 +105,11 @@ function splitIntoLines(node: Text, keepsSpaces: boolean): Line[] {
 function truncateLine(
   node: Text,
   { text, rect }: Line,
-  { cutAt, style, scale }: Surroundings,
+  { cutAt, style, scale }: SvgTextContext,
 ): string {
   if (rect.right <= cutAt + 0.5) return text
   if (rect.left >= cutAt) return ''
-  const availablePx = cutAt - rect.left - widthOf('…', style) * scale
+  const availablePx = cutAt - rect.left - measureTextWidthPx('…', style) * scale
   const range = document.createRange()
   const first = node.data.search(/\S/)
   let low = 0
@@ -135,7 +135,7 @@ function getMeasuringContext(style: CSSStyleDeclaration): CanvasRenderingContext
 }
 
 /** Measures the width of text in pixels. */
-export function widthOf(text: string, style: CSSStyleDeclaration): number {
+export function measureTextWidthPx(text: string, style: CSSStyleDeclaration): number {
   return getMeasuringContext(style).measureText(text).width
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { layersOf, placeGraph } from './layout.ts'
-import { type Graph, parseGraph } from './parse.ts'
+import { assignDiagramLayers, layOutDiagram } from './layout.ts'
+import { type DiagramGraph, parseMermaidDiagram } from './parse.ts'
 
 const outbox = `flowchart LR
   shop -->|placeOrder| order
@@ -19,7 +19,7 @@ const breaker = `stateDiagram-v2
   half_open --> closed: trial succeeds
   half_open --> open: trial fails
 `
-const parse = (source: string) => parseGraph(source) as Graph
+const parse = (source: string) => parseMermaidDiagram(source) as DiagramGraph
 
 test('parses node shapes, groups, and labeled edges in a flowchart', () => {
   const { across, nodes, edges, groups } = parse(outbox)
@@ -65,12 +65,17 @@ test('parses states, the initial state, and transitions', () => {
 })
 
 test('returns null for an unsupported diagram type', () => {
-  expect(parseGraph('sequenceDiagram\n a->>b: hi')).toBeNull()
+  expect(parseMermaidDiagram('sequenceDiagram\n a->>b: hi')).toBeNull()
 })
 
 test('assigns layers along edges and ignores back edges', () => {
-  expect(layersOf(parse(breaker))).toEqual([['[*] start'], ['closed'], ['open'], ['half_open']])
-  expect(layersOf(parse(outbox))).toEqual([
+  expect(assignDiagramLayers(parse(breaker))).toEqual([
+    ['[*] start'],
+    ['closed'],
+    ['open'],
+    ['half_open'],
+  ])
+  expect(assignDiagramLayers(parse(outbox))).toEqual([
     ['shop'],
     ['order'],
     ['orders', 'outbox'],
@@ -80,7 +85,7 @@ test('assigns layers along edges and ignores back edges', () => {
 })
 
 test.each([outbox, breaker])('places nodes within the bounds and without overlap', (source) => {
-  const { nodes, edges, groups, width, height } = placeGraph(parse(source))
+  const { nodes, edges, groups, width, height } = layOutDiagram(parse(source))
   for (const a of nodes) {
     expect(a.x - a.width / 2).toBeGreaterThanOrEqual(0)
     expect(a.x + a.width / 2).toBeLessThanOrEqual(width)
@@ -102,6 +107,6 @@ test('lays out a diagram vertically if it is too wide for the lesson', () => {
   const steps = [1, 2, 3, 4, 5, 6, 7, 8]
   const lines = steps.map((n) => `  step${n}[a longer label ${n}] --> step${n + 1}`)
   const long = `flowchart LR\n${lines.join('\n')}`
-  const { width, height } = placeGraph(parse(long))
+  const { width, height } = layOutDiagram(parse(long))
   expect(width).toBeLessThan(height)
 })

@@ -1,8 +1,8 @@
 /** Computes a layered layout for a diagram. All coordinates are in pixels. */
-import type { Graph, GraphEdge, GraphNode } from './parse.ts'
+import type { DiagramEdge, DiagramGraph, DiagramNode } from './parse.ts'
 
 /** A node with its center and size. */
-export interface PlacedNode extends GraphNode {
+export interface PositionedDiagramNode extends DiagramNode {
   readonly x: number
   readonly y: number
   readonly width: number
@@ -10,16 +10,16 @@ export interface PlacedNode extends GraphNode {
   readonly lines: readonly string[]
 }
 /** An edge as a quadratic curve, with the position of its label. */
-export interface PlacedEdge extends GraphEdge {
+export interface PositionedDiagramEdge extends DiagramEdge {
   readonly path: string
   readonly labelX: number
   readonly labelY: number
 }
-export interface PlacedGraph {
+export interface DiagramLayout {
   readonly width: number
   readonly height: number
-  readonly nodes: readonly PlacedNode[]
-  readonly edges: readonly PlacedEdge[]
+  readonly nodes: readonly PositionedDiagramNode[]
+  readonly edges: readonly PositionedDiagramEdge[]
   readonly groups: readonly {
     readonly label: string
     readonly x: number
@@ -41,13 +41,13 @@ const groupPad = 14
 const maxWidthPx = 620
 
 /** Lays out a diagram. A horizontal diagram that would be too wide is laid out vertically. */
-export function placeGraph(graph: Graph): PlacedGraph {
+export function layOutDiagram(graph: DiagramGraph): DiagramLayout {
   const placed = layOut(graph, graph.across)
   return graph.across && placed.width > maxWidthPx ? layOut(graph, false) : placed
 }
 
-function layOut(graph: Graph, across: boolean): PlacedGraph {
-  const layers = layersOf(graph)
+function layOut(graph: DiagramGraph, across: boolean): DiagramLayout {
+  const layers = assignDiagramLayers(graph)
   const sized = new Map(graph.nodes.map((node) => [node.id, measureNode(node)]))
   const along = (id: string) => (across ? sized.get(id)!.width : sized.get(id)!.height)
   const aside = (id: string) => (across ? sized.get(id)!.height : sized.get(id)!.width)
@@ -65,7 +65,7 @@ function layOut(graph: Graph, across: boolean): PlacedGraph {
     }
     at += thickness + gapAlong + getLabelSpace(graph, layer, layers[index + 1] ?? [], across)
   }
-  const nodes = graph.nodes.map((node): PlacedNode => {
+  const nodes = graph.nodes.map((node): PositionedDiagramNode => {
     const center = centers.get(node.id)!
     const [x, y] = across ? [center.along, center.aside] : [center.aside, center.along]
     return { ...node, ...sized.get(node.id)!, x, y }
@@ -75,7 +75,7 @@ function layOut(graph: Graph, across: boolean): PlacedGraph {
 
 /** Returns the extra space that edge labels need between two layers. */
 function getLabelSpace(
-  { edges }: Graph,
+  { edges }: DiagramGraph,
   layer: readonly string[],
   next: readonly string[],
   across: boolean,
@@ -88,7 +88,7 @@ function getLabelSpace(
   return across ? longest * charPx * 0.9 : longest > 0 ? linePx : 0
 }
 
-function measureNode({ label, shape }: GraphNode) {
+function measureNode({ label, shape }: DiagramNode) {
   if (shape === 'point') return { width: 12, height: 12, lines: [] }
   const lines = wrapLabel(label, 22)
   const longest = Math.max(...lines.map((line) => line.length))
@@ -112,7 +112,7 @@ function wrapLabel(text: string, maxLength: number): string[] {
 }
 
 /** Assigns nodes to layers by their longest path from a source, ignoring back edges. */
-export function layersOf({ nodes, edges }: Graph): string[][] {
+export function assignDiagramLayers({ nodes, edges }: DiagramGraph): string[][] {
   const backEdges = findBackEdges(nodes, edges)
   const forward = edges.filter((edge) => edge.from !== edge.to && !backEdges.has(edge))
   const depth = new Map(nodes.map(({ id }) => [id, 0]))
@@ -131,8 +131,11 @@ export function layersOf({ nodes, edges }: Graph): string[][] {
 }
 
 /** Finds the edges that close a cycle in a depth-first search. */
-function findBackEdges(nodes: readonly GraphNode[], edges: readonly GraphEdge[]): Set<GraphEdge> {
-  const backEdges = new Set<GraphEdge>()
+function findBackEdges(
+  nodes: readonly DiagramNode[],
+  edges: readonly DiagramEdge[],
+): Set<DiagramEdge> {
+  const backEdges = new Set<DiagramEdge>()
   const state = new Map<string, 'open' | 'done'>()
   const visit = (id: string) => {
     state.set(id, 'open')
@@ -150,8 +153,8 @@ function findBackEdges(nodes: readonly GraphNode[], edges: readonly GraphEdge[])
 /** Sorts each layer by the mean position of each node's predecessors, and breaks ties by group. */
 function sortLayers(
   layers: string[][],
-  edges: readonly GraphEdge[],
-  nodes: readonly GraphNode[],
+  edges: readonly DiagramEdge[],
+  nodes: readonly DiagramNode[],
 ): string[][] {
   const groupById = new Map(nodes.map(({ id, group }) => [id, group ?? '']))
   for (const [index, layer] of layers.entries()) {
@@ -174,11 +177,11 @@ function sortLayers(
 }
 
 function addEdgesAndGroups(
-  graph: Graph,
-  nodes: readonly PlacedNode[],
+  graph: DiagramGraph,
+  nodes: readonly PositionedDiagramNode[],
   layers: readonly (readonly string[])[],
   across: boolean,
-): PlacedGraph {
+): DiagramLayout {
   const byId = new Map(nodes.map((node) => [node.id, node]))
   const layerById = new Map(layers.flatMap((layer, at) => layer.map((id) => [id, at] as const)))
   const edges = graph.edges.map((edge) => {
@@ -205,12 +208,12 @@ function getBend(span: number, hasReverseEdge: boolean): number {
 }
 
 function createCurve(
-  edge: GraphEdge,
-  from: PlacedNode,
-  to: PlacedNode,
+  edge: DiagramEdge,
+  from: PositionedDiagramNode,
+  to: PositionedDiagramNode,
   bend: number,
   across: boolean,
-): PlacedEdge {
+): PositionedDiagramEdge {
   const [dx, dy] = [to.x - from.x, to.y - from.y]
   const length = Math.hypot(dx, dy) || 1
   // Curves bend to the left of their direction, which separates two opposite edges.
@@ -231,7 +234,7 @@ function createCurve(
 /**
  * Returns where the line from a node's center toward a point crosses its border, plus `gap` pixels.
  */
-function intersectBorder(node: PlacedNode, x: number, y: number, gap: number) {
+function intersectBorder(node: PositionedDiagramNode, x: number, y: number, gap: number) {
   const [dx, dy] = [x - node.x, y - node.y]
   const scale = Math.min(
     (node.width / 2 + gap) / Math.max(Math.abs(dx), 1e-6),
@@ -244,7 +247,7 @@ function intersectBorder(node: PlacedNode, x: number, y: number, gap: number) {
 const round = (value: number) => Math.round(value * 10) / 10
 
 /** Translates the layout and computes bounds that contain all nodes, groups, and edge labels. */
-function fitToBounds(layout: Omit<PlacedGraph, 'width' | 'height'>): PlacedGraph {
+function fitToBounds(layout: Omit<DiagramLayout, 'width' | 'height'>): DiagramLayout {
   const xs: number[] = []
   const ys: number[] = []
   for (const { x, y, width, height } of layout.nodes) {

@@ -1,14 +1,14 @@
 /** Parses the subset of Mermaid that lessons use: flowcharts and state diagrams. */
 
-export type Shape = 'box' | 'round' | 'store' | 'choice' | 'point'
-export interface GraphNode {
+export type DiagramNodeShape = 'box' | 'round' | 'store' | 'choice' | 'point'
+export interface DiagramNode {
   readonly id: string
   label: string
-  shape: Shape
+  shape: DiagramNodeShape
   /** The ID of the subgraph that contains the node. */
   group: string | null
 }
-export interface GraphEdge {
+export interface DiagramEdge {
   readonly from: string
   readonly to: string
   readonly label: string
@@ -17,14 +17,14 @@ export interface GraphEdge {
   readonly plain: boolean
 }
 /** A parsed diagram. `across` is true if it flows horizontally. */
-export interface Graph {
+export interface DiagramGraph {
   readonly across: boolean
-  readonly nodes: readonly GraphNode[]
-  readonly edges: readonly GraphEdge[]
+  readonly nodes: readonly DiagramNode[]
+  readonly edges: readonly DiagramEdge[]
   readonly groups: readonly { readonly id: string; readonly label: string }[]
 }
 
-const shapes: readonly [open: string, close: string, shape: Shape][] = [
+const shapes: readonly [open: string, close: string, shape: DiagramNodeShape][] = [
   ['[(', ')]', 'store'],
   ['((', '))', 'round'],
   ['([', '])', 'round'],
@@ -34,7 +34,7 @@ const shapes: readonly [open: string, close: string, shape: Shape][] = [
 ]
 
 /** Returns null for an unsupported diagram type. */
-export function parseGraph(source: string): Graph | null {
+export function parseMermaidDiagram(source: string): DiagramGraph | null {
   const lines = source
     .split('\n')
     .map((line) => line.replace(/%%.*$/, '').trim())
@@ -47,8 +47,8 @@ export function parseGraph(source: string): Graph | null {
 
 class DiagramParser {
   #across: boolean
-  readonly #nodes = new Map<string, GraphNode>()
-  readonly #edges: GraphEdge[] = []
+  readonly #nodes = new Map<string, DiagramNode>()
+  readonly #edges: DiagramEdge[] = []
   readonly #groups: { id: string; label: string }[] = []
   readonly #groupStack: string[] = []
 
@@ -56,7 +56,7 @@ class DiagramParser {
     this.#across = across
   }
 
-  flow(lines: readonly string[]): Graph {
+  flow(lines: readonly string[]): DiagramGraph {
     for (const line of lines) {
       const group =
         /^subgraph\s+([\w-]+)\s*(?:\[(.*)\])?$/.exec(line) ?? /^subgraph\s+(.+)$/.exec(line)
@@ -69,7 +69,7 @@ class DiagramParser {
     return this.#toGraph()
   }
 
-  states(lines: readonly string[]): Graph {
+  states(lines: readonly string[]): DiagramGraph {
     for (const line of lines) {
       const arrow = /^(.+?)\s*-->\s*([^:]+?)\s*(?::\s*(.*))?$/.exec(line)
       const named = /^state\s+"(.+)"\s+as\s+([\w-]+)$/.exec(line)
@@ -83,7 +83,7 @@ class DiagramParser {
     return this.#toGraph()
   }
 
-  #toGraph(): Graph {
+  #toGraph(): DiagramGraph {
     return {
       across: this.#across,
       nodes: [...this.#nodes.values()],
@@ -110,11 +110,11 @@ class DiagramParser {
     return point.id
   }
 
-  #getOrAddNode(id: string): GraphNode {
+  #getOrAddNode(id: string): DiagramNode {
     const existing = this.#nodes.get(id)
     if (existing) return existing
     const label = id.replace(/_/g, ' ')
-    const node: GraphNode = { id, label, shape: 'box', group: this.#groupStack.at(-1) ?? null }
+    const node: DiagramNode = { id, label, shape: 'box', group: this.#groupStack.at(-1) ?? null }
     this.#nodes.set(id, node)
     return node
   }

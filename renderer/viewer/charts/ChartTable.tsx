@@ -1,12 +1,12 @@
 import { useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { short } from './LineDrawing.tsx'
-import type { Chart } from './specs.ts'
+import { formatAxisNumber } from './LineDrawing.tsx'
+import type { MetricChart } from './specs.ts'
 
 const maxRows = 60
 
 /** Shows a chart's data as an accessible table. Clicking a time moves the cursor there. */
-export function ChartTable({ chart }: { chart: Chart }) {
+export function ChartDataTable({ chart }: { chart: MetricChart }) {
   const store = useRunStore()
   const longest = chart.lines.reduce((a, b) => (b.points.length > a.points.length ? b : a))
   const stride = Math.max(1, Math.ceil(longest.points.length / maxRows))
@@ -36,13 +36,13 @@ export function ChartTable({ chart }: { chart: Chart }) {
                   className="link num"
                   onClick={() => store.seekTime(atMs * 1_000)}
                 >
-                  {short(atMs / 1_000)} s
+                  {formatAxisNumber(atMs / 1_000)} s
                 </button>
               </td>
               {columns.map(({ label, points }) => {
                 const next = times[index + 1]?.atMs ?? Number.POSITIVE_INFINITY
                 const value = points.find((point) => point.atMs >= atMs && point.atMs < next)?.value
-                return <td key={label}>{value === undefined ? '' : short(value)}</td>
+                return <td key={label}>{value === undefined ? '' : formatAxisNumber(value)}</td>
               })}
             </tr>
           ))}

@@ -1,29 +1,34 @@
 import type { ComponentType } from 'react'
 import { memo, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
-import { servicesOf } from '../../../app/trace/indexes/lane-order.ts'
+import { listTraceServices } from '../../../app/trace/indexes/lane-order.ts'
 import { formatShortcut } from '../../commands/command-registry.ts'
-import { namesOf } from '../../compare/run-labels.ts'
-import { useCompared } from '../../compare/use-compared.ts'
+import { getComparedRunNames } from '../../compare/run-labels.ts'
+import { useRunDiff } from '../../compare/use-compared.ts'
 import { Button } from '../../controls/Button.tsx'
-import { Empty } from '../../controls/Empty.tsx'
+import { EmptyState } from '../../controls/Empty.tsx'
 import { useStore } from '../../create-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { Measured } from '../../run-settings/Host.tsx'
+import { MeasuredOnMachineLabel } from '../../run-settings/Host.tsx'
 import { labStore } from '../../store/lab.ts'
 import { panesStore } from '../../store/panes.ts'
-import { colourOf } from '../../theme/colours.ts'
-import { endUsOf } from '../timeline/use-time-window.ts'
-import { ChartTable } from './ChartTable.tsx'
-import { Distributions } from './Distributions.tsx'
-import { knownAt } from './known-at-cursor.ts'
-import { LineDrawing, otherDash, plotEdges } from './LineDrawing.tsx'
-import { States } from './States.tsx'
-import { type Chart, chartMeant, chartsOf, withOther } from './specs.ts'
+import { getServiceColorByName } from '../../theme/colours.ts'
+import { getRunEndUs } from '../timeline/use-time-window.ts'
+import { ChartDataTable } from './ChartTable.tsx'
+import { LatencyDistributionCharts } from './Distributions.tsx'
+import { limitChartToCursor } from './known-at-cursor.ts'
+import { chartPlotInsets, comparedRunDash, MetricLineChart } from './LineDrawing.tsx'
+import { StateTimelineChart } from './States.tsx'
+import {
+  buildMetricCharts,
+  findChartByNameOrTopic,
+  type MetricChart,
+  overlayComparedCharts,
+} from './specs.ts'
 import './charts.css'
 
 /** Charts the run's rates, latencies, queues, and custom metrics over time. */
-export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }> }) {
+export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }> }) {
   const series = useRun((run) => run.series)
   const reader = useRun((run) => run.reader)
   const phase = useRun((run) => run.phase)
@@ -32,21 +37,27 @@ export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }
   const declaredCharts = useStore(labStore, (state) =>
     state.contents?.summary.id === lab ? state.contents?.summary.description?.charts : undefined,
   )
-  const services = useMemo(() => servicesOf(reader), [reader])
-  const diff = useCompared()
+  const services = useMemo(() => listTraceServices(reader), [reader])
+  const diff = useRunDiff()
   const readings = useRun((run) => run.readings)
-  const observationCount = useRun((run) => run.readings.happened.rows.length)
+  const observationCount = useRun((run) => run.readings.eventTimeMetrics.rows.length)
   const charts = useMemo(() => {
-    const buildCharts = (metrics: typeof series, { happened: eventTimeIndex }: typeof readings) =>
-      chartsOf(metrics, declaredCharts ?? [], services, (metric) => eventTimeIndex.of(metric))
+    const buildCharts = (
+      metrics: typeof series,
+      { eventTimeMetrics: eventTimeIndex }: typeof readings,
+    ) =>
+      buildMetricCharts(metrics, declaredCharts ?? [], services, (metric) =>
+        eventTimeIndex.getSamples(metric),
+      )
     const currentCharts = buildCharts(series, readings)
     return diff
-      ? withOther(currentCharts, buildCharts(diff.b.series, diff.b.readings))
+      ? overlayComparedCharts(currentCharts, buildCharts(diff.b.series, diff.b.readings))
       : currentCharts
   }, [series, declaredCharts, services, diff, readings, observationCount])
   const containerRef = useRef<HTMLElement>(null)
   const chartRequest = useStore(panesStore, (state) => state.chart)
-  const requestedChart = (chartRequest && chartMeant(charts, chartRequest.name)) ?? undefined
+  const requestedChart =
+    (chartRequest && findChartByNameOrTopic(charts, chartRequest.name)) ?? undefined
   // The main chart is large and comes first. It is the one that the lesson refers to, or else the
   // lab's first chart.
   const main = requestedChart ?? charts[0]
@@ -56,14 +67,14 @@ export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }
   }, [requestedChart, chartRequest])
   if (charts.length === 0) {
     return (
-      <Empty>
+      <EmptyState>
         <p>{t('charts.throughputLatencyQueuesAnd')}</p>
         <p>
           {phase === 'running' || phase === 'starting'
             ? t('charts.itIsRunningThey')
             : t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}
         </p>
-      </Empty>
+      </EmptyState>
     )
   }
   return (
@@ -76,17 +87,17 @@ export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }
     >
       {diff && (
         <p className="chart-other">
-          <LineSample colour="var(--ink)" width={1.5} /> {namesOf(diff).a}
-          <LineSample colour="var(--ink)" width={1} dash={otherDash} />{' '}
-          {t('charts.compared', { name: namesOf(diff).b })}
+          <LineSample colour="var(--ink)" width={1.5} /> {getComparedRunNames(diff).a}
+          <LineSample colour="var(--ink)" width={1} dash={comparedRunDash} />{' '}
+          {t('charts.compared', { name: getComparedRunNames(diff).b })}
         </p>
       )}
       {isMeasured && (
         <p className="chart-measured">
-          <Measured />
+          <MeasuredOnMachineLabel />
         </p>
       )}
-      <States />
+      <StateTimelineChart />
       {[main!, ...charts.filter((chart) => chart !== main)].map((chart) => (
         <ChartView
           key={chart.id}
@@ -97,7 +108,7 @@ export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }
           isMeant={chart === requestedChart}
         />
       ))}
-      <Distributions />
+      <LatencyDistributionCharts />
     </section>
   )
 }
@@ -124,18 +135,20 @@ function LineSample(props: { colour: string | undefined; width: number; dash?: s
  * Limits an event-time chart to the data that is known at the cursor. Other charts are returned
  * unchanged.
  */
-function useChartAtCursor(fullChart: Chart): Chart {
+function useChartAtCursor(fullChart: MetricChart): MetricChart {
   const isWindowed = fullChart.windowMs !== undefined
   const isCompared = isWindowed && fullChart.lines.some(({ other: diff }) => diff)
-  const row = useRun((run) => (isWindowed ? run.readings.happened.rows.lastUpTo(run.cursorRow) : 0))
+  const row = useRun((run) =>
+    isWindowed ? run.readings.eventTimeMetrics.rows.lastUpTo(run.cursorRow) : 0,
+  )
   const nowUs = useRun((run) => (isCompared ? run.nowUs : 0))
-  const chart = useMemo(() => knownAt(fullChart, row, nowUs), [fullChart, row, nowUs])
+  const chart = useMemo(() => limitChartToCursor(fullChart, row, nowUs), [fullChart, row, nowUs])
   // Deferring lets React skip chart updates that it has no time for during playback.
   return useDeferredValue(chart)
 }
 
 function ChartView(props: {
-  chart: Chart
+  chart: MetricChart
   services: readonly string[]
   isMain: boolean
   isMeant: boolean
@@ -144,10 +157,10 @@ function ChartView(props: {
   const { SaveMenu, chart: fullChart, services, isMain, isMeant } = props
   const chart = useChartAtCursor(fullChart)
   const [asTable, setAsTable] = useState(false)
-  const endMs = useRun(endUsOf) / 1_000
+  const endMs = useRun(getRunEndUs) / 1_000
   const isCovered = useRun(({ cover }) => Boolean(cover))
   const colours = useMemo(
-    () => fullChart.lines.map(({ service }) => colourOf(services, service)),
+    () => fullChart.lines.map(({ service }) => getServiceColorByName(services, service)),
     [fullChart, services],
   )
   if (fullChart.lines.every(({ points, other: diff = [] }) => points.length + diff.length === 0)) {
@@ -175,10 +188,10 @@ function ChartView(props: {
         <SaveMenu title={chart.title} />
       </figcaption>
       {asTable ? (
-        <ChartTable chart={chart} />
+        <ChartDataTable chart={chart} />
       ) : (
         <div className="chart-plot">
-          <LineDrawing chart={chart} whole={fullChart} colours={colours} endMs={endMs} />
+          <MetricLineChart chart={chart} whole={fullChart} colours={colours} endMs={endMs} />
           <CrashOverlay endMs={endMs} />
           <Playhead endMs={endMs} />
         </div>
@@ -188,7 +201,7 @@ function ChartView(props: {
   )
 }
 
-const Legend = memo(function Legend(props: { chart: Chart; colours: readonly string[] }) {
+const Legend = memo(function Legend(props: { chart: MetricChart; colours: readonly string[] }) {
   const { chart, colours } = props
   return (
     <ul className="chart-legend">
@@ -222,7 +235,7 @@ const CrashOverlay = memo(function CrashOverlay({ endMs }: { endMs: number }) {
       .map(({ from, to }) => ({ from: share(from), to: to > rows ? 1 : share(to) }))
   }, [readings, rows, hasEnded, endMs])
   return (
-    <div className="chart-crashes" style={plotEdges} aria-hidden="true">
+    <div className="chart-crashes" style={chartPlotInsets} aria-hidden="true">
       {spans.map(({ from, to }, i) => (
         <i key={i} style={{ left: `${from * 100}%`, width: `${(to - from) * 100}%` }} />
       ))}
@@ -243,7 +256,7 @@ function Playhead({ endMs }: { endMs: number }) {
     // biome-ignore lint/a11y/noStaticElementInteractions: this is only a shortcut for mouse users
     <div
       className="chart-now"
-      style={plotEdges}
+      style={chartPlotInsets}
       onClick={(event) => {
         const { left, width } = event.currentTarget.getBoundingClientRect()
         store.pause()

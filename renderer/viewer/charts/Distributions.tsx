@@ -2,7 +2,12 @@ import { memo, useMemo } from 'react'
 import { formatDuration } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { type Distribution, distributionsOf, histogramOf, quantile } from './distribution.ts'
+import {
+  computeLatencyDistributions,
+  computeLatencyHistogram,
+  getSortedQuantile,
+  type RequestLatencyDistribution,
+} from './distribution.ts'
 
 const bucketCount = 36
 const size = { width: 320, height: 112 } as const
@@ -16,12 +21,12 @@ const labelPx = 24
 const formatLatency = (ms: number) => formatDuration(ms * 1_000)
 
 /** Shows a latency histogram and a percentile curve for the most frequent request types. */
-export const Distributions = memo(function Distributions() {
+export const LatencyDistributionCharts = memo(function Distributions() {
   const readings = useRun((run) => run.readings)
   const isDone = useRun(({ result }) => result !== null)
   const rows = useRun((run) => run.rows)
   const distributions = useMemo(
-    () => (isDone && rows === readings.trace.count ? distributionsOf(readings) : []),
+    () => (isDone && rows === readings.trace.count ? computeLatencyDistributions(readings) : []),
     [readings, isDone, rows],
   )
   return distributions.flatMap((distribution) => [
@@ -30,9 +35,9 @@ export const Distributions = memo(function Distributions() {
   ])
 })
 
-function Histogram({ distribution }: { distribution: Distribution }) {
+function Histogram({ distribution }: { distribution: RequestLatencyDistribution }) {
   const { name, tookMs } = distribution
-  const bars = histogramOf(distribution, bucketCount)
+  const bars = computeLatencyHistogram(distribution, bucketCount)
   const maxCount = Math.max(...bars.map(({ count }) => count))
   const width = size.width / bucketCount
   const [minMs, maxMs] = [bars[0]!.fromMs, bars.at(-1)!.toMs]
@@ -40,7 +45,7 @@ function Histogram({ distribution }: { distribution: Distribution }) {
   const x = (ms: number) =>
     (Math.log(Math.max(minMs, ms) / minMs) / Math.log(maxMs / minMs)) * size.width
   const descriptions = markedQuantiles.map((share) =>
-    t('charts.within', { share: share * 100, ms: formatLatency(quantile(tookMs, share)) }),
+    t('charts.within', { share: share * 100, ms: formatLatency(getSortedQuantile(tookMs, share)) }),
   )
   return (
     <figure className="chart">
@@ -76,8 +81,8 @@ function Histogram({ distribution }: { distribution: Distribution }) {
           </rect>
         ))}
         {markedQuantiles.map((share, i) => {
-          const markX = x(quantile(tookMs, share))
-          const previousX = i === 0 ? -99 : x(quantile(tookMs, markedQuantiles[i - 1]!))
+          const markX = x(getSortedQuantile(tookMs, share))
+          const previousX = i === 0 ? -99 : x(getSortedQuantile(tookMs, markedQuantiles[i - 1]!))
           return (
             <g key={share}>
               <path className="histogram-mark" d={`M${markX} 12V${size.height}`} />
@@ -101,14 +106,18 @@ function Histogram({ distribution }: { distribution: Distribution }) {
   )
 }
 
-function Percentiles({ distribution: { name, tookMs } }: { distribution: Distribution }) {
+function Percentiles({
+  distribution: { name, tookMs },
+}: {
+  distribution: RequestLatencyDistribution
+}) {
   const maxMs = tookMs.at(-1)!
   const step = size.width / (curveQuantiles.length - 1)
   const y = (ms: number) => size.height - (ms / maxMs) * (size.height - 12)
   const points = curveQuantiles.map((share, i) => ({
     share,
     x: i * step,
-    ms: quantile(tookMs, share),
+    ms: getSortedQuantile(tookMs, share),
   }))
   const path = points.map(({ x, ms }, i) => `${i === 0 ? 'M' : 'L'}${x} ${y(ms)}`).join('')
   return (

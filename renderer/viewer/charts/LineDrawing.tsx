@@ -1,15 +1,15 @@
 import { memo, useMemo } from 'react'
 import { CartesianGrid, Line, LineChart, ResponsiveContainer, XAxis, YAxis } from 'recharts'
-import { roundStep } from '../timeline/ticks.ts'
-import { ticksTo } from './scales.ts'
-import type { Chart } from './specs.ts'
+import { roundUpToTickStep } from '../timeline/ticks.ts'
+import { computeAxisTicks } from './scales.ts'
+import type { MetricChart } from './specs.ts'
 
 const axisPx = 44
 const marginPx = { top: 6, right: 12, bottom: 0, left: 0 }
 const axisHeightPx = 18
 
 /** The insets of the plot area, for positioning overlays. */
-export const plotEdges = {
+export const chartPlotInsets = {
   left: axisPx + marginPx.left,
   right: marginPx.right,
   top: marginPx.top,
@@ -19,7 +19,7 @@ export const plotEdges = {
 /**
  * The dash pattern of the compared run, whose lines are also thinner than those of the current run.
  */
-export const otherDash = '1.5 2.5'
+export const comparedRunDash = '1.5 2.5'
 const baseLineProps = {
   dot: false,
   activeDot: false,
@@ -31,9 +31,9 @@ const baseLineProps = {
  * Draws a chart's lines once per run; the cursor is a separate overlay. An event-time chart is
  * redrawn whenever its known data changes, and takes its y-axis from `whole`.
  */
-export const LineDrawing = memo(function LineDrawing(props: {
-  chart: Chart
-  whole: Chart
+export const MetricLineChart = memo(function LineDrawing(props: {
+  chart: MetricChart
+  whole: MetricChart
   colours: readonly string[]
   endMs: number
 }) {
@@ -57,7 +57,7 @@ export const LineDrawing = memo(function LineDrawing(props: {
           tickLine={false}
           axisLine={{ stroke: 'var(--line)' }}
           tickFormatter={(ms: number) =>
-            endMs >= 2_000 ? `${short(ms / 1_000)} s` : `${short(ms)} ms`
+            endMs >= 2_000 ? `${formatAxisNumber(ms / 1_000)} s` : `${formatAxisNumber(ms)} ms`
           }
           ticks={ticks}
           minTickGap={24}
@@ -67,7 +67,7 @@ export const LineDrawing = memo(function LineDrawing(props: {
           tick={{ className: 'chart-tick' }}
           tickLine={false}
           axisLine={false}
-          tickFormatter={short}
+          tickFormatter={formatAxisNumber}
           {...(valueTicks
             ? { ticks: valueTicks, domain: [0, valueTicks.at(-1)!] }
             : { tickCount: 4 })}
@@ -91,7 +91,7 @@ export const LineDrawing = memo(function LineDrawing(props: {
                 dataKey={`o${i}`}
                 stroke={colours[i] ?? 'var(--s0)'}
                 strokeWidth={1}
-                strokeDasharray={otherDash}
+                strokeDasharray={comparedRunDash}
                 type={type}
                 {...baseLineProps}
               />
@@ -103,9 +103,9 @@ export const LineDrawing = memo(function LineDrawing(props: {
 })
 
 /** Merges the points of all lines by time, in the format that Recharts expects. */
-function mergePointsByTime({ lines }: Chart): Record<string, number>[] {
+function mergePointsByTime({ lines }: MetricChart): Record<string, number>[] {
   const byTime = new Map<number, Record<string, number>>()
-  const add = (key: string, points: Chart['lines'][number]['points']) => {
+  const add = (key: string, points: MetricChart['lines'][number]['points']) => {
     for (const { atMs, value } of points) {
       const entry = byTime.get(atMs) ?? { atMs }
       entry[key] = value
@@ -121,19 +121,21 @@ function mergePointsByTime({ lines }: Chart): Record<string, number>[] {
 
 /** Returns four to nine round tick times from 0 to the end. */
 function computeTimeTicks(endMs: number): number[] {
-  const step = roundStep(Math.max(1, endMs) / 8)
+  const step = roundUpToTickStep(Math.max(1, endMs) / 8)
   return Array.from({ length: Math.floor(endMs / step) + 1 }, (_, i) => i * step)
 }
 
 /** Returns round y-axis ticks, or null if any value is negative. */
-function computeValueTicks({ lines }: Chart): number[] | null {
+function computeValueTicks({ lines }: MetricChart): number[] | null {
   const values = lines.flatMap(({ points, other = [] }) => [...points, ...other])
   const minValue = values.reduce((low, { value }) => Math.min(low, value), 0)
-  return minValue < 0 ? null : ticksTo(values.reduce((high, { value }) => Math.max(high, value), 0))
+  return minValue < 0
+    ? null
+    : computeAxisTicks(values.reduce((high, { value }) => Math.max(high, value), 0))
 }
 
 /** Formats a number compactly for an axis, such as `15k` or `0.25`. */
-export function short(value: number): string {
+export function formatAxisNumber(value: number): string {
   const size = Math.abs(value)
   if (size >= 1e6) return `${Number((value / 1e6).toFixed(1))}M`
   if (size >= 10_000) return `${Number((value / 1e3).toFixed(1))}k`

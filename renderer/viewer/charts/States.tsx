@@ -2,9 +2,9 @@ import { memo, useMemo } from 'react'
 import { formatDuration } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { endUsOf } from '../timeline/use-time-window.ts'
-import { useLanes } from '../use-lanes.ts'
-import { stateLines } from './states.ts'
+import { getRunEndUs } from '../timeline/use-time-window.ts'
+import { useDisplayedLanes } from '../use-lanes.ts'
+import { buildStateTimelines } from './states.ts'
 
 /**
  * The color intensity, in percent, of each distinct value. The first value is treated as the normal
@@ -16,14 +16,14 @@ const intensities = [18, 78, 48, 34, 62, 92] as const
  * Shows states such as open, up, or leader over time, with one row per variable in its service's
  * color.
  */
-export const States = memo(function States() {
+export const StateTimelineChart = memo(function States() {
   const readings = useRun((run) => run.readings)
   const isDone = useRun(({ result }) => result !== null)
   const rows = useRun((run) => run.rows)
-  const endMs = useRun(endUsOf) / 1_000
-  const lanes = useLanes()
+  const endMs = useRun(getRunEndUs) / 1_000
+  const lanes = useDisplayedLanes()
   const lines = useMemo(
-    () => (isDone && rows === readings.trace.count ? stateLines(readings, endMs) : []),
+    () => (isDone && rows === readings.trace.count ? buildStateTimelines(readings, endMs) : []),
     [readings, isDone, rows, endMs],
   )
   if (lines.length === 0) return null

@@ -5,7 +5,7 @@ import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { findRequestRow } from '../../../app/trace/message-endpoints.ts'
 
 /** The latencies of the successful requests of one type. */
-export interface Distribution {
+export interface RequestLatencyDistribution {
   /** The load and method, such as `clients.get`. */
   readonly name: string
   /** Latencies in ascending order. */
@@ -19,7 +19,7 @@ const minSamples = 20
  * Returns the distributions of external requests that got a response, starting with the most
  * frequent type.
  */
-export function distributionsOf({ trace }: IndexedTrace): Distribution[] {
+export function computeLatencyDistributions({ trace }: IndexedTrace): RequestLatencyDistribution[] {
   const latenciesByName = new Map<string, number[]>()
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
@@ -46,11 +46,11 @@ export function distributionsOf({ trace }: IndexedTrace): Distribution[] {
 }
 
 /** Returns the nearest-rank quantile of sorted values. `fraction` ranges from 0 to 1. */
-export function quantile(sorted: Float64Array, fraction: number): number {
+export function getSortedQuantile(sorted: Float64Array, fraction: number): number {
   return sorted[Math.max(0, Math.ceil(fraction * sorted.length) - 1)] ?? 0
 }
 
-export interface Column {
+export interface LatencyHistogramBucket {
   readonly fromMs: number
   readonly toMs: number
   readonly count: number
@@ -60,7 +60,10 @@ export interface Column {
  * Builds a histogram with logarithmic buckets, because slow requests are often many times slower
  * than typical ones.
  */
-export function histogramOf({ tookMs }: Distribution, bucketCount: number): Column[] {
+export function computeLatencyHistogram(
+  { tookMs }: RequestLatencyDistribution,
+  bucketCount: number,
+): LatencyHistogramBucket[] {
   const minMs = Math.max(0.01, tookMs[0]!)
   const maxMs = Math.max(minMs * 1.2, tookMs.at(-1)!)
   const ratio = (maxMs / minMs) ** (1 / bucketCount)

@@ -1,19 +1,19 @@
-import type { Chart } from './specs.ts'
-import { windowed } from './time-buckets.ts'
+import type { MetricChart } from './specs.ts'
+import { sumByEventTimeWindow } from './time-buckets.ts'
 
 /**
  * Limits an event-time chart to the data reported up to `row`, whose time is `nowUs`. Other charts
  * are returned unchanged.
  */
-export function knownAt(chart: Chart, row: number, nowUs: number): Chart {
+export function limitChartToCursor(chart: MetricChart, row: number, nowUs: number): MetricChart {
   const { lines, windowMs } = chart
   if (windowMs === undefined) return chart
-  const currentPoints = windowed(
+  const currentPoints = sumByEventTimeWindow(
     lines.map(({ told: observations = [] }) => observations),
     windowMs,
     (observation) => observation.row <= row,
   )
-  const comparedPoints = windowed(
+  const comparedPoints = sumByEventTimeWindow(
     lines.map(({ otherTold: observations = [] }) => observations),
     windowMs,
     (observation) => observation.toldUs <= nowUs,

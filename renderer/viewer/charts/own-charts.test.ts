@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest'
 import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
-import { drawnBy } from '../../../tests/fixtures/trace.ts'
-import { distributionsOf, histogramOf, quantile } from './distribution.ts'
-import { chartsOf } from './specs.ts'
-import { stateLines } from './states.ts'
+import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
+import {
+  computeLatencyDistributions,
+  computeLatencyHistogram,
+  getSortedQuantile,
+} from './distribution.ts'
+import { buildMetricCharts } from './specs.ts'
+import { buildStateTimelines } from './states.ts'
 
 function indexTrace(text: string): IndexedTrace {
   const readings = new IndexedTrace()
-  for (const part of drawnBy(text).parts()) readings.trace.append(part)
-  readings.fold(() => false)
+  for (const part of parseTestTraceToWriter(text).parts()) readings.trace.append(part)
+  readings.indexRows(() => false)
   return readings
 }
 
@@ -23,7 +27,7 @@ test('charts a state that alternates between a few values, and ends its interval
     7000  checkout  restart
     8000  checkout  state  breaker 'closed'
   `)
-  expect(stateLines(readings, 10)).toEqual([
+  expect(buildStateTimelines(readings, 10)).toEqual([
     {
       label: 'checkout breaker',
       service: 'checkout',
@@ -48,12 +52,14 @@ test('measures the latency of external requests and excludes rejected ones', () 
     9000000  shop  arrive →order place
     9000000  shop  reject →order place =81 {"code":"refused"}
   `)
-  const [distribution, ...rest] = distributionsOf(readings)
+  const [distribution, ...rest] = computeLatencyDistributions(readings)
   expect(rest).toEqual([])
   expect(distribution!.name).toBe('shop.place')
   expect(distribution!.tookMs).toHaveLength(40)
-  expect([0.5, 0.95, 1].map((share) => quantile(distribution!.tookMs, share))).toEqual([20, 38, 40])
-  const columns = histogramOf(distribution!, 10)
+  expect([0.5, 0.95, 1].map((share) => getSortedQuantile(distribution!.tookMs, share))).toEqual([
+    20, 38, 40,
+  ])
+  const columns = computeLatencyHistogram(distribution!, 10)
   expect(columns.reduce((sum, { count }) => sum + count, 0)).toBe(40)
   expect(columns[0]!.fromMs).toBe(1)
   expect(columns.at(-1)!.toMs).toBeCloseTo(40)
@@ -68,7 +74,7 @@ test('gives each percentile in a shared chart its own label and dash pattern', (
     points,
   }))
   const getLines = (...series: string[]) =>
-    chartsOf(measured, [{ title: 'Waits', unit: 'ms', series }], [])[0]!.lines
+    buildMetricCharts(measured, [{ title: 'Waits', unit: 'ms', series }], [])[0]!.lines
   const both = getLines('a.get', 'b.get')
   expect(both.map(({ label }) => label)).toEqual([
     'a.get P50',

@@ -1,5 +1,5 @@
 /** Returns at most six round tick values that cover the range from 0 to `max`. */
-export function ticksTo(max: number): number[] {
+export function computeAxisTicks(max: number): number[] {
   if (!(max > 0)) return [0, 1]
   const roughStep = max / 4
   const magnitude = 10 ** Math.floor(Math.log10(roughStep))

@@ -1,9 +1,9 @@
 /** Builds a run's charts: rates, latencies, queues, and the lab's custom metrics. */
 import type { ChartSpec } from '../../../app/sdk/orrery.d.ts'
 import type { MetricSeries } from '../../../app/trace/format.ts'
-import type { Happening } from '../../../app/trace/indexes/event-time-metrics.ts'
+import type { EventTimeSample } from '../../../app/trace/indexes/event-time-metrics.ts'
 import { t } from '../../i18n/translate.ts'
-import { windowed } from './time-buckets.ts'
+import { sumByEventTimeWindow } from './time-buckets.ts'
 
 /** A line in a chart. Point times are in virtual milliseconds. */
 export interface ChartLine {
@@ -19,11 +19,11 @@ export interface ChartLine {
    * The observations behind the points of an event-time chart. `otherTold` holds those of the
    * compared run.
    */
-  readonly told?: readonly Happening[]
-  readonly otherTold?: readonly Happening[]
+  readonly told?: readonly EventTimeSample[]
+  readonly otherTold?: readonly EventTimeSample[]
 }
 
-export interface Chart {
+export interface MetricChart {
   readonly id: string
   readonly title: string
   readonly unit: string
@@ -42,17 +42,17 @@ const maxPoints = 500
 const dashes = ['', '5 3', '2 2', '8 3 2 3', '12 4', '1 4', '8 3 2 3 2 3', '3 6']
 
 /** Builds the charts of a run, starting with the most informative. */
-export function chartsOf(
+export function buildMetricCharts(
   series: readonly MetricSeries[],
   declared: readonly ChartSpec[],
   services: readonly string[],
-  getObservations: (metric: string) => readonly Happening[] = () => [],
-): Chart[] {
+  getObservations: (metric: string) => readonly EventTimeSample[] = () => [],
+): MetricChart[] {
   const latencies = series.filter(({ kind }) => kind === 'latency')
   const waiting = series.filter(({ name }) => /\.(inProgress|waiting)$/.test(name))
   const utilisation = series.filter(({ name }) => name.endsWith('.utilisation'))
   const chartedNames = new Set([...latencies, ...waiting, ...utilisation].map(({ name }) => name))
-  const charts: Chart[] = []
+  const charts: MetricChart[] = []
   /** The latency series whose percentiles already appear in a lab-defined chart. */
   const chartedLatencies = new Set<string>()
   for (const { title, unit, series: names, windowMs } of declared) {
@@ -66,7 +66,7 @@ export function chartsOf(
     if (windowMs !== undefined) {
       const counters = requestedSeries.filter(({ kind }) => kind === 'count')
       const observations = counters.map(({ name }) => getObservations(name))
-      const points = windowed(observations, windowMs)
+      const points = sumByEventTimeWindow(observations, windowMs)
       const lines = counters.map(({ name }, i) => {
         // Lines with equal values overlap, so each gets a different dash pattern.
         const dash = dashes[i % dashes.length]!
@@ -118,8 +118,11 @@ export function chartsOf(
 /**
  * Finds a chart by title, or the first chart for the topic `latency`, `throughput`, or `errors`.
  */
-export function chartMeant(charts: readonly Chart[], name: string): Chart | undefined {
-  const topicMatchers: Readonly<Record<string, (chart: Chart) => boolean>> = {
+export function findChartByNameOrTopic(
+  charts: readonly MetricChart[],
+  name: string,
+): MetricChart | undefined {
+  const topicMatchers: Readonly<Record<string, (chart: MetricChart) => boolean>> = {
     latency: ({ unit }) => unit === 'ms',
     throughput: ({ id }) => id === 'throughput',
     errors: ({ title }) => title.endsWith('.failed'),
@@ -130,7 +133,10 @@ export function chartMeant(charts: readonly Chart[], name: string): Chart | unde
 }
 
 /** Attaches the compared run's points to the lines that have the same label. */
-export function withOther(charts: readonly Chart[], others: readonly Chart[]): Chart[] {
+export function overlayComparedCharts(
+  charts: readonly MetricChart[],
+  others: readonly MetricChart[],
+): MetricChart[] {
   return charts.map((chart) => {
     const other = others.find(({ id }) => id === chart.id)
     if (other === undefined) return chart
@@ -158,11 +164,16 @@ function selectClientLatencies(
   latencies: readonly MetricSeries[],
   services: readonly string[],
 ): readonly MetricSeries[] {
-  const external = latencies.filter(({ name }) => !services.includes(ownerOf(name)))
+  const external = latencies.filter(({ name }) => !services.includes(getMetricOwner(name)))
   return (external.length > 0 ? external : latencies).slice(0, 4)
 }
 
-function createChart(id: string, title: string, unit: string, lines: readonly ChartLine[]): Chart {
+function createChart(
+  id: string,
+  title: string,
+  unit: string,
+  lines: readonly ChartLine[],
+): MetricChart {
   const busiest = [...lines].sort((a, b) => getPeak(b) - getPeak(a)).slice(0, maxLines)
   const visible = lines.filter((line) => busiest.includes(line))
   return { id, title, unit, lines: assignDashes(visible), left: lines.length - visible.length }
@@ -186,12 +197,12 @@ function assignDashes(lines: readonly ChartLine[]): ChartLine[] {
  * Returns the service or load that owns a series: `server` for `server#2.work`. Broker series have
  * no owning service.
  */
-export function ownerOf(name: string): string {
+export function getMetricOwner(name: string): string {
   return name.split('.')[0]!.split('#')[0]!
 }
 
 function findService(name: string, services: readonly string[]): string {
-  const owner = ownerOf(name)
+  const owner = getMetricOwner(name)
   return services.includes(owner) ? owner : ''
 }
 

@@ -5,17 +5,17 @@
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 
 /** An interval during which a value did not change. */
-export interface Stay {
+export interface StateValueInterval {
   readonly fromMs: number
   readonly toMs: number
   readonly value: string
 }
 /** The history of one state variable. */
-export interface StateLine {
+export interface StateVariableTimeline {
   /** The instance and variable, such as `checkout breaker`. */
   readonly label: string
   readonly service: string
-  readonly stays: readonly Stay[]
+  readonly stays: readonly StateValueInterval[]
 }
 
 const maxDistinctValues = 6
@@ -23,8 +23,11 @@ const maxLines = 12
 const maxUpdates = 2_000
 
 /** Returns the timelines of variables that alternate between two to six short values. */
-export function stateLines({ trace, values, lanes }: IndexedTrace, endMs: number): StateLine[] {
-  const lines: StateLine[] = []
+export function buildStateTimelines(
+  { trace, values, lanes }: IndexedTrace,
+  endMs: number,
+): StateVariableTimeline[] {
+  const lines: StateVariableTimeline[] = []
   for (const lane of lanes.shown) {
     const { name: instance, service, kind } = trace.lane(lane)
     if (kind !== 'service' || values.countOf(lane) > maxLines) continue
@@ -34,7 +37,7 @@ export function stateLines({ trace, values, lanes }: IndexedTrace, endMs: number
       if (labels.has(null) || labels.size < 2 || labels.size > maxDistinctValues) continue
       if (updates.length > maxUpdates) continue
       const getTimeMs = (row: number) => trace.time(row) / 1_000
-      const intervals = updates.flatMap(({ row, value }, i): Stay[] => {
+      const intervals = updates.flatMap(({ row, value }, i): StateValueInterval[] => {
         const next = updates[i + 1]?.row ?? Number.POSITIVE_INFINITY
         const crashRow = crashes.find((crash) => crash > row && crash < next)
         const toMs =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { knownAt } from './known-at-cursor.ts'
-import { chartsOf } from './specs.ts'
+import { limitChartToCursor } from './known-at-cursor.ts'
+import { buildMetricCharts } from './specs.ts'
 
 test('adds a late event to its window only after it has been reported', () => {
   const votes = { name: 'stream.votes', kind: 'count' as const, stepMs: 10, points: [] }
@@ -11,9 +11,11 @@ test('adds a late event to its window only after it has been reported', () => {
     { row: 7, toldUs: 40_000, atMs: 9, by: 5 },
   ]
   const declared = [{ title: 'Votes', unit: 'in 10 ms', series: ['stream.votes'], windowMs: 10 }]
-  const [chart] = chartsOf([votes], declared, ['stream'], () => observations)
+  const [chart] = buildMetricCharts([votes], declared, ['stream'], () => observations)
   const valuesAt = (row: number) =>
-    knownAt(chart!, row, 0).lines[0]!.points.map(({ atMs, value }) => `${value} from ${atMs}`)
+    limitChartToCursor(chart!, row, 0).lines[0]!.points.map(
+      ({ atMs, value }) => `${value} from ${atMs}`,
+    )
   expect(valuesAt(0)).toEqual([])
   expect(valuesAt(2)).toEqual(['1 from 0', '2 from 10', '0 from 20'])
   expect(valuesAt(7)).toEqual(['6 from 0', '2 from 10', '0 from 20'])

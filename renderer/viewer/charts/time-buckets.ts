@@ -1,6 +1,6 @@
-import type { Happening } from '../../../app/trace/indexes/event-time-metrics.ts'
+import type { EventTimeSample } from '../../../app/trace/indexes/event-time-metrics.ts'
 
-type Observations = readonly Happening[]
+type Observations = readonly EventTimeSample[]
 type Points = readonly { readonly atMs: number; readonly value: number }[]
 
 /**
@@ -8,10 +8,10 @@ type Points = readonly { readonly atMs: number; readonly value: number }[]
  * All nonempty lines have points at the same times: the start of each window and the end of the
  * last.
  */
-export function windowed(
+export function sumByEventTimeWindow(
   lines: readonly Observations[],
   windowMs: number,
-  isKnown: (observation: Happening) => boolean = () => true,
+  isKnown: (observation: EventTimeSample) => boolean = () => true,
 ): Points[] {
   const sums = lines.map((observations) => {
     const byWindow = new Map<number, number>()

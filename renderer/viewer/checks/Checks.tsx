@@ -1,23 +1,27 @@
-import { type CheckResult, isViolated, verdictWord } from '../../../app/protocol/run.ts'
+import {
+  type CheckResult,
+  getCheckResultLabel,
+  isCheckViolated,
+} from '../../../app/protocol/run.ts'
 import { formatShortcut } from '../../commands/command-registry.ts'
-import { Empty } from '../../controls/Empty.tsx'
+import { EmptyState } from '../../controls/Empty.tsx'
 import { Icon } from '../../controls/Icon.tsx'
-import { signOf, verdictOf } from '../../current-run/check-labels.ts'
+import { describeCheckOutcome, getCheckIcon } from '../../current-run/check-labels.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { verdictText } from '../../run-history/tree.ts'
-import { Comparisons } from './Comparisons.tsx'
+import { formatCheckSummary } from '../../run-history/tree.ts'
+import { CrossRunChecks } from './Comparisons.tsx'
 import './checks.css'
 
 /** Lists the lab's checks and their outcomes, failures first, with links to the witness events. */
-export function Checks({ onMakeCard }: { onMakeCard: (check: CheckResult) => void }) {
+export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult) => void }) {
   const result = useRun((run) => run.result)
   const phase = useRun((run) => run.phase)
   const problem = useRun((run) => run.problem)
   const spec = useRun((run) => run.spec)
   if (result === null) {
     return (
-      <Empty>
+      <EmptyState>
         {phase === 'failed' && problem ? (
           <p>{problem.message}</p>
         ) : (
@@ -26,11 +30,11 @@ export function Checks({ onMakeCard }: { onMakeCard: (check: CheckResult) => voi
         {phase === 'idle' && (
           <p>{t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}</p>
         )}
-      </Empty>
+      </EmptyState>
     )
   }
-  const failed = result.checks.filter(isViolated)
-  const others = result.checks.filter((check) => !isViolated(check))
+  const failed = result.checks.filter(isCheckViolated)
+  const others = result.checks.filter((check) => !isCheckViolated(check))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="scroll" tabIndex={0} aria-label={t('checks.checks')}>
@@ -48,8 +52,10 @@ export function Checks({ onMakeCard }: { onMakeCard: (check: CheckResult) => voi
           />
         ))}
       </ul>
-      {spec && result.host !== 'threads' && <Comparisons of={spec} />}
-      {result.checks.length === 0 && !problem && <Empty>{t('checks.thisLabChecksNothing')}</Empty>}
+      {spec && result.host !== 'threads' && <CrossRunChecks of={spec} />}
+      {result.checks.length === 0 && !problem && (
+        <EmptyState>{t('checks.thisLabChecksNothing')}</EmptyState>
+      )}
     </section>
   )
 }
@@ -65,13 +71,15 @@ function CheckItem({
 }) {
   const store = useRunStore()
   const rows = useRun((run) => run.rows)
-  const { words: description, link } = verdictOf(check, events)
+  const { words: description, link } = describeCheckOutcome(check, events)
   const row = Math.min(check.witness?.event ?? rows, rows)
   return (
-    <li className={verdictWord(check).replace(' ', '-')}>
+    <li className={getCheckResultLabel(check).replace(' ', '-')}>
       <span className="check-sign">
-        <Icon name={signOf(check)} size={14} />
-        <span className="hidden-text">{t('checks.verdict', { word: verdictWord(check) })}</span>
+        <Icon name={getCheckIcon(check)} size={14} />
+        <span className="hidden-text">
+          {t('checks.verdict', { word: getCheckResultLabel(check) })}
+        </span>
       </span>
       <div>
         <b>{check.name}</b>
@@ -93,7 +101,7 @@ function CheckItem({
               </button>
             </>
           )}
-          {isViolated(check) && (
+          {isCheckViolated(check) && (
             <>
               {' '}
               <button type="button" className="link" onClick={() => onMakeCard(check)}>
@@ -108,8 +116,8 @@ function CheckItem({
 }
 
 /** Summarizes the check outcomes for the pane's header. */
-export function CheckCount() {
+export function CheckResultSummary() {
   const result = useRun((run) => run.result)
   if (result === null || result.checks.length === 0) return null
-  return <span className="dim num">{verdictText(result.checks)}</span>
+  return <span className="dim num">{formatCheckSummary(result.checks)}</span>
 }

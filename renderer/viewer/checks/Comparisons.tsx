@@ -1,23 +1,27 @@
-import type { Params } from '../../../app/contract/api.ts'
-import type { ComparisonResult, MeasuredRun } from '../../../app/protocol/sweep.ts'
+import type { ApiParams } from '../../../app/contract/api.ts'
+import type { ComparisonResult, ComparisonRun } from '../../../app/protocol/sweep.ts'
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { useStore } from '../../create-store.ts'
 import { t } from '../../i18n/translate.ts'
-import { showRun } from '../../run-settings/actions.ts'
+import { startRunAndSeek } from '../../run-settings/actions.ts'
 import { labStore } from '../../store/lab.ts'
-import { comparingStore, judgeComparisons, specOf } from './comparisons-store.ts'
+import {
+  createMeasuredRunRequest,
+  crossRunChecksStore,
+  evaluateCrossRunChecks,
+} from './comparisons-store.ts'
 
 /**
  * Lists the lab's checks that compare several runs. They are evaluated on demand, and each run can
  * be opened.
  */
-export function Comparisons({ of: request }: { of: Params<'startRun'> }) {
+export function CrossRunChecks({ of: request }: { of: ApiParams<'startRun'> }) {
   const comparisons = useStore(
     labStore,
     ({ contents }) => contents?.summary.description?.comparisons,
   )
-  const state = useStore(comparingStore, (item) => item)
+  const state = useStore(crossRunChecksStore, (item) => item)
   const isRequested = state.of === request
   const results = isRequested ? state.results : null
   if (comparisons === undefined || comparisons.length === 0) return null
@@ -26,7 +30,11 @@ export function Comparisons({ of: request }: { of: Params<'startRun'> }) {
       <h3 className="several-runs">
         {t('checks.overSeveralRuns')}
         {!isRequested && (
-          <button type="button" className="link" onClick={() => void judgeComparisons(request)}>
+          <button
+            type="button"
+            className="link"
+            onClick={() => void evaluateCrossRunChecks(request)}
+          >
             {t('checks.makeAndCompareThem')}
           </button>
         )}
@@ -52,7 +60,7 @@ function ComparisonItem(props: {
   name: string
   runs: readonly string[]
   result: ComparisonResult | undefined
-  of: Params<'startRun'>
+  of: ApiParams<'startRun'>
 }) {
   const { name, runs, result, of: request } = props
   const [icon, outcome] = getOutcome(result)
@@ -77,11 +85,15 @@ function ComparisonItem(props: {
 }
 
 /** Shows a run's measured value, with a link that makes it the current run. */
-function MeasuredRunLink({ run, of: request }: { run: MeasuredRun; of: Params<'startRun'> }) {
+function MeasuredRunLink({ run, of: request }: { run: ComparisonRun; of: ApiParams<'startRun'> }) {
   return (
     <>
       {run.name} <b className="num">{formatCount(run.value)}</b>{' '}
-      <button type="button" className="link" onClick={() => showRun(specOf(request, run), 0)}>
+      <button
+        type="button"
+        className="link"
+        onClick={() => startRunAndSeek(createMeasuredRunRequest(request, run), 0)}
+      >
         {t('checks.open')}
         <Icon name="jump" size={12} />
         <span className="hidden-text">{run.name}</span>

@@ -1,39 +1,39 @@
 import { useDeferredValue, useEffect, useMemo, useState } from 'react'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { describeEventDetail, partnersOf } from '../../../app/trace/text/describe-event.ts'
+import { describeEventDetail, formatEventPeer } from '../../../app/trace/text/describe-event.ts'
 import { formatTimestamp } from '../../../app/trace/text/format-value.ts'
-import { Empty } from '../../controls/Empty.tsx'
-import { Segments } from '../../controls/Segments.tsx'
-import { LongList } from '../../controls/VirtualList.tsx'
-import { RequestChip } from '../../current-run/RequestChip.tsx'
+import { EmptyState } from '../../controls/Empty.tsx'
+import { SegmentedControl } from '../../controls/Segments.tsx'
+import { VirtualList } from '../../controls/VirtualList.tsx'
+import { RequestFilterChip } from '../../current-run/RequestChip.tsx'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { whatIfMenu } from '../../run-history/branch.ts'
-import { PressRun } from '../EmptyRunHint.tsx'
+import { createWhatIfMenuHandler } from '../../run-history/branch.ts'
+import { EmptyRunHint } from '../EmptyRunHint.tsx'
 import { useLaneColours } from '../use-lanes.ts'
-import { LogRows, type LogScope } from './log-rows.ts'
+import { IncrementalLogSearch, type LogEventScope } from './log-rows.ts'
 import './log.css'
 
 const budgetMs = 6
 
 /** A searchable list of log messages and faults, or of every event. */
-export function Log() {
+export function RunLogPane() {
   const rows = useRun((run) => run.rows)
-  const [scope, setScope] = useState<LogScope>('said')
+  const [scope, setScope] = useState<LogEventScope>('said')
   const [text, setText] = useState('')
   const log = useLogRows(scope, useDeferredValue(text))
   if (rows === 0) {
     return (
-      <Empty>
+      <EmptyState>
         <p>{t('log.whatServicesLogAnd')}</p>
-        <PressRun />
-      </Empty>
+        <EmptyRunHint />
+      </EmptyState>
     )
   }
   return (
     <div className="col">
       <div className="log-bar">
-        <Segments
+        <SegmentedControl
           label={t('log.lines')}
           value={scope}
           onChange={setScope}
@@ -50,7 +50,7 @@ export function Log() {
           value={text}
           onChange={(event) => setText(event.target.value)}
         />
-        <RequestChip />
+        <RequestFilterChip />
         <span className="grow" />
         <span className="dim num" role="status">
           {t('log.countLines', { count: log.found.length })}
@@ -61,24 +61,24 @@ export function Log() {
   )
 }
 
-function EmptyLog({ log }: { log: LogRows }) {
+function EmptyLog({ log }: { log: IncrementalLogSearch }) {
   const { scope, text, request } = log.query
   const isFiltered = text.trim() !== '' || request !== 0
   return (
-    <Empty>
+    <EmptyState>
       <p>{isFiltered ? t('log.noLineIsAs') : t('log.thisRunHasNo')}</p>
       {scope === 'said' && <p>{t('log.everyEventListsAll')}</p>}
-    </Empty>
+    </EmptyState>
   )
 }
 
 /** Finds the matching rows incrementally as the trace grows or the search changes. */
-function useLogRows(scope: LogScope, text: string): LogRows {
+function useLogRows(scope: LogEventScope, text: string): IncrementalLogSearch {
   const reader = useRun((run) => run.reader)
   const rows = useRun((run) => run.rows)
   const request = useRun((run) => run.filter.request)
   const log = useMemo(
-    () => new LogRows(reader, { scope, text, request }),
+    () => new IncrementalLogSearch(reader, { scope, text, request }),
     [reader, scope, text, request],
   )
   const [, rerender] = useState(0)
@@ -96,7 +96,7 @@ function useLogRows(scope: LogScope, text: string): LogRows {
   return log
 }
 
-function LogLines({ log }: { log: LogRows }) {
+function LogLines({ log }: { log: IncrementalLogSearch }) {
   const store = useRunStore()
   const reader = useRun((run) => run.reader)
   const cursor = log.indexAt(useRun((run) => run.cursorRow))
@@ -104,7 +104,7 @@ function LogLines({ log }: { log: LogRows }) {
   const getTimeClass = (index: number) =>
     index === cursor ? 'now' : index > cursor ? 'later' : 'past'
   return (
-    <LongList
+    <VirtualList
       label={t('log.linesOfTheLog')}
       count={log.found.length}
       cursor={cursor}
@@ -113,14 +113,14 @@ function LogLines({ log }: { log: LogRows }) {
         store.pause()
         store.seek(log.found.at(index))
       }}
-      onContextMenu={whatIfMenu(store)}
+      onContextMenu={createWhatIfMenuHandler(store)}
       classOf={(index) => `log-line ${getTimeClass(index)}`}
     >
       {(index) => {
         const row = log.found.at(index)
         return <LogLine trace={reader} row={row} colour={colours(reader.instance(row))} />
       }}
-    </LongList>
+    </VirtualList>
   )
 }
 
@@ -134,7 +134,7 @@ function LogLine({ trace, row, colour }: { trace: TraceReader; row: number; colo
       </span>
       <span className="log-kind">{trace.kindName(row)}</span>
       <span className="log-text cut">
-        {partnersOf(trace, row)} {describeEventDetail(trace, row)}
+        {formatEventPeer(trace, row)} {describeEventDetail(trace, row)}
       </span>
     </>
   )

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { drawn } from '../../../tests/fixtures/trace.ts'
-import { LogRows } from './log-rows.ts'
+import { parseTestTrace } from '../../../tests/fixtures/trace.ts'
+import { IncrementalLogSearch } from './log-rows.ts'
 
-const trace = drawn(`
+const trace = parseTestTrace(`
   load shop
   1  shop   arrive  →order placeOrder {"id":"o-1"}
   2  order  log     <1 #1 'Order o-1 taken'
@@ -13,7 +13,7 @@ const trace = drawn(`
 `)
 
 function findRows(scope: 'said' | 'all', text = '', request = 0): number[] {
-  const log = new LogRows(trace, { scope, text, request })
+  const log = new IncrementalLogSearch(trace, { scope, text, request })
   while (!log.extend(trace.count, () => true)) {}
   return Array.from({ length: log.found.length }, (_, i) => log.found.at(i))
 }
@@ -28,7 +28,7 @@ test('filters rows by scope, search terms, and request', () => {
 })
 
 test('finds the last line at or before the cursor', () => {
-  const log = new LogRows(trace, { scope: 'said', text: '', request: 0 })
+  const log = new IncrementalLogSearch(trace, { scope: 'said', text: '', request: 0 })
   log.extend(trace.count, () => false)
   expect([1, 2, 4, 6].map((row) => log.indexAt(row))).toEqual([-1, 0, 0, 2])
 })

@@ -2,14 +2,14 @@
 
 import { EventKind } from '../../../app/trace/format.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { sentence } from '../../../app/trace/text/describe-event.ts'
+import { describeEvent } from '../../../app/trace/text/describe-event.ts'
 import { Uint32List } from '../../../app/trace/uint32-list.ts'
 
 /** `said` selects log messages and faults, and `all` selects every event. */
-export type LogScope = 'said' | 'all'
+export type LogEventScope = 'said' | 'all'
 
-export interface LogQuery {
-  readonly scope: LogScope
+export interface LogSearchQuery {
+  readonly scope: LogEventScope
   /** Space-separated terms that must all occur. Matching is case-insensitive. */
   readonly text: string
   /** The row of the only request to show, or 0 for all requests. */
@@ -46,14 +46,14 @@ const rowsPerSlice = 256
 const maxSearchedChars = 400
 
 /** The rows that match a query so far, in a trace that may still be growing. */
-export class LogRows {
-  readonly query: LogQuery
+export class IncrementalLogSearch {
+  readonly query: LogSearchQuery
   readonly found = new Uint32List()
   seen = 0
   readonly #trace: TraceReader
   readonly #terms: readonly string[]
 
-  constructor(trace: TraceReader, query: LogQuery) {
+  constructor(trace: TraceReader, query: LogSearchQuery) {
     this.#trace = trace
     this.query = query
     this.#terms = query.text.toLowerCase().split(/\s+/).filter(Boolean)
@@ -79,7 +79,7 @@ export class LogRows {
     if (scope === 'said' && !logEventKinds.has(trace.kind(row))) return false
     if (request !== 0 && row !== request && trace.request(row) !== request) return false
     if (this.#terms.length === 0) return true
-    const text = sentence(trace, row, maxSearchedChars).toLowerCase()
+    const text = describeEvent(trace, row, maxSearchedChars).toLowerCase()
     return this.#terms.every((term) => text.includes(term))
   }
 

@@ -1,10 +1,10 @@
 import { useMemo } from 'react'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { px } from './layout/constants.ts'
-import type { Card, MapLayout } from './layout/layout-types.ts'
-import type { Lanes } from './nodes.ts'
-import { instanceAt } from './scene.ts'
+import { mapDimensionsPx } from './layout/constants.ts'
+import type { MapCardLayout, MapLayout } from './layout/layout-types.ts'
+import type { LanesByMapNode } from './nodes.ts'
+import { getInstanceSnapshot } from './scene.ts'
 
 const gapPx = 7
 /** How far a label may extend past its service. There is always a gap before the next card. */
@@ -16,7 +16,7 @@ const minWidthPx = 40
  * Labels the short arrow below each load with the method that it calls, or indicates that the
  * service is down.
  */
-export function Calls({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
+export function LoadCallLabels({ map, lanes }: { map: MapLayout; lanes: LanesByMapNode }) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
   const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.traffic.count))
@@ -34,11 +34,14 @@ export function Calls({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
     return namesByNode
   }, [readings, linkCount, lanes])
   const isCrashed = (nodeId: string) =>
-    (lanes.get(nodeId) ?? []).every((lane) => instanceAt(readings, lane, row).state === 'crashed')
-  const findServiceBelow = ({ x, w, y, h }: Card) =>
+    (lanes.get(nodeId) ?? []).every(
+      (lane) => getInstanceSnapshot(readings, lane, row).state === 'crashed',
+    )
+  const findServiceBelow = ({ x, w, y, h }: MapCardLayout) =>
     map.cards.find((card) => {
       const middle = x + w / 2
-      const isUnder = card.y - (y + h) === px.drop && card.x <= middle && card.x + card.w >= middle
+      const isUnder =
+        card.y - (y + h) === mapDimensionsPx.drop && card.x <= middle && card.x + card.w >= middle
       return isUnder && card.kind === 'service'
     })
   const loads = map.cards.filter(({ kind }) => kind === 'load')
@@ -50,7 +53,7 @@ export function Calls({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
     const next = loads.filter(({ x, y }) => y === load.y && x > load.x).map(({ x, w }) => x + w / 2)
     const width = Math.min(service.x + service.w + overhangPx, ...next) - left - gapPx
     if (width < minWidthPx) return null
-    const style = { left, top: load.y + load.h, maxWidth: width, height: px.drop }
+    const style = { left, top: load.y + load.h, maxWidth: width, height: mapDimensionsPx.drop }
     return (
       <span key={load.party} className="map-call cut" style={style}>
         {isCrashed(service.party) ? <b>{t('map.noAnswer')}</b> : name}

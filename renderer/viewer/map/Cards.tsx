@@ -1,15 +1,19 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { t } from '../../i18n/translate.ts'
-import type { CardProps } from './card-props.ts'
-import { DiskCard } from './DiskCard.tsx'
-import { LoadCard } from './LoadCard.tsx'
+import type { MapCardProps } from './card-props.ts'
+import { SharedDatabaseCard } from './DiskCard.tsx'
+import { LoadGeneratorCard } from './LoadCard.tsx'
 import type { MapLayout } from './layout/layout-types.ts'
-import type { Lanes } from './nodes.ts'
+import type { LanesByMapNode } from './nodes.ts'
 import { QueueCard } from './QueueCard.tsx'
 import { ServiceCard } from './ServiceCard.tsx'
 
 /** Renders all map cards as a list that supports arrow-key navigation. */
-export function Cards(props: { map: MapLayout; lanes: Lanes; apart: ReadonlySet<string> }) {
+export function SystemMapCards(props: {
+  map: MapLayout
+  lanes: LanesByMapNode
+  apart: ReadonlySet<string>
+}) {
   const { map, lanes, apart } = props
   const [focusedIndex, setFocusedIndex] = useState(0)
   const list = useRef<HTMLDivElement>(null)
@@ -45,11 +49,12 @@ const keyDeltas: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 }
 
-function CardByKind(props: CardProps & { lanes: Lanes }) {
+function CardByKind(props: MapCardProps & { lanes: LanesByMapNode }) {
   const { lanes, ...cardProps } = props
   const nodeLanes = lanes.get(cardProps.card.party)
   if (cardProps.card.kind === 'queue') return <QueueCard {...cardProps} />
-  if (cardProps.card.kind === 'disk') return <DiskCard {...cardProps} />
-  if (cardProps.card.kind === 'load') return <LoadCard {...cardProps} lanes={nodeLanes ?? []} />
+  if (cardProps.card.kind === 'disk') return <SharedDatabaseCard {...cardProps} />
+  if (cardProps.card.kind === 'load')
+    return <LoadGeneratorCard {...cardProps} lanes={nodeLanes ?? []} />
   return nodeLanes === undefined ? null : <ServiceCard {...cardProps} lanes={nodeLanes} />
 }

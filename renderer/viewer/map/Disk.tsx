@@ -1,13 +1,13 @@
 import { Icon } from '../../controls/Icon.tsx'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { type Ailment, databaseStateAt } from './scene.ts'
-import { Trays } from './TablePreviews.tsx'
+import { type DatabaseFaultState, getDatabaseFaultState } from './scene.ts'
+import { DatabaseTablePreviews } from './TablePreviews.tsx'
 
 /**
  * Shows the tables of a service that has a dedicated database. They survive a crash of the service.
  */
-export function Disk(props: {
+export function ServiceDatabasePreview(props: {
   lane: number
   /** The number of rows that fit. */
   rows: number
@@ -20,16 +20,21 @@ export function Disk(props: {
   const { name, service, database = '' } = readings.trace.lane(lane)
   // An instance may have its own database.
   const owner = shapes.some((shape) => shape.service === name) ? name : service
-  const state = databaseStateAt(readings, database, row)
+  const state = getDatabaseFaultState(readings, database, row)
   return (
     <div className={`map-disk ${state ?? ''}`}>
-      <Trays keepers={new Set([owner])} rows={rows} widthPx={widthPx} ails={ailing(state)} />
+      <DatabaseTablePreviews
+        owners={new Set([owner])}
+        rows={rows}
+        widthPx={widthPx}
+        faultLabel={renderDatabaseFaultLabel(state)}
+      />
     </div>
   )
 }
 
 /** Renders a label for a database's fault state, if it has one. */
-export const ailing = (state: Ailment | undefined) =>
+export const renderDatabaseFaultLabel = (state: DatabaseFaultState | undefined) =>
   state && (
     <span className="map-state">
       {state === 'crashed' && <Icon name="cross" size={11} />}

@@ -1,33 +1,34 @@
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { databaseOn } from './disks.ts'
-import type { Card, Line, MapLayout } from './layout/layout-types.ts'
-import { trackOf } from './layout/points.ts'
-import type { Lanes } from './nodes.ts'
-import { cutsAt, databaseStateAt, instanceAt } from './scene.ts'
+import { parseDatabaseNodeId } from './disks.ts'
+import type { MapCardLayout, MapEdgeLayout, MapLayout } from './layout/layout-types.ts'
+import { measureSvgPath } from './layout/points.ts'
+import type { LanesByMapNode } from './nodes.ts'
+import { getDatabaseFaultState, getInstanceSnapshot, getPartitionedNodePairs } from './scene.ts'
 
 /** The length of an arrowhead along its path. */
 const arrowheadPx = 6
 
 /** Draws the connections between nodes. A connection is red if no messages can get through. */
-export function Lines({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
+export function SystemMapEdges({ map, lanes }: { map: MapLayout; lanes: LanesByMapNode }) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
-  const partitions = cutsAt(readings, lanes, row)
-  const isCrashed = ({ party: nodeId, replica, kind }: Card) => {
-    const database = databaseOn(nodeId)
-    if (database !== undefined) return databaseStateAt(readings, database, row) === 'crashed'
+  const partitions = getPartitionedNodePairs(readings, lanes, row)
+  const isCrashed = ({ party: nodeId, replica, kind }: MapCardLayout) => {
+    const database = parseDatabaseNodeId(nodeId)
+    if (database !== undefined) return getDatabaseFaultState(readings, database, row) === 'crashed'
     const nodeLanes = lanes.get(nodeId) ?? []
     const cardLanes = replica === 0 ? nodeLanes : nodeLanes.slice(replica - 1, replica)
-    const states = cardLanes.map((lane) => instanceAt(readings, lane, row).state)
+    const states = cardLanes.map((lane) => getInstanceSnapshot(readings, lane, row).state)
     return kind === 'service' && states.every((state) => state === 'crashed')
   }
-  const isQueue = (nodeId: string) => !lanes.has(nodeId) && databaseOn(nodeId) === undefined
-  const isPartitioned = ({ from, to, kind }: Line) => {
+  const isQueue = (nodeId: string) =>
+    !lanes.has(nodeId) && parseDatabaseNodeId(nodeId) === undefined
+  const isPartitioned = ({ from, to, kind }: MapEdgeLayout) => {
     const [a, b] = [from, to].map((nodeId) => (isQueue(nodeId) ? 'broker' : nodeId))
     return kind !== 'rail' && partitions.has(`${a} ${b}`)
   }
-  const isBlocked = (line: Line) =>
+  const isBlocked = (line: MapEdgeLayout) =>
     isPartitioned(line) ||
     (line.kind !== 'rail' && !isQueue(line.from) && line.stops.every(isCrashed))
   return (
@@ -46,7 +47,7 @@ export function Lines({ map, lanes }: { map: MapLayout; lanes: Lanes }) {
 
 /** Labels a partitioned link, to distinguish it from a link whose receiver has crashed. */
 function PartitionLabel({ path }: { path: string }) {
-  const track = trackOf(path)
+  const track = measureSvgPath(path)
   const [x, y] = track.at(track.length / 2)
   return (
     <text x={x} y={y + 4}>
@@ -56,7 +57,7 @@ function PartitionLabel({ path }: { path: string }) {
 }
 
 function Arrowhead({ path, isTail }: { path: string; isTail?: boolean }) {
-  const track = trackOf(path)
+  const track = measureSvgPath(path)
   const [end, before] = isTail
     ? [track.at(0), track.at(arrowheadPx)]
     : [track.at(track.length), track.at(track.length - arrowheadPx)]

@@ -1,14 +1,14 @@
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { placeOf } from './card-position.ts'
-import type { CardProps } from './card-props.ts'
+import { getMapCardStyle } from './card-position.ts'
+import type { MapCardProps } from './card-props.ts'
 
 interface LaneProps {
   readonly lanes: readonly number[]
 }
 
 /** The card for an external client, with its current request rate. */
-export function LoadCard({ card, lanes, tabIndex, onFocus }: CardProps & LaneProps) {
+export function LoadGeneratorCard({ card, lanes, tabIndex, onFocus }: MapCardProps & LaneProps) {
   const rate = useRun(({ readings, cursorRow }) =>
     lanes.reduce((sum, lane) => sum + readings.traffic.rateAt(lane, cursorRow), 0),
   )
@@ -17,7 +17,7 @@ export function LoadCard({ card, lanes, tabIndex, onFocus }: CardProps & LanePro
       role="option"
       aria-selected={false}
       className="map-card load"
-      style={placeOf(card)}
+      style={getMapCardStyle(card)}
       tabIndex={tabIndex}
       onFocus={onFocus}
     >

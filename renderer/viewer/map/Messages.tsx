@@ -2,10 +2,10 @@ import type { CSSProperties } from 'react'
 import { useRun } from '../../current-run/use-run.ts'
 import { useLaneColours } from '../use-lanes.ts'
 import type { MapLayout } from './layout/layout-types.ts'
-import { wayOf } from './layout/message-path.ts'
-import { trackOf } from './layout/points.ts'
-import type { Lanes } from './nodes.ts'
-import { idOfMessage, type Travelling, travellingAt } from './scene.ts'
+import { findMessagePath } from './layout/message-path.ts'
+import { measureSvgPath } from './layout/points.ts'
+import type { LanesByMapNode } from './nodes.ts'
+import { getInFlightMessages, getMessageLabelId, type InFlightMapMessage } from './scene.ts'
 
 /**
  * The minimum path length for a labeled message. `endMarginPx` stays clear at each end of the path.
@@ -16,7 +16,7 @@ const pillPx = 26
 const charWidthPx = 6.4
 
 /** Draws each in-flight message at its current position. */
-export function Messages(props: { map: MapLayout; lanes: Lanes }) {
+export function InFlightMessageMarkers(props: { map: MapLayout; lanes: LanesByMapNode }) {
   const { map, lanes } = props
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
@@ -24,7 +24,7 @@ export function Messages(props: { map: MapLayout; lanes: Lanes }) {
   const colours = useLaneColours()
   const { trace } = readings
   const followed = row === 0 ? 0 : trace.request(row)
-  return travellingAt(readings, lanes, row, nowUs).map((message) => {
+  return getInFlightMessages(readings, lanes, row, nowUs).map((message) => {
     const { key } = message
     const isFollowed = followed !== 0 && trace.request(key) === followed
     return (
@@ -32,7 +32,7 @@ export function Messages(props: { map: MapLayout; lanes: Lanes }) {
         key={key}
         map={map}
         message={message}
-        id={idOfMessage(trace.payload(key))}
+        id={getMessageLabelId(trace.payload(key))}
         colour={colours(trace.instance(key))}
         isFollowed={isFollowed}
       />
@@ -42,15 +42,15 @@ export function Messages(props: { map: MapLayout; lanes: Lanes }) {
 
 function MessageMarker(props: {
   map: MapLayout
-  message: Travelling
+  message: InFlightMapMessage
   id: string
   colour: string
   isFollowed: boolean
 }) {
   const { map, message, id, colour, isFollowed } = props
-  const route = wayOf(map, message.from, message.to)
+  const route = findMessagePath(map, message.from, message.to)
   if (route === undefined) return null
-  const track = trackOf(route.path)
+  const track = measureSvgPath(route.path)
   const isLabeled = id !== '' && track.length >= minLabeledPathPx
   const margin = Math.min(track.length / 2, endMarginPx + (isLabeled ? pillPx / 2 : 0))
   const progress = route.back ? 1 - message.share : message.share

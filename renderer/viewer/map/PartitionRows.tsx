@@ -1,23 +1,23 @@
-import type { PartitionAt } from '../../../app/trace/indexes/partitions.ts'
+import type { LogPartitionState } from '../../../app/trace/indexes/partitions.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { mostPartitions } from './nodes.ts'
+import { maxDisplayedPartitions } from './nodes.ts'
 
 /** The number of most recent records to draw for each partition. */
 const visibleRecords = 8
 
 /** Shows one row per partition of a log, with its latest records and the consumers' progress. */
-export function PartitionRows({ topic }: { topic: string }) {
+export function LogPartitionRows({ topic }: { topic: string }) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
   return readings.partitions
     .at(topic, row)
-    .slice(0, mostPartitions)
+    .slice(0, maxDisplayedPartitions)
     .map((partition) => <PartitionRow key={partition.number} partition={partition} />)
 }
 
 /** Records that the slowest consumer group has not read yet are filled. */
-function PartitionRow({ partition }: { partition: PartitionAt }) {
+function PartitionRow({ partition }: { partition: LogPartitionState }) {
   const { number, first, end, readers: consumers } = partition
   const next = Math.min(end, ...consumers.map((consumer) => consumer.next))
   const from = Math.max(0, end - visibleRecords)

@@ -1,20 +1,20 @@
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { placeOf } from './card-position.ts'
-import type { CardProps } from './card-props.ts'
-import { queueId } from './nodes.ts'
-import { PartitionRows } from './PartitionRows.tsx'
+import { getMapCardStyle } from './card-position.ts'
+import type { MapCardProps } from './card-props.ts'
+import { getQueueNodeId } from './nodes.ts'
+import { LogPartitionRows } from './PartitionRows.tsx'
 
 /** The number of waiting messages to draw individually. */
 const visibleSlots = 5
 
 /** The card for a topic or queue, or for the broker when it represents all of them. */
-export function QueueCard({ card, tabIndex, onFocus }: CardProps) {
+export function QueueCard({ card, tabIndex, onFocus }: MapCardProps) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
   const backlogs = new Map(
-    readings.queues.backlogsAt(row).map(({ name, count }) => [queueId(name), count]),
+    readings.queues.backlogsAt(row).map(({ name, count }) => [getQueueNodeId(name), count]),
   )
   const queues = card.topics.length > 0 ? card.topics : [card.party]
   const total = queues.reduce((sum, id) => sum + (backlogs.get(id) ?? 0), 0)
@@ -23,7 +23,7 @@ export function QueueCard({ card, tabIndex, onFocus }: CardProps) {
       role="option"
       aria-selected={false}
       className={card.topics.length > 0 ? 'map-card broker' : 'map-card queue'}
-      style={placeOf(card)}
+      style={getMapCardStyle(card)}
       tabIndex={tabIndex}
       onFocus={onFocus}
     >
@@ -44,8 +44,8 @@ function QueueDetails({ name, waiting }: { name: string; waiting: number }) {
   const { bindings, partitions } = useRun((run) => run.readings)
   const type = bindings.types.get(name)
   if (type !== undefined) return <span>{t('map.exchange', { type })}</span>
-  if (partitions.countOf(name) > 0) return <PartitionRows topic={name} />
-  const bindingKeys = bindings.of(name)
+  if (partitions.countOf(name) > 0) return <LogPartitionRows topic={name} />
+  const bindingKeys = bindings.describeFilters(name)
   return (
     <>
       {bindingKeys !== '' && <span className="cut map-key">{bindingKeys}</span>}
@@ -67,7 +67,10 @@ function BacklogSlots({ count }: { count: number }) {
 }
 
 /** Lists as many queues as fit, longest first. */
-function BrokerQueueList(props: { card: CardProps['card']; waits: ReadonlyMap<string, number> }) {
+function BrokerQueueList(props: {
+  card: MapCardProps['card']
+  waits: ReadonlyMap<string, number>
+}) {
   const { card, waits: backlogs } = props
   const sorted = [...card.topics].sort((a, b) => (backlogs.get(b) ?? 0) - (backlogs.get(a) ?? 0))
   const maxLines = 3 + card.lines
@@ -77,7 +80,7 @@ function BrokerQueueList(props: { card: CardProps['card']; waits: ReadonlyMap<st
       <b>{t('map.broker')}</b>
       {shown.map((id) => (
         <span key={id} className="map-fact">
-          <span className="cut">{id.slice(queueId('').length)}</span>
+          <span className="cut">{id.slice(getQueueNodeId('').length)}</span>
           <b className="num">{formatCount(backlogs.get(id) ?? 0)}</b>
         </span>
       ))}

@@ -1,49 +1,54 @@
 import { useMemo } from 'react'
-import type { StateValue } from '../../../app/trace/indexes/state-history.ts'
-import { firstVersion } from '../../../app/trace/target-names.ts'
+import type { InstanceStateValue } from '../../../app/trace/indexes/state-history.ts'
+import { initialServiceVersion } from '../../../app/trace/target-names.ts'
 import { formatValue } from '../../../app/trace/text/format-value.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { showFile } from '../../store/lab.ts'
+import { showLabFile } from '../../store/lab.ts'
 import { showRunView } from '../../store/panes.ts'
-import { showView } from '../../store/view.ts'
+import { showWindowView } from '../../store/view.ts'
 import { useLaneColours } from '../use-lanes.ts'
-import { placeOf } from './card-position.ts'
-import type { CardProps } from './card-props.ts'
-import { useCodeLine } from './code-line.ts'
-import { Disk } from './Disk.tsx'
-import { type Inside, type InstanceAt, insideOf, instanceAt } from './scene.ts'
+import { getMapCardStyle } from './card-position.ts'
+import type { MapCardProps } from './card-props.ts'
+import { useSourceLineLookup } from './code-line.ts'
+import { ServiceDatabasePreview } from './Disk.tsx'
+import {
+  getInstanceActivity,
+  getInstanceSnapshot,
+  type InstanceActivity,
+  type InstanceSnapshot,
+} from './scene.ts'
 
 /** The card for one instance of a service, or for all instances if they share a card. */
-export function ServiceCard(props: CardProps & { lanes: readonly number[] }) {
+export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) {
   const { card, lanes, isApart, tabIndex, onFocus } = props
   const readings = useRun((run) => run.readings)
   const fullTrace = useRun((run) => (run.cover?.run ?? run).readings)
   const row = useRun((run) => run.cursorRow)
   const colours = useLaneColours()
-  const getCodeLine = useCodeLine()
+  const getCodeLine = useSourceLineLookup()
   const isShared = card.chips > 0
   const cardLanes = isShared ? lanes : [lanes[Math.max(0, card.replica - 1)]!]
   const instances = cardLanes
     .filter((lane) => lane !== undefined)
-    .map((lane) => instanceAt(readings, lane, row, fullTrace))
+    .map((lane) => getInstanceSnapshot(readings, lane, row, fullTrace))
   const [instance] = instances
   if (instance === undefined) return null
-  const activity = insideOf(readings, instance, row, isShared ? 0 : card.lines)
+  const activity = getInstanceActivity(readings, instance, row, isShared ? 0 : card.lines)
   const line = isShared ? '' : getCodeLine(activity.executing)
   const { state } = isShared ? { state: 'idle' as const } : instance
   const { service, place } = readings.trace.lane(instance.lane)
   const openCode = () => {
-    showFile(activity.executing?.file ?? `${service}.ts`)
-    showView('code')
+    showLabFile(activity.executing?.file ?? `${service}.ts`)
+    showWindowView('code')
   }
   return (
     <div
       role="option"
       aria-selected={false}
       className={`map-card service ${state}${isApart ? ' apart' : ''}`}
-      style={placeOf(card, colours(instance.lane))}
+      style={getMapCardStyle(card, colours(instance.lane))}
       onClick={openCode}
       onDoubleClick={() => showRunView('tables')}
       onKeyDown={({ key, shiftKey }) => {
@@ -57,7 +62,7 @@ export function ServiceCard(props: CardProps & { lanes: readonly number[] }) {
           <i className="swatch" />
           <b className="cut">
             {isShared ? card.name : instance.name.replace('#', ' ')}
-            {!isShared && instance.version !== firstVersion && ` ${instance.version}`}
+            {!isShared && instance.version !== initialServiceVersion && ` ${instance.version}`}
           </b>
           {!isShared && place !== undefined && <span className="map-at cut">{place}</span>}
           <span className="grow" />
@@ -78,16 +83,18 @@ export function ServiceCard(props: CardProps & { lanes: readonly number[] }) {
           <IdleHint lanes={lanes} />
         )}
       </div>
-      {card.disk > 0 && <Disk lane={instance.lane} rows={card.disk} widthPx={card.w} />}
+      {card.disk > 0 && (
+        <ServiceDatabasePreview lane={instance.lane} rows={card.disk} widthPx={card.w} />
+      )}
     </div>
   )
 }
 
 const absentStates: ReadonlySet<string> = new Set(['absent', 'starting', 'gone'])
-const isPresent = ({ state }: InstanceAt): boolean => !absentStates.has(state)
+const isPresent = ({ state }: InstanceSnapshot): boolean => !absentStates.has(state)
 
 /** Formats the instance count as `×5`, or as `4 v1, 1 v2` while several versions are running. */
-function formatInstanceCount(present: readonly InstanceAt[]): string {
+function formatInstanceCount(present: readonly InstanceSnapshot[]): string {
   const versions = new Set(present.map(({ version }) => version))
   if (versions.size < 2) return `×${present.length}`
   const counts = [...versions].sort().map((version) => {
@@ -99,7 +106,7 @@ function formatInstanceCount(present: readonly InstanceAt[]): string {
 /** The states in which an instance does no work. */
 const inactiveStates: ReadonlySet<string> = new Set(['crashed', 'frozen', 'starting', 'gone'])
 
-function formatStatus({ state, working, waiting }: InstanceAt): string {
+function formatStatus({ state, working, waiting }: InstanceSnapshot): string {
   if (state === 'absent') return t('map.notThereYet')
   if (inactiveStates.has(state)) return t('map.state', { state })
   const parts = [
@@ -111,7 +118,12 @@ function formatStatus({ state, working, waiting }: InstanceAt): string {
 }
 
 /** Shows the executing line, followed by as many state values as fit. */
-function InstanceDetails(props: { inside: Inside; line: string; room: number; now: number }) {
+function InstanceDetails(props: {
+  inside: InstanceActivity
+  line: string
+  room: number
+  now: number
+}) {
   const { inside: activity, line, room, now } = props
   const { executing, values } = activity
   const shown = values.slice(0, room - (line === '' ? 0 : 1))
@@ -143,7 +155,7 @@ function IdleHint({ lanes }: { lanes: readonly number[] }) {
   return <span className="map-rests cut">{t('map.waitsFor', { names: names.join(', ') })}</span>
 }
 
-function StateValueRow({ value, isNew }: { value: StateValue; isNew: boolean }) {
+function StateValueRow({ value, isNew }: { value: InstanceStateValue; isNew: boolean }) {
   const text = typeof value.value === 'string' ? value.value : formatValue(value.value, 24)
   return (
     <span className={isNew ? 'map-fact new' : 'map-fact'}>
@@ -153,13 +165,13 @@ function StateValueRow({ value, isNew }: { value: StateValue; isNew: boolean }) 
   )
 }
 
-function ReplicaChips({ instances }: { instances: readonly InstanceAt[] }) {
+function ReplicaChips({ instances }: { instances: readonly InstanceSnapshot[] }) {
   return (
     <span className="map-chips">
       {instances.map(({ lane, name, version, state }, i) => (
         <span
           key={lane}
-          className={`num ${state}${version === firstVersion ? '' : ' later'}`}
+          className={`num ${state}${version === initialServiceVersion ? '' : ' later'}`}
           title={[name, version, state].join(', ')}
         >
           {name.split('#')[1] ?? i + 1}

@@ -1,32 +1,32 @@
 import { useMemo } from 'react'
-import { Empty } from '../../controls/Empty.tsx'
-import { useSize } from '../../controls/use-size.ts'
+import { EmptyState } from '../../controls/Empty.tsx'
+import { useElementSize } from '../../controls/use-size.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { PressRun } from '../EmptyRunHint.tsx'
-import { Calls } from './Calls.tsx'
-import { Cards } from './Cards.tsx'
-import { Lines } from './Lines.tsx'
+import { EmptyRunHint } from '../EmptyRunHint.tsx'
+import { LoadCallLabels } from './Calls.tsx'
+import { SystemMapCards } from './Cards.tsx'
+import { SystemMapEdges } from './Lines.tsx'
 import type { MapLayout } from './layout/layout-types.ts'
-import { Messages } from './Messages.tsx'
-import { NeverSentOnes } from './NeverSent.tsx'
-import { apartIn, type Lanes, lanesOf } from './nodes.ts'
-import { Places } from './Places.tsx'
-import { useMap } from './use-map.ts'
+import { InFlightMessageMarkers } from './Messages.tsx'
+import { UnsentMessageMarkers } from './NeverSent.tsx'
+import { findUnusedMapNodes, groupLanesByNode, type LanesByMapNode } from './nodes.ts'
+import { RegionFrames } from './Places.tsx'
+import { useSystemMapLayout } from './use-map.ts'
 import './map.css'
 
 /** Shows the system at the cursor: services, their databases, queues, and in-flight messages. */
 export function SystemMap() {
-  const { ref, widthPx, heightPx } = useSize<HTMLDivElement>()
-  const map = useMap(widthPx, heightPx)
+  const { ref, widthPx, heightPx } = useElementSize<HTMLDivElement>()
+  const map = useSystemMapLayout(widthPx, heightPx)
   const isEmpty = useRun((run) => run.rows === 0)
   return (
     <div ref={ref} className="map">
       {isEmpty ? (
-        <Empty>
+        <EmptyState>
           <p>{t('map.servicesTheirTablesAnd')}</p>
-          <PressRun />
-        </Empty>
+          <EmptyRunHint />
+        </EmptyState>
       ) : (
         map && <MapContent map={map} />
       )}
@@ -41,7 +41,7 @@ function MapContent({ map }: { map: MapLayout }) {
   const laneCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.lanes.shown.length))
   // The indexed trace is mutated in place, so the lane count signals when to recompute.
   const lanes = useMemo(
-    (): Lanes => (laneCount === 0 ? new Map() : lanesOf(readings)),
+    (): LanesByMapNode => (laneCount === 0 ? new Map() : groupLanesByNode(readings)),
     [readings, laneCount],
   )
   const fullTrace = useRun(({ phase, cover, readings }) =>
@@ -49,18 +49,18 @@ function MapContent({ map }: { map: MapLayout }) {
   )
   const linkCount = useRun(() => fullTrace?.traffic.count ?? 0)
   const unusedNodes = useMemo(
-    () => (fullTrace === null || linkCount === 0 ? emptySet : apartIn(fullTrace)),
+    () => (fullTrace === null || linkCount === 0 ? emptySet : findUnusedMapNodes(fullTrace)),
     [fullTrace, linkCount],
   )
   const { width, height, scale } = map
   return (
     <div className="map-sheet" style={{ width, height, zoom: scale }}>
-      <Places map={map} lanes={lanes} />
-      <Lines map={map} lanes={lanes} />
-      <Calls map={map} lanes={lanes} />
-      <Cards map={map} lanes={lanes} apart={unusedNodes} />
-      <Messages map={map} lanes={lanes} />
-      <NeverSentOnes map={map} lanes={lanes} />
+      <RegionFrames map={map} lanes={lanes} />
+      <SystemMapEdges map={map} lanes={lanes} />
+      <LoadCallLabels map={map} lanes={lanes} />
+      <SystemMapCards map={map} lanes={lanes} apart={unusedNodes} />
+      <InFlightMessageMarkers map={map} lanes={lanes} />
+      <UnsentMessageMarkers map={map} lanes={lanes} />
     </div>
   )
 }

@@ -1,28 +1,32 @@
 import type { CSSProperties, ReactNode } from 'react'
-import { servicesOf } from '../../../app/trace/indexes/lane-order.ts'
-import { serviceOf } from '../../../app/trace/target-names.ts'
+import { listTraceServices } from '../../../app/trace/indexes/lane-order.ts'
+import { getServiceOfInstance } from '../../../app/trace/target-names.ts'
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { colourOf } from '../../theme/colours.ts'
-import { px } from './layout/constants.ts'
-import { sharedLines, spareLines } from './table-preview-lines.ts'
-import { type Token, type Tray, trayOf } from './table-previews.ts'
+import { getServiceColorByName } from '../../theme/colours.ts'
+import { mapDimensionsPx } from './layout/constants.ts'
+import { countExtraPreviewLines, distributePreviewLines } from './table-preview-lines.ts'
+import {
+  buildTablePreview,
+  type TablePreviewData,
+  type TablePreviewToken,
+} from './table-previews.ts'
 
 /** The width of a table's name and row count when they share a line with its rows. */
 const inlineLabelPx = 116
 const paddingPx = 22
 
 /** Previews a database's tables at the cursor, with one token per row. */
-export function Trays(props: {
+export function DatabaseTablePreviews(props: {
   /** The services or instances that own the tables. */
-  keepers: ReadonlySet<string>
+  owners: ReadonlySet<string>
   rows: number
   widthPx: number
   /** A label for the database's fault state. */
-  ails?: ReactNode
+  faultLabel?: ReactNode
 }) {
-  const { keepers, rows, widthPx, ails } = props
+  const { owners: keepers, rows, widthPx, faultLabel: ails } = props
   const tables = useRun((run) => run.tables)
   const shapes = useRun((run) => run.shapes)
   const changes = useRun((run) => run.changes)
@@ -37,20 +41,20 @@ export function Trays(props: {
   // The name and the rows each get a line, or share one if space is limited.
   const hasSeparateLines = rows >= 2 * ownedTables.length
   const availablePx = widthPx - paddingPx - (hasSeparateLines ? 0 : inlineLabelPx)
-  const wantedLines = spareLines({
+  const wantedLines = countExtraPreviewLines({
     shapes: shapes.filter(({ service }) => keepers.has(service)),
     changes,
   })
-  const lines = sharedLines(wantedLines, rows - 2 * ownedTables.length)
+  const lines = distributePreviewLines(wantedLines, rows - 2 * ownedTables.length)
   const follows = (event: number) =>
     request !== 0 && event !== 0 && reader.request(event) === request
-  const services = servicesOf(reader)
+  const services = listTraceServices(reader)
   return ownedTables.slice(0, hasSeparateLines ? ownedTables.length : rows).map((table, i) => {
     const { service, table: name } = table
     const isSame = (candidate: { service: string; table: string }) =>
       candidate.service === service && candidate.table === name
     const context = { row, follows, missing: missing.filter(isSame), isEnd, sought }
-    const preview = trayOf(
+    const preview = buildTablePreview(
       table,
       shapes.find(isSame),
       { widthPx: availablePx, lines: lines[i] ?? 1 },
@@ -60,7 +64,9 @@ export function Trays(props: {
       <div
         key={`${service} ${name}`}
         className="map-tray"
-        style={{ '--c': colourOf(services, serviceOf(service)) } as CSSProperties}
+        style={
+          { '--c': getServiceColorByName(services, getServiceOfInstance(service)) } as CSSProperties
+        }
         title={t('map.of', { name, service })}
       >
         <TablePreviewRows
@@ -73,7 +79,7 @@ export function Trays(props: {
   })
 }
 
-const getTokenClass = ({ isFollowed, isFresh, isMissing }: Token): string =>
+const getTokenClass = ({ isFollowed, isFresh, isMissing }: TablePreviewToken): string =>
   [isFollowed && 'followed', isFresh && 'fresh', isMissing && 'missing'].filter(Boolean).join(' ')
 
 /** If `lines` is 0, the tokens appear next to the table name. */
@@ -82,7 +88,7 @@ function TablePreviewRows({
   lines,
   ails,
 }: {
-  tray: Tray
+  tray: TablePreviewData
   lines: number
   ails: ReactNode
 }) {
@@ -102,7 +108,7 @@ function TablePreviewRows({
         <b className="num">{formatCount(count)}</b>
       </span>
       {lines > 0 && (
-        <span className="map-tokens" style={{ height: lines * px.line }}>
+        <span className="map-tokens" style={{ height: lines * mapDimensionsPx.line }}>
           {cells}
         </span>
       )}

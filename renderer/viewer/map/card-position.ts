@@ -1,6 +1,8 @@
 import type { CSSProperties } from 'react'
-import type { Card } from './layout/layout-types.ts'
+import type { MapCardLayout } from './layout/layout-types.ts'
 
 /** Returns the inline style that positions and colors a card on the map. */
-export const placeOf = ({ x, y, w, h }: Card, colour = 'var(--s0)'): CSSProperties =>
-  ({ left: x, top: y, width: w, height: h, '--c': colour }) as CSSProperties
+export const getMapCardStyle = (
+  { x, y, w, h }: MapCardLayout,
+  colour = 'var(--s0)',
+): CSSProperties => ({ left: x, top: y, width: w, height: h, '--c': colour }) as CSSProperties

@@ -1,8 +1,8 @@
-import type { Card } from './layout/layout-types.ts'
+import type { MapCardLayout } from './layout/layout-types.ts'
 
 /** The props of every map card: its layout and its keyboard focus state. */
-export interface CardProps {
-  readonly card: Card
+export interface MapCardProps {
+  readonly card: MapCardLayout
   /** True if the node is unused in this run. */
   readonly isApart: boolean
   readonly tabIndex: number

@@ -1,15 +1,15 @@
 /** Looks up the text of an executed line in the exact code that the run used. */
 import { createContext, useContext, useMemo } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
-import type { Executing } from '../../../app/trace/indexes/executing-lines.ts'
+import type { ExecutingLocation } from '../../../app/trace/indexes/executing-lines.ts'
 import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { labStore } from '../../store/lab.ts'
-import { pattern, userVariant } from '../../store/variant-files.ts'
+import { patternVariantName, userVariant } from '../../store/variant-files.ts'
 
 /** Provides source code by file name when the run does not belong to the open lab. */
-export const CodeContext = createContext<Readonly<Record<string, string>> | null>(null)
+export const RunSourceCodeContext = createContext<Readonly<Record<string, string>> | null>(null)
 
 function findSource(
   contents: LabContents | null,
@@ -19,7 +19,8 @@ function findSource(
   if (spec === null || contents?.summary.id !== spec.lab) return undefined
   const userSource = spec.variant === userVariant ? spec.code?.[file] : undefined
   return (
-    userSource ?? contents.variants[spec.variant === userVariant ? pattern : spec.variant]?.[file]
+    userSource ??
+    contents.variants[spec.variant === userVariant ? patternVariantName : spec.variant]?.[file]
   )
 }
 
@@ -27,9 +28,9 @@ function findSource(
  * Returns a function that looks up an instance's current line, trimmed, or '' if the source is
  * unavailable.
  */
-export function useCodeLine(): (location: Executing | null) => string {
+export function useSourceLineLookup(): (location: ExecutingLocation | null) => string {
   const contents = useStore(labStore, (state) => state.contents)
-  const providedCode = useContext(CodeContext)
+  const providedCode = useContext(RunSourceCodeContext)
   const spec = useRun((run) => run.ran)
   return useMemo(() => {
     const files = new Map<string, readonly string[]>()

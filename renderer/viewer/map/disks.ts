@@ -3,37 +3,37 @@
  * separate card for a shared one.
  */
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
-import type { Link, MapNode } from './layout/system.ts'
-import { spareLines, type Tables } from './table-preview-lines.ts'
+import type { MapNode, MapNodeLink } from './layout/system.ts'
+import { countExtraPreviewLines, type RunTableData } from './table-preview-lines.ts'
 
 const maxRows = 6
 /** With more replicas than this, the replicas share one card and the database appears below it. */
 const maxSeparateReplicas = 6
 
 /** A database that has its own card. */
-export interface SharedDisk {
+export interface SharedDatabase {
   readonly id: string
   readonly name: string
   /** Maps each connected node to the one-based numbers of its connected replicas. */
   readonly users: ReadonlyMap<string, readonly number[]>
-  readonly tables: Tables
+  readonly tables: RunTableData
 }
 
 const prefix = 'disk:'
 
 /** Returns the database that a map node represents, or undefined for other nodes. */
-export const databaseOn = (nodeId: string): string | undefined =>
+export const parseDatabaseNodeId = (nodeId: string): string | undefined =>
   nodeId.startsWith(prefix) ? nodeId.slice(prefix.length) : undefined
 
 /**
  * Finds the databases that have tables and are used by several services or by a few replicas of one
  * service.
  */
-export function sharedDisks(
+export function findSharedDatabases(
   readings: IndexedTrace,
   lanes: ReadonlyMap<string, readonly number[]>,
-  { shapes, changes }: Tables,
-): SharedDisk[] {
+  { shapes, changes }: RunTableData,
+): SharedDatabase[] {
   const { trace } = readings
   const disks = new Map<string, Map<string, number[]>>()
   for (const [nodeId, nodeLanes] of lanes) {
@@ -47,14 +47,14 @@ export function sharedDisks(
   return [...disks].flatMap(([name, users]) => {
     const [first] = users.values()
     const isShared = users.size > 1 || (first!.length > 1 && first!.length <= maxSeparateReplicas)
-    const owners = keepersOn(readings, name)
+    const owners = getDatabaseTableOwners(readings, name)
     const tables = { shapes: shapes.filter(({ service }) => owners.has(service)), changes }
     return isShared && tables.shapes.length > 0 ? [{ id: prefix + name, name, users, tables }] : []
   })
 }
 
 /** Returns a link from each connected node to the database. */
-export const linksTo = ({ id, users }: SharedDisk): Link[] =>
+export const getSharedDatabaseLinks = ({ id, users }: SharedDatabase): MapNodeLink[] =>
   [...users].map(([from, replicas]) => ({
     from,
     to: id,
@@ -62,11 +62,14 @@ export const linksTo = ({ id, users }: SharedDisk): Link[] =>
   }))
 
 /** Returns the services that are connected to a database and may own tables in it. */
-export const keepersOn = ({ trace }: IndexedTrace, database: string): ReadonlySet<string> =>
+export const getDatabaseTableOwners = (
+  { trace }: IndexedTrace,
+  database: string,
+): ReadonlySet<string> =>
   new Set(trace.lanes.flatMap((lane) => (lane.database === database ? [lane.service] : [])))
 
 /** Creates the map node for a shared database, sized for all of its tables. */
-export const diskParty = ({ id, name, tables }: SharedDisk): MapNode => ({
+export const createDatabaseMapNode = ({ id, name, tables }: SharedDatabase): MapNode => ({
   id,
   name,
   kind: 'disk',
@@ -74,7 +77,11 @@ export const diskParty = ({ id, name, tables }: SharedDisk): MapNode => ({
 })
 
 /** Returns the preferred number of rows for the database below an instance's card. */
-export function ownRows({ trace }: IndexedTrace, lane: number, { shapes, changes }: Tables): Rows {
+export function getDatabasePreviewRows(
+  { trace }: IndexedTrace,
+  lane: number,
+  { shapes, changes }: RunTableData,
+): Rows {
   const { name, service } = trace.lane(lane)
   const owner = shapes.some((shape) => shape.service === name) ? name : service
   return computePreferredRows({
@@ -89,8 +96,8 @@ type Rows = Pick<MapNode, 'disk' | 'spare'>
  * Each table needs one row for its name and one for its tokens. Spare rows are requested only if
  * all tables fit.
  */
-function computePreferredRows(tables: Tables): Rows {
+function computePreferredRows(tables: RunTableData): Rows {
   const disk = 2 * tables.shapes.length
-  const spare = spareLines(tables).reduce((sum, lines) => sum + lines, 0)
+  const spare = countExtraPreviewLines(tables).reduce((sum, lines) => sum + lines, 0)
   return disk > maxRows || spare === 0 ? { disk: Math.min(maxRows, disk) } : { disk, spare }
 }

@@ -1,16 +1,16 @@
 import { expect, test, vi } from 'vitest'
 import type { MapLayout } from './layout/layout-types.ts'
-import type { System } from './layout/system.ts'
-import type { LayoutTask } from './layout.worker.ts'
-import { knownLayout, layOut } from './layout-cache.ts'
+import type { SystemTopology } from './layout/system.ts'
+import type { MapLayoutTask } from './layout.worker.ts'
+import { getCachedMapLayout, requestMapLayout } from './layout-cache.ts'
 
 const worker = vi.hoisted(() => ({
-  tasks: [] as LayoutTask[],
+  tasks: [] as MapLayoutTask[],
   answer: (_event: { data: MapLayout }): void => undefined,
 }))
 vi.mock('./layout.worker.ts?worker', () => ({
   default: class {
-    postMessage(task: LayoutTask) {
+    postMessage(task: MapLayoutTask) {
       worker.tasks.push(task)
     }
     addEventListener(type: string, listener: typeof worker.answer) {
@@ -20,7 +20,7 @@ vi.mock('./layout.worker.ts?worker', () => ({
 }))
 
 const stage = { width: 880, height: 300 }
-const createSystem = (size: number): System => ({
+const createSystem = (size: number): SystemTopology => ({
   parties: Array.from({ length: size }, (_, n) => ({ id: `${n}`, name: `${n}`, kind: 'service' })),
   links: [],
 })
@@ -29,7 +29,7 @@ const map: MapLayout = { scale: 1, width: 880, height: 300, cards: [], lines: []
 test('skips layout requests that were canceled', () => {
   const completed: number[] = []
   const request = (size: number) =>
-    layOut({ system: createSystem(size), stage }, () => {
+    requestMapLayout({ system: createSystem(size), stage }, () => {
       completed.push(size)
     })
   request(1)
@@ -40,5 +40,5 @@ test('skips layout requests that were canceled', () => {
   worker.answer({ data: map })
   expect(worker.tasks.map(({ system }) => system.parties.length)).toEqual([1, 5])
   expect(completed).toEqual([1, 5])
-  expect(knownLayout(createSystem(5), stage)).toBe(map)
+  expect(getCachedMapLayout(createSystem(5), stage)).toBe(map)
 })

@@ -1,11 +1,11 @@
 /** Caches layouts by system and viewport size, so that a system keeps its map from run to run. */
 import type { MapLayout } from './layout/layout-types.ts'
-import type { Stage, System } from './layout/system.ts'
-import type { LayoutTask } from './layout.worker.ts'
+import type { MapViewportSize, SystemTopology } from './layout/system.ts'
+import type { MapLayoutTask } from './layout.worker.ts'
 import LayoutWorker from './layout.worker.ts?worker'
 
 interface LayoutRequest {
-  readonly task: LayoutTask
+  readonly task: MapLayoutTask
   readonly done: (map: MapLayout) => void
 }
 
@@ -23,15 +23,19 @@ let current: LayoutRequest | undefined
 let worker: Worker | undefined
 
 /** Rounds a viewport to the size for which its map is laid out. */
-export const roundedStage = ({ width, height }: Stage): Stage => ({
+export const roundMapViewport = ({ width, height }: MapViewportSize): MapViewportSize => ({
   width: Math.max(320, Math.floor(width / stepPx) * stepPx),
   height: Math.max(160, Math.floor(height / stepPx) * stepPx),
 })
 
-const getCacheKey = (system: System, stage: Stage): string => JSON.stringify([stage, system])
+const getCacheKey = (system: SystemTopology, stage: MapViewportSize): string =>
+  JSON.stringify([stage, system])
 
 /** Returns the cached layout, or undefined if it has not been computed. */
-export function knownLayout(system: System, stage: Stage): MapLayout | undefined {
+export function getCachedMapLayout(
+  system: SystemTopology,
+  stage: MapViewportSize,
+): MapLayout | undefined {
   return cache.get(getCacheKey(system, stage))
 }
 
@@ -39,7 +43,7 @@ export function knownLayout(system: System, stage: Stage): MapLayout | undefined
  * Queues a layout in the worker, which handles one request at a time. Returns a function that
  * cancels the request, because a growing run requests many layouts and only the last one matters.
  */
-export function layOut(task: LayoutTask, done: (map: MapLayout) => void): () => void {
+export function requestMapLayout(task: MapLayoutTask, done: (map: MapLayout) => void): () => void {
   const request = { task, done }
   queue.push(request)
   processNext()
@@ -54,7 +58,7 @@ function processNext(): void {
   current = queue.shift()
   if (current === undefined) return
   const { system, stage } = current.task
-  const cached = knownLayout(system, stage)
+  const cached = getCachedMapLayout(system, stage)
   if (cached === undefined) getWorker().postMessage(current.task)
   else finish(cached)
 }

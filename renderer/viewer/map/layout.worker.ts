@@ -1,12 +1,12 @@
 /** Computes map layouts off the UI thread, because a large system takes longer than a frame. */
-import { layoutMap } from './layout/layout.ts'
-import type { Stage, System } from './layout/system.ts'
+import { computeMapLayout } from './layout/layout.ts'
+import type { MapViewportSize, SystemTopology } from './layout/system.ts'
 
-export interface LayoutTask {
-  readonly system: System
-  readonly stage: Stage
+export interface MapLayoutTask {
+  readonly system: SystemTopology
+  readonly stage: MapViewportSize
 }
 
-self.addEventListener('message', ({ data }: MessageEvent<LayoutTask>) => {
-  self.postMessage(layoutMap(data.system, data.stage))
+self.addEventListener('message', ({ data }: MessageEvent<MapLayoutTask>) => {
+  self.postMessage(computeMapLayout(data.system, data.stage))
 })

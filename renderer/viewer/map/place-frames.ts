@@ -1,7 +1,7 @@
-import type { Card } from './layout/layout-types.ts'
+import type { MapCardLayout } from './layout/layout-types.ts'
 
 /** The bounds of a region's frame, in pixels. */
-export interface Frame {
+export interface RegionFrameBounds {
   readonly place: string
   readonly x: number
   readonly y: number
@@ -15,17 +15,17 @@ const paddingPx = 7
  * Returns a frame for each region that has several cards, unless the frame would overlap a card
  * outside that region.
  */
-export function framesOf(
-  cards: readonly Card[],
+export function computeRegionFrames(
+  cards: readonly MapCardLayout[],
   getRegion: (nodeId: string) => string | undefined,
-): Frame[] {
-  const cardsByRegion = new Map<string, Card[]>()
+): RegionFrameBounds[] {
+  const cardsByRegion = new Map<string, MapCardLayout[]>()
   for (const card of cards) {
     const place = getRegion(card.party)
     if (place !== undefined) cardsByRegion.set(place, [...(cardsByRegion.get(place) ?? []), card])
   }
   const multiCardRegions = [...cardsByRegion].filter(([, regionCards]) => regionCards.length > 1)
-  const frames = multiCardRegions.map(([place, regionCards]): Frame => {
+  const frames = multiCardRegions.map(([place, regionCards]): RegionFrameBounds => {
     const x = Math.min(...regionCards.map((card) => card.x)) - paddingPx
     const y = Math.min(...regionCards.map((card) => card.y)) - paddingPx
     const w = Math.max(...regionCards.map((card) => card.x + card.w)) + paddingPx - x
@@ -38,7 +38,7 @@ export function framesOf(
   )
 }
 
-type Area = Pick<Frame, 'x' | 'y' | 'w' | 'h'>
+type Area = Pick<RegionFrameBounds, 'x' | 'y' | 'w' | 'h'>
 
 const overlaps = (a: Area, b: Area): boolean =>
   a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest'
 import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
-import { drawnBy } from '../../../tests/fixtures/trace.ts'
-import { lanesOf, systemOf } from './nodes.ts'
+import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
+import { buildSystemTopology, groupLanesByNode } from './nodes.ts'
 import {
-  cutsAt,
-  databaseStateAt,
-  idOfMessage,
-  insideOf,
-  instanceAt,
-  neverSent,
-  travellingAt,
+  findUnsentMessage,
+  getDatabaseFaultState,
+  getInFlightMessages,
+  getInstanceActivity,
+  getInstanceSnapshot,
+  getMessageLabelId,
+  getPartitionedNodePairs,
 } from './scene.ts'
-import { trayOf } from './table-previews.ts'
+import { buildTablePreview } from './table-previews.ts'
 
 function indexTrace(text: string): IndexedTrace {
   const readings = new IndexedTrace()
-  for (const part of drawnBy(text).parts()) readings.trace.append(part)
-  readings.fold(() => false)
+  for (const part of parseTestTraceToWriter(text).parts()) readings.trace.append(part)
+  readings.indexRows(() => false)
   return readings
 }
 
@@ -35,7 +35,7 @@ const readings = indexTrace(`
   450  shop      partition →server#1 'shop – server#1'
   500  shop      resume   →server#1 work <9 #3 =3
 `)
-const lanes = lanesOf(readings)
+const lanes = groupLanesByNode(readings)
 
 test("computes a load's rate over the preceding second", () => {
   const calls = Array.from({ length: 30 }, (_, i) => `${i * 50_000} shop send →server work`)
@@ -46,7 +46,7 @@ test("computes a load's rate over the preceding second", () => {
 })
 
 test('groups replicas into one node and omits an unused broker', () => {
-  expect(systemOf(readings, { shapes: [], changes: [] })).toEqual({
+  expect(buildSystemTopology(readings, { shapes: [], changes: [] })).toEqual({
     parties: [
       { id: 'load:shop', name: 'shop', kind: 'load' },
       { id: 'service:server', name: 'server', kind: 'service', replicas: 3, lines: 1, disk: 0 },
@@ -68,7 +68,7 @@ test('shows a shared database as one node with a link from each user, and tracks
     if (lane.name !== '' && lane.kind === 'service') lanes[i] = { ...lane, database: 'shop' }
   })
   const orders = { service: 'checkout', table: 'orders', columns: ['id'], key: [0], rows: [] }
-  const { parties, links } = systemOf(shared, { shapes: [orders], changes: [] })
+  const { parties, links } = buildSystemTopology(shared, { shapes: [orders], changes: [] })
   expect(parties.map(({ id, disk }) => [id, disk])).toEqual([
     ['service:checkout', 0],
     ['service:reports', 0],
@@ -85,12 +85,12 @@ test('shows a shared database as one node with a link from each user, and tracks
       ],
     },
   ])
-  const states = [1, 2, 3, 4].map((row) => databaseStateAt(shared, 'shop', row))
+  const states = [1, 2, 3, 4].map((row) => getDatabaseFaultState(shared, 'shop', row))
   expect(states).toEqual([undefined, 'crashed', undefined, 'slow'])
 })
 
 test('places a topic between its producer and consumer, and links it to its dead-letter queue', () => {
-  const { parties, links } = systemOf(
+  const { parties, links } = buildSystemTopology(
     indexTrace(`
       service order · service shipping · broker broker
       1  order     publish →broker created
@@ -122,7 +122,7 @@ test('places a topic between its producer and consumer, and links it to its dead
 test("reports each instance's state at a row, including instances that have not joined yet", () => {
   const at = (row: number) =>
     lanes.get('service:server')!.map((lane) => {
-      const { name, state, waiting, working } = instanceAt(readings, lane, row)
+      const { name, state, waiting, working } = getInstanceSnapshot(readings, lane, row)
       return `${name} ${state} ${waiting}/${working}`
     })
   expect(at(4)).toEqual(['server#1 idle 1/0', 'server#2 idle 0/0', 'server#3 absent 0/0'])
@@ -131,7 +131,7 @@ test("reports each instance's state at a row, including instances that have not 
 })
 
 test('positions an in-flight message according to the playhead', () => {
-  expect(travellingAt(readings, lanes, 3, 150)).toEqual([
+  expect(getInFlightMessages(readings, lanes, 3, 150)).toEqual([
     {
       key: 3,
       from: { party: 'load:shop', replica: 1 },
@@ -140,30 +140,28 @@ test('positions an in-flight message according to the playhead', () => {
       lost: false,
     },
   ])
-  expect(travellingAt(readings, lanes, 4, 200)).toEqual([])
-  expect(travellingAt(readings, lanes, 9, 425)).toMatchObject([{ share: 0.25 }])
-  expect(travellingAt(readings, lanes, 0, 0)).toEqual([])
+  expect(getInFlightMessages(readings, lanes, 4, 200)).toEqual([])
+  expect(getInFlightMessages(readings, lanes, 9, 425)).toMatchObject([{ share: 0.25 }])
+  expect(getInFlightMessages(readings, lanes, 0, 0)).toEqual([])
 })
 
 test('treats a partitioned link as cut in both directions', () => {
-  expect([...cutsAt(readings, lanes, 10)]).toEqual([
+  expect([...getPartitionedNodePairs(readings, lanes, 10)]).toEqual([
     'load:shop service:server',
     'service:server load:shop',
   ])
-  expect(cutsAt(readings, lanes, 9).size).toBe(0)
+  expect(getPartitionedNodePairs(readings, lanes, 9).size).toBe(0)
 })
 
 test('labels a message with its ID if the ID is short', () => {
-  expect([{ id: 'o-5', x: 1 }, { amount: 3, orderId: 7 }, 'tick'].map(idOfMessage)).toEqual([
+  expect([{ id: 'o-5', x: 1 }, { amount: 3, orderId: 7 }, 'tick'].map(getMessageLabelId)).toEqual([
     'o-5',
     '7',
     'tick',
   ])
-  expect([{ id: 'a long one that names nothing' }, { amount: 3 }, null].map(idOfMessage)).toEqual([
-    '',
-    '',
-    '',
-  ])
+  expect(
+    [{ id: 'a long one that names nothing' }, { amount: 3 }, null].map(getMessageLabelId),
+  ).toEqual(['', '', ''])
 })
 
 test('clears state values after a crash, keeps the executing line, and identifies the unsent message', () => {
@@ -176,15 +174,18 @@ test('clears state values after a crash, keeps the executing line, and identifie
     5  order  restart
   `)
   const getActivity = (row: number) => {
-    const instance = instanceAt(crashed, 2, row)
-    return insideOf(crashed, instance, row, 3)
+    const instance = getInstanceSnapshot(crashed, 2, row)
+    return getInstanceActivity(crashed, instance, row, 3)
   }
   expect(getActivity(3).values).toEqual([{ name: 'stored', value: 'few', row: 2 }])
   expect(getActivity(4)).toMatchObject({ values: [], executing: { line: 23 } })
   const line = "await publish('order.created', order)"
-  expect(neverSent(crashed, getActivity(4), line)).toEqual({ id: 'o-5', name: 'order.created' })
-  expect(neverSent(crashed, getActivity(3), line)).toBeUndefined()
-  expect(neverSent(crashed, getActivity(4), 'await sleep(5)')).toBeUndefined()
+  expect(findUnsentMessage(crashed, getActivity(4), line)).toEqual({
+    id: 'o-5',
+    name: 'order.created',
+  })
+  expect(findUnsentMessage(crashed, getActivity(3), line)).toBeUndefined()
+  expect(findUnsentMessage(crashed, getActivity(4), 'await sleep(5)')).toBeUndefined()
 })
 
 test('previews the last rows or those around a change, and counts the rest', () => {
@@ -208,7 +209,7 @@ test('previews the last rows or those around a change, and counts the rest', () 
   const tables = new TableHistory([shape], [...changes, update])
   tables.extend(100)
   const at = (event: number) =>
-    trayOf(
+    buildTablePreview(
       tables.seek(event)[0]!,
       shape,
       { widthPx: 150, lines: 1 },
@@ -231,7 +232,7 @@ test('previews the last rows or those around a change, and counts the rest', () 
   const getKeysWithMissing = (event: number, isEnd: boolean) => {
     const missing = [{ service: 'order', table: 'orders', column: 'id', value: 'o-9a' }]
     const table = tables.seek(event)[0]!
-    const { tokens } = trayOf(
+    const { tokens } = buildTablePreview(
       table,
       shape,
       { widthPx: 150, lines: 1 },
@@ -257,7 +258,7 @@ test('shows an instance as absent if it joins after the visible part of a covere
     500  stock  ready
   `)
   const covered = new IndexedTrace(fullTrace.trace, 2)
-  covered.fold(() => false)
-  const states = [2, 3].map((lane) => instanceAt(covered, lane, 1, fullTrace).state)
+  covered.indexRows(() => false)
+  const states = [2, 3].map((lane) => getInstanceSnapshot(covered, lane, 1, fullTrace).state)
   expect(states).toEqual(['idle', 'absent'])
 })

@@ -3,13 +3,13 @@
  */
 
 import { EventKind } from '../../../app/trace/format.ts'
-import type { Executing } from '../../../app/trace/indexes/executing-lines.ts'
+import type { ExecutingLocation } from '../../../app/trace/indexes/executing-lines.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { Outage } from '../../../app/trace/indexes/outages.ts'
-import type { StateValue } from '../../../app/trace/indexes/state-history.ts'
-import { databasePrefix } from '../../../app/trace/target-names.ts'
-import type { End } from './layout/message-path.ts'
-import { endOf, type Lanes } from './nodes.ts'
+import type { InstanceStateValue } from '../../../app/trace/indexes/state-history.ts'
+import { databaseTargetPrefix } from '../../../app/trace/target-names.ts'
+import type { MapEndpoint } from './layout/message-path.ts'
+import { getLaneEndpoint, type LanesByMapNode } from './nodes.ts'
 
 export type InstanceState =
   | 'idle'
@@ -23,7 +23,7 @@ export type InstanceState =
   | 'gone'
 
 /** The state of an instance at one row. */
-export interface InstanceAt {
+export interface InstanceSnapshot {
   readonly lane: number
   /** The instance name, such as `server#2`. */
   readonly name: string
@@ -39,12 +39,12 @@ export interface InstanceAt {
  * Returns an instance's state after `row`. In a covered run, `fullTrace` identifies instances that
  * join later.
  */
-export function instanceAt(
+export function getInstanceSnapshot(
   readings: IndexedTrace,
   lane: number,
   row: number,
   fullTrace = readings,
-): InstanceAt {
+): InstanceSnapshot {
   const { name } = readings.trace.lane(lane)
   const { waiting, working } = readings.queues.loadAt(lane, row)
   const common = { lane, name, version: readings.lines.versionAt(lane, row), waiting, working }
@@ -54,19 +54,21 @@ export function instanceAt(
   return { ...common, state: state ?? (working > 0 ? 'working' : 'idle') }
 }
 
-export type Ailment = 'crashed' | 'frozen' | 'slow'
+export type DatabaseFaultState = 'crashed' | 'frozen' | 'slow'
 
 /** Returns a database's fault state, or undefined if it is healthy. */
-export function databaseStateAt(
+export function getDatabaseFaultState(
   { trace, outages }: IndexedTrace,
   database: string,
   row: number,
-): Ailment | undefined {
-  const name = `${databasePrefix}${database}`
+): DatabaseFaultState | undefined {
+  const name = `${databaseTargetPrefix}${database}`
   const lane = trace.lanes.findIndex(
     (candidate) => candidate.kind === 'database' && candidate.name === name,
   )
-  return lane < 0 ? undefined : (getOutageState(outages.at(row), lane) as Ailment | undefined)
+  return lane < 0
+    ? undefined
+    : (getOutageState(outages.at(row), lane) as DatabaseFaultState | undefined)
 }
 
 function getOutageState(outages: readonly Outage[], lane: number): InstanceState | undefined {
@@ -86,20 +88,20 @@ function hasJoined(readings: IndexedTrace, lane: number, row: number): boolean {
 }
 
 /** An instance's executing line and its reported state values. */
-export interface Inside {
-  readonly executing: Executing | null
-  readonly values: readonly StateValue[]
+export interface InstanceActivity {
+  readonly executing: ExecutingLocation | null
+  readonly values: readonly InstanceStateValue[]
 }
 
 /**
  * Returns an instance's executing line and state values. An idle instance has no executing line.
  */
-export function insideOf(
+export function getInstanceActivity(
   readings: IndexedTrace,
-  { lane, state }: InstanceAt,
+  { lane, state }: InstanceSnapshot,
   row: number,
   maxValues: number,
-): Inside {
+): InstanceActivity {
   const isInactive = ['idle', 'absent', 'starting', 'gone'].includes(state)
   const values = readings.values.at(lane, row, maxValues)
   // Numbered names such as `server#1` are sorted like their cards, regardless of which was reported
@@ -112,14 +114,18 @@ export function insideOf(
 const numericCollator = new Intl.Collator('en', { numeric: true })
 
 /** Returns the pairs of nodes that are partitioned from each other, in both directions. */
-export function cutsAt(readings: IndexedTrace, lanes: Lanes, row: number): ReadonlySet<string> {
+export function getPartitionedNodePairs(
+  readings: IndexedTrace,
+  lanes: LanesByMapNode,
+  row: number,
+): ReadonlySet<string> {
   const pairs = new Set<string>()
   for (const { kind, lane, peer } of readings.outages.at(row)) {
     if (kind !== 'partition') continue
     const [a, b] = [lane, peer].map((endLane) =>
       readings.trace.lane(endLane).kind === 'broker'
         ? 'broker'
-        : endOf(readings, lanes, endLane, '').party,
+        : getLaneEndpoint(readings, lanes, endLane, '').party,
     )
     pairs.add(`${a} ${b}`).add(`${b} ${a}`)
   }
@@ -127,23 +133,23 @@ export function cutsAt(readings: IndexedTrace, lanes: Lanes, row: number): Reado
 }
 
 /** An in-flight message. `share` is its progress from 0 to 1. */
-export interface Travelling {
+export interface InFlightMapMessage {
   /** The row at which the message was sent. */
   readonly key: number
-  readonly from: End
-  readonly to: End
+  readonly from: MapEndpoint
+  readonly to: MapEndpoint
   readonly share: number
   /** True if the message will be lost in transit. */
   readonly lost: boolean
 }
 
 /** Returns the messages in flight at a row, positioned according to the playhead. */
-export function travellingAt(
+export function getInFlightMessages(
   readings: IndexedTrace,
-  lanes: Lanes,
+  lanes: LanesByMapNode,
   row: number,
   nowUs: number,
-): Travelling[] {
+): InFlightMapMessage[] {
   if (row === 0) return []
   const { trace } = readings
   return readings.queues.flightsAt(row).map(({ from, to, left, landed }) => {
@@ -154,8 +160,8 @@ export function travellingAt(
     const kind = landed === 0 ? 0 : trace.kind(landed)
     return {
       key: left,
-      from: endOf(readings, lanes, from, trace.name(left)),
-      to: endOf(readings, lanes, to, trace.name(left)),
+      from: getLaneEndpoint(readings, lanes, from, trace.name(left)),
+      to: getLaneEndpoint(readings, lanes, to, trace.name(left)),
       share: Math.max(0, Math.min(1, share)),
       lost: kind === EventKind.drop || kind === EventKind.reject,
     }
@@ -165,7 +171,7 @@ export function travellingAt(
 const maxIdLength = 9
 
 /** Returns a message's ID for use as a label, or '' if it has no short ID. */
-export function idOfMessage(payload: unknown): string {
+export function getMessageLabelId(payload: unknown): string {
   if (typeof payload === 'string' || typeof payload === 'number') return toShortId(payload)
   if (typeof payload !== 'object' || payload === null) return ''
   const fields = Object.entries(payload)
@@ -181,7 +187,7 @@ const toShortId = (value: string | number): string => {
 }
 
 /** A message that an instance was about to send when it crashed. */
-export interface NeverSent {
+export interface UnsentMessage {
   /** The request's ID, if it has one. */
   readonly id: string
   /** The destination topic, queue, or service, as written in the source line. */
@@ -194,11 +200,11 @@ const sendCallPattern = /\b(publish|enqueue|call)\s*(?:<[^>]*>)?\(\s*['"`]([\w.-
  * Returns undefined unless the instance crashed immediately before a send. `line` is the source
  * line of the crash.
  */
-export function neverSent(
+export function findUnsentMessage(
   readings: IndexedTrace,
-  { executing }: Inside,
+  { executing }: InstanceActivity,
   line: string,
-): NeverSent | undefined {
+): UnsentMessage | undefined {
   const { trace } = readings
   if (executing === null || trace.kind(executing.row) !== EventKind.crash) return undefined
   const reason = trace.payload(executing.row)
@@ -206,5 +212,5 @@ export function neverSent(
   const name = sendCallPattern.exec(line)?.[2]
   const request = trace.request(executing.row)
   if (name === undefined) return undefined
-  return { name, id: request === 0 ? '' : idOfMessage(trace.payload(request)) }
+  return { name, id: request === 0 ? '' : getMessageLabelId(trace.payload(request)) }
 }

@@ -1,39 +1,46 @@
 import { expect, test } from 'vitest'
-import type { RowChange, TableShape } from '../../../app/trace/format.ts'
+import type { TableDefinition, TableRowChange } from '../../../app/trace/format.ts'
 import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
-import { sharedLines, spareLines } from './table-preview-lines.ts'
-import { type Look, trayOf } from './table-previews.ts'
+import { countExtraPreviewLines, distributePreviewLines } from './table-preview-lines.ts'
+import { buildTablePreview, type TablePreviewContext } from './table-previews.ts'
 
-const createShape = (table: string): TableShape => ({
+const createShape = (table: string): TableDefinition => ({
   ...{ service: 'order', table },
   ...{ columns: ['id'], key: [0], rows: [] },
 })
-const inserts = (table: string, count: number, prefix = 'o-'): RowChange[] =>
+const inserts = (table: string, count: number, prefix = 'o-'): TableRowChange[] =>
   Array.from({ length: count }, (_, index) => ({
     ...{ event: index + 1, service: 'order', table },
     ...{ op: 'insert', before: null, after: [`${prefix}${index + 10}`] },
   }))
 
 test("requests lines for each table's peak size and distributes the spare lines", () => {
-  const transientChanges = inserts('queue', 40).flatMap((change): RowChange[] => [
+  const transientChanges = inserts('queue', 40).flatMap((change): TableRowChange[] => [
     change,
     { ...change, op: 'delete', before: change.after, after: null },
   ])
   const changes = [...inserts('orders', 90), ...inserts('stock', 6), ...transientChanges]
-  const wantedLines = spareLines({ shapes: ['orders', 'stock', 'queue'].map(createShape), changes })
+  const wantedLines = countExtraPreviewLines({
+    shapes: ['orders', 'stock', 'queue'].map(createShape),
+    changes,
+  })
   expect(wantedLines).toEqual([3, 1, 0])
-  expect(sharedLines(wantedLines, 0)).toEqual([1, 1, 1])
-  expect(sharedLines(wantedLines, 3)).toEqual([3, 2, 1])
-  expect(sharedLines(wantedLines, 9)).toEqual([4, 2, 1])
+  expect(distributePreviewLines(wantedLines, 0)).toEqual([1, 1, 1])
+  expect(distributePreviewLines(wantedLines, 3)).toEqual([3, 2, 1])
+  expect(distributePreviewLines(wantedLines, 9)).toEqual([4, 2, 1])
 })
 
 /** Returns the tokens of a 30-row table at the end of a run, on three lines of 150 px. */
-function getFinalTokens(prefix: string, sought: Look['sought'] = []) {
+function getFinalTokens(prefix: string, sought: TablePreviewContext['sought'] = []) {
   const tables = new TableHistory([createShape('orders')], inserts('orders', 30, prefix))
   tables.extend(100)
   const context = { row: 99, follows: () => false, isEnd: true, sought }
-  return trayOf(tables.seek(99)[0]!, createShape('orders'), { widthPx: 150, lines: 3 }, context)
-    .tokens
+  return buildTablePreview(
+    tables.seek(99)[0]!,
+    createShape('orders'),
+    { widthPx: 150, lines: 3 },
+    context,
+  ).tokens
 }
 
 test('fills the lines with the last rows, four per line', () => {

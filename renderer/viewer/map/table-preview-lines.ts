@@ -2,24 +2,24 @@
  * Decides how many lines each table preview gets. The decision covers the whole run, so seeking
  * does not change the layout.
  */
-import type { RowChange, TableShape } from '../../../app/trace/format.ts'
+import type { TableDefinition, TableRowChange } from '../../../app/trace/format.ts'
 
 /** The assumed number of tokens per line, before the card's width is known. */
 const tokensPerLine = 5
 const maxLines = 4
 
 /** The table schemas and row changes of a finished run. */
-export interface Tables {
-  readonly shapes: readonly TableShape[]
-  readonly changes: readonly RowChange[]
+export interface RunTableData {
+  readonly shapes: readonly TableDefinition[]
+  readonly changes: readonly TableRowChange[]
 }
 
-const growthCache = new WeakMap<Tables['changes'], ReadonlyMap<string, number>>()
+const growthCache = new WeakMap<RunTableData['changes'], ReadonlyMap<string, number>>()
 const getTableKey = ({ service, table }: { service: string; table: string }) =>
   `${service} ${table}`
 
 /** Returns each table's peak row count above its initial count. The result is cached per run. */
-function computePeakGrowth(changes: Tables['changes']): ReadonlyMap<string, number> {
+function computePeakGrowth(changes: RunTableData['changes']): ReadonlyMap<string, number> {
   const cached = growthCache.get(changes)
   if (cached !== undefined) return cached
   const [current, peak] = [new Map<string, number>(), new Map<string, number>()]
@@ -35,7 +35,7 @@ function computePeakGrowth(changes: Tables['changes']): ReadonlyMap<string, numb
 }
 
 /** Returns how many lines beyond the first each table could fill at its peak size. */
-export function spareLines({ shapes, changes }: Tables): readonly number[] {
+export function countExtraPreviewLines({ shapes, changes }: RunTableData): readonly number[] {
   const growth = computePeakGrowth(changes)
   return shapes.map((shape) => {
     const rows = shape.rows.length + (growth.get(getTableKey(shape)) ?? 0)
@@ -47,7 +47,10 @@ export function spareLines({ shapes, changes }: Tables): readonly number[] {
  * Distributes spare lines round-robin among the tables that can fill them, and returns each table's
  * line count.
  */
-export function sharedLines(wantedLines: readonly number[], spare: number): readonly number[] {
+export function distributePreviewLines(
+  wantedLines: readonly number[],
+  spare: number,
+): readonly number[] {
   const lines = wantedLines.map(() => 1)
   let remaining = spare
   for (let round = 0; round < maxLines; round++) {

@@ -2,10 +2,10 @@
  * Selects the table rows that fit in a database preview. Each row is shown as a token with its key.
  */
 import type { MissingRow } from '../../../app/sdk/orrery.d.ts'
-import type { TableShape } from '../../../app/trace/format.ts'
-import type { Cells, TableAt } from '../../../app/trace/indexes/table-history.ts'
+import type { TableDefinition } from '../../../app/trace/format.ts'
+import type { TableRowCells, TableSnapshot } from '../../../app/trace/indexes/table-history.ts'
 
-export interface Token {
+export interface TablePreviewToken {
   readonly slot: number
   readonly key: string
   /** True if the event at the cursor wrote the row. */
@@ -17,7 +17,7 @@ export interface Token {
 }
 
 /** The point in the run at which a table is previewed. */
-export interface Look {
+export interface TablePreviewContext {
   readonly row: number
   /** Returns whether an event belongs to the selected request. */
   readonly follows: (event: number) => boolean
@@ -29,17 +29,17 @@ export interface Look {
   readonly sought?: readonly MissingRow['value'][]
 }
 
-export interface Room {
+export interface TablePreviewSize {
   readonly widthPx: number
   readonly lines: number
 }
 
-export interface Tray {
+export interface TablePreviewData {
   readonly table: string
   readonly count: number
   /** The number of rows that have no token. */
   readonly more: number
-  readonly tokens: readonly Token[]
+  readonly tokens: readonly TablePreviewToken[]
 }
 
 /** The width of one character of a token. */
@@ -56,7 +56,7 @@ const abbreviate = (text: string) =>
   text.length > maxKeyLength ? `…${text.slice(1 - maxKeyLength)}` : text
 
 /** Returns a row's abbreviated key. */
-const formatKey = (cells: Cells, key: readonly number[]): string =>
+const formatKey = (cells: TableRowCells, key: readonly number[]): string =>
   abbreviate((key.length === 0 ? [0] : key).map((column) => cells[column] ?? '–').join(' '))
 
 /** The maximum number of consecutive missing rows to show. The first few are enough. */
@@ -67,13 +67,13 @@ const maxGaps = 3
  * placeholder appears once a later row exists or the run has ended.
  */
 function findMissingTokens(
-  { slots, columns }: TableAt,
-  { missing = [], isEnd }: Look,
-): readonly Token[] {
+  { slots, columns }: TableSnapshot,
+  { missing = [], isEnd }: TablePreviewContext,
+): readonly TablePreviewToken[] {
   return missing.flatMap(({ column, value }) => {
     const columnIndex = columns.indexOf(column)
     const key = String(value)
-    const isLater = (cells: Cells | null) =>
+    const isLater = (cells: TableRowCells | null) =>
       cells !== null && (cells[columnIndex] ?? '').localeCompare(key, 'en', { numeric: true }) > 0
     const next = columnIndex < 0 ? -1 : slots.findIndex(isLater)
     if (columnIndex < 0 || (next < 0 && !isEnd)) return []
@@ -86,17 +86,21 @@ function findMissingTokens(
  * Finds this table's row for a key that is missing elsewhere. Numeric keys are ignored because any
  * table could contain them.
  */
-function findRelatedSlot({ slots }: TableAt, shape: TableShape | undefined, { sought = [] }: Look) {
+function findRelatedSlot(
+  { slots }: TableSnapshot,
+  shape: TableDefinition | undefined,
+  { sought = [] }: TablePreviewContext,
+) {
   const name = sought.find((value) => Number.isNaN(Number(value)))
   if (name === undefined || shape?.key.length !== 1) return undefined
   const slot = slots.findIndex((cells) => cells?.[shape.key[0]!] === name)
   return slot < 0 ? undefined : slot
 }
 
-const getTokenWidth = ({ key }: Token): number => key.length * charWidthPx + paddingPx
+const getTokenWidth = ({ key }: TablePreviewToken): number => key.length * charWidthPx + paddingPx
 
 /** Counts the lines that the tokens occupy. Returns Infinity if a token is wider than a line. */
-function countLines(tokens: readonly Token[], widthPx: number): number {
+function countLines(tokens: readonly TablePreviewToken[], widthPx: number): number {
   let [lines, used] = [1, 0]
   for (const token of tokens) {
     const width = getTokenWidth(token)
@@ -111,12 +115,12 @@ function countLines(tokens: readonly Token[], widthPx: number): number {
  * Previews as many rows as fit: the last rows, the rows around one that just changed, or, at the
  * end of the run, the rows around a missing one.
  */
-export function trayOf(
-  table: TableAt,
-  shape: TableShape | undefined,
-  { widthPx, lines }: Room,
-  context: Look,
-): Tray {
+export function buildTablePreview(
+  table: TableSnapshot,
+  shape: TableDefinition | undefined,
+  { widthPx, lines }: TablePreviewSize,
+  context: TablePreviewContext,
+): TablePreviewData {
   const { slots, changed, changedAt } = table
   const gaps = findMissingTokens(table, context)
   // When rows are missing, tokens show the column that identifies the missing row.
@@ -127,9 +131,9 @@ export function trayOf(
   const focus =
     gap ?? relatedSlot ?? (isNow ? [...changed.keys()].find((slot) => slots[slot]) : undefined)
   const start = focus ?? slots.length - 1
-  let tokens: Token[] = []
+  let tokens: TablePreviewToken[] = []
   let remainingPx = widthPx * lines
-  const createTokens = (slot: number): readonly Token[] => {
+  const createTokens = (slot: number): readonly TablePreviewToken[] => {
     const cells = slots[slot]
     if (!cells) return []
     const key = formatKey(cells, column < 0 ? (shape?.key ?? []) : [column])

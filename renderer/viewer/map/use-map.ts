@@ -3,16 +3,16 @@ import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import type { MapLayout } from './layout/layout-types.ts'
-import type { System } from './layout/system.ts'
-import { knownLayout, layOut, roundedStage } from './layout-cache.ts'
-import { lanesOf, systemOf } from './nodes.ts'
+import type { SystemTopology } from './layout/system.ts'
+import { getCachedMapLayout, requestMapLayout, roundMapViewport } from './layout-cache.ts'
+import { buildSystemTopology, groupLanesByNode } from './nodes.ts'
 
 /** Returns a count that increases with each link, binding, and partition. */
 const countLinks = ({ traffic, bindings, partitions }: IndexedTrace): number =>
   traffic.count + bindings.all.length + partitions.count
 
 /** The topology of the last finished run of each lab and variant. */
-const systems = new Map<string, System>()
+const systems = new Map<string, SystemTopology>()
 
 const getTopologyKey = ({ ran }: RunState): string =>
   ran === null ? '' : `${ran.lab} ${ran.variant}`
@@ -21,7 +21,7 @@ const getTopologyKey = ({ ran }: RunState): string =>
  * Returns the run's topology. While a run is in progress, the previous run's topology is reused if
  * it contains every node seen so far, so cards stay in place and the map appears immediately.
  */
-function useTopology(): System | null {
+function useTopology(): SystemTopology | null {
   // A covered run also uses its full trace, so that the map does not grow when the answer is
   // revealed.
   const readings = useRun(({ cover, readings }) => cover?.run.readings ?? readings)
@@ -41,25 +41,26 @@ function useTopology(): System | null {
     const cached = systems.get(key) ?? null
     if (isEmpty || lanes + traffic === 0) return cached
     const cachedIds = new Set(cached?.parties.map(({ id }) => id))
-    if (!isDone && [...lanesOf(readings).keys()].every((id) => cachedIds.has(id))) return cached
-    const system = systemOf(readings, { shapes, changes })
+    if (!isDone && [...groupLanesByNode(readings).keys()].every((id) => cachedIds.has(id)))
+      return cached
+    const system = buildSystemTopology(readings, { shapes, changes })
     if (isDone) systems.set(key, system)
     return system
   }, [readings, key, isEmpty, traffic, lanes, shapes, changes, isDone])
 }
 
 /** Returns the current run's layout for the given size, or null until one is available. */
-export function useMap(widthPx: number, heightPx: number): MapLayout | null {
+export function useSystemMapLayout(widthPx: number, heightPx: number): MapLayout | null {
   const system = useTopology()
   const key = useRun(getTopologyKey)
   const [last, setLast] = useState<{ key: string; map: MapLayout } | null>(null)
-  const { width, height } = roundedStage({ width: widthPx, height: heightPx })
+  const { width, height } = roundMapViewport({ width: widthPx, height: heightPx })
   const isVisible = widthPx > 0 && heightPx > 0 && system !== null && system.parties.length > 0
-  const cached = isVisible ? knownLayout(system, { width, height }) : undefined
+  const cached = isVisible ? getCachedMapLayout(system, { width, height }) : undefined
   useEffect(() => {
     if (!isVisible) return
     let isCurrent = true
-    const cancel = layOut({ system, stage: { width, height } }, (map) => {
+    const cancel = requestMapLayout({ system, stage: { width, height } }, (map) => {
       if (isCurrent) setLast({ key, map })
     })
     return () => {

@@ -1,12 +1,22 @@
-import { Shape, type ShapeCode, type Step } from '../../../app/trace/indexes/sequence-steps.ts'
+import {
+  type SequenceStep,
+  SequenceStepShape,
+  type SequenceStepShapeCode,
+} from '../../../app/trace/indexes/sequence-steps.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { type Columns, fitted, lifelineAt, timePx, widthOf } from './columns.ts'
-import { labelClass } from './label-class.ts'
-import { arrowOf } from './marks.ts'
+import {
+  estimateLabelWidthPx,
+  getLifelineX,
+  type SequenceColumnLayout,
+  sequenceTimeColumnPx,
+  truncateLabelToWidth,
+} from './columns.ts'
+import { getSequenceLabelClass } from './label-class.ts'
+import { describeMessageArrow } from './marks.ts'
 
 /** The position and appearance of a mark in the sequence diagram. */
-export interface Placed {
-  columns: Columns
+export interface SequenceMarkProps {
+  columns: SequenceColumnLayout
   /** The index of the lifeline, from the left. */
   at: number
   colour: string
@@ -23,18 +33,23 @@ const labelGapPx = 9
  * Draws a message as a solid arrow if it has arrived, a dashed line if it is in flight, or a dashed
  * line ending in a cross if it is lost.
  */
-export function Arrow(
-  props: Placed & { trace: TraceReader; step: Step; shape: ShapeCode; to: number },
+export function SequenceMessageArrow(
+  props: SequenceMarkProps & {
+    trace: TraceReader
+    step: SequenceStep
+    shape: SequenceStepShapeCode
+    to: number
+  },
 ) {
   const { trace, step, shape, to, at, columns, colour, later, now } = props
-  const { label, failed } = arrowOf(trace, step)
+  const { label, failed } = describeMessageArrow(trace, step)
   const stroke = failed ? 'var(--fail)' : colour
-  const x1 = lifelineAt(columns, at)
+  const x1 = getLifelineX(columns, at)
   if (to === at) return <SelfMessage x={x1} colour={stroke} label={label} later={later} />
-  const x2 = to < 0 ? x1 + columns.pitch * 0.8 : lifelineAt(columns, to)
+  const x2 = to < 0 ? x1 + columns.pitch * 0.8 : getLifelineX(columns, to)
   const dir = x2 > x1 ? 1 : -1
-  const lost = shape === Shape.lost || to < 0
-  const isDashed = lost || shape === Shape.leaves
+  const lost = shape === SequenceStepShape.lost || to < 0
+  const isDashed = lost || shape === SequenceStepShape.leaves
   const end = lost ? x1 + (x2 - x1) * 0.88 : x2 - dir * 2
   const labelLayout = layOutLabel(label, x1, end, columns)
   return (
@@ -42,14 +57,14 @@ export function Arrow(
       <g opacity={later ? 0.45 : 1}>
         <line
           x1={x1}
-          x2={shape === Shape.leaves ? end : end - dir * 3}
+          x2={shape === SequenceStepShape.leaves ? end : end - dir * 3}
           y1={0}
           y2={0}
           stroke={stroke}
           strokeWidth={1.5}
           strokeDasharray={isDashed ? '3 3' : undefined}
         />
-        {shape !== Shape.arrives && <circle cx={x1} cy={0} r={2.5} fill={stroke} />}
+        {shape !== SequenceStepShape.arrives && <circle cx={x1} cy={0} r={2.5} fill={stroke} />}
         {lost && <path d={`M${end - 4} -4l8 8m0-8l-8 8`} className="cross" />}
         {!isDashed && (
           <path
@@ -62,7 +77,12 @@ export function Arrow(
         x={labelLayout.x}
         y={3.5}
         textAnchor={labelLayout.anchor}
-        className={labelClass({ side: labelLayout.anchor !== 'middle', later, now, failed })}
+        className={getSequenceLabelClass({
+          side: labelLayout.anchor !== 'middle',
+          later,
+          now,
+          failed,
+        })}
       >
         {labelLayout.text}
       </text>
@@ -75,21 +95,21 @@ export function Arrow(
  * otherwise next to the arrow on the side with more room. Each row has only one arrow, so nothing
  * can collide.
  */
-function layOutLabel(label: string, from: number, end: number, columns: Columns) {
+function layOutLabel(label: string, from: number, end: number, columns: SequenceColumnLayout) {
   const length = Math.abs(end - from)
   const dir = end > from ? 1 : -1
-  if (widthOf(label) < Math.min(length, columns.pitch) - 24) {
+  if (estimateLabelWidthPx(label) < Math.min(length, columns.pitch) - 24) {
     const x = from + (dir * Math.min(length, columns.pitch)) / 2
     return { x, anchor: 'middle', text: label } as const
   }
-  if (widthOf(label) <= length - 26) {
+  if (estimateLabelWidthPx(label) <= length - 26) {
     return { x: (from + end) / 2, anchor: 'middle', text: label } as const
   }
   const [left, right] = [Math.min(from, end) - labelGapPx, Math.max(from, end) + labelGapPx]
-  const [roomLeft, roomRight] = [left - timePx, columns.words - right - labelGapPx]
-  return widthOf(label) <= roomRight || roomRight >= roomLeft
-    ? ({ x: right, anchor: 'start', text: fitted(label, roomRight) } as const)
-    : ({ x: left, anchor: 'end', text: fitted(label, roomLeft) } as const)
+  const [roomLeft, roomRight] = [left - sequenceTimeColumnPx, columns.words - right - labelGapPx]
+  return estimateLabelWidthPx(label) <= roomRight || roomRight >= roomLeft
+    ? ({ x: right, anchor: 'start', text: truncateLabelToWidth(label, roomRight) } as const)
+    : ({ x: left, anchor: 'end', text: truncateLabelToWidth(label, roomLeft) } as const)
 }
 
 /** A message that an instance sends to itself. */
@@ -104,7 +124,7 @@ function SelfMessage(props: { x: number; colour: string; label: string; later: b
       <text
         x={x + 22}
         y={3.5}
-        className={labelClass({ side: false, later, now: false, failed: false })}
+        className={getSequenceLabelClass({ side: false, later, now: false, failed: false })}
       >
         {label}
       </text>

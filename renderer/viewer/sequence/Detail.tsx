@@ -1,10 +1,10 @@
-import { causesOf } from '../../../app/trace/causes.ts'
+import { findCausalChain } from '../../../app/trace/causes.ts'
 import { EventKind } from '../../../app/trace/format.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import {
   describeEventDetail,
-  partnersOf,
-  payloadRow,
+  findPayloadRow,
+  formatEventPeer,
 } from '../../../app/trace/text/describe-event.ts'
 import {
   formatCount,
@@ -12,31 +12,31 @@ import {
   formatTimestamp,
 } from '../../../app/trace/text/format-value.ts'
 import { Button } from '../../controls/Button.tsx'
-import { Empty } from '../../controls/Empty.tsx'
+import { EmptyState } from '../../controls/Empty.tsx'
 import { runStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { openWhatIf } from '../../run-history/branch.ts'
+import { openWhatIfMenu } from '../../run-history/branch.ts'
 import { useLaneColours } from '../use-lanes.ts'
-import { requestOf } from './marks.ts'
-import { prettyPayload } from './payload-text.ts'
+import { findOwningRequest } from './marks.ts'
+import { formatPayloadIndented } from './payload-text.ts'
 import './detail.css'
 
 /** Shows the event at the cursor, including its payload and causes. */
-export function Detail() {
+export function EventDetailPanel() {
   const store = useRunStore()
   const trace = useRun((run) => run.reader)
   const row = useRun((run) => run.cursorRow)
   const filteredRequest = useRun((run) => run.filter.request)
-  if (row === 0) return <Empty>{t('sequence.noEventIsChosen')}</Empty>
-  const request = requestOf(trace, row)
+  if (row === 0) return <EmptyState>{t('sequence.noEventIsChosen')}</EmptyState>
+  const request = findOwningRequest(trace, row)
   const location = formatSourceLocation(trace, row)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="scroll detail" tabIndex={0} aria-label={t('sequence.theEventAtThe')}>
       <h3>
         <b>{trace.kindName(row)}</b>
-        <span className="cut">{partnersOf(trace, row)}</span>
+        <span className="cut">{formatEventPeer(trace, row)}</span>
       </h3>
       <dl>
         <dt>{t('sequence.at')}</dt>
@@ -82,7 +82,7 @@ export function Detail() {
           icon="branch"
           onClick={({ currentTarget }) => {
             const { left, bottom } = currentTarget.getBoundingClientRect()
-            openWhatIf({ x: left, y: bottom })
+            openWhatIfMenu({ x: left, y: bottom })
           }}
         >
           {t('sequence.whatIf')}
@@ -106,19 +106,19 @@ function Payload({ trace, row }: { trace: TraceReader; row: number }) {
       ? describeEventDetail(trace, row, 4_000)
       : ''
   if (sql !== '') return <pre className="payload">{sql}</pre>
-  const sourceRow = payloadRow(trace, row)
+  const sourceRow = findPayloadRow(trace, row)
   if (sourceRow === 0) {
     const description = describeEventDetail(trace, row, 4_000)
     return description === '' ? null : <p>{description}</p>
   }
-  return <pre className="payload">{prettyPayload(trace.payload(sourceRow))}</pre>
+  return <pre className="payload">{formatPayloadIndented(trace.payload(sourceRow))}</pre>
 }
 
 /** Lists the causal chain of an event, oldest first. Clicking an entry moves the cursor to it. */
 function CausalChain({ trace, row }: { trace: TraceReader; row: number }) {
   const store = useRunStore()
   const colours = useLaneColours()
-  const causes = causesOf(trace, row)
+  const causes = findCausalChain(trace, row)
   if (causes.length < 2) return null
   return (
     <>
@@ -138,7 +138,7 @@ function CausalChain({ trace, row }: { trace: TraceReader; row: number }) {
               <span className="num dim">{formatTimestamp(trace.time(cause))}</span>
               <span className="cut">
                 {trace.lane(trace.instance(cause)).name} {trace.kindName(cause)}{' '}
-                {partnersOf(trace, cause) || describeEventDetail(trace, cause, 60)}
+                {formatEventPeer(trace, cause) || describeEventDetail(trace, cause, 60)}
               </span>
             </button>
           </li>

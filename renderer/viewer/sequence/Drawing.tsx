@@ -1,17 +1,17 @@
 import { memo } from 'react'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
-import { Shape, type Step } from '../../../app/trace/indexes/sequence-steps.ts'
-import { Hatch } from '../timeline/Hatch.tsx'
-import type { ShownLane } from '../use-lanes.ts'
-import { Arrow } from './Arrow.tsx'
-import { type Columns, lifelineAt, stepPx } from './columns.ts'
-import { MarkDrawing, StatementDrawing } from './LaneMark.tsx'
-import { lanesOf } from './marks.ts'
+import { type SequenceStep, SequenceStepShape } from '../../../app/trace/indexes/sequence-steps.ts'
+import { DowntimeHatchPattern } from '../timeline/Hatch.tsx'
+import type { DisplayedLane } from '../use-lanes.ts'
+import { SequenceMessageArrow } from './Arrow.tsx'
+import { getLifelineX, type SequenceColumnLayout, sequenceStepHeightPx } from './columns.ts'
+import { LifelineEventMark, SqlStatementMark } from './LaneMark.tsx'
+import { getStepLanes } from './marks.ts'
 
 interface DrawingProps {
   readings: IndexedTrace
-  lanes: readonly ShownLane[]
-  columns: Columns
+  lanes: readonly DisplayedLane[]
+  columns: SequenceColumnLayout
   /**
    * The first visible step. `count` steps are visible, and `offsetPx` of the first is above the
    * pane.
@@ -27,22 +27,22 @@ interface DrawingProps {
 }
 
 /** Draws the lifelines, outages, and a mark or arrow for each visible step. */
-export function Drawing(props: DrawingProps) {
+export function SequenceDiagramSvg(props: DrawingProps) {
   const { readings, lanes, columns, top, count, slots, offsetPx, heightPx, cursor, cursorRow } =
     props
   const { steps } = readings
   return (
     <svg className="seq-drawing" width={columns.width} height={heightPx} aria-hidden="true">
       <defs>
-        <Hatch />
+        <DowntimeHatchPattern />
       </defs>
       {lanes.map(({ number, colour }, laneIndex) => (
         <line
           key={number}
-          x1={lifelineAt(columns, laneIndex)}
-          x2={lifelineAt(columns, laneIndex)}
+          x1={getLifelineX(columns, laneIndex)}
+          x2={getLifelineX(columns, laneIndex)}
           y1={0}
-          y2={Math.min(heightPx, (steps.count - top) * stepPx)}
+          y2={Math.min(heightPx, (steps.count - top) * sequenceStepHeightPx)}
           stroke={colour}
           opacity={0.45}
         />
@@ -52,7 +52,10 @@ export function Drawing(props: DrawingProps) {
         {Array.from({ length: count }, (_, i) => {
           const step = steps.at(top + i)
           return (
-            <g key={step.index % slots} transform={`translate(0 ${i * stepPx + stepPx / 2})`}>
+            <g
+              key={step.index % slots}
+              transform={`translate(0 ${i * sequenceStepHeightPx + sequenceStepHeightPx / 2})`}
+            >
               <StepMark
                 readings={readings}
                 step={step}
@@ -80,13 +83,14 @@ function Outages({ readings, lanes, columns, top, count }: DrawingProps) {
   const { steps, outages } = readings
   if (count === 0) return null
   const last = steps.at(top + count - 1).row
-  const y = (row: number) => (steps.indexAt(row) - top) * stepPx + stepPx / 2
+  const y = (row: number) =>
+    (steps.indexAt(row) - top) * sequenceStepHeightPx + sequenceStepHeightPx / 2
   return outages.within(steps.at(top).first, last).map(({ kind, lane, from, to }) => {
     const laneIndex = lanes.findIndex(({ number }) => number === lane)
     if (laneIndex < 0 || !['crash', 'pause', 'gone', 'starting'].includes(kind)) return null
-    const start = Math.max(-stepPx, y(from))
-    const end = to > last ? (count + 1) * stepPx : y(to)
-    const x = lifelineAt(columns, laneIndex)
+    const start = Math.max(-sequenceStepHeightPx, y(from))
+    const end = to > last ? (count + 1) * sequenceStepHeightPx : y(to)
+    const x = getLifelineX(columns, laneIndex)
     return (
       <g key={`${kind} ${from}`}>
         <rect
@@ -112,27 +116,35 @@ function Outages({ readings, lanes, columns, top, count }: DrawingProps) {
 const StepMark = memo(
   function StepMark(props: {
     readings: IndexedTrace
-    step: Step
-    lanes: readonly ShownLane[]
-    columns: Columns
+    step: SequenceStep
+    lanes: readonly DisplayedLane[]
+    columns: SequenceColumnLayout
     onItsWay: boolean
     later: boolean
     now: boolean
   }) {
     const { readings, step, lanes, columns, later, now } = props
     const { trace } = readings
-    const ends = lanesOf(trace, step)
+    const ends = getStepLanes(trace, step)
     const from = lanes.findIndex(({ number }) => number === ends.from)
     const to = lanes.findIndex(({ number }) => number === ends.to)
     if (from < 0 && to < 0) return null
     const at = from < 0 ? to : from
     const markProps = { columns, at, colour: lanes[at]!.colour, later, now }
-    if (step.shape === Shape.statement)
-      return <StatementDrawing trace={trace} step={step} {...markProps} />
-    if (step.shape === Shape.mark)
-      return <MarkDrawing trace={trace} row={step.row} {...markProps} />
-    const shape = props.onItsWay ? Shape.leaves : step.shape
-    return <Arrow trace={trace} step={step} shape={shape} to={from < 0 ? -1 : to} {...markProps} />
+    if (step.shape === SequenceStepShape.statement)
+      return <SqlStatementMark trace={trace} step={step} {...markProps} />
+    if (step.shape === SequenceStepShape.mark)
+      return <LifelineEventMark trace={trace} row={step.row} {...markProps} />
+    const shape = props.onItsWay ? SequenceStepShape.leaves : step.shape
+    return (
+      <SequenceMessageArrow
+        trace={trace}
+        step={step}
+        shape={shape}
+        to={from < 0 ? -1 : to}
+        {...markProps}
+      />
+    )
   },
   (a, b) =>
     a.step.index === b.step.index &&

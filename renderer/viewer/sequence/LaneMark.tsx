@@ -1,15 +1,17 @@
-import type { Step } from '../../../app/trace/indexes/sequence-steps.ts'
+import type { SequenceStep } from '../../../app/trace/indexes/sequence-steps.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import type { Placed } from './Arrow.tsx'
-import { fitted, lifelineAt } from './columns.ts'
-import { labelClass } from './label-class.ts'
-import { type Glyph, markOf, statementOf } from './marks.ts'
+import type { SequenceMarkProps } from './Arrow.tsx'
+import { getLifelineX, truncateLabelToWidth } from './columns.ts'
+import { getSequenceLabelClass } from './label-class.ts'
+import { describeStatementMark, getLifelineMark, type LifelineGlyph } from './marks.ts'
 
 /** Draws a SQL statement as a square that is filled if it commits and crossed if it failed. */
-export function StatementDrawing(props: Placed & { trace: TraceReader; step: Step }) {
+export function SqlStatementMark(
+  props: SequenceMarkProps & { trace: TraceReader; step: SequenceStep },
+) {
   const { trace, step, columns, at, colour, later, now } = props
-  const { label, commits, failed } = statementOf(trace, step)
-  const x = lifelineAt(columns, at)
+  const { label, commits, failed } = describeStatementMark(trace, step)
+  const x = getLifelineX(columns, at)
   const stroke = failed ? 'var(--fail)' : colour
   return (
     <>
@@ -32,10 +34,10 @@ export function StatementDrawing(props: Placed & { trace: TraceReader; step: Ste
 }
 
 /** Draws an event that involves only one lifeline. */
-export function MarkDrawing(props: Placed & { trace: TraceReader; row: number }) {
+export function LifelineEventMark(props: SequenceMarkProps & { trace: TraceReader; row: number }) {
   const { trace, row, columns, at, colour, later, now } = props
-  const { glyph, label, failed } = markOf(trace, row)
-  const x = lifelineAt(columns, at)
+  const { glyph, label, failed } = getLifelineMark(trace, row)
+  const x = getLifelineX(columns, at)
   return (
     <>
       <g opacity={later && glyph !== 'ring' ? 0.45 : 1}>
@@ -46,7 +48,7 @@ export function MarkDrawing(props: Placed & { trace: TraceReader; row: number })
   )
 }
 
-function GlyphShape({ x, glyph, colour }: { x: number; glyph: Glyph; colour: string }) {
+function GlyphShape({ x, glyph, colour }: { x: number; glyph: LifelineGlyph; colour: string }) {
   const ring = { fill: 'var(--paper)', stroke: colour, strokeWidth: 1.5 }
   switch (glyph) {
     case 'dead':
@@ -90,7 +92,7 @@ function GlyphShape({ x, glyph, colour }: { x: number; glyph: Glyph; colour: str
 
 function MarkLabel(props: {
   x: number
-  columns: Placed['columns']
+  columns: SequenceMarkProps['columns']
   label: string
   failed: boolean
   later: boolean
@@ -98,8 +100,8 @@ function MarkLabel(props: {
 }) {
   const { x, columns, label, failed, later, now } = props
   return (
-    <text x={x + 12} y={3.5} className={labelClass({ side: true, later, now, failed })}>
-      {fitted(label, columns.words - x - 20)}
+    <text x={x + 12} y={3.5} className={getSequenceLabelClass({ side: true, later, now, failed })}>
+      {truncateLabelToWidth(label, columns.words - x - 20)}
     </text>
   )
 }

@@ -1,44 +1,44 @@
 import { type KeyboardEvent, useId, useMemo } from 'react'
 import { formatShortcut } from '../../commands/command-registry.ts'
-import { Empty } from '../../controls/Empty.tsx'
-import { useWindow } from '../../controls/use-virtual-list.ts'
+import { EmptyState } from '../../controls/Empty.tsx'
+import { useVirtualList } from '../../controls/use-virtual-list.ts'
 import type { RunStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { whatIfMenu } from '../../run-history/branch.ts'
+import { createWhatIfMenuHandler } from '../../run-history/branch.ts'
 import { panesStore } from '../../store/panes.ts'
-import { type ShownLane, useLanes } from '../use-lanes.ts'
+import { type DisplayedLane, useDisplayedLanes } from '../use-lanes.ts'
 import {
-  type Columns,
-  columnsFor,
-  headOf,
-  lifelineAt,
-  mostDrawn,
-  stepPx,
-  wordsHeadAt,
+  formatLaneHeader,
+  getDescriptionHeaderX,
+  getLifelineX,
+  layOutSequenceColumns,
+  maxRenderedSteps,
+  type SequenceColumnLayout,
+  sequenceStepHeightPx,
 } from './columns.ts'
-import { Drawing } from './Drawing.tsx'
-import { StepLine } from './StepLine.tsx'
+import { SequenceDiagramSvg } from './Drawing.tsx'
+import { SequenceStepRow } from './StepLine.tsx'
 import './sequence.css'
 
 /** A sequence diagram of the run. Time runs downward, and each instance has a lifeline. */
-export function Sequence() {
+export function SequenceDiagramPane() {
   const rows = useRun((run) => run.rows)
-  const lanes = useLanes()
+  const lanes = useDisplayedLanes()
   const isRunning = useRun(({ phase }) => phase === 'starting' || phase === 'running')
   // The list stays mounted while the next run starts, so that it does not lose focus.
   if (rows === 0 && !isRunning) {
     return (
-      <Empty>
+      <EmptyState>
         <p>{t('sequence.eachMessageStatementAnd')}</p>
         <p>{t('sequence.pressRunThen', { keys: formatShortcut('run') ?? '' })}</p>
-      </Empty>
+      </EmptyState>
     )
   }
   return <StepList lanes={lanes} />
 }
 
-function StepList({ lanes }: { lanes: readonly ShownLane[] }) {
+function StepList({ lanes }: { lanes: readonly DisplayedLane[] }) {
   const store = useRunStore()
   const readings = useRun((run) => run.readings)
   const cursorRow = useRun((run) => run.cursorRow)
@@ -48,9 +48,9 @@ function StepList({ lanes }: { lanes: readonly ShownLane[] }) {
   const { steps, trace } = readings
   const cursor = steps.indexAt(cursorRow)
   const id = useId()
-  const list = useWindow(steps.count, stepPx, cursor, mostDrawn)
+  const list = useVirtualList(steps.count, sequenceStepHeightPx, cursor, maxRenderedSteps)
   const columns = useMemo(
-    () => columnsFor(list.widthPx, lanes.length),
+    () => layOutSequenceColumns(list.widthPx, lanes.length),
     [list.widthPx, lanes.length],
   )
   const visibleIndexes = Array.from({ length: list.shown }, (_, i) => list.top + i)
@@ -66,13 +66,13 @@ function StepList({ lanes }: { lanes: readonly ShownLane[] }) {
         aria-label={t('sequence.stepsOfTheRun')}
         aria-activedescendant={cursor >= 0 ? `${id}${cursor}` : undefined}
         onKeyDown={(event) => handleKeyDown(event, store, Math.max(1, list.shown - 2))}
-        onContextMenu={whatIfMenu(store)}
+        onContextMenu={createWhatIfMenuHandler(store)}
       >
-        {rows === 0 && <Empty>{t('sequence.itIsStartingThe')}</Empty>}
+        {rows === 0 && <EmptyState>{t('sequence.itIsStartingThe')}</EmptyState>}
         <div role="presentation" style={{ height: list.spacerPx, width: columns.whole }}>
           <div className="seq-view" role="presentation" style={{ height: list.heightPx }}>
             {visibleIndexes.map((index) => (
-              <StepLine
+              <SequenceStepRow
                 // A line keeps its element while it scrolls through the pane.
                 key={index % list.slots}
                 id={`${id}${index}`}
@@ -80,7 +80,7 @@ function StepList({ lanes }: { lanes: readonly ShownLane[] }) {
                 step={steps.at(index)}
                 before={index === 0 ? 0 : steps.at(index - 1).row}
                 count={steps.count}
-                top={(index - list.top) * stepPx - list.offsetPx}
+                top={(index - list.top) * sequenceStepHeightPx - list.offsetPx}
                 words={columns.words}
                 place={index === cursor ? 'now' : index > cursor ? 'later' : 'past'}
                 onSeek={(row) => {
@@ -90,7 +90,7 @@ function StepList({ lanes }: { lanes: readonly ShownLane[] }) {
                 }}
               />
             ))}
-            <Drawing
+            <SequenceDiagramSvg
               readings={readings}
               lanes={lanes}
               columns={columns}
@@ -110,7 +110,13 @@ function StepList({ lanes }: { lanes: readonly ShownLane[] }) {
 }
 
 /** Shows each lane's name above its lifeline. */
-function LaneHeaders({ lanes, columns }: { lanes: readonly ShownLane[]; columns: Columns }) {
+function LaneHeaders({
+  lanes,
+  columns,
+}: {
+  lanes: readonly DisplayedLane[]
+  columns: SequenceColumnLayout
+}) {
   const names = lanes.map(({ lane }) => lane.name)
   return (
     <div className="seq-head" aria-hidden="true">
@@ -119,14 +125,14 @@ function LaneHeaders({ lanes, columns }: { lanes: readonly ShownLane[]; columns:
         <span
           key={number}
           className="seq-lane"
-          style={{ left: lifelineAt(columns, laneIndex) - 4.5, maxWidth: columns.pitch - 6 }}
+          style={{ left: getLifelineX(columns, laneIndex) - 4.5, maxWidth: columns.pitch - 6 }}
           title={lane.name}
         >
           <i style={{ background: colour, borderRadius: lane.kind === 'service' ? 2 : 6 }} />
-          <span className="cut">{headOf(lane.name, columns.pitch)}</span>
+          <span className="cut">{formatLaneHeader(lane.name, columns.pitch)}</span>
         </span>
       ))}
-      <span className="seq-th" style={{ left: wordsHeadAt(columns, names) }}>
+      <span className="seq-th" style={{ left: getDescriptionHeaderX(columns, names) }}>
         {t('sequence.whatHappened')}
       </span>
     </div>

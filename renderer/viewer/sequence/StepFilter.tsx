@@ -1,14 +1,14 @@
 import { StepFilterFlag } from '../../../app/trace/indexes/sequence-steps.ts'
 import { formatShortcut, runCommand } from '../../commands/command-registry.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
-import { Menu, MenuLine, MenuSwitch } from '../../controls/Menu.tsx'
+import { Menu, MenuCheckboxItem, MenuSeparator } from '../../controls/Menu.tsx'
 import { useStore } from '../../create-store.ts'
-import { RequestChip } from '../../current-run/RequestChip.tsx'
+import { RequestFilterChip } from '../../current-run/RequestChip.tsx'
 import { runStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { panesStore } from '../../store/panes.ts'
-import { requestOf } from './marks.ts'
+import { findOwningRequest } from './marks.ts'
 
 const getFilterOptions = () =>
   [
@@ -23,15 +23,15 @@ const getFilterOptions = () =>
 const openWhatIfMenu = () => runCommand('what-if')
 
 /** The sequence diagram's toolbar, which filters steps and toggles the event details. */
-export function StepTools() {
+export function SequenceToolbar() {
   const store = useRunStore()
   const filter = useRun((run) => run.filter)
   const hasRows = useRun(({ rows }) => rows > 0)
-  const request = useRun((run) => requestOf(run.reader, Math.min(run.cursorRow, run.rows)))
+  const request = useRun((run) => findOwningRequest(run.reader, Math.min(run.cursorRow, run.rows)))
   const detail = useStore(panesStore, (panes) => panes.detail)
   return (
     <>
-      <RequestChip />
+      <RequestFilterChip />
       {store === runStore && hasRows && (
         <Button
           weight="quiet"
@@ -50,7 +50,7 @@ export function StepTools() {
         trigger={<IconButton icon="filter" label={t('sequence.chooseWhatIsShown')} />}
       >
         {getFilterOptions().map(({ show, label }) => (
-          <MenuSwitch
+          <MenuCheckboxItem
             key={show}
             checked={(filter.show & show) !== 0}
             onChange={(checked) =>
@@ -58,17 +58,17 @@ export function StepTools() {
             }
           >
             {label}
-          </MenuSwitch>
+          </MenuCheckboxItem>
         ))}
-        <MenuLine />
-        <MenuSwitch
+        <MenuSeparator />
+        <MenuCheckboxItem
           checked={filter.request !== 0}
           onChange={(checked) => store.setFilter({ request: checked ? request : 0 })}
         >
           {filter.request !== 0 || request === 0
             ? t('sequence.onlyOneRequest')
             : t('sequence.onlyRequestOfThe', { request })}
-        </MenuSwitch>
+        </MenuCheckboxItem>
       </Menu>
       <IconButton
         icon="panel"

@@ -1,9 +1,9 @@
 import { memo } from 'react'
-import type { Step } from '../../../app/trace/indexes/sequence-steps.ts'
+import type { SequenceStep } from '../../../app/trace/indexes/sequence-steps.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { describeEventDetail, partnersOf } from '../../../app/trace/text/describe-event.ts'
+import { describeEventDetail, formatEventPeer } from '../../../app/trace/text/describe-event.ts'
 import { formatTimestamp } from '../../../app/trace/text/format-value.ts'
-import { stepPx } from './columns.ts'
+import { sequenceStepHeightPx } from './columns.ts'
 
 /** An idle period longer than this is marked as a gap above the next step. */
 const gapUs = 2_500
@@ -12,11 +12,11 @@ const gapUs = 2_500
  * The text of a step: its time on the left and its description on the right. The diagram is drawn
  * between them.
  */
-export const StepLine = memo(
+export const SequenceStepRow = memo(
   function StepLine(props: {
     id: string
     trace: TraceReader
-    step: Step
+    step: SequenceStep
     /** The row of the previous step, or 0 if there is none. */
     before: number
     count: number
@@ -38,7 +38,7 @@ export const StepLine = memo(
         aria-setsize={props.count}
         aria-posinset={step.index + 1}
         className={`step ${place}${gap ? ' gap' : ''}`}
-        style={{ transform: `translateY(${props.top}px)`, height: stepPx }}
+        style={{ transform: `translateY(${props.top}px)`, height: sequenceStepHeightPx }}
         onMouseDown={(event) => {
           // Focus stays on the list so that it continues to receive key presses.
           event.preventDefault()
@@ -48,7 +48,7 @@ export const StepLine = memo(
         <span className="step-time">{formatTimestamp(time)}</span>
         <span className="hidden-text">
           {trace.lane(trace.instance(step.row)).name} {trace.kindName(step.row)}{' '}
-          {partnersOf(trace, step.row)}
+          {formatEventPeer(trace, step.row)}
         </span>
         <span className="step-words" style={{ left: props.words }}>
           {describeEventDetail(trace, step.row)}

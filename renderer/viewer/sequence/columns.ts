@@ -1,11 +1,11 @@
 /** Positions the lifelines based on the pane's width and the number of lanes. */
 
 /** The height of a step. */
-export const stepPx = 22
+export const sequenceStepHeightPx = 22
 /** The width of the time column. */
-export const timePx = 92
+export const sequenceTimeColumnPx = 92
 /** The maximum number of steps to render. With more, a frame takes longer than 16 ms. */
-export const mostDrawn = 60
+export const maxRenderedSteps = 60
 const marginPx = 24
 const comfortablePitchPx = 104
 const maxPitchPx = 150
@@ -14,7 +14,7 @@ const afterLastPx = 72
 const descriptionPx = 180
 
 /** The horizontal layout of the sequence diagram, in pixels. */
-export interface Columns {
+export interface SequenceColumnLayout {
   /** The distance between adjacent lifelines. */
   readonly pitch: number
   /** The width of the diagram, including the time column. */
@@ -28,9 +28,9 @@ export interface Columns {
 }
 
 /** Lays out the lifelines in a pane, reserving part of the width for descriptions. */
-export function columnsFor(panePx: number, lanes: number): Columns {
+export function layOutSequenceColumns(panePx: number, lanes: number): SequenceColumnLayout {
   const gaps = Math.max(0, lanes - 1)
-  const fixed = timePx + marginPx + afterLastPx
+  const fixed = sequenceTimeColumnPx + marginPx + afterLastPx
   const minDescriptionPx = Math.min(descriptionPx, Math.max(90, panePx * 0.2))
   // Descriptions get the width left at a comfortable spacing. If that is too little, the lifelines
   // move closer together.
@@ -44,8 +44,8 @@ export function columnsFor(panePx: number, lanes: number): Columns {
 }
 
 /** Returns the x coordinate of a lifeline. */
-export function lifelineAt(columns: Columns, laneIndex: number): number {
-  return Math.round(timePx + marginPx + laneIndex * columns.pitch) + 0.5
+export function getLifelineX(columns: SequenceColumnLayout, laneIndex: number): number {
+  return Math.round(sequenceTimeColumnPx + marginPx + laneIndex * columns.pitch) + 0.5
 }
 
 /** The average character width in lane headers. */
@@ -55,9 +55,12 @@ const headerCharPx = 6.8
  * Returns the x coordinate of the description header, which moves right if the last lane's name is
  * long.
  */
-export function wordsHeadAt(columns: Columns, names: readonly string[]): number {
-  const last = headOf(names.at(-1) ?? '', columns.pitch)
-  const end = lifelineAt(columns, names.length - 1) + 12 + last.length * headerCharPx
+export function getDescriptionHeaderX(
+  columns: SequenceColumnLayout,
+  names: readonly string[],
+): number {
+  const last = formatLaneHeader(names.at(-1) ?? '', columns.pitch)
+  const end = getLifelineX(columns, names.length - 1) + 12 + last.length * headerCharPx
   return Math.max(columns.words, Math.round(end) + 4)
 }
 
@@ -65,7 +68,7 @@ export function wordsHeadAt(columns: Columns, names: readonly string[]): number 
  * Returns a lane's header text. If replicas are too close together, only the replica number is
  * shown.
  */
-export function headOf(name: string, pitchPx: number): string {
+export function formatLaneHeader(name: string, pitchPx: number): string {
   const hashIndex = name.indexOf('#')
   const wide = name.length * headerCharPx > pitchPx - 20
   return wide && hashIndex > 0 ? name.slice(hashIndex) : name
@@ -75,12 +78,12 @@ export function headOf(name: string, pitchPx: number): string {
 const labelCharPx = 5.9
 
 /** Estimates the width of a label in pixels. */
-export function widthOf(text: string): number {
+export function estimateLabelWidthPx(text: string): number {
   return text.length * labelCharPx
 }
 
 /** Truncates a label to fit in `maxPx`. */
-export function fitted(text: string, maxPx: number): string {
+export function truncateLabelToWidth(text: string, maxPx: number): string {
   const characters = Math.max(1, Math.floor(maxPx / labelCharPx))
   return text.length <= characters ? text : `${text.slice(0, Math.max(1, characters - 1))}…`
 }

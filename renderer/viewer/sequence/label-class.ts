@@ -1,5 +1,5 @@
 /** Returns the CSS classes for a label next to a mark or on an arrow. */
-export function labelClass(flags: {
+export function getSequenceLabelClass(flags: {
   /** True if the label is next to a mark instead of on an arrow. */
   side: boolean
   later: boolean

@@ -4,16 +4,24 @@
  */
 
 import { EventKind } from '../../../app/trace/format.ts'
-import { Shape, type Step } from '../../../app/trace/indexes/sequence-steps.ts'
-import { findRequestRow, rejectCode } from '../../../app/trace/message-endpoints.ts'
+import { type SequenceStep, SequenceStepShape } from '../../../app/trace/indexes/sequence-steps.ts'
+import { findRequestRow, getRejectionCode } from '../../../app/trace/message-endpoints.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { t, type Words } from '../../i18n/translate.ts'
+import { t, type UiMessages } from '../../i18n/translate.ts'
 
 /** `dead` is a filled circle with a cross, and `cross` is an outlined one. */
-export type Glyph = 'dead' | 'cross' | 'ring' | 'dot' | 'diamond' | 'triangle' | 'bars' | 'dash'
+export type LifelineGlyph =
+  | 'dead'
+  | 'cross'
+  | 'ring'
+  | 'dot'
+  | 'diamond'
+  | 'triangle'
+  | 'bars'
+  | 'dash'
 
-export interface Mark {
-  readonly glyph: Glyph
+export interface LifelineMarkStyle {
+  readonly glyph: LifelineGlyph
   readonly label: string
   readonly failed: boolean
 }
@@ -22,7 +30,10 @@ export interface Mark {
  * The mark for each event kind, with the translation key of its label. If the key is empty, the
  * row's name is used.
  */
-const marksByKind = new Map<number, Omit<Mark, 'label'> & { word: keyof Words['marks'] | '' }>([
+const marksByKind = new Map<
+  number,
+  Omit<LifelineMarkStyle, 'label'> & { word: keyof UiMessages['marks'] | '' }
+>([
   [EventKind.crash, { glyph: 'dead', word: 'crash', failed: true }],
   [EventKind.restart, { glyph: 'ring', word: 'restart', failed: false }],
   [EventKind.launch, { glyph: 'triangle', word: 'startsAnother', failed: false }],
@@ -62,10 +73,10 @@ const marksByKind = new Map<number, Omit<Mark, 'label'> & { word: keyof Words['m
   [EventKind.limit, { glyph: 'cross', word: 'limit', failed: true }],
 ])
 
-export function markOf(trace: TraceReader, row: number): Mark {
+export function getLifelineMark(trace: TraceReader, row: number): LifelineMarkStyle {
   const kind = trace.kind(row)
   if (kind === EventKind.reject)
-    return { glyph: 'cross', label: rejectCode(trace, row), failed: true }
+    return { glyph: 'cross', label: getRejectionCode(trace, row), failed: true }
   const mark = marksByKind.get(kind)
   if (mark === undefined) return { glyph: 'dot', label: trace.kindName(row), failed: false }
   const { glyph, word, failed } = mark
@@ -73,7 +84,10 @@ export function markOf(trace: TraceReader, row: number): Mark {
 }
 
 /** Returns the label of a message's arrow and whether the message reports a failure. */
-export function arrowOf(trace: TraceReader, step: Step): { label: string; failed: boolean } {
+export function describeMessageArrow(
+  trace: TraceReader,
+  step: SequenceStep,
+): { label: string; failed: boolean } {
   const row = step.departure === 0 ? step.row : step.departure
   switch (trace.kind(row)) {
     case EventKind.reply:
@@ -91,9 +105,9 @@ export function arrowOf(trace: TraceReader, step: Step): { label: string; failed
  * Returns a SQL statement's label, such as `insert` or `commit`, and whether it committed or
  * failed.
  */
-export function statementOf(
+export function describeStatementMark(
   trace: TraceReader,
-  step: Step,
+  step: SequenceStep,
 ): { label: string; commits: boolean; failed: boolean } {
   const row = step.departure === 0 ? step.row : step.departure
   const keyword = /[a-z]+/i.exec(trace.name(row))?.[0]?.toLowerCase() ?? 'statement'
@@ -102,8 +116,8 @@ export function statementOf(
 }
 
 /** Returns the lanes that a step connects. `to` is 0 if the step involves only one lane. */
-export function lanesOf(trace: TraceReader, step: Step): { from: number; to: number } {
-  if (step.shape === Shape.statement || step.shape === Shape.mark) {
+export function getStepLanes(trace: TraceReader, step: SequenceStep): { from: number; to: number } {
+  if (step.shape === SequenceStepShape.statement || step.shape === SequenceStepShape.mark) {
     return { from: trace.instance(step.row), to: 0 }
   }
   const row = step.departure === 0 ? step.row : step.departure
@@ -125,7 +139,7 @@ export function lanesOf(trace: TraceReader, step: Step): { from: number; to: num
  * Returns the request that a row belongs to, which is the row itself if it starts one, or 0 if
  * there is none.
  */
-export function requestOf(trace: TraceReader, row: number): number {
+export function findOwningRequest(trace: TraceReader, row: number): number {
   if (row === 0) return 0
   const request = trace.request(row)
   if (request !== 0) return request

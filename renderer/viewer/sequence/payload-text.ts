@@ -7,7 +7,7 @@ const maxCharacters = 20_000
  * Formats a payload as indented text. Long output is truncated with a count of the omitted
  * characters.
  */
-export function prettyPayload(value: unknown): string {
+export function formatPayloadIndented(value: unknown): string {
   if (typeof value === 'string') return truncate(value)
   const text = JSON.stringify(
     value,

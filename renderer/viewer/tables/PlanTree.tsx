@@ -1,8 +1,8 @@
 import { t } from '../../i18n/translate.ts'
-import type { Plan, PlanNode } from './plan.ts'
+import type { QueryPlan, QueryPlanNode } from './plan.ts'
 
 /** Shows a query plan as a tree, with each node's cost and row counts. */
-export function PlanTree({ plan }: { plan: Plan }) {
+export function QueryPlanTree({ plan }: { plan: QueryPlan }) {
   const maxCost = Math.max(...plan.nodes.map(({ ownCost }) => ownCost), 0.01)
   return (
     <>
@@ -38,7 +38,7 @@ export function PlanTree({ plan }: { plan: Plan }) {
  * Formats a node's row counts, such as `12 rows, 2,500 expected`, `50 rows expected`, or `never
  * ran`.
  */
-function formatRowCounts({ rows, loops, expected }: PlanNode): string {
+function formatRowCounts({ rows, loops, expected }: QueryPlanNode): string {
   if (loops === 0) return t('tables.neverRan')
   if (rows === null) return t('tables.rowsExpected', { rows: expected })
   const actualText = t('tables.rowsTimes', { rows: Math.round(rows), times: loops ?? 1 })

@@ -1,12 +1,12 @@
 import { memo } from 'react'
-import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
+import type { SqlQueryResult as SqlAnswer } from '../../../app/protocol/sql-query.ts'
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { PlanTree } from './PlanTree.tsx'
-import { planOf } from './plan.ts'
-import { sqlQueryStore, theRun } from './query-store.ts'
+import { QueryPlanTree } from './PlanTree.tsx'
+import { parseQueryPlan } from './plan.ts'
+import { runTablesScope, sqlQueryStore } from './query-store.ts'
 
 const numericTypes = /^(smallint|integer|bigint|numeric|double precision|real)/
 
@@ -14,7 +14,7 @@ const numericTypes = /^(smallint|integer|bigint|numeric|double precision|real)/
 const unknownNameCodes = /^(42P01|3F000|42703)$/
 
 /** Shows the result of the query, or explains why there is none. */
-export function Answer() {
+export function SqlQueryResult() {
   const {
     answer: result,
     failure,
@@ -32,13 +32,13 @@ export function Answer() {
     }
     return lastQuery === null ? <p className="sql-hint">{t('tables.theAnswerIsOf')}</p> : null
   }
-  return <ResultTable answer={result} isWhole={isWholeRun && scope === theRun} />
+  return <ResultTable answer={result} isWhole={isWholeRun && scope === runTablesScope} />
 }
 
 /** Parses the result of `explain`. Returns null for any other result. */
 const extractPlan = ({ columns, rows }: SqlAnswer) =>
   columns.length === 1 && columns[0]!.name === 'QUERY PLAN'
-    ? planOf(rows.flatMap(([line]) => (line ?? '').split('\n')))
+    ? parseQueryPlan(rows.flatMap(([line]) => (line ?? '').split('\n')))
     : null
 
 const ResultTable = memo(function ResultTable({
@@ -72,7 +72,7 @@ const ResultTable = memo(function ResultTable({
         </p>
       ))}
       {plan !== null ? (
-        <PlanTree plan={plan} />
+        <QueryPlanTree plan={plan} />
       ) : columns.length === 0 ? (
         <p className="sql-hint">{tag}</p>
       ) : (

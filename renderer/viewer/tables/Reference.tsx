@@ -1,6 +1,6 @@
-import { runTables, sqlName } from '../../../app/trace/sql-schema.ts'
+import { quoteSqlName, runSqlTables } from '../../../app/trace/sql-schema.ts'
 import { t } from '../../i18n/translate.ts'
-import { theRun } from './query-store.ts'
+import { runTablesScope } from './query-store.ts'
 
 /** A service's tables at the start of the run. */
 export interface ServiceTables {
@@ -9,14 +9,14 @@ export interface ServiceTables {
 }
 
 /** Lists the tables and columns that can be queried. */
-export function Reference(props: { whose: string; services: readonly ServiceTables[] }) {
-  const selected = props.services.find(({ service }) => service === props.whose)
+export function SqlSchemaReference(props: { scope: string; services: readonly ServiceTables[] }) {
+  const selected = props.services.find(({ service }) => service === props.scope)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section className="sql-reference scroll" aria-label={t('tables.columns')} tabIndex={0}>
-      {props.whose === theRun ? (
+      {props.scope === runTablesScope ? (
         <>
-          {runTables.map(({ name, says: description, columns }) => (
+          {runSqlTables.map(({ name, says: description, columns }) => (
             <TableEntry key={name} name={name} says={description}>
               {columns.map((column) => (
                 <li key={column.name}>
@@ -29,7 +29,7 @@ export function Reference(props: { whose: string; services: readonly ServiceTabl
             <ServiceTableList
               key={entry.service}
               {...entry}
-              prefix={`${sqlName(entry.service)}.`}
+              prefix={`${quoteSqlName(entry.service)}.`}
             />
           ))}
         </>
@@ -44,12 +44,12 @@ function ServiceTableList({ service, tables, prefix }: ServiceTables & { prefix:
   return tables.map(({ name, columns }) => (
     <TableEntry
       key={name}
-      name={`${prefix}${sqlName(name)}`}
+      name={`${prefix}${quoteSqlName(name)}`}
       says={prefix === '' ? '' : t('tables.aTableOfAs', { service })}
     >
       {columns.map((column) => (
         <li key={column}>
-          <b>{sqlName(column)}</b>
+          <b>{quoteSqlName(column)}</b>
         </li>
       ))}
     </TableEntry>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { printChord } from '../../commands/chord.ts'
-import { onMac } from '../../commands/command-registry.ts'
+import { formatKeyChord } from '../../commands/chord.ts'
+import { isMacOS } from '../../commands/command-registry.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Menu, MenuItem } from '../../controls/Menu.tsx'
 import { Select } from '../../controls/Select.tsx'
@@ -8,24 +8,24 @@ import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { labStore } from '../../store/lab.ts'
-import { Answer } from './QueryResult.tsx'
+import { SqlQueryResult } from './QueryResult.tsx'
 import {
-  ask,
-  askedAgain,
-  firstQuery,
-  remember,
+  addToQueryHistory,
+  getDefaultSqlQuery,
+  retargetSqlQuery,
+  runSqlQuery,
+  runTablesScope,
+  setSqlQueryText,
   sqlQueryStore,
-  theRun,
-  write,
 } from './query-store.ts'
-import { Reference, type ServiceTables } from './Reference.tsx'
+import { type ServiceTables, SqlSchemaReference } from './Reference.tsx'
 import './sql.css'
 
 /** How long the cursor must stay still before the query runs again. */
 const debounceMs = 120
 
 /** A SQL console that queries a service's tables, or the run's trace tables, as of the cursor. */
-export function SqlBox() {
+export function SqlConsole() {
   const { whole: isWholeRun, texts, waiting } = useStore(sqlQueryStore, (state) => state)
   const lab = useStore(labStore, ({ id }) => id) ?? ''
   const run = useRun((state) => state.run)
@@ -37,15 +37,15 @@ export function SqlBox() {
   const key = `${lab} ${chosen}`
   const text =
     texts[key] ??
-    firstQuery(
+    getDefaultSqlQuery(
       chosen,
       tables.map(({ name }) => name),
     )
-  const at = chosen === theRun && isWholeRun ? null : cursorRow
+  const at = chosen === runTablesScope && isWholeRun ? null : cursorRow
   const submit = (sql: string) => {
     if (run === null) return
-    remember(sql)
-    void ask({ lab, run, whose: chosen, at, sql })
+    addToQueryHistory(sql)
+    void runSqlQuery({ lab, run, whose: chosen, at, sql })
   }
   useQueryRefresh(lab, chosen, at)
   return (
@@ -59,9 +59,9 @@ export function SqlBox() {
         // This chord runs the query here, so its global meaning of running the lab is suppressed.
         data-chords="Mod+Enter"
         value={text}
-        onChange={(event) => write(key, event.target.value)}
+        onChange={(event) => setSqlQueryText(key, event.target.value)}
         onKeyDown={(event) => {
-          if (event.key !== 'Enter' || !(onMac ? event.metaKey : event.ctrlKey)) return
+          if (event.key !== 'Enter' || !(isMacOS ? event.metaKey : event.ctrlKey)) return
           event.preventDefault()
           submit(text)
         }}
@@ -69,13 +69,13 @@ export function SqlBox() {
       <div className="sql-bar">
         <Button
           onClick={() => submit(text)}
-          keys={printChord('Mod+Enter', onMac)}
+          keys={formatKeyChord('Mod+Enter', isMacOS)}
           tip={t('tables.ask')}
         >
           {t('tables.ask')}
         </Button>
         <ScopeSelect chosen={chosen} whole={isWholeRun} services={services} />
-        <QueryHistoryMenu onChoose={(sql) => write(key, sql)} />
+        <QueryHistoryMenu onChoose={(sql) => setSqlQueryText(key, sql)} />
         <IconButton
           icon="database"
           label={t('tables.tablesAndColumns')}
@@ -85,8 +85,8 @@ export function SqlBox() {
         <span className="grow" />
         <QueryStatus waiting={waiting} whole={at === null} />
       </div>
-      {showReference && <Reference whose={chosen} services={services} />}
-      <Answer />
+      {showReference && <SqlSchemaReference scope={chosen} services={services} />}
+      <SqlQueryResult />
     </div>
   )
 }
@@ -105,14 +105,14 @@ function ScopeSelect(props: {
     <Select
       label={t('tables.whoseTables')}
       quiet
-      value={chosen === theRun && isWholeRun ? wholeRun : chosen}
+      value={chosen === runTablesScope && isWholeRun ? wholeRun : chosen}
       options={[
-        { value: theRun, label: t('tables.theRunSoFar') },
+        { value: runTablesScope, label: t('tables.theRunSoFar') },
         { value: wholeRun, label: t('tables.theWholeRun') },
         ...services.map(({ service }) => ({ value: service, label: service })),
       ]}
       onChange={(value) => {
-        const scope = value === wholeRun ? theRun : value
+        const scope = value === wholeRun ? runTablesScope : value
         sqlQueryStore.set({ whose: scope, whole: value === wholeRun, answer: null, asked: null })
       }}
     />
@@ -125,7 +125,7 @@ function ScopeSelect(props: {
  */
 function useSelectedScope(services: readonly ServiceTables[]): string {
   const scope = useStore(sqlQueryStore, (state) => state.whose)
-  return services.some(({ service }) => service === scope) ? scope : theRun
+  return services.some(({ service }) => service === scope) ? scope : runTablesScope
 }
 
 function QueryHistoryMenu({ onChoose }: { onChoose: (sql: string) => void }) {
@@ -175,9 +175,9 @@ function useQueryRefresh(lab: string, scope: string, at: number | null): void {
       return undefined
     }
     if (lastQuery === null || run === null || playing || !ended) return undefined
-    const query = askedAgain(lastQuery, { lab, run, whose: scope, at })
+    const query = retargetSqlQuery(lastQuery, { lab, run, whose: scope, at })
     if (query === null) return undefined
-    const timer = setTimeout(() => void ask(query), debounceMs)
+    const timer = setTimeout(() => void runSqlQuery(query), debounceMs)
     return () => clearTimeout(timer)
   }, [lab, at, run, playing, ended])
 }

@@ -1,27 +1,32 @@
 import { type CSSProperties, memo, useState } from 'react'
-import { servicesOf } from '../../../app/trace/indexes/lane-order.ts'
-import type { TableAt } from '../../../app/trace/indexes/table-history.ts'
-import { serviceOf } from '../../../app/trace/target-names.ts'
+import { listTraceServices } from '../../../app/trace/indexes/lane-order.ts'
+import type { TableSnapshot } from '../../../app/trace/indexes/table-history.ts'
+import { getServiceOfInstance } from '../../../app/trace/target-names.ts'
 import { formatShortcut } from '../../commands/command-registry.ts'
-import { Empty } from '../../controls/Empty.tsx'
+import { EmptyState } from '../../controls/Empty.tsx'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { colourOf } from '../../theme/colours.ts'
-import { numericColumns, type ShownRow, shownCell, windowOf } from './visible-rows.ts'
+import { getServiceColorByName } from '../../theme/colours.ts'
+import {
+  type DisplayedTableRow,
+  detectNumericColumns,
+  formatTableCell,
+  selectVisibleTableRows,
+} from './visible-rows.ts'
 import './tables.css'
 
 const collapsedRows = 5
 const expandedRows = 500
 
 /** Shows each service's tables as they are after the event at the cursor. */
-export function Tables(props: { service?: string; table?: string }) {
+export function DatabaseTablesView(props: { service?: string; table?: string }) {
   const tables = useRun((run) => run.tables)
   const cursorRow = useRun((run) => run.cursorRow)
   const reader = useRun((run) => run.reader)
   const phase = useRun((run) => run.phase)
   const isRecording = useRun((run) => run.phase === 'done' && run.run === null)
   if (tables === null) return <NoTables phase={phase} />
-  const services = servicesOf(reader)
+  const services = listTraceServices(reader)
   const shown = tables
     .seek(cursorRow)
     .filter(
@@ -31,9 +36,9 @@ export function Tables(props: { service?: string; table?: string }) {
     )
   if (shown.length === 0) {
     return (
-      <Empty>
+      <EmptyState>
         <p>{isRecording ? t('consent.noTables') : t('tables.noServiceOfThis')}</p>
-      </Empty>
+      </EmptyState>
     )
   }
   const nowUs = cursorRow === 0 ? 0 : reader.time(cursorRow)
@@ -45,7 +50,7 @@ export function Tables(props: { service?: string; table?: string }) {
           key={`${table.service} ${table.table}`}
           table={table}
           at={cursorRow}
-          colour={colourOf(services, serviceOf(table.service))}
+          colour={getServiceColorByName(services, getServiceOfInstance(table.service))}
           fresh={table.changedAt !== 0 && reader.time(table.changedAt) === nowUs}
         />
       ))}
@@ -55,24 +60,27 @@ export function Tables(props: { service?: string; table?: string }) {
 
 function NoTables({ phase }: { phase: string }) {
   return (
-    <Empty>
+    <EmptyState>
       <p>{t('tables.theRowsOfEvery')}</p>
       {phase === 'running' || phase === 'starting' ? (
         <p>{t('tables.theyComeWithThe')}</p>
       ) : (
         <p>{t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}</p>
       )}
-    </Empty>
+    </EmptyState>
   )
 }
 
 /** Shows one table. `fresh` means that its last change happened at the cursor's time. */
 const TableView = memo(
-  function TableView(props: { table: TableAt; at: number; colour: string; fresh: boolean }) {
+  function TableView(props: { table: TableSnapshot; at: number; colour: string; fresh: boolean }) {
     const { table, colour, fresh } = props
     const [isExpanded, setExpanded] = useState(false)
-    const { rows, above, below } = windowOf(table, isExpanded ? expandedRows : collapsedRows)
-    const numeric = numericColumns(rows, table.columns.length)
+    const { rows, above, below } = selectVisibleTableRows(
+      table,
+      isExpanded ? expandedRows : collapsedRows,
+    )
+    const numeric = detectNumericColumns(rows, table.columns.length)
     const hiddenRows = above + below
     return (
       <section className="table-at" style={{ '--c': colour } as CSSProperties}>
@@ -131,7 +139,15 @@ const TableView = memo(
 const changeSymbols = { none: '', added: '+', removed: '−', changed: '±' } as const
 const changeLabels = { none: '', added: 'added', removed: 'removed', changed: 'changed' } as const
 
-function Row({ row, numeric, fresh }: { row: ShownRow; numeric: boolean[]; fresh: boolean }) {
+function Row({
+  row,
+  numeric,
+  fresh,
+}: {
+  row: DisplayedTableRow
+  numeric: boolean[]
+  fresh: boolean
+}) {
   const { cells, change, before } = row
   return (
     <tr className={`${change}${fresh ? ' fresh' : ''}`}>
@@ -146,10 +162,10 @@ function Row({ row, numeric, fresh }: { row: ShownRow; numeric: boolean[]; fresh
           <td key={column} className={classNames.filter(Boolean).join(' ')} title={cell ?? 'null'}>
             {previous !== undefined && (
               <>
-                <s>{previous === null ? 'null' : shownCell(previous)}</s>{' '}
+                <s>{previous === null ? 'null' : formatTableCell(previous)}</s>{' '}
               </>
             )}
-            {cell === null ? <i className="null">null</i> : shownCell(cell)}
+            {cell === null ? <i className="null">null</i> : formatTableCell(cell)}
           </td>
         )
       })}

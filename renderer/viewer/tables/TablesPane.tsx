@@ -1,15 +1,15 @@
 import { useEffect } from 'react'
-import { formatShortcut, useActions } from '../../commands/command-registry.ts'
+import { formatShortcut, useCommandHandlers } from '../../commands/command-registry.ts'
 import { Button } from '../../controls/Button.tsx'
-import { Empty } from '../../controls/Empty.tsx'
+import { EmptyState } from '../../controls/Empty.tsx'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { measuredReason } from '../../run-settings/threads-notice.ts'
-import { client } from '../../store/client.ts'
-import { sqlQueryStore, takeKept } from './query-store.ts'
-import { SqlBox } from './SqlBox.tsx'
-import { Tables } from './Tables.tsx'
+import { getNotReproducibleMessage } from '../../run-settings/threads-notice.ts'
+import { getRpcClient } from '../../store/client.ts'
+import { restoreSavedQueries, sqlQueryStore } from './query-store.ts'
+import { SqlConsole } from './SqlBox.tsx'
+import { DatabaseTablesView } from './Tables.tsx'
 
 /** Shows either the table rows at the cursor or the SQL console. */
 export function TablesPane() {
@@ -17,17 +17,17 @@ export function TablesPane() {
   const hasRows = useRun(({ rows }) => rows > 0)
   const isMeasured = useRun(({ spec }) => spec?.host === 'threads')
   useSavedQueries()
-  if (!hasRows || !open) return <Tables />
-  if (!isMeasured) return <SqlBox />
+  if (!hasRows || !open) return <DatabaseTablesView />
+  if (!isMeasured) return <SqlConsole />
   return (
-    <Empty>
-      <p>{measuredReason()}</p>
-    </Empty>
+    <EmptyState>
+      <p>{getNotReproducibleMessage()}</p>
+    </EmptyState>
   )
 }
 
 /** The button in the pane's header that toggles the SQL console. */
-export function SqlSwitch() {
+export function SqlConsoleToggle() {
   const open = useStore(sqlQueryStore, (state) => state.open)
   const hasRows = useRun(({ rows }) => rows > 0)
   if (!hasRows) return null
@@ -56,10 +56,10 @@ function useSavedQueries(): void {
   useEffect(() => {
     if (hasLoadedQueries) return
     hasLoadedQueries = true
-    client()
+    getRpcClient()
       .readPreferences()
       .then(
-        ({ queries }) => takeKept(queries),
+        ({ queries }) => restoreSavedQueries(queries),
         () => {
           hasLoadedQueries = false
         },
@@ -68,8 +68,8 @@ function useSavedQueries(): void {
 }
 
 /** Registers the command that opens the SQL console. */
-export function useSqlAction(show: () => void): void {
-  useActions({
+export function useOpenSqlCommand(show: () => void): void {
+  useCommandHandlers({
     sql: () => {
       show()
       openConsole()

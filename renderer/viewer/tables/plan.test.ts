@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { planOf } from './plan.ts'
+import { parseQueryPlan } from './plan.ts'
 
 const lines = (text: string) => text.split('\n').slice(1, -1)
 
 test('parses a plan into nodes with their own costs, row counts, and details', () => {
-  const plan = planOf(
+  const plan = parseQueryPlan(
     lines(`
 Limit  (cost=672.58..672.58 rows=3 width=22) (actual time=24.1..24.2 rows=3.00 loops=1)
   ->  Hash Join  (cost=5.12..658.93 rows=2500 width=14) (actual time=0.1..9.9 rows=2500.00 loops=1)
@@ -35,6 +35,6 @@ Execution Time: 24.311 ms
 })
 
 test('returns null for output that is not a text plan with costs', () => {
-  expect(planOf(['[{"Plan": {}}]'])).toBeNull()
-  expect(planOf(['Seq Scan on courses'])).toBeNull()
+  expect(parseQueryPlan(['[{"Plan": {}}]'])).toBeNull()
+  expect(parseQueryPlan(['Seq Scan on courses'])).toBeNull()
 })

@@ -7,7 +7,7 @@
  *           Filter: (topic = 'art'::text)
  */
 
-export interface PlanNode {
+export interface QueryPlanNode {
   /** The operation, such as `Seq Scan on courses`. */
   readonly title: string
   /** The number of ancestors. */
@@ -26,8 +26,8 @@ export interface PlanNode {
 }
 
 /** The nodes in output order, and the summary lines that follow them. */
-export interface Plan {
-  readonly nodes: readonly PlanNode[]
+export interface QueryPlan {
+  readonly nodes: readonly QueryPlanNode[]
   readonly summary: readonly string[]
 }
 
@@ -39,11 +39,11 @@ const actualPattern = /\(actual (?:time=\S+ )?rows=([\d.]+) loops=(\d+)\)/
  * Parses a plan. Returns null for unsupported output, such as with `costs off` or a non-text
  * format.
  */
-export function planOf(lines: readonly string[]): Plan | null {
-  const nodes: PlanNode[] = []
+export function parseQueryPlan(lines: readonly string[]): QueryPlan | null {
+  const nodes: QueryPlanNode[] = []
   const summary: string[] = []
   /** The possible ancestors of the next node, with their indentation. */
-  const ancestors: { indent: number; node: PlanNode }[] = []
+  const ancestors: { indent: number; node: QueryPlanNode }[] = []
   for (const line of lines) {
     const match = estimatePattern.exec(line)
     if (match === null) {
@@ -63,7 +63,7 @@ export function planOf(lines: readonly string[]): Plan | null {
   return nodes.length === 0 ? null : { nodes, summary }
 }
 
-function parseActuals(text: string): Pick<PlanNode, 'rows' | 'loops'> {
+function parseActuals(text: string): Pick<QueryPlanNode, 'rows' | 'loops'> {
   if (text.includes('never executed')) return { rows: null, loops: 0 }
   const [, rows, loops] = actualPattern.exec(text) ?? []
   return { rows: rows === undefined ? null : Number(rows), loops: loops ? Number(loops) : null }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { askedAgain } from './query-store.ts'
+import { retargetSqlQuery } from './query-store.ts'
 
 test('repeats a query only when the event or the run changes', () => {
   const current = { lab: 'a', run: 1, whose: '', at: 5 }
   const lastQuery = { ...current, sql: 'select 1' }
-  expect(askedAgain(lastQuery, current)).toBeNull()
-  expect(askedAgain(lastQuery, { ...current, at: 6 })).toEqual({ ...lastQuery, at: 6 })
-  expect(askedAgain(lastQuery, { ...current, run: 2 })).toEqual({ ...lastQuery, run: 2 })
+  expect(retargetSqlQuery(lastQuery, current)).toBeNull()
+  expect(retargetSqlQuery(lastQuery, { ...current, at: 6 })).toEqual({ ...lastQuery, at: 6 })
+  expect(retargetSqlQuery(lastQuery, { ...current, run: 2 })).toEqual({ ...lastQuery, run: 2 })
 })

@@ -1,14 +1,14 @@
 /** The state of the SQL console: the query, the tables that it targets, and its result. */
-import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
+import type { SqlQueryResult } from '../../../app/protocol/sql-query.ts'
 import { createStore } from '../../create-store.ts'
-import { client } from '../../store/client.ts'
+import { getRpcClient } from '../../store/client.ts'
 
 /** The scope that selects the run's trace tables instead of a service's tables. */
-export const theRun = ''
+export const runTablesScope = ''
 const maxHistory = 30
 const saveAfterMs = 500
 
-export interface Asking {
+export interface SqlConsoleState {
   /** True if the console is shown instead of the table rows. */
   open: boolean
   /** The query scope: a service name, or `runTablesScope`. */
@@ -22,14 +22,14 @@ export interface Asking {
   /** The last query, which is repeated when the cursor moves. */
   asked: QueryRequest | null
   waiting: boolean
-  answer: SqlAnswer | null
+  answer: SqlQueryResult | null
   /** The error message if the request to the main process failed. */
   failure: string
 }
 
-export const sqlQueryStore = createStore<Asking>({
+export const sqlQueryStore = createStore<SqlConsoleState>({
   open: false,
-  whose: theRun,
+  whose: runTablesScope,
   whole: false,
   texts: {},
   history: [],
@@ -52,7 +52,7 @@ interface QueryRequest {
  * Retargets the last query at the current run and cursor. Returns null if its result is already
  * current.
  */
-export function askedAgain(
+export function retargetSqlQuery(
   lastQuery: QueryRequest,
   current: Omit<QueryRequest, 'sql'>,
 ): QueryRequest | null {
@@ -66,7 +66,7 @@ let pendingQuery: QueryRequest | null = null
  * Runs a query. Of the queries submitted while one is in progress, only the latest runs. The call
  * that started the first query resolves when none remain.
  */
-export async function ask(query: QueryRequest): Promise<void> {
+export async function runSqlQuery(query: QueryRequest): Promise<void> {
   sqlQueryStore.set({ asked: query })
   pendingQuery = query
   if (sqlQueryStore.get().waiting) return
@@ -74,9 +74,9 @@ export async function ask(query: QueryRequest): Promise<void> {
   while (pendingQuery !== null) {
     const { run, whose: scope, at, sql } = pendingQuery
     pendingQuery = null
-    const service = scope === theRun ? null : scope
+    const service = scope === runTablesScope ? null : scope
     try {
-      const answer = await client().queryTables({ run, service, at, sql })
+      const answer = await getRpcClient().queryTables({ run, service, at, sql })
       if (pendingQuery === null) sqlQueryStore.set({ answer, failure: '' })
     } catch (error) {
       const failure = error instanceof Error ? error.message : String(error)
@@ -87,7 +87,7 @@ export async function ask(query: QueryRequest): Promise<void> {
 }
 
 /** Moves a query to the front of the history. */
-export function remember(sql: string): void {
+export function addToQueryHistory(sql: string): void {
   const text = sql.trim()
   if (text === '') return
   sqlQueryStore.set(({ history }) => ({
@@ -97,7 +97,7 @@ export function remember(sql: string): void {
 }
 
 /** Updates the query text and saves it to the preferences after a short delay. */
-export function write(key: string, text: string): void {
+export function setSqlQueryText(key: string, text: string): void {
   sqlQueryStore.set(({ texts }) => ({ texts: { ...texts, [key]: text } }))
   scheduleSave()
 }
@@ -109,14 +109,14 @@ function scheduleSave(): void {
     const { texts, history } = sqlQueryStore.get()
     const queries = { texts: { ...texts }, history: [...history] }
     // A lost connection is reported elsewhere, and the next change retries the save.
-    client()
+    getRpcClient()
       .savePreferences({ queries })
       .catch(() => {})
   }, saveAfterMs)
 }
 
 /** Restores saved queries, ignoring any values that have an unexpected type. */
-export function takeKept(saved: unknown): void {
+export function restoreSavedQueries(saved: unknown): void {
   const { texts, history } = (saved ?? {}) as { texts?: unknown; history?: unknown }
   const isText = (entry: unknown): entry is string => typeof entry === 'string'
   const entries = Object.entries(typeof texts === 'object' && texts !== null ? texts : {})
@@ -127,7 +127,7 @@ export function takeKept(saved: unknown): void {
 }
 
 /** Returns the default query for a scope. */
-export function firstQuery(scope: string, tables: readonly string[]): string {
-  if (scope === theRun) return 'select service, count(*)\nfrom messages\ngroup by service'
+export function getDefaultSqlQuery(scope: string, tables: readonly string[]): string {
+  if (scope === runTablesScope) return 'select service, count(*)\nfrom messages\ngroup by service'
   return `select *\nfrom ${tables[0] ?? 'information_schema.tables'}`
 }

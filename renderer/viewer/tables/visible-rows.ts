@@ -1,25 +1,25 @@
 /** Selects the table rows to display and describes how each one last changed. */
-import type { Cells, TableAt } from '../../../app/trace/indexes/table-history.ts'
+import type { TableRowCells, TableSnapshot } from '../../../app/trace/indexes/table-history.ts'
 
-export interface ShownRow {
+export interface DisplayedTableRow {
   readonly slot: number
   /** The current cells, or the previous cells if the row was just deleted. */
-  readonly cells: Cells
+  readonly cells: TableRowCells
   readonly change: 'none' | 'added' | 'removed' | 'changed'
   /** The previous values of the changed cells, by column index. */
   readonly before: ReadonlyMap<number, string | null>
 }
 
 /** The rows around the last change, or else the last rows, in table order. */
-export interface TableWindow {
-  readonly rows: readonly ShownRow[]
+export interface VisibleTableRows {
+  readonly rows: readonly DisplayedTableRow[]
   /** The numbers of hidden rows above and below. */
   readonly above: number
   readonly below: number
 }
 
 /** Selects at most `maxRows` rows around the last change. */
-export function windowOf(table: TableAt, maxRows: number): TableWindow {
+export function selectVisibleTableRows(table: TableSnapshot, maxRows: number): VisibleTableRows {
   const present: number[] = []
   for (let slot = 0; slot < table.slots.length; slot++) {
     if (table.slots[slot] !== null || table.changed.has(slot)) present.push(slot)
@@ -36,7 +36,7 @@ export function windowOf(table: TableAt, maxRows: number): TableWindow {
   }
 }
 
-function createDisplayRow(table: TableAt, slot: number): ShownRow {
+function createDisplayRow(table: TableSnapshot, slot: number): DisplayedTableRow {
   const current = table.slots[slot] ?? null
   const changed = table.changed.has(slot)
   const previous = table.changed.get(slot) ?? null
@@ -59,7 +59,10 @@ function createDisplayRow(table: TableAt, slot: number): ShownRow {
 /**
  * Finds the columns that contain only numbers. They are right-aligned so that the digits line up.
  */
-export function numericColumns(rows: readonly ShownRow[], columns: number): boolean[] {
+export function detectNumericColumns(
+  rows: readonly DisplayedTableRow[],
+  columns: number,
+): boolean[] {
   return Array.from({ length: columns }, (_, column) => {
     const cells = rows.map(({ cells }) => cells[column] ?? null).filter((cell) => cell !== null)
     return cells.length > 0 && cells.every((cell) => /^-?\d+(\.\d+)?$/.test(cell))
@@ -67,6 +70,6 @@ export function numericColumns(rows: readonly ShownRow[], columns: number): bool
 }
 
 /** Formats a cell for display. Timestamps lose their offset, because a run always uses UTC. */
-export function shownCell(cell: string): string {
+export function formatTableCell(cell: string): string {
   return /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(\.\d+)?\+00$/.test(cell) ? cell.slice(0, -3) : cell
 }

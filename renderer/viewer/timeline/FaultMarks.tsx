@@ -1,21 +1,26 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
-import type { TimeMap } from '../../../app/trace/time-map.ts'
+import type { TimelineScale } from '../../../app/trace/time-map.ts'
 import { runCommand } from '../../commands/command-registry.ts'
-import { Tip } from '../../controls/Tooltip.tsx'
+import { WithTooltip } from '../../controls/Tooltip.tsx'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import {
-  faultHistory,
+  faultUndoStore,
+  listPlannedFaults,
   type PlannedFault,
-  plannedFaults,
   removeFault,
   replaceFault,
 } from '../../run-settings/fault-plan.ts'
-import { faultText } from '../../run-settings/fault-text.ts'
-import { settingsStore } from '../../store/settings.ts'
-import { edges, xOf } from './dimensions.ts'
-import { isTimed, movedBy, placeOf, stepped } from './fault-places.ts'
+import { formatFaultDescription } from '../../run-settings/fault-text.ts'
+import { runSettingsStore } from '../../store/settings.ts'
+import { timelineMarginsPx, timeToTimelineX } from './dimensions.ts'
+import {
+  isTimedFault,
+  locateFaultInRun,
+  shiftFaultOccurrence,
+  shiftFaultTime,
+} from './fault-places.ts'
 
 /** Faults beyond this number appear only in the fault list. */
 const maxMarkers = 40
@@ -33,11 +38,15 @@ interface Drag {
  * Shows the next run's faults on the timeline, where they can be dragged, moved by keyboard, or
  * deleted.
  */
-export function FaultMarks(props: { map: TimeMap; widthPx: number; heightPx: number }) {
+export function TimelineFaultMarkers(props: {
+  map: TimelineScale
+  widthPx: number
+  heightPx: number
+}) {
   const { map, widthPx, heightPx } = props
   // The planned faults are derived from these two stores.
-  useStore(settingsStore, (state) => state)
-  useStore(faultHistory, (state) => state)
+  useStore(runSettingsStore, (state) => state)
+  useStore(faultUndoStore, (state) => state)
   const trace = useRun((run) => run.reader)
   const messages = useRun((run) => run.messages)
   const readings = useRun((run) => run.readings)
@@ -46,17 +55,17 @@ export function FaultMarks(props: { map: TimeMap; widthPx: number; heightPx: num
   const run = { trace, messages, outages: readings.outages }
   return (
     <div className="fault-marks" style={{ height: heightPx }}>
-      {plannedFaults()
+      {listPlannedFaults()
         .slice(0, maxMarkers)
         .map((planned, index) => {
-          const range = placeOf(planned.fault, run)
+          const range = locateFaultInRun(planned.fault, run)
           if (range === null) return null
           // A marker is never moved from its time, so it is hidden if that time is outside the
           // visible range.
           const [first, last] = [map.segments[0], map.segments.at(-1)]
           if (!first || range.toUs < first.fromUs || range.fromUs > last!.toUs) return null
-          const x = xOf(map, range.fromUs, widthPx)
-          const to = xOf(map, range.toUs, widthPx)
+          const x = timeToTimelineX(map, range.fromUs, widthPx)
+          const to = timeToTimelineX(map, range.toUs, widthPx)
           return (
             <FaultMarker
               key={index}
@@ -76,7 +85,7 @@ export function FaultMarks(props: { map: TimeMap; widthPx: number; heightPx: num
 interface MarkProps {
   readonly at: number
   readonly planned: PlannedFault
-  readonly map: TimeMap
+  readonly map: TimelineScale
   readonly x: number
   readonly to: number
   readonly width: number
@@ -86,9 +95,9 @@ function FaultMarker({ at: index, planned, map, x, to, width }: MarkProps) {
   const { fault, isScenarios } = planned
   const drag = useRef<Drag | null>(null)
   const isWindow = 'fromMs' in fault
-  const msAt = (px: number) => map.timeOf((px - edges.left) / width) / 1_000
+  const msAt = (px: number) => map.timeOf((px - timelineMarginsPx.left) / width) / 1_000
   const startDrag = (event: PointerEvent<HTMLElement>, end: boolean) => {
-    if (event.button !== 0 || !isTimed(fault)) return
+    if (event.button !== 0 || !isTimedFault(fault)) return
     event.currentTarget.setPointerCapture(event.pointerId)
     drag.current = { x: event.clientX, fault, gesture: `drag ${event.timeStamp}`, end }
   }
@@ -97,7 +106,7 @@ function FaultMarker({ at: index, planned, map, x, to, width }: MarkProps) {
     if (from === null) return
     const startPx = from.end ? to : x
     const ms = msAt(startPx + event.movementX) - msAt(startPx)
-    if (ms !== 0) replaceFault(index, movedBy(fault, ms, from.end), from.gesture)
+    if (ms !== 0) replaceFault(index, shiftFaultTime(fault, ms, from.end), from.gesture)
   }
   const endDrag = () => {
     drag.current = null
@@ -107,13 +116,13 @@ function FaultMarker({ at: index, planned, map, x, to, width }: MarkProps) {
     event.preventDefault()
     event.stopPropagation()
   }
-  const text = faultText(fault)
-  const hint = isTimed(fault) ? t('time.dragItOrPress') : t('time.pressForAnother')
+  const text = formatFaultDescription(fault)
+  const hint = isTimedFault(fault) ? t('time.dragItOrPress') : t('time.pressForAnother')
   const label = isScenarios ? t('time.scenariosFault', { text }) : t('time.yourFault', { text })
   return (
     <>
       {isWindow && <i className="fault-window" style={{ left: x, width: Math.max(2, to - x) }} />}
-      <Tip label={t('time.deleteTakesItAway', { text, how: hint })}>
+      <WithTooltip label={t('time.deleteTakesItAway', { text, how: hint })}>
         <button
           type="button"
           className={isScenarios ? 'fault-mark' : 'fault-mark own'}
@@ -125,9 +134,9 @@ function FaultMarker({ at: index, planned, map, x, to, width }: MarkProps) {
           onKeyDown={(event) => handleKeyDown(event, false)}
           onDoubleClick={() => runCommand('faults')}
         />
-      </Tip>
+      </WithTooltip>
       {isWindow && (
-        <Tip label={t('time.endOf', { text, how: hint })}>
+        <WithTooltip label={t('time.endOf', { text, how: hint })}>
           <button
             type="button"
             className="fault-mark end"
@@ -138,7 +147,7 @@ function FaultMarker({ at: index, planned, map, x, to, width }: MarkProps) {
             onPointerUp={endDrag}
             onKeyDown={(event) => handleKeyDown(event, true)}
           />
-        </Tip>
+        </WithTooltip>
       )}
     </>
   )
@@ -152,16 +161,16 @@ function moveByKey(
   event: KeyboardEvent,
   index: number,
   { fault }: PlannedFault,
-  map: TimeMap,
+  map: TimelineScale,
   end: boolean,
 ): boolean {
   const sign = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0
   if (sign !== 0) {
     const steps = sign * (event.shiftKey ? 10 : 1)
     const endMs = (map.segments.at(-1)?.toUs ?? 0) / 1_000
-    const next = isTimed(fault)
-      ? movedBy(fault, steps * keyStepFraction * endMs, end)
-      : stepped(fault, steps)
+    const next = isTimedFault(fault)
+      ? shiftFaultTime(fault, steps * keyStepFraction * endMs, end)
+      : shiftFaultOccurrence(fault, steps)
     replaceFault(index, next, `keys ${index}`)
   } else if (event.key === 'Delete' || event.key === 'Backspace') removeFault(index)
   else if (event.key === 'Enter') runCommand('faults')

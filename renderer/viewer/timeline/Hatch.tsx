@@ -1,5 +1,5 @@
 /** The SVG hatch pattern that marks downtime. */
-export function Hatch() {
+export function DowntimeHatchPattern() {
   return (
     <pattern
       id="hatch"

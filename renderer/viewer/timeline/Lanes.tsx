@@ -1,19 +1,24 @@
 import { memo, useMemo } from 'react'
 import { formatDuration } from '../../../app/trace/text/format-value.ts'
-import type { TimeMap } from '../../../app/trace/time-map.ts'
+import type { TimelineScale } from '../../../app/trace/time-map.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { edges, lanesLayout, wholePx, xOf } from './dimensions.ts'
-import { smoothed, stripPath } from './strips.ts'
-import { ticksFor } from './ticks.ts'
-import { type Tracks, tracksIn } from './tracks.ts'
-import type { Track } from './use-tracks.ts'
+import {
+  layOutTimelineLanes,
+  minimapHeightPx,
+  timelineMarginsPx,
+  timeToTimelineX,
+} from './dimensions.ts'
+import { buildDensityStripPath, smoothDensityCounts } from './strips.ts'
+import { computeTimelineTicks } from './ticks.ts'
+import { getActivityInRange, type TimelineActivity } from './tracks.ts'
+import type { TimelineTrack } from './use-tracks.ts'
 
 interface Props {
-  readonly map: TimeMap
+  readonly map: TimelineScale
   readonly widthPx: number
   readonly rows: number
-  readonly tracks: readonly Track[]
+  readonly tracks: readonly TimelineTrack[]
   readonly trackOf: (lane: number) => number
 }
 
@@ -26,9 +31,9 @@ const charWidthPx = 6.7
  * Draws the activity in the visible range. Bars are work, lines are messages, and hatching is
  * downtime.
  */
-export const Lanes = memo(function Lanes(props: Props) {
+export const TimelineLanes = memo(function Lanes(props: Props) {
   const { tracks } = props
-  const { pitch, top } = lanesLayout(tracks.length)
+  const { pitch, top } = layOutTimelineLanes(tracks.length)
   const middle = (track: number) => top + (track + 0.5) * pitch
   return (
     <>
@@ -37,8 +42,8 @@ export const Lanes = memo(function Lanes(props: Props) {
         <g key={name}>
           <line
             className="lane"
-            x1={edges.left}
-            x2={edges.left + props.widthPx}
+            x1={timelineMarginsPx.left}
+            x2={timelineMarginsPx.left + props.widthPx}
             y1={middle(index)}
             y2={middle(index)}
           />
@@ -57,20 +62,26 @@ export const Lanes = memo(function Lanes(props: Props) {
 /** Draws individual work and messages, or their density if there are too many. */
 function Activity({ map, widthPx, rows, tracks, trackOf }: Props) {
   const readings = useRun((run) => run.readings)
-  const { pitch, top } = lanesLayout(tracks.length)
+  const { pitch, top } = layOutTimelineLanes(tracks.length)
   const [fromUs, toUs] = [map.segments[0]?.fromUs ?? 0, map.segments.at(-1)?.toUs ?? 0]
   // The indexed trace is mutated in place, so the row count signals when to recompute.
   const paths = useMemo(() => {
-    const x = (us: number) => Math.round(xOf(map, us, widthPx) * 10) / 10
+    const x = (us: number) => Math.round(timeToTimelineX(map, us, widthPx) * 10) / 10
     const y = (track: number) => top + (track + 0.5) * pitch
-    const activity = tracksIn(readings, { fromUs, toUs }, rows, trackOf)
+    const activity = getActivityInRange(readings, { fromUs, toUs }, rows, trackOf)
     if (activity) return buildPaths(activity, tracks.length, x, y, pitch)
     const bars = tracks.map(({ lanes }, index) => {
       const strips = readings.density.strips(lanes, map, Math.max(1, widthPx / columnPx))
       const sum = strips[0]!.counts.map((_, i) =>
         strips.reduce((total, { counts }) => total + counts[i]!, 0),
       )
-      return stripPath(smoothed(sum), edges.left, widthPx, y(index) + pitch * 0.36, pitch * 0.72)
+      return buildDensityStripPath(
+        smoothDensityCounts(sum),
+        timelineMarginsPx.left,
+        widthPx,
+        y(index) + pitch * 0.36,
+        pitch * 0.72,
+      )
     })
     return { bars, hops: '', refusals: '' }
   }, [readings, rows, map, widthPx, tracks, trackOf, fromUs, toUs, pitch, top])
@@ -90,7 +101,7 @@ function Activity({ map, widthPx, rows, tracks, trackOf }: Props) {
  * whole frame.
  */
 function buildPaths(
-  { bars, hops, refusals }: Tracks,
+  { bars, hops, refusals }: TimelineActivity,
   count: number,
   x: (us: number) => number,
   y: (track: number) => number,
@@ -115,7 +126,7 @@ function buildPaths(
 /** Draws the periods in which instances were down, paused, or slow. */
 function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
   const { outages, trace } = useRun((run) => run.readings)
-  const { pitch, top } = lanesLayout(tracks.length)
+  const { pitch, top } = layOutTimelineLanes(tracks.length)
   const [fromUs, toUs] = [map.segments[0]?.fromUs ?? 0, map.segments.at(-1)?.toUs ?? 0]
   const getTimeUs = (row: number) => (row > rows ? toUs : trace.time(Math.max(1, row)))
   const visible = outages.all
@@ -124,8 +135,8 @@ function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
   return visible.map(({ kind, lane, from, to }) => {
     const track = trackOf(lane)
     if (track < 0 || kind === 'partition') return null
-    const x = xOf(map, getTimeUs(from), widthPx)
-    const width = Math.max(3, xOf(map, getTimeUs(to), widthPx) - x)
+    const x = timeToTimelineX(map, getTimeUs(from), widthPx)
+    const width = Math.max(3, timeToTimelineX(map, getTimeUs(to), widthPx) - x)
     const y = top + (track + 0.5) * pitch
     // The band is thinner on a track with replicas, because only one of them is affected.
     const half = Math.min(8, pitch * 0.4) / (tracks[track]!.lanes.length > 1 ? 3 : 1)
@@ -158,17 +169,17 @@ function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
 }
 
 function Ticks({ map, widthPx, tracks }: Props) {
-  const { height } = lanesLayout(tracks.length)
+  const { height } = layOutTimelineLanes(tracks.length)
   return (
     <>
-      {ticksFor(map, widthPx)
+      {computeTimelineTicks(map, widthPx)
         .filter(({ label }) => label !== '')
         .map(({ position, label }) => {
-          const x = Math.round(edges.left + position * widthPx) + 0.5
+          const x = Math.round(timelineMarginsPx.left + position * widthPx) + 0.5
           return (
             <g key={position}>
-              <path className="tick" d={`M${x} ${wholePx + 15}V${height}`} />
-              <text className="tick-text" x={x} y={wholePx + 11.5}>
+              <path className="tick" d={`M${x} ${minimapHeightPx + 15}V${height}`} />
+              <text className="tick-text" x={x} y={minimapHeightPx + 11.5}>
                 {label}
               </text>
             </g>
@@ -177,16 +188,16 @@ function Ticks({ map, widthPx, tracks }: Props) {
       {map.segments
         .filter(({ folded }) => folded)
         .map(({ from, to, fromUs, toUs }) => {
-          const x = edges.left + from * widthPx
+          const x = timelineMarginsPx.left + from * widthPx
           const width = (to - from) * widthPx
           return (
             <g key={from}>
               <rect
                 className="fold"
                 x={x}
-                y={wholePx + 15}
+                y={minimapHeightPx + 15}
                 width={width}
-                height={height - wholePx - 15}
+                height={height - minimapHeightPx - 15}
               />
               <text className="tick-text" x={x + width / 2} y={height - 7}>
                 {formatDuration(toUs - fromUs)}

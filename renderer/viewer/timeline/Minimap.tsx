@@ -1,21 +1,21 @@
 import { memo, useMemo } from 'react'
-import { TimeMap } from '../../../app/trace/time-map.ts'
-import { failuresOf } from '../../current-run/failures.ts'
+import { TimelineScale } from '../../../app/trace/time-map.ts'
+import { locateFailedChecks } from '../../current-run/failures.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { apart, edges, wholePx } from './dimensions.ts'
-import { smoothed, stripPath } from './strips.ts'
-import type { TimeWindow } from './use-time-window.ts'
+import { minimapHeightPx, spreadOverlappingMarkers, timelineMarginsPx } from './dimensions.ts'
+import { buildDensityStripPath, smoothDensityCounts } from './strips.ts'
+import type { TimelineWindow } from './use-time-window.ts'
 
 const columnPx = 4
-const basePx = wholePx - 3
+const basePx = minimapHeightPx - 3
 const maxMarkers = 200
 
 /** An overview of the whole run that shows event density, failures, and the visible range. */
-export function WholeRun(props: { time: TimeWindow; widthPx: number; rows: number }) {
+export function TimelineMinimap(props: { time: TimelineWindow; widthPx: number; rows: number }) {
   const { time, widthPx, rows } = props
   const { endUs, span, isWhole } = time
-  const px = (us: number) => edges.left + (us / endUs) * widthPx
+  const px = (us: number) => timelineMarginsPx.left + (us / endUs) * widthPx
   return (
     <>
       <text className="lane-name" x={16} y={basePx - 2}>
@@ -29,7 +29,7 @@ export function WholeRun(props: { time: TimeWindow; widthPx: number; rows: numbe
           x={px(span.fromUs)}
           width={Math.max(6, px(span.toUs) - px(span.fromUs))}
           y={4.5}
-          height={wholePx - 6}
+          height={minimapHeightPx - 6}
           rx={2}
         />
       )}
@@ -47,9 +47,15 @@ const Density = memo(function Density({ endUs, widthPx, rows }: Props) {
   const readings = useRun((run) => run.readings)
   // The density index is mutated in place, so the row count signals when to recompute.
   const path = useMemo(() => {
-    const linearMap = new TimeMap([{ fromUs: 0, toUs: endUs, from: 0, to: 1, folded: false }])
+    const linearMap = new TimelineScale([{ fromUs: 0, toUs: endUs, from: 0, to: 1, folded: false }])
     const [all] = readings.density.strips([0], linearMap, Math.max(1, widthPx / columnPx))
-    return stripPath(smoothed(all!.counts), edges.left, widthPx, basePx, 11)
+    return buildDensityStripPath(
+      smoothDensityCounts(all!.counts),
+      timelineMarginsPx.left,
+      widthPx,
+      basePx,
+      11,
+    )
   }, [readings, endUs, widthPx, rows])
   return <path className="density" d={path} />
 })
@@ -60,13 +66,13 @@ const FailureMarkers = memo(function FailureMarkers({ endUs, widthPx, rows }: Pr
   const result = useRun((run) => run.result)
   const { outages, trace } = readings
   const px = (row: number) =>
-    edges.left + (trace.time(Math.max(1, Math.min(row, rows))) / endUs) * widthPx
+    timelineMarginsPx.left + (trace.time(Math.max(1, Math.min(row, rows))) / endUs) * widthPx
   const faultXs = outages.all
     .filter(({ kind }) => kind === 'crash' || kind === 'partition')
     .slice(0, maxMarkers)
     .map(({ from }) => px(from))
-  const failures = result === null ? [] : failuresOf(result.checks, rows)
-  const failureXs = apart(
+  const failures = result === null ? [] : locateFailedChecks(result.checks, rows)
+  const failureXs = spreadOverlappingMarkers(
     failures.map(({ row }) => px(row)),
     faultXs,
   )

@@ -1,14 +1,18 @@
-import { isViolated } from '../../../app/protocol/run.ts'
+import { isCheckViolated } from '../../../app/protocol/run.ts'
 import { formatCount, formatTime } from '../../../app/trace/text/format-value.ts'
-import { formatShortcut, runCommand, useActions } from '../../commands/command-registry.ts'
-import { Bar } from '../../controls/Bar.tsx'
+import { formatShortcut, runCommand, useCommandHandlers } from '../../commands/command-registry.ts'
+import { ControlToolbar } from '../../controls/Bar.tsx'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Icon } from '../../controls/Icon.tsx'
-import { Menu, MenuChoice } from '../../controls/Menu.tsx'
-import { nextSpeed, speeds, speedText } from '../../current-run/playback.ts'
+import { Menu, MenuRadioGroup } from '../../controls/Menu.tsx'
+import {
+  formatPlaybackSpeed,
+  playbackSpeeds,
+  stepPlaybackSpeed,
+} from '../../current-run/playback.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { Measured } from '../../run-settings/Host.tsx'
+import { MeasuredOnMachineLabel } from '../../run-settings/Host.tsx'
 
 /** The navigation buttons from left to right. Each ID is the command with the same effect. */
 const getNavigationButtons = () =>
@@ -25,7 +29,7 @@ const getNavigationButtons = () =>
   ] as const
 
 /** The playback buttons, the cursor position, and a link to failed checks. */
-export function Transport() {
+export function PlaybackControls() {
   const store = useRunStore()
   const playing = useRun((run) => run.playing)
   const empty = useRun((run) => run.rows === 0)
@@ -38,10 +42,10 @@ export function Transport() {
     first: () => store.first(),
     last: () => store.last(),
     'next-failed': () => store.nextFailed(),
-    faster: () => store.setSpeed(nextSpeed(store.state.speed, -1)),
-    slower: () => store.setSpeed(nextSpeed(store.state.speed, 1)),
+    faster: () => store.setSpeed(stepPlaybackSpeed(store.state.speed, -1)),
+    slower: () => store.setSpeed(stepPlaybackSpeed(store.state.speed, 1)),
   }
-  useActions(handlers)
+  useCommandHandlers(handlers)
   const press = (
     id: ReturnType<typeof getNavigationButtons>[number]['id'],
     isShiftHeld: boolean,
@@ -50,7 +54,7 @@ export function Transport() {
     else handlers[id]()
   }
   return (
-    <Bar label={t('time.time')} className="transport">
+    <ControlToolbar label={t('time.time')} className="transport">
       {getNavigationButtons().map(({ id, icon, label }) => (
         <IconButton
           key={id}
@@ -66,7 +70,7 @@ export function Transport() {
       <Readout />
       <span className="grow" />
       <FailedButton />
-    </Bar>
+    </ControlToolbar>
   )
 }
 
@@ -77,16 +81,23 @@ function SpeedMenu() {
     <Menu
       side="top"
       trigger={
-        <Button inBar weight="quiet" aria-label={t('time.speed', { speed: speedText(speed) })}>
-          <span className="num">{speedText(speed)}</span>
+        <Button
+          inBar
+          weight="quiet"
+          aria-label={t('time.speed', { speed: formatPlaybackSpeed(speed) })}
+        >
+          <span className="num">{formatPlaybackSpeed(speed)}</span>
           <Icon name="down" size={12} />
         </Button>
       }
     >
-      <MenuChoice
+      <MenuRadioGroup
         value={String(speed)}
         onChange={(value) => store.setSpeed(Number(value))}
-        options={speeds.map((option) => ({ value: String(option), label: speedText(option) }))}
+        options={playbackSpeeds.map((option) => ({
+          value: String(option),
+          label: formatPlaybackSpeed(option),
+        }))}
       />
     </Menu>
   )
@@ -111,7 +122,7 @@ function FailedButton() {
     )
   }
   if (result === null) return null
-  const failed = result.checks.filter(isViolated).length
+  const failed = result.checks.filter(isCheckViolated).length
   if (failed === 0) {
     const passed = result.checks.filter((check) => check.held).length
     return passed === 0 ? null : (
@@ -156,7 +167,7 @@ function Readout() {
               result.events > rows &&
               `, ${t('time.keptOf', { events: formatCount(result.events) })}`}
           </span>
-          {result?.host === 'threads' && <Measured />}
+          {result?.host === 'threads' && <MeasuredOnMachineLabel />}
           {result?.truncated && <span className="failed">{t('time.cutShortByA')}</span>}
         </>
       )}

@@ -3,7 +3,7 @@ import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { besideRuns } from '../../run-history/background-runs.ts'
+import { backgroundRunStore } from '../../run-history/background-runs.ts'
 
 /** A run that finishes sooner than this does not show a progress bar. */
 const showDelayMs = 300
@@ -14,12 +14,12 @@ const isBusy = ({ phase }: RunState) => phase === 'starting' || phase === 'runni
  * A progress bar along the top of the simulation view. It appears after a short delay and also
  * covers background runs.
  */
-export function RunProgress() {
+export function RunProgressBar() {
   const isForegroundBusy = useRun(isBusy)
-  const isBackgroundBusy = useStore(besideRuns.store, isBusy)
+  const isBackgroundBusy = useStore(backgroundRunStore.store, isBusy)
   const busy = isForegroundBusy || isBackgroundBusy
   const foregroundProgress = useRun((run) => run.progress)
-  const backgroundProgress = useStore(besideRuns.store, (run) => run.progress)
+  const backgroundProgress = useStore(backgroundRunStore.store, (run) => run.progress)
   const progress = isForegroundBusy ? foregroundProgress : backgroundProgress
   const [shown, setShown] = useState(false)
   useEffect(() => {

@@ -1,20 +1,25 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react'
 import { formatTime } from '../../../app/trace/text/format-value.ts'
-import { RunHead } from '../../compare/RunHead.tsx'
-import { useCompared } from '../../compare/use-compared.ts'
-import { useSize } from '../../controls/use-size.ts'
+import { ComparedRunHeader } from '../../compare/RunHead.tsx'
+import { useRunDiff } from '../../compare/use-compared.ts'
+import { useElementSize } from '../../controls/use-size.ts'
 import { type RunStore, runStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { edges, lanesLayout, wholePx, xOf } from './dimensions.ts'
-import { FaultMarks } from './FaultMarks.tsx'
-import { Hatch } from './Hatch.tsx'
-import { Lanes } from './Lanes.tsx'
-import { WholeRun } from './Minimap.tsx'
-import { OtherRun } from './OtherRun.tsx'
-import { panned, type Span, zoomed } from './time-window.ts'
-import { type TimeWindow, useTimeWindow } from './use-time-window.ts'
-import { useTracks } from './use-tracks.ts'
+import {
+  layOutTimelineLanes,
+  minimapHeightPx,
+  timelineMarginsPx,
+  timeToTimelineX,
+} from './dimensions.ts'
+import { TimelineFaultMarkers } from './FaultMarks.tsx'
+import { DowntimeHatchPattern } from './Hatch.tsx'
+import { TimelineLanes } from './Lanes.tsx'
+import { TimelineMinimap } from './Minimap.tsx'
+import { ComparedRunTimeline } from './OtherRun.tsx'
+import { panTimeRange, type TimeRangeUs, zoomTimeRange } from './time-window.ts'
+import { type TimelineWindow, useTimeWindow } from './use-time-window.ts'
+import { useTimelineTracks } from './use-tracks.ts'
 import './time.css'
 
 /** The part of the timeline that the pointer is dragging. */
@@ -28,25 +33,25 @@ const wheelZoom = 1.0016
  * The run's timeline: an overview with the visible range at the top, and the activity in that range
  * with the playhead below.
  */
-export function Timeline() {
-  const { ref, widthPx } = useSize<HTMLDivElement>()
+export function RunTimeline() {
+  const { ref, widthPx } = useElementSize<HTMLDivElement>()
   const store = useRunStore()
   const rows = useRun((run) => run.rows)
   const cursorRow = useRun((run) => run.cursorRow)
   const nowUs = useRun((run) => run.nowUs)
-  const lanesPx = Math.max(1, widthPx - edges.left - edges.right)
-  const diff = useCompared()
+  const lanesPx = Math.max(1, widthPx - timelineMarginsPx.left - timelineMarginsPx.right)
+  const diff = useRunDiff()
   // Idle time is not collapsed during a comparison, because one run may be active while the other
   // is idle.
   const time = useTimeWindow(lanesPx, diff === null)
-  const { tracks, trackOf } = useTracks()
-  const { height } = lanesLayout(tracks.length)
+  const { tracks, trackOf } = useTimelineTracks()
+  const { height } = layOutTimelineLanes(tracks.length)
   const bar = useRef<HTMLDivElement>(null)
   useWheel(bar, time, lanesPx)
   const dragHandlers = useDrag(store, time, lanesPx)
   return (
     <>
-      {diff && <RunHead found={diff} of="a" />}
+      {diff && <ComparedRunHeader found={diff} of="a" />}
       <div className="time-frame" ref={ref}>
         <div
           ref={bar}
@@ -67,10 +72,10 @@ export function Timeline() {
             {rows > 0 && widthPx > 0 && (
               <>
                 <defs>
-                  <Hatch />
+                  <DowntimeHatchPattern />
                 </defs>
-                <WholeRun time={time} widthPx={lanesPx} rows={rows} />
-                <Lanes
+                <TimelineMinimap time={time} widthPx={lanesPx} rows={rows} />
+                <TimelineLanes
                   map={time.map}
                   widthPx={lanesPx}
                   rows={rows}
@@ -82,13 +87,15 @@ export function Timeline() {
               </>
             )}
           </svg>
-          {diff && <OtherRun found={diff} {...{ time, nowUs, lanesPx, widthPx }} />}
+          {diff && <ComparedRunTimeline found={diff} {...{ time, nowUs, lanesPx, widthPx }} />}
         </div>
         {/*
          * The markers are siblings of the slider, because a slider must not contain interactive
          * elements.
          */}
-        {store === runStore && <FaultMarks map={time.map} widthPx={lanesPx} heightPx={height} />}
+        {store === runStore && (
+          <TimelineFaultMarkers map={time.map} widthPx={lanesPx} heightPx={height} />
+        )}
       </div>
     </>
   )
@@ -106,12 +113,12 @@ function formatAccessibleTime(nowUs: number, row: number, rows: number): string 
 function handleKeyDown(
   event: KeyboardEvent,
   store: RunStore,
-  { map, show, span, endUs }: TimeWindow,
+  { map, show, span, endUs }: TimelineWindow,
 ): void {
   if (event.ctrlKey || event.metaKey) {
     const factor = event.key === 'ArrowUp' ? 0.5 : event.key === 'ArrowDown' ? 2 : 0
     if (factor === 0) return
-    show(zoomed(span, store.state.nowUs, factor, endUs))
+    show(zoomTimeRange(span, store.state.nowUs, factor, endUs))
     event.preventDefault()
     return
   }
@@ -136,11 +143,11 @@ function handleKeyDown(
 /**
  * Handles dragging: the cursor in the lanes, and the visible range or its edges in the overview.
  */
-function useDrag(store: RunStore, time: TimeWindow, widthPx: number) {
-  const drag = useRef<{ hold: DragTarget; x: number; span: Span } | null>(null)
+function useDrag(store: RunStore, time: TimelineWindow, widthPx: number) {
+  const drag = useRef<{ hold: DragTarget; x: number; span: TimeRangeUs } | null>(null)
   const getPointerPosition = (event: PointerEvent<HTMLDivElement>) => {
     const { left, top } = event.currentTarget.getBoundingClientRect()
-    return { x: event.clientX - left - edges.left, y: event.clientY - top }
+    return { x: event.clientX - left - timelineMarginsPx.left, y: event.clientY - top }
   }
   const seek = (x: number) => store.seekTime(time.map.timeOf(Math.max(0, Math.min(1, x / widthPx))))
   const usPerPx = time.endUs / widthPx
@@ -150,7 +157,7 @@ function useDrag(store: RunStore, time: TimeWindow, widthPx: number) {
     const { hold: target, span } = drag.current
     const byUs = (x - drag.current.x) * usPerPx
     if (target === 'time') seek(x)
-    else if (target === 'window') time.show(panned(span, byUs, time.endUs))
+    else if (target === 'window') time.show(panTimeRange(span, byUs, time.endUs))
     else if (target === 'from') time.show(createSpan(span.fromUs + byUs, span.toUs, time.endUs))
     else time.show(createSpan(span.fromUs, span.toUs + byUs, time.endUs))
   }
@@ -160,7 +167,7 @@ function useDrag(store: RunStore, time: TimeWindow, widthPx: number) {
       event.currentTarget.setPointerCapture(event.pointerId)
       const { x, y } = getPointerPosition(event)
       const { span, endUs } = time
-      if (y > wholePx) {
+      if (y > minimapHeightPx) {
         store.pause()
         drag.current = { hold: 'time', x, span }
         seek(x)
@@ -172,7 +179,7 @@ function useDrag(store: RunStore, time: TimeWindow, widthPx: number) {
       // A press outside the visible range centers the range on the pointer.
       const isOutside = target === 'window' && (x < from || x > to) && !time.isWhole
       const half = (span.toUs - span.fromUs) / 2
-      const next = isOutside ? panned(span, x * usPerPx - span.fromUs - half, endUs) : span
+      const next = isOutside ? panTimeRange(span, x * usPerPx - span.fromUs - half, endUs) : span
       drag.current = { hold: target, x, span: next }
       if (isOutside) time.show(next)
     },
@@ -184,7 +191,7 @@ function useDrag(store: RunStore, time: TimeWindow, widthPx: number) {
 }
 
 /** Builds a range from two edges, even if one was dragged past the other. */
-function createSpan(a: number, b: number, endUs: number): Span {
+function createSpan(a: number, b: number, endUs: number): TimeRangeUs {
   const clamped = (us: number) => Math.max(0, Math.min(endUs, us))
   const [fromUs, toUs] = [Math.min(a, b), Math.max(a, b)]
   return { fromUs: clamped(fromUs), toUs: Math.max(clamped(fromUs) + 400, clamped(toUs)) }
@@ -193,7 +200,7 @@ function createSpan(a: number, b: number, endUs: number): Span {
 /** The wheel pans the visible range, or zooms around the pointer with Ctrl. */
 function useWheel(
   bar: React.RefObject<HTMLDivElement | null>,
-  time: TimeWindow,
+  time: TimelineWindow,
   widthPx: number,
 ): void {
   const latest = useRef({ time, widthPx })
@@ -207,13 +214,13 @@ function useWheel(
       const { time, widthPx } = latest.current
       const { span, endUs, map } = time
       event.preventDefault()
-      const fraction = (event.offsetX - edges.left) / widthPx
+      const fraction = (event.offsetX - timelineMarginsPx.left) / widthPx
       if (event.ctrlKey || event.metaKey) {
         const aroundUs = map.timeOf(Math.max(0, Math.min(1, fraction)))
-        time.show(zoomed(span, aroundUs, wheelZoom ** event.deltaY, endUs))
+        time.show(zoomTimeRange(span, aroundUs, wheelZoom ** event.deltaY, endUs))
       } else if (!time.isWhole) {
         const by = ((event.deltaX || event.deltaY) / widthPx) * (span.toUs - span.fromUs)
-        time.show(panned(span, by, endUs))
+        time.show(panTimeRange(span, by, endUs))
       }
     }
     element.addEventListener('wheel', handleWheel, { passive: false })
@@ -225,19 +232,25 @@ function useWheel(
 const minPromptPx = 130
 
 /** Covers the rest of the run while a prediction question is open. */
-function CoveredTime(props: { time: TimeWindow; widthPx: number; height: number }) {
+function CoveredTime(props: { time: TimelineWindow; widthPx: number; height: number }) {
   const { time, widthPx, height } = props
   const fromUs = useRun(({ cover, reader }) =>
     cover === null || cover.isLifting ? Number.POSITIVE_INFINITY : reader.time(cover.row),
   )
   if (fromUs >= time.span.toUs) return null
-  const x = xOf(time.map, Math.max(fromUs, time.span.fromUs), widthPx)
-  const width = edges.left + widthPx - x
+  const x = timeToTimelineX(time.map, Math.max(fromUs, time.span.fromUs), widthPx)
+  const width = timelineMarginsPx.left + widthPx - x
   return (
     <>
-      <rect className="fold" x={x} y={wholePx + 15} width={width} height={height - wholePx - 15} />
+      <rect
+        className="fold"
+        x={x}
+        y={minimapHeightPx + 15}
+        width={width}
+        height={height - minimapHeightPx - 15}
+      />
       {width > minPromptPx && (
-        <text className="next-text" x={x + 14} y={(height + wholePx + 15) / 2 + 4}>
+        <text className="next-text" x={x + 14} y={(height + minimapHeightPx + 15) / 2 + 4}>
           {t('time.whatHappensNext')}
         </text>
       )}
@@ -247,20 +260,23 @@ function CoveredTime(props: { time: TimeWindow; widthPx: number; height: number 
 
 const flagPx = 84
 
-function Playhead(props: { time: TimeWindow; nowUs: number; widthPx: number; height: number }) {
+function Playhead(props: { time: TimelineWindow; nowUs: number; widthPx: number; height: number }) {
   const { time, nowUs, widthPx, height } = props
   const { fromUs, toUs } = time.span
   if (nowUs < fromUs || nowUs > toUs) return null
-  const x = xOf(time.map, nowUs, widthPx)
+  const x = timeToTimelineX(time.map, nowUs, widthPx)
   const flag = Math.max(
     4,
-    Math.min(edges.left + widthPx + edges.right - flagPx - 2, x - flagPx / 2),
+    Math.min(
+      timelineMarginsPx.left + widthPx + timelineMarginsPx.right - flagPx - 2,
+      x - flagPx / 2,
+    ),
   )
   return (
     <>
-      <path className="playhead" d={`M${x} ${wholePx + 14}V${height}`} />
-      <rect className="flag" x={flag} y={wholePx} width={flagPx} height={15} rx={2} />
-      <text className="flag-text" x={flag + flagPx / 2} y={wholePx + 11.5}>
+      <path className="playhead" d={`M${x} ${minimapHeightPx + 14}V${height}`} />
+      <rect className="flag" x={flag} y={minimapHeightPx} width={flagPx} height={15} rx={2} />
+      <text className="flag-text" x={flag + flagPx / 2} y={minimapHeightPx + 11.5}>
         {formatTime(nowUs)}
       </text>
     </>

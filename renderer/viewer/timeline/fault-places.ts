@@ -1,25 +1,25 @@
 /** Locates the next run's faults in the displayed run, and moves them. */
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
-import type { Messages } from '../../../app/trace/indexes/link-messages.ts'
-import type { Outages } from '../../../app/trace/indexes/outages.ts'
+import type { LinkMessageIndex } from '../../../app/trace/indexes/link-messages.ts'
+import type { OutageIndex } from '../../../app/trace/indexes/outages.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { becauseOf } from '../../run-history/what-if.ts'
+import { formatCrashFaultReason } from '../../run-history/what-if.ts'
 
 /** The parts of the displayed run that are needed to locate a fault. */
-export interface ShownRun {
+export interface FaultLookupContext {
   readonly trace: TraceReader
-  readonly messages: Messages
-  readonly outages: Outages
+  readonly messages: LinkMessageIndex
+  readonly outages: OutageIndex
 }
 
 /** A point or range in virtual time. */
-export interface FaultPlace {
+export interface FaultTimeRange {
   readonly fromUs: number
   readonly toUs: number
 }
 
 /** Locates a fault in time. Returns null if the displayed run has no matching message or call. */
-export function placeOf(fault: Fault, run: ShownRun): FaultPlace | null {
+export function locateFaultInRun(fault: Fault, run: FaultLookupContext): FaultTimeRange | null {
   if ('fromMs' in fault) return { fromUs: fault.fromMs * 1_000, toUs: fault.untilMs * 1_000 }
   const atMs = getFaultTimeMs(fault)
   if (atMs !== null) return { fromUs: atMs * 1_000, toUs: atMs * 1_000 }
@@ -34,10 +34,10 @@ function getFaultTimeMs(fault: Fault): number | null {
   return fault.kind === 'crash' && 'atMs' in fault.when ? fault.when.atMs : null
 }
 
-function findFaultRow(fault: Fault, { trace, messages, outages }: ShownRun): number {
+function findFaultRow(fault: Fault, { trace, messages, outages }: FaultLookupContext): number {
   if (fault.kind === 'crash') {
     if ('event' in fault.when) return Math.min(fault.when.event, trace.count)
-    const reason = becauseOf(fault)
+    const reason = formatCrashFaultReason(fault)
     const outage = outages.all.find(({ kind, lane, from }) => {
       const { name, service } = trace.lane(lane)
       const isTarget = fault.target === name || fault.target === service
@@ -52,14 +52,14 @@ function findFaultRow(fault: Fault, { trace, messages, outages }: ShownRun): num
 /**
  * Returns whether a fault is triggered by time, in which case it can be dragged along the timeline.
  */
-export const isTimed = (fault: Fault): boolean =>
+export const isTimedFault = (fault: Fault): boolean =>
   'fromMs' in fault || getFaultTimeMs(fault) !== null
 
 /** Rounds to 0.1 ms, which is finer than the pointer's precision and still short to read. */
 const round = (ms: number) => Math.max(0, Math.round(ms * 10) / 10)
 
 /** Shifts a timed fault by `ms`. If `end` is set, only the end of a fault window moves. */
-export function movedBy(fault: Fault, ms: number, end = false): Fault {
+export function shiftFaultTime(fault: Fault, ms: number, end = false): Fault {
   if ('fromMs' in fault) {
     const fromMs = end ? fault.fromMs : round(fault.fromMs + ms)
     const untilMs = Math.max(fromMs + 0.1, round(fault.untilMs + (fromMs - fault.fromMs || ms)))
@@ -72,7 +72,7 @@ export function movedBy(fault: Fault, ms: number, end = false): Fault {
 }
 
 /** Shifts a fault that targets the nth message, call, or event by a number of occurrences. */
-export function stepped(fault: Fault, delta: number): Fault {
+export function shiftFaultOccurrence(fault: Fault, delta: number): Fault {
   if ('nth' in fault) return { ...fault, nth: Math.max(1, fault.nth + delta) }
   if (fault.kind !== 'crash') return fault
   const { when } = fault

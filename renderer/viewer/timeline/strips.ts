@@ -10,7 +10,7 @@ const headroom = 1.25
  * Returns the outline of a strip that rises at most `heightPx` from `base`. Any nonzero column is
  * at least 1 px high.
  */
-export function stripPath(
+export function buildDensityStripPath(
   counts: Float64Array,
   leftPx: number,
   widthPx: number,
@@ -33,7 +33,7 @@ export function stripPath(
 }
 
 /** Blends adjacent columns, so that a steady load does not alias against the column grid. */
-export function smoothed(counts: Float64Array): Float64Array {
+export function smoothDensityCounts(counts: Float64Array): Float64Array {
   return counts.map((count, i) => {
     const left = counts[i - 1] ?? count
     const right = counts[i + 1] ?? count

@@ -1,8 +1,8 @@
 /** Places timeline ticks at round times, outside collapsed ranges. */
-import type { TimeMap } from '../../../app/trace/time-map.ts'
+import type { TimelineScale } from '../../../app/trace/time-map.ts'
 
 /** Minor ticks have an empty label. */
-export interface Tick {
+export interface TimelineTick {
   readonly position: number
   readonly label: string
 }
@@ -14,14 +14,14 @@ const minTickSpacingPx = 14
  * Returns the smallest value of the form 1, 2, or 5 × 10ⁿ that is at least `atLeast` and at least
  * 1.
  */
-export function roundStep(atLeast: number): number {
+export function roundUpToTickStep(atLeast: number): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, atLeast)))
   for (const factor of [1, 2, 5, 10]) if (factor * power >= atLeast) return factor * power
   return 10 * power
 }
 
 /** Returns the ticks for a timeline of the given width, spaced as closely as is readable. */
-export function ticksFor(map: TimeMap, widthPx: number): Tick[] {
+export function computeTimelineTicks(map: TimelineScale, widthPx: number): TimelineTick[] {
   const expanded = map.segments.filter(({ folded }) => !folded)
   const usPerPx = Math.min(
     ...expanded.map(
@@ -29,9 +29,9 @@ export function ticksFor(map: TimeMap, widthPx: number): Tick[] {
     ),
   )
   if (!Number.isFinite(usPerPx)) return []
-  const step = roundStep(usPerPx * minLabelSpacingPx)
+  const step = roundUpToTickStep(usPerPx * minLabelSpacingPx)
   const minorStep = step / countMinorIntervals(step / usPerPx)
-  const ticks: Tick[] = []
+  const ticks: TimelineTick[] = []
   let lastPx = Number.NEGATIVE_INFINITY
   for (const { fromUs, toUs } of expanded) {
     for (let n = Math.ceil(fromUs / minorStep); n * minorStep <= toUs; n++) {

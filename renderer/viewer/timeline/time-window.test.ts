@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
-import { drawnBy } from '../../../tests/fixtures/trace.ts'
-import { storyOf } from './time-window.ts'
+import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
+import { findContextTimeRange } from './time-window.ts'
 
 test("includes the cursor's time even where only timers fire", () => {
   const calls = Array.from(
@@ -10,8 +10,8 @@ test("includes the cursor's time even where only timers fire", () => {
   )
   const text = ['load shop · service order', '1000 order fire', ...calls, '900000 order fire']
   const readings = new IndexedTrace()
-  for (const part of drawnBy(text.join('\n')).parts()) readings.trace.append(part)
-  readings.fold(() => false)
-  expect(storyOf(readings, 1, 2_000_000)!.fromUs).toBeLessThanOrEqual(1_000)
-  expect(storyOf(readings, 202, 2_000_000)!.toUs).toBeGreaterThanOrEqual(900_000)
+  for (const part of parseTestTraceToWriter(text.join('\n')).parts()) readings.trace.append(part)
+  readings.indexRows(() => false)
+  expect(findContextTimeRange(readings, 1, 2_000_000)!.fromUs).toBeLessThanOrEqual(1_000)
+  expect(findContextTimeRange(readings, 202, 2_000_000)!.toUs).toBeGreaterThanOrEqual(900_000)
 })

@@ -2,7 +2,7 @@
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { createStore } from '../../create-store.ts'
 
-export interface Span {
+export interface TimeRangeUs {
   readonly fromUs: number
   readonly toUs: number
 }
@@ -10,12 +10,12 @@ export interface Span {
 /**
  * The visible range, or null for the whole run. `run` identifies the run that the range belongs to.
  */
-export const timeWindowStore = createStore<{ span: Span | null; run: unknown }>({
+export const timeWindowStore = createStore<{ span: TimeRangeUs | null; run: unknown }>({
   span: null,
   run: null,
 })
 
-export const showWholeTime = (): void => timeWindowStore.set({ span: null })
+export const resetTimelineZoom = (): void => timeWindowStore.set({ span: null })
 
 /** The number of visible steps to include before and after the cursor as context. */
 const stepsBefore = 10
@@ -25,7 +25,11 @@ const maxStepsForFullView = 110
 const minSpanUs = 400
 
 /** Returns a range that shows a row in context, or null if that would be nearly the whole run. */
-export function storyOf(readings: IndexedTrace, row: number, endUs: number): Span | null {
+export function findContextTimeRange(
+  readings: IndexedTrace,
+  row: number,
+  endUs: number,
+): TimeRangeUs | null {
   const { steps, trace, outages } = readings
   if (steps.count <= maxStepsForFullView) return null
   // Near the end of the run, the range includes more of the earlier steps.
@@ -48,7 +52,12 @@ export function storyOf(readings: IndexedTrace, row: number, endUs: number): Spa
 }
 
 /** Zooms a range around a time. Returns null once it covers the whole run. */
-export function zoomed(span: Span, aroundUs: number, factor: number, endUs: number): Span | null {
+export function zoomTimeRange(
+  span: TimeRangeUs,
+  aroundUs: number,
+  factor: number,
+  endUs: number,
+): TimeRangeUs | null {
   const fromUs = Math.max(0, aroundUs - (aroundUs - span.fromUs) * factor)
   const toUs = Math.min(endUs, aroundUs + (span.toUs - aroundUs) * factor)
   if (fromUs <= 0 && toUs >= endUs) return null
@@ -56,7 +65,7 @@ export function zoomed(span: Span, aroundUs: number, factor: number, endUs: numb
 }
 
 /** Shifts a range, keeping it within the run. */
-export function panned(span: Span, byUs: number, endUs: number): Span {
+export function panTimeRange(span: TimeRangeUs, byUs: number, endUs: number): TimeRangeUs {
   const clampedUs = Math.max(-span.fromUs, Math.min(endUs - span.toUs, byUs))
   return { fromUs: span.fromUs + clampedUs, toUs: span.toUs + clampedUs }
 }

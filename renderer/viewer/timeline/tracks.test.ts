@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
-import { drawnBy } from '../../../tests/fixtures/trace.ts'
-import { panned, storyOf, zoomed } from './time-window.ts'
-import { tracksIn, tracksOf } from './tracks.ts'
+import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
+import { findContextTimeRange, panTimeRange, zoomTimeRange } from './time-window.ts'
+import { getActivityInRange, scanTimelineActivity } from './tracks.ts'
 
 function indexTrace(text: string): IndexedTrace {
   const readings = new IndexedTrace()
-  for (const part of drawnBy(text).parts()) readings.trace.append(part)
-  readings.fold(() => false)
+  for (const part of parseTestTraceToWriter(text).parts()) readings.trace.append(part)
+  readings.indexRows(() => false)
   return readings
 }
 
@@ -23,7 +23,7 @@ test('ends work when its instance crashes, and marks calls to a crashed instance
     300  shop   reject  →order place =6 {"code":"refused","message":"order is down"}
     500  order  restart <5
   `)
-  const { bars, hops, refusals } = tracksOf(readings, 1, 8, (lane) => lane - 1)
+  const { bars, hops, refusals } = scanTimelineActivity(readings, 1, 8, (lane) => lane - 1)
   expect(bars.filter(({ track }) => track === 1)[0]).toEqual({ track: 1, fromUs: 100, toUs: 170 })
   expect(bars.find(({ track }) => track === 2)).toEqual({ track: 2, fromUs: 150, toUs: 160 })
   expect(hops).toContainEqual({ from: 1, to: 2, fromUs: 110, toUs: 150 })
@@ -38,7 +38,7 @@ test('shows no work for a handler that crashed before the range, even if it logs
     500  order  restart  <2
     510  order  log      <1 #1 'undone'
   `)
-  expect(tracksOf(readings, 3, 4, (lane) => lane - 1).bars).toEqual([])
+  expect(scanTimelineActivity(readings, 3, 4, (lane) => lane - 1).bars).toEqual([])
 })
 
 test('includes work that starts before the range and ends after it', () => {
@@ -51,7 +51,12 @@ test('includes work that starts before the range and ends after it', () => {
     4110 order  worked  <2 #1
     4110 order  reply   →shop place <5 #1 =1
   `)
-  const { bars, hops } = tracksIn(readings, { fromUs: 1_000, toUs: 2_000 }, 6, (lane) => lane - 1)!
+  const { bars, hops } = getActivityInRange(
+    readings,
+    { fromUs: 1_000, toUs: 2_000 },
+    6,
+    (lane) => lane - 1,
+  )!
   expect(bars).toEqual([{ track: 1, fromUs: 100, toUs: 4_110 }])
   expect(hops).toEqual([])
 })
@@ -66,16 +71,18 @@ test('includes the current outage in the range, and shows a short run in full', 
     180000  order  restart
     ${createLogRows(181_000, 200)}
   `)
-  const range = storyOf(long, 101, 400_000)!
+  const range = findContextTimeRange(long, 101, 400_000)!
   expect(range.fromUs).toBeLessThan(100_000)
   expect(range.toUs).toBeGreaterThan(180_000)
   expect(range.toUs).toBeLessThan(300_000)
-  expect(storyOf(indexTrace(`service order\n${createLogRows(0, 20)}`), 5, 20_000)).toBeNull()
+  expect(
+    findContextTimeRange(indexTrace(`service order\n${createLogRows(0, 20)}`), 5, 20_000),
+  ).toBeNull()
 })
 
 test('keeps the time under the pointer fixed when zooming, up to the whole run', () => {
   const span = { fromUs: 40_000, toUs: 60_000 }
-  expect(zoomed(span, 45_000, 0.5, 100_000)).toEqual({ fromUs: 42_500, toUs: 52_500 })
-  expect(zoomed(span, 50_000, 10, 100_000)).toBeNull()
-  expect(panned(span, 90_000, 100_000)).toEqual({ fromUs: 80_000, toUs: 100_000 })
+  expect(zoomTimeRange(span, 45_000, 0.5, 100_000)).toEqual({ fromUs: 42_500, toUs: 52_500 })
+  expect(zoomTimeRange(span, 50_000, 10, 100_000)).toBeNull()
+  expect(panTimeRange(span, 90_000, 100_000)).toEqual({ fromUs: 80_000, toUs: 100_000 })
 })

@@ -1,35 +1,35 @@
 /** Extracts each track's activity in a range of the run: work, messages, and refused calls. */
 
-import { EventKind, endsLife } from '../../../app/trace/format.ts'
+import { EventKind, terminatesInstance } from '../../../app/trace/format.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import {
-  departureOf,
-  endsOf,
+  findDepartureRow,
   findRequestRow,
-  rejectCode,
+  getMessageEndpoints,
+  getRejectionCode,
 } from '../../../app/trace/message-endpoints.ts'
-import type { Span } from './time-window.ts'
+import type { TimeRangeUs } from './time-window.ts'
 
 /** A period in which a handler was running. */
-export interface Bar extends Span {
+export interface TimelineWorkBar extends TimeRangeUs {
   readonly track: number
 }
 /** A message between two tracks. Both times are equal if it had no transit time. */
-export interface Hop extends Span {
+export interface TimelineMessageLine extends TimeRangeUs {
   readonly from: number
   readonly to: number
 }
 /** A call that was refused because no instance was available. */
-export interface Refusal {
+export interface TimelineRefusedCall {
   readonly atUs: number
   readonly from: number
   readonly to: number
 }
 /** The activity in a range of the run. */
-export interface Tracks {
-  readonly bars: readonly Bar[]
-  readonly hops: readonly Hop[]
-  readonly refusals: readonly Refusal[]
+export interface TimelineActivity {
+  readonly bars: readonly TimelineWorkBar[]
+  readonly hops: readonly TimelineMessageLine[]
+  readonly refusals: readonly TimelineRefusedCall[]
 }
 
 /** With more rows than this, the bars would overlap, so density is shown instead. */
@@ -39,22 +39,22 @@ const maxRows = 6_000
  * Returns the activity in a range, or null if there is too much to distinguish. Surrounding rows
  * are also scanned, because long-running work may have no row inside the range.
  */
-export function tracksIn(
+export function getActivityInRange(
   readings: IndexedTrace,
-  { fromUs, toUs }: Span,
+  { fromUs, toUs }: TimeRangeUs,
   rows: number,
   getTrack: (lane: number) => number,
-): Tracks | null {
+): TimelineActivity | null {
   const [first, last] = [readings.trace.rowAt(fromUs), Math.min(rows, readings.trace.rowAt(toUs))]
   const marginRows = Math.floor((maxRows - (last - first)) / 2)
   if (marginRows < 0) return null
-  const activity = tracksOf(
+  const activity = scanTimelineActivity(
     readings,
     first - marginRows,
     Math.min(rows, last + marginRows),
     getTrack,
   )
-  const isVisible = (span: Span) => span.fromUs <= toUs && span.toUs >= fromUs
+  const isVisible = (span: TimeRangeUs) => span.fromUs <= toUs && span.toUs >= fromUs
   return {
     bars: activity.bars.filter(isVisible),
     hops: activity.hops.filter(isVisible),
@@ -63,12 +63,12 @@ export function tracksIn(
 }
 
 /** Scans the rows `from` to `to`. `getTrack` returns a lane's track, or -1 if it has none. */
-export function tracksOf(
+export function scanTimelineActivity(
   { trace, handlers, outages }: IndexedTrace,
   from: number,
   to: number,
   getTrack: (lane: number) => number,
-): Tracks {
+): TimelineActivity {
   const bars = new Map<number, { track: number; fromUs: number; toUs: number }>()
   const terminated = new Set<number>()
   /** Returns whether the handler's instance went down before the scanned rows. */
@@ -78,9 +78,9 @@ export function tracksOf(
         outageRow > handler && outageRow < from && lane === handlers.laneOf(handler)
       return affectsHandler && (kind === 'crash' || kind === 'gone')
     })
-  const hops: Hop[] = []
-  const refusals: Refusal[] = []
-  const addMessage = (first: number, row: number, ends = endsOf(trace, first)) => {
+  const hops: TimelineMessageLine[] = []
+  const refusals: TimelineRefusedCall[] = []
+  const addMessage = (first: number, row: number, ends = getMessageEndpoints(trace, first)) => {
     const [a, b] = [getTrack(ends.from), getTrack(ends.to)]
     if (a < 0 || b < 0 || a === b) return
     hops.push({ from: a, to: b, fromUs: trace.time(first), toUs: trace.time(row) })
@@ -96,17 +96,17 @@ export function tracksOf(
       else if (endedBeforeRange(handler)) terminated.add(handler)
       else bars.set(handler, { track, fromUs: trace.time(handler), toUs: trace.time(row) })
     }
-    if (endsLife(kind)) {
+    if (terminatesInstance(kind)) {
       for (const handlerRow of bars.keys()) {
         if (handlers.laneOf(handlerRow) === trace.instance(row)) terminated.add(handlerRow)
       }
     }
     if (kind === EventKind.arrive || kind === EventKind.deliver) addMessage(row, row)
     else if (kind === EventKind.receive || kind === EventKind.accept) {
-      const departure = departureOf(trace, row)
+      const departure = findDepartureRow(trace, row)
       if (departure !== 0) addMessage(departure, row)
-    } else if (kind === EventKind.reject && rejectCode(trace, row) === 'refused') {
-      const ends = endsOf(trace, findRequestRow(trace, row) || row)
+    } else if (kind === EventKind.reject && getRejectionCode(trace, row) === 'refused') {
+      const ends = getMessageEndpoints(trace, findRequestRow(trace, row) || row)
       const [a, b] = [getTrack(ends.from), getTrack(ends.to)]
       if (a >= 0 && b >= 0) refusals.push({ atUs: trace.time(row), from: a, to: b })
     }

@@ -1,16 +1,21 @@
 import { useEffect, useMemo } from 'react'
-import type { TimeMap } from '../../../app/trace/time-map.ts'
-import { useActions } from '../../commands/command-registry.ts'
+import type { TimelineScale } from '../../../app/trace/time-map.ts'
+import { useCommandHandlers } from '../../commands/command-registry.ts'
 import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
-import { panned, type Span, storyOf, timeWindowStore } from './time-window.ts'
+import {
+  findContextTimeRange,
+  panTimeRange,
+  type TimeRangeUs,
+  timeWindowStore,
+} from './time-window.ts'
 
 /**
  * Returns the run's virtual end time: from the result, else from the scenario, but never before the
  * last event.
  */
-export function endUsOf({
+export function getRunEndUs({
   cover,
   result: visibleResult,
   progress,
@@ -34,31 +39,32 @@ const longUs = 1_000_000
 const minFoldUs = 500_000
 
 /** The run's duration, the visible range, and the mapping from time to position. */
-export interface TimeWindow {
+export interface TimelineWindow {
   readonly endUs: number
-  readonly span: Span
+  readonly span: TimeRangeUs
   readonly isWhole: boolean
-  readonly map: TimeMap
-  show(span: Span | null): void
+  readonly map: TimelineScale
+  show(span: TimeRangeUs | null): void
 }
 
 /**
  * Returns the visible range, which follows the cursor. Long idle periods are collapsed if
  * `collapseIdle` is set.
  */
-export function useTimeWindow(widthPx: number, collapseIdle: boolean): TimeWindow {
+export function useTimeWindow(widthPx: number, collapseIdle: boolean): TimelineWindow {
   const store = useRunStore()
   const shownReadings = useRun((run) => run.readings)
   const readings = useRun(getFullTrace)
   const rows = useRun((run) => run.rows)
-  const endUs = useRun(endUsOf)
+  const endUs = useRun(getRunEndUs)
   const { span, run } = useStore(timeWindowStore, (state) => state)
   const selectedSpan = run === readings ? span : null
   useFollowedCursor(endUs)
-  useActions({
+  useCommandHandlers({
     'whole-time': () => {
       const { cursorRow } = store.state
-      const contextSpan = selectedSpan === null ? storyOf(readings, cursorRow, endUs) : null
+      const contextSpan =
+        selectedSpan === null ? findContextTimeRange(readings, cursorRow, endUs) : null
       timeWindowStore.set({ span: contextSpan, run: readings })
     },
   })
@@ -94,15 +100,15 @@ function useFollowedCursor(endUs: number): void {
     if (!isDone) return
     const { span, run } = timeWindowStore.get()
     if (run !== readings) {
-      timeWindowStore.set({ span: storyOf(readings, cursorRow, endUs), run: readings })
+      timeWindowStore.set({ span: findContextTimeRange(readings, cursorRow, endUs), run: readings })
       return
     }
     if (span === null) return
     const edge = playing ? (span.toUs - span.fromUs) * edgeFraction : 0
     if (nowUs >= span.fromUs && nowUs <= span.toUs - edge) return
     const next = playing
-      ? panned(span, nowUs - span.fromUs - (span.toUs - span.fromUs) / 6, endUs)
-      : storyOf(readings, cursorRow, endUs)
+      ? panTimeRange(span, nowUs - span.fromUs - (span.toUs - span.fromUs) / 6, endUs)
+      : findContextTimeRange(readings, cursorRow, endUs)
     if (next?.fromUs !== span.fromUs || next?.toUs !== span.toUs)
       timeWindowStore.set({ span: next })
   }, [readings, isDone, cursorRow, nowUs, playing, endUs])

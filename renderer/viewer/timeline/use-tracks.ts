@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
-import { type ShownLane, useLanes } from '../use-lanes.ts'
+import { type DisplayedLane, useDisplayedLanes } from '../use-lanes.ts'
 
 /** A row of the timeline, which combines all replicas of a service or load. */
-export interface Track {
+export interface TimelineTrack {
   readonly name: string
   readonly colour: string
   /** The lane numbers in the trace. */
@@ -10,8 +10,11 @@ export interface Track {
 }
 
 /** Returns the run's tracks, and a function that maps a lane to its track index. */
-export function useTracks(): { tracks: readonly Track[]; trackOf: (lane: number) => number } {
-  const lanes = useLanes()
+export function useTimelineTracks(): {
+  tracks: readonly TimelineTrack[]
+  trackOf: (lane: number) => number
+} {
+  const lanes = useDisplayedLanes()
   return useMemo(() => {
     const tracks = groupIntoTracks(lanes)
     const trackByLane = new Map(
@@ -21,7 +24,7 @@ export function useTracks(): { tracks: readonly Track[]; trackOf: (lane: number)
   }, [lanes])
 }
 
-function groupIntoTracks(lanes: readonly ShownLane[]): Track[] {
+function groupIntoTracks(lanes: readonly DisplayedLane[]): TimelineTrack[] {
   const tracks = new Map<string, { name: string; colour: string; lanes: number[] }>()
   for (const { number, lane, colour } of lanes) {
     const key = `${lane.kind} ${lane.service}`

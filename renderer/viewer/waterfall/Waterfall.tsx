@@ -1,42 +1,46 @@
 import { type KeyboardEvent, useId, useMemo } from 'react'
-import { criticalPath, type Wait } from '../../../app/trace/critical-path.ts'
+import { type CriticalPathInterval, computeCriticalPath } from '../../../app/trace/critical-path.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { mostSpans, type Span, spansOf } from '../../../app/trace/spans.ts'
-import { formatDuration, statement } from '../../../app/trace/text/format-value.ts'
+import {
+  buildRequestSpans,
+  maxSpansPerRequest,
+  type RequestSpan,
+} from '../../../app/trace/spans.ts'
+import { formatDuration, formatSqlStatement } from '../../../app/trace/text/format-value.ts'
 import { Button } from '../../controls/Button.tsx'
-import { Empty } from '../../controls/Empty.tsx'
-import { useWindow } from '../../controls/use-virtual-list.ts'
+import { EmptyState } from '../../controls/Empty.tsx'
+import { useVirtualList } from '../../controls/use-virtual-list.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { whatIfMenu } from '../../run-history/branch.ts'
-import { PressRun } from '../EmptyRunHint.tsx'
-import { requestOf } from '../sequence/marks.ts'
+import { createWhatIfMenuHandler } from '../../run-history/branch.ts'
+import { EmptyRunHint } from '../EmptyRunHint.tsx'
+import { findOwningRequest } from '../sequence/marks.ts'
 import { useLaneColours } from '../use-lanes.ts'
 import './waterfall.css'
 
 const rowPx = 22
 
 /** Shows the request that the event at the cursor belongs to as a waterfall of spans. */
-export function Waterfall() {
+export function RequestWaterfall() {
   const store = useRunStore()
   const readings = useRun((run) => run.readings)
   const rows = useRun((run) => run.rows)
   const cursorRow = useRun((run) => run.cursorRow)
   const filteredRequest = useRun((run) => run.filter.request)
-  const request = filteredRequest || requestOf(readings.trace, cursorRow)
+  const request = filteredRequest || findOwningRequest(readings.trace, cursorRow)
   const { spans, cut: isTruncated } = useMemo(
     () =>
       request === 0 || rows === 0
         ? { spans: [], cut: false }
-        : spansOf(readings.trace, readings.handlers, readings.outages, request),
+        : buildRequestSpans(readings.trace, readings.handlers, readings.outages, request),
     [readings, rows, request],
   )
   if (rows === 0) {
     return (
-      <Empty>
+      <EmptyState>
         <p>{t('waterfall.oneRequestFromEnd')}</p>
-        <PressRun />
-      </Empty>
+        <EmptyRunHint />
+      </EmptyState>
     )
   }
   if (spans.length === 0) return <NoRequest />
@@ -47,7 +51,7 @@ export function Waterfall() {
         <span className="dim num">
           {formatDuration(getTimeExtent(spans).toUs - getTimeExtent(spans).fromUs)},{' '}
           {t('waterfall.countSpans', { count: spans.length })}
-          {isTruncated && ` ${t('waterfall.cutAt', { spans: mostSpans })}`}
+          {isTruncated && ` ${t('waterfall.cutAt', { spans: maxSpansPerRequest })}`}
         </span>
         <span className="dim critical-key">
           <i className="span-critical" /> {t('waterfall.criticalPathWhatThe')}
@@ -76,7 +80,7 @@ function NoRequest() {
   const next = findNearestRequestRow(reader, cursorRow, rows, 1)
   const row = next || findNearestRequestRow(reader, cursorRow, rows, -1)
   return (
-    <Empty>
+    <EmptyState>
       <p>{t('waterfall.theEventAtThe')}</p>
       {row !== 0 && (
         <p>
@@ -85,7 +89,7 @@ function NoRequest() {
           </Button>
         </p>
       )}
-    </Empty>
+    </EmptyState>
   )
 }
 
@@ -101,7 +105,7 @@ function findNearestRequestRow(
   return 0
 }
 
-function getTimeExtent(spans: readonly Span[]): { fromUs: number; toUs: number } {
+function getTimeExtent(spans: readonly RequestSpan[]): { fromUs: number; toUs: number } {
   let fromUs = Number.POSITIVE_INFINITY
   let toUs = 0
   for (const span of spans) {
@@ -111,7 +115,7 @@ function getTimeExtent(spans: readonly Span[]): { fromUs: number; toUs: number }
   return { fromUs, toUs: Math.max(toUs, fromUs + 1) }
 }
 
-function SpanList({ spans }: { spans: readonly Span[] }) {
+function SpanList({ spans }: { spans: readonly RequestSpan[] }) {
   const store = useRunStore()
   const reader = useRun((run) => run.reader)
   const nowUs = useRun((run) => run.nowUs)
@@ -119,8 +123,8 @@ function SpanList({ spans }: { spans: readonly Span[] }) {
   const colours = useLaneColours()
   const cursor = findOpenSpan(spans, cursorRow)
   const id = useId()
-  const list = useWindow(spans.length, rowPx, cursor)
-  const path = useMemo(() => criticalPath(reader, spans), [reader, spans])
+  const list = useVirtualList(spans.length, rowPx, cursor)
+  const path = useMemo(() => computeCriticalPath(reader, spans), [reader, spans])
   const { fromUs, toUs } = getTimeExtent(spans)
   const toPercent = (timeUs: number) =>
     `${(Math.max(0, Math.min(1, (timeUs - fromUs) / (toUs - fromUs))) * 100).toFixed(3)}%`
@@ -142,7 +146,7 @@ function SpanList({ spans }: { spans: readonly Span[] }) {
       aria-label={t('waterfall.spansOfTheRequest')}
       aria-activedescendant={cursor >= 0 ? `${id}${cursor}` : undefined}
       onKeyDown={handleKeyDown}
-      onContextMenu={whatIfMenu(store)}
+      onContextMenu={createWhatIfMenuHandler(store)}
     >
       <div role="presentation" style={{ height: list.spacerPx }}>
         <div className="seq-view" role="presentation" style={{ height: list.heightPx }}>
@@ -181,11 +185,11 @@ function SpanList({ spans }: { spans: readonly Span[] }) {
 }
 
 /** Finds the innermost span that is open at a row, which is the last such span in the list. */
-function findOpenSpan(spans: readonly Span[], row: number): number {
+function findOpenSpan(spans: readonly RequestSpan[], row: number): number {
   return spans.findLastIndex((span) => span.row <= row && (span.endRow === 0 || span.endRow >= row))
 }
 
-const getKindLabels = (): Partial<Record<Span['kind'], string>> => ({
+const getKindLabels = (): Partial<Record<RequestSpan['kind'], string>> => ({
   queued: t('waterfall.waitsItsTurn'),
   sleep: t('waterfall.sleep'),
   stored: t('waterfall.storedUntilItIs'),
@@ -194,7 +198,7 @@ const getKindLabels = (): Partial<Record<Span['kind'], string>> => ({
 
 function SpanLine(props: {
   id: string
-  span: Span
+  span: RequestSpan
   index: number
   count: number
   current: boolean
@@ -204,12 +208,12 @@ function SpanLine(props: {
   left: string
   right: string
   /** The parts of the critical path that this span accounts for. */
-  waits: readonly Wait[] | undefined
+  waits: readonly CriticalPathInterval[] | undefined
   share: (timeUs: number) => string
   onSeek: () => void
 }) {
   const { span, lane, left, right, colour, waits = [], share: toPercent } = props
-  const name = getKindLabels()[span.kind] ?? statement(span.name, undefined, 80)
+  const name = getKindLabels()[span.kind] ?? formatSqlStatement(span.name, undefined, 80)
   const durationText =
     span.toUs === null ? t('waterfall.neverEnded') : formatDuration(span.toUs - span.fromUs)
   const isIdle = span.kind === 'queued' || span.kind === 'stored' || span.kind === 'sleep'

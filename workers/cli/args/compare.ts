@@ -1,5 +1,5 @@
 /** Returns the two replay files of `compare A.orrery B.orrery`, or an error message. */
-export function twoFiles(
+export function parseCompareFileArgs(
   positionals: readonly string[],
   flags: readonly string[],
 ): readonly [a: string, b: string] | string {

@@ -1,7 +1,7 @@
 import { UsageError } from './usage-error.ts'
 
 /** The arguments of the `exercise` command. */
-export interface ExerciseWords {
+export interface ExerciseArgs {
   readonly lab: string
   /** Null selects all exercises of the lab. */
   readonly exercise: string | null
@@ -12,10 +12,10 @@ export interface ExerciseWords {
 }
 
 /** Throws a {@link UsageError} for missing or conflicting arguments. */
-export function exerciseWords(
+export function parseExerciseArgs(
   positionals: readonly string[],
   flagValues: ReadonlyMap<string, readonly string[]>,
-): ExerciseWords {
+): ExerciseArgs {
   const [lab, exercise = null, extra] = positionals
   if (lab === undefined)
     throw new UsageError('Missing lab name. Use exercise <lab>, or use list to see the labs.')

@@ -1,5 +1,5 @@
 import { formatList, suggestAlternatives } from '../../../app/lab/suggestions.ts'
-import { fault as faultSchema } from '../../../app/protocol/schemas.ts'
+import { faultSchema } from '../../../app/protocol/schemas.ts'
 import { faultKinds } from '../../../app/sdk/fault-kinds.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import { UsageError } from './usage-error.ts'
@@ -7,7 +7,7 @@ import { UsageError } from './usage-error.ts'
 /**
  * Parses the JSON value of `--fault`. Throws a {@link UsageError} that names the invalid fields.
  */
-export function readFault(text: string): Fault {
+export function parseFaultArg(text: string): Fault {
   let data: unknown
   try {
     data = JSON.parse(text)

@@ -1,9 +1,9 @@
-import { traceFormats } from '../../../app/formats/trace-files.ts'
-import type { Flag } from './flag-type.ts'
-import type { Request } from './request.ts'
+import { traceExportFormats } from '../../../app/formats/trace-files.ts'
+import type { CliFlagDefinition } from './flag-type.ts'
+import type { CliRequest } from './request.ts'
 import { sweepFlags } from './sweep.ts'
 
-const runFlags: Record<string, Flag> = {
+const runFlags: Record<string, CliFlagDefinition> = {
   variant: { value: 'NAME' },
   scenario: { value: 'NAME' },
   seed: { value: 'N' },
@@ -14,7 +14,10 @@ const runFlags: Record<string, Flag> = {
   host: { value: 'simulation|threads' },
 }
 /** The flags of each command, by long name. */
-export const flags: Record<Exclude<Request['command'], 'help'>, Record<string, Flag>> = {
+export const flagsByCommand: Record<
+  Exclude<CliRequest['command'], 'help'>,
+  Record<string, CliFlagDefinition>
+> = {
   list: { json: {} },
   run: {
     ...runFlags,
@@ -28,7 +31,7 @@ export const flags: Record<Exclude<Request['command'], 'help'>, Record<string, F
   sweep: { ...runFlags, ...sweepFlags, json: {} },
   trace: {
     ...runFlags,
-    format: { value: traceFormats.join('|') },
+    format: { value: traceExportFormats.join('|') },
     output: { value: 'FILE', short: 'o' },
   },
   compare: {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { parseArguments } from './parse.ts'
+import { parseCliArguments } from './parse.ts'
 import { UsageError } from './usage-error.ts'
 
-const parseLine = (line: string) => parseArguments(line.split(' ').filter((arg) => arg !== ''))
+const parseLine = (line: string) => parseCliArguments(line.split(' ').filter((arg) => arg !== ''))
 function getUsageError(args: string | readonly string[]): string {
   try {
-    parseArguments(typeof args === 'string' ? args.split(' ').filter(Boolean) : args)
+    parseCliArguments(typeof args === 'string' ? args.split(' ').filter(Boolean) : args)
   } catch (error) {
     if (error instanceof UsageError) return error.message
     throw error
@@ -16,7 +16,7 @@ function getUsageError(args: string | readonly string[]): string {
 test('parses a run with all its options', () => {
   const fault = { kind: 'drop', from: 'a', to: 'b', nth: 3 }
   expect(
-    parseArguments([
+    parseCliArguments([
       ...'run outbox --variant naive --scenario=crash --seed 42 --set rate=20'.split(' '),
       ...['--set', 'mode=a=b', '--fault', JSON.stringify(fault), '--code', './mine', '--json'],
     ]),

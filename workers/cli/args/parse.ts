@@ -1,21 +1,21 @@
 /** Parses the command-line arguments. Unknown and ambiguous arguments are errors. */
 import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
-import { twoFiles } from './compare.ts'
-import { exerciseWords } from './exercise.ts'
-import { readFault } from './fault.ts'
-import type { Flag } from './flag-type.ts'
-import { flags } from './flags.ts'
-import type { Request, RunWords } from './request.ts'
-import { sweepWords } from './sweep.ts'
-import { target } from './trace.ts'
-import { UsageError, whole } from './usage-error.ts'
+import { parseCompareFileArgs } from './compare.ts'
+import { parseExerciseArgs } from './exercise.ts'
+import { parseFaultArg } from './fault.ts'
+import type { CliFlagDefinition } from './flag-type.ts'
+import { flagsByCommand } from './flags.ts'
+import type { CliRequest, RunArgs } from './request.ts'
+import { parseSweepArgs } from './sweep.ts'
+import { parseTraceOutputArgs } from './trace.ts'
+import { parseIntegerFlag, UsageError } from './usage-error.ts'
 
 export { UsageError } from './usage-error.ts'
 
-const commands = Object.keys(flags) as (keyof typeof flags)[]
+const commands = Object.keys(flagsByCommand) as (keyof typeof flagsByCommand)[]
 
 /** Throws a {@link UsageError} with a one-line message if the arguments are invalid. */
-export function parseArguments(args: readonly string[]): Request {
+export function parseCliArguments(args: readonly string[]): CliRequest {
   const [command, ...rest] = args
   if (command === undefined)
     throw new UsageError(`Missing command: ${suggestAlternatives('', commands)}`)
@@ -26,10 +26,10 @@ export function parseArguments(args: readonly string[]): Request {
   ) {
     return { command: 'help' }
   }
-  if (!Object.hasOwn(flags, command)) {
+  if (!Object.hasOwn(flagsByCommand, command)) {
     throw new UsageError(`Unknown command "${command}": ${suggestAlternatives(command, commands)}`)
   }
-  const known = command as keyof typeof flags
+  const known = command as keyof typeof flagsByCommand
   const { plain: positionals, given: flagValues } = splitArguments(known, rest)
   const has = (name: string) => flagValues.has(name)
   if (known === 'list') {
@@ -38,12 +38,12 @@ export function parseArguments(args: readonly string[]): Request {
     return { command: 'list', json: has('json') }
   }
   if (known === 'note') {
-    const seeds = whole('--seeds', flagValues.get('seeds')?.[0] ?? '0', 0, 1_000)
+    const seeds = parseIntegerFlag('--seeds', flagValues.get('seeds')?.[0] ?? '0', 0, 1_000)
     const lab = parseLabArg(known, positionals)
     return { command: 'note', lab, json: has('json'), write: has('write'), seeds }
   }
   if (known === 'exercise')
-    return { command: 'exercise', ...exerciseWords(positionals, flagValues) }
+    return { command: 'exercise', ...parseExerciseArgs(positionals, flagValues) }
   if (known === 'replay') {
     const [file, extra] = positionals
     if (file === undefined) throw new UsageError('Missing file name. Use replay FILE.orrery.')
@@ -52,7 +52,7 @@ export function parseArguments(args: readonly string[]): Request {
     return { command: 'replay', file, json: has('json') }
   }
   if (known === 'compare' && positionals.some((arg) => arg.endsWith('.orrery'))) {
-    const files = twoFiles(positionals, [...flagValues.keys()])
+    const files = parseCompareFileArgs(positionals, [...flagValues.keys()])
     if (typeof files === 'string') throw new UsageError(files)
     return { command: 'compare', files, json: has('json') }
   }
@@ -75,7 +75,7 @@ export function parseArguments(args: readonly string[]): Request {
     }
   }
   if (known === 'sweep') {
-    return { command: 'sweep', run, sweep: sweepWords(flagValues), json: has('json') }
+    return { command: 'sweep', run, sweep: parseSweepArgs(flagValues), json: has('json') }
   }
   if (known === 'compare') {
     const other = (name: string) => flagValues.get(name)?.[0] ?? null
@@ -86,13 +86,13 @@ export function parseArguments(args: readonly string[]): Request {
     }
     return { command: 'compare', run, with: second, json: has('json') }
   }
-  return { command: 'trace', run, ...target(flagValues) }
+  return { command: 'trace', run, ...parseTraceOutputArgs(flagValues) }
 }
 
 function parseSqlArgs(
   sql: string | undefined,
   flagValues: ReadonlyMap<string, readonly string[]>,
-): Omit<Extract<Request, { command: 'sql' }>, 'command' | 'run'> {
+): Omit<Extract<CliRequest, { command: 'sql' }>, 'command' | 'run'> {
   if (sql === undefined) throw new UsageError('Missing query. Use sql <lab> "select …".')
   if (flagValues.has('json') && flagValues.has('csv'))
     throw new UsageError('--json and --csv cannot be used together.')
@@ -106,8 +106,8 @@ function parseSqlArgs(
 }
 
 /** Separates positional arguments from flags and their values. */
-function splitArguments(command: keyof typeof flags, args: readonly string[]) {
-  const valid = flags[command]
+function splitArguments(command: keyof typeof flagsByCommand, args: readonly string[]) {
+  const valid = flagsByCommand[command]
   const positionals: string[] = []
   const flagValues = new Map<string, string[]>()
   for (let i = 0; i < args.length; i++) {
@@ -146,7 +146,10 @@ function splitArguments(command: keyof typeof flags, args: readonly string[]) {
   return { plain: positionals, given: flagValues }
 }
 
-function findFlagName(valid: Record<string, Flag>, written: string): string | undefined {
+function findFlagName(
+  valid: Record<string, CliFlagDefinition>,
+  written: string,
+): string | undefined {
   const name = written.slice(2)
   if (written.startsWith('--')) return Object.hasOwn(valid, name) ? name : undefined
   return Object.keys(valid).find((long) => valid[long]!.short === written.slice(1))
@@ -164,14 +167,14 @@ function parseRunArgs(
   command: string,
   positionals: readonly string[],
   flagValues: ReadonlyMap<string, readonly string[]>,
-): RunWords {
+): RunArgs {
   return {
     lab: parseLabArg(command, positionals),
     variant: flagValues.get('variant')?.[0] ?? '',
     scenario: flagValues.get('scenario')?.[0] ?? null,
     seed: parseSeed(flagValues.get('seed')?.[0]),
     knobs: parseKnobSettings('--set', flagValues.get('set')),
-    faults: (flagValues.get('fault') ?? []).map(readFault),
+    faults: (flagValues.get('fault') ?? []).map(parseFaultArg),
     withoutScenarioFaults: flagValues.has('no-scenario-faults'),
     code: flagValues.get('code')?.[0] ?? null,
     host: parseHost(command, flagValues.get('host')?.[0] ?? 'simulation'),
@@ -179,7 +182,9 @@ function parseRunArgs(
 }
 
 function parseSeed(written: string | undefined): number | null {
-  return written === undefined ? null : whole('--seed', written, 0, Number.MAX_SAFE_INTEGER)
+  return written === undefined
+    ? null
+    : parseIntegerFlag('--seed', written, 0, Number.MAX_SAFE_INTEGER)
 }
 
 function parseKnobSettings(
@@ -198,7 +203,7 @@ function parseKnobSettings(
   return knobs
 }
 
-function parseHost(command: string, host: string): RunWords['host'] {
+function parseHost(command: string, host: string): RunArgs['host'] {
   if (host === 'threads' && command !== 'run' && command !== 'trace') {
     throw new UsageError(
       `${command} requires a deterministic run and does not support --host threads. Remove the --host option.`,

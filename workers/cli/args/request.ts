@@ -1,10 +1,10 @@
-import type { TraceFormat } from '../../../app/formats/trace-files.ts'
+import type { TraceExportFormat } from '../../../app/formats/trace-files.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
-import type { ExerciseWords } from './exercise.ts'
-import type { SweepWords } from './sweep.ts'
+import type { ExerciseArgs } from './exercise.ts'
+import type { SweepArgs } from './sweep.ts'
 
 /** The arguments that select a run. The lab supplies defaults for omitted values. */
-export interface RunWords {
+export interface RunArgs {
   readonly lab: string
   readonly variant: string
   readonly scenario: string | null
@@ -21,7 +21,7 @@ export interface RunWords {
 }
 
 /** A parsed command. */
-export type Request =
+export type CliRequest =
   | { readonly command: 'help' }
   | { readonly command: 'list'; readonly json: boolean }
   | {
@@ -35,7 +35,7 @@ export type Request =
     }
   | {
       readonly command: 'run'
-      readonly run: RunWords
+      readonly run: RunArgs
       readonly output: 'text' | 'json' | 'watch'
       /** The folder to which metrics and tables are written as CSV. */
       readonly csv?: string
@@ -46,7 +46,7 @@ export type Request =
       /** Also evaluates the lab's comparisons, each with its own runs. */
       readonly comparisons?: true
     }
-  | ({ readonly command: 'exercise' } & ExerciseWords)
+  | ({ readonly command: 'exercise' } & ExerciseArgs)
   | {
       readonly command: 'replay'
       /** The path of a replay file. */
@@ -55,14 +55,14 @@ export type Request =
     }
   | {
       readonly command: 'sweep'
-      readonly run: RunWords
-      readonly sweep: SweepWords
+      readonly run: RunArgs
+      readonly sweep: SweepArgs
       readonly json: boolean
     }
   | {
       readonly command: 'trace'
-      readonly run: RunWords
-      readonly format: TraceFormat
+      readonly run: RunArgs
+      readonly format: TraceExportFormat
       readonly file: string
     }
   | {
@@ -73,7 +73,7 @@ export type Request =
     }
   | {
       readonly command: 'compare'
-      readonly run: RunWords
+      readonly run: RunArgs
       /** The settings in which the second run differs. A null value is taken from {@link run}. */
       readonly with: {
         readonly variant: string | null
@@ -85,7 +85,7 @@ export type Request =
     }
   | {
       readonly command: 'sql'
-      readonly run: RunWords
+      readonly run: RunArgs
       readonly sql: string
       /** Null selects the tables that describe the run. */
       readonly service: string | null

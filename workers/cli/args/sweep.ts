@@ -1,10 +1,10 @@
 import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import type { CrashSet, SweepMode } from '../../../app/protocol/sweep.ts'
-import type { Flag } from './flag-type.ts'
-import { type Given, UsageError, whole } from './usage-error.ts'
+import type { CliFlagDefinition } from './flag-type.ts'
+import { type CliFlagValues, parseIntegerFlag, UsageError } from './usage-error.ts'
 
 /** The arguments that are specific to the `sweep` command. */
-export interface SweepWords {
+export interface SweepArgs {
   readonly mode: SweepMode
   readonly seeds: number
   /** The sweep supplies defaults for omitted values. */
@@ -30,7 +30,7 @@ export const sweepModes: readonly SweepMode[] = [
 const crashSets: readonly CrashSet[] = ['all', 'calls']
 
 /** The flags of `sweep`, other than those that select the run. */
-export const sweepFlags: Record<string, Flag> = {
+export const sweepFlags: Record<string, CliFlagDefinition> = {
   mode: { value: sweepModes.join('|') },
   'crash-points': {},
   crashes: { value: crashSets.join('|') },
@@ -56,7 +56,7 @@ const modesByFlag: Readonly<Record<string, readonly SweepMode[]>> = {
 const fixedInComparisons = ['scenario', 'set', 'fault', 'no-scenario-faults', 'max', 'output']
 
 /** Throws a {@link UsageError} for invalid or conflicting arguments. */
-export function sweepWords(flagValues: Given): SweepWords {
+export function parseSweepArgs(flagValues: CliFlagValues): SweepArgs {
   const mode = parseMode(flagValues)
   for (const [flag, modes] of Object.entries(modesByFlag)) {
     if (flagValues.has(flag) && !modes.includes(mode)) {
@@ -74,7 +74,7 @@ export function sweepWords(flagValues: Given): SweepWords {
   }
   const number = (flag: string, upperLimit: number): number | undefined => {
     const [text] = flagValues.get(flag) ?? []
-    return text === undefined ? undefined : whole(`--${flag}`, text, 1, upperLimit)
+    return text === undefined ? undefined : parseIntegerFlag(`--${flag}`, text, 1, upperLimit)
   }
   const bound = number('bound', 8)
   const max = number('max', 10_000_000)
@@ -99,14 +99,14 @@ export function sweepWords(flagValues: Given): SweepWords {
   }
 }
 
-function parseCrashSet(flagValues: Given): CrashSet | undefined {
+function parseCrashSet(flagValues: CliFlagValues): CrashSet | undefined {
   const [written] = flagValues.get('crashes') ?? []
   const crashes = crashSets.find((candidate) => candidate === written)
   if (written === undefined || crashes !== undefined) return crashes
   throw new UsageError(`--crashes must be "all" or "calls", but it is "${written}".`)
 }
 
-function parseMode(flagValues: Given): SweepMode {
+function parseMode(flagValues: CliFlagValues): SweepMode {
   const [written] = flagValues.get('mode') ?? []
   const isShort = flagValues.has('crash-points')
   if (written === undefined) return isShort ? 'crash-points' : 'seeds'

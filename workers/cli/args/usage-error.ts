@@ -4,10 +4,10 @@ export class UsageError extends Error {
 }
 
 /** The unparsed values of each flag. */
-export type Given = ReadonlyMap<string, readonly string[]>
+export type CliFlagValues = ReadonlyMap<string, readonly string[]>
 
 /** Parses an integer. Throws a {@link UsageError} that states the valid range. */
-export function whole(name: string, text: string, min: number, max: number): number {
+export function parseIntegerFlag(name: string, text: string, min: number, max: number): number {
   const value = Number(text)
   if (!/^\d+$/.test(text) || value < min || value > max) {
     throw new UsageError(`${name} must be an integer from ${min} to ${max}, but it is "${text}".`)

@@ -1,8 +1,8 @@
-import { openApp, orrery } from '../program-name.ts'
+import { cliCommandPrefix, openAppCommand } from '../program-name.ts'
 
-export const usage = `Usage: ${orrery} <command> [options]
+export const cliHelpText = `Usage: ${cliCommandPrefix} <command> [options]
 
-To open the app: ${openApp} [--web] [--port N] [--data DIR] [--no-open]
+To open the app: ${openAppCommand} [--web] [--port N] [--data DIR] [--no-open]
 
 Commands:
   list                        List the labs with their variants, scenarios, parameters, and checks.

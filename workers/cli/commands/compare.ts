@@ -1,31 +1,43 @@
 /** The `compare` command shows where two runs of one schedule diverge and what each one costs. */
 
 import path from 'node:path'
-import { aligned } from '../../../app/compare/alignment.ts'
-import { costTable } from '../../../app/compare/cost-table.ts'
-import { costsOf } from '../../../app/compare/costs.ts'
-import { firstDivergence } from '../../../app/compare/divergence.ts'
-import { toJson } from '../../../app/formats/json.ts'
+import { alignRuns } from '../../../app/compare/alignment.ts'
+import { buildCostTable } from '../../../app/compare/cost-table.ts'
+import { computeRunCosts } from '../../../app/compare/costs.ts'
+import { findFirstDivergence } from '../../../app/compare/divergence.ts'
+import { stringifyLosslessJson } from '../../../app/formats/json.ts'
 import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
-import type { Report } from '../../../app/protocol/messages.ts'
-import type { Progress, RunSpec } from '../../../app/protocol/run.ts'
-import { labHasChanged, type Replay, specOf } from '../../../app/replay/replay.ts'
+import type { LabProcessReport } from '../../../app/protocol/messages.ts'
+import type { RunProgress, RunSpec } from '../../../app/protocol/run.ts'
+import { labHasChanged, type Replay, replayToRunSpec } from '../../../app/replay/replay.ts'
 import type { TracePart } from '../../../app/trace/format.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
-import { rowText } from '../../../app/trace/text/format-trace.ts'
+import { formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
-import type { Request, RunWords } from '../args/request.ts'
-import { type Compared, type ComparedRun, comparison } from '../output/diff-report.ts'
-import { problemLine, quoted, replayCommand } from '../output/run-report.ts'
-import { groupDigits, span } from '../output/table.ts'
-import { orrery } from '../program-name.ts'
-import { type CommandContext, defaultScenario, findLab, prepare } from '../resolve-run.ts'
-import { readReplayFile, tellAboutCode, told } from './replay.ts'
+import type { CliRequest, RunArgs } from '../args/request.ts'
+import {
+  type ComparedRun,
+  type CompareReportData,
+  formatCompareReport,
+} from '../output/diff-report.ts'
+import { formatProblemLine, formatRerunCommand, quoteShellArg } from '../output/run-report.ts'
+import { formatElapsedMs, groupDigits } from '../output/table.ts'
+import { cliCommandPrefix } from '../program-name.ts'
+import {
+  type CommandContext,
+  getDefaultScenarioId,
+  loadLabById,
+  resolveCliRun,
+} from '../resolve-run.ts'
+import { readReplayFile, unwrapOrThrowUsageError, warnAboutReplayCode } from './replay.ts'
 
-type CompareRequest = Extract<Request, { command: 'compare' }>
+type CompareRequest = Extract<CliRequest, { command: 'compare' }>
 
 /** Returns the exit code, which is 1 if either run did not complete. */
-export async function compare(context: CommandContext, request: CompareRequest): Promise<number> {
+export async function executeCompareCommand(
+  context: CommandContext,
+  request: CompareRequest,
+): Promise<number> {
   const { terminal } = context
   const {
     title,
@@ -36,21 +48,24 @@ export async function compare(context: CommandContext, request: CompareRequest):
     : resolveSides(context, request))
   const a = await runSide(context, sideA, request.json)
   const b = await runSide(context, sideB, request.json)
-  const compared: Compared = {
+  const compared: CompareReportData = {
     title,
     a,
     b,
-    divergence: firstDivergence(a.trace, b.trace),
-    alignment: aligned(a.trace, b.trace),
-    costs: costTable(costsOf(a.trace, a.done.result), costsOf(b.trace, b.done.result)),
+    divergence: findFirstDivergence(a.trace, b.trace),
+    alignment: alignRuns(a.trace, b.trace),
+    costs: buildCostTable(
+      computeRunCosts(a.trace, a.done.result),
+      computeRunCosts(b.trace, b.done.result),
+    ),
   }
-  if (request.json) await terminal.print(toJson(toJsonResult(compared)))
-  else await terminal.print(...comparison(terminal, compared))
+  if (request.json) await terminal.print(stringifyLosslessJson(toJsonResult(compared)))
+  else await terminal.print(...formatCompareReport(terminal, compared))
   let code = 0
   for (const { name, done } of [a, b]) {
     const { error } = done.result
     if (error === null) continue
-    terminal.tell(terminal.style('red', `${name}: ${problemLine(error)}`))
+    terminal.printError(terminal.style('red', `${name}: ${formatProblemLine(error)}`))
     code = 1
   }
   return code
@@ -67,13 +82,13 @@ interface Sides {
 /** Resolves both runs. They share the schedule and every setting that no `--with-` flag changes. */
 async function resolveSides(
   context: CommandContext,
-  { run, with: other }: Extract<CompareRequest, { run: RunWords }>,
+  { run, with: other }: Extract<CompareRequest, { run: RunArgs }>,
 ): Promise<Sides> {
   const variantA = run.variant || 'pattern'
   // Different code or knobs apply to the same variant. Otherwise, the second run uses `pattern`.
   const isOther = other.code !== null || other.knobs.size > 0
   const variantB = other.variant ?? (isOther ? variantA : 'pattern')
-  const first = await prepare(context, run)
+  const first = await resolveCliRun(context, run)
   // If only knobs differ, both runs use the same code, including the user's edits.
   const codeB = other.code ?? (other.variant === null && other.knobs.size > 0 ? run.code : null)
   if (variantA === variantB && run.code === codeB && other.knobs.size === 0) {
@@ -84,10 +99,10 @@ async function resolveSides(
     )
   }
   const lead = variantA === 'pattern' ? variantB : variantA
-  const scenario = run.scenario ?? defaultScenario(first.description, lead)
+  const scenario = run.scenario ?? getDefaultScenarioId(first.description, lead)
   const knobs = new Map([...run.knobs, ...other.knobs])
-  const argsB: RunWords = { ...run, variant: variantB, code: codeB, scenario, knobs }
-  const { spec } = await prepare(context, argsB)
+  const argsB: RunArgs = { ...run, variant: variantB, code: codeB, scenario, knobs }
+  const { spec } = await resolveCliRun(context, argsB)
   return {
     title: first.title,
     a: createSide({ ...first.spec, scenario }, run.code, new Map()),
@@ -98,7 +113,7 @@ async function resolveSides(
 function createSide(spec: RunSpec, code: string | null, knobs: ReadonlyMap<string, string>): Side {
   const settings = [...knobs].map(([id, value]) => `, ${id}=${value}`).join('')
   const name = (code === null ? spec.variant : `${spec.variant} with ${code}`) + settings
-  return { spec, name, code, again: replayCommand(spec, { code }) }
+  return { spec, name, code, again: formatRerunCommand(spec, { code }) }
 }
 
 /** Loads both runs from replay files. */
@@ -110,15 +125,15 @@ function loadReplaySides(context: CommandContext, files: readonly [string, strin
       `Both replays must belong to the same lab, but they belong to ${replayA.lab} and ${replayB.lab}.`,
     )
   }
-  const lab = findLab(context.folder, replayA.lab)
+  const lab = loadLabById(context.folder, replayA.lab)
   const [a, b] = replays.map((replay, i): Side => {
     const file = files[i]!
-    const spec = told(file, specOf(replay, lab))
-    tellAboutCode(context.terminal, file, replay)
+    const spec = unwrapOrThrowUsageError(file, replayToRunSpec(replay, lab))
+    warnAboutReplayCode(context.terminal, file, replay)
     const changed = labHasChanged(replay, lab) ? ', lab changed since recording' : ''
     const { variant, scenario, seed } = replay
     const name = `${path.basename(file)} (${variant}, ${scenario}, seed ${seed}${changed})`
-    return { spec, name, code: null, again: `${orrery} replay ${quoted(file)}` }
+    return { spec, name, code: null, again: `${cliCommandPrefix} replay ${quoteShellArg(file)}` }
   }) as [Side, Side]
   return { title: replayA.lab, a, b }
 }
@@ -132,28 +147,28 @@ async function runSide(
   const { spec, name } = side
   const trace = new TraceReader()
   const startedMs = performance.now()
-  let latest: Progress | null = null
+  let latest: RunProgress | null = null
   const line = () => {
-    const elapsed = span(performance.now() - startedMs)
+    const elapsed = formatElapsedMs(performance.now() - startedMs)
     return `Running ${name} … ${elapsed}${latest === null ? '' : `, ${groupDigits(latest.events)} events`}`
   }
   const end = context.terminal.progress(line, isForScript ? 'never' : 'once')
-  const work = context.supervisor.run(spec, (report: Report) => {
+  const work = context.supervisor.run(spec, (report: LabProcessReport) => {
     if (report.type === 'progress') latest = report
     if (report.type === 'trace') trace.append(report satisfies TracePart)
   })
-  context.working(work)
+  context.setActiveJob(work)
   const done = await work.done
   end()
   return { ...side, trace, done }
 }
 
-function toJsonResult({ a, b, divergence, alignment, costs }: Compared) {
+function toJsonResult({ a, b, divergence, alignment, costs }: CompareReportData) {
   const { lab, scenario, seed, knobs } = a.done.result
   const text = ({ trace }: ComparedRun) =>
     divergence === null || divergence.row > trace.count
       ? null
-      : rowText(trace, divergence.row).trim()
+      : formatTraceRow(trace, divergence.row).trim()
   return {
     lab,
     scenario,

@@ -1,40 +1,48 @@
 /** The `exercise` command shows a lab's exercises and grades submissions. */
 
-import { type Change, changesOf } from '../../../app/exercise/solution-diff.ts'
-import { toJson } from '../../../app/formats/json.ts'
-import { servicesOf } from '../../../app/lab/lab-files.ts'
-import type { ExerciseVerdict, Solution } from '../../../app/protocol/exercise.ts'
+import { type DiffHunk, diffExerciseEdits } from '../../../app/exercise/solution-diff.ts'
+import { stringifyLosslessJson } from '../../../app/formats/json.ts'
+import { resolveVariantFiles } from '../../../app/lab/lab-files.ts'
+import type { ExerciseSolution, ExerciseVerdict } from '../../../app/protocol/exercise.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run.ts'
 import type { SweepProgress } from '../../../app/protocol/sweep.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import type { Request } from '../args/request.ts'
-import { problemLine, replayCommand } from '../output/run-report.ts'
+import type { CliRequest } from '../args/request.ts'
+import { formatProblemLine, formatRerunCommand } from '../output/run-report.ts'
 import { groupDigits, wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { orrery } from '../program-name.ts'
-import { readCode } from '../read-code-folder.ts'
-import { BrokenLab, type CommandContext, findLab, refuse } from '../resolve-run.ts'
+import { cliCommandPrefix } from '../program-name.ts'
+import { readCodeFolder } from '../read-code-folder.ts'
+import {
+  assertKnownName,
+  type CommandContext,
+  InvalidLabError,
+  loadLabById,
+} from '../resolve-run.ts'
 
 type Exercise = LabDescription['exercises'][number]
-type ExerciseRequest = Extract<Request, { command: 'exercise' }>
+type ExerciseRequest = Extract<CliRequest, { command: 'exercise' }>
 
 /** Returns the exit code, which is 0 whether the submission passes or fails. */
-export async function exercise(context: CommandContext, args: ExerciseRequest): Promise<number> {
+export async function executeExerciseCommand(
+  context: CommandContext,
+  args: ExerciseRequest,
+): Promise<number> {
   const { terminal, supervisor, folder } = context
-  const lab = findLab(folder, args.lab)
+  const lab = loadLabById(folder, args.lab)
   const { lab: description, solutions = [], error } = await supervisor.describe(lab)
-  if (description === null) throw new BrokenLab(error!)
+  if (description === null) throw new InvalidLabError(error!)
   const { exercises } = description
   const ids = exercises.map(({ id }) => id)
-  if (args.exercise !== null) refuse('exercise', args.exercise, ids)
+  if (args.exercise !== null) assertKnownName('exercise', args.exercise, ids)
   const selected = exercises.filter(({ id }) => args.exercise === null || id === args.exercise)
   if (args.code !== null) return grade(context, lab, selected, args)
   if (args.show === 'solution') {
     const solution = solutions.find((item) => item.exercise === args.exercise)!
     await terminal.print(...formatSolution(terminal, lab, selected[0]!, solution, args.json))
   } else if (args.json)
-    await terminal.print(toJson(args.exercise === null ? selected : selected[0]))
+    await terminal.print(stringifyLosslessJson(args.exercise === null ? selected : selected[0]))
   else if (args.show === 'hint') {
     const { hint } = selected[0]!
     await terminal.print(...wrapText(hint || 'This exercise has no hint.', terminal.width))
@@ -57,26 +65,26 @@ async function grade(
   const verdicts: ExerciseVerdict[] = []
   const printed = new Set<string>()
   const warnOnce = (line: string) => {
-    if (!printed.has(line)) terminal.tell(line)
+    if (!printed.has(line)) terminal.printError(line)
     printed.add(line)
   }
   for (const { id, title, variant } of exercises) {
-    const code = readCode(from!, lab, variant, warnOnce)
+    const code = readCodeFolder(from!, lab, variant, warnOnce)
     let latest: SweepProgress | null = null
     const end = terminal.progress(() => formatProgress(id, latest), json ? 'never' : 'once')
     const work = supervisor.judge({ lab, exercise: id, code }, (report) => {
       if (report.type === 'sweep-progress') latest = report
     })
-    context.working(work)
+    context.setActiveJob(work)
     const { verdict } = await work.done
     end()
     verdicts.push(verdict)
     if (!json) await terminal.print(...formatVerdict(terminal, lab, title, verdict, from!))
   }
-  if (json) await terminal.print(toJson(exercise === null ? verdicts : verdicts[0]))
+  if (json) await terminal.print(stringifyLosslessJson(exercise === null ? verdicts : verdicts[0]))
   const broken = verdicts.find(({ error }) => error !== null)?.error
   if (broken === undefined) return 0
-  terminal.tell(terminal.style('red', problemLine(broken!)))
+  terminal.printError(terminal.style('red', formatProblemLine(broken!)))
   return 1
 }
 
@@ -109,7 +117,7 @@ function formatVerdict(
     ...wrapText(`${check}:`, width).map((line) => `           ${line}`),
     ...wrapText(because, width).map((line) => `           ${terminal.style('bold', line)}`),
     ...numbers,
-    terminal.style('dim', `           ${where} ${replayCommand(own, { code })}`),
+    terminal.style('dim', `           ${where} ${formatRerunCommand(own, { code })}`),
   ]
 }
 
@@ -121,7 +129,7 @@ function formatTask(terminal: Terminal, { id, title, task }: Exercise): string[]
 function formatNextStep({ lab, exercise }: ExerciseRequest): string[] {
   const id = exercise ?? '<id>'
   return [
-    `To grade your files, run: ${orrery} exercise ${lab} ${id} --code DIR`,
+    `To grade your files, run: ${cliCommandPrefix} exercise ${lab} ${id} --code DIR`,
     'For a hint, use --hint instead of --code.',
   ]
 }
@@ -130,18 +138,18 @@ function formatSolution(
   terminal: Terminal,
   lab: LabFiles,
   { variant }: Exercise,
-  { edits, answer }: Solution,
+  { edits, answer }: ExerciseSolution,
   json: boolean,
 ): string[] {
-  const changes = changesOf(servicesOf(lab.files, variant)!, edits)
-  if (json) return [toJson({ changes, answer })]
+  const changes = diffExerciseEdits(resolveVariantFiles(lab.files, variant)!, edits)
+  if (json) return [stringifyLosslessJson({ changes, answer })]
   return [
     ...changes.flatMap((item) => formatHunk(terminal, item)),
     ...wrapText(answer, terminal.width),
   ]
 }
 
-function formatHunk(terminal: Terminal, { file, line, lines }: Change): string[] {
+function formatHunk(terminal: Terminal, { file, line, lines }: DiffHunk): string[] {
   const colors = { '-': 'red', '+': 'green', ' ': 'dim' } as const
   return [
     terminal.style('dim', `${file}:${line}`),

@@ -1,29 +1,29 @@
 /** The `list` command prints every lab with its variants, scenarios, knobs, and checks. */
 
-import { toJson } from '../../../app/formats/json.ts'
+import { stringifyLosslessJson } from '../../../app/formats/json.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { Supervisor } from '../../../app/supervisor/supervisor.ts'
-import { type PatternLab, readPatterns } from '../../read-labs.ts'
-import { problemLine } from '../output/run-report.ts'
+import { type ParsedLabFiles, readLabLibrary } from '../../read-labs.ts'
+import { formatProblemLine } from '../output/run-report.ts'
 import { wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { orrery } from '../program-name.ts'
+import { cliCommandPrefix } from '../program-name.ts'
 
 interface ListedLab {
-  readonly lab: PatternLab
+  readonly lab: ParsedLabFiles
   readonly description: LabDescription
 }
 
 /** Returns the exit code. */
-export async function list(
+export async function executeListCommand(
   terminal: Terminal,
   supervisor: Supervisor,
   folder: string,
   asJson: boolean,
 ): Promise<number> {
-  const patterns = readPatterns(folder)
+  const patterns = readLabLibrary(folder)
   if (!patterns.ok) {
-    for (const problem of patterns.problems) terminal.tell(problem)
+    for (const problem of patterns.problems) terminal.printError(problem)
     return 1
   }
   const { labs, chapters } = patterns.value
@@ -38,19 +38,19 @@ export async function list(
     const { lab: description, error } = await supervisor.describe({ id: lab.id, files: lab.files })
     read++
     if (description === null) {
-      terminal.tell(`${lab.id}: ${problemLine(error!)}`)
+      terminal.printError(`${lab.id}: ${formatProblemLine(error!)}`)
       exitCode = 1
     } else listed.push({ lab, description })
   }
   done()
-  if (asJson) await terminal.print(toJson(listed.map(toJsonEntry), 2))
+  if (asJson) await terminal.print(stringifyLosslessJson(listed.map(toJsonEntry), 2))
   else {
     for (const chapter of chapters) {
       await terminal.print(terminal.style('bold', chapter.title))
       const own = listed.filter(({ lab }) => chapter.labs.includes(lab.id))
       for (const entry of own) await terminal.print(...formatLab(terminal, entry), '')
     }
-    await terminal.print(terminal.style('dim', `To run a lab: ${orrery} run <lab>`))
+    await terminal.print(terminal.style('dim', `To run a lab: ${cliCommandPrefix} run <lab>`))
   }
   return exitCode
 }

@@ -3,55 +3,62 @@
  */
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { toJson } from '../../../app/formats/json.ts'
+import { stringifyLosslessJson } from '../../../app/formats/json.ts'
 import { parseCards } from '../../../app/lab/cards.ts'
-import { describeMissingPart } from '../../../app/lab/lab-files.ts'
+import { describeMissingLabFile } from '../../../app/lab/lab-files.ts'
 import { parseNote } from '../../../app/lab/parse-note.ts'
-import { runInWords } from '../../../app/note/resolve-run.ts'
-import { type MakeRun, runsOf } from '../../../app/note/run-cache.ts'
+import { formatResolvedRun } from '../../../app/note/resolve-run.ts'
+import { createCachedLessonRunner, type LessonRunner } from '../../../app/note/run-cache.ts'
 import {
-  missingOn,
+  findLinksMissingOnSeeds,
   type NoteAssertion,
-  provedCards,
-  provedNote,
-  withNumbers,
+  updateLiveNumbers,
+  verifyCardLinks,
+  verifyNoteLinks,
 } from '../../../app/note/verify-note.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import type { Request } from '../args/request.ts'
+import type { CliRequest } from '../args/request.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { BrokenLab, type CommandContext, findLab } from '../resolve-run.ts'
+import { type CommandContext, InvalidLabError, loadLabById } from '../resolve-run.ts'
 
-type NoteRequest = Extract<Request, { command: 'note' }>
+type NoteRequest = Extract<CliRequest, { command: 'note' }>
 
 /** A file of a lab that refers to runs. */
 interface LinkedFile {
   readonly file: 'note.md' | 'cards.md'
   readonly text: string
-  prove(makeRun: MakeRun, what?: 'instants'): Promise<readonly NoteAssertion[]>
+  prove(makeRun: LessonRunner, what?: 'instants'): Promise<readonly NoteAssertion[]>
 }
 
 /** Returns the exit code, which is 1 if any link or number is wrong. */
-export async function note(context: CommandContext, request: NoteRequest): Promise<number> {
+export async function executeNoteCommand(
+  context: CommandContext,
+  request: NoteRequest,
+): Promise<number> {
   const { terminal, supervisor, folder } = context
   const { lab: id, json, write, seeds } = request
-  const lab = findLab(folder, id)
+  const lab = loadLabById(folder, id)
   const problems = findParseErrors(lab)
-  for (const problem of problems) terminal.tell(`${id}/${problem}`)
+  for (const problem of problems) terminal.printError(`${id}/${problem}`)
   if (problems.length > 0) return 1
   const end = terminal.progress(() => `Verifying the lesson of ${id} …`, json ? 'never' : 'once')
   const described = await supervisor.describe(lab)
-  if (described.lab === null) throw new BrokenLab(described.error!)
-  const makeRuns = () => runsOf(supervisor, lab)
+  if (described.lab === null) throw new InvalidLabError(described.error!)
+  const makeRuns = () => createCachedLessonRunner(supervisor, lab)
   const makeRun = makeRuns()
   const others = Array.from({ length: seeds }, (_, index) => index + 1)
   const results: AssertionResult[] = []
   for (const { file, text, prove } of listLinkedFiles(lab, described.lab)) {
     const assertions = await prove(makeRun)
-    const missing = await missingOn(others, (make) => prove(make, 'instants'), makeRuns)
-    const corrected = write ? withNumbers(text, assertions) : text
+    const missing = await findLinksMissingOnSeeds(
+      others,
+      (make) => prove(make, 'instants'),
+      makeRuns,
+    )
+    const corrected = write ? updateLiveNumbers(text, assertions) : text
     if (corrected !== text) writeFileSync(path.join(folder, id, file), corrected)
     results.push(
       ...assertions.map((assertion) => ({
@@ -64,7 +71,7 @@ export async function note(context: CommandContext, request: NoteRequest): Promi
   end()
   const isWrong = (assertion: NoteAssertion) =>
     assertion.problem !== null && !isWritten(assertion, write)
-  if (json) await terminal.print(toJson(results))
+  if (json) await terminal.print(stringifyLosslessJson(results))
   else {
     for (const file of new Set(results.map((assertion) => assertion.file))) {
       const own = results.filter((assertion) => assertion.file === file)
@@ -82,7 +89,7 @@ export async function note(context: CommandContext, request: NoteRequest): Promi
 function findParseErrors({ files }: LabFiles): readonly string[] {
   const read = { 'note.md': parseNote, 'cards.md': parseCards }
   return Object.entries(read).flatMap(([file, parse]) => {
-    if (files[file] === undefined) return describeMissingPart(files, file)
+    if (files[file] === undefined) return describeMissingLabFile(files, file)
     const parsed = parse(files[file])
     return parsed.ok ? [] : parsed.problems.map((problem) => `${file}: ${problem}`)
   })
@@ -93,11 +100,11 @@ function listLinkedFiles({ files }: LabFiles, lab: LabDescription): readonly Lin
   const head = parseNote(note)
   const figures = head.ok ? head.value.figures : {}
   return [
-    { file: 'note.md', text: note, prove: (make, what) => provedNote(note, lab, make, what) },
+    { file: 'note.md', text: note, prove: (make, what) => verifyNoteLinks(note, lab, make, what) },
     {
       file: 'cards.md',
       text: cards,
-      prove: (make, what) => provedCards(cards, figures, lab, make, what),
+      prove: (make, what) => verifyCardLinks(cards, figures, lab, make, what),
     },
   ]
 }
@@ -117,7 +124,7 @@ function formatAssertion(
   { write, seeds }: NoteRequest,
 ): string[] {
   const { line, text, address, run, found, event, problem, missingOn: missing } = assertion
-  const where = run === null ? '' : terminal.style('dim', `  ${runInWords(run)}`)
+  const where = run === null ? '' : terminal.style('dim', `  ${formatResolvedRun(run)}`)
   const lines = [`${String(line).padStart(4)}  [${text}](${address})${where}`]
   const add = (style: 'dim' | 'green' | 'red' | 'yellow', message: string) =>
     lines.push(terminal.style(style, `      ${message}`))

@@ -3,23 +3,32 @@
  * diverges.
  */
 import { readFileSync, statSync } from 'node:fs'
-import { textOfFile } from '../../../app/formats/decode-text.ts'
-import { toJson } from '../../../app/formats/json.ts'
+import { decodeTextFile } from '../../../app/formats/decode-text.ts'
+import { stringifyLosslessJson } from '../../../app/formats/json.ts'
 import type { RunResult } from '../../../app/protocol/run.ts'
-import { readReplay } from '../../../app/replay/parse-replay.ts'
-import { labHasChanged, type Replay, replayCharacters, specOf } from '../../../app/replay/replay.ts'
-import { unpackedRows } from '../../../app/replay/rows-codec.ts'
-import { type Verdict, verdictOf, verdictText } from '../../../app/replay/verdict.ts'
-import { reasonOf } from '../../../app/replay/version-changes.ts'
+import { parseReplay } from '../../../app/replay/parse-replay.ts'
+import {
+  labHasChanged,
+  maxReplayCharacters,
+  type Replay,
+  replayToRunSpec,
+} from '../../../app/replay/replay.ts'
+import { decodeReplayRows } from '../../../app/replay/rows-codec.ts'
+import {
+  computeReplayVerdict,
+  formatReplayVerdict,
+  type ReplayVerdict,
+} from '../../../app/replay/verdict.ts'
+import { explainVersionDivergence } from '../../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
+import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
-import type { Request } from '../args/request.ts'
-import { problemLine, titleLine } from '../output/run-report.ts'
+import type { CliRequest } from '../args/request.ts'
+import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type CommandContext, findLab } from '../resolve-run.ts'
-import { follow } from './run.ts'
+import { type CommandContext, loadLabById } from '../resolve-run.ts'
+import { runWithProgress } from './run.ts'
 
 /** The number of rows shown before the divergence, and for each side from the divergence onward. */
 const rowsBefore = 4
@@ -31,54 +40,57 @@ interface Replayed {
   readonly expected: TraceReader | null
   readonly trace: TraceReader
   readonly result: RunResult
-  readonly verdict: Verdict
+  readonly verdict: ReplayVerdict
   readonly labChanged: boolean
   /** The simulation correction that may explain the divergence. */
   readonly reason: string | null
 }
 
 /** Returns the exit code, which is 0 if the run is identical and 1 if it diverges or aborts. */
-export async function replay(
+export async function executeReplayCommand(
   context: CommandContext,
-  { file, json }: Extract<Request, { command: 'replay' }>,
+  { file, json }: Extract<CliRequest, { command: 'replay' }>,
 ): Promise<number> {
   const { terminal } = context
   const saved = readReplayFile(file)
-  const lab = findLab(context.folder, saved.lab)
-  const spec = told(file, specOf(saved, lab))
-  const expected = told(file, await unpackedRows(saved.rows))
-  tellAboutCode(terminal, file, saved)
-  if (!json) await terminal.print(titleLine(terminal, lab.id, spec))
-  const { trace, done } = await follow(context, spec, true)
+  const lab = loadLabById(context.folder, saved.lab)
+  const spec = unwrapOrThrowUsageError(file, replayToRunSpec(saved, lab))
+  const expected = unwrapOrThrowUsageError(file, await decodeReplayRows(saved.rows))
+  warnAboutReplayCode(terminal, file, saved)
+  if (!json) await terminal.print(formatRunTitle(terminal, lab.id, spec))
+  const { trace, done } = await runWithProgress(context, spec, true)
   const { result, batches = [] } = done
   if (result.fingerprint === '') {
-    terminal.tell(
-      terminal.style('red', result.error ? problemLine(result.error) : 'The run was aborted.'),
+    terminal.printError(
+      terminal.style(
+        'red',
+        result.error ? formatProblemLine(result.error) : 'The run was aborted.',
+      ),
     )
     return 1
   }
-  const verdict = verdictOf(saved, expected, { ...result, batches, trace })
+  const verdict = computeReplayVerdict(saved, expected, { ...result, batches, trace })
   const labChanged = labHasChanged(saved, lab)
-  const reason = reasonOf(saved, expected, verdict)
+  const reason = explainVersionDivergence(saved, expected, verdict)
   const replayed = { file, replay: saved, expected, trace, result, verdict, labChanged, reason }
   await terminal.print(
-    ...(json ? [toJson(toJsonResult(replayed))] : formatResult(terminal, replayed)),
+    ...(json ? [stringifyLosslessJson(toJsonResult(replayed))] : formatResult(terminal, replayed)),
   )
   return verdict.kind === 'identical' ? 0 : 1
 }
 
 /** Prints a notice on stderr if a replay contains code. Naming the file is consent to run it. */
-export function tellAboutCode(terminal: Terminal, file: string, { code }: Replay): void {
+export function warnAboutReplayCode(terminal: Terminal, file: string, { code }: Replay): void {
   const names = Object.keys(code)
   if (names.length === 0) return
   const notice =
     `Notice: ${file} contains code (${names.join(', ')}), and this command runs it. ` +
     'The code can do anything that your own programs can do.'
-  terminal.tell(terminal.style('yellow', notice))
+  terminal.printError(terminal.style('yellow', notice))
 }
 
 /** Returns the value, or throws a {@link UsageError} if it is an error message. */
-export function told<T>(file: string, value: T | string): T {
+export function unwrapOrThrowUsageError<T>(file: string, value: T | string): T {
   if (typeof value === 'string') throw new UsageError(`${file}: ${value}`)
   return value
 }
@@ -88,21 +100,21 @@ export function readReplayFile(file: string): Replay {
   let text: string
   try {
     // A character takes at most four bytes, so a larger file can be rejected without reading it.
-    if (statSync(file).size > 4 * replayCharacters)
+    if (statSync(file).size > 4 * maxReplayCharacters)
       throw new Error('it exceeds the size limit for a replay')
-    text = textOfFile(readFileSync(file)) ?? ''
+    text = decodeTextFile(readFileSync(file)) ?? ''
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     if (code === 'ENOENT') throw new UsageError(`The file ${file} does not exist.`)
     if (code === 'EISDIR') throw new UsageError(`${file} is a folder. Specify a replay file.`)
     throw new UsageError(`Cannot read ${file}: ${message}.`)
   }
-  return told(file, readReplay(text))
+  return unwrapOrThrowUsageError(file, parseReplay(text))
 }
 
 function formatResult(terminal: Terminal, replayed: Replayed): string[] {
   const { verdict, result, replay, labChanged, reason } = replayed
-  const text = verdictText(verdict, groupDigits)
+  const text = formatReplayVerdict(verdict, groupDigits)
   const changed = terminal.style(
     'yellow',
     `The files of the lab ${replay.lab} have changed since this replay was recorded.`,
@@ -132,7 +144,7 @@ function formatResult(terminal: Terminal, replayed: Replayed): string[] {
 function formatDivergence(
   terminal: Terminal,
   { expected, trace }: Replayed,
-  { event, until }: Extract<Verdict, { kind: 'diverged' }>,
+  { event, until }: Extract<ReplayVerdict, { kind: 'diverged' }>,
 ): string[] {
   if (event !== until || expected === null) {
     return [
@@ -143,7 +155,7 @@ function formatDivergence(
       ...formatRows(trace, event, event + rowsAfter - 1, 8).map((line) => `  ${line}`),
     ]
   }
-  const width = Math.max(laneWidthOf(expected), laneWidthOf(trace))
+  const width = Math.max(computeLaneColumnWidth(expected), computeLaneColumnWidth(trace))
   const side = (mark: '−' | '+', source: TraceReader) => {
     const shown = formatRows(source, event, event + rowsAfter - 1, width)
     const texts = shown.length > 0 ? shown : ['(end of run)']
@@ -167,7 +179,7 @@ function formatDivergence(
 function formatRows(trace: TraceReader, from: number, to: number, width: number): string[] {
   const found: string[] = []
   for (let row = Math.max(1, from); row <= Math.min(to, trace.count); row++) {
-    found.push(`${groupDigits(row).padStart(9)} ${rowText(trace, row, width)}`)
+    found.push(`${groupDigits(row).padStart(9)} ${formatTraceRow(trace, row, width)}`)
   }
   return found
 }
@@ -179,7 +191,7 @@ function toJsonResult(replayed: Replayed) {
   const line = (source: TraceReader | null) =>
     source === null || at === null || at.event !== at.until || at.event > source.count
       ? null
-      : rowText(source, at.event, 0).trim()
+      : formatTraceRow(source, at.event, 0).trim()
   return {
     ...{ file, lab, variant, scenario, seed, labChanged },
     verdict: verdict.kind,

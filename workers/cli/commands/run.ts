@@ -1,43 +1,52 @@
 /** The `run` command executes one run and prints it as a report, as JSON, or as a live trace. */
 
-import { standing } from '../../../app/contract/stall-message.ts'
-import { toJson } from '../../../app/formats/json.ts'
-import type { Report } from '../../../app/protocol/messages.ts'
-import type { Progress, RunSpec } from '../../../app/protocol/run.ts'
+import { formatStallMessage } from '../../../app/contract/stall-message.ts'
+import { stringifyLosslessJson } from '../../../app/formats/json.ts'
+import type { LabProcessReport } from '../../../app/protocol/messages.ts'
+import type { RunProgress, RunSpec } from '../../../app/protocol/run.ts'
 import type { TracePart } from '../../../app/trace/format.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
-import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
-import type { Request } from '../args/request.ts'
-import { comparisonLines, judgeComparisons, openComparisons } from '../output/claims-report.ts'
-import { writeCsv } from '../output/csv.ts'
+import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
+import type { CliRequest } from '../args/request.ts'
 import {
-  checksSection,
-  footer,
-  idleSection,
-  latencySection,
-  problemLine,
-  remarksSection,
-  replayCommand,
-  titleLine,
-  traceSection,
-  uncaughtSection,
+  evaluateLabComparisons,
+  formatComparisonResults,
+  formatUnevaluatedComparisons,
+} from '../output/claims-report.ts'
+import { writeRunCsvFiles } from '../output/csv.ts'
+import {
+  formatChecksSection,
+  formatLatencySection,
+  formatProblemLine,
+  formatRerunCommand,
+  formatRunFooter,
+  formatRunTitle,
+  formatTraceSection,
+  formatUncaughtSection,
+  formatUntriggeredFaultsSection,
+  formatWarningsSection,
 } from '../output/run-report.ts'
-import { saveReplay } from '../output/save-replay.ts'
-import { groupDigits, span } from '../output/table.ts'
+import { saveReplayFile } from '../output/save-replay.ts'
+import { formatElapsedMs, groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { checkFile, makeFolder } from '../output/write-file.ts'
-import { type CommandContext, type Prepared, prepare, refuse } from '../resolve-run.ts'
+import { assertWritableFile, ensureWritableFolder } from '../output/write-file.ts'
+import {
+  assertKnownName,
+  type CommandContext,
+  type ResolvedCliRun,
+  resolveCliRun,
+} from '../resolve-run.ts'
 
 /** Returns the exit code. */
-export async function run(
+export async function executeRunCommand(
   context: CommandContext,
-  request: Extract<Request, { command: 'run' }>,
+  request: Extract<CliRequest, { command: 'run' }>,
 ): Promise<number> {
   const { terminal } = context
   const { csv, save, exercise } = request
-  if (csv !== undefined) makeFolder(csv)
-  if (save !== undefined) checkFile(save, '--save')
-  const prepared = await prepare(context, request.run)
+  if (csv !== undefined) ensureWritableFolder(csv)
+  if (save !== undefined) assertWritableFile(save, '--save')
+  const prepared = await resolveCliRun(context, request.run)
   // Only the table history contains values in the Postgres text format, which the CSV files use.
   const spec = {
     ...prepared.spec,
@@ -46,32 +55,36 @@ export async function run(
   }
   if (exercise !== undefined) {
     const exercises = prepared.description.exercises.map(({ id }) => id)
-    refuse('exercise', exercise, exercises)
+    assertKnownName('exercise', exercise, exercises)
   }
   const watcher = request.output === 'watch' ? new LiveTracePrinter(terminal) : null
   const isTextOutput = request.output !== 'json'
-  if (isTextOutput) await terminal.print(titleLine(terminal, prepared.title, spec))
+  if (isTextOutput) await terminal.print(formatRunTitle(terminal, prepared.title, spec))
   const wantsTrace = isTextOutput || save !== undefined
-  const { trace, done } = await follow(context, spec, wantsTrace, (part) => watcher?.show(part))
+  const { trace, done } = await runWithProgress(context, spec, wantsTrace, (part) =>
+    watcher?.show(part),
+  )
   if (watcher !== null) await watcher.finish()
-  const compared = request.comparisons ? await judgeComparisons(context, spec) : null
+  const compared = request.comparisons ? await evaluateLabComparisons(context, spec) : null
   const { comparisons = [] } = compared ?? {}
   if (request.output === 'json') {
-    await terminal.print(toJson(compared === null ? done.result : { ...done.result, comparisons }))
+    await terminal.print(
+      stringifyLosslessJson(compared === null ? done.result : { ...done.result, comparisons }),
+    )
   } else {
     const claims =
       compared === null
-        ? openComparisons(terminal, prepared.description)
-        : comparisonLines(terminal, spec.lab, comparisons, request.run.code)
+        ? formatUnevaluatedComparisons(terminal, prepared.description)
+        : formatComparisonResults(terminal, spec.lab, comparisons, request.run.code)
     await terminal.print(
-      ...(watcher === null ? traceSection(terminal, trace, done) : []),
-      ...checksSection(terminal, trace, done),
+      ...(watcher === null ? formatTraceSection(terminal, trace, done) : []),
+      ...formatChecksSection(terminal, trace, done),
       ...claims,
-      ...latencySection(terminal, done),
-      ...uncaughtSection(terminal, done),
-      ...idleSection(terminal, done),
-      ...remarksSection(terminal, done),
-      ...footer(terminal, done, replayCommand(spec, { code: request.run.code })),
+      ...formatLatencySection(terminal, done),
+      ...formatUncaughtSection(terminal, done),
+      ...formatUntriggeredFaultsSection(terminal, done),
+      ...formatWarningsSection(terminal, done),
+      ...formatRunFooter(terminal, done, formatRerunCommand(spec, { code: request.run.code })),
       ...formatVariantHint(
         terminal,
         prepared,
@@ -80,18 +93,18 @@ export async function run(
     )
   }
   if (csv !== undefined) {
-    const lines = await writeCsv(csv, done)
+    const lines = await writeRunCsvFiles(csv, done)
     if (isTextOutput) await terminal.print(...lines)
-    else for (const line of lines) terminal.tell(line)
+    else for (const line of lines) terminal.printError(line)
   }
   if (save !== undefined) {
-    const line = await saveReplay(save, spec, trace, done)
+    const line = await saveReplayFile(save, spec, trace, done)
     if (isTextOutput) await terminal.print(line)
-    else terminal.tell(line)
+    else terminal.printError(line)
   }
   const error = done.result.error ?? compared?.error ?? null
   if (error === null) return 0
-  terminal.tell(terminal.style('red', problemLine(error)))
+  terminal.printError(terminal.style('red', formatProblemLine(error)))
   return 1
 }
 
@@ -99,7 +112,7 @@ export async function run(
  * Executes a run. If `isInteractive` is true, it collects the trace and shows progress even without
  * a terminal.
  */
-export async function follow(
+export async function runWithProgress(
   context: CommandContext,
   spec: RunSpec,
   isInteractive: boolean,
@@ -107,36 +120,36 @@ export async function follow(
 ) {
   const trace = new TraceReader()
   const startedMs = performance.now()
-  let latest: Progress | null = null
+  let latest: RunProgress | null = null
   let stallMessage = ''
   const line = () =>
     stallMessage === ''
       ? formatProgress(spec, latest, performance.now() - startedMs)
       : `${stallMessage}. Press Ctrl-C to stop the run.`
   const end = context.terminal.progress(line, isInteractive ? 'once' : 'never')
-  const listener = (report: Report) => {
+  const listener = (report: LabProcessReport) => {
     if (report.type === 'progress') latest = report
-    if (report.type === 'alive') stallMessage = standing(report.at, report.stillMs ?? 0)
+    if (report.type === 'alive') stallMessage = formatStallMessage(report.at, report.stillMs ?? 0)
     if (report.type === 'trace' && isInteractive) {
       trace.append(report satisfies TracePart)
       onPart(trace)
     }
   }
   const work = context.supervisor.run(spec, listener)
-  context.working(work)
+  context.setActiveJob(work)
   const done = await work.done
   end()
   return { trace, done }
 }
 
-function formatProgress(spec: RunSpec, latest: Progress | null, elapsedMs: number): string {
+function formatProgress(spec: RunSpec, latest: RunProgress | null, elapsedMs: number): string {
   const name = `${spec.lab.id} · ${spec.variant} · ${spec.scenario}`
   if (latest === null || latest.phase !== 'running') {
     const phase = latest?.phase ?? 'starting'
-    return `${phase[0]!.toUpperCase()}${phase.slice(1)} ${name} … ${span(elapsedMs)}`
+    return `${phase[0]!.toUpperCase()}${phase.slice(1)} ${name} … ${formatElapsedMs(elapsedMs)}`
   }
   const { virtualMs, endMs, events } = latest
-  return `Running ${name} … ${span(virtualMs)} of ${span(endMs)}, ${groupDigits(events)} events`
+  return `Running ${name} … ${formatElapsedMs(virtualMs)} of ${formatElapsedMs(endMs)}, ${groupDigits(events)} events`
 }
 
 /**
@@ -145,7 +158,7 @@ function formatProgress(spec: RunSpec, latest: Progress | null, elapsedMs: numbe
  */
 function formatVariantHint(
   terminal: Terminal,
-  { spec, description }: Prepared,
+  { spec, description }: ResolvedCliRun,
   hasPassed: boolean,
 ): string[] {
   const scenario = description.scenarios.find(({ id }) => id === spec.scenario)
@@ -180,10 +193,11 @@ class LiveTracePrinter {
     const trace = this.#trace
     if (trace === null) return
     while (this.#shown < trace.count) {
-      const width = laneWidthOf(trace)
+      const width = computeLaneColumnWidth(trace)
       const to = Math.min(trace.count, this.#shown + 500)
       const lines: string[] = []
-      for (let row = this.#shown + 1; row <= to; row++) lines.push(rowText(trace, row, width))
+      for (let row = this.#shown + 1; row <= to; row++)
+        lines.push(formatTraceRow(trace, row, width))
       this.#shown = to
       await this.#terminal.print(...lines)
     }

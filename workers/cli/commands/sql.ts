@@ -1,22 +1,22 @@
 /** The `sql` command executes one run and then a SQL query against its tables. */
 
-import { toJson } from '../../../app/formats/json.ts'
-import { servicesOf } from '../../../app/lab/lab-files.ts'
+import { stringifyLosslessJson } from '../../../app/formats/json.ts'
+import { resolveVariantFiles } from '../../../app/lab/lab-files.ts'
 import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
-import type { SqlAnswer } from '../../../app/protocol/sql-query.ts'
+import type { SqlQueryResult } from '../../../app/protocol/sql-query.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { serviceOf } from '../../../app/trace/target-names.ts'
+import { getServiceOfInstance } from '../../../app/trace/target-names.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import { csvLine, jsonCell } from '../../sql/cells.ts'
+import { convertSqlCellToJson, formatCsvLine } from '../../sql/cells.ts'
 import { UsageError } from '../args/parse.ts'
-import type { Request } from '../args/request.ts'
-import { problemLine, titleLine } from '../output/run-report.ts'
+import type { CliRequest } from '../args/request.ts'
+import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type CommandContext, prepare } from '../resolve-run.ts'
-import { follow } from './run.ts'
+import { type CommandContext, resolveCliRun } from '../resolve-run.ts'
+import { runWithProgress } from './run.ts'
 
-type SqlRequest = Extract<Request, { command: 'sql' }>
+type SqlRequest = Extract<CliRequest, { command: 'sql' }>
 
 /** The row limit for text output. JSON and CSV output have a higher limit. */
 const maxTextRows = 200
@@ -32,7 +32,10 @@ const shortTypes = new Map([
 const timePattern = /^\d+(\.\d+)?ms$/
 
 /** Returns the exit code, which is also 1 if Postgres rejects the query. */
-export async function sql(context: CommandContext, request: SqlRequest): Promise<number> {
+export async function executeSqlCommand(
+  context: CommandContext,
+  request: SqlRequest,
+): Promise<number> {
   const { terminal } = context
   const { service, at } = request
   if (at !== null && !timePattern.test(at) && !/^\d+$/.test(at)) {
@@ -40,30 +43,30 @@ export async function sql(context: CommandContext, request: SqlRequest): Promise
       `--at must be an event number (1204) or a virtual time (300ms), but it is "${at}".`,
     )
   }
-  const { spec, title } = await prepare(context, request.run)
-  const services = Object.keys(servicesOf(spec.lab.files, spec.variant) ?? {}).map((file) =>
-    file.replace(/\.ts$/, ''),
+  const { spec, title } = await resolveCliRun(context, request.run)
+  const services = Object.keys(resolveVariantFiles(spec.lab.files, spec.variant) ?? {}).map(
+    (file) => file.replace(/\.ts$/, ''),
   )
-  if (service !== null && !services.includes(serviceOf(service))) {
+  if (service !== null && !services.includes(getServiceOfInstance(service))) {
     throw new UsageError(`Unknown service "${service}": ${suggestAlternatives(service, services)}`)
   }
   // The trace is needed to convert a time to an event.
   const isTimed = at !== null && timePattern.test(at)
-  const { trace, done } = await follow(context, spec, isTimed || request.output === 'text')
+  const { trace, done } = await runWithProgress(context, spec, isTimed || request.output === 'text')
   const { error } = done.result
-  if (error !== null) terminal.tell(terminal.style('red', problemLine(error)))
+  if (error !== null) terminal.printError(terminal.style('red', formatProblemLine(error)))
   const rows = request.output === 'text' ? maxTextRows : maxExportRows
   const question = { service, at: resolveEvent(at, trace), sql: request.sql, rows }
   const answer = await context.supervisor.query(done.run, spec, question)
   if (answer.problem !== null) {
     const { message, line, column } = answer.problem
     const position = line === undefined ? '' : ` (line ${line}, column ${column} of the query)`
-    terminal.tell(terminal.style('red', `${message}${position}`))
+    terminal.printError(terminal.style('red', `${message}${position}`))
     return 1
   }
-  if (request.output === 'text') await terminal.print(titleLine(terminal, title, spec))
+  if (request.output === 'text') await terminal.print(formatRunTitle(terminal, title, spec))
   await print(terminal, request.output, answer)
-  for (const note of answer.notes) terminal.tell(note)
+  for (const note of answer.notes) terminal.printError(note)
   return error === null ? 0 : 1
 }
 
@@ -76,15 +79,17 @@ function resolveEvent(at: string | null, trace: TraceReader): number | null {
 async function print(
   terminal: Terminal,
   output: SqlRequest['output'],
-  { columns, rows, at, notes, tag, tookMs }: SqlAnswer,
+  { columns, rows, at, notes, tag, tookMs }: SqlQueryResult,
 ): Promise<void> {
   if (output === 'json') {
-    const cells = rows.map((row) => row.map((cell, i) => jsonCell(cell, columns[i]!.type)))
-    await terminal.print(toJson({ at, columns, rows: cells, notes, tookMs }))
+    const cells = rows.map((row) =>
+      row.map((cell, i) => convertSqlCellToJson(cell, columns[i]!.type)),
+    )
+    await terminal.print(stringifyLosslessJson({ at, columns, rows: cells, notes, tookMs }))
   } else if (output === 'csv') {
-    await terminal.print(csvLine(columns.map(({ name }) => name)))
+    await terminal.print(formatCsvLine(columns.map(({ name }) => name)))
     for (let i = 0; i < rows.length; i += 500) {
-      await terminal.print(...rows.slice(i, i + 500).map(csvLine))
+      await terminal.print(...rows.slice(i, i + 500).map(formatCsvLine))
     }
   } else {
     const what = columns.length === 0 ? tag : pluralize(rows.length, 'row')
@@ -97,7 +102,7 @@ async function print(
 
 /** Formats a result as a table, with numeric columns aligned to the right. */
 function formatResultTable(
-  columns: SqlAnswer['columns'],
+  columns: SqlQueryResult['columns'],
   rows: readonly (readonly (string | null)[])[],
 ): string[] {
   if (columns.length === 0) return []

@@ -3,47 +3,53 @@
  * schedule.
  */
 import { availableParallelism } from 'node:os'
-import { toJson } from '../../../app/formats/json.ts'
-import type { Report } from '../../../app/protocol/messages.ts'
+import { stringifyLosslessJson } from '../../../app/formats/json.ts'
+import type { LabProcessReport } from '../../../app/protocol/messages.ts'
 import type {
-  Shrunk,
+  ShrunkViolation,
   SweepMode,
   SweepProgress,
   SweepResult,
   SweepSpec,
-  Violation,
+  SweepViolation,
 } from '../../../app/protocol/sweep.ts'
-import { search } from '../../../app/supervisor/sweep-and-shrink.ts'
+import { sweepAndShrink } from '../../../app/supervisor/sweep-and-shrink.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import type { Request } from '../args/request.ts'
+import type { CliRequest } from '../args/request.ts'
 import { UsageError } from '../args/usage-error.ts'
-import { comparisonLines } from '../output/claims-report.ts'
-import { faultText } from '../output/format-fault.ts'
-import { problemLine, replayCommand, titleLine } from '../output/run-report.ts'
-import { saveReplay } from '../output/save-replay.ts'
-import { coverageLines } from '../output/sweep-coverage.ts'
-import { figure, groupDigits, span, table, wrapText } from '../output/table.ts'
-import { checkFile } from '../output/write-file.ts'
-import { type CommandContext, type Prepared, prepare } from '../resolve-run.ts'
-import { follow } from './run.ts'
+import { formatComparisonResults } from '../output/claims-report.ts'
+import { formatFaultForTerminal } from '../output/format-fault.ts'
+import { formatProblemLine, formatRerunCommand, formatRunTitle } from '../output/run-report.ts'
+import { saveReplayFile } from '../output/save-replay.ts'
+import { formatSweepCoverage } from '../output/sweep-coverage.ts'
+import {
+  formatElapsedMs,
+  formatSignificantDigits,
+  formatTextTable,
+  groupDigits,
+  wrapText,
+} from '../output/table.ts'
+import { assertWritableFile } from '../output/write-file.ts'
+import { type CommandContext, type ResolvedCliRun, resolveCliRun } from '../resolve-run.ts'
+import { runWithProgress } from './run.ts'
 
 /**
  * Returns the exit code. Finding violations is the purpose of a sweep, so they do not make it fail.
  */
-export async function sweep(
+export async function executeSweepCommand(
   context: CommandContext,
-  request: Extract<Request, { command: 'sweep' }>,
+  request: Extract<CliRequest, { command: 'sweep' }>,
 ): Promise<number> {
   const { terminal } = context
   const { file } = request.sweep
-  if (file !== undefined) checkFile(file)
-  const prepared = await prepare(context, request.run)
+  if (file !== undefined) assertWritableFile(file)
+  const prepared = await resolveCliRun(context, request.run)
   const spec = createSweepSpec(prepared, request)
   // Comparisons define their own runs, so the title omits the settings of the base run.
   const title =
     spec.mode === 'comparisons'
       ? terminal.style('bold', prepared.title)
-      : titleLine(terminal, prepared.title, spec.base)
+      : formatRunTitle(terminal, prepared.title, spec.base)
   if (!request.json) await terminal.print(title)
   const startedMs = performance.now()
   let latest: SweepProgress | null = null
@@ -51,26 +57,32 @@ export async function sweep(
     () => formatProgress(latest, performance.now() - startedMs),
     request.json ? 'never' : 'once',
   )
-  const work = search(context.supervisor, spec, getProcessCount(), (report: Report) => {
-    if (report.type === 'sweep-progress') latest = report
-  })
-  context.working(work)
+  const work = sweepAndShrink(
+    context.supervisor,
+    spec,
+    getProcessCount(),
+    (report: LabProcessReport) => {
+      if (report.type === 'sweep-progress') latest = report
+    },
+  )
+  context.setActiveJob(work)
   const { result } = await work.done
   end()
-  if (request.json) await terminal.print(toJson(result))
+  if (request.json) await terminal.print(stringifyLosslessJson(result))
   else {
     const findings = formatSummary(context, spec, result, request.run.code)
-    await terminal.print(...findings, ...coverageLines(spec.mode, result, terminal.width))
+    await terminal.print(...findings, ...formatSweepCoverage(spec.mode, result, terminal.width))
   }
-  if (file !== undefined) terminal.tell(await saveSmallestFailure(context, file, spec, result))
+  if (file !== undefined)
+    terminal.printError(await saveSmallestFailure(context, file, spec, result))
   if (result.error === null) return 0
-  terminal.tell(terminal.style('red', problemLine(result.error)))
+  terminal.printError(terminal.style('red', formatProblemLine(result.error)))
   return 1
 }
 
 function createSweepSpec(
-  { spec: base, description }: Prepared,
-  { sweep }: Extract<Request, { command: 'sweep' }>,
+  { spec: base, description }: ResolvedCliRun,
+  { sweep }: Extract<CliRequest, { command: 'sweep' }>,
 ): SweepSpec {
   const { file: _, ...options } = sweep
   for (const name of options.services ?? []) {
@@ -95,15 +107,15 @@ async function saveSmallestFailure(
   const faults = [...(base.faults ?? []), ...found.faults]
   const scenarioFaults = mode === 'seeds' ? {} : { withoutScenarioFaults: true }
   const spec = { ...base, ...scenarioFaults, seed: found.seed, faults }
-  const { trace, done } = await follow(context, spec, true)
-  return saveReplay(file, spec, trace, done)
+  const { trace, done } = await runWithProgress(context, spec, true)
+  return saveReplayFile(file, spec, trace, done)
 }
 
 function formatProgress(latest: SweepProgress | null, elapsedMs: number): string {
-  if (latest === null) return `Starting the sweep … ${span(elapsedMs)}`
+  if (latest === null) return `Starting the sweep … ${formatElapsedMs(elapsedMs)}`
   const { done, total, violations, reducing } = latest
   if (reducing) return `Shrinking the failing schedules … ${pluralize(done, 'attempt')}`
-  const perSecond = figure(done / Math.max(0.001, elapsedMs / 1000))
+  const perSecond = formatSignificantDigits(done / Math.max(0.001, elapsedMs / 1000))
   const counts = `${groupDigits(done)} of ${groupDigits(total)} schedules, ${perSecond} per second`
   return `${counts}, ${groupDigits(violations)} violations`
 }
@@ -133,10 +145,10 @@ function formatSummary(
 ): string[] {
   if (result.schedules === 0 && result.comparisons === undefined) return []
   if (result.comparisons !== undefined) {
-    return comparisonLines(terminal, spec.base.lab, result.comparisons, code)
+    return formatComparisonResults(terminal, spec.base.lab, result.comparisons, code)
   }
   const count = pluralize(result.schedules, ...nouns[spec.mode])
-  const head = `${count} (${figure(result.perSecond)} per second)`
+  const head = `${count} (${formatSignificantDigits(result.perSecond)} per second)`
   const verdict =
     result.violations === 0
       ? terminal.style('green', 'no check failed')
@@ -147,7 +159,7 @@ function formatSummary(
     `  ${name}`,
     groupDigits(times),
   ])
-  lines.push('', ...table(byCheck))
+  lines.push('', ...formatTextTable(byCheck))
   for (const example of result.examples) {
     const found = result.shrunk.find(({ check }) => check === example.check) ?? example
     // The shrunk schedule may fail the check with a different message than the original.
@@ -177,26 +189,26 @@ function formatCaveats({ pruned, limited, unfinished }: SweepResult): string[] {
 function formatFinding(
   spec: SweepSpec,
   result: SweepResult,
-  found: Violation | Shrunk,
+  found: SweepViolation | ShrunkViolation,
   code: string | null,
 ): string[] {
   const { seed, faults, event } = found
   const lines: string[] = []
   if ('tries' in found && found.from > 0) lines.push(`  shrunk to    ${formatShrinkResult(found)}`)
   lines.push(`  seed         ${seed}`)
-  for (const fault of faults) lines.push(`  fault        ${faultText(fault)}`)
+  for (const fault of faults) lines.push(`  fault        ${formatFaultForTerminal(fault)}`)
   lines.push(`  event        ${groupDigits(event)}`)
   const { first } = result
   const isFirst = first !== null && first.schedule === found.schedule && first.check === found.check
   const fingerprint = 'tries' in found ? found.fingerprint : isFirst ? first.fingerprint : ''
   if (fingerprint !== '') lines.push(`  fingerprint  ${fingerprint}`)
   const scenarioFaults = spec.mode === 'seeds' ? {} : { withoutScenarioFaults: true }
-  const again = replayCommand({ ...spec.base, ...scenarioFaults, seed }, { code, faults })
+  const again = formatRerunCommand({ ...spec.base, ...scenarioFaults, seed }, { code, faults })
   lines.push(`  reproduce    ${again}`)
   return lines
 }
 
 /** Describes how far a schedule was shrunk. */
-function formatShrinkResult({ faults, from, tries }: Shrunk): string {
+function formatShrinkResult({ faults, from, tries }: ShrunkViolation): string {
   return `${faults.length} of ${pluralize(from, 'fault')} in ${pluralize(tries, 'attempt')}`
 }

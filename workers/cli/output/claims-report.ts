@@ -4,25 +4,25 @@ import type { LabFiles, RunSpec } from '../../../app/protocol/run.ts'
 import type { ComparisonResult, SweepResult } from '../../../app/protocol/sweep.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { CommandContext } from '../resolve-run.ts'
-import { replayCommand, verdictWidth } from './run-report.ts'
-import { figure, groupDigits, wrapText } from './table.ts'
+import { checkResultWidth, formatRerunCommand } from './run-report.ts'
+import { formatSignificantDigits, groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 
 /** Executes the runs of all comparisons of a lab, with the seed and code of `base`. */
-export async function judgeComparisons(
+export async function evaluateLabComparisons(
   context: CommandContext,
   base: RunSpec,
 ): Promise<SweepResult> {
   const end = context.terminal.progress(() => 'Running the comparisons …', 'never')
   const work = context.supervisor.sweep({ base, mode: 'comparisons', seeds: 1 })
-  context.working(work)
+  context.setActiveJob(work)
   const { result } = await work.done
   end()
   return result
 }
 
 /** Lists the comparisons of a lab without evaluating them. */
-export function openComparisons(
+export function formatUnevaluatedComparisons(
   terminal: Terminal,
   { comparisons = [] }: LabDescription,
 ): string[] {
@@ -38,7 +38,7 @@ export function openComparisons(
 /**
  * Formats each comparison with its result, its values, and the commands that reproduce its runs.
  */
-export function comparisonLines(
+export function formatComparisonResults(
   terminal: Terminal,
   lab: LabFiles,
   results: readonly ComparisonResult[],
@@ -52,18 +52,18 @@ export function comparisonLines(
     const which = failed > 0 ? `${groupDigits(failed)} of ` : ''
     const seedCounts = seeds > 1 ? ` (on ${which}${pluralize(seeds, 'seed')})` : ''
     lines.push(
-      `${terminal.style(judged ? color : 'yellow', label.padEnd(verdictWidth))}  ${name}${seedCounts}`,
+      `${terminal.style(judged ? color : 'yellow', label.padEnd(checkResultWidth))}  ${name}${seedCounts}`,
     )
     if (!judged)
-      for (const line of wrapText(because, terminal.width - verdictWidth - 2))
+      for (const line of wrapText(because, terminal.width - checkResultWidth - 2))
         lines.push(indent(line))
     for (const { name: runName, value, ...settings } of judged ? runs : []) {
-      lines.push(indent(`${runName}: ${figure(value)} ${unit}`.trimEnd()))
-      const command = replayCommand({ lab, ...settings }, { code })
+      lines.push(indent(`${runName}: ${formatSignificantDigits(value)} ${unit}`.trimEnd()))
+      const command = formatRerunCommand({ lab, ...settings }, { code })
       lines.push(terminal.style('dim', indent(`  ${command}`)))
     }
   }
   return lines
 }
 
-const indent = (line: string) => `${' '.repeat(verdictWidth + 2)}${line}`
+const indent = (line: string) => `${' '.repeat(checkResultWidth + 2)}${line}`

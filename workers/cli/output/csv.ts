@@ -1,25 +1,29 @@
 /** Implements `run --csv`, which exports a run's metrics and tables. */
 import path from 'node:path'
-import { seriesCsv, tableFiles, totalsCsv } from '../../../app/formats/run-csv.ts'
+import {
+  createTableCsvFiles,
+  writeMetricSeriesCsv,
+  writeMetricTotalsCsv,
+} from '../../../app/formats/run-csv.ts'
 import type { RunDoneReport } from '../../../app/protocol/run.ts'
 import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import { writeWhole } from './write-file.ts'
+import { writeFileFromPieces } from './write-file.ts'
 
 /** Writes the files and returns status lines. */
-export async function writeCsv(folder: string, done: RunDoneReport): Promise<string[]> {
+export async function writeRunCsvFiles(folder: string, done: RunDoneReport): Promise<string[]> {
   const { result, series, shapes, changes } = done
   const tables = new TableHistory(shapes, changes)
   tables.extend(changes.length)
   const last = tables.seek(Number.POSITIVE_INFINITY)
   const files = [
-    { name: 'metrics.csv', pieces: seriesCsv(series) },
-    { name: 'totals.csv', pieces: totalsCsv(result.metrics) },
-    ...tableFiles(last),
+    { name: 'metrics.csv', pieces: writeMetricSeriesCsv(series) },
+    { name: 'totals.csv', pieces: writeMetricTotalsCsv(result.metrics) },
+    ...createTableCsvFiles(last),
   ]
   const replaced: string[] = []
   for (const { name, pieces } of files) {
-    if (await writeWhole(path.join(folder, name), pieces)) replaced.push(name)
+    if (await writeFileFromPieces(path.join(folder, name), pieces)) replaced.push(name)
   }
   const names = files.map(({ name }) => name).join(', ')
   return [

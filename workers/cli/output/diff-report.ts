@@ -1,21 +1,25 @@
 /** Formats the output of the `compare` command. */
-import { type Alignment, Match } from '../../../app/compare/alignment.ts'
-import type { CostLine } from '../../../app/compare/cost-table.ts'
-import type { Divergence } from '../../../app/compare/divergence.ts'
-import { costText, differenceText, shareText } from '../../../app/compare/format-cost.ts'
+import { AlignmentMatch, type RunAlignment } from '../../../app/compare/alignment.ts'
+import type { CostTableRow } from '../../../app/compare/cost-table.ts'
+import type { RunDivergence } from '../../../app/compare/divergence.ts'
 import {
-  countsText,
-  differenceWordsOf,
-  firstRequestParting,
-  partingText,
-  signs,
+  formatCostDifference,
+  formatCostValue,
+  formatRelativeCostChange,
+} from '../../../app/compare/format-cost.ts'
+import {
+  describeRunDivergence,
+  diffLineMarkers,
+  findFirstRequestDifference,
+  formatAlignmentCounts,
+  formatRowDifferences,
 } from '../../../app/compare/format-diff.ts'
-import { isViolated, type RunDoneReport, type RunSpec } from '../../../app/protocol/run.ts'
+import { isCheckViolated, type RunDoneReport, type RunSpec } from '../../../app/protocol/run.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
+import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { formatDuration } from '../../../app/trace/text/format-value.ts'
-import { verdict as verdictOf, verdictWidth } from './run-report.ts'
-import { groupDigits, table, wrapText } from './table.ts'
+import { checkResultWidth, formatCheckResultCell as verdictOf } from './run-report.ts'
+import { formatTextTable, groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 
 /** The number of aligned lines shown before the divergence, and from the divergence onward. */
@@ -23,9 +27,9 @@ const linesBefore = 4
 const linesAfter = 16
 const names = { a: 'A', b: 'B' } as const
 /** The column at which a check's name starts, after both results and its kind. */
-const nameColumn = 27 + 2 * verdictWidth
+const nameColumn = 27 + 2 * checkResultWidth
 
-export function comparison(terminal: Terminal, compared: Compared): string[] {
+export function formatCompareReport(terminal: Terminal, compared: CompareReportData): string[] {
   return [
     ...formatHeader(terminal, compared),
     ...formatDivergence(terminal, compared),
@@ -37,7 +41,7 @@ export function comparison(terminal: Terminal, compared: Compared): string[] {
   ]
 }
 
-function formatHeader(terminal: Terminal, { title, a, b }: Compared): string[] {
+function formatHeader(terminal: Terminal, { title, a, b }: CompareReportData): string[] {
   const { scenario, seed } = a.spec
   const side = (letter: string, { name, trace, done }: ComparedRun) => [
     `  ${letter}  ${name}`,
@@ -46,38 +50,41 @@ function formatHeader(terminal: Terminal, { title, a, b }: Compared): string[] {
   ]
   return [
     `${terminal.style('bold', title)}${terminal.style('dim', ` · ${scenario} · seed ${seed}`)}`,
-    ...table([side('A', a), side('B', b)]),
+    ...formatTextTable([side('A', a), side('B', b)]),
   ]
 }
 
-function formatDivergence(terminal: Terminal, { alignment, divergence }: Compared): string[] {
-  const text = partingText(alignment, divergence, names)
+function formatDivergence(
+  terminal: Terminal,
+  { alignment, divergence }: CompareReportData,
+): string[] {
+  const text = describeRunDivergence(alignment, divergence, names)
   const lines = ['', terminal.style('bold', text)]
   if (divergence === null) return lines
   const { a, b } = alignment
   const { row } = divergence
-  const width = Math.max(laneWidthOf(a), laneWidthOf(b))
+  const width = Math.max(computeLaneColumnWidth(a), computeLaneColumnWidth(b))
   const sides = [
     { letter: 'A', trace: a, lineOf: () => alignment.lineOfA(row) },
     { letter: 'B', trace: b, lineOf: () => alignment.lineOfB(row) },
   ].filter(({ trace }) => row <= trace.count)
   for (const { letter, trace } of sides) {
     const maxWidth = Math.max(20, terminal.width - width - 50)
-    lines.push(`  ${letter}  ${rowText(trace, row, width, maxWidth)}`)
+    lines.push(`  ${letter}  ${formatTraceRow(trace, row, width, maxWidth)}`)
   }
   const first = Math.min(...sides.map(({ lineOf }) => lineOf()))
   lines.push('', terminal.style('bold', 'Aligned events around the divergence'))
   lines.push(...formatExcerpt(terminal, alignment, first))
-  const request = firstRequestParting(alignment)
+  const request = findFirstRequestDifference(alignment)
   if (request >= first + linesAfter) {
     lines.push('', terminal.style('bold', 'First divergence in request handling'))
     lines.push(...formatExcerpt(terminal, alignment, request))
   }
-  lines.push('', ...wrapText(countsText(alignment, names), terminal.width))
+  lines.push('', ...wrapText(formatAlignmentCounts(alignment, names), terminal.width))
   return lines
 }
 
-function formatExcerpt(terminal: Terminal, alignment: Alignment, center: number): string[] {
+function formatExcerpt(terminal: Terminal, alignment: RunAlignment, center: number): string[] {
   const lines: string[] = []
   const to = Math.min(alignment.length, center + linesAfter)
   for (let line = Math.max(0, center - linesBefore); line < to; line++) {
@@ -87,33 +94,33 @@ function formatExcerpt(terminal: Terminal, alignment: Alignment, center: number)
 }
 
 /** Formats one line if both rows are equal, and otherwise one line for each run. */
-function formatAlignedLine(terminal: Terminal, alignment: Alignment, line: number): string[] {
+function formatAlignedLine(terminal: Terminal, alignment: RunAlignment, line: number): string[] {
   const { a, b } = alignment
   const rowA = alignment.rowA(line)
   const rowB = alignment.rowB(line)
   const match = alignment.match(line)
-  const width = Math.max(laneWidthOf(a), laneWidthOf(b))
-  const sign = signs[match]
+  const width = Math.max(computeLaneColumnWidth(a), computeLaneColumnWidth(b))
+  const sign = diffLineMarkers[match]
   const text = (side: string, trace: TraceReader, row: number, note = '') => {
     const maxWidth = Math.max(20, terminal.width - width - 54 - note.length)
-    return `  ${sign} ${side}  ${rowText(trace, row, width, maxWidth)}${note}`
+    return `  ${sign} ${side}  ${formatTraceRow(trace, row, width, maxWidth)}${note}`
   }
   switch (match) {
-    case Match.onlyA:
-    case Match.apartA:
-      return [text('A ', a, rowA, formatReorderNote(alignment.mateOfA(rowA), names.b))]
-    case Match.onlyB:
-    case Match.apartB:
-      return [text(' B', b, rowB, formatReorderNote(alignment.mateOfB(rowB), names.a))]
-    case Match.same:
+    case AlignmentMatch.onlyA:
+    case AlignmentMatch.apartA:
+      return [text('A ', a, rowA, formatReorderNote(alignment.matchOfA(rowA), names.b))]
+    case AlignmentMatch.onlyB:
+    case AlignmentMatch.apartB:
+      return [text(' B', b, rowB, formatReorderNote(alignment.matchOfB(rowB), names.a))]
+    case AlignmentMatch.same:
       return [terminal.style('dim', text('AB', a, rowA))]
-    case Match.moved: {
+    case AlignmentMatch.moved: {
       const us = b.time(rowB) - a.time(rowA)
       const note = `  (B ${formatDuration(Math.abs(us))} ${us > 0 ? 'later' : 'earlier'})`
       return [terminal.style('dim', text('AB', a, rowA, note))]
     }
     default: {
-      const note = `  (${differenceWordsOf(alignment.differences(line))})`
+      const note = `  (${formatRowDifferences(alignment.differences(line))})`
       return [text('A ', a, rowA), text(' B', b, rowB, note)]
     }
   }
@@ -123,7 +130,7 @@ function formatReorderNote(mate: number, name: string): string {
   return mate === 0 ? '' : `  (reordered: event ${groupDigits(mate)} in ${name})`
 }
 
-function formatCosts(terminal: Terminal, lines: readonly CostLine[]): string[] {
+function formatCosts(terminal: Terminal, lines: readonly CostTableRow[]): string[] {
   const cells: string[][] = [['Costs', 'A', 'B', 'B − A', '']]
   const heads = new Set<number>()
   let group = ''
@@ -137,36 +144,36 @@ function formatCosts(terminal: Terminal, lines: readonly CostLine[]): string[] {
     const label = line.of === '' ? `${line.label}${unit}` : `${formatCostLabel(line)}${unit}`
     cells.push([
       `    ${label}`,
-      costText(line.a),
-      costText(line.b),
-      differenceText(line),
-      shareText(line),
+      formatCostValue(line.a),
+      formatCostValue(line.b),
+      formatCostDifference(line),
+      formatRelativeCostChange(line),
     ])
   }
-  const [title, ...rest] = table(cells)
+  const [title, ...rest] = formatTextTable(cells)
   return ['', terminal.style('bold', title!), ...rest]
 }
 
 /**
  * A per-service cost is indented below its total. Other costs include their subject in the label.
  */
-function formatCostLabel({ group, label, of }: CostLine): string {
+function formatCostLabel({ group, label, of }: CostTableRow): string {
   if (group === 'Seen by loads' || label === 'Sent') return `${label} ${of}`
   return `  ${of}`
 }
 
-function formatChecks(terminal: Terminal, { a, b }: Compared): string[] {
+function formatChecks(terminal: Terminal, { a, b }: CompareReportData): string[] {
   const all = new Map(
     [...a.done.result.checks, ...b.done.result.checks].map((check) => [check.name, check.kind]),
   )
   if (all.size === 0) return []
-  const lines = ['', terminal.style('bold', `Checks      ${'A'.padEnd(verdictWidth)}  B`)]
+  const lines = ['', terminal.style('bold', `Checks      ${'A'.padEnd(checkResultWidth)}  B`)]
   for (const [name, kind] of all) {
     const [left, right] = [a, b].map((side) => formatCheckResult(terminal, side, name))
     lines.push(`            ${left}  ${right}  ${kind.padEnd(10)} ${name}`)
     for (const [letter, side] of [['A', a] as const, ['B', b] as const]) {
       const check = side.done.result.checks.find((result) => result.name === name)
-      if (check === undefined || !isViolated(check) || check.witness === null) continue
+      if (check === undefined || !isCheckViolated(check) || check.witness === null) continue
       for (const line of wrapText(
         `${letter}: ${check.witness.because}`,
         terminal.width - nameColumn,
@@ -180,7 +187,7 @@ function formatChecks(terminal: Terminal, { a, b }: Compared): string[] {
 
 function formatCheckResult(terminal: Terminal, { done }: ComparedRun, name: string): string {
   const check = done.result.checks.find((result) => result.name === name)
-  return check === undefined ? '–'.padEnd(verdictWidth) : verdictOf(terminal, check)
+  return check === undefined ? '–'.padEnd(checkResultWidth) : verdictOf(terminal, check)
 }
 
 /** One of the two finished runs. */
@@ -196,11 +203,11 @@ export interface ComparedRun {
 }
 
 /** Two runs and their differences. */
-export interface Compared {
+export interface CompareReportData {
   readonly title: string
   readonly a: ComparedRun
   readonly b: ComparedRun
-  readonly divergence: Divergence | null
-  readonly alignment: Alignment
-  readonly costs: readonly CostLine[]
+  readonly divergence: RunDivergence | null
+  readonly alignment: RunAlignment
+  readonly costs: readonly CostTableRow[]
 }

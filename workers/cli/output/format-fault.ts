@@ -1,7 +1,7 @@
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 
 /** Describes a fault for terminal output. */
-export function faultText(fault: Fault): string {
+export function formatFaultForTerminal(fault: Fault): string {
   switch (fault.kind) {
     case 'crash': {
       const { when, restartAfterMs, losesDisk } = fault

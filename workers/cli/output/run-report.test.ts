@@ -1,23 +1,29 @@
 import { expect, test } from 'vitest'
-import { toJson } from '../../../app/formats/json.ts'
+import { stringifyLosslessJson } from '../../../app/formats/json.ts'
 import type { CheckResult, RunDoneReport, RunSpec } from '../../../app/protocol/run.ts'
-import { drawn } from '../../../tests/fixtures/trace.ts'
+import { parseTestTrace } from '../../../tests/fixtures/trace.ts'
 import {
-  checksSection,
-  footer,
-  idleSection,
-  latencySection,
-  problemLine,
-  remarksSection,
-  replayCommand,
-  traceSection,
-  uncaughtSection,
+  formatChecksSection,
+  formatLatencySection,
+  formatProblemLine,
+  formatRerunCommand,
+  formatRunFooter,
+  formatTraceSection,
+  formatUncaughtSection,
+  formatUntriggeredFaultsSection,
+  formatWarningsSection,
 } from './run-report.ts'
-import { figure, groupDigits, span, table, wrapText } from './table.ts'
-import { type Output, Terminal } from './terminal.ts'
-import { excerpt } from './trace-excerpt.ts'
+import {
+  formatElapsedMs,
+  formatSignificantDigits,
+  formatTextTable,
+  groupDigits,
+  wrapText,
+} from './table.ts'
+import { Terminal, type TerminalStream } from './terminal.ts'
+import { selectTraceExcerpt } from './trace-excerpt.ts'
 
-class FakeOutput implements Output {
+class FakeOutput implements TerminalStream {
   text = ''
   isTTY = false
   columns = 120
@@ -85,7 +91,7 @@ const check = (rest: Partial<CheckResult>): CheckResult => {
   return { name: 'all is well', kind: 'always', ...held, ...rest }
 }
 
-const trace = drawn(`
+const trace = parseTestTrace(`
   load shop
   1     order  ready
   1000  shop   send     →order a #2
@@ -102,17 +108,20 @@ const trace = drawn(`
 `)
 
 test('excerpts the rows from the first request without redundant ones if no check failed', () => {
-  expect(excerpt(trace, 0, 40)).toEqual({ rows: [2, 3, 4, 7, 8, 9, 10, 11, 12], centre: 0 })
-  expect(excerpt(trace, 0, 3)).toEqual({ rows: [2, 3, 4], centre: 0 })
-  expect(excerpt(drawn(''), 0, 40)).toEqual({ rows: [], centre: 0 })
+  expect(selectTraceExcerpt(trace, 0, 40)).toEqual({
+    rows: [2, 3, 4, 7, 8, 9, 10, 11, 12],
+    centre: 0,
+  })
+  expect(selectTraceExcerpt(trace, 0, 3)).toEqual({ rows: [2, 3, 4], centre: 0 })
+  expect(selectTraceExcerpt(parseTestTrace(''), 0, 40)).toEqual({ rows: [], centre: 0 })
 })
 
 test('excerpts the request, faults, and neighbors of a witness and prefers earlier rows', () => {
-  const rows = (witness: number, limit: number) => excerpt(trace, witness, limit).rows
+  const rows = (witness: number, limit: number) => selectTraceExcerpt(trace, witness, limit).rows
   expect(rows(5, 40)).toEqual([1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 12])
   expect(rows(11, 3)).toEqual([10, 11, 12])
   expect(rows(9, 4)).toEqual([7, 8, 9, 10])
-  const busy = drawn(
+  const busy = parseTestTrace(
     [
       'load shop',
       '1000 shop send →order a #1',
@@ -126,13 +135,15 @@ test('excerpts the request, faults, and neighbors of a witness and prefers earli
   // The excerpt has the request (row 1), the crash (row 32), and eight rows on each side of the
   // witness.
   const near = Array.from({ length: 17 }, (_, i) => 55 + i)
-  expect(excerpt(busy, 63, 40)).toEqual({ rows: [1, 32, ...near], centre: 63 })
+  expect(selectTraceExcerpt(busy, 63, 40)).toEqual({ rows: [1, 32, ...near], centre: 63 })
 })
 
 test('centers the excerpt on the first fault if the witness is the end of the run', () => {
-  expect(excerpt(trace, 12, 3)).toEqual({ rows: [8, 9, 10], centre: 9 })
-  const calm = drawn('load shop\n1000 shop send →order a #1\n1100 order receive →shop a <1 #1')
-  expect(excerpt(calm, 2, 40)).toEqual({ rows: [1, 2], centre: 2 })
+  expect(selectTraceExcerpt(trace, 12, 3)).toEqual({ rows: [8, 9, 10], centre: 9 })
+  const calm = parseTestTrace(
+    'load shop\n1000 shop send →order a #1\n1100 order receive →shop a <1 #1',
+  )
+  expect(selectTraceExcerpt(calm, 2, 40)).toEqual({ rows: [1, 2], centre: 2 })
 })
 
 test('shows the trace around the first failed check', () => {
@@ -140,7 +151,7 @@ test('shows the trace around the first failed check', () => {
     check({ kind: 'sometimes', held: false }),
     check({ held: false, witness: { event: 11, because: 'it was lost' } }),
   ])
-  expect(`\n${traceSection(plain(), trace, done).join('\n')}\n`).toMatchInlineSnapshot(`
+  expect(`\n${formatTraceSection(plain(), trace, done).join('\n')}\n`).toMatchInlineSnapshot(`
     "
 
     Trace around event 11 (10 of 12 events)
@@ -159,7 +170,7 @@ test('shows the trace around the first failed check', () => {
 })
 
 test('shows each check result with a symbol, a label, and its witness', () => {
-  const lines = checksSection(
+  const lines = formatChecksSection(
     plain(),
     trace,
     finished([
@@ -201,11 +212,11 @@ test('formats latencies, uncaught errors, warnings, and the footer', () => {
   const remarks = [{ message: 'It waits.', file: 'order.ts', line: 5, service: 'order' }]
   const done = finished([], { uncaught: [problem], idleFaults, remarks, truncated: true })
   const lines = [
-    ...latencySection(terminal, done),
-    ...uncaughtSection(terminal, done),
-    ...idleSection(terminal, done),
-    ...remarksSection(terminal, done),
-    ...footer(terminal, done, 'npm run orrery -- run outbox'),
+    ...formatLatencySection(terminal, done),
+    ...formatUncaughtSection(terminal, done),
+    ...formatUntriggeredFaultsSection(terminal, done),
+    ...formatWarningsSection(terminal, done),
+    ...formatRunFooter(terminal, done, 'npm run orrery -- run outbox'),
   ]
   expect(`\n${lines.join('\n')}\n`).toMatchInlineSnapshot(`
     "
@@ -228,10 +239,10 @@ test('formats latencies, uncaught errors, warnings, and the footer', () => {
     "
   `)
   expect(
-    problemLine({ code: 'boot', message: 'At order.ts:3: no.', file: 'order.ts', line: 3 }),
+    formatProblemLine({ code: 'boot', message: 'At order.ts:3: no.', file: 'order.ts', line: 3 }),
   ).toBe('At order.ts:3: no.')
   const place = { file: 'order.ts', line: 3, column: 9 }
-  expect(problemLine({ code: 'syntax', message: 'order.ts, line 3: no.', ...place })).toBe(
+  expect(formatProblemLine({ code: 'syntax', message: 'order.ts, line 3: no.', ...place })).toBe(
     'order.ts:3:9: no.',
   )
 })
@@ -239,30 +250,29 @@ test('formats latencies, uncaught errors, warnings, and the footer', () => {
 test('quotes the command that reproduces a run for the shell', () => {
   const crash = { kind: 'crash', target: 'order', when: { side: 'after', call: 12 } } as const
   expect(
-    replayCommand({ ...spec, knobs: { mode: "it's" } }, { code: '/tmp/a b', faults: [crash] }),
+    formatRerunCommand({ ...spec, knobs: { mode: "it's" } }, { code: '/tmp/a b', faults: [crash] }),
   ).toBe(
     'npm run orrery -- run outbox --variant naive --scenario crash --seed 7 ' +
       `--set 'mode=it'\\''s' --fault '${JSON.stringify(crash)}' --code '/tmp/a b'`,
   )
-  expect(replayCommand({ ...spec, variant: 'pattern', knobs: {} }, { code: null })).toBe(
+  expect(formatRerunCommand({ ...spec, variant: 'pattern', knobs: {} }, { code: null })).toBe(
     'npm run orrery -- run outbox --scenario crash --seed 7',
   )
 })
 
 test('formats numbers with significant digits and thousands separators', () => {
-  expect([0, 0.4123, 4.256, 12.34, 812.4, 12_345.6, Number.NaN].map(figure)).toEqual([
-    '0',
-    '0.412',
-    '4.26',
-    '12.3',
-    '812',
-    '12,346',
-    '–',
+  expect(
+    [0, 0.4123, 4.256, 12.34, 812.4, 12_345.6, Number.NaN].map(formatSignificantDigits),
+  ).toEqual(['0', '0.412', '4.26', '12.3', '812', '12,346', '–'])
+  expect([5, 412.4, 2_500, 20_000].map(formatElapsedMs)).toEqual([
+    '5 ms',
+    '412 ms',
+    '2.50 s',
+    '20 s',
   ])
-  expect([5, 412.4, 2_500, 20_000].map(span)).toEqual(['5 ms', '412 ms', '2.50 s', '20 s'])
   expect(groupDigits(1_234_567)).toBe('1,234,567')
   expect(
-    table([
+    formatTextTable([
       ['a', '1'],
       ['long', '22'],
     ]),
@@ -271,7 +281,7 @@ test('formats numbers with significant digits and thousands separators', () => {
 })
 
 test('serializes big integers and dates as JSON', () => {
-  expect(toJson({ big: 12n, huge: 2n ** 60n, at: new Date(0) })).toBe(
+  expect(stringifyLosslessJson({ big: 12n, huge: 2n ** 60n, at: new Date(0) })).toBe(
     '{"big":12,"huge":"1152921504606846976","at":"1970-01-01T00:00:00.000Z"}',
   )
 })

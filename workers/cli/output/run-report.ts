@@ -2,22 +2,28 @@
 
 import {
   type CheckResult,
-  isViolated,
+  getCheckResultLabel,
+  isCheckViolated,
   type MetricTotal,
-  type Problem,
   type RunDoneReport,
+  type RunProblem,
   type RunSpec,
-  verdictWord,
 } from '../../../app/protocol/run.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { laneWidthOf, rowText } from '../../../app/trace/text/format-trace.ts'
+import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { formatTime } from '../../../app/trace/text/format-value.ts'
-import { orrery } from '../program-name.ts'
-import { faultText } from './format-fault.ts'
-import { figure, groupDigits, span, table, wrapText } from './table.ts'
+import { cliCommandPrefix } from '../program-name.ts'
+import { formatFaultForTerminal } from './format-fault.ts'
+import {
+  formatElapsedMs,
+  formatSignificantDigits,
+  formatTextTable,
+  groupDigits,
+  wrapText,
+} from './table.ts'
 import type { Terminal } from './terminal.ts'
-import { excerpt } from './trace-excerpt.ts'
+import { selectTraceExcerpt } from './trace-excerpt.ts'
 
 /** The maximum number of trace rows in the report. */
 const maxTraceRows = 40
@@ -27,16 +33,16 @@ const nameColumn = 30
 const maxLatencyRows = 16
 
 /** Returns a location such as `services/order.ts:12:5`, or an empty string. */
-export function placeOf(problem: Problem): string {
+export function formatProblemLocation(problem: RunProblem): string {
   if (problem.file === undefined) return ''
   const { file, line, column } = problem
   return [file, line, column].filter((part) => part !== undefined).join(':')
 }
 
 /** Formats a problem as its location followed by its message. */
-export function problemLine(problem: Problem): string {
+export function formatProblemLine(problem: RunProblem): string {
   const { file, line, message } = problem
-  const place = placeOf(problem)
+  const place = formatProblemLocation(problem)
   if (place === '' || message.includes(place)) return message
   // Compiler messages already start with their location, which is removed to avoid repeating it.
   const locationPrefix = `${file}, line ${line}: `
@@ -44,37 +50,37 @@ export function problemLine(problem: Problem): string {
 }
 
 /** Formats the heading that identifies a run. */
-export function titleLine(terminal: Terminal, title: string, spec: RunSpec): string {
+export function formatRunTitle(terminal: Terminal, title: string, spec: RunSpec): string {
   const own = spec.code === undefined ? '' : ' with your code'
   const rest = ` · ${spec.variant}${own} · ${spec.scenario} · seed ${spec.seed}`
   return `${terminal.style('bold', title)}${terminal.style('dim', rest)}`
 }
 
 /** Formats the rows around the first failed check or the error, or otherwise the first requests. */
-export function traceSection(
+export function formatTraceSection(
   terminal: Terminal,
   trace: TraceReader,
   done: RunDoneReport,
 ): string[] {
   const { checks, error } = done.result
-  const failed = checks.find((check) => isViolated(check) && (check.witness?.event ?? 0) > 0)
+  const failed = checks.find((check) => isCheckViolated(check) && (check.witness?.event ?? 0) > 0)
   const witness = failed?.witness?.event ?? error?.event ?? 0
-  const { rows, centre } = excerpt(trace, witness, maxTraceRows)
+  const { rows, centre } = selectTraceExcerpt(trace, witness, maxTraceRows)
   if (rows.length === 0) return []
-  const width = laneWidthOf(trace)
+  const width = computeLaneColumnWidth(trace)
   const about = centre > 0 ? `around event ${groupDigits(centre)}` : 'from the first request'
   const heading = `Trace ${about} (${rows.length} of ${groupDigits(trace.count)} events)`
   const lines = ['', terminal.style('bold', heading)]
   for (const row of rows) {
     const maxWidth = Math.max(20, terminal.width - width - 50)
-    const line = rowText(trace, row, width, maxWidth).slice(0, terminal.width)
+    const line = formatTraceRow(trace, row, width, maxWidth).slice(0, terminal.width)
     lines.push(row === centre ? terminal.style('red', line) : line)
   }
   return lines
 }
 
 /** Formats every check with its result and witness. */
-export function checksSection(
+export function formatChecksSection(
   terminal: Terminal,
   trace: TraceReader,
   done: RunDoneReport,
@@ -83,7 +89,9 @@ export function checksSection(
   if (checks.length === 0) return []
   const lines = ['', terminal.style('bold', 'Checks')]
   for (const check of checks) {
-    lines.push(`  ${verdict(terminal, check)}  ${check.kind.padEnd(10)} ${check.name}`)
+    lines.push(
+      `  ${formatCheckResultCell(terminal, check)}  ${check.kind.padEnd(10)} ${check.name}`,
+    )
     const { witness, count } = check
     if (witness === null || (check.held && check.kind !== 'sometimes')) continue
     const at = check.judged && witness.event > 0 && witness.event <= trace.count
@@ -101,7 +109,7 @@ export function checksSection(
 }
 
 /** The width of the longest result label. */
-export const verdictWidth = '○ not evaluated'.length
+export const checkResultWidth = '○ not evaluated'.length
 
 const resultLabels = {
   held: 'passed',
@@ -112,22 +120,28 @@ const resultLabels = {
 } as const
 
 /** Formats a check result with its symbol and color, padded to a fixed width. */
-export function verdict(terminal: Terminal, check: CheckResult): string {
+export function formatCheckResultCell(terminal: Terminal, check: CheckResult): string {
   const [sign, color] = check.held
     ? (['✓', 'green'] as const)
-    : isViolated(check)
+    : isCheckViolated(check)
       ? (['✗', 'red'] as const)
       : (['○', 'yellow'] as const)
-  return terminal.style(color, `${sign} ${resultLabels[verdictWord(check)]}`.padEnd(verdictWidth))
+  return terminal.style(
+    color,
+    `${sign} ${resultLabels[getCheckResultLabel(check)]}`.padEnd(checkResultWidth),
+  )
 }
 
 /** Formats the percentiles of every latency metric. */
-export function latencySection(terminal: Terminal, done: RunDoneReport): string[] {
+export function formatLatencySection(terminal: Terminal, done: RunDoneReport): string[] {
   const timed = Object.entries(done.result.metrics).filter(([, total]) => total.p50 !== undefined)
   if (timed.length === 0) return []
   const shown = timed.slice(0, maxLatencyRows)
   const heading = ['Latency (ms)', 'count', 'rate/s', 'P50', 'P95', 'P99', 'P99.9', 'max']
-  const lines = table([heading, ...shown.map(([name, total]) => latencyCells(name, total))])
+  const lines = formatTextTable([
+    heading,
+    ...shown.map(([name, total]) => latencyCells(name, total)),
+  ])
   const omitted = timed.length - shown.length
   return [
     '',
@@ -140,29 +154,36 @@ export function latencySection(terminal: Terminal, done: RunDoneReport): string[
 function latencyCells(name: string, total: MetricTotal): string[] {
   const { count, rate, p50, p95, p99, p999, max } = total
   const percentiles = [p50, p95, p99, p999, max].map((value) =>
-    value === undefined ? '' : figure(value),
+    value === undefined ? '' : formatSignificantDigits(value),
   )
-  return [`  ${name}`, groupDigits(count), figure(rate), ...percentiles]
+  return [`  ${name}`, groupDigits(count), formatSignificantDigits(rate), ...percentiles]
 }
 
 /** Formats the uncaught errors that did not end the run. */
-export function uncaughtSection(terminal: Terminal, { result }: RunDoneReport): string[] {
+export function formatUncaughtSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const { uncaught } = result
   const heading = uncaught.length === 1 ? 'Uncaught error' : `${uncaught.length} uncaught errors`
-  return formatShortSection(terminal, heading, uncaught.map(problemLine))
+  return formatShortSection(terminal, heading, uncaught.map(formatProblemLine))
 }
 
 /**
  * Formats the faults that did not trigger, because passing checks prove nothing about those faults.
  */
-export function idleSection(terminal: Terminal, { result }: RunDoneReport): string[] {
+export function formatUntriggeredFaultsSection(
+  terminal: Terminal,
+  { result }: RunDoneReport,
+): string[] {
   const { idleFaults } = result
   const heading = idleFaults.length === 1 ? '1 fault' : `${idleFaults.length} faults`
-  return formatShortSection(terminal, `${heading} not triggered`, idleFaults.map(faultText))
+  return formatShortSection(
+    terminal,
+    `${heading} not triggered`,
+    idleFaults.map(formatFaultForTerminal),
+  )
 }
 
 /** Formats the warnings about behavior that would differ on real servers. */
-export function remarksSection(terminal: Terminal, { result }: RunDoneReport): string[] {
+export function formatWarningsSection(terminal: Terminal, { result }: RunDoneReport): string[] {
   const lines = result.remarks.map(({ file, line, message }) => `${file}:${line}: ${message}`)
   return formatShortSection(terminal, 'Warnings', lines)
 }
@@ -184,13 +205,17 @@ function formatShortSection(
 }
 
 /** Formats the duration, the fingerprint, and the command that reproduces the run. */
-export function footer(terminal: Terminal, done: RunDoneReport, command: string): string[] {
+export function formatRunFooter(
+  terminal: Terminal,
+  done: RunDoneReport,
+  command: string,
+): string[] {
   const { fingerprint, virtualMs, wallMs, events, truncated, host } = done.result
   const cut = truncated ? ', truncated' : ''
   const isMeasured = host === 'threads'
   const time = isMeasured
-    ? `${span(virtualMs)} measured on this machine (not deterministic)`
-    : `${span(virtualMs)} of virtual time in ${span(wallMs)}`
+    ? `${formatElapsedMs(virtualMs)} measured on this machine (not deterministic)`
+    : `${formatElapsedMs(virtualMs)} of virtual time in ${formatElapsedMs(wallMs)}`
   const size = `${time}, ${groupDigits(events)} events${cut}`
   return [
     '',
@@ -201,25 +226,25 @@ export function footer(terminal: Terminal, done: RunDoneReport, command: string)
 }
 
 /** Returns the shell command that reproduces a run. */
-export function replayCommand(
+export function formatRerunCommand(
   spec: RunSpec,
   options: { code: string | null; faults?: readonly Fault[] },
 ): string {
-  const parts = [`${orrery} run`, spec.lab.id]
+  const parts = [`${cliCommandPrefix} run`, spec.lab.id]
   if (spec.variant !== 'pattern') parts.push('--variant', spec.variant)
   parts.push('--scenario', spec.scenario, '--seed', String(spec.seed))
   for (const [id, value] of Object.entries(spec.knobs))
-    parts.push('--set', quoted(`${id}=${value}`))
+    parts.push('--set', quoteShellArg(`${id}=${value}`))
   if (spec.host === 'threads') parts.push('--host', 'threads')
   if (spec.withoutScenarioFaults) parts.push('--no-scenario-faults')
   if (spec.exercise !== undefined) parts.push('--exercise', spec.exercise)
   const faults = [...(spec.faults ?? []), ...(options.faults ?? [])]
-  for (const fault of faults) parts.push('--fault', quoted(JSON.stringify(fault)))
-  if (options.code !== null) parts.push('--code', quoted(options.code))
+  for (const fault of faults) parts.push('--fault', quoteShellArg(JSON.stringify(fault)))
+  if (options.code !== null) parts.push('--code', quoteShellArg(options.code))
   return parts.join(' ')
 }
 
 /** Quotes text so that a shell reads it as one argument. */
-export function quoted(text: string): string {
+export function quoteShellArg(text: string): string {
   return /^[\w./=:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }

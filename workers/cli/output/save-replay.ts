@@ -1,21 +1,21 @@
 import type { RunDoneReport, RunSpec } from '../../../app/protocol/run.ts'
-import { replayOf, writeReplay } from '../../../app/replay/replay.ts'
-import { packedRows } from '../../../app/replay/rows-codec.ts'
+import { createReplay, serializeReplay } from '../../../app/replay/replay.ts'
+import { encodeReplayRows } from '../../../app/replay/rows-codec.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { writeWhole } from './write-file.ts'
+import { writeFileFromPieces } from './write-file.ts'
 
 /** Saves a run as a replay file, including its rows if they fit. Returns a status message. */
-export async function saveReplay(
+export async function saveReplayFile(
   file: string,
   spec: RunSpec,
   trace: TraceReader,
   { result, batches }: RunDoneReport,
 ): Promise<string> {
-  const replay = replayOf(spec, { ...result, batches })
+  const replay = createReplay(spec, { ...result, batches })
   if (typeof replay === 'string') return `${file} was not written: ${replay}`
   const isWhole = trace.count === result.events
-  const rows = isWhole ? await packedRows(trace) : []
-  const replaced = await writeWhole(file, [writeReplay({ ...replay, rows })])
+  const rows = isWhole ? await encodeReplayRows(trace) : []
+  const replaced = await writeFileFromPieces(file, [serializeReplay({ ...replay, rows })])
   const what = rows.length > 0 ? 'events included' : 'events omitted because the trace is too large'
   return `saved        ${file} (${what}${replaced ? '; replaced the existing file' : ''})`
 }

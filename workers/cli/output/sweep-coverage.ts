@@ -1,15 +1,15 @@
 /** Formats what a sweep tried and what it did not try for the terminal. */
 import type {
-  SkipReason,
   SweepCoverage,
   SweepMode,
   SweepResult,
+  SweepSkipReason,
 } from '../../../app/protocol/sweep.ts'
 import { groupBy } from '../../../app/sweep/sampling.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import { groupDigits, table, wrapText } from './table.ts'
+import { formatTextTable, groupDigits, wrapText } from './table.ts'
 
-const reasons: Readonly<Record<SkipReason, string>> = {
+const reasons: Readonly<Record<SweepSkipReason, string>> = {
   'not-selected': 'excluded by --services',
   'calls-only': 'excluded by --crashes calls, which crashes only at SDK calls',
   'never-started': 'never started',
@@ -21,7 +21,7 @@ const reasons: Readonly<Record<SkipReason, string>> = {
 }
 
 /** Returns the sections "Tried" and "Not tried", or nothing if the sweep could not start. */
-export function coverageLines(mode: SweepMode, result: SweepResult, width: number): string[] {
+export function formatSweepCoverage(mode: SweepMode, result: SweepResult, width: number): string[] {
   const { coverage, schedules, error, limited } = result
   if (coverage === undefined) return []
   if (schedules === 0 && error !== null && error.code !== 'stopped') return []
@@ -59,7 +59,7 @@ function targetTable({ targets, faultsPerRun }: SweepCoverage): string[] {
         ? pluralize(runs, 'run')
         : `${groupDigits(runs)} of ${pluralize(points, 'point')}`,
     ])
-  return rows.length === 0 ? [] : table(rows)
+  return rows.length === 0 ? [] : formatTextTable(rows)
 }
 
 function describeNotTried(coverage: SweepCoverage, isSample: boolean): string[] {

@@ -4,7 +4,7 @@
  * Formats a number with about three significant digits and thousands separators: `0.412`, `12.3`,
  * `1,204`.
  */
-export function figure(value: number): string {
+export function formatSignificantDigits(value: number): string {
   if (!Number.isFinite(value)) return '–'
   const size = Math.abs(value)
   const digits = size >= 100 || Number.isInteger(value) ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : 3
@@ -19,12 +19,14 @@ export function groupDigits(value: number | string): string {
 }
 
 /** Formats a duration, such as `412 ms`, `2.50 s`, or `20 s`. */
-export function span(ms: number): string {
-  return ms < 1_000 ? `${figure(Math.round(ms))} ms` : `${figure(Math.round(ms / 10) / 100)} s`
+export function formatElapsedMs(ms: number): string {
+  return ms < 1_000
+    ? `${formatSignificantDigits(Math.round(ms))} ms`
+    : `${formatSignificantDigits(Math.round(ms / 10) / 100)} s`
 }
 
 /** Aligns rows of cells, with the first column on the left and the others on the right. */
-export function table(rows: readonly (readonly string[])[], gap = '   '): string[] {
+export function formatTextTable(rows: readonly (readonly string[])[], gap = '   '): string[] {
   const widths: number[] = []
   for (const row of rows) {
     for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, cell.length)

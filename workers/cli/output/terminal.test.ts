@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { type Output, Terminal } from './terminal.ts'
+import { Terminal, type TerminalStream } from './terminal.ts'
 
-class FakeOutput implements Output {
+class FakeOutput implements TerminalStream {
   pieces: string[] = []
   isTTY: boolean
   columns = 40

@@ -1,5 +1,5 @@
 /** The parts of a writable stream that {@link Terminal} uses. */
-export interface Output {
+export interface TerminalStream {
   write(text: string): boolean
   once(event: 'drain', listener: () => void): unknown
   readonly isTTY?: boolean
@@ -7,8 +7,15 @@ export interface Output {
 }
 
 /** Styles apply only if stdout is a terminal. */
-export type Style = 'bold' | 'dim' | 'red' | 'green' | 'yellow' | 'cyan'
-const codes: Record<Style, number> = { bold: 1, dim: 2, red: 31, green: 32, yellow: 33, cyan: 36 }
+export type TerminalStyle = 'bold' | 'dim' | 'red' | 'green' | 'yellow' | 'cyan'
+const codes: Record<TerminalStyle, number> = {
+  bold: 1,
+  dim: 2,
+  red: 31,
+  green: 32,
+  yellow: 33,
+  cyan: 36,
+}
 
 /** The delay before a progress line first appears. */
 const progressAfterMs = 300
@@ -16,15 +23,15 @@ const progressEveryMs = 100
 
 /** Writes results to stdout and all other messages to stderr. */
 export class Terminal {
-  readonly #out: Output
-  readonly #error: Output
+  readonly #out: TerminalStream
+  readonly #error: TerminalStream
   readonly #useColor: boolean
   #progressLine: string | null = null
   #clearProgress: (() => void) | null = null
 
   constructor(
-    out: Output,
-    error: Output,
+    out: TerminalStream,
+    error: TerminalStream,
     environment: Readonly<Record<string, string | undefined>>,
   ) {
     this.#out = out
@@ -39,7 +46,7 @@ export class Terminal {
   }
 
   /** Applies a style, or returns the text unchanged if color is disabled. */
-  style(style: Style, text: string): string {
+  style(style: TerminalStyle, text: string): string {
     return this.#useColor ? `\x1b[${codes[style]}m${text}\x1b[0m` : text
   }
 
@@ -51,7 +58,7 @@ export class Terminal {
   }
 
   /** Writes a line to stderr. */
-  tell(line: string): void {
+  printError(line: string): void {
     this.#eraseProgress()
     this.#error.write(`${line}\n`)
   }

@@ -38,7 +38,7 @@ const redundantKinds = new Set<number>([
 const neighborCount = 8
 
 /** The selected rows, and the row on which they are centered (0 if there is none). */
-export interface Excerpt {
+export interface TraceExcerpt {
   readonly rows: readonly number[]
   readonly centre: number
 }
@@ -48,7 +48,11 @@ export interface Excerpt {
  * the faults during that request. A witness at the end of the run is uninformative, so the first
  * fault replaces it. If `witness` is 0, the rows start at the first request.
  */
-export function excerpt(trace: TraceReader, witness: number, limit: number): Excerpt {
+export function selectTraceExcerpt(
+  trace: TraceReader,
+  witness: number,
+  limit: number,
+): TraceExcerpt {
   if (trace.count === 0) return { rows: [], centre: 0 }
   const center = witness >= trace.count ? findFirstFault(trace) || trace.count : witness
   if (center <= 0) return { rows: findOpeningRows(trace, limit), centre: 0 }

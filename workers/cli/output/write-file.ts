@@ -19,7 +19,7 @@ import { UsageError } from '../args/parse.ts'
  * Throws a {@link UsageError} if the file cannot be written, so that the command fails before the
  * run starts.
  */
-export function checkFile(file: string, flag = '-o'): void {
+export function assertWritableFile(file: string, flag = '-o'): void {
   const folder = path.dirname(path.resolve(file))
   if (!existsSync(folder))
     throw new UsageError(`Cannot write the file because the folder ${folder} does not exist.`)
@@ -30,7 +30,7 @@ export function checkFile(file: string, flag = '-o'): void {
 }
 
 /** Ensures that a writable folder exists. Throws a {@link UsageError} if its parent is missing. */
-export function makeFolder(folder: string): void {
+export function ensureWritableFolder(folder: string): void {
   if (existsSync(folder)) {
     if (!statSync(folder).isDirectory()) {
       throw new UsageError(`${folder} is a file, but --csv requires a folder.`)
@@ -58,7 +58,10 @@ function withWriteAccess(folder: string, operation: () => void): void {
  * Writes a file atomically, so that no partial file remains even if the disk is full. Returns
  * whether an existing file was replaced.
  */
-export async function writeWhole(file: string, pieces: Iterable<string>): Promise<boolean> {
+export async function writeFileFromPieces(
+  file: string,
+  pieces: Iterable<string>,
+): Promise<boolean> {
   const temporary = `${file}.${randomBytes(4).toString('hex')}.tmp`
   try {
     await pipeline(Readable.from(pieces), createWriteStream(temporary))

@@ -1,21 +1,21 @@
 /** Tests the actor on a real embedded database: ordering, transactions, crashes, and costs. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
-let database: Database
-let scheduler: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
 let sessionA: DbSession
 let sessionB: DbSession
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
-  scheduler = new Timeline(database, { owners: new Map([['stock', 'warehouse']]) })
-  state = scheduler.prepared(database, {
+  database = await bootPostgres(await loadTestPostgresImage())
+  scheduler = new TestDatabaseScheduler(database, { owners: new Map([['stock', 'warehouse']]) })
+  state = scheduler.prepare(database, {
     order: `create table orders (id int primary key, item text not null default 'tea');
       create table lines (id int references orders deferrable initially deferred)`,
   })
@@ -41,7 +41,7 @@ test('executes one statement at a time in arrival order', () => {
     '2.0 order#2: select count(*)::int as n from orders → 1 (0.2)',
     '2.2 order#1: insert into orders values ($1) → 23505 (0.2)',
   ])
-  scheduler.actor.assertQuiet()
+  scheduler.actor.assertNotStuck()
 })
 
 test('holds the connection for a whole transaction and charges for the commit', () => {
@@ -73,7 +73,7 @@ test('discards changes on rollback', () => {
     [3, 'rollback'],
   ])
   scheduler.run()
-  expect(scheduler.ask(sessionB, count)).toEqual([{ n: 0 }])
+  expect(scheduler.query(sessionB, count)).toEqual([{ n: 0 }])
 })
 
 // A disconnect arrives after everything that the instance sent before it.
@@ -95,7 +95,7 @@ test('drops a queued transaction when its instance crashes', () => {
   expect(jobs[0]!.isAnswered).toBe(false)
   // The standalone statement had already been sent, so it runs.
   expect(standalone.executedMs).toBe(5.2)
-  scheduler.actor.assertQuiet()
+  scheduler.actor.assertNotStuck()
 })
 
 test('rolls back an open transaction and drops its waiting statement on a crash', () => {
@@ -116,8 +116,8 @@ test('rolls back an open transaction and drops its waiting statement on a crash'
   expect(transaction.state).toBe('over')
   expect(jobs[2]!.executedMs).toBe(-1)
   expect(late.transaction.state).toBe('over')
-  expect(scheduler.ask(sessionB, count)).toEqual([{ n: 0 }])
-  scheduler.actor.assertQuiet()
+  expect(scheduler.query(sessionB, count)).toEqual([{ n: 0 }])
+  scheduler.actor.assertNotStuck()
 })
 
 test('keeps a commit that executed before the crash but was not acknowledged', () => {
@@ -129,7 +129,7 @@ test('keeps a commit that executed before the crash but was not acknowledged', (
   scheduler.crash(3.5, sessionA)
   scheduler.run()
   expect(jobs[2]!.error).toBeNull()
-  expect(scheduler.ask(sessionB, count)).toEqual([{ n: 1 }])
+  expect(scheduler.query(sessionB, count)).toEqual([{ n: 1 }])
 })
 
 test('explains that a statement is waiting for its own transaction', () => {
@@ -149,17 +149,17 @@ test('explains that a statement is waiting for its own transaction', () => {
     `${where}, its own: inside that body, work without a second db.transaction`,
   )
   expect(actor.waitingFor(other)).toBe(`${where}, which order#1 has not ended`)
-  actor.giveUp(outsideTransaction)
+  actor.failWaitingJob(outsideTransaction)
   expect(outsideTransaction.isAnswered).toBe(true)
   expect(outsideTransaction.error).toMatchObject({
     code: '55P03',
     message: expect.stringContaining(where),
   })
-  actor.giveUp(second.jobs[0]!)
+  actor.failWaitingJob(second.jobs[0]!)
   expect(second.transaction.state).toBe('over')
   scheduler.transaction(sessionA, 12, [])
   expect(actor.waiting()).toEqual([other])
-  expect(() => actor.giveUp(outsideTransaction)).toThrow()
+  expect(() => actor.failWaitingJob(outsideTransaction)).toThrow()
 })
 
 test('identifies the statement that a job is waiting for', () => {
@@ -182,14 +182,14 @@ test('fails an assertion if a crashed instance holds the connection', () => {
   scheduler.transaction(sessionA, 12, [[1, 'begin']])
   scheduler.run()
   sessionA.isOpen = false
-  expect(() => scheduler.actor.assertQuiet()).toThrow('the dead order#1 holds the database')
+  expect(() => scheduler.actor.assertNotStuck()).toThrow('the dead order#1 holds the database')
 })
 
 // The transaction status comes from ReadyForQuery.
 test('rejects statements that begin or end a transaction', () => {
   const rejected = ['begin', 'START TRANSACTION', 'commit', '/* a */ rollback', 'begin; select 1']
   for (const sql of rejected)
-    expect(scheduler.ask(sessionA, sql)).toMatch(/^0A000 .*use db\.transaction$/)
+    expect(scheduler.query(sessionA, sql)).toMatch(/^0A000 .*use db\.transaction$/)
   const { transaction, jobs } = scheduler.transaction(sessionA, 12, [
     [10, 'begin'],
     [11, insert, [1]],
@@ -200,7 +200,7 @@ test('rejects statements that begin or end a transaction', () => {
   expect(jobs[2]!.error).toMatchObject({ code: '2D000' })
   expect(jobs[3]!.error).toBeNull()
   expect(transaction.state).toBe('over')
-  expect(scheduler.ask(sessionA, count)).toEqual([{ n: 1 }])
+  expect(scheduler.query(sessionA, count)).toEqual([{ n: 1 }])
 })
 
 test('reports an error for a commit after a failed statement', () => {
@@ -220,7 +220,7 @@ test('reports an error for a commit after a failed statement', () => {
     '25P02',
   ])
   expect(jobs[4]!.error?.message).toContain('rolled it back')
-  expect(scheduler.ask(sessionA, count)).toEqual([{ n: 0 }])
+  expect(scheduler.query(sessionA, count)).toEqual([{ n: 0 }])
 })
 
 test('fails a commit that violates a deferred constraint', () => {
@@ -231,8 +231,8 @@ test('fails a commit that violates a deferred constraint', () => {
   ])
   scheduler.run()
   expect(jobs[2]!.error).toMatchObject({ code: '23503', table: 'lines' })
-  scheduler.actor.assertQuiet()
-  expect(scheduler.ask(sessionA, 'select * from lines')).toEqual([])
+  scheduler.actor.assertNotStuck()
+  expect(scheduler.query(sessionA, 'select * from lines')).toEqual([])
 })
 
 test('rejects statements that follow the end of their transaction, before other jobs run', () => {

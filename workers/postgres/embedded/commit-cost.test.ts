@@ -1,10 +1,10 @@
 /** Tests which statements are charged for a commit, and the effect of VACUUM. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 const commitUs = 800
 const migration = `
@@ -13,15 +13,15 @@ const migration = `
   create function put() returns void language sql as 'insert into t values (0)';
   create procedure put_too() language sql as 'insert into t values (0)'`
 
-let database: Database
-let scheduler: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
 let session: DbSession
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
-  scheduler = new Timeline(database, { costs: { statementUs: 0, rowUs: 0, commitUs } })
-  state = scheduler.prepared(database, { order: migration })
+  database = await bootPostgres(await loadTestPostgresImage())
+  scheduler = new TestDatabaseScheduler(database, { costs: { statementUs: 0, rowUs: 0, commitUs } })
+  state = scheduler.prepare(database, { order: migration })
 })
 beforeEach(() => {
   scheduler.restart(database, state)
@@ -60,18 +60,18 @@ test.each([
 })
 
 test('does not charge a read for the catalog changes of a session switch', () => {
-  scheduler.ask(session, 'create temp table mine (v int)')
+  scheduler.query(session, 'create temp table mine (v int)')
   const read = scheduler.send(10, new DbSession('order', 'order#2'), 'select count(*) from t')
   scheduler.run()
   expect(read.costUs).toBe(0)
 })
 
 test.each(['none', 'migrate'] as const)('VACUUM marks pages as all-visible (%s)', (control) => {
-  scheduler.ask(session, 'insert into t select generate_series(2001, 4000)')
+  scheduler.query(session, 'insert into t select generate_series(2001, 4000)')
   scheduler.send(10, session, 'vacuum analyze t', [], { control })
   scheduler.run()
   const sql = "select relpages, relallvisible from pg_class where relname = 't'"
-  expect(scheduler.ask(session, sql)).toEqual([{ relpages: 18, relallvisible: 18 }])
+  expect(scheduler.query(session, sql)).toEqual([{ relpages: 18, relallvisible: 18 }])
 })
 
 test('VACUUM among the other statements of a migration fails with an explanation', () => {

@@ -2,10 +2,10 @@
  * Unpacks a database's data directory from a tar archive. PGlite can do this itself, but it copies
  * the data five times, which took a third of the startup time.
  */
-import type { FileNode, PostgresModule } from './pglite-types.ts'
+import type { EmscriptenFileNode, PostgresModule } from './pglite-types.ts'
 
 /** An entry of a tar archive. `at` is the offset of its header. */
-export interface Entry {
+export interface TarEntry {
   readonly at: number
   readonly name: string
   readonly isFolder: boolean
@@ -18,7 +18,7 @@ const header = { nameEnd: 100, size: 124, sizeEnd: 135, type: 156 }
 const folderType = '5'
 
 /** Yields the entries of a tar archive in order. */
-export function* entriesOf(tar: Uint8Array): Generator<Entry> {
+export function* readTarEntries(tar: Uint8Array): Generator<TarEntry> {
   const readString = (from: number, to: number) => {
     const bytes = tar.subarray(from, to)
     const end = bytes.indexOf(0)
@@ -45,9 +45,13 @@ const fileMode = 0o100666
  * Unpacks an archive into `root` without modifying the archive. Nodes are created directly in their
  * directory, because opening a thousand files by path takes three times as long.
  */
-export function unpack(image: Uint8Array, { FS, MEMFS }: PostgresModule, root: string): void {
-  const folders = new Map<string, FileNode>()
-  const getFolder = (path: string): FileNode => {
+export function unpackDataDirectory(
+  image: Uint8Array,
+  { FS, MEMFS }: PostgresModule,
+  root: string,
+): void {
+  const folders = new Map<string, EmscriptenFileNode>()
+  const getFolder = (path: string): EmscriptenFileNode => {
     let folder = folders.get(path)
     if (folder === undefined) {
       FS.mkdirTree(path)
@@ -57,7 +61,7 @@ export function unpack(image: Uint8Array, { FS, MEMFS }: PostgresModule, root: s
     return folder
   }
   getFolder(root)
-  for (const { name, isFolder, content } of entriesOf(new Uint8Array(image))) {
+  for (const { name, isFolder, content } of readTarEntries(new Uint8Array(image))) {
     const path = root + name.replace(/\/$/, '')
     if (isFolder) getFolder(path)
     else {

@@ -3,15 +3,15 @@
  * snapshot, and is rebuilt if it cannot be restored.
  */
 
-import { Wire } from '../../../app/postgres/wire/message-writer.ts'
-import { Answer } from '../../../app/postgres/wire/response-parser.ts'
+import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
+import { PgResponseParser } from '../../../app/postgres/wire/response-parser.ts'
 import { DeterministicEnv } from './deterministic-env.ts'
 import { unpackExtension } from './extensions.ts'
-import { copyOnWrite } from './file-tracking.ts'
-import { thaw } from './image-format.ts'
-import { bareInstance, type Instance } from './pglite-module.ts'
+import { enableFileCopyOnWrite } from './file-tracking.ts'
+import { loadPostgresImage } from './image-format.ts'
+import { createEmptyPgliteInstance, type PgliteInstance } from './pglite-module.ts'
 import { PglitePort } from './port.ts'
-import { type State, States } from './snapshots.ts'
+import { type PostgresSnapshot, PostgresSnapshotManager } from './snapshots.ts'
 
 /** WebAssembly memory never shrinks, so a larger instance is replaced instead of restored. */
 const maxMemoryBytes = 256 << 20
@@ -21,14 +21,14 @@ const seedSteps = 2 ** 31
  * An operation between boot and the snapshot. Replaying the steps brings a new instance to the same
  * state.
  */
-export type Step =
+export type DatabaseSetupStep =
   | { readonly timeUs: number; readonly bytes: Uint8Array }
   | { readonly seed: number }
   | { readonly extension: string }
 
 /** A snapshot together with the state that is held outside PostgreSQL. */
 interface Checkpoint {
-  readonly state: State
+  readonly state: PostgresSnapshot
   readonly random: Uint32Array
   readonly timeUs: number
   /** The number of loaded libraries. A library that is loaded later cannot be unloaded. */
@@ -36,41 +36,49 @@ interface Checkpoint {
 }
 
 /** Boots a database from an image that `buildImage` created. */
-export async function bootPostgres(image: Uint8Array): Promise<Database> {
+export async function bootPostgres(image: Uint8Array): Promise<EmbeddedDatabase> {
   const env = new DeterministicEnv()
-  return new Database(image, await bareInstance(env), env)
+  return new EmbeddedDatabase(image, await createEmptyPgliteInstance(env), env)
 }
 
 /**
  * Loads the image into an instance. All databases share unmodified memory chunks and files with the
  * image.
  */
-function loadImage(image: Uint8Array, bare: Instance, env: DeterministicEnv): States {
-  const states = new States(bare.module, bare.breakAt, thaw(image, bare, env))
+function loadImage(
+  image: Uint8Array,
+  bare: PgliteInstance,
+  env: DeterministicEnv,
+): PostgresSnapshotManager {
+  const states = new PostgresSnapshotManager(
+    bare.module,
+    bare.breakAt,
+    loadPostgresImage(image, bare, env),
+  )
   // This hook is installed last so that it runs first. Otherwise, snapshots would treat the image's
   // bytes as modified.
-  copyOnWrite(bare.module, image.buffer)
+  enableFileCopyOnWrite(bare.module, image.buffer)
   return states
 }
 
 /**
  * An embedded PostgreSQL database. Everything except booting and {@link rebuild} is synchronous.
  */
-export class Database {
+export class EmbeddedDatabase {
   readonly port: PglitePort
   readonly #image: Uint8Array
   readonly #env: DeterministicEnv
-  #instance: Instance | null
-  #states: States
+  #instance: PgliteInstance | null
+  #states: PostgresSnapshotManager
   /** The state of the image, from which another lab can start. */
   #initial: Checkpoint
   /** The state from which runs start. */
   #snapshot: Checkpoint | null = null
   /** The random seed of the current run. */
   #runSeed = 0
-  #steps: Step[] = []
+  #steps: DatabaseSetupStep[] = []
 
-  constructor(image: Uint8Array, bare: Instance, env: DeterministicEnv) {
+  constructor(image: Uint8Array, bare: PgliteInstance, env: DeterministicEnv) {
     this.#image = image
     this.#env = env
     this.#instance = bare
@@ -83,7 +91,7 @@ export class Database {
 
   /** Starts recording the steps that lead to the snapshot. */
   #startRecording(): void {
-    const steps: Step[] = []
+    const steps: DatabaseSetupStep[] = []
     this.#steps = steps
     this.port.watch = (timeUs, bytes) => steps.push({ timeUs, bytes: bytes.slice() })
   }
@@ -92,17 +100,17 @@ export class Database {
    * The current WebAssembly instance, or null after `close`. It is exposed for direct access to
    * memory and files.
    */
-  get instance(): Instance | null {
+  get instance(): PgliteInstance | null {
     return this.#instance
   }
 
   /** The snapshot manager of the current instance, for callers that take additional snapshots. */
-  get states(): States {
+  get states(): PostgresSnapshotManager {
     return this.#states
   }
 
   /** The steps from the image to the snapshot, which another instance can replay. */
-  get steps(): readonly Step[] {
+  get steps(): readonly DatabaseSetupStep[] {
     return this.#steps
   }
 
@@ -150,7 +158,7 @@ export class Database {
    * Resets the database to the state of the image, which is faster than booting again. Returns
    * false in the same cases as {@link restore}.
    */
-  renew(): boolean {
+  resetToImage(): boolean {
     if (!this.#restoreCheckpoint(this.#initial)) return false
     this.#snapshot = null
     this.#startRecording()
@@ -164,7 +172,7 @@ export class Database {
   async rebuild(): Promise<void> {
     if (this.#snapshot === null) throw new Error('there is no snapshot to rebuild')
     this.#env.restart()
-    const bare = await bareInstance(this.#env)
+    const bare = await createEmptyPgliteInstance(this.#env)
     this.#instance = bare
     this.#states = loadImage(this.#image, bare, this.#env)
     this.port.attach(bare.module)
@@ -177,13 +185,13 @@ export class Database {
    * Replays another database's steps on this new instance. It takes no snapshot, because the caller
    * manages its own.
    */
-  follow(steps: readonly Step[]): void {
+  replaySetup(steps: readonly DatabaseSetupStep[]): void {
     this.port.watch = null
     this.#replay(steps)
     this.#seed(0)
   }
 
-  #replay(steps: readonly Step[]): void {
+  #replay(steps: readonly DatabaseSetupStep[]): void {
     for (const step of steps) {
       if ('seed' in step) this.#seed(step.seed)
       else if ('extension' in step) this.#addExtension(step.extension)
@@ -216,7 +224,7 @@ export class Database {
 
   #takeCheckpoint(state = this.#states.take()): Checkpoint {
     const { timeUs, libraries } = this.#env
-    const random = this.#env.takeRandom()
+    const random = this.#env.saveRandomState()
     return { state, random, timeUs, libraries: libraries.length }
   }
 
@@ -224,7 +232,7 @@ export class Database {
     if (this.#env.libraries.length !== libraries) return false
     if (this.#instance!.module.HEAPU8.length > maxMemoryBytes) return false
     this.#states.restore(state)
-    this.#env.putRandom(random)
+    this.#env.restoreRandomState(random)
     this.#env.setClock(timeUs)
     this.port.ended = null
     return true
@@ -252,8 +260,8 @@ export class Database {
   }
 
   #command(sql: string): void {
-    const wire = new Wire(this.port)
-    const answer = new Answer(this.port, Date)
+    const wire = new PgMessageWriter(this.port)
+    const answer = new PgResponseParser(this.port, Date)
     wire.query(sql)
     answer.read(wire.send(), { columns: [], cells: [], types: [] })
     if (answer.error !== null) throw new Error(`Postgres refused "${sql}": ${answer.error.message}`)

@@ -74,11 +74,11 @@ export class DeterministicEnv {
   }
 
   /** Returns a copy of the generator's state for {@link restoreRandomState}. */
-  takeRandom(): Uint32Array {
+  saveRandomState(): Uint32Array {
     return this.#random.slice()
   }
 
-  putRandom(state: Uint32Array): void {
+  restoreRandomState(state: Uint32Array): void {
     this.#random.set(state)
   }
 
@@ -101,7 +101,7 @@ export class DeterministicEnv {
 }
 
 /** Replaces the WebAssembly imports that expose the machine's clock and randomness. */
-export function replaceImports(imports: WasmImports, env: DeterministicEnv): void {
+export function installDeterministicImports(imports: WasmImports, env: DeterministicEnv): void {
   const memory = imports.env!.memory as { buffer: ArrayBuffer }
   const load = imports.env!._dlopen_js as (handle: number) => number
   const replacements: Record<string, (...values: never[]) => unknown> = {
@@ -135,7 +135,7 @@ export function replaceImports(imports: WasmImports, env: DeterministicEnv): voi
 }
 
 /** Replaces the random devices and file timestamps. Call this before PostgreSQL starts. */
-export function replaceDevices(module: PostgresModule, env: DeterministicEnv): void {
+export function installDeterministicDevices(module: PostgresModule, env: DeterministicEnv): void {
   const { FS, MEMFS } = module
   for (const path of ['/dev/random', '/dev/urandom']) {
     const device = FS.devices[FS.lookupPath(path).node.rdev]!

@@ -4,30 +4,33 @@ import { readdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
-import { bundlesIn, extensionBundles } from '../../../app/postgres/embedded/extensions.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
+import {
+  extensionBundles,
+  findExtensionBundles,
+} from '../../../app/postgres/embedded/extensions.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
 import { allowExtensionsSql } from '../../../app/postgres/sql/roles.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { stateHash, testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { hashDatabaseState, loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 const orderSession = new DbSession('order', 'order')
 const extensionNames = ['citext', 'pg_trgm', 'pgcrypto', 'uuid-ossp']
 const migration = extensionNames.map((name) => `create extension "${name}";`).join('')
-let database: Database
-let scheduler: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
 
 /** Boots a database, installs the bundles, and applies a service's migration. */
 async function openDatabase(bundles: readonly string[], sql: string) {
-  const newDatabase = await bootPostgres(await testImage())
+  const newDatabase = await bootPostgres(await loadTestPostgresImage())
   for (const bundle of bundles) newDatabase.addExtension(bundle)
-  const newScheduler = new Timeline(newDatabase)
+  const newScheduler = new TestDatabaseScheduler(newDatabase)
   return {
     made: newDatabase,
     timeline: newScheduler,
-    prepared: newScheduler.prepared(newDatabase, { order: sql }),
+    prepared: newScheduler.prepare(newDatabase, { order: sql }),
   }
 }
 
@@ -36,7 +39,7 @@ beforeAll(async () => {
     made: newDatabase,
     timeline: newScheduler,
     prepared,
-  } = await openDatabase(bundlesIn(migration), migration)
+  } = await openDatabase(findExtensionBundles(migration), migration)
   database = newDatabase
   scheduler = newScheduler
   state = prepared
@@ -46,13 +49,13 @@ afterAll(() => database.close())
 test('finds CREATE EXTENSION regardless of case, quoting, and escapes', () => {
   const code = `db.migrate('create extension if not exists "uuid-ossp"; CREATE EXTENSION citext')
     db.query("create extension \\"earthdistance\\"") // create extension postgis`
-  expect(bundlesIn(code)).toEqual(['citext', 'cube', 'earthdistance', 'uuid-ossp'])
+  expect(findExtensionBundles(code)).toEqual(['citext', 'cube', 'earthdistance', 'uuid-ossp'])
 })
 
 test('returns the same results from extension functions after a restore', () => {
   const query = () => {
     scheduler.restart(database, state)
-    return scheduler.ask(
+    return scheduler.query(
       orderSession,
       `select 'ADA'::citext = 'ada' as citext, similarity('orrery', 'orrerie')::text as trgm,
         encode(digest('a', 'sha256'), 'hex') as digest, crypt('pw', gen_salt('bf', 4)) as salted,
@@ -77,13 +80,13 @@ test('produces byte-identical databases from the same steps', async () => {
     made: newDatabase,
     timeline: newScheduler,
     prepared,
-  } = await openDatabase(bundlesIn(migration), migration)
+  } = await openDatabase(findExtensionBundles(migration), migration)
   newScheduler.restart(newDatabase, prepared)
-  expect(stateHash(newDatabase)).toBe(stateHash(database))
+  expect(hashDatabaseState(newDatabase)).toBe(hashDatabaseState(database))
   // A rebuilt database is also identical.
   await newDatabase.rebuild()
   newDatabase.reseed(1)
-  expect(stateHash(newDatabase)).toBe(stateHash(database))
+  expect(hashDatabaseState(newDatabase)).toBe(hashDatabaseState(database))
   newDatabase.close()
 })
 
@@ -97,32 +100,35 @@ test('lets a service create every bundled extension', async () => {
   )
   const sql = [...extensionBundles.keys()].map((name) => `create extension "${name}"`).join(';')
   const { made: newDatabase, timeline: newScheduler } = await openDatabase([...bundles].sort(), sql)
-  expect(newScheduler.ask(orderSession, 'select count(*) from pg_extension')).toEqual([
+  expect(newScheduler.query(orderSession, 'select count(*) from pg_extension')).toEqual([
     { count: extensionBundles.size + 1 },
   ])
   newDatabase.close()
 })
 
 test('shares extensions between services that share a database', async () => {
-  const newDatabase = await bootPostgres(await testImage())
+  const newDatabase = await bootPostgres(await loadTestPostgresImage())
   newDatabase.addExtension('citext')
-  const newScheduler = new Timeline(newDatabase, { isShared: true, services: ['order', 'stock'] })
-  newScheduler.actor.admit()
-  newScheduler.actor.connection.ask(allowExtensionsSql)
+  const newScheduler = new TestDatabaseScheduler(newDatabase, {
+    isShared: true,
+    services: ['order', 'stock'],
+  })
+  newScheduler.actor.createRoles()
+  newScheduler.actor.connection.queryAsOwner(allowExtensionsSql)
   const stock = new DbSession('stock', 'stock')
   for (const session of [orderSession, stock]) {
-    expect(newScheduler.ask(session, 'create extension if not exists citext')).toEqual([])
-    expect(newScheduler.ask(session, 'create table names (name citext)')).toEqual([])
+    expect(newScheduler.query(session, 'create extension if not exists citext')).toEqual([])
+    expect(newScheduler.query(session, 'create table names (name citext)')).toEqual([])
   }
   newDatabase.close()
 })
 
 test('explains why an extension is not available', () => {
   scheduler.restart(database, state)
-  expect(scheduler.ask(orderSession, 'create extension postgis')).toBe(
+  expect(scheduler.query(orderSession, 'create extension postgis')).toBe(
     `0A000 extension "postgis" is not available: only Postgres' own extensions are here, such as pgcrypto, citext, hstore and pg_trgm`,
   )
-  expect(scheduler.ask(orderSession, 'create extension hstore')).toContain(
+  expect(scheduler.query(orderSession, 'create extension hstore')).toContain(
     'write out `create extension`',
   )
 })

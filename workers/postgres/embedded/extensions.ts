@@ -3,22 +3,22 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { type Entry, entriesOf } from './data-directory.ts'
+import { readTarEntries, type TarEntry } from './data-directory.ts'
 import type { PostgresModule } from './pglite-types.ts'
 
-const bundleCache = new Map<string, readonly Entry[]>()
+const bundleCache = new Map<string, readonly TarEntry[]>()
 /** The files of a bundle that PostgreSQL reads. Headers and examples are skipped. */
 const neededFilePattern =
   /^(?:lib\/postgresql|share\/postgresql\/(?:extension|tsearch_data))\/[^/]+$/
 const libraryPattern = /([^/]+)\.so$/
 
 /** Returns the files of a bundle, which are read once per process. */
-function readBundle(bundle: string): readonly Entry[] {
+function readBundle(bundle: string): readonly TarEntry[] {
   let files = bundleCache.get(bundle)
   if (files === undefined) {
     const folder = path.dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'))
     const tar = gunzipSync(readFileSync(path.join(folder, `${bundle}.tar.gz`)))
-    files = [...entriesOf(tar)].filter(({ name }) => neededFilePattern.test(name))
+    files = [...readTarEntries(tar)].filter(({ name }) => neededFilePattern.test(name))
     bundleCache.set(bundle, files)
   }
   return files

@@ -2,16 +2,16 @@
  * Hooks into the in-memory file system, to track changes for snapshots and to speed up common
  * operations.
  */
-import type { FileNode, PostgresModule, SystemCalls } from './pglite-types.ts'
+import type { EmscriptenFileNode, EmscriptenSystemCalls, PostgresModule } from './pglite-types.ts'
 
 /** Files are tracked, saved, and restored in 8 KB pages. */
-export const pageBits = 13
-export const pageBytes = 1 << pageBits
+export const filePageBits = 13
+export const filePageBytes = 1 << filePageBits
 
 /** Calls `touch` with the byte range of a file that is about to be written. */
-export function watchWrites(
+export function watchFileWrites(
   { MEMFS }: PostgresModule,
-  touch: (node: FileNode, from: number, to: number) => void,
+  touch: (node: EmscriptenFileNode, from: number, to: number) => void,
 ): void {
   const { stream } = MEMFS.ops_table.file
   const { write } = stream
@@ -24,18 +24,24 @@ export function watchWrites(
 }
 
 /** Copies a file that is backed by `shared` before its first write. Few files are ever written. */
-export function copyOnWrite(module: PostgresModule, shared: ArrayBufferLike): void {
-  watchWrites(module, (node) => {
+export function enableFileCopyOnWrite(module: PostgresModule, shared: ArrayBufferLike): void {
+  watchFileWrites(module, (node) => {
     const contents = node.contents as Uint8Array
     if (contents.buffer === shared) node.contents = contents.slice()
   })
 }
 
 /** Calls `touch` with each node whose size or mode is about to change. */
-export function watchAttributes({ MEMFS }: PostgresModule, touch: (node: FileNode) => void): void {
+export function watchFileAttributes(
+  { MEMFS }: PostgresModule,
+  touch: (node: EmscriptenFileNode) => void,
+): void {
   for (const { node: operations } of Object.values(MEMFS.ops_table)) {
-    const set = operations.setattr as unknown as (node: FileNode, attributes: object) => void
-    operations.setattr = (node: FileNode, attributes: object) => {
+    const set = operations.setattr as unknown as (
+      node: EmscriptenFileNode,
+      attributes: object,
+    ) => void
+    operations.setattr = (node: EmscriptenFileNode, attributes: object) => {
       touch(node)
       set(node, attributes)
     }
@@ -47,7 +53,7 @@ export function watchAttributes({ MEMFS }: PostgresModule, touch: (node: FileNod
  * copies a 100 MB table ten times while it is filled and takes three quarters of the time.
  * Unwritten capacity uses no memory.
  */
-export function growByDoubling({ MEMFS }: PostgresModule): void {
+export function enableFileGrowthByDoubling({ MEMFS }: PostgresModule): void {
   MEMFS.expandFileStorage = (node, neededBytes) => {
     const before = node.contents as Uint8Array
     if (before.length >= neededBytes) return
@@ -61,15 +67,15 @@ export function growByDoubling({ MEMFS }: PostgresModule): void {
  * Calls `touch` with each directory whose entries are about to change. If the only change is a new
  * entry, its name is passed as well.
  */
-export function watchFolders(
+export function watchDirectoryChanges(
   { MEMFS }: PostgresModule,
-  touch: (folder: FileNode, added?: string) => void,
+  touch: (folder: EmscriptenFileNode, added?: string) => void,
 ): void {
   const operations = MEMFS.ops_table.dir.node
-  const watch = (name: string, before: (first: FileNode, second: never) => void) => {
+  const watch = (name: string, before: (first: EmscriptenFileNode, second: never) => void) => {
     const operation = operations[name] as unknown as (...values: unknown[]) => unknown
     operations[name] = (...values: unknown[]) => {
-      before(values[0] as FileNode, values[1] as never)
+      before(values[0] as EmscriptenFileNode, values[1] as never)
       return operation(...values)
     }
   }
@@ -89,7 +95,10 @@ const currentFolder = -100
  * Makes opening a missing map file fail ten times faster. PostgreSQL looks for a table's free space
  * map and visibility map whenever the table grows, and small tables have neither.
  */
-export function missQuickly(calls: SystemCalls, getModule: () => PostgresModule): void {
+export function optimizeMissingFileLookups(
+  calls: EmscriptenSystemCalls,
+  getModule: () => PostgresModule,
+): void {
   const open = calls.__syscall_openat
   const fastOpen: typeof open = (folder, at, flags, more) => {
     const isMissing =
@@ -103,16 +112,16 @@ export function missQuickly(calls: SystemCalls, getModule: () => PostgresModule)
 function isMissingMapFile({ FS, HEAPU8 }: PostgresModule, at: number): boolean {
   const path = Buffer.from(HEAPU8.buffer, at, HEAPU8.indexOf(0, at) - at).toString()
   if (!/^base\/\d+\/\d+_(fsm|vm)$/.test(path)) return false
-  let node: FileNode | undefined = FS.root
+  let node: EmscriptenFileNode | undefined = FS.root
   for (const name of `${FS.currentPath}/${path}`.slice(1).split('/')) {
     if (node === undefined || !FS.isDir(node.mode)) return false
-    node = (node.contents as Record<string, FileNode>)[name]
+    node = (node.contents as Record<string, EmscriptenFileNode>)[name]
   }
   return node === undefined
 }
 
 /** Yields every file and directory. */
-export function* allNodes({ FS }: PostgresModule): Generator<FileNode> {
+export function* listAllFileNodes({ FS }: PostgresModule): Generator<EmscriptenFileNode> {
   for (const first of FS.nameTable) {
     for (let node = first ?? null; node !== null; node = node.name_next ?? null) yield node
   }
@@ -125,7 +134,7 @@ const readOnlyMode = 0o100555
  * Returns a function that creates a read-only file in an existing directory. All instances share
  * the given bytes.
  */
-export function filePutter({
+export function createReadOnlyFileWriter({
   FS,
   MEMFS,
 }: PostgresModule): (file: string, bytes: Uint8Array) => void {

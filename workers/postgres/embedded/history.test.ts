@@ -1,11 +1,11 @@
 /** Tests the row history, and that enabling it has no other observable effect. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 const tables = `
 create table items (id int primary key, name text, price numeric(8, 2), tags text[], at timestamptz default now());
@@ -13,17 +13,17 @@ create table parts (id serial primary key, item int references items on delete c
 insert into items (id, name) values (1, 'first'), (2, null);
 insert into parts (item) values (1), (1), (2)`
 
-let database: Database
-let withoutHistory: Timeline
-let withHistory: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let withoutHistory: TestDatabaseScheduler
+let withHistory: TestDatabaseScheduler
+let state: DatabaseActorState
 let orderSession: DbSession
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
-  withoutHistory = new Timeline(database)
-  state = withoutHistory.prepared(database, { order: tables })
-  withHistory = new Timeline(database, { history: true })
+  database = await bootPostgres(await loadTestPostgresImage())
+  withoutHistory = new TestDatabaseScheduler(database)
+  state = withoutHistory.prepare(database, { order: tables })
+  withHistory = new TestDatabaseScheduler(database, { history: true })
 })
 beforeEach(() => {
   withHistory.restart(database, state)
@@ -61,22 +61,22 @@ test('includes the initial rows in the table shapes', () => {
 })
 
 test('records inserts, updates, upserts, cascades, merges, and truncations', () => {
-  withHistory.ask(
+  withHistory.query(
     orderSession,
     "insert into items (id, name, price, tags) values (3, 'a, \"b\" \\ (c)', 1.50, array['x y', null])",
   )
-  withHistory.ask(orderSession, "update items set name = name || '!' where id < 3")
-  withHistory.ask(
+  withHistory.query(orderSession, "update items set name = name || '!' where id < 3")
+  withHistory.query(
     orderSession,
     "insert into items (id, name) values (3, 'new'), (4, '') on conflict (id) do update set name = excluded.name",
   )
-  withHistory.ask(orderSession, 'delete from items where id = 1')
-  withHistory.ask(
+  withHistory.query(orderSession, 'delete from items where id = 1')
+  withHistory.query(
     orderSession,
     `merge into items i using (values (3), (9)) v (id) on i.id = v.id
     when matched then delete when not matched then insert (id) values (v.id)`,
   )
-  withHistory.ask(orderSession, 'truncate items, parts')
+  withHistory.query(orderSession, 'truncate items, parts')
   expect(takeChanges()).toMatchInlineSnapshot(`
     [
       "items insert · → 3|a, "b" \\ (c)|1.50|{"x y",NULL}|2026-01-01 00:00:00+00",
@@ -113,7 +113,10 @@ test('records only committed changes', () => {
     [21, "insert into items (id, name) values (13, 'rolled back')"],
     [22, 'rollback'],
   ])
-  withHistory.ask(orderSession, "insert into items (id, name) values (14, 'alone'), (14, 'twice')")
+  withHistory.query(
+    orderSession,
+    "insert into items (id, name) values (14, 'alone'), (14, 'twice')",
+  )
   withHistory.run()
   expect(jobs.at(-1)!.error).toBeNull()
   expect(takeChanges().map((line) => line.split('|').slice(0, 2).join('|'))).toEqual([
@@ -129,24 +132,24 @@ test('discards uncommitted changes after a crash', () => {
   ])
   withHistory.crash(3, orderSession)
   withHistory.run()
-  withHistory.ask(new DbSession('order', 'order#2'), 'delete from parts where id = 1')
+  withHistory.query(new DbSession('order', 'order#2'), 'delete from parts where id = 1')
   expect(takeChanges()).toEqual(['parts delete 1|1|null → ·'])
 })
 
 test('tracks tables that are created or altered during the run', () => {
-  withHistory.ask(orderSession, 'create table more (a int, b int)')
-  withHistory.ask(orderSession, 'insert into more values (1, 2)')
-  withHistory.ask(orderSession, 'alter table more drop column a')
-  withHistory.ask(orderSession, 'insert into more values (3)')
-  withHistory.ask(orderSession, 'alter table more rename to other')
-  withHistory.ask(orderSession, 'update other set b = 4 where b = 3')
-  withHistory.ask(orderSession, 'select * into third from other')
-  withHistory.ask(orderSession, 'delete from third where b = 4')
-  withHistory.ask(orderSession, 'create temp table passing (a int)')
-  withHistory.ask(orderSession, 'insert into passing values (1)')
-  withHistory.ask(orderSession, 'create schema apart')
-  withHistory.ask(orderSession, 'create table apart.t (a int)')
-  withHistory.ask(orderSession, 'insert into apart.t values (7)')
+  withHistory.query(orderSession, 'create table more (a int, b int)')
+  withHistory.query(orderSession, 'insert into more values (1, 2)')
+  withHistory.query(orderSession, 'alter table more drop column a')
+  withHistory.query(orderSession, 'insert into more values (3)')
+  withHistory.query(orderSession, 'alter table more rename to other')
+  withHistory.query(orderSession, 'update other set b = 4 where b = 3')
+  withHistory.query(orderSession, 'select * into third from other')
+  withHistory.query(orderSession, 'delete from third where b = 4')
+  withHistory.query(orderSession, 'create temp table passing (a int)')
+  withHistory.query(orderSession, 'insert into passing values (1)')
+  withHistory.query(orderSession, 'create schema apart')
+  withHistory.query(orderSession, 'create table apart.t (a int)')
+  withHistory.query(orderSession, 'insert into apart.t values (7)')
   withHistory.send(
     500,
     orderSession,
@@ -157,7 +160,7 @@ test('tracks tables that are created or altered during the run', () => {
     },
   )
   withHistory.run()
-  withHistory.ask(orderSession, "insert into fifth values ('')")
+  withHistory.query(orderSession, "insert into fifth values ('')")
   expect(takeChanges()).toEqual([
     'more insert · → 1|2',
     'more insert · → 3',
@@ -175,11 +178,11 @@ test('continues recording after a session reset', () => {
     'reset role',
     'set session authorization default',
   ]) {
-    withHistory.ask(orderSession, sql)
-    expect(withHistory.ask(orderSession, 'select current_user')).toEqual([
+    withHistory.query(orderSession, sql)
+    expect(withHistory.query(orderSession, 'select current_user')).toEqual([
       { current_user: 'order_role' },
     ])
-    withHistory.ask(orderSession, 'insert into parts (item) values (2)')
+    withHistory.query(orderSession, 'insert into parts (item) values (2)')
     expect(takeChanges().length).toBe(1)
   }
 })
@@ -189,14 +192,14 @@ test('preserves arbitrary cell contents', () => {
   let id = 100
   fc.assert(
     fc.property(text, fc.array(text, { maxLength: 4 }), (name, tags) => {
-      withHistory.ask(orderSession, 'insert into items (id, name, tags) values ($1, $2, $3)', [
+      withHistory.query(orderSession, 'insert into items (id, name, tags) values ($1, $2, $3)', [
         ++id,
         name,
         tags,
       ])
       const [change] = withHistory.changes.splice(0)
       expect(change!.after!.slice(0, 3)).toEqual([String(id), name, null])
-      const [row] = withHistory.ask(orderSession, 'select name, tags from items where id = $1', [
+      const [row] = withHistory.query(orderSession, 'select name, tags from items where id = $1', [
         id,
       ]) as [unknown]
       expect(row).toEqual({ name, tags })
@@ -241,7 +244,7 @@ const program = [
  * Runs the statements, repeats some of them in a transaction, and returns every response except the
  * history notices.
  */
-function recordResponses(scheduler: Timeline, seed: number) {
+function recordResponses(scheduler: TestDatabaseScheduler, seed: number) {
   scheduler.restart(database, state, seed)
   const session = new DbSession('order', 'order')
   const responses: string[] = []

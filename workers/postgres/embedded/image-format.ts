@@ -8,11 +8,16 @@
  */
 
 import type { DeterministicEnv } from './deterministic-env.ts'
-import { allNodes } from './file-tracking.ts'
-import { constantsEnd, stackFloor } from './memory-layout.ts'
-import { chunkBytes, holds, isEmpty, zeros } from './memory-snapshot.ts'
-import type { Instance, Started } from './pglite-module.ts'
-import type { FileNode, FileSystem, PostgresModule } from './pglite-types.ts'
+import { listAllFileNodes } from './file-tracking.ts'
+import { wasmConstantsEndAddress, wasmStackFloorAddress } from './memory-layout.ts'
+import {
+  isZeroMemoryChunk,
+  memoryChunkBytes,
+  memoryMatchesChunk,
+  zeroMemoryChunk,
+} from './memory-snapshot.ts'
+import type { PgliteInstance, StartedPgliteInstance } from './pglite-module.ts'
+import type { EmscriptenFileNode, EmscriptenFileSystem, PostgresModule } from './pglite-types.ts'
 
 /** A file or directory. It is listed after its parent directory. */
 interface FrozenNode {
@@ -46,14 +51,17 @@ interface ImageHeader {
 
 const lengthBytes = 4
 
-const getUsedBytes = ({ module, breakAt }: Instance): number =>
+const getUsedBytes = ({ module, breakAt }: PgliteInstance): number =>
   new DataView(module.HEAPU8.buffer).getUint32(breakAt, true)
 
 /** Returns the number of chunks for a memory size. The last chunk may be shorter. */
-const countChunks = (bytes: number): number => Math.ceil(bytes / chunkBytes)
+const countChunks = (bytes: number): number => Math.ceil(bytes / memoryChunkBytes)
 
 /** Serializes an instance. Call this between statements. */
-export function freeze(started: Started, env: DeterministicEnv): Uint8Array {
+export function serializePostgresImage(
+  started: StartedPgliteInstance,
+  env: DeterministicEnv,
+): Uint8Array {
   const { module, firstFile } = started
   const { FS, HEAPU8 } = module
   const memoryBytes = getUsedBytes(started)
@@ -61,8 +69,8 @@ export function freeze(started: Started, env: DeterministicEnv): Uint8Array {
   const chunks: number[] = []
   const contents: Uint8Array[] = []
   for (let i = 0; i < countChunks(memoryBytes); i++) {
-    const chunk = memory.subarray(i * chunkBytes, (i + 1) * chunkBytes)
-    if (chunk.equals(zeros.subarray(0, chunk.length))) continue
+    const chunk = memory.subarray(i * memoryChunkBytes, (i + 1) * memoryChunkBytes)
+    if (chunk.equals(zeroMemoryChunk.subarray(0, chunk.length))) continue
     chunks.push(i)
     contents.push(chunk)
   }
@@ -86,7 +94,7 @@ export function freeze(started: Started, env: DeterministicEnv): Uint8Array {
     }),
     nextInode: FS.nextInode,
     path: FS.currentPath,
-    random: [...env.takeRandom()],
+    random: [...env.saveRandomState()],
     libraries: env.libraries,
   }
   const text = Buffer.from(JSON.stringify(header))
@@ -96,8 +104,11 @@ export function freeze(started: Started, env: DeterministicEnv): Uint8Array {
 }
 
 /** Yields the contents of a directory recursively, in listing order. */
-function* walk(files: FileSystem, folder: FileNode): Generator<FileNode> {
-  for (const node of Object.values(folder.contents as Record<string, FileNode>)) {
+function* walk(
+  files: EmscriptenFileSystem,
+  folder: EmscriptenFileNode,
+): Generator<EmscriptenFileNode> {
+  for (const node of Object.values(folder.contents as Record<string, EmscriptenFileNode>)) {
     yield node
     if (files.isDir(node.mode) && node.contents !== undefined) yield* walk(files, node)
   }
@@ -107,7 +118,11 @@ function* walk(files: FileSystem, folder: FileNode): Generator<FileNode> {
  * Loads an image into an empty instance and returns its memory chunks. The chunks and files are
  * views of `frozen`; see `enableFileCopyOnWrite`.
  */
-export function thaw(frozen: Uint8Array, instance: Instance, env: DeterministicEnv): Buffer[] {
+export function loadPostgresImage(
+  frozen: Uint8Array,
+  instance: PgliteInstance,
+  env: DeterministicEnv,
+): Buffer[] {
   const bytes = Buffer.from(frozen.buffer, frozen.byteOffset, frozen.length)
   const textEnd = lengthBytes + bytes.readUInt32LE()
   const header = JSON.parse(bytes.toString('utf8', lengthBytes, textEnd)) as ImageHeader
@@ -115,11 +130,11 @@ export function thaw(frozen: Uint8Array, instance: Instance, env: DeterministicE
   let at = textEnd
   const present = new Set(header.chunks)
   for (let i = 0; i < countChunks(header.memoryBytes); i++) {
-    const length = Math.min(chunkBytes, header.memoryBytes - i * chunkBytes)
+    const length = Math.min(memoryChunkBytes, header.memoryBytes - i * memoryChunkBytes)
     if (present.has(i)) {
       memory.push(bytes.subarray(at, at + length))
       at += length
-    } else memory.push(zeros.subarray(0, length))
+    } else memory.push(zeroMemoryChunk.subarray(0, length))
   }
   restoreFiles(
     instance.module,
@@ -130,14 +145,14 @@ export function thaw(frozen: Uint8Array, instance: Instance, env: DeterministicE
   restoreMemory(instance, memory)
   instance.module.stackRestore(header.stack)
   for (const handle of header.libraries) instance.calls._dlopen_js(handle)
-  env.putRandom(Uint32Array.from(header.random))
+  env.restoreRandomState(Uint32Array.from(header.random))
   return memory
 }
 
 function restoreFiles(module: PostgresModule, { nodes }: ImageHeader, contents: Uint8Array): void {
   const { FS, MEMFS } = module
-  const byId = new Map<number, FileNode>()
-  for (const node of allNodes(module)) byId.set(node.id, node)
+  const byId = new Map<number, EmscriptenFileNode>()
+  for (const node of listAllFileNodes(module)) byId.set(node.id, node)
   let at = 0
   for (const { id, folder, name, mode, bytes } of nodes) {
     FS.nextInode = id
@@ -154,14 +169,17 @@ function restoreFiles(module: PostgresModule, { nodes }: ImageHeader, contents: 
  * Reopens the descriptors that the module has not opened itself: data files, and the pipe that
  * wakes PostgreSQL.
  */
-function openStreams({ module, calls }: Instance, { streams, nextInode, path }: ImageHeader): void {
+function openStreams(
+  { module, calls }: PgliteInstance,
+  { streams, nextInode, path }: ImageHeader,
+): void {
   const { FS } = module
   for (const { fd, path: file, node, shared } of streams) {
     if (!FS.streams[fd]) {
       FS.nextInode = node
       // The pipe's descriptors are written to an address that the image's variables overwrite
       // later.
-      if (file.startsWith('pipe[')) calls.__syscall_pipe2(constantsEnd, 0)
+      if (file.startsWith('pipe[')) calls.__syscall_pipe2(wasmConstantsEndAddress, 0)
       else FS.open(file, shared.flags)
     }
     const stream = FS.streams[fd]
@@ -176,13 +194,14 @@ function openStreams({ module, calls }: Instance, { streams, nextInode, path }: 
  * Skips untouched pages, which use no physical memory, and the constants, which are already
  * present.
  */
-function restoreMemory(instance: Instance, chunks: readonly Buffer[]): void {
+function restoreMemory(instance: PgliteInstance, chunks: readonly Buffer[]): void {
   const memory = Buffer.from(instance.module.HEAPU8.buffer)
-  const [stack, used] = [instance.module.stackSave() - 2 * chunkBytes, getUsedBytes(instance)]
+  const [stack, used] = [instance.module.stackSave() - 2 * memoryChunkBytes, getUsedBytes(instance)]
   for (const [i, chunk] of chunks.entries()) {
-    const at = i * chunkBytes
-    if (at > 0 && at < constantsEnd) continue
-    const isUnused = at >= used || (at >= stackFloor && at < stack)
-    if (!isEmpty(chunk) || !(isUnused || holds(memory, at, chunk))) memory.set(chunk, at)
+    const at = i * memoryChunkBytes
+    if (at > 0 && at < wasmConstantsEndAddress) continue
+    const isUnused = at >= used || (at >= wasmStackFloorAddress && at < stack)
+    if (!isZeroMemoryChunk(chunk) || !(isUnused || memoryMatchesChunk(memory, at, chunk)))
+      memory.set(chunk, at)
   }
 }

@@ -3,32 +3,32 @@ import { createRequire } from 'node:module'
 import { expect, test } from 'vitest'
 import { bootPostgres } from './database.ts'
 import { DeterministicEnv } from './deterministic-env.ts'
-import { startReady } from './image.ts'
-import { freeze } from './image-format.ts'
-import { wasm } from './pglite-types.ts'
-import { stateHash, testImage } from './test-fixtures.ts'
+import { startPostgresForImage } from './image.ts'
+import { serializePostgresImage } from './image-format.ts'
+import { webAssemblyApi } from './pglite-types.ts'
+import { hashDatabaseState, loadTestPostgresImage } from './test-fixtures.ts'
 
 const sha256 = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex')
 
 test("builds a reproducible image and restores the process's globals", async () => {
   const crypto = createRequire(import.meta.url)('node:crypto') as Record<string, unknown>
-  const before = [Date.now, wasm.instantiate, crypto.randomFillSync]
+  const before = [Date.now, webAssemblyApi.instantiate, crypto.randomFillSync]
   // This image was built by another process at another time.
-  const cachedImage = await testImage()
+  const cachedImage = await loadTestPostgresImage()
   const { TZ } = process.env
   process.env.TZ = 'Asia/Tokyo'
   const env = new DeterministicEnv()
-  const started = await startReady(env)
+  const started = await startPostgresForImage(env)
   process.env.TZ = TZ
-  const image = freeze(started, env)
+  const image = serializePostgresImage(started, env)
   expect(sha256(image)).toBe(sha256(cachedImage))
   expect(image.length).toBeLessThan(22_000_000)
-  expect([Date.now, wasm.instantiate, crypto.randomFillSync]).toEqual(before)
+  expect([Date.now, webAssemblyApi.instantiate, crypto.randomFillSync]).toEqual(before)
 
   // A database booted from the image equals the instance that was serialized.
   const database = await bootPostgres(cachedImage)
-  expect(stateHash(database)).toBe(stateHash({ instance: started }))
-  expect(database.port.outside.libraries).toEqual(env.libraries)
-  expect(database.port.outside.takeRandom()).toEqual(env.takeRandom())
+  expect(hashDatabaseState(database)).toBe(hashDatabaseState({ instance: started }))
+  expect(database.port.env.libraries).toEqual(env.libraries)
+  expect(database.port.env.saveRandomState()).toEqual(env.saveRandomState())
   database.close()
 })

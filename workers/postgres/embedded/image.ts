@@ -4,13 +4,13 @@
  */
 
 import { createRequire } from 'node:module'
-import { installedSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
-import { Wire } from '../../../app/postgres/wire/message-writer.ts'
+import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
+import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
 import { runEpochMs } from '../../../app/protocol/run-epoch.ts'
-import { DeterministicEnv, replaceImports } from './deterministic-env.ts'
-import { freeze } from './image-format.ts'
-import { type Started, startPostgres } from './pglite-module.ts'
-import { type WasmImports, wasm } from './pglite-types.ts'
+import { DeterministicEnv, installDeterministicImports } from './deterministic-env.ts'
+import { serializePostgresImage } from './image-format.ts'
+import { type StartedPgliteInstance, startPostgres } from './pglite-module.ts'
+import { type WasmImports, webAssemblyApi } from './pglite-types.ts'
 import { PglitePort } from './port.ts'
 
 /** WAL segments are 1 MB instead of 16 MB, because they are stored in memory. */
@@ -37,16 +37,16 @@ const englishCollationSql = `
  */
 export async function buildImage(): Promise<Uint8Array> {
   const env = new DeterministicEnv()
-  return freeze(await startReady(env), env)
+  return serializePostgresImage(await startPostgresForImage(env), env)
 }
 
 /** Starts the PostgreSQL instance that the image contains. */
-export async function startReady(env: DeterministicEnv): Promise<Started> {
+export async function startPostgresForImage(env: DeterministicEnv): Promise<StartedPgliteInstance> {
   const started = await startPostgres(await buildDataDirectory(), env)
   const port = new PglitePort(started.module, env)
   // Restoring a snapshot would only partly undo a library that was loaded after it.
   for (const name of ['dict_snowball', 'plpgsql']) {
-    const wire = new Wire(port)
+    const wire = new PgMessageWriter(port)
     wire.query(`load '${name}'`)
     wire.send()
   }
@@ -59,7 +59,7 @@ async function buildDataDirectory(): Promise<Uint8Array> {
   const { pg } = await startPostgres(first, new DeterministicEnv())
   await pg.exec(englishCollationSql)
   for (const statement of dropTemplatesSql) await pg.exec(statement)
-  await pg.exec(installedSql)
+  await pg.exec(imageBootstrapSql)
   // The first checkpoint makes the earlier WAL obsolete, and the second removes it.
   await pg.exec('checkpoint')
   await pg.exec('checkpoint')
@@ -84,12 +84,12 @@ async function withDeterministicGlobals<T>(work: () => Promise<T>): Promise<T> {
   const crypto = createRequire(import.meta.url)('node:crypto') as {
     randomFillSync(bytes: Uint8Array): Uint8Array
   }
-  const { instantiate } = wasm
+  const { instantiate } = webAssemblyApi
   const { now } = Date
   const { randomFillSync } = crypto
-  wasm.instantiate = (module, imports: WasmImports) => {
-    if (imports?.env?._dlopen_js !== undefined) replaceImports(imports, env)
-    return instantiate.call(wasm, module, imports)
+  webAssemblyApi.instantiate = (module, imports: WasmImports) => {
+    if (imports?.env?._dlopen_js !== undefined) installDeterministicImports(imports, env)
+    return instantiate.call(webAssemblyApi, module, imports)
   }
   Date.now = () => runEpochMs
   crypto.randomFillSync = (bytes) => {
@@ -99,7 +99,7 @@ async function withDeterministicGlobals<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work()
   } finally {
-    wasm.instantiate = instantiate
+    webAssemblyApi.instantiate = instantiate
     Date.now = now
     crypto.randomFillSync = randomFillSync
   }

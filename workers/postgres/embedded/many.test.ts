@@ -1,27 +1,27 @@
 /** The table lists that are cached with a snapshot give the same results as new lists. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { copyEnded, type Listed, listForCopies } from '../copy-tables.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { type CachedTableList, copyFinalTables, listTablesForCopy } from '../copy-tables.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 const migration = `create table orders (id int primary key, item text);
   create table notes (text text); insert into notes values ('first')`
 const owners = { services: ['order'], isShared: false }
 const session = new DbSession('order', 'order')
 
-let database: Database
-let scheduler: Timeline
-let state: ActorState
-let listed: Listed
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
+let listed: CachedTableList
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
-  scheduler = new Timeline(database)
-  state = scheduler.prepared(database, { order: migration })
-  listed = listForCopies(database)
+  database = await bootPostgres(await loadTestPostgresImage())
+  scheduler = new TestDatabaseScheduler(database)
+  state = scheduler.prepare(database, { order: migration })
+  listed = listTablesForCopy(database)
 })
 beforeEach(() => scheduler.restart(database, state))
 afterAll(() => database.close())
@@ -31,8 +31,8 @@ const names = new Set(['orders', 'notes', 'goods', 'bills'])
 /** Reads the tables and asserts that the cached and uncached lists give the same copies. */
 function readTables() {
   const { tables, shapes } = scheduler.actor.finalTables()
-  const copyTables = (cachedList?: Listed) =>
-    copyEnded(database, owners, names, cachedList).map(({ rows, ...metadata }) => [
+  const copyTables = (cachedList?: CachedTableList) =>
+    copyFinalTables(database, owners, names, cachedList).map(({ rows, ...metadata }) => [
       metadata,
       `${rows}`,
     ])
@@ -54,19 +54,19 @@ describe('reads the final tables after a schema change', () => {
     ['alter table notes add primary key (text)', 'notes'],
     ['create schema own; alter table notes set schema own', 'own.notes'],
   ])('%s', (sql, expectedText) => {
-    scheduler.ask(session, "insert into orders values (2, 'b'), (1, 'a')")
-    for (const statement of sql.split('; ')) expect(scheduler.ask(session, statement)).toEqual([])
+    scheduler.query(session, "insert into orders values (2, 'b'), (1, 'a')")
+    for (const statement of sql.split('; ')) expect(scheduler.query(session, statement)).toEqual([])
     const changed = readTables()
     expect(JSON.stringify(changed)).toContain(expectedText)
     // Compare with an actor that has no cached list.
-    const uncached = new Timeline(database)
+    const uncached = new TestDatabaseScheduler(database)
     expect({ ...uncached.actor.finalTables().tables.order }).toEqual(changed.tables)
     expect(uncached.actor.finalTables().shapes).toEqual(changed.shapes)
   })
 })
 
 test('reuses the cached table list if only rows changed', () => {
-  scheduler.ask(session, "insert into orders values (2, 'b'), (1, 'a')")
+  scheduler.query(session, "insert into orders values (2, 'b'), (1, 'a')")
   let bytes = 0
   database.port.watch = (_, sent) => (bytes += sent.length)
   const { tables } = scheduler.actor.finalTables()
@@ -84,8 +84,8 @@ test('reuses the cached table list if only rows changed', () => {
 test('reads the tables after a session discards its state', () => {
   for (const sql of ['deallocate all', 'discard all']) {
     scheduler.restart(database, state)
-    scheduler.ask(session, sql)
-    scheduler.ask(session, "insert into orders values (1, 'a')")
+    scheduler.query(session, sql)
+    scheduler.query(session, "insert into orders values (1, 'a')")
     expect(readTables().tables.orders).toEqual([{ id: 1, item: 'a' }])
   }
 })
@@ -93,6 +93,6 @@ test('reads the tables after a session discards its state', () => {
 test('reads the tables after a rebuild', async () => {
   await database.rebuild()
   scheduler.restart(database, state)
-  scheduler.ask(session, "insert into orders values (1, 'a')")
+  scheduler.query(session, "insert into orders values (1, 'a')")
   expect(readTables().tables.orders).toEqual([{ id: 1, item: 'a' }])
 })

@@ -5,26 +5,32 @@
 import type { PostgresModule } from './pglite-types.ts'
 
 /** The program's read-only strings and tables are below this address. */
-export const constantsEnd = 39 << 16
+export const wasmConstantsEndAddress = 39 << 16
 /** The stack grows down toward this address and may slightly overflow it. */
-export const stackFloor = 46 << 16
+export const wasmStackFloorAddress = 46 << 16
 
 /** Offsets in PostgreSQL's shared memory, as listed by `pg_shmem_allocations`. */
-export const shared = { TransamVariables: 42_880, shmInvalBuffer: 6_279_680 } as const
+export const pgSharedMemoryOffsets = {
+  TransamVariables: 42_880,
+  shmInvalBuffer: 6_279_680,
+} as const
 
 /**
  * Returns the number of the next shared invalidation message. PostgreSQL sends such a message for
  * every committed catalog change, however it was made.
  */
-export function catalogueMessages({ HEAPU8, _TransamVariables }: PostgresModule): number {
+export function readCatalogInvalidationCount({
+  HEAPU8,
+  _TransamVariables,
+}: PostgresModule): number {
   const memory = new DataView(HEAPU8.buffer)
-  const base = memory.getUint32(_TransamVariables, true) - shared.TransamVariables
+  const base = memory.getUint32(_TransamVariables, true) - pgSharedMemoryOffsets.TransamVariables
   // `maxMsgNum` follows `minMsgNum`.
-  return memory.getInt32(base + shared.shmInvalBuffer + 4, true)
+  return memory.getInt32(base + pgSharedMemoryOffsets.shmInvalBuffer + 4, true)
 }
 
 /** The low 32 bits of `TransamVariables->nextXid`, which follows two 32-bit fields. */
-export function nextTransactionId({ HEAPU8, _TransamVariables }: PostgresModule): number {
+export function readNextTransactionId({ HEAPU8, _TransamVariables }: PostgresModule): number {
   const memory = new DataView(HEAPU8.buffer)
   return memory.getUint32(memory.getUint32(_TransamVariables, true) + 8, true)
 }

@@ -2,20 +2,20 @@
  * Saves and restores the memory of an embedded PostgreSQL in chunks. There is no write barrier, so
  * every restore compares all memory that could have been written.
  */
-import { constantsEnd, stackFloor } from './memory-layout.ts'
+import { wasmConstantsEndAddress, wasmStackFloorAddress } from './memory-layout.ts'
 import type { PostgresModule } from './pglite-types.ts'
 
 /** Memory is compared, saved, and restored in 64 KB chunks. */
-export const chunkBytes = 1 << 16
+export const memoryChunkBytes = 1 << 16
 /** A shared chunk of zeros, which stays in the CPU cache. */
-export const zeros = Buffer.alloc(chunkBytes)
+export const zeroMemoryChunk = Buffer.alloc(memoryChunkBytes)
 /**
  * The stack has never grown past this many consecutive empty chunks. The largest stack frame takes
  * one chunk.
  */
 const stackMargin = 8
 
-export interface MemoryState {
+export interface WasmMemorySnapshot {
   readonly chunks: readonly Buffer[]
   readonly stack: number
   /** The number of bytes that are not shared with an earlier snapshot. */
@@ -23,7 +23,7 @@ export interface MemoryState {
 }
 
 /** Takes and restores snapshots of one instance's memory, between statements. */
-export class Memory {
+export class WasmMemorySnapshotter {
   readonly #module: PostgresModule
   readonly #breakAt: number
   /** The chunks of the snapshot that was last taken or restored. */
@@ -39,22 +39,24 @@ export class Memory {
     this.#module = module
     this.#breakAt = breakAt
     this.#chunks = chunks
-    this.#deepest = chunks.findIndex((chunk, i) => i * chunkBytes >= stackFloor && !isEmpty(chunk))
+    this.#deepest = chunks.findIndex(
+      (chunk, i) => i * memoryChunkBytes >= wasmStackFloorAddress && !isZeroMemoryChunk(chunk),
+    )
   }
 
   /** Returns the last snapshot. It is valid only if nothing has run since. */
-  last(): MemoryState {
+  last(): WasmMemorySnapshot {
     return { chunks: this.#chunks, stack: this.#module.stackSave(), ownBytes: 0 }
   }
 
-  take(): MemoryState {
+  take(): WasmMemorySnapshot {
     const memory = this.#view(this.#usedBytes())
-    const chunks = this.#chunks.slice(0, Math.ceil(memory.length / chunkBytes))
+    const chunks = this.#chunks.slice(0, Math.ceil(memory.length / memoryChunkBytes))
     let ownBytes = 0
     this.#forEachWritableChunk(memory.length, (i, at) => {
-      const chunk = memory.subarray(at, at + chunkBytes)
+      const chunk = memory.subarray(at, at + memoryChunkBytes)
       if (chunks[i]?.equals(chunk)) return
-      chunks[i] = zeros.subarray(0, chunk.length)
+      chunks[i] = zeroMemoryChunk.subarray(0, chunk.length)
       if (chunk.equals(chunks[i])) return
       chunks[i] = Buffer.from(chunk)
       ownBytes += chunk.length
@@ -63,13 +65,13 @@ export class Memory {
     return { chunks, stack: this.#module.stackSave(), ownBytes }
   }
 
-  restore({ chunks, stack }: MemoryState): void {
+  restore({ chunks, stack }: WasmMemorySnapshot): void {
     // Read the program break before the restore overwrites it.
     const used = this.#usedBytes()
-    const bytes = (chunks.length - 1) * chunkBytes + chunks.at(-1)!.length
+    const bytes = (chunks.length - 1) * memoryChunkBytes + chunks.at(-1)!.length
     const memory = this.#view(bytes)
     this.#forEachWritableChunk(bytes, (i, at) => {
-      if (!holds(memory, at, chunks[i]!)) memory.set(chunks[i]!, at)
+      if (!memoryMatchesChunk(memory, at, chunks[i]!)) memory.set(chunks[i]!, at)
     })
     this.#module.HEAPU8.fill(0, bytes, Math.max(bytes, used))
     this.#module.stackRestore(stack)
@@ -79,16 +81,17 @@ export class Memory {
   /** Visits every chunk except the constants and the unused stack, which make up 10 of 24 MB. */
   #forEachWritableChunk(bytes: number, visit: (chunk: number, at: number) => void): void {
     const memory = this.#view(bytes)
-    const floor = stackFloor / chunkBytes
+    const floor = wasmStackFloorAddress / memoryChunkBytes
     for (let i = this.#deepest - 1; i >= Math.max(floor, this.#deepest - stackMargin); i--) {
-      if (!holds(memory, i * chunkBytes, zeros)) this.#deepest = i
+      if (!memoryMatchesChunk(memory, i * memoryChunkBytes, zeroMemoryChunk)) this.#deepest = i
     }
     // A stack overflow may have written anywhere.
-    const first = this.#deepest < floor + stackMargin ? 0 : constantsEnd / chunkBytes
+    const first =
+      this.#deepest < floor + stackMargin ? 0 : wasmConstantsEndAddress / memoryChunkBytes
     // Address 0 is writable in WebAssembly.
     if (first > 0) visit(0, 0)
-    for (let i = first; i < floor; i++) visit(i, i * chunkBytes)
-    for (let i = this.#deepest; i * chunkBytes < bytes; i++) visit(i, i * chunkBytes)
+    for (let i = first; i < floor; i++) visit(i, i * memoryChunkBytes)
+    for (let i = this.#deepest; i * memoryChunkBytes < bytes; i++) visit(i, i * memoryChunkBytes)
   }
 
   #usedBytes(): number {
@@ -101,8 +104,8 @@ export class Memory {
 }
 
 /** Whether a chunk of a snapshot contains only zeros. */
-export const isEmpty = (chunk: Buffer): boolean => chunk.buffer === zeros.buffer
+export const isZeroMemoryChunk = (chunk: Buffer): boolean => chunk.buffer === zeroMemoryChunk.buffer
 
 /** Whether memory equals this chunk at an address. */
-export const holds = (memory: Buffer, at: number, chunk: Buffer): boolean =>
+export const memoryMatchesChunk = (memory: Buffer, at: number, chunk: Buffer): boolean =>
   memory.compare(chunk, 0, chunk.length, at, at + chunk.length) === 0

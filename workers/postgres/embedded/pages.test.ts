@@ -1,10 +1,10 @@
 /** Tests the cost of statements by the number of pages that they access. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 const costs = { statementUs: 0, rowUs: 0, commitUs: 0, pageUs: 1_000 }
 const tables = `
@@ -12,32 +12,32 @@ const tables = `
   insert into orders select n, n % 100, repeat('x', 100) from generate_series(1, 5000) n;
   create table small (id integer primary key)`
 
-let database: Database
-let state: ActorState
+let database: EmbeddedDatabase
+let state: DatabaseActorState
 let order: DbSession
 
 /** Schedulers with row history (as in a displayed run) and without it (as in a sweep). */
-const schedulers = new Map<boolean, Timeline>()
+const schedulers = new Map<boolean, TestDatabaseScheduler>()
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
+  database = await bootPostgres(await loadTestPostgresImage())
   for (const history of [false, true]) {
-    schedulers.set(history, new Timeline(database, { history, costs }))
+    schedulers.set(history, new TestDatabaseScheduler(database, { history, costs }))
   }
-  state = schedulers.get(false)!.prepared(database, { order: tables })
+  state = schedulers.get(false)!.prepare(database, { order: tables })
 })
 beforeEach(() => {
   order = new DbSession('order', 'order')
 })
 afterAll(() => database.close())
 
-function startRun(history = false): Timeline {
+function startRun(history = false): TestDatabaseScheduler {
   const scheduler = schedulers.get(history)!
   scheduler.restart(database, state)
   return scheduler
 }
 
-const countPages = (scheduler: Timeline, sql: string): number => {
+const countPages = (scheduler: TestDatabaseScheduler, sql: string): number => {
   const job = scheduler.send(scheduler.nowUs() / 1000, order, sql)
   scheduler.run()
   expect(job.error).toBe(null)
@@ -47,7 +47,7 @@ const countPages = (scheduler: Timeline, sql: string): number => {
 
 test('charges every page for each full scan and only a few pages for a key lookup', () => {
   const scheduler = startRun()
-  const [{ size }] = scheduler.ask(
+  const [{ size }] = scheduler.query(
     order,
     "select (pg_relation_size('orders') / 8192)::integer as size",
   ) as { size: number }[] as [{ size: number }]
@@ -57,7 +57,7 @@ test('charges every page for each full scan and only a few pages for a key looku
   expect(countPages(scheduler, 'select amount from orders where id = 7')).toBeLessThan(5)
   expect(countPages(scheduler, 'select 1 as one')).toBe(0)
   // The count matches the buffer counts of EXPLAIN.
-  const [plan] = scheduler.ask(
+  const [plan] = scheduler.query(
     order,
     'explain (analyze, buffers, timing off, format json) select sum(amount) from orders',
   ) as [{ 'QUERY PLAN': { Plan: Record<string, number> }[] }]
@@ -128,7 +128,7 @@ test('charges a bulk write for distinct pages and not for every row', () => {
   const scheduler = startRun()
   const size = (...names: string[]) => {
     const sum = names.map((name) => `pg_relation_size('${name}')`).join(' + ')
-    return (scheduler.ask(order, `select ((${sum}) / 8192)::int as n`) as [{ n: number }])[0].n
+    return (scheduler.query(order, `select ((${sum}) / 8192)::int as n`) as [{ n: number }])[0].n
   }
   const filled = countPages(scheduler, 'insert into small select generate_series(1, 2000)')
   expect(filled).toBe(size('small', 'small_pkey'))

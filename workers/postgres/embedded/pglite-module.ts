@@ -6,17 +6,25 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import type { PGlite } from '@electric-sql/pglite'
-import { compileSparingly } from '../../v8-flags.ts'
-import { unpack } from './data-directory.ts'
-import { type DeterministicEnv, replaceDevices, replaceImports } from './deterministic-env.ts'
-import { filePutter, growByDoubling, missQuickly } from './file-tracking.ts'
+import { enableLazyWasmCompilation } from '../../v8-flags.ts'
+import { unpackDataDirectory } from './data-directory.ts'
 import {
+  type DeterministicEnv,
+  installDeterministicDevices,
+  installDeterministicImports,
+} from './deterministic-env.ts'
+import {
+  createReadOnlyFileWriter,
+  enableFileGrowthByDoubling,
+  optimizeMissingFileLookups,
+} from './file-tracking.ts'
+import {
+  type EmscriptenSystemCalls,
   type PostgresModule,
-  type SystemCalls,
   type WasmImports,
   type WasmInstance,
   type WasmModule,
-  wasm,
+  webAssemblyApi,
 } from './pglite-types.ts'
 
 /** The assets that all databases in a process share. They are compiled and read once. */
@@ -37,9 +45,9 @@ function loadAssets(): Promise<SharedAssets> {
 async function readAssets(): Promise<SharedAssets> {
   const folder = path.dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'))
   const read = (name: string) => readFileSync(path.join(folder, name))
-  compileSparingly()
+  enableLazyWasmCompilation()
   // Compilation continues on background threads.
-  const compiling = wasm.compile(read('pglite.wasm'))
+  const compiling = webAssemblyApi.compile(read('pglite.wasm'))
   // A file this large has a dedicated ArrayBuffer.
   const files = read('pglite.data').buffer
   const [module] = await Promise.all([compiling, import('@electric-sql/pglite')])
@@ -58,11 +66,11 @@ const libraries = new Map<string, WasmModule>()
  * Creates PostgreSQL's installation files directly, because the module would open each one by path.
  */
 function installFiles(module: PostgresModule): void {
-  const writeFile = filePutter(module)
+  const writeFile = createReadOnlyFileWriter(module)
   module.FS_createDataFile = (file, _name, bytes) => {
     writeFile(file, bytes)
     if (!preloadedLibraryPattern.test(file)) return
-    const library = libraries.get(file) ?? new wasm.Module(bytes)
+    const library = libraries.get(file) ?? new webAssemblyApi.Module(bytes)
     libraries.set(file, library)
     const fail = (error: unknown) => {
       throw error
@@ -95,15 +103,15 @@ const settings = [
 ]
 
 /** An instance of PGlite's module, with the details that snapshots need. */
-export interface Instance {
+export interface PgliteInstance {
   readonly module: PostgresModule
   /** The address of the program break pointer, which marks the end of used memory. */
   readonly breakAt: number
-  readonly calls: SystemCalls
+  readonly calls: EmscriptenSystemCalls
 }
 
 /** An instance in which PGlite has started PostgreSQL. */
-export interface Started extends Instance {
+export interface StartedPgliteInstance extends PgliteInstance {
   readonly pg: PGlite
   /** The first inode number that does not belong to the installation files. */
   readonly firstFile: number
@@ -113,11 +121,14 @@ export interface Started extends Instance {
 const dataFolder = '/pglite/data'
 
 /** Creates an instance that has the installation files but has not run anything. */
-export const bareInstance = (env: DeterministicEnv): Promise<Instance> =>
+export const createEmptyPgliteInstance = (env: DeterministicEnv): Promise<PgliteInstance> =>
   create(env, { noInitDb: true }, () => {})
 
 /** Starts PostgreSQL on a data directory (a tar archive) in the given environment. */
-export async function startPostgres(folder: Uint8Array, env: DeterministicEnv): Promise<Started> {
+export async function startPostgres(
+  folder: Uint8Array,
+  env: DeterministicEnv,
+): Promise<StartedPgliteInstance> {
   const { PGlite } = await import('@electric-sql/pglite')
   const startParams = [
     ...PGlite.defaultStartParams,
@@ -126,7 +137,7 @@ export async function startPostgres(folder: Uint8Array, env: DeterministicEnv): 
   let firstFile = 0
   const instance = await create(env, { startParams }, (module) => {
     firstFile = module.FS.nextInode
-    unpack(folder, module, dataFolder)
+    unpackDataDirectory(folder, module, dataFolder)
   })
   return { ...instance, firstFile }
 }
@@ -136,11 +147,11 @@ async function create(
   env: DeterministicEnv,
   options: { readonly noInitDb?: boolean; readonly startParams?: string[] },
   beforeStart: (module: PostgresModule) => void,
-): Promise<Instance & { readonly pg: PGlite }> {
+): Promise<PgliteInstance & { readonly pg: PGlite }> {
   const { module: compiled, files } = await loadAssets()
   const { MemoryFS, PGlite } = await import('@electric-sql/pglite')
   let exports: WasmInstance['exports'] | null = null
-  let calls: SystemCalls | null = null
+  let calls: EmscriptenSystemCalls | null = null
   let postgresModule: PostgresModule
   const fs = new MemoryFS()
   let fail: (error: unknown) => void = () => {}
@@ -153,10 +164,10 @@ async function create(
       const emscriptenOpts: GlueOptions = {
         ...defaults,
         instantiateWasm: (imports, ready) => {
-          replaceImports(imports, env)
-          calls = imports.env as unknown as SystemCalls
-          missQuickly(calls, () => postgresModule)
-          wasm.instantiate(compiled, imports).then((instance) => {
+          installDeterministicImports(imports, env)
+          calls = imports.env as unknown as EmscriptenSystemCalls
+          optimizeMissingFileLookups(calls, () => postgresModule)
+          webAssemblyApi.instantiate(compiled, imports).then((instance) => {
             exports = instance.exports
             ready(instance, compiled)
           }, fail)
@@ -166,8 +177,8 @@ async function create(
           ...defaults.preRun,
           (module) => {
             postgresModule = module
-            replaceDevices(module, env)
-            growByDoubling(module)
+            installDeterministicDevices(module, env)
+            enableFileGrowthByDoubling(module)
             installFiles(module)
             fs.initialSyncFs = async () => beforeStart(module)
           },

@@ -3,15 +3,15 @@
  */
 
 /** A file, directory, link, or device. */
-export interface FileNode {
+export interface EmscriptenFileNode {
   readonly id: number
   name: string
   mode: number
-  parent: FileNode
-  name_next: FileNode | null
+  parent: EmscriptenFileNode
+  name_next: EmscriptenFileNode | null
   rdev: number
   /** The bytes of a file, or the entries of a directory by name. */
-  contents: Uint8Array | Record<string, FileNode>
+  contents: Uint8Array | Record<string, EmscriptenFileNode>
   usedBytes: number
   link?: string
   node_ops: unknown
@@ -19,8 +19,8 @@ export interface FileNode {
 }
 
 /** An open file. Duplicated descriptors have the same `shared` object. */
-export interface FileStream {
-  node: FileNode
+export interface EmscriptenFileStream {
+  node: EmscriptenFileNode
   fd: number
   shared: Record<string, unknown>
   [field: string]: unknown
@@ -32,25 +32,25 @@ interface DeviceOperations {
 type Operation = (...values: never[]) => unknown
 
 /** The Emscripten file system. */
-export interface FileSystem {
-  readonly root: FileNode
-  nameTable: (FileNode | null | undefined)[]
-  streams: (FileStream | null | undefined)[]
+export interface EmscriptenFileSystem {
+  readonly root: EmscriptenFileNode
+  nameTable: (EmscriptenFileNode | null | undefined)[]
+  streams: (EmscriptenFileStream | null | undefined)[]
   devices: { stream_ops: DeviceOperations }[]
   nextInode: number
   currentPath: string
   isFile(mode: number): boolean
   isDir(mode: number): boolean
-  lookupPath(path: string): { node: FileNode }
+  lookupPath(path: string): { node: EmscriptenFileNode }
   readdir(path: string): string[]
   /** With `canOwn`, the file uses the given bytes without copying them. */
   writeFile(path: string, bytes: Uint8Array, options?: { canOwn?: boolean }): void
   mkdirTree(path: string): void
   readFile(path: string): Uint8Array
   /** Removes a node from {@link nameTable}. */
-  destroyNode(node: FileNode): void
+  destroyNode(node: EmscriptenFileNode): void
   unlink(path: string): void
-  open(path: string, flags: number): FileStream
+  open(path: string, flags: number): EmscriptenFileStream
   /** With `isThere`, the file already exists and only its library is loaded. */
   createPreloadedFile(
     path: string,
@@ -65,7 +65,7 @@ export interface FileSystem {
 }
 
 type Write = (
-  stream: FileStream,
+  stream: EmscriptenFileStream,
   bytes: Uint8Array,
   at: number,
   length: number,
@@ -74,21 +74,26 @@ type Write = (
 ) => number
 
 /** The operations of the in-memory file system. All nodes share these objects. */
-export interface MemoryFiles {
+export interface EmscriptenMemoryFs {
   ops_table: Record<'dir' | 'file' | 'link' | 'chrdev', { node: Record<string, Operation> }> & {
     file: { stream: { write: Write } }
   }
   stream_ops: { write: Write }
-  createNode(folder: FileNode, name: string, mode: number, device: number): FileNode
-  resizeFileStorage(node: FileNode, bytes: number): void
-  expandFileStorage(node: FileNode, neededBytes: number): void
+  createNode(
+    folder: EmscriptenFileNode,
+    name: string,
+    mode: number,
+    device: number,
+  ): EmscriptenFileNode
+  resizeFileStorage(node: EmscriptenFileNode, bytes: number): void
+  expandFileStorage(node: EmscriptenFileNode, neededBytes: number): void
 }
 
 /** The module as Emscripten's JavaScript glue exposes it. */
 export interface PostgresModule {
   readonly HEAPU8: Uint8Array
-  readonly FS: FileSystem
-  readonly MEMFS: MemoryFiles
+  readonly FS: EmscriptenFileSystem
+  readonly MEMFS: EmscriptenMemoryFs
   /** The address of a pointer into PostgreSQL's shared memory. */
   readonly _TransamVariables: number
   /** Called for each of PostgreSQL's installation files. */
@@ -105,7 +110,7 @@ export interface PostgresModule {
 }
 
 /** The system calls that create state outside PostgreSQL's memory. */
-export interface SystemCalls {
+export interface EmscriptenSystemCalls {
   /** Returns a file descriptor, or a negated error number. */
   __syscall_openat(folder: number, pathAt: number, flags: number, more: number): number
   /** Writes two file descriptors to an address. */
@@ -122,7 +127,7 @@ export interface WasmInstance {
 }
 
 /** The required subset of the standard WebAssembly object, which Node's types omit. */
-export const wasm = (
+export const webAssemblyApi = (
   globalThis as unknown as {
     WebAssembly: {
       compile(bytes: Uint8Array): Promise<WasmModule>

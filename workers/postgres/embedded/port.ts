@@ -3,9 +3,9 @@
  * API.
  */
 import type { PostgresPort } from '../../../app/postgres/wire/port.ts'
-import { Buffers } from './buffers.ts'
+import { WireBuffers } from './buffers.ts'
 import type { DeterministicEnv } from './deterministic-env.ts'
-import { catalogueMessages, nextTransactionId } from './memory-layout.ts'
+import { readCatalogInvalidationCount, readNextTransactionId } from './memory-layout.ts'
 import type { PostgresModule } from './pglite-types.ts'
 
 /**
@@ -22,7 +22,7 @@ const longJumpStatus = 100
 const initialBufferBytes = 1 << 20
 
 /** A port to one instance. The instance can be replaced without affecting users of the port. */
-export class PglitePort extends Buffers implements PostgresPort {
+export class PglitePort extends WireBuffers implements PostgresPort {
   /** The reason the backend terminated, or null while it is running. */
   ended: string | null = null
   /**
@@ -32,7 +32,7 @@ export class PglitePort extends Buffers implements PostgresPort {
   watch: ((timeUs: number, bytes: Uint8Array, isTimed: boolean) => void) | null = null
   /** Set by the owner of the snapshot from which runs start. */
   rewind: (timeUs: number) => boolean = () => false
-  readonly outside: DeterministicEnv
+  readonly env: DeterministicEnv
   #module: PostgresModule | null = null
   #isTimed = false
   #length = 0
@@ -41,7 +41,7 @@ export class PglitePort extends Buffers implements PostgresPort {
 
   constructor(module: PostgresModule, env: DeterministicEnv) {
     super(initialBufferBytes, initialBufferBytes)
-    this.outside = env
+    this.env = env
     this.attach(module)
   }
 
@@ -71,26 +71,26 @@ export class PglitePort extends Buffers implements PostgresPort {
   }
 
   get waitedUs(): number {
-    return this.outside.waitedUs
+    return this.env.waitedUs
   }
 
   get catalogueMark(): number {
-    return catalogueMessages(this.#module!)
+    return readCatalogInvalidationCount(this.#module!)
   }
 
   get nextTransactionId(): number {
-    return this.#module === null ? 0 : nextTransactionId(this.#module)
+    return this.#module === null ? 0 : readNextTransactionId(this.#module)
   }
 
   clock(timeUs: number): void {
     this.#isTimed = true
-    this.outside.setClock(timeUs)
+    this.env.setClock(timeUs)
   }
 
   exec(length: number): number {
     const module = this.#module
     if (this.ended !== null || module === null) throw new BackendEnded(this.ended ?? 'closed')
-    this.watch?.(this.outside.timeUs, this.out.subarray(0, length), this.#isTimed)
+    this.watch?.(this.env.timeUs, this.out.subarray(0, length), this.#isTimed)
     this.#isTimed = false
     this.#length = length
     this.#read = 0

@@ -5,10 +5,15 @@
 import { createHash } from 'node:crypto'
 import { createRequire } from 'node:module'
 import { beforeAll, expect, test } from 'vitest'
-import { installedSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { wasm } from './pglite-types.ts'
-import { raw, said, stateHash, testImage } from './test-fixtures.ts'
+import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { webAssemblyApi } from './pglite-types.ts'
+import {
+  hashDatabaseState,
+  loadTestPostgresImage,
+  queryPrintableText,
+  queryRawBytes,
+} from './test-fixtures.ts'
 
 /**
  * Statements that create or expose state: row locations, IDs, time, randomness, settings, and
@@ -76,37 +81,41 @@ const probe = [
 ]
 
 /** Returns a hash of all responses to the probe, which ends inside a transaction. */
-function runProbe(database: Database): string {
+function runProbe(database: EmbeddedDatabase): string {
   const hash = createHash('sha256')
   probe.forEach((sql, i) => {
     database.port.clock(1_000 * i)
-    hash.update(raw(database, sql))
+    hash.update(queryRawBytes(database, sql))
   })
   return hash.digest('hex')
 }
 
 let image: Uint8Array
 let fresh: { before: string; said: string; after: string }
-let restored: Database
+let restored: EmbeddedDatabase
 
 /** Returns hashes of the state before the probe, the responses, and the state after it. */
-function fingerprintProbe(database: Database) {
+function fingerprintProbe(database: EmbeddedDatabase) {
   database.reseed(7)
-  return { before: stateHash(database), said: runProbe(database), after: stateHash(database) }
+  return {
+    before: hashDatabaseState(database),
+    said: runProbe(database),
+    after: hashDatabaseState(database),
+  }
 }
 
 const seedSql =
   "create table seeded (id int primary key, v text); insert into seeded values (1, 'a')"
 
-async function createDatabase(): Promise<Database> {
+async function createDatabase(): Promise<EmbeddedDatabase> {
   const database = await bootPostgres(image)
-  raw(database, seedSql)
+  queryRawBytes(database, seedSql)
   database.snapshot()
   return database
 }
 
 beforeAll(async () => {
-  image = await testImage()
+  image = await loadTestPostgresImage()
   const first = await createDatabase()
   fresh = fingerprintProbe(first)
   first.close()
@@ -128,14 +137,14 @@ test('matches a new database after each of twenty restores', () => {
 
 test('matches a new database after a reset to the image', async () => {
   const database = await bootPostgres(image)
-  const first = stateHash(database)
-  raw(database, 'create table seeded (other text)')
+  const first = hashDatabaseState(database)
+  queryRawBytes(database, 'create table seeded (other text)')
   database.snapshot()
   database.reseed(3)
   runProbe(database)
-  expect(database.renew()).toBe(true)
-  expect(stateHash(database)).toBe(first)
-  raw(database, seedSql)
+  expect(database.resetToImage()).toBe(true)
+  expect(hashDatabaseState(database)).toBe(first)
+  queryRawBytes(database, seedSql)
   database.snapshot()
   expect(fingerprintProbe(database)).toEqual(fresh)
   expect(database.restore()).toBe(true)
@@ -146,16 +155,16 @@ test('matches a new database after a reset to the image', async () => {
 test('gives different probe responses for a different seed', () => {
   restored.restore()
   restored.reseed(8)
-  expect(said(restored, 'select 1 as one')).toContain('one')
+  expect(queryPrintableText(restored, 'select 1 as one')).toContain('one')
   expect(runProbe(restored)).not.toBe(fresh.said)
 })
 
 test('restores a backend that has terminated', () => {
   restored.restore()
-  raw(restored, 'create table t (a int)')
-  expect(() => raw(restored, 'copy t from stdin')).toThrow()
+  queryRawBytes(restored, 'create table t (a int)')
+  expect(() => queryRawBytes(restored, 'copy t from stdin')).toThrow()
   expect(restored.fatal).toContain('exit')
-  expect(() => raw(restored, 'select 1')).toThrow()
+  expect(() => queryRawBytes(restored, 'select 1')).toThrow()
   expect(restored.restore()).toBe(true)
   expect(restored.fatal).toBeNull()
   expect(fingerprintProbe(restored)).toEqual(fresh)
@@ -164,7 +173,7 @@ test('restores a backend that has terminated', () => {
 test('rebuilds the instance if a library was loaded after the snapshot', async () => {
   const database = await createDatabase()
   database.port.clock(5_000)
-  raw(database, "load 'pgoutput'")
+  queryRawBytes(database, "load 'pgoutput'")
   expect(database.restore()).toBe(false)
   await database.rebuild()
   expect(fingerprintProbe(database)).toEqual(fresh)
@@ -177,7 +186,7 @@ test('restores moderate memory growth and rebuilds after excessive growth', asyn
   const database = await createDatabase()
   const sizeBytes = () => database.instance!.module.HEAPU8.length
   const grow = (times: number) =>
-    said(
+    queryPrintableText(
       database,
       `select length(string_agg(repeat('x', 1000000), '')) from generate_series(1, ${times})`,
     )
@@ -200,9 +209,9 @@ test('gives each database in a thread its own clock and randomness', async () =>
   restored.restore()
   restored.reseed(1)
   other.reseed(2)
-  const query = (database: Database, timeUs: number) => {
+  const query = (database: EmbeddedDatabase, timeUs: number) => {
     database.port.clock(timeUs)
-    return said(database, 'select clock_timestamp(), random(), gen_random_uuid()')
+    return queryPrintableText(database, 'select clock_timestamp(), random(), gen_random_uuid()')
   }
   const interleaved = [
     query(restored, 1),
@@ -227,21 +236,33 @@ test('gives each database in a thread its own clock and randomness', async () =>
 
 test('leaves globals unchanged', async () => {
   const crypto = createRequire(import.meta.url)('node:crypto') as Record<string, unknown>
-  const before = [Date.now, wasm.instantiate, crypto.randomFillSync, performance.now, Math.random]
+  const before = [
+    Date.now,
+    webAssemblyApi.instantiate,
+    crypto.randomFillSync,
+    performance.now,
+    Math.random,
+  ]
   const booting = bootPostgres(image)
   // This also holds during boot, because other code runs concurrently.
-  expect([Date.now, wasm.instantiate, crypto.randomFillSync]).toEqual(before.slice(0, 3))
+  expect([Date.now, webAssemblyApi.instantiate, crypto.randomFillSync]).toEqual(before.slice(0, 3))
   ;(await booting).close()
-  expect([Date.now, wasm.instantiate, crypto.randomFillSync, performance.now, Math.random]).toEqual(
-    before,
-  )
+  expect([
+    Date.now,
+    webAssemblyApi.instantiate,
+    crypto.randomFillSync,
+    performance.now,
+    Math.random,
+  ]).toEqual(before)
 })
 
 test("contains Orrery's functions and no template databases", () => {
-  expect(installedSql).toContain('pg_sleep')
+  expect(imageBootstrapSql).toContain('pg_sleep')
   restored.restore()
-  expect(said(restored, 'select string_agg(datname, $$,$$) from pg_database')).toContain(
-    '|postgresC',
+  expect(
+    queryPrintableText(restored, 'select string_agg(datname, $$,$$) from pg_database'),
+  ).toContain('|postgresC')
+  expect(queryPrintableText(restored, "select 'orrery.install()'::regprocedure")).toContain(
+    '|orrery.install()C',
   )
-  expect(said(restored, "select 'orrery.install()'::regprocedure")).toContain('|orrery.install()C')
 })

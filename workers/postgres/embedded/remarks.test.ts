@@ -1,20 +1,20 @@
 /** Tests the warnings that result from the embedded database's single connection. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
-let database: Database
-let scheduler: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
 const session = new DbSession('order', 'order')
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
-  scheduler = new Timeline(database)
-  state = scheduler.prepared(database, { order: 'create table stock (left_over int)' })
+  database = await bootPostgres(await loadTestPostgresImage())
+  scheduler = new TestDatabaseScheduler(database)
+  state = scheduler.prepare(database, { order: 'create table stock (left_over int)' })
 })
 beforeEach(() => scheduler.restart(database, state))
 afterAll(() => database.close())
@@ -50,7 +50,7 @@ test('ignores short waits and clears warnings between runs', () => {
   buy(7, 0, 4)
   buy(8, 6, 12)
   expect(collectWarnings()).toEqual([])
-  scheduler.ask(session, 'listen orders')
+  scheduler.query(session, 'listen orders')
   expect(collectWarnings()).toHaveLength(1)
   scheduler.restart(database, state)
   expect(collectWarnings()).toEqual([])

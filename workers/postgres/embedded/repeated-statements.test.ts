@@ -1,23 +1,23 @@
 /** A statement that is sent again is evaluated again, as it is when `pg` sends it. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 const migration = `create table orders (id int primary key, item text not null default 'tea');
   insert into orders values (1), (2), (3)`
 
-let database: Database
-let scheduler: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
 let session: DbSession
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
-  scheduler = new Timeline(database)
-  state = scheduler.prepared(database, { order: migration })
+  database = await bootPostgres(await loadTestPostgresImage())
+  scheduler = new TestDatabaseScheduler(database)
+  state = scheduler.prepare(database, { order: migration })
 })
 beforeEach(() => {
   scheduler.restart(database, state)
@@ -25,7 +25,7 @@ beforeEach(() => {
 })
 afterAll(() => database.close())
 
-const query = (sql: string, params: unknown[] = []) => scheduler.ask(session, sql, params)
+const query = (sql: string, params: unknown[] = []) => scheduler.query(session, sql, params)
 
 test('a repeated query sees a write that happened in between', () => {
   const sql = 'select item from orders where id = $1'

@@ -3,22 +3,22 @@
  * it ends.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
-let database: Database
-let scheduler: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
 let sessionA: DbSession
 let sessionB: DbSession
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
-  scheduler = new Timeline(database)
-  state = scheduler.prepared(database, { order: 'create table seen (id text)' })
+  database = await bootPostgres(await loadTestPostgresImage())
+  scheduler = new TestDatabaseScheduler(database)
+  state = scheduler.prepare(database, { order: 'create table seen (id text)' })
 })
 beforeEach(() => {
   scheduler.restart(database, state)
@@ -37,97 +37,99 @@ const lockResult = (value: boolean) => [{ got: value }]
 test('isolates settings by session, however they are set', () => {
   const read = `select current_setting('app.me', true) as me, current_setting('timezone') as zone,
     current_setting('work_mem') as memory`
-  scheduler.ask(sessionA, "select set_config('app.me', $1, false)", ['one'])
-  scheduler.ask(sessionA, "set time zone 'Asia/Kolkata'")
-  scheduler.ask(sessionA, `do $$ begin set work_mem = '1MB'; end $$`)
-  scheduler.ask(sessionB, "set app.me to 'two'")
-  scheduler.ask(sessionB, "select set_config('app.me', 'for a moment', true)")
-  expect(scheduler.ask(sessionA, read)).toEqual([
+  scheduler.query(sessionA, "select set_config('app.me', $1, false)", ['one'])
+  scheduler.query(sessionA, "set time zone 'Asia/Kolkata'")
+  scheduler.query(sessionA, `do $$ begin set work_mem = '1MB'; end $$`)
+  scheduler.query(sessionB, "set app.me to 'two'")
+  scheduler.query(sessionB, "select set_config('app.me', 'for a moment', true)")
+  expect(scheduler.query(sessionA, read)).toEqual([
     { me: 'one', zone: 'Asia/Kolkata', memory: '1MB' },
   ])
-  expect(scheduler.ask(sessionB, read)).toEqual([{ me: 'two', zone: 'UTC', memory: '4MB' }])
+  expect(scheduler.query(sessionB, read)).toEqual([{ me: 'two', zone: 'UTC', memory: '4MB' }])
   crashSession(sessionA)
   const restarted = new DbSession('order', 'order#1')
   // A custom setting that the session never set reads as an empty string here.
-  expect(scheduler.ask(restarted, read)).toEqual([{ me: '', zone: 'UTC', memory: '4MB' }])
+  expect(scheduler.query(restarted, read)).toEqual([{ me: '', zone: 'UTC', memory: '4MB' }])
 })
 
 test('isolates the search path by session', () => {
-  scheduler.ask(sessionA, 'create schema own')
-  scheduler.ask(sessionA, 'create table own.seen (number int)')
-  scheduler.ask(sessionA, 'set search_path = own')
+  scheduler.query(sessionA, 'create schema own')
+  scheduler.query(sessionA, 'create table own.seen (number int)')
+  scheduler.query(sessionA, 'set search_path = own')
   for (const session of [sessionA, sessionB, sessionA, sessionB])
-    scheduler.ask(session, 'insert into seen values (1)')
-  expect(scheduler.ask(sessionA, 'select * from seen')).toEqual([{ number: 1 }, { number: 1 }])
-  expect(scheduler.ask(sessionB, 'select * from seen')).toEqual([{ id: '1' }, { id: '1' }])
+    scheduler.query(session, 'insert into seen values (1)')
+  expect(scheduler.query(sessionA, 'select * from seen')).toEqual([{ number: 1 }, { number: 1 }])
+  expect(scheduler.query(sessionB, 'select * from seen')).toEqual([{ id: '1' }, { id: '1' }])
 })
 
 test('isolates temporary tables, lets them shadow permanent tables, and drops them on a crash', () => {
   const create = 'create temp table seen (id serial primary key, who text)'
   for (const session of [sessionA, sessionB]) {
-    scheduler.ask(session, create)
-    scheduler.ask(session, 'insert into seen (who) values ($1)', [session.instance])
+    scheduler.query(session, create)
+    scheduler.query(session, 'insert into seen (who) values ($1)', [session.instance])
   }
-  expect(scheduler.ask(sessionA, 'select * from seen')).toEqual([{ id: 1, who: 'order#1' }])
-  expect(scheduler.ask(sessionB, 'select * from seen')).toEqual([{ id: 1, who: 'order#2' }])
+  expect(scheduler.query(sessionA, 'select * from seen')).toEqual([{ id: 1, who: 'order#1' }])
+  expect(scheduler.query(sessionB, 'select * from seen')).toEqual([{ id: 1, who: 'order#2' }])
   const third = new DbSession('order', 'order#3')
-  expect(scheduler.ask(third, 'select * from seen')).toEqual([])
+  expect(scheduler.query(third, 'select * from seen')).toEqual([])
   crashSession(sessionA)
   const restarted = new DbSession('order', 'order#1')
-  expect(scheduler.ask(restarted, create)).toEqual([])
-  expect(scheduler.ask(restarted, 'select * from seen')).toEqual([])
-  expect(scheduler.ask(sessionB, 'select count(*)::int as n from seen')).toEqual([{ n: 1 }])
+  expect(scheduler.query(restarted, create)).toEqual([])
+  expect(scheduler.query(restarted, 'select * from seen')).toEqual([])
+  expect(scheduler.query(sessionB, 'select count(*)::int as n from seen')).toEqual([{ n: 1 }])
   crashSession(sessionB)
   const countTempTablesSql = `select count(*)::int as n from pg_class where relpersistence = 't' and relkind = 'r'`
-  expect(scheduler.ask(restarted, countTempTablesSql)).toEqual([{ n: 1 }])
+  expect(scheduler.query(restarted, countTempTablesSql)).toEqual([{ n: 1 }])
 })
 
 test('isolates prepared statements and closes holdable cursors on a session switch', () => {
-  scheduler.ask(sessionA, 'prepare mine (int) as select $1 + 1 as n')
-  scheduler.ask(sessionB, 'prepare mine as select 10 as n')
-  expect(scheduler.ask(sessionA, 'execute mine (1)')).toEqual([{ n: 2 }])
-  expect(scheduler.ask(sessionB, 'execute mine')).toEqual([{ n: 10 }])
-  scheduler.ask(sessionA, 'declare c cursor with hold for select 1 as n')
-  expect(scheduler.ask(sessionA, 'fetch c')).toEqual([{ n: 1 }])
-  expect(scheduler.ask(sessionB, 'fetch c')).toMatch(/^34000/)
-  expect(scheduler.ask(sessionA, 'fetch c')).toMatch(/^34000 .*another instance/)
+  scheduler.query(sessionA, 'prepare mine (int) as select $1 + 1 as n')
+  scheduler.query(sessionB, 'prepare mine as select 10 as n')
+  expect(scheduler.query(sessionA, 'execute mine (1)')).toEqual([{ n: 2 }])
+  expect(scheduler.query(sessionB, 'execute mine')).toEqual([{ n: 10 }])
+  scheduler.query(sessionA, 'declare c cursor with hold for select 1 as n')
+  expect(scheduler.query(sessionA, 'fetch c')).toEqual([{ n: 1 }])
+  expect(scheduler.query(sessionB, 'fetch c')).toMatch(/^34000/)
+  expect(scheduler.query(sessionA, 'fetch c')).toMatch(/^34000 .*another instance/)
 })
 
 describe('advisory locks', () => {
   test('holds a lock until every acquisition is released', () => {
-    expect([scheduler.ask(sessionA, tryLock), scheduler.ask(sessionB, tryLock)]).toEqual([
+    expect([scheduler.query(sessionA, tryLock), scheduler.query(sessionB, tryLock)]).toEqual([
       lockResult(true),
       lockResult(false),
     ])
-    expect([scheduler.ask(sessionA, tryLock), scheduler.ask(sessionB, tryLock)]).toEqual([
+    expect([scheduler.query(sessionA, tryLock), scheduler.query(sessionB, tryLock)]).toEqual([
       lockResult(true),
       lockResult(false),
     ])
     const unlock = 'select pg_advisory_unlock(4711) as got'
-    expect(scheduler.ask(sessionB, unlock)).toEqual(lockResult(false))
-    expect([scheduler.ask(sessionA, unlock), scheduler.ask(sessionB, tryLock)]).toEqual([
+    expect(scheduler.query(sessionB, unlock)).toEqual(lockResult(false))
+    expect([scheduler.query(sessionA, unlock), scheduler.query(sessionB, tryLock)]).toEqual([
       lockResult(true),
       lockResult(false),
     ])
-    expect([scheduler.ask(sessionA, unlock), scheduler.ask(sessionB, tryLock)]).toEqual([
+    expect([scheduler.query(sessionA, unlock), scheduler.query(sessionB, tryLock)]).toEqual([
       lockResult(true),
       lockResult(true),
     ])
-    expect(scheduler.ask(sessionA, unlock)).toEqual(lockResult(false))
+    expect(scheduler.query(sessionA, unlock)).toEqual(lockResult(false))
   })
 
   test('grants shared locks together and treats different keys independently', () => {
     const buildLockSql = (suffix: string) => `select pg_try_advisory_lock${suffix} as got`
-    expect(scheduler.ask(sessionA, buildLockSql('_shared(-1)'))).toEqual(lockResult(true))
-    expect(scheduler.ask(sessionB, buildLockSql('_shared(-1)'))).toEqual(lockResult(true))
-    expect(scheduler.ask(sessionA, buildLockSql('(-1)'))).toEqual(lockResult(false))
-    expect(scheduler.ask(sessionB, buildLockSql('(-1, -1)'))).toEqual(lockResult(true))
-    expect(scheduler.ask(sessionA, buildLockSql('(-1, -1)'))).toEqual(lockResult(false))
-    expect(scheduler.ask(sessionA, buildLockSql('(9223372036854775807)'))).toEqual(lockResult(true))
-    expect(scheduler.ask(sessionB, buildLockSql('(9223372036854775807)'))).toEqual(
+    expect(scheduler.query(sessionA, buildLockSql('_shared(-1)'))).toEqual(lockResult(true))
+    expect(scheduler.query(sessionB, buildLockSql('_shared(-1)'))).toEqual(lockResult(true))
+    expect(scheduler.query(sessionA, buildLockSql('(-1)'))).toEqual(lockResult(false))
+    expect(scheduler.query(sessionB, buildLockSql('(-1, -1)'))).toEqual(lockResult(true))
+    expect(scheduler.query(sessionA, buildLockSql('(-1, -1)'))).toEqual(lockResult(false))
+    expect(scheduler.query(sessionA, buildLockSql('(9223372036854775807)'))).toEqual(
+      lockResult(true),
+    )
+    expect(scheduler.query(sessionB, buildLockSql('(9223372036854775807)'))).toEqual(
       lockResult(false),
     )
-    expect(scheduler.ask(sessionB, 'select pg_try_advisory_xact_lock(-1) as got')).toEqual(
+    expect(scheduler.query(sessionB, 'select pg_try_advisory_xact_lock(-1) as got')).toEqual(
       lockResult(false),
     )
   })
@@ -157,24 +159,24 @@ describe('advisory locks', () => {
     expect(scheduler.actor.waitingFor(waiting)).toBe(
       'waits for an advisory lock that order#1 holds',
     )
-    scheduler.ask(sessionA, 'select pg_advisory_unlock_all()')
+    scheduler.query(sessionA, 'select pg_advisory_unlock_all()')
     expect(waiting.error ?? waiting.result!.rowCount).toBe(1)
-    expect(scheduler.ask(sessionA, 'select pg_try_advisory_lock(1) as got')).toEqual(
+    expect(scheduler.query(sessionA, 'select pg_try_advisory_lock(1) as got')).toEqual(
       lockResult(false),
     )
   })
 
   test('detects a deadlock between two sessions', () => {
-    scheduler.ask(sessionA, 'select pg_advisory_lock(1)')
-    scheduler.ask(sessionB, 'select pg_advisory_lock(2)')
+    scheduler.query(sessionA, 'select pg_advisory_lock(1)')
+    scheduler.query(sessionB, 'select pg_advisory_lock(2)')
     scheduler.send(scheduler.nowUs() / 1000, sessionA, 'select pg_advisory_lock(2)')
-    expect(scheduler.ask(sessionB, 'select pg_advisory_lock(1)')).toBe(
+    expect(scheduler.query(sessionB, 'select pg_advisory_lock(1)')).toBe(
       '40P01 deadlock detected: order#1 waits for a lock of order#2',
     )
   })
 
   test('rejects a lock wait inside a transaction, because it could never end', () => {
-    scheduler.ask(sessionA, 'select pg_advisory_lock(1)')
+    scheduler.query(sessionA, 'select pg_advisory_lock(1)')
     const at = scheduler.nowUs() / 1000
     const { jobs } = scheduler.transaction(sessionB, 7, [
       [at, 'begin'],
@@ -189,20 +191,20 @@ describe('advisory locks', () => {
 })
 
 test("gives a migration's session state to the first instance", async () => {
-  const other = await bootPostgres(await testImage())
-  const otherScheduler = new Timeline(other)
+  const other = await bootPostgres(await loadTestPostgresImage())
+  const otherScheduler = new TestDatabaseScheduler(other)
   const migration = "create temp table mine (id int); set app.me = 'first'"
-  const prepared = otherScheduler.prepared(other, { order: migration })
+  const prepared = otherScheduler.prepare(other, { order: migration })
   for (let run = 0; run < 2; run++) {
     otherScheduler.restart(other, prepared)
     const session = new DbSession('order', 'order#1')
-    expect(otherScheduler.ask(session, "select current_setting('app.me') as me from mine")).toEqual(
-      [],
-    )
-    expect(otherScheduler.ask(new DbSession('order', 'order#2'), 'select * from mine')).toMatch(
+    expect(
+      otherScheduler.query(session, "select current_setting('app.me') as me from mine"),
+    ).toEqual([])
+    expect(otherScheduler.query(new DbSession('order', 'order#2'), 'select * from mine')).toMatch(
       /^42P01/,
     )
-    expect(otherScheduler.ask(session, "select current_setting('app.me') as me")).toEqual([
+    expect(otherScheduler.query(session, "select current_setting('app.me') as me")).toEqual([
       { me: 'first' },
     ])
   }
@@ -211,11 +213,11 @@ test("gives a migration's session state to the first instance", async () => {
 
 test('sends no extra messages for sessions without state', () => {
   const sql = 'select count(*)::int as n, random() from seen'
-  scheduler.ask(sessionA, sql)
+  scheduler.query(sessionA, sql)
   let messages = 0
   database.port.watch = () => messages++
   for (let i = 0; i < 5; i++)
-    for (const session of [sessionA, sessionB]) scheduler.ask(session, sql)
+    for (const session of [sessionA, sessionB]) scheduler.query(session, sql)
   database.port.watch = null
   expect(messages).toBe(10)
 })
@@ -223,22 +225,22 @@ test('sends no extra messages for sessions without state', () => {
 test('isolates currval and lastval by session', () => {
   const insert = 'insert into numbered default values'
   const last = "select lastval()::int, currval('numbered_id_seq')::int"
-  scheduler.ask(sessionA, 'create table numbered (id serial)')
-  scheduler.ask(sessionA, insert)
-  expect(scheduler.ask(sessionA, last)).toEqual([{ lastval: 1, currval: 1 }])
-  expect(scheduler.ask(sessionB, last)).toMatch(/^55000 lastval is not yet defined/)
-  scheduler.ask(sessionB, insert)
-  scheduler.ask(sessionB, insert)
-  expect(scheduler.ask(sessionA, last)).toEqual([{ lastval: 1, currval: 1 }])
-  expect(scheduler.ask(sessionB, last)).toEqual([{ lastval: 3, currval: 3 }])
-  scheduler.ask(sessionA, insert)
-  expect(scheduler.ask(sessionA, last)).toEqual([{ lastval: 4, currval: 4 }])
+  scheduler.query(sessionA, 'create table numbered (id serial)')
+  scheduler.query(sessionA, insert)
+  expect(scheduler.query(sessionA, last)).toEqual([{ lastval: 1, currval: 1 }])
+  expect(scheduler.query(sessionB, last)).toMatch(/^55000 lastval is not yet defined/)
+  scheduler.query(sessionB, insert)
+  scheduler.query(sessionB, insert)
+  expect(scheduler.query(sessionA, last)).toEqual([{ lastval: 1, currval: 1 }])
+  expect(scheduler.query(sessionB, last)).toEqual([{ lastval: 3, currval: 3 }])
+  scheduler.query(sessionA, insert)
+  expect(scheduler.query(sessionA, last)).toEqual([{ lastval: 4, currval: 4 }])
 })
 
 test('isolates LISTEN channels by session', () => {
   const channels = 'select pg_listening_channels() as name'
-  scheduler.ask(sessionA, 'listen orders')
-  expect([scheduler.ask(sessionB, channels), scheduler.ask(sessionA, channels)]).toEqual([
+  scheduler.query(sessionA, 'listen orders')
+  expect([scheduler.query(sessionB, channels), scheduler.query(sessionA, channels)]).toEqual([
     [],
     [{ name: 'orders' }],
   ])
@@ -246,30 +248,30 @@ test('isolates LISTEN channels by session', () => {
 
 test('tolerates settings that cannot be restored', () => {
   const readOnlySql = "set server_version = '7'"
-  expect(scheduler.ask(sessionA, readOnlySql)).toMatch(/^55P02/)
-  expect(scheduler.ask(sessionA, "select set_config('server_version', '7', false)")).toMatch(
+  expect(scheduler.query(sessionA, readOnlySql)).toMatch(/^55P02/)
+  expect(scheduler.query(sessionA, "select set_config('server_version', '7', false)")).toMatch(
     /^55P02/,
   )
-  scheduler.ask(sessionA, "set transaction_isolation = 'serializable'")
-  scheduler.ask(sessionA, 'set seed = 0.5')
-  scheduler.ask(sessionA, "set app.me = 'one'")
+  scheduler.query(sessionA, "set transaction_isolation = 'serializable'")
+  scheduler.query(sessionA, 'set seed = 0.5')
+  scheduler.query(sessionA, "set app.me = 'one'")
   for (const session of [sessionB, sessionA])
-    expect(scheduler.ask(session, 'select 1 as n')).toEqual([{ n: 1 }])
+    expect(scheduler.query(session, 'select 1 as n')).toEqual([{ n: 1 }])
   // A failed statement keeps the lock that it acquired.
   const failingSql = "do $$ begin perform pg_advisory_lock(9); raise exception 'no'; end $$"
-  expect(scheduler.ask(sessionA, failingSql)).toMatch(/^P0001/)
-  expect(scheduler.ask(sessionB, 'select pg_try_advisory_lock(9) as got')).toEqual(
+  expect(scheduler.query(sessionA, failingSql)).toMatch(/^P0001/)
+  expect(scheduler.query(sessionB, 'select pg_try_advisory_lock(9) as got')).toEqual(
     lockResult(false),
   )
 })
 
 test("rejects a DISCARD that would drop another session's temporary tables", () => {
-  scheduler.ask(sessionA, 'create temp table mine (id int)')
-  expect(scheduler.ask(sessionA, 'discard temp')).toEqual([])
-  expect(scheduler.ask(sessionA, 'select * from mine')).toMatch(/^42P01/)
-  scheduler.ask(sessionA, 'create table pg_temp.mine (id int)')
-  expect(scheduler.ask(sessionB, 'discard all')).toMatch(/^0A000 .*drop yours by their names/)
-  expect(scheduler.ask(sessionA, 'select * from mine')).toEqual([])
+  scheduler.query(sessionA, 'create temp table mine (id int)')
+  expect(scheduler.query(sessionA, 'discard temp')).toEqual([])
+  expect(scheduler.query(sessionA, 'select * from mine')).toMatch(/^42P01/)
+  scheduler.query(sessionA, 'create table pg_temp.mine (id int)')
+  expect(scheduler.query(sessionB, 'discard all')).toMatch(/^0A000 .*drop yours by their names/)
+  expect(scheduler.query(sessionA, 'select * from mine')).toEqual([])
 })
 
 test('preserves the search path after a dump clears it', () => {
@@ -278,21 +280,21 @@ test('preserves the search path after a dump clears it', () => {
   const job = scheduler.send(0, sessionA, dump, [], { control: 'migrate' })
   scheduler.run()
   expect(job.error).toBeNull()
-  expect(scheduler.ask(sessionA, 'select * from it')).toEqual([])
+  expect(scheduler.query(sessionA, 'select * from it')).toEqual([])
 })
 
 test('isolates state that dynamic SQL creates', () => {
-  scheduler.ask(
+  scheduler.query(
     sessionA,
     `do $$ begin execute 'set work_mem = 64'; execute 'prepare p as select 1'; end $$`,
   )
-  scheduler.ask(sessionA, `set "app"."tenant" = 'one'`)
+  scheduler.query(sessionA, `set "app"."tenant" = 'one'`)
   const read =
     "select current_setting('work_mem') as memory, current_setting('app.tenant') as tenant"
-  expect(scheduler.ask(sessionB, read)).toEqual([{ memory: '4MB', tenant: '' }])
-  expect(scheduler.ask(sessionB, 'execute p')).toMatch(/^26000/)
-  expect(scheduler.ask(sessionA, read)).toEqual([{ memory: '64kB', tenant: 'one' }])
-  expect(scheduler.ask(sessionA, 'execute p')).toHaveLength(1)
+  expect(scheduler.query(sessionB, read)).toEqual([{ memory: '4MB', tenant: '' }])
+  expect(scheduler.query(sessionB, 'execute p')).toMatch(/^26000/)
+  expect(scheduler.query(sessionA, read)).toEqual([{ memory: '64kB', tenant: 'one' }])
+  expect(scheduler.query(sessionA, 'execute p')).toHaveLength(1)
 })
 
 test.each([
@@ -301,7 +303,7 @@ test.each([
   ["update pg_settings set setting = '64' where name = 'work_mem'", 'UPDATE pg_settings'],
   ["select nextval('s'), lastval()", 'currval and lastval'],
 ])('warns that `%s` uses shared state', (sql, text) => {
-  scheduler.ask(sessionA, 'create sequence s')
+  scheduler.query(sessionA, 'create sequence s')
   scheduler.send(10, sessionA, sql, [], { line: 3 })
   scheduler.run()
   expect(scheduler.actor.remarks(scheduler.nowUs())).toMatchObject([

@@ -4,31 +4,31 @@
  */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
-let database: Database
-let scheduler: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
 let order: DbSession
 let stock: DbSession
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
+  database = await bootPostgres(await loadTestPostgresImage())
   const owners = new Map([
     ['orders', 'order'],
     ['items', 'stock'],
   ])
-  scheduler = new Timeline(database, {
+  scheduler = new TestDatabaseScheduler(database, {
     isShared: true,
     services: ['order', 'stock'],
     history: true,
     owners,
   })
-  state = scheduler.prepared(database, {
+  state = scheduler.prepare(database, {
     order: 'create table orders (id int primary key); create table same (who text)',
     stock: 'create table items (id int primary key); create table same (who text)',
   })
@@ -44,10 +44,10 @@ const whoami = 'select current_user::text as role, current_schema()::text as sch
 const identityRows = (service: string) => [{ role: `${service}_role`, schema: service }]
 
 test('gives each service its own tables, even with identical names', () => {
-  scheduler.ask(order, "insert into same values ('order')")
-  scheduler.ask(stock, "insert into same values ('stock')")
-  expect(scheduler.ask(order, 'select * from same')).toEqual([{ who: 'order' }])
-  expect(scheduler.ask(stock, 'select * from same')).toEqual([{ who: 'stock' }])
+  scheduler.query(order, "insert into same values ('order')")
+  scheduler.query(stock, "insert into same values ('stock')")
+  expect(scheduler.query(order, 'select * from same')).toEqual([{ who: 'order' }])
+  expect(scheduler.query(stock, 'select * from same')).toEqual([{ who: 'stock' }])
   expect(scheduler.changes.map(({ service, table }) => `${service}.${table}`)).toEqual([
     'order.same',
     'stock.same',
@@ -60,11 +60,11 @@ test('gives each service its own tables, even with identical names', () => {
 
 test("denies access to another service's table and names the owner", () => {
   const hint = 'belongs to service stock: call one of its methods instead'
-  expect(scheduler.ask(order, 'select * from items')).toContain(`table items ${hint}`)
-  expect(scheduler.ask(order, 'select * from stock.items')).toMatch(
+  expect(scheduler.query(order, 'select * from items')).toContain(`table items ${hint}`)
+  expect(scheduler.query(order, 'select * from stock.items')).toMatch(
     /^42501 permission denied.*stock/,
   )
-  expect(scheduler.ask(order, 'insert into stock.items values (1)')).toContain('to service stock')
+  expect(scheduler.query(order, 'insert into stock.items values (1)')).toContain('to service stock')
 })
 
 // The role switch needs its own Sync. Otherwise, a failed statement would roll it back, and the
@@ -76,10 +76,10 @@ test('uses the correct role after any kind of failure', () => {
       [order, stock],
       [stock, order],
     ] as const) {
-      expect(scheduler.ask(first, sql)).toMatch(/^(22|42)/)
-      expect(scheduler.ask(second, whoami)).toEqual(identityRows(second.service))
-      expect(scheduler.ask(first, sql)).toMatch(/^(22|42)/)
-      expect(scheduler.ask(first, whoami)).toEqual(identityRows(first.service))
+      expect(scheduler.query(first, sql)).toMatch(/^(22|42)/)
+      expect(scheduler.query(second, whoami)).toEqual(identityRows(second.service))
+      expect(scheduler.query(first, sql)).toMatch(/^(22|42)/)
+      expect(scheduler.query(first, whoami)).toEqual(identityRows(first.service))
     }
   }
 })
@@ -126,7 +126,7 @@ test('isolates services under any mix of failures, transactions, and settings', 
         scheduler.run()
         expect(check.result?.rows).toEqual(identityRows(other.service))
       }
-      scheduler.actor.assertQuiet()
+      scheduler.actor.assertNotStuck()
     }),
     { numRuns: 60 },
   )

@@ -1,12 +1,17 @@
 /** Every snapshot of an instance can be restored byte for byte, in any order. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { bootPostgres, type Database } from './database.ts'
-import type { State } from './snapshots.ts'
-import { raw, said, stateHash, testImage } from './test-fixtures.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import type { PostgresSnapshot } from './snapshots.ts'
+import {
+  hashDatabaseState,
+  loadTestPostgresImage,
+  queryPrintableText,
+  queryRawBytes,
+} from './test-fixtures.ts'
 
-let database: Database
+let database: EmbeddedDatabase
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
+  database = await bootPostgres(await loadTestPostgresImage())
 })
 afterAll(() => database.close())
 
@@ -26,34 +31,38 @@ const steps = [
 
 test('restores memory, files, and descriptors in any order', () => {
   const states = database.states
-  const saved: { state: State; hash: string }[] = []
-  const save = () => saved.push({ state: states.take(), hash: stateHash(database) })
+  const saved: { state: PostgresSnapshot; hash: string }[] = []
+  const save = () => saved.push({ state: states.take(), hash: hashDatabaseState(database) })
   save()
   for (const step of steps) {
-    raw(database, step)
+    queryRawBytes(database, step)
     save()
   }
   // This order includes forward, backward, and repeated restores.
   for (const i of [10, 0, 5, 3, 9, 1, 1, 7, 2, 10, 4, 8, 6, 0]) {
     states.restore(saved[i]!.state)
-    expect({ i, hash: stateHash(database) }).toEqual({ i, hash: saved[i]!.hash })
+    expect({ i, hash: hashDatabaseState(database) }).toEqual({ i, hash: saved[i]!.hash })
     // Changes made after a restore must not affect any snapshot.
-    raw(database, `create table mark_${i} as select * from generate_series(1, 3000) n; analyze`)
+    queryRawBytes(
+      database,
+      `create table mark_${i} as select * from generate_series(1, 3000) n; analyze`,
+    )
   }
   expect(new Set(saved.map(({ hash }) => hash)).size).toBe(saved.length)
 })
 
 test('supports snapshots that branch from a restored snapshot', () => {
-  raw(database, 'rollback')
+  queryRawBytes(database, 'rollback')
   const states = database.states
-  raw(database, 'create table branch (a int)')
+  queryRawBytes(database, 'create table branch (a int)')
   const trunk = states.take()
-  raw(database, 'insert into branch select generate_series(1, 4000)')
+  queryRawBytes(database, 'insert into branch select generate_series(1, 4000)')
   const left = states.take()
   states.restore(trunk)
-  raw(database, 'insert into branch values (7), (8)')
+  queryRawBytes(database, 'insert into branch values (7), (8)')
   const right = states.take()
-  const count = () => /(\d+)C\|/.exec(said(database, 'select count(*) from branch'))?.[1]
+  const count = () =>
+    /(\d+)C\|/.exec(queryPrintableText(database, 'select count(*) from branch'))?.[1]
   states.restore(left)
   expect(count()).toBe('4000')
   states.restore(right)
@@ -65,17 +74,17 @@ test('supports snapshots that branch from a restored snapshot', () => {
 })
 
 test("shares the image's files until a write, which other databases do not see", async () => {
-  const image = await testImage()
+  const image = await loadTestPostgresImage()
   const before = Buffer.from(image)
   const [writer, other] = [await bootPostgres(image), await bootPostgres(image)]
-  const fresh = stateHash(other)
+  const fresh = hashDatabaseState(other)
   // A checkpoint writes to the catalog files and the WAL.
-  raw(writer, 'create table mine (a int primary key); checkpoint')
-  expect(stateHash(writer)).not.toBe(fresh)
+  queryRawBytes(writer, 'create table mine (a int primary key); checkpoint')
+  expect(hashDatabaseState(writer)).not.toBe(fresh)
   expect(before.equals(image)).toBe(true)
-  expect(stateHash(other)).toBe(fresh)
-  expect(writer.renew()).toBe(true)
-  expect(stateHash(writer)).toBe(fresh)
+  expect(hashDatabaseState(other)).toBe(fresh)
+  expect(writer.resetToImage()).toBe(true)
+  expect(hashDatabaseState(writer)).toBe(fresh)
   writer.close()
   other.close()
 })
@@ -83,22 +92,22 @@ test("shares the image's files until a write, which other databases do not see",
 test('shares unchanged data between consecutive snapshots', () => {
   const states = database.states
   states.take()
-  raw(database, 'create table small (a int); insert into small values (1)')
+  queryRawBytes(database, 'create table small (a int); insert into small values (1)')
   expect(states.take().ownBytes).toBeLessThan(6 << 20)
 })
 
 test('removes added files on restore and finds a map file once it exists', () => {
   const states = database.states
-  raw(database, 'create table growing (a int)')
-  const [before, hash] = [states.take(), stateHash(database)]
+  queryRawBytes(database, 'create table growing (a int)')
+  const [before, hash] = [states.take(), hashDatabaseState(database)]
   const mapBytes = () =>
-    /(\d+)C\|/.exec(said(database, "select pg_relation_size('growing', 'fsm')"))
+    /(\d+)C\|/.exec(queryPrintableText(database, "select pg_relation_size('growing', 'fsm')"))
   for (let attempt = 0; attempt < 2; attempt++) {
-    raw(database, 'insert into growing values (1)')
+    queryRawBytes(database, 'insert into growing values (1)')
     expect(mapBytes()?.[1]).toBe('0')
-    raw(database, 'insert into growing select generate_series(1, 1000)')
+    queryRawBytes(database, 'insert into growing select generate_series(1, 1000)')
     expect(mapBytes()?.[1]).toBe('24576')
     states.restore(before)
-    expect(stateHash(database)).toBe(hash)
+    expect(hashDatabaseState(database)).toBe(hash)
   }
 })

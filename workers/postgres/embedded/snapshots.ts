@@ -6,9 +6,15 @@
  *
  * Memory changes are found by comparison (`memory-snapshot.ts`), and file changes by hooks.
  */
-import { allNodes, pageBits, watchAttributes, watchFolders, watchWrites } from './file-tracking.ts'
-import { Memory, type MemoryState } from './memory-snapshot.ts'
-import type { FileNode, FileStream, PostgresModule } from './pglite-types.ts'
+import {
+  filePageBits,
+  listAllFileNodes,
+  watchDirectoryChanges,
+  watchFileAttributes,
+  watchFileWrites,
+} from './file-tracking.ts'
+import { type WasmMemorySnapshot, WasmMemorySnapshotter } from './memory-snapshot.ts'
+import type { EmscriptenFileNode, EmscriptenFileStream, PostgresModule } from './pglite-types.ts'
 
 const noPages: ReadonlyMap<number, Uint8Array> = new Map()
 
@@ -25,23 +31,27 @@ interface FileContent {
 }
 
 interface NodeState {
-  readonly node: FileNode
+  readonly node: EmscriptenFileNode
   readonly name: string
-  readonly parent: FileNode
-  readonly next: FileNode | null
+  readonly parent: EmscriptenFileNode
+  readonly next: EmscriptenFileNode | null
   readonly mode: number
   readonly usedBytes: number
   readonly content: FileContent | null
   readonly pages: ReadonlyMap<number, Uint8Array>
-  readonly entries: Record<string, FileNode> | null
+  readonly entries: Record<string, EmscriptenFileNode> | null
 }
 
 /** A snapshot, which is opaque outside {@link PostgresSnapshotManager}. */
-export interface State {
-  readonly memory: MemoryState
-  readonly nodes: ReadonlyMap<FileNode, NodeState>
-  readonly names: readonly (FileNode | null | undefined)[]
-  readonly streams: readonly ({ stream: FileStream; fields: object; shared: object } | null)[]
+export interface PostgresSnapshot {
+  readonly memory: WasmMemorySnapshot
+  readonly nodes: ReadonlyMap<EmscriptenFileNode, NodeState>
+  readonly names: readonly (EmscriptenFileNode | null | undefined)[]
+  readonly streams: readonly ({
+    stream: EmscriptenFileStream
+    fields: object
+    shared: object
+  } | null)[]
   readonly nextInode: number
   readonly path: string
   /** The number of bytes that are not shared with an earlier snapshot. */
@@ -49,33 +59,33 @@ export interface State {
 }
 
 /** Takes and restores snapshots between statements. Each instance must have only one manager. */
-export class States {
+export class PostgresSnapshotManager {
   /** The state of the instance when the manager was created. */
-  readonly first: State
+  readonly first: PostgresSnapshot
   readonly #module: PostgresModule
-  readonly #memory: Memory
+  readonly #memory: WasmMemorySnapshotter
   readonly #contents = new WeakMap<Uint8Array, FileContent>()
   readonly #written = new Set<FileContent>()
   /** The saved entries of each directory that has not changed since they were saved. */
-  readonly #entries = new WeakMap<FileNode, Record<string, FileNode>>()
+  readonly #entries = new WeakMap<EmscriptenFileNode, Record<string, EmscriptenFileNode>>()
   /** The snapshot that was last taken or restored, and the nodes that have changed since. */
-  #last: State | null = null
-  readonly #touched = new Set<FileNode>()
+  #last: PostgresSnapshot | null = null
+  readonly #touched = new Set<EmscriptenFileNode>()
   /**
    * The snapshot that matches the name and location of every node, or null after a rename or
    * removal.
    */
-  #layoutSnapshot: State | null = null
+  #layoutSnapshot: PostgresSnapshot | null = null
   /** The entries created since then. Creating an entry does not move any other. */
-  #added: { readonly folder: FileNode; readonly name: string }[] = []
+  #added: { readonly folder: EmscriptenFileNode; readonly name: string }[] = []
 
   /** `breakAt` and `chunks` are passed to the memory snapshotter. */
   constructor(module: PostgresModule, breakAt: number, chunks: readonly Buffer[]) {
     this.#module = module
-    this.#memory = new Memory(module, breakAt, chunks)
-    watchAttributes(module, (node) => this.#touched.add(node))
-    watchWrites(module, (node, from, to) => this.#touch(node, from, to))
-    watchFolders(module, (folder, name) => {
+    this.#memory = new WasmMemorySnapshotter(module, breakAt, chunks)
+    watchFileAttributes(module, (node) => this.#touched.add(node))
+    watchFileWrites(module, (node, from, to) => this.#touch(node, from, to))
+    watchDirectoryChanges(module, (folder, name) => {
       this.#entries.delete(folder)
       if (name === undefined) this.#layoutSnapshot = null
       else this.#added.push({ folder, name })
@@ -84,16 +94,16 @@ export class States {
   }
 
   /** Takes a snapshot of the current state. */
-  take(): State {
+  take(): PostgresSnapshot {
     return this.#capture(this.#memory.take())
   }
 
-  #capture(memory: MemoryState): State {
+  #capture(memory: WasmMemorySnapshot): PostgresSnapshot {
     const { FS } = this.#module
     const pagedBytes = this.#takePages()
-    const nodes = new Map<FileNode, NodeState>()
-    for (const node of allNodes(this.#module)) nodes.set(node, this.#captureNode(node))
-    const state: State = {
+    const nodes = new Map<EmscriptenFileNode, NodeState>()
+    for (const node of listAllFileNodes(this.#module)) nodes.set(node, this.#captureNode(node))
+    const state: PostgresSnapshot = {
       memory,
       nodes,
       names: FS.nameTable.slice(),
@@ -112,7 +122,7 @@ export class States {
   }
 
   /** Restores a snapshot byte for byte. */
-  restore(state: State): void {
+  restore(state: PostgresSnapshot): void {
     this.#memory.restore(state.memory)
     for (const node of this.#last === state ? this.#touched : state.nodes.keys()) {
       const saved = state.nodes.get(node)
@@ -142,7 +152,7 @@ export class States {
     for (const content of this.#written) {
       const pages = new Map(content.pages)
       for (const page of content.written) {
-        const bytes = content.live.slice(page << pageBits, (page + 1) << pageBits)
+        const bytes = content.live.slice(page << filePageBits, (page + 1) << filePageBits)
         pages.set(page, bytes)
         ownBytes += bytes.length
       }
@@ -153,14 +163,14 @@ export class States {
     return ownBytes
   }
 
-  #captureNode(node: FileNode): NodeState {
+  #captureNode(node: EmscriptenFileNode): NodeState {
     const { FS } = this.#module
     const { name, parent, mode, usedBytes } = node
     const content = FS.isFile(mode) ? this.#getContent(node.contents as Uint8Array) : null
     const isFolder = FS.isDir(mode) && node.contents !== undefined
     let entries = isFolder ? (this.#entries.get(node) ?? null) : null
     if (isFolder && entries === null) {
-      entries = { ...(node.contents as Record<string, FileNode>) }
+      entries = { ...(node.contents as Record<string, EmscriptenFileNode>) }
       this.#entries.set(node, entries)
     }
     const next = node.name_next
@@ -188,14 +198,14 @@ export class States {
 
   #removeAdded(): void {
     for (const { folder, name } of this.#added.reverse()) {
-      const entries = folder.contents as Record<string, FileNode>
+      const entries = folder.contents as Record<string, EmscriptenFileNode>
       // Creating the entry may have failed.
       if (entries[name] !== undefined) this.#module.FS.destroyNode(entries[name])
       delete entries[name]
     }
   }
 
-  #restoreLayout(state: State): void {
+  #restoreLayout(state: PostgresSnapshot): void {
     for (const { node, name, parent, next, entries } of state.nodes.values()) {
       node.name = name
       node.parent = parent
@@ -216,7 +226,7 @@ export class States {
     for (const page of new Set([...written, ...content.pages.keys(), ...pages.keys()])) {
       const saved = pages.get(page)
       if (!written.has(page) && content.pages.get(page) === saved) continue
-      live.set(saved ?? base.get(page)!, page << pageBits)
+      live.set(saved ?? base.get(page)!, page << filePageBits)
     }
     content.pages = pages
     written.clear()
@@ -227,16 +237,17 @@ export class States {
    * Records the pages that are about to be written. A file that grows gets a new array, which no
    * snapshot references.
    */
-  #touch(node: FileNode, from: number, to: number): void {
+  #touch(node: EmscriptenFileNode, from: number, to: number): void {
     this.#touched.add(node)
     const content = this.#contents.get(node.contents as Uint8Array)
     if (content === undefined) return
     const { live, base, written } = content
     this.#written.add(content)
     const end = Math.min(to, live.length)
-    for (let page = from >>> pageBits; page << pageBits < end; page++) {
+    for (let page = from >>> filePageBits; page << filePageBits < end; page++) {
       written.add(page)
-      if (!base.has(page)) base.set(page, live.slice(page << pageBits, (page + 1) << pageBits))
+      if (!base.has(page))
+        base.set(page, live.slice(page << filePageBits, (page + 1) << filePageBits))
     }
   }
 }

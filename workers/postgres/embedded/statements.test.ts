@@ -3,22 +3,22 @@
  * final tables.
  */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
-let database: Database
-let scheduler: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
 let sessionA: DbSession
 let sessionB: DbSession
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
-  scheduler = new Timeline(database, { owners: new Map([['stock', 'warehouse']]) })
-  state = scheduler.prepared(database, {
+  database = await bootPostgres(await loadTestPostgresImage())
+  scheduler = new TestDatabaseScheduler(database, { owners: new Map([['stock', 'warehouse']]) })
+  state = scheduler.prepare(database, {
     order: `create table orders (id int primary key, item text not null default 'tea');
       create table lines (id int references orders deferrable initially deferred)`,
   })
@@ -49,32 +49,32 @@ test('applies each migration once per database', () => {
   expect([known.costUs, fresh.costUs, twice.costUs]).toEqual([200, 1002, 200])
   expect(wrong.error).toMatchObject({ code: '42601', position: 29 })
   expect(open.error).toMatchObject({ code: '0A000' })
-  expect(scheduler.ask(sessionA, 'select * from extra')).toEqual([{ id: 1 }])
-  expect(scheduler.ask(sessionA, 'select * from half')).toMatch(/^42P01/)
+  expect(scheduler.query(sessionA, 'select * from extra')).toEqual([{ id: 1 }])
+  expect(scheduler.query(sessionA, 'select * from half')).toMatch(/^42P01/)
   expect(scheduler.actor.applied.size).toBe(2)
 })
 
 test('reflects schema changes in repeated statements', () => {
   const all = 'select * from orders'
-  scheduler.ask(sessionA, insert, [1])
-  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
-  scheduler.ask(sessionA, 'alter table orders add column paid bool')
-  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea', paid: null }])
-  scheduler.ask(sessionA, "do $$ begin execute 'alter table orders drop column paid'; end $$")
-  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
+  scheduler.query(sessionA, insert, [1])
+  expect(scheduler.query(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
+  scheduler.query(sessionA, 'alter table orders add column paid bool')
+  expect(scheduler.query(sessionA, all)).toEqual([{ id: 1, item: 'tea', paid: null }])
+  scheduler.query(sessionA, "do $$ begin execute 'alter table orders drop column paid'; end $$")
+  expect(scheduler.query(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
   for (const sql of ['deallocate all', 'discard all', 'deallocate s1']) {
-    scheduler.ask(sessionA, sql)
-    expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
+    scheduler.query(sessionA, sql)
+    expect(scheduler.query(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
   }
   // A function changes the table, so the statement text does not reveal the change.
-  scheduler.ask(
+  scheduler.query(
     sessionA,
     `create function widen() returns void language plpgsql as
        $$ begin alter table orders add column more int; end $$`,
   )
-  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
-  scheduler.ask(sessionA, 'select widen()')
-  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 1, item: 'tea', more: null }])
+  expect(scheduler.query(sessionA, all)).toEqual([{ id: 1, item: 'tea' }])
+  scheduler.query(sessionA, 'select widen()')
+  expect(scheduler.query(sessionA, all)).toEqual([{ id: 1, item: 'tea', more: null }])
 })
 
 test('forgets a schema change that was rolled back', () => {
@@ -88,8 +88,8 @@ test('forgets a schema change that was rolled back', () => {
   ])
   scheduler.run()
   expect(jobs[3]!.result?.rows).toEqual([{ id: 1, item: 'tea', paid: null }])
-  scheduler.ask(sessionA, insert, [2])
-  expect(scheduler.ask(sessionA, all)).toEqual([{ id: 2, item: 'tea' }])
+  scheduler.query(sessionA, insert, [2])
+  expect(scheduler.query(sessionA, all)).toEqual([{ id: 2, item: 'tea' }])
 })
 
 test('charges virtual time for every form of pg_sleep', () => {
@@ -121,40 +121,40 @@ test('terminates a loop that polls the clock and charges the time that it waited
 })
 
 test('denies access to the real pg_sleep', () => {
-  expect(scheduler.ask(sessionA, 'select pg_sleep_in_real_time(100)')).toMatch(/^42501/)
+  expect(scheduler.query(sessionA, 'select pg_sleep_in_real_time(100)')).toMatch(/^42501/)
 })
 
 test('reports infinite recursion as an error', () => {
-  scheduler.ask(
+  scheduler.query(
     sessionA,
     `create function deep(n int) returns int language plpgsql as
     $$ begin return deep(n + 1); end $$`,
   )
-  expect(scheduler.ask(sessionA, 'select deep(1)')).toMatch(/^54001/)
-  expect(scheduler.ask(sessionA, 'select 1 as n')).toEqual([{ n: 1 }])
+  expect(scheduler.query(sessionA, 'select deep(1)')).toMatch(/^54001/)
+  expect(scheduler.query(sessionA, 'select 1 as n')).toEqual([{ n: 1 }])
 })
 
 // A statement that would terminate the backend is rejected before it is sent.
 test('rejects COPY FROM STDIN in statements and migrations', () => {
-  expect(scheduler.ask(sessionA, 'COPY orders (id) FROM STDIN')).toMatch(/^0A000 COPY/)
+  expect(scheduler.query(sessionA, 'COPY orders (id) FROM STDIN')).toMatch(/^0A000 COPY/)
   const script = scheduler.send(2, sessionA, 'select 1; copy orders from stdin', [], {
     control: 'migrate',
   })
   scheduler.run()
   expect(script.error).toMatchObject({ code: '0A000', hint: expect.stringContaining('unnest') })
-  expect(scheduler.ask(sessionA, 'copy orders to stdout')).toEqual([])
+  expect(scheduler.query(sessionA, 'copy orders to stdout')).toEqual([])
   expect(database.fatal).toBeNull()
 })
 
 test('fails every job after the backend terminates, and recovers after a rebuild', async () => {
   // In this build, an encoding conversion calls a missing function. It also loads a library that no
   // snapshot contains, so a restore is not enough.
-  expect(scheduler.ask(sessionA, "select convert_to('é', 'LATIN1')")).toMatch(/^57P02/)
-  expect(scheduler.ask(sessionA, 'select 1')).toMatch(/^57P02 the database has ended/)
+  expect(scheduler.query(sessionA, "select convert_to('é', 'LATIN1')")).toMatch(/^57P02/)
+  expect(scheduler.query(sessionA, 'select 1')).toMatch(/^57P02 the database has ended/)
   expect(database.restore()).toBe(false)
   await database.rebuild()
   scheduler.restart(database, state)
-  expect(scheduler.ask(sessionA, 'select 1 as n')).toEqual([{ n: 1 }])
+  expect(scheduler.query(sessionA, 'select 1 as n')).toEqual([{ n: 1 }])
 })
 
 test('gives an instance no special privileges', () => {
@@ -167,22 +167,22 @@ test('gives an instance no special privileges', () => {
     "load 'pgoutput'",
     'delete from pg_class',
   ]) {
-    expect(scheduler.ask(sessionA, sql)).toMatch(/^42501/)
+    expect(scheduler.query(sessionA, sql)).toMatch(/^42501/)
   }
 })
 
 test('adds hints to common errors', () => {
-  expect(scheduler.ask(sessionA, 'select * from stock')).toBe(
+  expect(scheduler.query(sessionA, 'select * from stock')).toBe(
     '42P01 relation "stock" does not exist: table stock belongs to service warehouse: ' +
       'call one of its methods instead',
   )
-  expect(scheduler.ask(sessionA, 'select 1; select 2')).toMatch(
+  expect(scheduler.query(sessionA, 'select 1; select 2')).toMatch(
     /^42601 db\.query takes one statement/,
   )
-  expect(scheduler.ask(sessionA, insert, [])).toBe(
+  expect(scheduler.query(sessionA, insert, [])).toBe(
     '08P01 the statement has 1 parameters, but 0 values were given',
   )
-  expect(scheduler.ask(sessionA, 'select \0 1')).toMatch(/^22021/)
+  expect(scheduler.query(sessionA, 'select \0 1')).toMatch(/^22021/)
 })
 
 test('derives time from the virtual clock and randomness from the seed', () => {
@@ -202,11 +202,11 @@ test('derives time from the virtual clock and randomness from the seed', () => {
   expect(other.now).toEqual(first.now)
   expect(other.random).not.toBe(first.random)
   expect(other.uuid).not.toBe(first.uuid)
-  expect(scheduler.ask(sessionA, "select to_char(now(), 'US') as us")).toEqual([{ us: '234769' }])
+  expect(scheduler.query(sessionA, "select to_char(now(), 'US') as us")).toEqual([{ us: '234769' }])
 })
 
 test('orders final tables by key and excludes an open transaction', () => {
-  for (const id of [3, 1, 2]) scheduler.ask(sessionA, insert, [id])
+  for (const id of [3, 1, 2]) scheduler.query(sessionA, insert, [id])
   scheduler.transaction(sessionA, 12, [
     [20, 'begin'],
     [21, insert, [9]],
@@ -225,8 +225,8 @@ test('orders final tables by key and excludes an open transaction', () => {
 
 test('displays final timestamps with the microseconds that a Date drops', () => {
   const at = ['2026-01-02 03:04:05.123456+00', 'infinity', '2026-01-02 03:04:05.12+00']
-  scheduler.ask(sessionA, 'create table times (at timestamptz[])')
-  scheduler.ask(sessionA, 'insert into times values ($1)', [at])
+  scheduler.query(sessionA, 'create table times (at timestamptz[])')
+  scheduler.query(sessionA, 'insert into times values ($1)', [at])
   const { tables, shown } = scheduler.actor.finalTables()
   const iso = (ms: string) => `2026-01-02T03:04:05.${ms}Z`
   expect(tables.order!.times).toEqual([
@@ -236,7 +236,7 @@ test('displays final timestamps with the microseconds that a Date drops', () => 
 })
 
 test('truncates and reports a table that exceeds the row limit', () => {
-  scheduler.ask(sessionA, 'insert into orders select generate_series(1, 10001)')
+  scheduler.query(sessionA, 'insert into orders select generate_series(1, 10001)')
   const { tables, cut } = scheduler.actor.finalTables()
   expect(tables.order!.orders!.length).toBe(10_000)
   expect(cut).toEqual([{ service: 'order', table: 'orders' }])

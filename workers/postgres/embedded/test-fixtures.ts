@@ -6,17 +6,17 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { installedSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
-import { Wire } from '../../../app/postgres/wire/message-writer.ts'
-import type { Database } from './database.ts'
+import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
+import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
+import type { EmbeddedDatabase } from './database.ts'
 import { buildImage } from './image.ts'
-import type { FileNode } from './pglite-types.ts'
+import type { EmscriptenFileNode } from './pglite-types.ts'
 
 /**
  * Returns the image for the current sources, cached in the temporary directory under their hash.
  */
-export async function testImage(): Promise<Uint8Array> {
-  const hash = createHash('sha256').update(installedSql)
+export async function loadTestPostgresImage(): Promise<Uint8Array> {
+  const hash = createHash('sha256').update(imageBootstrapSql)
   for (const name of [
     'image.ts',
     'image-format.ts',
@@ -37,26 +37,28 @@ export async function testImage(): Promise<Uint8Array> {
 }
 
 /** Sends one simple query and returns the raw response. */
-export function raw({ port }: Database, sql: string): Uint8Array {
-  const wire = new Wire(port)
+export function queryRawBytes({ port }: EmbeddedDatabase, sql: string): Uint8Array {
+  const wire = new PgMessageWriter(port)
   wire.query(sql)
   return port.answer.subarray(0, wire.send())
 }
 
 /** Sends a query and returns the printable parts of the response. */
-export const said = (database: Database, sql: string): string =>
-  Buffer.from(raw(database, sql))
+export const queryPrintableText = (database: EmbeddedDatabase, sql: string): string =>
+  Buffer.from(queryRawBytes(database, sql))
     .toString('latin1')
     .replace(/[^\x20-\x7e]+/g, '|')
 
 /** Hashes the used memory and every file, directory, and descriptor. */
-export function stateHash({ instance }: Pick<Database, 'instance'>): string {
+export function hashDatabaseState({ instance }: Pick<EmbeddedDatabase, 'instance'>): string {
   const { module, breakAt } = instance!
   const { FS, HEAPU8 } = module
   const used = new DataView(HEAPU8.buffer).getUint32(breakAt, true)
   const hash = createHash('sha256').update(HEAPU8.subarray(0, used))
-  const walk = (folder: FileNode, at: string) => {
-    for (const [name, node] of Object.entries(folder.contents as Record<string, FileNode>)) {
+  const walk = (folder: EmscriptenFileNode, at: string) => {
+    for (const [name, node] of Object.entries(
+      folder.contents as Record<string, EmscriptenFileNode>,
+    )) {
       hash.update(`${at}/${name} ${node.id} ${node.mode} ${node.usedBytes}\n`)
       if (FS.isDir(node.mode)) walk(node, `${at}/${name}`)
       else if (FS.isFile(node.mode)) {

@@ -1,22 +1,22 @@
 import {
-  type ActorOptions,
-  type ActorState,
   DatabaseActor,
+  type DatabaseActorOptions,
+  type DatabaseActorState,
 } from '../../../app/postgres/embedded/actor.ts'
 import {
-  type ActorHost,
-  type Control,
+  type CommittedRowChange,
+  type DatabaseActorHost,
+  type DatabaseJob,
+  type DatabaseJobKind,
+  type DatabaseTimeoutHost,
   DbSession,
-  type HistoryRow,
-  type Job,
-  type TimeoutHost,
-  Transaction,
+  DbTransaction,
 } from '../../../app/postgres/job.ts'
 import { encodeParams } from '../../../app/postgres/wire/encode-params.ts'
-import type { Database } from './database.ts'
+import type { EmbeddedDatabase } from './database.ts'
 
 /** A job that records when it was executed and whether it received a response. */
-export interface TestJob extends Job {
+export interface TestDatabaseJob extends DatabaseJob {
   isAnswered: boolean
   executedMs: number
 }
@@ -25,14 +25,14 @@ export interface TestJob extends Job {
 const formatMs = (us: number): string => (us / 1000).toFixed(1)
 
 /** A minimal engine for actor tests, which runs an array of events in virtual time. */
-export class Timeline implements ActorHost<TestJob> {
-  readonly actor: DatabaseActor<TestJob>
+export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob> {
+  readonly actor: DatabaseActor<TestDatabaseJob>
   /** One line per executed job, with its time, instance, statement, outcome, and cost. */
   readonly executions: string[] = []
-  readonly changes: HistoryRow[] = []
+  readonly changes: CommittedRowChange[] = []
   /** The factor by which all costs are multiplied, as under a `slow` fault. */
   slowness = 1
-  readonly timers: TimeoutHost<TestJob> = {
+  readonly timers: DatabaseTimeoutHost<TestDatabaseJob> = {
     expireAfter: (us, job) => this.#schedule(this.#nowUs + us, () => this.actor.expire(job)),
     slownessOf: () => this.slowness,
     createRollback: (job) => ({ ...job, control: 'gone', sql: '', transaction: null }),
@@ -40,7 +40,7 @@ export class Timeline implements ActorHost<TestJob> {
   #nowUs = 0
   #events: { atUs: number; act: () => void }[] = []
 
-  constructor(database: Database, options: Partial<ActorOptions> = {}) {
+  constructor(database: EmbeddedDatabase, options: Partial<DatabaseActorOptions> = {}) {
     this.actor = new DatabaseActor(database.port, this, {
       dates: Date,
       isShared: false,
@@ -53,8 +53,8 @@ export class Timeline implements ActorHost<TestJob> {
   }
 
   /** Applies the migrations and takes the snapshot from which runs start. */
-  prepared(database: Database, migrations: Record<string, string>): ActorState {
-    this.actor.admit()
+  prepare(database: EmbeddedDatabase, migrations: Record<string, string>): DatabaseActorState {
+    this.actor.createRoles()
     for (const [service, sql] of Object.entries(migrations)) {
       const job = this.send(0, new DbSession(service, service), sql, [], { control: 'migrate' })
       this.run()
@@ -68,7 +68,7 @@ export class Timeline implements ActorHost<TestJob> {
   }
 
   /** Restores the state that {@link prepare} captured. */
-  restart(database: Database, state: ActorState, seed = 1): void {
+  restart(database: EmbeddedDatabase, state: DatabaseActorState, seed = 1): void {
     if (!database.restore()) throw new Error('the database could not be restored')
     database.reseed(seed)
     this.actor.reset(state)
@@ -85,11 +85,11 @@ export class Timeline implements ActorHost<TestJob> {
     session: DbSession,
     sql: string,
     params: unknown = [],
-    options: { control?: Control; transaction?: Transaction; line?: number } = {},
-  ): TestJob {
+    options: { control?: DatabaseJobKind; transaction?: DbTransaction; line?: number } = {},
+  ): TestDatabaseJob {
     const encoded = encodeParams(params)
     if (!encoded.ok) throw new Error(encoded.message)
-    const job: TestJob = {
+    const job: TestDatabaseJob = {
       session,
       transaction: options.transaction ?? null,
       control: options.control ?? 'none',
@@ -111,11 +111,11 @@ export class Timeline implements ActorHost<TestJob> {
     session: DbSession,
     line: number,
     steps: readonly [atMs: number, sql: string, params?: unknown][],
-  ): { transaction: Transaction; jobs: TestJob[] } {
-    const transaction = new Transaction(session, line)
+  ): { transaction: DbTransaction; jobs: TestDatabaseJob[] } {
+    const transaction = new DbTransaction(session, line)
     const controls = ['begin', 'commit', 'rollback']
     const jobs = steps.map(([atMs, sql, params]) => {
-      const control = controls.includes(sql) ? (sql as Control) : 'none'
+      const control = controls.includes(sql) ? (sql as DatabaseJobKind) : 'none'
       return this.send(atMs, session, control === 'none' ? sql : '', params, {
         control,
         transaction,
@@ -143,7 +143,7 @@ export class Timeline implements ActorHost<TestJob> {
   }
 
   /** Runs one statement now, and returns its rows or its error code and message. */
-  ask(session: DbSession, sql: string, params: unknown = []): unknown {
+  query(session: DbSession, sql: string, params: unknown = []): unknown {
     const job = this.send(this.#nowUs / 1000, session, sql, params)
     this.run()
     return job.error === null ? job.result!.rows : `${job.error.code} ${job.error.message}`
@@ -153,7 +153,7 @@ export class Timeline implements ActorHost<TestJob> {
     return this.#nowUs
   }
 
-  executed(job: TestJob): void {
+  executed(job: TestDatabaseJob): void {
     job.executedMs = this.#nowUs / 1000
     const label = job.control === 'none' ? job.sql : job.control
     const outcome = job.error === null ? `${job.result!.rowCount}` : job.error.code
@@ -163,15 +163,15 @@ export class Timeline implements ActorHost<TestJob> {
     )
   }
 
-  changed(rows: readonly HistoryRow[]): void {
+  changed(rows: readonly CommittedRowChange[]): void {
     this.changes.push(...rows)
   }
 
-  finishAfter(costUs: number, job: TestJob): void {
+  finishAfter(costUs: number, job: TestDatabaseJob): void {
     this.#schedule(this.#nowUs + Math.round(costUs * this.slowness), () => this.actor.finished(job))
   }
 
-  answer(job: TestJob): void {
+  answer(job: TestDatabaseJob): void {
     if (job.isAnswered) throw new Error('a job was answered twice')
     job.isAnswered = true
   }

@@ -1,23 +1,23 @@
 /** PostgreSQL's timeouts on the embedded database, in virtual time. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { warnings } from '../../../app/postgres/sql/sql-warnings.ts'
+import { sqlWarningMessages } from '../../../app/postgres/sql/sql-warnings.ts'
 import { formatTimeout, parseTimeoutMs } from '../../../app/postgres/timeouts.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { type TestJob, Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { type TestDatabaseJob, TestDatabaseScheduler } from './test-scheduler.ts'
 
-let database: Database
-let scheduler: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
 let sessionA: DbSession
 let sessionB: DbSession
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
-  scheduler = new Timeline(database, { history: true })
-  state = scheduler.prepared(database, {
+  database = await bootPostgres(await loadTestPostgresImage())
+  scheduler = new TestDatabaseScheduler(database, { history: true })
+  state = scheduler.prepare(database, {
     order: 'create table t (v int unique deferrable initially deferred)',
   })
 })
@@ -31,38 +31,38 @@ afterAll(() => database.close())
 const canceled = '57014 canceling statement due to statement timeout'
 const slowInsert = 'insert into t select 1 from pg_sleep(0.4)'
 const slept = [{ pg_sleep: '' }]
-const getCodes = (jobs: readonly TestJob[]) => jobs.map(({ error }) => error?.code ?? 'ok')
+const getCodes = (jobs: readonly TestDatabaseJob[]) => jobs.map(({ error }) => error?.code ?? 'ok')
 const listWarnings = () =>
   scheduler.actor.remarks(scheduler.nowUs()).map(({ line, message }) => [line, message])
 
 describe('statement_timeout', () => {
   test('cancels a slow statement at the limit and rolls it back', () => {
-    scheduler.ask(sessionA, "set statement_timeout = '100ms'")
+    scheduler.query(sessionA, "set statement_timeout = '100ms'")
     const startUs = scheduler.nowUs()
-    expect(scheduler.ask(sessionA, slowInsert)).toBe(canceled)
+    expect(scheduler.query(sessionA, slowInsert)).toBe(canceled)
     expect(scheduler.nowUs() - startUs).toBe(100_000)
-    expect(scheduler.ask(sessionA, 'select * from t')).toEqual([])
+    expect(scheduler.query(sessionA, 'select * from t')).toEqual([])
     expect(scheduler.changes).toEqual([])
     expect(listWarnings()).toEqual([])
   })
 
   test('leaves a fast statement, its cost, and its deferred errors unchanged', () => {
-    scheduler.ask(sessionA, 'set statement_timeout = 1')
-    scheduler.ask(sessionA, 'insert into t values (1)')
+    scheduler.query(sessionA, 'set statement_timeout = 1')
+    scheduler.query(sessionA, 'insert into t values (1)')
     expect(scheduler.executions.at(-1)).toContain('→ 1 (1.0)')
-    expect(scheduler.ask(sessionA, 'insert into t values (1)')).toMatch(/^23505/)
+    expect(scheduler.query(sessionA, 'insert into t values (1)')).toMatch(/^23505/)
     expect(scheduler.changes).toHaveLength(1)
-    expect(scheduler.ask(sessionA, 'lock table t')).toMatch(/^25P01/)
+    expect(scheduler.query(sessionA, 'lock table t')).toMatch(/^25P01/)
   })
 
   test.each(['reset statement_timeout', 'reset all', 'discard all', 'set statement_timeout to 0'])(
     'applies to one session until `%s`',
     (sql) => {
-      scheduler.ask(sessionA, 'select set_config($1, $2, false)', ['statement_timeout', '0.1s'])
-      expect(scheduler.ask(sessionB, 'select pg_sleep(1)')).toEqual(slept)
-      expect(scheduler.ask(sessionA, 'select pg_sleep(1)')).toBe(canceled)
-      scheduler.ask(sessionA, sql)
-      expect(scheduler.ask(sessionA, 'select pg_sleep(1)')).toEqual(slept)
+      scheduler.query(sessionA, 'select set_config($1, $2, false)', ['statement_timeout', '0.1s'])
+      expect(scheduler.query(sessionB, 'select pg_sleep(1)')).toEqual(slept)
+      expect(scheduler.query(sessionA, 'select pg_sleep(1)')).toBe(canceled)
+      scheduler.query(sessionA, sql)
+      expect(scheduler.query(sessionA, 'select pg_sleep(1)')).toEqual(slept)
     },
   )
 
@@ -85,27 +85,27 @@ describe('statement_timeout', () => {
     )
     scheduler.run()
     expect(getCodes(jobs).join(' ')).toBe('ok ok ok ok ok 57014 25P02 ok ok')
-    expect(scheduler.ask(sessionA, 'select v from t, pg_sleep(1)')).toEqual([{ v: 7 }])
+    expect(scheduler.query(sessionA, 'select v from t, pg_sleep(1)')).toEqual([{ v: 7 }])
     expect(scheduler.changes.map(({ after }) => after)).toEqual([['7']])
   })
 
   test('counts the time that a slow database adds', () => {
-    scheduler.ask(sessionA, 'set statement_timeout = 100')
+    scheduler.query(sessionA, 'set statement_timeout = 100')
     scheduler.slowness = 10
     const startUs = scheduler.nowUs()
-    expect(scheduler.ask(sessionA, 'select pg_sleep(0.02)')).toBe(canceled)
+    expect(scheduler.query(sessionA, 'select pg_sleep(0.02)')).toBe(canceled)
     expect(scheduler.nowUs() - startUs).toBe(100_000)
   })
 
   test('runs statements that cannot be in a transaction block, and warns if they are late', () => {
-    scheduler.ask(sessionA, 'set statement_timeout = 100')
-    expect(scheduler.ask(sessionA, 'vacuum t')).toEqual([])
-    expect(scheduler.ask(sessionA, 'create index concurrently on t (v)')).toEqual([])
+    scheduler.query(sessionA, 'set statement_timeout = 100')
+    expect(scheduler.query(sessionA, 'vacuum t')).toEqual([])
+    expect(scheduler.query(sessionA, 'create index concurrently on t (v)')).toEqual([])
     const sql = 'do $$ begin insert into t values (1); commit; perform pg_sleep(1); end $$'
     scheduler.send(10, sessionA, sql, [], { line: 9 })
     scheduler.run()
-    expect(scheduler.ask(sessionA, 'select v from t')).toEqual([{ v: 1 }])
-    expect(listWarnings()).toEqual([[9, warnings.notCanceled]])
+    expect(scheduler.query(sessionA, 'select v from t')).toEqual([{ v: 1 }])
+    expect(listWarnings()).toEqual([[9, sqlWarningMessages.notCanceled]])
   })
 })
 
@@ -114,20 +114,20 @@ test.each([
   ['statement_timeout', '57014'],
   ['transaction_timeout', '25P04'],
 ])('%s ends a wait for an advisory lock with %s', (name, code) => {
-  scheduler.ask(sessionA, 'select pg_advisory_lock(1), pg_advisory_lock(2)')
-  scheduler.ask(sessionB, `set ${name} = 50`)
+  scheduler.query(sessionA, 'select pg_advisory_lock(1), pg_advisory_lock(2)')
+  scheduler.query(sessionB, `set ${name} = 50`)
   const waiting = scheduler.send(10, sessionB, 'select pg_advisory_lock(1)')
   // Releasing another lock wakes the waiting statement, which must not restart its timer.
   scheduler.send(30, sessionA, 'select pg_advisory_unlock(2)')
   scheduler.run()
   expect([waiting.error?.code, waiting.executedMs, waiting.isAnswered]).toEqual([code, 60, true])
-  scheduler.ask(sessionA, 'select pg_advisory_unlock(1)')
-  expect(scheduler.ask(sessionB, 'select pg_advisory_lock(1)')).toHaveLength(1)
+  scheduler.query(sessionA, 'select pg_advisory_unlock(1)')
+  expect(scheduler.query(sessionB, 'select pg_advisory_lock(1)')).toHaveLength(1)
 })
 
 test('idle_in_transaction_session_timeout rolls back and discards the session state', () => {
-  scheduler.ask(sessionA, 'set idle_in_transaction_session_timeout = 50')
-  scheduler.ask(sessionA, 'select pg_advisory_lock(1)')
+  scheduler.query(sessionA, 'set idle_in_transaction_session_timeout = 50')
+  scheduler.query(sessionA, 'select pg_advisory_lock(1)')
   const { jobs } = scheduler.transaction(sessionA, 1, [
     [10, 'begin'],
     [50, 'insert into t values (1)'],
@@ -143,7 +143,7 @@ test('idle_in_transaction_session_timeout rolls back and discards the session st
   expect(getCodes(jobs)).toEqual(['ok', 'ok', 'ok', '25P03'])
   expect(other.executedMs).toBeCloseTo(240.4, 1)
   expect(other.result!.rows).toEqual([{ got: true, count: 0 }])
-  expect(scheduler.ask(sessionA, 'show idle_in_transaction_session_timeout')).toEqual([
+  expect(scheduler.query(sessionA, 'show idle_in_transaction_session_timeout')).toEqual([
     { idle_in_transaction_session_timeout: '0' },
   ])
 })
@@ -178,13 +178,13 @@ test('does not limit a wait for the single connection, and warns about it', () =
   ])
   scheduler.run()
   expect(getCodes(jobs)).toEqual(['ok', 'ok', 'ok', 'ok'])
-  expect(listWarnings()).toEqual([[8, warnings.queueNotLimited]])
+  expect(listWarnings()).toEqual([[8, sqlWarningMessages.queueNotLimited]])
 })
 
 test.each([
-  ["set idle_session_timeout = '1min'", warnings.idleSession],
-  ['alter role current_user set statement_timeout = 5', warnings.defaultTimeout],
-  ['do $$ begin set local lock_timeout = 5; end $$', warnings.lockTimeoutInRoutine],
+  ["set idle_session_timeout = '1min'", sqlWarningMessages.idleSession],
+  ['alter role current_user set statement_timeout = 5', sqlWarningMessages.defaultTimeout],
+  ['do $$ begin set local lock_timeout = 5; end $$', sqlWarningMessages.lockTimeoutInRoutine],
   ['set idle_session_timeout = 0', undefined],
   ['set lock_timeout = 5', undefined],
 ])('reports the expected warning for `%s`', (sql, message) => {
@@ -208,15 +208,15 @@ test('timeout values are parsed and formatted as PostgreSQL does', () => {
     '1e3',
   ]
   for (const text of valid) {
-    const shown = scheduler.ask(sessionA, "select set_config('lock_timeout', $1, true) as it", [
+    const shown = scheduler.query(sessionA, "select set_config('lock_timeout', $1, true) as it", [
       text,
     ])
     expect([{ it: formatTimeout(parseTimeoutMs(text)!) }], text).toEqual(shown)
   }
   for (const text of ['', 'soon', '-1', '5 S', '30d']) {
-    expect(scheduler.ask(sessionA, "select set_config('lock_timeout', $1, true)", [text])).toMatch(
-      /^22023/,
-    )
+    expect(
+      scheduler.query(sessionA, "select set_config('lock_timeout', $1, true)", [text]),
+    ).toMatch(/^22023/)
     expect(parseTimeoutMs(text), text).toBeNull()
   }
 })

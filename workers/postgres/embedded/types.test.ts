@@ -1,27 +1,27 @@
 /** Tests the round trip of values through PostgreSQL. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { ActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { DbSession } from '../../../app/postgres/job.ts'
-import { bootPostgres, type Database } from './database.ts'
-import { testImage } from './test-fixtures.ts'
-import { Timeline } from './test-scheduler.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
 
-let database: Database
-let scheduler: Timeline
-let state: ActorState
+let database: EmbeddedDatabase
+let scheduler: TestDatabaseScheduler
+let state: DatabaseActorState
 const session = new DbSession('order', 'order')
 
 beforeAll(async () => {
-  database = await bootPostgres(await testImage())
-  scheduler = new Timeline(database)
-  state = scheduler.prepared(database, { order: 'create table t (id int)' })
+  database = await bootPostgres(await loadTestPostgresImage())
+  scheduler = new TestDatabaseScheduler(database)
+  state = scheduler.prepare(database, { order: 'create table t (id int)' })
 })
 afterAll(() => database.close())
 
 /** Sends a value as a parameter of this type and reads it back. */
 const roundTrip = (type: string, value: unknown) => {
-  const rows = scheduler.ask(session, `select $1::${type} as value`, [value])
+  const rows = scheduler.query(session, `select $1::${type} as value`, [value])
   return Array.isArray(rows) ? (rows as { value: unknown }[])[0]!.value : rows
 }
 
@@ -113,7 +113,7 @@ test('round-trips any string and any 64-bit integer', () => {
 test('returns the same timestamp in any time zone', () => {
   const at = new Date(1_767_225_600_500)
   for (const zone of ['Asia/Kolkata', 'America/New_York', 'UTC']) {
-    scheduler.ask(session, `set timezone to '${zone}'`)
+    scheduler.query(session, `set timezone to '${zone}'`)
     expect(roundTrip('timestamptz', at)).toEqual(at)
   }
 })
@@ -122,12 +122,15 @@ test('handles a million-byte value and a thousand columns', () => {
   const long = 'é'.repeat(500_000)
   expect(roundTrip('text', long)).toBe(long)
   const columns = Array.from({ length: 1_000 }, (_, i) => `${i} as c${i}`)
-  const [row] = scheduler.ask(session, `select ${columns.join(', ')}`) as Record<string, number>[]
+  const [row] = scheduler.query(session, `select ${columns.join(', ')}`) as Record<string, number>[]
   expect(row!.c999).toBe(999)
 })
 
 test('treats __proto__ and constructor as ordinary column names', () => {
-  const rows = scheduler.ask(session, `select 1 as "__proto__", 2 as a, 3 as "constructor", 4 as a`)
+  const rows = scheduler.query(
+    session,
+    `select 1 as "__proto__", 2 as a, 3 as "constructor", 4 as a`,
+  )
   const [row] = rows as object[]
   expect(Object.getPrototypeOf(row)).toBe(Object.prototype)
   expect(Object.entries(row!)).toEqual([
@@ -139,15 +142,15 @@ test('treats __proto__ and constructor as ordinary column names', () => {
 
 test('creates dates with the configured class', () => {
   class VirtualDate extends Date {}
-  const customScheduler = new Timeline(database, { dates: VirtualDate })
+  const customScheduler = new TestDatabaseScheduler(database, { dates: VirtualDate })
   customScheduler.restart(database, state)
-  const [row] = customScheduler.ask(session, 'select now() as now') as { now: unknown }[]
+  const [row] = customScheduler.query(session, 'select now() as now') as { now: unknown }[]
   expect(row!.now).toBeInstanceOf(VirtualDate)
 })
 
 test('sorts by English rules on request and by code point otherwise', () => {
   const sortWith = (collation: string) =>
-    scheduler.ask(
+    scheduler.query(
       session,
       `select string_agg(t, '' order by t ${collation}) as t from unnest('{b,a,C,ä,z}'::text[]) t`,
     )
@@ -155,7 +158,9 @@ test('sorts by English rules on request and by code point otherwise', () => {
   expect(sortWith('collate "en_US"')).toEqual([{ t: 'aäbCz' }])
   expect(sortWith('collate "en_US.utf8"')).toEqual([{ t: 'aäbCz' }])
   const swedish = "create collation swedish (provider = icu, locale = 'sv-SE')"
-  expect(scheduler.ask(session, swedish)).toBe('0A000 this Postgres has the order of English alone')
+  expect(scheduler.query(session, swedish)).toBe(
+    '0A000 this Postgres has the order of English alone',
+  )
   const plain = "create collation plain (provider = icu, locale = 'und')"
-  expect(scheduler.ask(session, plain)).toEqual([])
+  expect(scheduler.query(session, plain)).toEqual([])
 })

@@ -3,22 +3,22 @@
  * service's tables, because reading or filling a table can call casts, constraints, index
  * expressions, and triggers that the service defined.
  */
-import { ownSchema } from '../../../app/postgres/sql/bootstrap-sql.ts'
+import { internalSchemaName } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import {
-  admitSql,
   allowExtensionsSql,
-  quotedName,
-  roleOf,
+  buildCreateRoleSql,
+  getQuotedServiceRole,
+  quoteSqlIdentifier,
 } from '../../../app/postgres/sql/roles.ts'
 
 /** Creates roles and monitors locks. Its sessions resolve names only in `pg_catalog`. */
-export const superuser = 'orrery'
+export const postgresSuperuserName = 'orrery'
 
 /** Reads and refills the services' tables. It cannot access files or start programs. */
-export const maintenanceUser = 'orrery_maintenance'
+export const maintenanceRoleName = 'orrery_maintenance'
 
 /** The services that use a database. */
-export interface Tenants {
+export interface DatabaseTenants {
   readonly services: readonly string[]
   readonly isShared: boolean
   /** Bundles of the extensions that the services create. */
@@ -29,14 +29,14 @@ export interface Tenants {
 export const trustedSearchPath = 'pg_catalog, pg_temp'
 
 /** Runs once as the superuser, after Orrery's functions are installed in the template. */
-export const accountsSql = `
-create role ${maintenanceUser} login bypassrls in role pg_read_all_data, pg_write_all_data;
-grant create on schema ${ownSchema} to ${maintenanceUser};
-grant set on parameter session_replication_role to ${maintenanceUser};
+export const serverAccountsSql = `
+create role ${maintenanceRoleName} login bypassrls in role pg_read_all_data, pg_write_all_data;
+grant create on schema ${internalSchemaName} to ${maintenanceRoleName};
+grant set on parameter session_replication_role to ${maintenanceRoleName};
 -- This function converts rows to text, which can call a cast that a service defined.
-alter function ${ownSchema}.record() security invoker;
-alter function ${ownSchema}.install() set search_path = ${trustedSearchPath};
-alter function ${ownSchema}.count_change() set search_path = ${trustedSearchPath};
+alter function ${internalSchemaName}.record() security invoker;
+alter function ${internalSchemaName}.install() set search_path = ${trustedSearchPath};
+alter function ${internalSchemaName}.count_change() set search_path = ${trustedSearchPath};
 -- The simulation decides when a session ends, so one session must not signal another.
 revoke execute on function pg_terminate_backend, pg_cancel_backend from public;`
 
@@ -48,15 +48,15 @@ export function allowLoginSql(role: string, password: string): string {
 
 /** Creates the services' roles and schemas. It runs as the superuser before the lab's SQL. */
 export function createTenantsSql(
-  { services, isShared, extensions }: Tenants,
+  { services, isShared, extensions }: DatabaseTenants,
   password: string,
 ): string {
   return [
-    allowLoginSql(quotedName(maintenanceUser), password),
+    allowLoginSql(quoteSqlIdentifier(maintenanceRoleName), password),
     ...services.flatMap((service) => [
-      admitSql(service, isShared),
-      allowLoginSql(roleOf(service), password),
-      `grant ${roleOf(service)} to ${maintenanceUser}`,
+      buildCreateRoleSql(service, isShared),
+      allowLoginSql(getQuotedServiceRole(service), password),
+      `grant ${getQuotedServiceRole(service)} to ${maintenanceRoleName}`,
     ]),
     ...(isShared && extensions.length > 0 ? [allowExtensionsSql] : []),
   ].join(';\n')

@@ -2,8 +2,8 @@
  * Makes statements on a server use the run's virtual clock and seeded randomness, as they do in the
  * embedded database.
  */
-import { message } from '../../../app/postgres/wire/message-writer.ts'
-import { timeoutsSql, withVirtualTimeouts } from './timeouts.ts'
+import { pgMessageTypes } from '../../../app/postgres/wire/message-writer.ts'
+import { rewriteTimeoutSettings, virtualTimeoutsSql } from './timeouts.ts'
 
 /**
  * The SQL keywords that return the time without being functions. Each is rewritten to a function of
@@ -39,7 +39,7 @@ const uuidV7Sql = `(lpad(to_hex((extract(epoch from clock_timestamp()) * 1000)::
  * Returns the SQL that replaces the functions that expose the machine's clock or unseeded
  * randomness.
  */
-export const clockSql = (major: number): string => `
+export const buildVirtualClockSql = (major: number): string => `
 ${replaceFunction('now', 'timestamptz', 'stable', buildTimeSql('now'))}
 ${replaceFunction('transaction_timestamp', 'timestamptz', 'stable', buildTimeSql('now'))}
 ${replaceFunction('statement_timestamp', 'timestamptz', 'stable', buildTimeSql('clock'))}
@@ -66,7 +66,7 @@ create or replace function pg_catalog.age(timestamp) returns interval language s
 ${replaceFunction('gen_random_uuid', 'uuid', 'volatile', uuidV4Sql)}
 ${major < 18 ? '' : replaceFunction('uuidv4', 'uuid', 'volatile', uuidV4Sql)}
 ${major < 18 ? '' : replaceFunction('uuidv7', 'uuid', 'volatile', uuidV7Sql)}
-${timeoutsSql}`
+${virtualTimeoutsSql}`
 
 const needsRewritePattern = new RegExp([...timeKeywords, '_timeout'].join('|'), 'i')
 /**
@@ -79,7 +79,7 @@ const tokenPattern = new RegExp(
 )
 
 /** Rewrites the time keywords of a statement into calls to Orrery's functions. */
-export const withOwnClock = (sql: string): string =>
+export const rewriteTimeKeywords = (sql: string): string =>
   sql.replaceAll(tokenPattern, (all, before?: string, keyword?: string, bracket?: string) => {
     if (keyword === undefined || before !== undefined) return all
     return bracket === undefined
@@ -88,14 +88,14 @@ export const withOwnClock = (sql: string): string =>
   })
 
 /** Rewrites the statements in a request that use a time keyword or name a timeout. */
-export function timed(bytes: Uint8Array): Uint8Array {
+export function rewriteMessagesForVirtualTime(bytes: Uint8Array): Uint8Array {
   const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   if (!needsRewritePattern.test(all.toString('latin1'))) return bytes
   const messages: Buffer[] = []
   for (let from = 0; from < all.length; ) {
     const end = from + 1 + all.readInt32BE(from + 1)
     const kind = all[from]
-    const isText = kind === message.query || kind === message.parse
+    const isText = kind === pgMessageTypes.query || kind === pgMessageTypes.parse
     messages.push(isText ? rewriteMessage(all.subarray(from, end), kind) : all.subarray(from, end))
     from = end
   }
@@ -107,9 +107,11 @@ export function timed(bytes: Uint8Array): Uint8Array {
  * the parameter types.
  */
 function rewriteMessage(original: Buffer, kind: number): Buffer {
-  const from = kind === message.query ? 5 : original.indexOf(0, 5) + 1
+  const from = kind === pgMessageTypes.query ? 5 : original.indexOf(0, 5) + 1
   const to = original.indexOf(0, from)
-  const text = Buffer.from(withVirtualTimeouts(withOwnClock(original.toString('utf8', from, to))))
+  const text = Buffer.from(
+    rewriteTimeoutSettings(rewriteTimeKeywords(original.toString('utf8', from, to))),
+  )
   const result = Buffer.concat([original.subarray(0, from), text, original.subarray(to)])
   result.writeInt32BE(result.length - 1, 1)
   return result

@@ -1,10 +1,10 @@
 import type { ConnectionPort } from '../../../app/postgres/server/port.ts'
-import { Buffers } from '../embedded/buffers.ts'
+import { WireBuffers } from '../embedded/buffers.ts'
 
 const initialBufferBytes = 1 << 14
 
 /** A connection's index on the server thread, and the process ID of its backend. */
-export interface Connected {
+export interface ServerConnectionId {
   readonly line: number
   readonly process: number
 }
@@ -12,16 +12,16 @@ export interface Connected {
 type Send = (bytes: Uint8Array, timeUs: number | null) => number
 
 /** The simulation's side of a server connection. `exec` passes each request to `send`. */
-export class LineBuffers extends Buffers implements ConnectionPort {
+export class ServerConnectionBuffers extends WireBuffers implements ConnectionPort {
   readonly waitedUs = 0
-  connected: Connected
+  connected: ServerConnectionId
   /** The reason the server terminated, or null while it is running. */
   ended: string | null = null
   readonly #send: Send
   /** The virtual time to send with the next message only. */
   #timeUs: number | null = null
 
-  constructor(connected: Connected, send: Send) {
+  constructor(connected: ServerConnectionId, send: Send) {
     super(initialBufferBytes, 0)
     this.connected = connected
     this.#send = send
@@ -36,7 +36,7 @@ export class LineBuffers extends Buffers implements ConnectionPort {
   }
 
   /** Stores a response. */
-  take(bytes: Uint8Array): void {
+  setResponse(bytes: Uint8Array): void {
     this.answer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   }
 

@@ -2,19 +2,19 @@
  * A socket connection to PostgreSQL that detects when a statement completes or blocks on a lock.
  */
 import { connect, type NetConnectOpts, type Socket } from 'node:net'
-import { message } from '../../../app/postgres/wire/message-writer.ts'
+import { pgMessageTypes } from '../../../app/postgres/wire/message-writer.ts'
 
 /** `waiting` means that the server has reported a lock wait. */
-export type LineState = 'idle' | 'running' | 'waiting' | 'gone'
+export type SocketConnectionState = 'idle' | 'running' | 'waiting' | 'gone'
 
-export interface Address {
+export interface PostgresAddress {
   readonly to: NetConnectOpts
   /** Required where other users can reach the server. */
   readonly password: string
 }
 
 /** Settings that a session requests at login. They take precedence over its role's settings. */
-export type Settings = readonly (readonly [name: string, value: string])[]
+export type PgLoginSettings = readonly (readonly [name: string, value: string])[]
 
 /** The message type bytes that only this module reads. */
 const keyData = 75
@@ -43,7 +43,7 @@ const encodeMessage = (kind: string, text: string): Buffer => {
 
 /** A connection that sends one batch of messages at a time. */
 export class SocketConnection {
-  state: LineState = 'running'
+  state: SocketConnectionState = 'running'
   /** The process ID of the backend. */
   process = 0
   /** Whether no transaction is open. */
@@ -60,7 +60,7 @@ export class SocketConnection {
   #unread = 0
   #onStateChange: () => void = () => {}
 
-  private constructor({ to, password }: Address, user: string, settings: Settings) {
+  private constructor({ to, password }: PostgresAddress, user: string, settings: PgLoginSettings) {
     this.#password = password
     this.#socket = connect(to)
     this.#socket.setNoDelay?.(true)
@@ -74,14 +74,14 @@ export class SocketConnection {
 
   /** Connects to the server. Throws the server's error if it rejects the connection. */
   static async open(
-    address: Address,
+    address: PostgresAddress,
     user: string,
-    settings: Settings = [],
+    settings: PgLoginSettings = [],
   ): Promise<SocketConnection> {
     // A zero character would end the name early and could select another account.
     if (user.includes('\0')) throw new Error('a role name cannot contain a zero character')
     const connection = new SocketConnection(address, user, settings)
-    await connection.settled()
+    await connection.waitUntilSettled()
     if (connection.state === 'gone')
       throw new Error(findErrorMessage(connection.answer) || 'nobody answers')
     return connection
@@ -104,7 +104,7 @@ export class SocketConnection {
    * Resolves to true when the connection has responded, blocked, or closed, and to false after `ms`
    * milliseconds.
    */
-  settled(ms = 0): Promise<boolean> {
+  waitUntilSettled(ms = 0): Promise<boolean> {
     if (this.state !== 'running') return Promise.resolve(true)
     return new Promise((resolve) => {
       const timer = ms > 0 ? setTimeout(() => resolve(false), ms) : undefined
@@ -116,18 +116,19 @@ export class SocketConnection {
   }
 
   /** Waits for a statement that cannot block, and throws on a timeout. */
-  async answered(): Promise<void> {
-    if (!(await this.settled(responseTimeoutMs))) throw new Error('the server does not answer')
+  async waitForResponse(): Promise<void> {
+    if (!(await this.waitUntilSettled(responseTimeoutMs)))
+      throw new Error('the server does not answer')
   }
 
   /** Runs internal statements and returns the first column of every row. */
-  async ask(sql: string): Promise<string[]> {
+  async query(sql: string): Promise<string[]> {
     this.send(encodeMessage('Q', sql))
-    await this.answered()
+    await this.waitForResponse()
     const failure = findErrorMessage(this.answer)
     if (failure !== '' || this.state === 'gone') throw new Error(`${failure}: ${sql}`)
-    return [...messagesIn(this.answer)]
-      .filter(({ kind }) => kind === message.dataRow)
+    return [...readPgMessages(this.answer)]
+      .filter(({ kind }) => kind === pgMessageTypes.dataRow)
       .map(({ body }) => body.toString('utf8', 6, 6 + body.readInt32BE(2)))
   }
 
@@ -135,7 +136,7 @@ export class SocketConnection {
     this.#socket.destroy()
   }
 
-  #setState(state: LineState): void {
+  #setState(state: SocketConnectionState): void {
     this.state = state
     if (state === 'running') return
     this.answer = Buffer.concat(this.#bytes)
@@ -159,10 +160,10 @@ export class SocketConnection {
     if (kind === keyData) this.process = body.readInt32BE(0)
     else if (kind === authentication && body.readInt32BE(0) === passwordRequest) {
       this.#socket.write(encodeMessage('p', this.#password))
-    } else if (kind === message.notice) {
+    } else if (kind === pgMessageTypes.notice) {
       const lockEvent = lockNoticePattern.exec(readField(body, 'M'))?.[1]
       if (lockEvent !== undefined) this.#setState(lockEvent === 'acquired' ? 'running' : 'waiting')
-    } else if (kind === message.ready) {
+    } else if (kind === pgMessageTypes.ready) {
       this.isIdle = body[0] === idle
       if (this.#unread > 0) this.#unread--
       if (--this.#expected === 0) this.#setState('idle')
@@ -175,13 +176,13 @@ function countExpectedResponses(bytes: Uint8Array): number {
   let count = 0
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   for (let at = 0; at < bytes.length; at += 1 + view.getInt32(at + 1)) {
-    if (bytes[at] === message.query || bytes[at] === message.sync) count++
+    if (bytes[at] === pgMessageTypes.query || bytes[at] === pgMessageTypes.sync) count++
   }
   return count
 }
 
 /** Yields the messages of a response. */
-export function* messagesIn(bytes: Buffer): Generator<{ kind: number; body: Buffer }> {
+export function* readPgMessages(bytes: Buffer): Generator<{ kind: number; body: Buffer }> {
   for (let at = 0; at < bytes.length; ) {
     const end = at + 1 + bytes.readInt32BE(at + 1)
     yield { kind: bytes[at]!, body: bytes.subarray(at + 5, end) }
@@ -191,8 +192,8 @@ export function* messagesIn(bytes: Buffer): Generator<{ kind: number; body: Buff
 
 /** Returns the message of the first error in a response, or an empty string. */
 function findErrorMessage(answer: Buffer): string {
-  for (const { kind, body } of messagesIn(answer)) {
-    if (kind === message.error) return readField(body, 'M')
+  for (const { kind, body } of readPgMessages(answer)) {
+    if (kind === pgMessageTypes.error) return readField(body, 'M')
   }
   return ''
 }
@@ -205,4 +206,4 @@ function readField(body: Buffer, letter: string): string {
 }
 
 /** Encodes a simple query. */
-export const queryOf = (sql: string): Buffer => encodeMessage('Q', sql)
+export const encodeSimpleQuery = (sql: string): Buffer => encodeMessage('Q', sql)

@@ -3,20 +3,24 @@
  * between runs.
  */
 
-import type { ConnectionPort, ServerPort } from '../../../app/postgres/server/port.ts'
-import { loginOf } from '../../../app/postgres/sql/roles.ts'
-import { maintenanceUser, type Tenants } from './accounts.ts'
-import { timed } from './clock.ts'
-import { queryOf } from './connection.ts'
-import { type Connected, LineBuffers } from './connection-buffers.ts'
-import type { Place } from './launch.ts'
-import { anew, drawn, type Settled } from './lockstep-connections.ts'
-import type { Operation } from './operation-log.ts'
-import { changesOf, keepRows, tryAll } from './reset-tables.ts'
-import { ServerEnded, ServerThread } from './sync-client.ts'
+import type { ConnectionPort, PostgresServerPort } from '../../../app/postgres/server/port.ts'
+import { getServiceLogin } from '../../../app/postgres/sql/roles.ts'
+import { type DatabaseTenants, maintenanceRoleName } from './accounts.ts'
+import { rewriteMessagesForVirtualTime } from './clock.ts'
+import { encodeSimpleQuery } from './connection.ts'
+import { ServerConnectionBuffers, type ServerConnectionId } from './connection-buffers.ts'
+import type { PostgresLaunchOptions } from './launch.ts'
+import {
+  type ConnectionResponse,
+  nextRandomUint32,
+  resetSessionMessages,
+} from './lockstep-connections.ts'
+import type { ServerOperation } from './operation-log.ts'
+import { backUpTableRows, readDdlChangeCount, tryExecuteSqlScript } from './reset-tables.ts'
+import { ServerEnded, SyncPostgresServerClient } from './sync-client.ts'
 
-export interface Use {
-  readonly tenants: Tenants
+export interface ServerDatabaseOptions {
+  readonly tenants: DatabaseTenants
   /** The pool size of each instance. */
   readonly connections: number
   /**
@@ -26,31 +30,31 @@ export interface Use {
 }
 
 /** A connection and the role that it logged in with, which cannot change. */
-interface Login extends Connected {
+interface Login extends ServerConnectionId {
   readonly user: string
 }
 
 /** Every method is synchronous: the calling thread blocks while the server thread works. */
-export class ServerDatabase implements ServerPort {
+export class ServerDatabase implements PostgresServerPort {
   readonly isRepeatable = process.platform !== 'win32'
   readonly connections: number
   /** The maintenance connection, whose `exec` returns the response synchronously. */
-  readonly port: LineBuffers
+  readonly port: ServerConnectionBuffers
   /** Called with every operation of a run. */
-  watch: ((what: Operation) => void) | null = null
-  readonly tenants: Tenants
+  watch: ((what: ServerOperation) => void) | null = null
+  readonly tenants: DatabaseTenants
   /** The operations that came before {@link snapshot}. */
-  readonly setup: Operation[] = []
-  readonly #thread: ServerThread
+  readonly setup: ServerOperation[] = []
+  readonly #thread: SyncPostgresServerClient
   readonly #isExact: boolean
   /** All connections, and those that the run has not opened or has closed. */
   #connected: Login[] = []
   #free: Login[] = []
   /** The connections for queries from the SQL pane, by service. */
-  readonly #queryPorts = new Map<string, LineBuffers>()
+  readonly #queryPorts = new Map<string, ServerConnectionBuffers>()
   /** The run's connections, in the order in which it opened them. */
-  #runConnections: LineBuffers[] = []
-  #settled: Settled[] = []
+  #runConnections: ServerConnectionBuffers[] = []
+  #settled: ConnectionResponse[] = []
   #isPrepared = false
   #isUsed = false
   /** The SQL that restores the initial rows, or null if that requires a new server. */
@@ -60,11 +64,15 @@ export class ServerDatabase implements ServerPort {
   #seed = 0
 
   /** Starts an empty server. Throws {@link ServerEnded} if it does not start. */
-  constructor(program: URL, launchOptions: Place, { tenants, connections, isExact }: Use) {
+  constructor(
+    program: URL,
+    launchOptions: PostgresLaunchOptions,
+    { tenants, connections, isExact }: ServerDatabaseOptions,
+  ) {
     this.tenants = tenants
     this.connections = connections
     this.#isExact = isExact
-    this.#thread = new ServerThread(program, launchOptions)
+    this.#thread = new SyncPostgresServerClient(program, launchOptions)
     try {
       this.port = this.#createSyncPort(this.#start())
     } catch (error) {
@@ -97,7 +105,7 @@ export class ServerDatabase implements ServerPort {
     this.#free = [...this.#connected]
     this.#settled = []
     this.#seed = seed
-    this.#thread.ask('reseed', seed)
+    this.#thread.call('reseed', seed)
   }
 
   /** Stops the server. The database cannot be used afterward. */
@@ -106,16 +114,16 @@ export class ServerDatabase implements ServerPort {
   }
 
   /** Starts an empty server and returns its maintenance connection. */
-  #start(): Connected {
-    this.#thread.ask('start', this.tenants)
+  #start(): ServerConnectionId {
+    this.#thread.call('start', this.tenants)
     this.#connected = []
     this.#queryPorts.clear()
     this.#begin(0)
-    return this.#thread.ask('connect', maintenanceUser)
+    return this.#thread.call('connect', maintenanceRoleName)
   }
 
   /** Repeats an operation that was recorded on another server. */
-  repeat(operation: Operation): void {
+  repeat(operation: ServerOperation): void {
     if (operation.what === 'open') this.open(operation.service, operation.sql)
     else if (operation.what === 'rest') this.rest()
     else {
@@ -128,36 +136,43 @@ export class ServerDatabase implements ServerPort {
   }
 
   /** Returns a connection under the service's login that is not one of the run's connections. */
-  queryPortOf(service: string): LineBuffers {
+  getQueryPort(service: string): ServerConnectionBuffers {
     let port = this.#queryPorts.get(service)
     if (port === undefined) {
-      port = this.#createSyncPort(this.#thread.ask('connect', loginOf(service)))
+      port = this.#createSyncPort(this.#thread.call('connect', getServiceLogin(service)))
       this.#queryPorts.set(service, port)
     }
     return port
   }
 
   /** Creates a synchronous port. A statement that would wait for a lock is canceled. */
-  #createSyncPort(connected: Connected): LineBuffers {
-    const port: LineBuffers = new LineBuffers(connected, (bytes, timeUs) => {
-      const { line } = port.connected
-      const settled = this.#thread.ask('step', { line, bytes: timed(bytes), timeUs })
-      if (settled.length === 0) settled.push(...this.#thread.ask('cancel', line))
-      port.take(settled[0]!.bytes)
-      return port.answered
-    })
+  #createSyncPort(connected: ServerConnectionId): ServerConnectionBuffers {
+    const port: ServerConnectionBuffers = new ServerConnectionBuffers(
+      connected,
+      (bytes, timeUs) => {
+        const { line } = port.connected
+        const settled = this.#thread.call('step', {
+          line,
+          bytes: rewriteMessagesForVirtualTime(bytes),
+          timeUs,
+        })
+        if (settled.length === 0) settled.push(...this.#thread.call('cancel', line))
+        port.setResponse(settled[0]!.bytes)
+        return port.answered
+      },
+    )
     return port
   }
 
-  #record(operation: Operation): void {
+  #record(operation: ServerOperation): void {
     if (!this.#isPrepared) this.setup.push(operation)
     this.watch?.(operation)
   }
 
   #saveInitialRows(): void {
-    this.#thread.ask('rest')
-    this.#refillSql = keepRows(this.port)
-    this.#changes = changesOf(this.port)
+    this.#thread.call('rest')
+    this.#refillSql = backUpTableRows(this.port)
+    this.#changes = readDdlChangeCount(this.port)
     this.#isDirty = false
   }
 
@@ -168,10 +183,10 @@ export class ServerDatabase implements ServerPort {
   #refill(): boolean {
     if (this.#isDirty || (this.#refillSql === null && this.#isUsed)) return false
     try {
-      this.#thread.ask('rest')
-      if (changesOf(this.port) !== this.#changes) return false
+      this.#thread.call('rest')
+      if (readDdlChangeCount(this.port) !== this.#changes) return false
       // The refill fails if a service has revoked its own privileges or added a rejecting trigger.
-      return this.#refillSql === null || tryAll(this.port, this.#refillSql) === null
+      return this.#refillSql === null || tryExecuteSqlScript(this.port, this.#refillSql) === null
     } catch (error) {
       if (error instanceof ServerEnded) return false
       throw error
@@ -183,39 +198,46 @@ export class ServerDatabase implements ServerPort {
   open(service: string, sql: string): ConnectionPort {
     this.#record({ what: 'open', service, sql })
     const index = this.#runConnections.length
-    const connected = this.#takeConnection(loginOf(service))
+    const connected = this.#takeConnection(getServiceLogin(service))
     const { line } = connected
-    const buffers: LineBuffers = new LineBuffers(connected, (bytes, timeUs) => {
-      this.send(buffers, bytes, timeUs)
-      return 0
-    })
+    const buffers: ServerConnectionBuffers = new ServerConnectionBuffers(
+      connected,
+      (bytes, timeUs) => {
+        this.send(buffers, bytes, timeUs)
+        return 0
+      },
+    )
     this.#runConnections.push(buffers)
-    const fraction = drawn(drawn(this.#seed) + index) / 2 ** 32
-    const bytes = queryOf(`select pg_catalog.setseed(${fraction}); ${sql}`)
-    this.#thread.ask('step', { line, bytes, timeUs: null })
+    const fraction = nextRandomUint32(nextRandomUint32(this.#seed) + index) / 2 ** 32
+    const bytes = encodeSimpleQuery(`select pg_catalog.setseed(${fraction}); ${sql}`)
+    this.#thread.call('step', { line, bytes, timeUs: null })
     return buffers
   }
 
   #takeConnection(user: string): Login {
     const at = this.#free.findIndex((login) => login.user === user)
     if (at >= 0) return this.#free.splice(at, 1)[0]!
-    const login = { ...this.#thread.ask('connect', user), user }
+    const login = { ...this.#thread.call('connect', user), user }
     this.#connected.push(login)
     return login
   }
 
   /** Sends a request on a connection at a virtual time. */
   send(line: ConnectionPort, bytes: Uint8Array, timeUs: number | null): void {
-    const index = this.#runConnections.indexOf(line as LineBuffers)
+    const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
     this.#record({ what: 'send', line: index, bytes, timeUs })
-    this.#step(this.#runConnections[index]!.connected.line, timed(bytes), timeUs)
+    this.#step(
+      this.#runConnections[index]!.connected.line,
+      rewriteMessagesForVirtualTime(bytes),
+      timeUs,
+    )
   }
 
   leave(line: ConnectionPort): void {
-    const index = this.#runConnections.indexOf(line as LineBuffers)
+    const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
     this.#record({ what: 'leave', line: index })
     const { connected } = this.#runConnections[index]!
-    this.#step(connected.line, anew, null)
+    this.#step(connected.line, resetSessionMessages, null)
     this.#free.push(this.#connected.find((login) => login.line === connected.line)!)
   }
 
@@ -225,27 +247,27 @@ export class ServerDatabase implements ServerPort {
     return settled.flatMap(({ line, bytes }) => {
       // A closed connection may have been reused, so find its latest user.
       const candidate = this.#runConnections.findLast(({ connected }) => connected.line === line)
-      candidate?.take(bytes)
+      candidate?.setResponse(bytes)
       return candidate ?? []
     })
   }
 
   cancel(line: ConnectionPort): void {
-    const index = this.#runConnections.indexOf(line as LineBuffers)
+    const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
     this.#record({ what: 'cancel', line: index })
-    this.#settled.push(...this.#thread.ask('cancel', this.#runConnections[index]!.connected.line))
+    this.#settled.push(...this.#thread.call('cancel', this.#runConnections[index]!.connected.line))
   }
 
   blockersOf(line: ConnectionPort): readonly ConnectionPort[] {
-    const { connected } = line as LineBuffers
-    const blockers = this.#thread.ask('blockersOf', connected.line)
+    const { connected } = line as ServerConnectionBuffers
+    const blockers = this.#thread.call('blockersOf', connected.line)
     return this.#runConnections.filter((candidate) => blockers.includes(candidate.connected.line))
   }
 
   rest(): void {
     // After a run, this call only releases locks, so it is not part of the run's log.
     if (!this.#isPrepared) this.setup.push({ what: 'rest' })
-    this.#thread.ask('rest')
+    this.#thread.call('rest')
   }
 
   spoil(): void {
@@ -253,6 +275,6 @@ export class ServerDatabase implements ServerPort {
   }
 
   #step(line: number, bytes: Uint8Array, timeUs: number | null): void {
-    this.#settled.push(...this.#thread.ask('step', { line, bytes, timeUs }))
+    this.#settled.push(...this.#thread.call('step', { line, bytes, timeUs }))
   }
 }

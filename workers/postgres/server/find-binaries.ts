@@ -4,7 +4,7 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs'
 import path from 'node:path'
 
 /** The binaries of one installation. */
-export interface Programs {
+export interface PostgresBinaries {
   /** The directory that contains `postgres` and `initdb`. */
   readonly folder: string
   /** The full version, such as `18.6`. */
@@ -16,7 +16,7 @@ export interface Programs {
  * The environment of the server's programs. Without a locale, the macOS system libraries start a
  * thread to find one, and PostgreSQL exits with "postmaster became multithreaded during startup".
  */
-export const programEnvironment = { PATH: '/usr/bin:/bin', LC_ALL: 'C' } as const
+export const postgresProcessEnv = { PATH: '/usr/bin:/bin', LC_ALL: 'C' } as const
 
 /** Older versions lack features that runs need. */
 const minMajorVersion = 15
@@ -45,7 +45,7 @@ const installCommands: Readonly<Record<string, string>> = {
  * Formats the error for a lab that needs a server when none is found. `configuredPath` is the value
  * of ORRERY_POSTGRES.
  */
-export const missing = (configuredPath: string): string => {
+export const formatMissingPostgresMessage = (configuredPath: string): string => {
   const requirement = `This lab requires a PostgreSQL server (version ${minMajorVersion} or later), but`
   if (configuredPath !== '') {
     return `${requirement} none was found in “${configuredPath}”. Set ORRERY_POSTGRES to a PostgreSQL installation, or unset it to search the standard locations.`
@@ -58,13 +58,16 @@ export const missing = (configuredPath: string): string => {
  * Returns the newest installation. If `configuredPath` is set, only that directory and its `bin`
  * are searched. Otherwise, `folders` and the standard directories are searched.
  */
-export function findPrograms(configuredPath: string, folders: readonly string[]): Programs | null {
+export function findPostgresBinaries(
+  configuredPath: string,
+  folders: readonly string[],
+): PostgresBinaries | null {
   if (configuredPath !== '')
     return inspectDirectory(configuredPath) ?? inspectDirectory(path.join(configuredPath, 'bin'))
   const installations = [...folders, ...standardDirectories.flatMap(expandPattern)].flatMap(
     (folder) => inspectDirectory(folder) ?? [],
   )
-  const getSortKey = ({ version }: Programs) =>
+  const getSortKey = ({ version }: PostgresBinaries) =>
     Number(version.replace(/^(\d+)\.(\d+).*/, (_, a, b) => a + b.padStart(3, '0')))
   return installations.sort((a, b) => getSortKey(b) - getSortKey(a))[0] ?? null
 }
@@ -82,7 +85,7 @@ function expandPattern(pattern: string): string[] {
     .map((name) => path.join(folder, name) + after)
 }
 
-function inspectDirectory(folder: string): Programs | null {
+function inspectDirectory(folder: string): PostgresBinaries | null {
   const server = path.join(folder, `postgres${executableSuffix}`)
   if (!existsSync(server)) return null
   try {
@@ -90,7 +93,7 @@ function inspectDirectory(folder: string): Programs | null {
     const real = realpathSync(server)
     const output = execFileSync(real, ['--version'], {
       encoding: 'utf8',
-      env: programEnvironment,
+      env: postgresProcessEnv,
       stdio: ['ignore', 'pipe', 'ignore'],
     })
     const version = /(\d+)(?:\.\d+|devel|beta\d+|rc\d+)*/.exec(output)?.[0] ?? '0'

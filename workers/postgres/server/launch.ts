@@ -19,12 +19,12 @@ import {
 import { createServer } from 'node:net'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { installedSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
-import { accountsSql, superuser } from './accounts.ts'
-import { clockSql } from './clock.ts'
-import { type Address, SocketConnection } from './connection.ts'
-import { type Programs, programEnvironment } from './find-binaries.ts'
-import { restoreTemplate, storeTemplate } from './template-cache.ts'
+import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
+import { postgresSuperuserName, serverAccountsSql } from './accounts.ts'
+import { buildVirtualClockSql } from './clock.ts'
+import { type PostgresAddress, SocketConnection } from './connection.ts'
+import { type PostgresBinaries, postgresProcessEnv } from './find-binaries.ts'
+import { restoreDataDirectoryTemplate, storeDataDirectoryTemplate } from './template-cache.ts'
 
 const isWindows = process.platform === 'win32'
 /** PostgreSQL does not run as root, so root starts it as `nobody`, which needs no new account. */
@@ -66,28 +66,38 @@ const getSettings = (major: number): Readonly<Record<string, string | number>> =
   ...(major < 18 ? {} : { io_method: 'sync' }),
 })
 
-export interface Place {
-  readonly programs: Programs
+export interface PostgresLaunchOptions {
+  readonly programs: PostgresBinaries
   /** The directory for temporary files. */
   readonly temporary: string
   /** Orrery's folder in the user's cache directory, or null if there is none. */
   readonly cache: string | null
 }
 
-export interface Server {
-  readonly address: Address
+export interface RunningPostgresServer {
+  readonly address: PostgresAddress
   /** Stops the server immediately and removes its folder. */
   stop(): Promise<void>
 }
 
 /** Starts a server with one empty database. */
-export async function launch({ programs, temporary, cache }: Place): Promise<Server> {
+export async function launchPostgresServer({
+  programs,
+  temporary,
+  cache,
+}: PostgresLaunchOptions): Promise<RunningPostgresServer> {
   removeAbandonedFolders(temporary)
-  const sql = [installedSql, clockSql(programs.major), changesSql, accountsSql].join('\n')
+  const sql = [
+    imageBootstrapSql,
+    buildVirtualClockSql(programs.major),
+    changesSql,
+    serverAccountsSql,
+  ].join('\n')
   const key = [programs.folder, programs.version, sql].join('\0')
   const name = `postgres-${createHash('sha256').update(key).digest('hex').slice(0, 16)}`
   const fromCache = await inNewFolder(temporary, async (folder) => {
-    if (cache === null || !restoreTemplate(cache, name, path.join(folder, 'data'))) return null
+    if (cache === null || !restoreDataDirectoryTemplate(cache, name, path.join(folder, 'data')))
+      return null
     setOwnership(folder)
     // A template with damaged file contents does not start, and is recreated below.
     return start(programs, folder).catch(() => null)
@@ -95,7 +105,7 @@ export async function launch({ programs, temporary, cache }: Place): Promise<Ser
   if (fromCache !== null) return fromCache
   return inNewFolder(temporary, async (folder) => {
     await createDataDirectory(programs, folder, sql)
-    if (cache !== null) storeTemplate(cache, name, path.join(folder, 'data'))
+    if (cache !== null) storeDataDirectoryTemplate(cache, name, path.join(folder, 'data'))
     return start(programs, folder)
   })
 }
@@ -103,7 +113,7 @@ export async function launch({ programs, temporary, cache }: Place): Promise<Ser
 /**
  * Passes a new temporary folder to `operation`, and removes the folder unless a server runs in it.
  */
-async function inNewFolder<T extends Server | null>(
+async function inNewFolder<T extends RunningPostgresServer | null>(
   temporary: string,
   operation: (folder: string) => Promise<T>,
 ): Promise<T> {
@@ -138,23 +148,27 @@ function setOwnership(folder: string): void {
   chmodSync(path.join(folder, 'data'), 0o700)
   if (serverUser.uid === undefined) return
   execFileSync('chown', ['-R', `${serverUser.uid}:${serverUser.gid}`, folder], {
-    env: programEnvironment,
+    env: postgresProcessEnv,
   })
 }
 
 /** Creates `folder/data` with one database, in which `sql` has run. This takes a few seconds. */
-async function createDataDirectory(programs: Programs, folder: string, sql: string): Promise<void> {
+async function createDataDirectory(
+  programs: PostgresBinaries,
+  folder: string,
+  sql: string,
+): Promise<void> {
   if (serverUser.uid !== undefined) chownSync(folder, serverUser.uid, serverUser.gid)
   runInitdb(programs, folder)
   const server = await start(programs, folder, true)
   try {
-    const connection = await SocketConnection.open(server.address, superuser)
+    const connection = await SocketConnection.open(server.address, postgresSuperuserName)
     for (const database of ['template1', 'template0']) {
-      await connection.ask(`alter database ${database} is_template false`)
-      await connection.ask(`drop database ${database}`)
+      await connection.query(`alter database ${database} is_template false`)
+      await connection.query(`drop database ${database}`)
     }
-    await connection.ask(sql)
-    await connection.ask('checkpoint')
+    await connection.query(sql)
+    await connection.query('checkpoint')
     connection.close()
   } finally {
     await server.stop()
@@ -172,18 +186,18 @@ begin
 end $$;
 create event trigger orrery_changes on ddl_command_end execute function orrery.count_change();`
 
-function runInitdb({ folder: programs, major }: Programs, folder: string): void {
+function runInitdb({ folder: programs, major }: PostgresBinaries, folder: string): void {
   const password = randomBytes(16).toString('hex')
   const file = path.join(folder, passwordFile)
   writeFileSync(file, password, { mode: 0o600 })
   if (serverUser.uid !== undefined) chownSync(file, serverUser.uid, serverUser.gid)
   const locale = major < 17 ? '' : '--locale-provider=builtin --builtin-locale=C.UTF-8'
   const auth = isWindows ? '--auth=password' : '--auth=trust'
-  const flags = `-U ${superuser} ${auth} -E UTF8 --locale=C ${locale} --wal-segsize=1 --no-sync --no-instructions`
+  const flags = `-U ${postgresSuperuserName} ${auth} -E UTF8 --locale=C ${locale} --wal-segsize=1 --no-sync --no-instructions`
   const args = ['-D', path.join(folder, 'data'), `--pwfile=${file}`, ...flags.split(/\s+/)]
   execFileSync(path.join(programs, 'initdb'), args, {
     ...serverUser,
-    env: programEnvironment,
+    env: postgresProcessEnv,
     stdio: 'pipe',
     cwd: folder,
   })
@@ -215,7 +229,11 @@ cd /
  * Starts a server on `folder/data`. The folder is removed when the server exits, unless
  * `keepFolder` is set.
  */
-async function start(programs: Programs, folder: string, keepFolder = false): Promise<Server> {
+async function start(
+  programs: PostgresBinaries,
+  folder: string,
+  keepFolder = false,
+): Promise<RunningPostgresServer> {
   const data = path.join(folder, 'data')
   const port = isWindows ? await findFreePort() : 5_432
   const networkSettings = isWindows
@@ -232,7 +250,7 @@ async function start(programs: Programs, folder: string, keepFolder = false): Pr
   const child = spawn(command, commandArgs, {
     ...serverUser,
     cwd: folder,
-    env: programEnvironment,
+    env: postgresProcessEnv,
     stdio: ['pipe', 'ignore', 'pipe'],
     // Ctrl-C in a terminal must reach only the parent program.
     detached: !isWindows,
@@ -253,7 +271,7 @@ async function start(programs: Programs, folder: string, keepFolder = false): Pr
   }
 }
 
-async function waitUntilReady(child: ChildProcess, address: Address): Promise<void> {
+async function waitUntilReady(child: ChildProcess, address: PostgresAddress): Promise<void> {
   let stderr = ''
   child.stderr!.setEncoding('utf8').on('data', (text: string) => {
     stderr = (stderr + text).slice(-4_096)
@@ -261,7 +279,7 @@ async function waitUntilReady(child: ChildProcess, address: Address): Promise<vo
   for (let ms = 0; ms < startupTimeoutMs; ms += 5) {
     if (child.exitCode !== null) break
     try {
-      const connection = await SocketConnection.open(address, superuser)
+      const connection = await SocketConnection.open(address, postgresSuperuserName)
       connection.close()
       return
     } catch {

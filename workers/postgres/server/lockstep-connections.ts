@@ -7,12 +7,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
   createTenantsSql,
+  type DatabaseTenants,
   overriddenDefaultsSql,
-  superuser,
-  type Tenants,
+  postgresSuperuserName,
   trustedSearchPath,
 } from './accounts.ts'
-import { type Address, queryOf, SocketConnection } from './connection.ts'
+import { encodeSimpleQuery, type PostgresAddress, SocketConnection } from './connection.ts'
 
 /** The polling interval. PostgreSQL sends no notice when a backend waits for a safe snapshot. */
 const pollIntervalMs = 50
@@ -25,13 +25,13 @@ const pollsBeforeLockCheck = 20
 const maxPolls = 1_200
 
 /** The response of one connection. */
-export interface Settled {
+export interface ConnectionResponse {
   readonly line: number
   readonly bytes: Uint8Array
 }
 
 /** A request for one connection. */
-export interface Sent {
+export interface ConnectionRequest {
   readonly line: number
   readonly bytes: Uint8Array
   /** The virtual time to set before the request, or null to leave the clock unchanged. */
@@ -39,10 +39,12 @@ export interface Sent {
 }
 
 /** The messages that reset a session to the state of a new connection. */
-export const anew = Buffer.concat(['rollback', 'discard all'].map(queryOf))
+export const resetSessionMessages = Buffer.concat(
+  ['rollback', 'discard all'].map(encodeSimpleQuery),
+)
 
-export class Cluster {
-  readonly #address: Address
+export class LockstepConnections {
+  readonly #address: PostgresAddress
   readonly #monitor: SocketConnection
   readonly #connections: SocketConnection[] = []
   /** The blocked connections, in the order in which they began to wait. */
@@ -50,24 +52,28 @@ export class Cluster {
   #random = 0
   readonly #canSuspend = process.platform !== 'win32'
 
-  private constructor(address: Address, monitor: SocketConnection) {
+  private constructor(address: PostgresAddress, monitor: SocketConnection) {
     this.#address = address
     this.#monitor = monitor
   }
 
   /** Opens the only superuser session, which stays private to this class, and creates the roles. */
-  static async open(address: Address, tenants: Tenants): Promise<Cluster> {
-    const monitor = await SocketConnection.open(address, superuser, [
+  static async open(
+    address: PostgresAddress,
+    tenants: DatabaseTenants,
+  ): Promise<LockstepConnections> {
+    const monitor = await SocketConnection.open(address, postgresSuperuserName, [
       ['search_path', trustedSearchPath],
     ])
-    await monitor.ask(createTenantsSql(tenants, address.password))
-    return new Cluster(address, monitor)
+    await monitor.query(createTenantsSql(tenants, address.password))
+    return new LockstepConnections(address, monitor)
   }
 
   /** Logs in as `user`, and returns the connection's number and its backend's process ID. */
   async connect(user: string): Promise<{ line: number; process: number }> {
-    if (user === superuser) throw new Error('only the monitor may log in as the superuser')
-    const defaults = (await this.#monitor.ask(overriddenDefaultsSql)).map((setting) => {
+    if (user === postgresSuperuserName)
+      throw new Error('only the monitor may log in as the superuser')
+    const defaults = (await this.#monitor.query(overriddenDefaultsSql)).map((setting) => {
       const at = setting.indexOf('=')
       return [setting.slice(0, at), setting.slice(at + 1)] as const
     })
@@ -76,26 +82,26 @@ export class Cluster {
   }
 
   /** Sends a request on one connection, and returns all responses that result from it, in order. */
-  async step({ line, bytes, timeUs }: Sent): Promise<Settled[]> {
+  async step({ line, bytes, timeUs }: ConnectionRequest): Promise<ConnectionResponse[]> {
     const connection = this.#connections[line]!
     if (timeUs === null) connection.send(bytes)
     else
       connection.send(
-        Buffer.concat([queryOf(buildSetClockSql(timeUs, connection.isIdle)), bytes]),
+        Buffer.concat([encodeSimpleQuery(buildSetClockSql(timeUs, connection.isIdle)), bytes]),
         1,
       )
-    const settled: Settled[] = []
+    const settled: ConnectionResponse[] = []
     await this.#settle(connection, settled)
     await this.#resumeUnblocked(settled)
     return settled
   }
 
   /** Cancels the statement of a blocked connection. */
-  async cancel(line: number): Promise<Settled[]> {
+  async cancel(line: number): Promise<ConnectionResponse[]> {
     const connection = this.#connections[line]!
-    const settled: Settled[] = []
+    const settled: ConnectionResponse[] = []
     if (!this.#waiting.includes(connection)) return settled
-    await this.#monitor.ask(`select pg_cancel_backend(${connection.process})`)
+    await this.#monitor.query(`select pg_cancel_backend(${connection.process})`)
     this.#waiting = this.#waiting.filter((other) => other !== connection)
     await this.#resume(connection, settled)
     await this.#resumeUnblocked(settled)
@@ -106,7 +112,7 @@ export class Cluster {
   async blockersOf(line: number): Promise<number[]> {
     const { process } = this.#connections[line]!
     const sql = `select unnest(pg_blocking_pids(${process}))`
-    const processes = (await this.#monitor.ask(sql)).map(Number)
+    const processes = (await this.#monitor.query(sql)).map(Number)
     return this.#connections.flatMap((connection, i) =>
       processes.includes(connection.process) ? i : [],
     )
@@ -116,8 +122,8 @@ export class Cluster {
   async rest(): Promise<void> {
     while (this.#waiting.length > 0) await this.cancel(this.#connections.indexOf(this.#waiting[0]!))
     for (const line of this.#connections) {
-      line.send(anew)
-      await line.answered()
+      line.send(resetSessionMessages)
+      await line.waitForResponse()
     }
   }
 
@@ -132,8 +138,8 @@ export class Cluster {
   }
 
   /** Waits until a connection has responded or is blocked. */
-  async #settle(line: SocketConnection, settled: Settled[]): Promise<void> {
-    for (let polls = 1; !(await line.settled(pollIntervalMs)); polls++) {
+  async #settle(line: SocketConnection, settled: ConnectionResponse[]): Promise<void> {
+    for (let polls = 1; !(await line.waitUntilSettled(pollIntervalMs)); polls++) {
       if (polls > maxPolls) throw new Error('a statement did not come to its end in 60 s')
       // Locks are not checked earlier, because the deadlock check may not have run until the notice
       // arrives.
@@ -156,12 +162,12 @@ export class Cluster {
   async #suspendIfBlocked(line: SocketConnection): Promise<boolean> {
     while (line.state === 'waiting') {
       this.#signal(line, 'SIGSTOP')
-      const [event = ''] = await this.#monitor.ask(
+      const [event = ''] = await this.#monitor.query(
         `select concat(wait_event_type, ' ', wait_event) from pg_stat_get_activity(${line.process})`,
       )
       if (!this.#canSuspend || /^Lock |SafeSnapshot/.test(event)) return true
       this.#signal(line, 'SIGCONT')
-      await line.settled(1)
+      await line.waitUntilSettled(1)
       await sleep(1)
     }
     return false
@@ -170,19 +176,19 @@ export class Cluster {
   /**
    * Resumes the connections that the last step unblocked, one at a time. Each may unblock others.
    */
-  async #resumeUnblocked(settled: Settled[]): Promise<void> {
+  async #resumeUnblocked(settled: ConnectionResponse[]): Promise<void> {
     while (this.#waiting.length > 0) {
       const blocked = await this.#findBlocked(this.#waiting)
       const unblocked = this.#waiting.filter((line) => !blocked.includes(line))
       if (unblocked.length === 0) return
-      this.#random = drawn(this.#random)
+      this.#random = nextRandomUint32(this.#random)
       const next = unblocked[this.#random % unblocked.length]!
       this.#waiting = this.#waiting.filter((line) => line !== next)
       await this.#resume(next, settled)
     }
   }
 
-  async #resume(line: SocketConnection, settled: Settled[]): Promise<void> {
+  async #resume(line: SocketConnection, settled: ConnectionResponse[]): Promise<void> {
     // If backends cannot be suspended, this one may already have continued or even responded.
     if (line.state === 'waiting') line.state = 'running'
     this.#signal(line, 'SIGCONT')
@@ -190,13 +196,13 @@ export class Cluster {
   }
 
   #findSnapshotWait({ process }: SocketConnection): Promise<string[]> {
-    return this.#monitor.ask(`select 1 where pg_safe_snapshot_blocking_pids(${process}) <> '{}'`)
+    return this.#monitor.query(`select 1 where pg_safe_snapshot_blocking_pids(${process}) <> '{}'`)
   }
 
   async #findBlocked(lines: readonly SocketConnection[]): Promise<SocketConnection[]> {
     const all = this.#connections.map(({ process }) => process)
     const candidates = lines.map(({ process }) => process)
-    const blocked = await this.#monitor.ask(
+    const blocked = await this.#monitor.query(
       `select pid from unnest(array[${candidates}]) pid
        where pg_isolation_test_session_is_blocked(pid, array[${all}])`,
     )
@@ -213,7 +219,7 @@ const buildSetClockSql = (timeUs: number, isIdle: boolean): string =>
   `set orrery.clock = '${timeUs}'${isIdle ? `; set orrery.now = '${timeUs}'` : ''}`
 
 /** Returns the next value of a pseudorandom sequence of unsigned 32-bit integers. */
-export function drawn(last: number): number {
+export function nextRandomUint32(last: number): number {
   let z = (last + 0x9e3779b9) | 0
   z = Math.imul(z ^ (z >>> 16), 0x21f0aaad)
   z = Math.imul(z ^ (z >>> 15), 0x735a2d97)

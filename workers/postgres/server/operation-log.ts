@@ -1,9 +1,9 @@
 /** Records every operation of a run on a server, so that another server can replay them. */
-import type { Tenants } from './accounts.ts'
-import type { Place } from './launch.ts'
+import type { DatabaseTenants } from './accounts.ts'
+import type { PostgresLaunchOptions } from './launch.ts'
 
 /** One operation. `line` is the index of a connection in the order in which the run opened them. */
-export type Operation =
+export type ServerOperation =
   | { readonly what: 'open'; readonly service: string; readonly sql: string }
   | { readonly what: 'rest' }
   | { readonly what: 'leave'; readonly line: number }
@@ -16,10 +16,10 @@ export type Operation =
     }
 
 /** The contents of a finished log. */
-export interface ServerLogData {
+export interface ServerOperationLogData {
   /** The trace row of each operation, in ascending order. */
   readonly events: readonly number[]
-  readonly operations: readonly Operation[]
+  readonly operations: readonly ServerOperation[]
   /** The first event omitted because the log was full, or Infinity if the log is complete. */
   readonly cutAt: number
   /** The approximate memory usage. */
@@ -30,13 +30,13 @@ export interface ServerLogData {
  * The initial state and the operations of a run, from which its server can be reproduced at any
  * event.
  */
-export interface ServerStory {
-  readonly place: Place
-  readonly tenants: Tenants
+export interface ServerRunRecording {
+  readonly place: PostgresLaunchOptions
+  readonly tenants: DatabaseTenants
   /** The operations that applied the migrations before the first run. */
-  readonly setup: readonly Operation[]
+  readonly setup: readonly ServerOperation[]
   readonly seed: number
-  readonly log: ServerLogData
+  readonly log: ServerOperationLogData
 }
 
 /** Recording stops when the log reaches this size. */
@@ -46,13 +46,13 @@ const maxBytes = 64 << 20
 const overheadBytes = 100
 
 /** Collects operations during a run. */
-export class ServerLog {
+export class ServerOperationLog {
   readonly #events: number[] = []
-  readonly #operations: Operation[] = []
+  readonly #operations: ServerOperation[] = []
   #bytes = 0
   #cutAt = Number.POSITIVE_INFINITY
 
-  add(event: number, operation: Operation): void {
+  add(event: number, operation: ServerOperation): void {
     this.#bytes += overheadBytes + (operation.what === 'send' ? operation.bytes.length : 0)
     if (this.#bytes > maxBytes) this.#cutAt = Math.min(this.#cutAt, event)
     if (event >= this.#cutAt) return
@@ -60,7 +60,7 @@ export class ServerLog {
     this.#operations.push(operation)
   }
 
-  data(): ServerLogData {
+  data(): ServerOperationLogData {
     return {
       events: this.#events,
       operations: this.#operations,
@@ -74,5 +74,5 @@ export class ServerLog {
 export interface RecordedServer {
   readonly services: readonly string[]
   readonly isShared: boolean
-  readonly story: ServerStory
+  readonly story: ServerRunRecording
 }

@@ -2,16 +2,16 @@
  * Reproduces a server database at any event of a run by replaying the run's operations on another
  * server. The run's own server is never queried.
  */
-import { connectAsSql } from '../../../app/postgres/sql/roles.ts'
+import { buildSessionSetupSql } from '../../../app/postgres/sql/roles.ts'
 import type { CopiedTable } from '../copy-tables.ts'
-import type { LineBuffers } from './connection-buffers.ts'
-import { copyTables } from './copy-tables.ts'
+import type { ServerConnectionBuffers } from './connection-buffers.ts'
+import { copyServerTables } from './copy-tables.ts'
 import { ServerDatabase } from './database.ts'
 import type { RecordedServer } from './operation-log.ts'
-import { executeAll } from './reset-tables.ts'
+import { executeSqlScript } from './reset-tables.ts'
 
 /** A server that replays one run at a time. */
-export class ServerSpare {
+export class ReplayServer {
   readonly #program: URL
   #database: ServerDatabase | null = null
   #recorded: RecordedServer | null = null
@@ -27,20 +27,23 @@ export class ServerSpare {
     recorded: RecordedServer,
     event: number,
     { service, timeUs }: { readonly service: string; readonly timeUs: number },
-    runQuery: (port: LineBuffers) => T,
+    runQuery: (port: ServerConnectionBuffers) => T,
   ): T {
-    const port = this.#seek(recorded, event).queryPortOf(service)
+    const port = this.#seek(recorded, event).getQueryPort(service)
     return withCleanup(port, () => {
       port.clock(timeUs)
-      executeAll(port, `${connectAsSql(service, recorded.isShared)}; begin transaction read only`)
+      executeSqlScript(
+        port,
+        `${buildSessionSetupSql(service, recorded.isShared)}; begin transaction read only`,
+      )
       return runQuery(port)
     })
   }
 
   /** Copies the named tables as they were committed at the given event. */
-  copies(recorded: RecordedServer, event: number, names: ReadonlySet<string>): CopiedTable[] {
+  copyTablesAt(recorded: RecordedServer, event: number, names: ReadonlySet<string>): CopiedTable[] {
     const { port } = this.#seek(recorded, event)
-    return withCleanup(port, () => copyTables(port, recorded, names))
+    return withCleanup(port, () => copyServerTables(port, recorded, names))
   }
 
   #seek(recorded: RecordedServer, event: number): ServerDatabase {
@@ -78,11 +81,11 @@ export class ServerSpare {
 }
 
 /** Calls `operation`, and then ends the transaction and resets the session. */
-function withCleanup<T>(port: LineBuffers, operation: () => T): T {
+function withCleanup<T>(port: ServerConnectionBuffers, operation: () => T): T {
   try {
     return operation()
   } finally {
-    executeAll(port, 'rollback')
-    executeAll(port, 'discard all')
+    executeSqlScript(port, 'rollback')
+    executeSqlScript(port, 'discard all')
   }
 }

@@ -1,37 +1,40 @@
 /** Resets a server database to its initial state in milliseconds by reloading all tables. */
 
-import { ownSchema } from '../../../app/postgres/sql/bootstrap-sql.ts'
-import { Wire } from '../../../app/postgres/wire/message-writer.ts'
+import { internalSchemaName } from '../../../app/postgres/sql/bootstrap-sql.ts'
+import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
 import type { PostgresPort } from '../../../app/postgres/wire/port.ts'
-import { Answer, undescribed } from '../../../app/postgres/wire/response-parser.ts'
-import { executeText } from '../../../app/postgres/wire/text-result.ts'
+import {
+  createEmptyPgDescription,
+  PgResponseParser,
+} from '../../../app/postgres/wire/response-parser.ts'
+import { executeSqlAsText } from '../../../app/postgres/wire/text-result.ts'
 
 const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }
 
 /** Runs an internal query and returns its rows as text. */
-export function rowsOf(port: PostgresPort, sql: string): (string | null)[][] {
-  const { rows, error } = executeText(port, new Wire(port), sql, limits)
+export function queryTextRows(port: PostgresPort, sql: string): (string | null)[][] {
+  const { rows, error } = executeSqlAsText(port, new PgMessageWriter(port), sql, limits)
   if (error !== null) throw new Error(`PostgreSQL refused “${sql}”: ${error.message}`)
   return rows
 }
 
 /** Runs several statements as one transaction, and returns the error message or null. */
-export function tryAll(port: PostgresPort, sql: string): string | null {
-  const wire = new Wire(port)
-  const answer = new Answer(port, Date)
+export function tryExecuteSqlScript(port: PostgresPort, sql: string): string | null {
+  const wire = new PgMessageWriter(port)
+  const answer = new PgResponseParser(port, Date)
   wire.query(sql)
-  answer.read(wire.send(), undescribed())
+  answer.read(wire.send(), createEmptyPgDescription())
   return answer.error?.message ?? null
 }
 
 /** Runs several statements as one transaction, and throws if one fails. */
-export function executeAll(port: PostgresPort, sql: string): void {
-  const failure = tryAll(port, sql)
+export function executeSqlScript(port: PostgresPort, sql: string): void {
+  const failure = tryExecuteSqlScript(port, sql)
   if (failure !== null) throw new Error(`PostgreSQL refused “${sql}”: ${failure}`)
 }
 
 const buildUserSchemaFilter = (schema: string) =>
-  `${schema} !~ '^pg_' and ${schema} not in ('information_schema', '${ownSchema}')`
+  `${schema} !~ '^pg_' and ${schema} not in ('information_schema', '${internalSchemaName}')`
 
 const tablesSql = `
 select format('%I.%I', s.nspname, t.relname), t.oid::text,
@@ -53,15 +56,15 @@ where t.relkind = 'm' and ${buildUserSchemaFilter('s.nspname')}`
  * Copies all rows to internal tables, and returns the SQL that restores them in their physical
  * order. Returns null if that SQL could not restore everything.
  */
-export function keepRows(port: PostgresPort): string | null {
-  if (rowsOf(port, viewsSql).length > 0) return null
-  const tables = rowsOf(port, tablesSql)
+export function backUpTableRows(port: PostgresPort): string | null {
+  if (queryTextRows(port, viewsSql).length > 0) return null
+  const tables = queryTextRows(port, tablesSql)
   const inserts: string[] = []
   for (const [tableName, oid, columns] of tables) {
-    if (rowsOf(port, `select 1 from only ${tableName} limit 1`).length === 0) continue
+    if (queryTextRows(port, `select 1 from only ${tableName} limit 1`).length === 0) continue
     if (columns === null) return null
-    const backupTable = `${ownSchema}.kept_${oid}`
-    rowsOf(port, `create table ${backupTable} as select ${columns} from only ${tableName}`)
+    const backupTable = `${internalSchemaName}.kept_${oid}`
+    queryTextRows(port, `create table ${backupTable} as select ${columns} from only ${tableName}`)
     inserts.push(
       `insert into ${tableName} (${columns}) overriding system value select * from ${backupTable}`,
     )
@@ -72,12 +75,12 @@ export function keepRows(port: PostgresPort): string | null {
     'set session_replication_role = replica',
     ...(tableNames.length > 0 ? [`truncate only ${tableNames.join(', only ')}`] : []),
     ...inserts,
-    ...rowsOf(port, sequencesSql).map(([sql]) => sql!),
+    ...queryTextRows(port, sequencesSql).map(([sql]) => sql!),
     'reset session_replication_role',
     'deallocate all',
   ].join(';\n')
 }
 
 /** Returns the number of DDL commands that have run. */
-export const changesOf = (port: PostgresPort): string =>
-  rowsOf(port, `select last_value::text from ${ownSchema}.changes`)[0]![0]!
+export const readDdlChangeCount = (port: PostgresPort): string =>
+  queryTextRows(port, `select last_value::text from ${internalSchemaName}.changes`)[0]![0]!

@@ -1,25 +1,25 @@
 import type { PreparedDatabase } from '../../../app/postgres/prepared-database.ts'
-import type { Problem } from '../../../app/protocol/run.ts'
+import type { RunProblem } from '../../../app/protocol/run.ts'
 import type * as api from '../../../app/runtime/realm-api.ts'
-import type { DatabasePlan, Migrating } from '../../../app/runtime/realm-api.ts'
-import type { Machine } from '../../../app/supervisor/machine-info.ts'
+import type { DatabasePlan, MigrationOptions } from '../../../app/runtime/realm-api.ts'
+import type { MachineInfo } from '../../../app/supervisor/machine-info.ts'
 import type { CopiedTable } from '../copy-tables.ts'
-import { copyTables } from './copy-tables.ts'
+import { copyServerTables } from './copy-tables.ts'
 import { ServerDatabase } from './database.ts'
-import { findPrograms, missing } from './find-binaries.ts'
-import type { Place } from './launch.ts'
-import { ServerLog, type ServerStory } from './operation-log.ts'
+import { findPostgresBinaries, formatMissingPostgresMessage } from './find-binaries.ts'
+import type { PostgresLaunchOptions } from './launch.ts'
+import { ServerOperationLog, type ServerRunRecording } from './operation-log.ts'
 import { ServerEnded } from './sync-client.ts'
 import { findCacheFolder } from './template-cache.ts'
 
 export interface ServerPoolOptions {
   /** The URL of the worker that communicates with a PostgreSQL server. */
   readonly program: string
-  readonly machine: Machine
+  readonly machine: MachineInfo
 }
 
 /** The migrations and options with which a server is prepared. */
-export interface MigratingServer extends Migrating {
+export interface ServerMigrationOptions extends MigrationOptions {
   /**
    * Whether each run needs a new server, because its code reads counters that persist across runs.
    */
@@ -39,7 +39,7 @@ const maxServers = 2
  * The PostgreSQL servers of a lab process. Each holds one prepared database and is reused for runs
  * with the same plan and migrations.
  */
-export class ServerPool {
+export class PostgresServerPool {
   readonly #servers: ServerPoolOptions | undefined
   #entries: PoolEntry[] = []
 
@@ -54,9 +54,9 @@ export class ServerPool {
   prepare(
     realm: typeof api,
     plan: DatabasePlan,
-    options: MigratingServer,
+    options: ServerMigrationOptions,
     inUse: readonly PreparedDatabase[],
-  ): PreparedDatabase | Problem {
+  ): PreparedDatabase | RunProblem {
     const { migrations, isExact = false } = options
     const key = JSON.stringify([
       plan,
@@ -67,7 +67,10 @@ export class ServerPool {
     if (cached !== undefined) return cached.prepared
     const launchOptions = this.#getLaunchOptions()
     if (launchOptions === null)
-      return { code: 'database', message: missing(this.#servers?.machine.postgres ?? '') }
+      return {
+        code: 'database',
+        message: formatMissingPostgresMessage(this.#servers?.machine.postgres ?? ''),
+      }
     this.#evict(inUse)
     options.doing?.({ what: 'the startup of a PostgreSQL server' })
     let database: ServerDatabase
@@ -108,20 +111,20 @@ export class ServerPool {
   }
 
   /** Copies the named tables of a database whose run has ended. */
-  copies(prepared: PreparedDatabase, names: ReadonlySet<string>): CopiedTable[] {
+  copyFinalTables(prepared: PreparedDatabase, names: ReadonlySet<string>): CopiedTable[] {
     const database = this.#findDatabase(prepared)
     if (database === undefined || names.size === 0) return []
     database.rest()
-    return copyTables(database.port, prepared, names)
+    return copyServerTables(database.port, prepared, names)
   }
 
   /**
    * Starts recording a run's operations. The returned function stops the recording and returns it.
    */
-  record(prepared: PreparedDatabase, seed: number, event: () => number): () => ServerStory {
+  record(prepared: PreparedDatabase, seed: number, event: () => number): () => ServerRunRecording {
     const database = this.#findDatabase(prepared)!
     const launchOptions = this.#getLaunchOptions()!
-    const log = new ServerLog()
+    const log = new ServerOperationLog()
     database.watch = (operation) => log.add(event(), operation)
     return () => {
       database.watch = null
@@ -139,10 +142,10 @@ export class ServerPool {
     return this.#entries.find((entry) => entry.prepared === prepared)?.database
   }
 
-  #getLaunchOptions(): Place | null {
+  #getLaunchOptions(): PostgresLaunchOptions | null {
     if (this.#servers === undefined) return null
     const { postgres, folders, temporary } = this.#servers.machine
-    const programs = findPrograms(postgres, folders)
+    const programs = findPostgresBinaries(postgres, folders)
     return programs && { programs, temporary, cache: findCacheFolder(this.#servers.machine) }
   }
 

@@ -1,10 +1,10 @@
 import { Worker } from 'node:worker_threads'
 import { expect, test } from 'vitest'
-import { Signal } from './signal.ts'
+import { BlockingThreadSignal } from './signal.ts'
 
 test('ignores a stale wake-up from the previous signal', async () => {
   const shared = new Int32Array(new SharedArrayBuffer(8))
-  const signal = new Signal(shared)
+  const signal = new BlockingThreadSignal(shared)
   // The worker first causes a spurious wake-up, as a late notification would, and sets the signal
   // only afterward.
   const program = `

@@ -1,5 +1,5 @@
 /** A signal that one thread sets and another thread waits for synchronously. */
-export class Signal {
+export class BlockingThreadSignal {
   readonly shared: Int32Array
 
   constructor(shared: Int32Array = new Int32Array(new SharedArrayBuffer(4))) {

@@ -1,7 +1,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
-import type { Asked, ServerData } from '../../server.worker.ts'
-import type { Place } from './launch.ts'
-import { Signal } from './signal.ts'
+import type { PostgresServerOperations, PostgresServerWorkerData } from '../../server.worker.ts'
+import type { PostgresLaunchOptions } from './launch.ts'
+import { BlockingThreadSignal } from './signal.ts'
 
 /** The server terminated or failed to perform an operation, for the reason in `message`. */
 export class ServerEnded extends Error {
@@ -10,15 +10,19 @@ export class ServerEnded extends Error {
 }
 
 /** A synchronous client for the worker thread that communicates with a PostgreSQL server. */
-export class ServerThread {
-  readonly #responseSignal = new Signal()
+export class SyncPostgresServerClient {
+  readonly #responseSignal = new BlockingThreadSignal()
   readonly #port: MessagePort
   readonly #worker: Worker
 
   /** `program` is the built `server.worker.js`. */
-  constructor(program: URL, place: Place) {
+  constructor(program: URL, place: PostgresLaunchOptions) {
     const { port1, port2 } = new MessageChannel()
-    const data: ServerData = { place, answered: this.#responseSignal.shared, port: port2 }
+    const data: PostgresServerWorkerData = {
+      place,
+      answered: this.#responseSignal.shared,
+      port: port2,
+    }
     this.#port = port1
     port1.unref()
     this.#worker = new Worker(program, {
@@ -33,14 +37,14 @@ export class ServerThread {
    * Calls a function on the worker and blocks until it returns. Throws {@link ServerEnded} on
    * failure.
    */
-  ask<Name extends keyof Asked>(
+  call<Name extends keyof PostgresServerOperations>(
     name: Name,
-    ...args: Parameters<Asked[Name]>
-  ): Awaited<ReturnType<Asked[Name]>> {
+    ...args: Parameters<PostgresServerOperations[Name]>
+  ): Awaited<ReturnType<PostgresServerOperations[Name]>> {
     this.#port.postMessage([name, ...args])
     this.#responseSignal.take()
     const { value, error } = receiveMessageOnPort(this.#port)!.message as {
-      value: Awaited<ReturnType<Asked[Name]>>
+      value: Awaited<ReturnType<PostgresServerOperations[Name]>>
       error?: string
     }
     if (error !== undefined) throw new ServerEnded(error)
@@ -49,7 +53,7 @@ export class ServerThread {
 
   /** Stops the server and the worker. */
   close(): void {
-    this.ask('stop')
+    this.call('stop')
     void this.#worker.terminate()
   }
 }

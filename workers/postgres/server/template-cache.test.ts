@@ -15,14 +15,19 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { machineIn, machineWord } from '../../../app/supervisor/machine-info.ts'
-import { findCacheFolder, restoreTemplate, storeTemplate } from './template-cache.ts'
+import { formatMachineInfoArg, parseMachineInfoArg } from '../../../app/supervisor/machine-info.ts'
+import {
+  findCacheFolder,
+  restoreDataDirectoryTemplate,
+  storeDataDirectoryTemplate,
+} from './template-cache.ts'
 
 let folder = ''
 const resolvePath = (...parts: string[]): string => path.join(folder, ...parts)
-const store = (): void => storeTemplate(resolvePath('cache'), 'template', resolvePath('source'))
+const store = (): void =>
+  storeDataDirectoryTemplate(resolvePath('cache'), 'template', resolvePath('source'))
 const restore = (): boolean =>
-  restoreTemplate(resolvePath('cache'), 'template', resolvePath('target'))
+  restoreDataDirectoryTemplate(resolvePath('cache'), 'template', resolvePath('target'))
 
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'orrery-cache-'))
@@ -72,7 +77,7 @@ describe.skipIf(process.platform === 'win32')('ownership', () => {
 
   test('a cache that other users can write is not used', () => {
     chmodSync(resolvePath('cache'), 0o777)
-    storeTemplate(resolvePath('cache'), 'second', resolvePath('source'))
+    storeDataDirectoryTemplate(resolvePath('cache'), 'second', resolvePath('source'))
     expect(restore()).toBe(false)
     expect(readdirSync(resolvePath('cache'))).toEqual(['template'])
   })
@@ -87,7 +92,7 @@ test('removes only abandoned staging folders', () => {
 
 test('selects the cache folder from the environment', () => {
   const find = (env: Record<string, string>) =>
-    findCacheFolder(machineIn([machineWord(env, path.delimiter, tmpdir())]))
+    findCacheFolder(parseMachineInfoArg([formatMachineInfoArg(env, path.delimiter, tmpdir())]))
   expect(find({ XDG_CACHE_HOME: folder })).toBe(resolvePath('orrery'))
   expect(find({ XDG_CACHE_HOME: 'relative', HOME: folder })?.startsWith(folder)).toBe(true)
 })

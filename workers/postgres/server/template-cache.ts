@@ -18,7 +18,7 @@ import {
 } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import type { Machine } from '../../../app/supervisor/machine-info.ts'
+import type { MachineInfo } from '../../../app/supervisor/machine-info.ts'
 
 const isWindows = process.platform === 'win32'
 const manifestFile = 'manifest.txt'
@@ -27,7 +27,7 @@ const stagingPrefix = 'staging-'
 const abandonedAfterMs = 3_600_000
 
 /** Returns Orrery's folder in the user's cache directory, or null if the user has no home. */
-export function findCacheFolder({ cache = '', home = '' }: Machine): string | null {
+export function findCacheFolder({ cache = '', home = '' }: MachineInfo): string | null {
   if (path.isAbsolute(cache)) return path.join(cache, 'orrery')
   try {
     // Under `sudo`, HOME can still name another user's folder, where root must not create files.
@@ -45,7 +45,7 @@ export function findCacheFolder({ cache = '', home = '' }: Machine): string | nu
  * Copies a cached template to `target`, which must not exist. Returns false and leaves no `target`
  * if the template is missing, incomplete, or not private to the current user.
  */
-export function restoreTemplate(cache: string, name: string, target: string): boolean {
+export function restoreDataDirectoryTemplate(cache: string, name: string, target: string): boolean {
   const entry = path.join(cache, name)
   try {
     // The cache folder itself can be a symbolic link, but an entry cannot.
@@ -65,7 +65,7 @@ export function restoreTemplate(cache: string, name: string, target: string): bo
  * Stores a copy of `source` as a template, replacing any entry with that name. If the cache cannot
  * be used, nothing is stored, and the next server creates its data directory again.
  */
-export function storeTemplate(cache: string, name: string, source: string): void {
+export function storeDataDirectoryTemplate(cache: string, name: string, source: string): void {
   let staging: string | undefined
   try {
     mkdirSync(cache, { recursive: true, mode: 0o700 })

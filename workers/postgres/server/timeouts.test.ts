@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withVirtualTimeouts } from './timeouts.ts'
+import { rewriteTimeoutSettings } from './timeouts.ts'
 
 test.each([
   ['SET LOCAL Lock_Timeout TO 2000', "SET LOCAL orrery.lock_timeout = '2s'"],
@@ -17,7 +17,7 @@ test.each([
   ],
   ['alter role a set lock_timeout = 5', 'alter role a set wal_sender_timeout = 5'],
 ])('`%s` never starts a timer on the server', (sql, expected) => {
-  expect(withVirtualTimeouts(sql)).toBe(expected)
+  expect(rewriteTimeoutSettings(sql)).toBe(expected)
 })
 
 test.each([
@@ -27,5 +27,5 @@ test.each([
   "create function f() returns void language sql as 'update jobs set lock_timeout = 5'",
   "set lock_timeout = 'soon'",
 ])('`%s` is left unchanged', (sql) => {
-  expect(withVirtualTimeouts(sql)).toBe(sql)
+  expect(rewriteTimeoutSettings(sql)).toBe(sql)
 })

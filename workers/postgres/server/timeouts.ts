@@ -3,17 +3,21 @@
  * stored in a custom setting such as `orrery.lock_timeout`, which the simulation enforces.
  */
 
-import { probeCodes } from '../../../app/postgres/server/transaction-probe.ts'
-import { formatTimeout, parseTimeoutMs, timeoutNames } from '../../../app/postgres/timeouts.ts'
+import { transactionProbeCodes } from '../../../app/postgres/server/transaction-probe.ts'
+import {
+  formatTimeout,
+  parseTimeoutMs,
+  pgTimeoutSettingNames,
+} from '../../../app/postgres/timeouts.ts'
 
-const nameList = `array['${timeoutNames.join("', '")}']`
+const nameList = `array['${pgTimeoutSettingNames.join("', '")}']`
 
 /** A setting with the unit and range of a timeout that has no effect on an ordinary session. */
 const inertSetting = 'wal_sender_timeout'
 
 /** Installs the custom settings, a `set_config` that uses them, and the probe. */
-export const timeoutsSql = `
-${timeoutNames.map((name) => `alter database postgres set orrery.${name} = '0';`).join('\n')}
+export const virtualTimeoutsSql = `
+${pgTimeoutSettingNames.map((name) => `alter database postgres set orrery.${name} = '0';`).join('\n')}
 alter function pg_catalog.set_config(text, text, boolean) rename to set_config_unless_timeout;
 create function pg_catalog.set_config(text, text, boolean) returns text
   language plpgsql volatile parallel restricted as $$
@@ -33,12 +37,12 @@ declare
   name text;
 begin
   if pg_current_xact_id_if_assigned() is not null then
-    raise info using message = '', errcode = '${probeCodes.wrote}';
+    raise info using message = '', errcode = '${transactionProbeCodes.wrote}';
   end if;
   foreach name in array ${nameList} loop
     if current_setting(name, true) <> '0' then
       perform orrery.set_config(name, '0', false);
-      raise info using message = name, errcode = '${probeCodes.realTimeout}';
+      raise info using message = name, errcode = '${transactionProbeCodes.realTimeout}';
     end if;
   end loop;
 end $$;`
@@ -56,10 +60,10 @@ const setClause =
 const beforeCode =
   /^(?:create|alter) .*\bas$|(?:^| )(?:do|execute|execute format)$|(?:^| )do language \w+$/
 
-const isTimeoutName = (text: string): boolean => timeoutNames.some((name) => name === text)
+const isTimeoutName = (text: string): boolean => pgTimeoutSettingNames.some((name) => name === text)
 
 /** Rewrites SQL to use the custom settings. Column names and string data are left unchanged. */
-export function withVirtualTimeouts(sql: string): string {
+export function rewriteTimeoutSettings(sql: string): string {
   if (!/_timeout/i.test(sql)) return sql
   let result = ''
   let copied = 0
@@ -76,7 +80,7 @@ export function withVirtualTimeouts(sql: string): string {
     else if (body !== undefined || constant !== undefined) {
       if (!/_timeout/i.test(text)) continue
       if (beforeCode.test(tokens.join(' '))) {
-        const code = withVirtualTimeouts(body ?? constant!.replaceAll("''", "'"))
+        const code = rewriteTimeoutSettings(body ?? constant!.replaceAll("''", "'"))
         replace(from, to, tag ? `${tag}${code}${tag}` : `'${code.replaceAll("'", "''")}'`)
       } else if (tokens.at(-1) === 'current_setting' && isTimeoutName(normalized.slice(1, -1))) {
         replace(from, to, `'orrery.${normalized.slice(1)}`)

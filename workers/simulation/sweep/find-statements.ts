@@ -6,5 +6,5 @@ const transactionIdPattern =
   /\btxid_|\bpg_(?:current_(?:xact|snapshot)|xact)|\b(?:xmin|xmax|cmin|cmax)\b/i
 
 /** Whether any service's code reads transaction IDs. */
-export const seesNumbers = ({ services }: RunInputs): boolean =>
+export const readsTransactionIds = ({ services }: RunInputs): boolean =>
   Object.values(services).some(({ code }) => transactionIdPattern.test(code))

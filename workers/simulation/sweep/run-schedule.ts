@@ -1,51 +1,51 @@
 /** Runs one schedule of a sweep on restored databases. */
 
-import type { Problem, RunSpec } from '../../../app/protocol/run.ts'
+import type { RunProblem, RunSpec } from '../../../app/protocol/run.ts'
 import type { ReadyRun } from '../../../app/runtime/realm-api.ts'
-import type { Recording, RunInputs } from '../../../app/runtime/run-inputs.ts'
-import type { Outcome } from '../../../app/runtime/run-outcome.ts'
+import type { RunInputs, TraceRecordingSetup } from '../../../app/runtime/run-inputs.ts'
+import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../../app/runtime/run-session.ts'
-import type { Schedule } from '../../../app/sweep/schedule.ts'
+import type { SweepSchedule } from '../../../app/sweep/schedule.ts'
 import { isProblem } from '../compile-lab.ts'
-import { traceLimitsFor } from '../run.ts'
-import { type PreparedRun, type SimulationRunner, sha256 } from '../simulation-runner.ts'
-import type { SweepMemory } from './trace-buffer-pool.ts'
+import { getTraceLimits } from '../run.ts'
+import { createTraceHash, type PreparedRun, type SimulationRunner } from '../simulation-runner.ts'
+import type { TraceBufferPool } from './trace-buffer-pool.ts'
 
 /**
  * Returns the problem that aborted a run, or null. An uncaught error in the user's code does not
  * abort a run.
  */
-export function brokeOff({ error }: Outcome): Problem | null {
+export function getAbortProblem({ error }: FinishedRunOutcome): RunProblem | null {
   return error === null || error.code === 'uncaught' ? null : error
 }
 
-const createRecording = (memory: SweepMemory, parts: RunInputs): Recording => ({
-  options: { ...traceLimitsFor(parts.limits), hash: null },
+const createRecording = (memory: TraceBufferPool, parts: RunInputs): TraceRecordingSetup => ({
+  options: { ...getTraceLimits(parts.limits), hash: null },
   ports: { allocate: (_kind, size) => memory.take(size), ...memory.ports },
   header: memory.header,
   history: false,
 })
 
-const stoppedProblem: Problem = { code: 'stopped', message: 'The search was stopped.' }
+const stoppedProblem: RunProblem = { code: 'stopped', message: 'The search was stopped.' }
 
 /** Executes one run with a fingerprint, which matches that of the same single run. */
-export async function printed(
+export async function runWithFingerprint(
   runner: SimulationRunner,
   spec: RunSpec,
-  memory: SweepMemory,
-): Promise<ReadyRun | Problem> {
+  memory: TraceBufferPool,
+): Promise<ReadyRun | RunProblem> {
   const prepared = await runner.prepare(spec)
   if (isProblem(prepared)) return prepared
-  memory.reuse()
+  memory.releaseAll()
   const recording = createRecording(memory, prepared.parts)
-  const options = { ...recording.options, hash: sha256() }
+  const options = { ...recording.options, hash: createTraceHash() }
   const ready = await runner.begin(prepared, { ...recording, options })
   if (isProblem(ready)) return ready
   await runner.advance(ready.session)
   return runner.stopping ? stoppedProblem : ready
 }
 
-export interface Asked {
+export interface ScheduleRunOptions {
   /** Called before the first event, and again with a new session if the run is repeated. */
   readonly watch?: (session: RunSession) => void
   /** The ID of an exercise whose check is also evaluated. */
@@ -53,22 +53,22 @@ export interface Asked {
 }
 
 /** A finished run and its outcome. */
-export interface Ran {
+export interface EvaluatedScheduleRun {
   readonly session: RunSession
-  readonly outcome: Outcome
+  readonly outcome: FinishedRunOutcome
 }
 
 /**
  * Runs one schedule. Metrics are recorded only if the text of a check mentions them. If a check
  * reads them in another way, such as through a computed name, the run is repeated with metrics.
  */
-export async function one(
+export async function runSchedule(
   runner: SimulationRunner,
   prepared: PreparedRun,
-  schedule: Pick<Schedule, 'seed' | 'faults'>,
-  memory: SweepMemory,
-  options: Asked = {},
-): Promise<Ran | Problem> {
+  schedule: Pick<SweepSchedule, 'seed' | 'faults'>,
+  memory: TraceBufferPool,
+  options: ScheduleRunOptions = {},
+): Promise<EvaluatedScheduleRun | RunProblem> {
   const completed = await runOnce(runner, prepared, schedule, memory, options)
   if (isProblem(completed) || !completed.session.missedMetrics) return completed
   completed.session.release()
@@ -79,11 +79,11 @@ export async function one(
 async function runOnce(
   runner: SimulationRunner,
   prepared: PreparedRun,
-  { seed, faults }: Pick<Schedule, 'seed' | 'faults'>,
-  memory: SweepMemory,
-  { watch, exercise }: Asked,
-): Promise<Ran | Problem> {
-  memory.reuse()
+  { seed, faults }: Pick<SweepSchedule, 'seed' | 'faults'>,
+  memory: TraceBufferPool,
+  { watch, exercise }: ScheduleRunOptions,
+): Promise<EvaluatedScheduleRun | RunProblem> {
+  memory.releaseAll()
   const { keepsMetrics } = memory
   const parts = {
     ...prepared.parts,

@@ -3,56 +3,56 @@
  * fingerprints.
  */
 
-import type { Problem } from '../../../app/protocol/run.ts'
+import type { RunProblem } from '../../../app/protocol/run.ts'
 import type { SweepResult, SweepSpec } from '../../../app/protocol/sweep.ts'
-import type { Outcome } from '../../../app/runtime/run-outcome.ts'
+import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
 import { CoverageRecorder } from '../../../app/sweep/coverage.ts'
-import { Findings } from '../../../app/sweep/findings.ts'
-import type { Schedule, Share, Source } from '../../../app/sweep/schedule.ts'
+import { SweepFindings } from '../../../app/sweep/findings.ts'
+import type { FaultPlanSource, SweepPartition, SweepSchedule } from '../../../app/sweep/schedule.ts'
 import {
-  mostOf,
-  needsRun,
-  sharesSeeds,
-  sourceOf,
-  type Undisturbed,
+  createFaultPlanSource,
+  doPartsShareSeeds,
+  getBaselineRequirement,
+  getMaxSchedules,
+  type SweepBaselineRun,
 } from '../../../app/sweep/schedule-sources.ts'
 import { isProblem } from '../compile-lab.ts'
-import type { ThreadMessage } from '../messages.ts'
-import { compareRuns } from '../run-comparisons.ts'
+import type { SimulationThreadMessage } from '../messages.ts'
+import { runLabComparisons } from '../run-comparisons.ts'
 import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
-import { type Asked, brokeOff, one } from './run-schedule.ts'
-import { fingerprintOf, reduceAll } from './shrink-violations.ts'
-import { SweepMemory } from './trace-buffer-pool.ts'
+import { getAbortProblem, runSchedule, type ScheduleRunOptions } from './run-schedule.ts'
+import { computeScheduleFingerprint, shrinkViolations } from './shrink-violations.ts'
+import { TraceBufferPool } from './trace-buffer-pool.ts'
 
 const progressMs = 100
 /** This problem takes precedence over the outcome of the interrupted run. */
-const stoppedProblem: Problem = { code: 'stopped', message: 'The sweep was stopped.' }
-type PostMessage = (message: ThreadMessage) => void
+const stoppedProblem: RunProblem = { code: 'stopped', message: 'The sweep was stopped.' }
+type PostMessage = (message: SimulationThreadMessage) => void
 
 /**
  * Runs all schedules until done or stopped and reports the violations, or shrinks known violations.
  */
-export async function sweep(
+export async function executeSweep(
   runner: SimulationRunner,
   run: number,
   request: SweepSpec,
   post: PostMessage,
 ): Promise<void> {
-  if (request.mode === 'comparisons') return compareRuns(runner, run, request, post)
+  if (request.mode === 'comparisons') return runLabComparisons(runner, run, request, post)
   const startMs = performance.now()
-  const findings = new Findings()
+  const findings = new SweepFindings()
   const withoutScenarioFaults =
     request.mode !== 'seeds' || request.base.withoutScenarioFaults === true
   const spec: SweepSpec = { ...request, base: { ...request.base, withoutScenarioFaults } }
   const executor = new SweepExecutor(runner, run, spec, post, findings)
-  const reduced = spec.reduce === undefined ? null : await reduceAll(runner, run, spec, post)
+  const reduced = spec.reduce === undefined ? null : await shrinkViolations(runner, run, spec, post)
   const problem = reduced === null ? await executor.all() : reduced.problem
   const seconds = (performance.now() - startMs) / 1000
   const { first, unfinished } = findings
   const fingerprint =
     first === null || problem !== null
       ? ''
-      : await fingerprintOf(runner, run, spec.base, first, post)
+      : await computeScheduleFingerprint(runner, run, spec.base, first, post)
   const result: SweepResult = {
     lab: spec.base.lab.id,
     variant: spec.base.variant,
@@ -60,7 +60,7 @@ export async function sweep(
     schedules: findings.schedules,
     pruned: executor.pruned,
     // If there are more seeds than allowed runs, some seeds were skipped.
-    limited: executor.limited || spec.seeds > mostOf(spec),
+    limited: executor.limited || spec.seeds > getMaxSchedules(spec),
     perSecond: Math.round((findings.schedules / seconds) * 10) / 10,
     violations: findings.violations,
     byCheck: Object.fromEntries([...findings.byCheck].sort(([a], [b]) => (a < b ? -1 : 1))),
@@ -83,7 +83,7 @@ class SweepExecutor {
   readonly #run: number
   readonly #spec: SweepSpec
   readonly #post: PostMessage
-  readonly #findings: Findings
+  readonly #findings: SweepFindings
   #reportedAt = 0
   /** The number of schedules of the seeds seen so far, and the number of those seeds. */
   #total = 0
@@ -94,7 +94,7 @@ class SweepExecutor {
     run: number,
     spec: SweepSpec,
     post: PostMessage,
-    findings: Findings,
+    findings: SweepFindings,
   ) {
     this.#runner = runner
     this.#run = run
@@ -104,12 +104,12 @@ class SweepExecutor {
     this.coverage = new CoverageRecorder(spec)
   }
 
-  async all(): Promise<Problem | null> {
+  async all(): Promise<RunProblem | null> {
     const { base, seeds } = this.#spec
     const prepared = await this.#runner.prepare(base)
     if (isProblem(prepared)) return prepared
-    const memory = new SweepMemory(this.#run, this.#post)
-    let problem: Problem | null = null
+    const memory = new TraceBufferPool(this.#run, this.#post)
+    let problem: RunProblem | null = null
     for (let i = 0; i < seeds && problem === null; i++) {
       const share = getShare(this.#spec, i)
       if (share !== null) problem = await this.#runSeed(prepared, memory, i, share)
@@ -119,16 +119,16 @@ class SweepExecutor {
 
   async #runSeed(
     prepared: PreparedRun,
-    memory: SweepMemory,
+    memory: TraceBufferPool,
     index: number,
-    share: Share,
-  ): Promise<Problem | null> {
+    share: SweepPartition,
+  ): Promise<RunProblem | null> {
     const { base, seeds, mode } = this.#spec
     const seed = base.seed + index
-    const needs = needsRun(mode)
-    let baseline: Undisturbed | null = null
+    const needs = getBaselineRequirement(mode)
+    let baseline: SweepBaselineRun | null = null
     if (needs !== 'no') {
-      const completed = await one(
+      const completed = await runSchedule(
         this.#runner,
         prepared,
         { seed, faults: [] },
@@ -137,16 +137,16 @@ class SweepExecutor {
       )
       if (isProblem(completed)) return completed
       if (this.#runner.stopping) return stoppedProblem
-      if (brokeOff(completed.outcome) !== null) return brokeOff(completed.outcome)
+      if (getAbortProblem(completed.outcome) !== null) return getAbortProblem(completed.outcome)
       baseline = { sim: completed.session.sim }
     }
-    const source = sourceOf(this.#spec, seed, baseline, share)
+    const source = createFaultPlanSource(this.#spec, seed, baseline, share)
     this.#seeds++
     this.coverage.addSeed(source.scope)
     for (let plan = source.next(); plan !== null; plan = source.next()) {
       const { number, faults, watched } = plan
       const schedule = { place: number * seeds + index, seed, faults }
-      const completed = await one(
+      const completed = await runSchedule(
         this.#runner,
         prepared,
         schedule,
@@ -156,7 +156,7 @@ class SweepExecutor {
       if (isProblem(completed)) return completed
       if (this.#runner.stopping) return stoppedProblem
       // The ordering choices of a watched run generate further plans.
-      if (watched) source.ran(completed.session.sim.orders!)
+      if (watched) source.recordRun(completed.session.sim.orders!)
       completed.session.release()
       const problem = this.#recordOutcome(schedule, completed.outcome)
       if (problem !== null) return problem
@@ -168,16 +168,16 @@ class SweepExecutor {
     return null
   }
 
-  #recordOutcome(schedule: Schedule, outcome: Outcome): Problem | null {
-    const problem = brokeOff(outcome)
+  #recordOutcome(schedule: SweepSchedule, outcome: FinishedRunOutcome): RunProblem | null {
+    const problem = getAbortProblem(outcome)
     if (problem !== null && schedule.faults.length === 0) return problem
     this.coverage.addRun(schedule)
-    if (problem !== null) this.#findings.unfinishedBy(schedule, problem)
+    if (problem !== null) this.#findings.addUnfinished(schedule, problem)
     else this.#findings.add(schedule, outcome.checks)
     return null
   }
 
-  #reportProgress(source: Source): void {
+  #reportProgress(source: FaultPlanSource): void {
     const now = performance.now()
     if (now - this.#reportedAt < progressMs) return
     this.#reportedAt = now
@@ -196,11 +196,11 @@ class SweepExecutor {
  * Returns this part's share of a seed's plans, or null if it has none. If there are enough seeds,
  * each belongs to one part, so that its fault-free run is executed only once.
  */
-function getShare(spec: SweepSpec, seed: number): Share | null {
+function getShare(spec: SweepSpec, seed: number): SweepPartition | null {
   const { index, of } = spec.part ?? { index: 0, of: 1 }
-  const limit = Math.ceil((mostOf(spec) - seed) / spec.seeds)
+  const limit = Math.ceil((getMaxSchedules(spec) - seed) / spec.seeds)
   if (limit <= 0) return null
-  if (sharesSeeds(spec, of)) {
+  if (doPartsShareSeeds(spec, of)) {
     return { index: (index + seed) % of, of, limit }
   }
   return seed % of === index ? { index: 0, of: 1, limit } : null
@@ -213,5 +213,5 @@ function countSeeds(spec: SweepSpec): number {
 }
 
 /** Returns options that record a run's ordering choices if it is watched. */
-const createWatchOptions = (isWatched: boolean): Asked =>
+const createWatchOptions = (isWatched: boolean): ScheduleRunOptions =>
   isWatched ? { watch: (session) => session.watchOrders() } : {}

@@ -1,27 +1,27 @@
 /** Shrinks each violation of a sweep to the smallest schedule that fails the same check. */
 
-import type { Problem, RunSpec } from '../../../app/protocol/run.ts'
-import type { Shrunk, SweepSpec, Violation } from '../../../app/protocol/sweep.ts'
-import { type Candidate, shrink } from '../../../app/sweep/shrink.ts'
+import type { RunProblem, RunSpec } from '../../../app/protocol/run.ts'
+import type { ShrunkViolation, SweepSpec, SweepViolation } from '../../../app/protocol/sweep.ts'
+import { type ShrinkCandidate, shrinkSchedule } from '../../../app/sweep/shrink.ts'
 import { isProblem } from '../compile-lab.ts'
-import type { ThreadMessage } from '../messages.ts'
+import type { SimulationThreadMessage } from '../messages.ts'
 import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
-import { one, printed } from './run-schedule.ts'
-import { SweepMemory } from './trace-buffer-pool.ts'
+import { runSchedule, runWithFingerprint } from './run-schedule.ts'
+import { TraceBufferPool } from './trace-buffer-pool.ts'
 
-type PostMessage = (message: ThreadMessage) => void
+type PostMessage = (message: SimulationThreadMessage) => void
 
 /** The maximum number of runs per violation. */
 const maxTries = 300
 
 /** Shrinks each violation in `spec.reduce`. If it is stopped, it returns the results so far. */
-export async function reduceAll(
+export async function shrinkViolations(
   runner: SimulationRunner,
   run: number,
   spec: SweepSpec,
   post: PostMessage,
-): Promise<{ shrunk: Shrunk[]; problem: Problem | null }> {
-  const shrunk: Shrunk[] = []
+): Promise<{ shrunk: ShrunkViolation[]; problem: RunProblem | null }> {
+  const shrunk: ShrunkViolation[] = []
   const violations = spec.reduce ?? []
   const prepared = await runner.prepare(spec.base)
   if (isProblem(prepared)) return { shrunk, problem: prepared }
@@ -53,16 +53,16 @@ async function shrinkViolation(
   run: number,
   prepared: PreparedRun,
   base: RunSpec,
-  violation: Violation,
+  violation: SweepViolation,
   post: PostMessage,
   progress: (tries: number) => void,
-): Promise<Shrunk | null> {
-  const memory = new SweepMemory(run, post)
+): Promise<ShrunkViolation | null> {
+  const memory = new TraceBufferPool(run, post)
   let attempts = 0
-  const findViolation = async (candidate: Candidate): Promise<Violation | null> => {
+  const findViolation = async (candidate: ShrinkCandidate): Promise<SweepViolation | null> => {
     progress(++attempts)
     if (runner.stopping) return null
-    const completed = await one(runner, prepared, candidate, memory)
+    const completed = await runSchedule(runner, prepared, candidate, memory)
     if (isProblem(completed)) return null
     completed.session.release()
     const { error, checks } = completed.outcome
@@ -72,12 +72,12 @@ async function shrinkViolation(
     const { event = 0, because = '' } = check.witness ?? {}
     return { ...candidate, check: check.name, event, because, schedule: violation.schedule }
   }
-  const fails = async (candidate: Candidate) => (await findViolation(candidate)) !== null
+  const fails = async (candidate: ShrinkCandidate) => (await findViolation(candidate)) !== null
   const { seed, faults } = violation
-  const { smallest, tries } = await shrink({ seed, faults }, fails, maxTries)
+  const { smallest, tries } = await shrinkSchedule({ seed, faults }, fails, maxTries)
   const last = await findViolation(smallest)
   if (last === null) return null
-  const fingerprint = await fingerprintOf(runner, run, base, last, post)
+  const fingerprint = await computeScheduleFingerprint(runner, run, base, last, post)
   return { ...last, fingerprint, from: faults.length, tries }
 }
 
@@ -85,18 +85,18 @@ async function shrinkViolation(
  * Returns the fingerprint of a schedule as a single run, or an empty string if the run does not
  * start or is stopped.
  */
-export async function fingerprintOf(
+export async function computeScheduleFingerprint(
   runner: SimulationRunner,
   run: number,
   base: RunSpec,
-  { seed, faults }: Candidate,
+  { seed, faults }: ShrinkCandidate,
   post: PostMessage,
 ): Promise<string> {
   const all = [...(base.faults ?? []), ...faults]
-  const completed = await printed(
+  const completed = await runWithFingerprint(
     runner,
     { ...base, seed, faults: all },
-    new SweepMemory(run, post),
+    new TraceBufferPool(run, post),
   )
   return isProblem(completed) ? '' : completed.session.sim.recorder.fingerprint()
 }

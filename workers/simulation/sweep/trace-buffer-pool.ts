@@ -1,12 +1,12 @@
 import type { RecorderPorts } from '../../../app/engine/recording/recorder-types.ts'
-import type { ThreadMessage } from '../messages.ts'
+import type { SimulationThreadMessage } from '../messages.ts'
 
 /** The number of float64 fields in the header that is shared with the process. */
 const headerFieldCount = 8
 const silentPorts = { named: () => {}, joined: () => {} }
 
 /** The trace buffers that the runs of a sweep reuse, and the header that they share. */
-export class SweepMemory {
+export class TraceBufferPool {
   readonly header: Float64Array
   /**
    * Names and lanes are reported only for the first run, because later runs have nearly the same
@@ -18,7 +18,7 @@ export class SweepMemory {
   readonly #buffers = new Map<number, ArrayBuffer[]>()
   readonly #used: ArrayBuffer[] = []
 
-  constructor(run: number, post: (message: ThreadMessage) => void) {
+  constructor(run: number, post: (message: SimulationThreadMessage) => void) {
     const header = new SharedArrayBuffer(headerFieldCount * 8)
     this.header = new Float64Array(header)
     this.ports = {
@@ -35,7 +35,7 @@ export class SweepMemory {
   }
 
   /** Makes all buffers available again. The previous run's trace must no longer be read. */
-  reuse(): void {
+  releaseAll(): void {
     if (this.#used.length > 0) this.ports = silentPorts
     for (const buffer of this.#used.splice(0)) {
       const free = this.#buffers.get(buffer.byteLength)

@@ -3,7 +3,7 @@ import type { layoutPenalties } from './constants.ts'
 import type { ColumnSlot } from './crossing-reduction.ts'
 
 /** The position and size of a column slot. */
-export interface Box {
+export interface LayoutSlotBox {
   /** The edges of the column. A line leaves the column before it bends. */
   readonly left: number
   readonly right: number
@@ -16,29 +16,29 @@ export interface Box {
   /** The height of each card in a stack. */
   readonly each: number
   /** The detail lines and database rows that fit. */
-  readonly gain: Readonly<Gain>
+  readonly gain: Readonly<CardExtraRows>
   /** 1 if the box is in the second band, after the layout wraps at the right edge. */
   readonly band: 0 | 1
 }
 
 /** A layer in its drawn position. The second band runs from right to left below the first. */
-export interface Spot {
+export interface PlacedLayoutLayer {
   readonly column: number
   readonly band: 0 | 1
   readonly items: readonly ColumnSlot[]
 }
 
 /** The number of occurrences of each penalized feature. */
-export type Why = Record<keyof typeof layoutPenalties, number>
+export type LayoutPenaltyCounts = Record<keyof typeof layoutPenalties, number>
 
 /** The heights of the two bands and the gap between them. */
-export interface Bands {
+export interface LayoutBandHeights {
   readonly heights: readonly [number, number]
   readonly between: number
 }
 
 /** The detail lines and database rows that a card gets beyond its minimum size. */
-export interface Gain {
+export interface CardExtraRows {
   lines: number
   disk: number
 }

@@ -1,11 +1,11 @@
 /** The dimensions and penalties that determine how the map looks. */
-import type { Stage } from './system.ts'
+import type { MapViewportSize } from './system.ts'
 
 /**
  * Dimensions in pixels at scale 1, where names use a 13 px font, detail lines use 11.5 px, and no
  * text is below 11 px.
  */
-export const px = {
+export const mapDimensionsPx = {
   pad: 10,
   head: 30,
   line: 16,
@@ -73,7 +73,8 @@ export const layoutPenalties = {
  * The reference viewport that determines the arrangement, so that cards are not rearranged when the
  * window grows.
  */
-export const usualStage: Stage = { width: 880, height: 305 }
+export const referenceMapViewport: MapViewportSize = { width: 880, height: 305 }
 
 /** Returns how many replica chips fit in one row of a card. */
-export const chipsInRow = (width: number): number => Math.max(1, Math.floor((width - 14) / px.chip))
+export const countReplicaChipsPerRow = (width: number): number =>
+  Math.max(1, Math.floor((width - 14) / mapDimensionsPx.chip))

@@ -1,54 +1,54 @@
-import type { Box, Why } from './boxes.ts'
-import type { ColumnSlot, Layers } from './crossing-reduction.ts'
-import type { Graph, LayoutNode } from './graph.ts'
-import { portOf } from './heights.ts'
+import type { LayoutPenaltyCounts, LayoutSlotBox } from './boxes.ts'
+import type { ColumnSlot, LayoutLayers } from './crossing-reduction.ts'
+import type { LayoutNode, MapLayoutGraph } from './graph.ts'
+import { getEdgePortY } from './heights.ts'
 
 /** Adds the penalties that depend on the final positions to `penalties`. */
-export function judge(
-  graph: Graph,
-  layers: Layers,
-  boxes: ReadonlyMap<ColumnSlot, Box>,
-  penalties: Why,
+export function addPositionPenalties(
+  graph: MapLayoutGraph,
+  layers: LayoutLayers,
+  boxes: ReadonlyMap<ColumnSlot, LayoutSlotBox>,
+  penalties: LayoutPenaltyCounts,
 ): void {
   const getBox = (item: ColumnSlot) => boxes.get(item)!
   const items = layers.flat()
   for (const item of items) {
-    if (item.stand === null) penalties.slot++
+    if (item.node === null) penalties.slot++
     for (const { to } of item.next) {
-      penalties.slope += Math.abs(portOf(getBox(item)) - portOf(getBox(to)))
+      penalties.slope += Math.abs(getEdgePortY(getBox(item)) - getEdgePortY(getBox(to)))
     }
     penalties.beside += item.beside.length
     penalties.upwards += item.beside.filter(
-      ({ to, tie: edge }) => !edge.back && getBox(to).y < getBox(item).y,
+      ({ to, edge }) => !edge.back && getBox(to).y < getBox(item).y,
     ).length
   }
-  const ranks = ranksOf(layers)
+  const ranks = getLayoutNodeRanks(layers)
   const getRank = (node: LayoutNode) => ranks.get(node)!
-  penalties.backwards += graph.ties.filter(
+  penalties.backwards += graph.edges.filter(
     ({ a, b, back }) => getRank(a) > getRank(b) && !back,
   ).length
   // A map should start where the loads enter and end with the unconnected nodes.
   const isLoad = (node: LayoutNode | null) => node?.party.kind === 'load'
-  const entry = graph.stands.find((node) => isLoad(node) || node.riders.length > 0)
+  const entry = graph.nodes.find((node) => isLoad(node) || node.attachedLoads.length > 0)
   if (entry !== undefined && getRank(entry) !== 0) penalties.entry = 1
   // A load above a service appears to call it.
   for (const layer of layers) {
-    const cards = layer.filter(({ stand: node }) => node !== null)
-    const loads = cards.filter(({ stand: node }) => isLoad(node)).length
+    const cards = layer.filter(({ node }) => node !== null)
+    const loads = cards.filter(({ node }) => isLoad(node)).length
     if (loads > 0) penalties.mixed += cards.length - loads
   }
-  const connected = new Set(graph.ties.flatMap(({ a, b }) => [a, b]))
+  const connected = new Set(graph.edges.flatMap(({ a, b }) => [a, b]))
   const end = Math.max(0, ...[...connected].map(getRank))
-  for (const node of graph.stands) {
-    if (!connected.has(node) && node.riders.length === 0)
+  for (const node of graph.nodes) {
+    if (!connected.has(node) && node.attachedLoads.length === 0)
       penalties.idle += Math.abs(end - getRank(node))
   }
   penalties.astray += countMisplacedCards(items, getBox)
   // Replicas that communicate are joined by a rail, which the lines of the inner replicas would
   // cross.
-  const meshes = graph.stands.filter(({ mesh, stacked }) => mesh && stacked === 1)
+  const meshes = graph.nodes.filter(({ mesh, stacked }) => mesh && stacked === 1)
   for (const serviceId of new Set(meshes.map((node) => node.party.id))) {
-    const { left, right } = innerLines(graph, serviceId, ranks)
+    const { left, right } = countInnerReplicaEdges(graph, serviceId, ranks)
     penalties.crossing += Math.min(left, right)
   }
 }
@@ -56,10 +56,10 @@ export function judge(
 /** Counts the cards that are inside the frame of another region. */
 function countMisplacedCards(
   items: readonly ColumnSlot[],
-  getBox: (item: ColumnSlot) => Box,
+  getBox: (item: ColumnSlot) => LayoutSlotBox,
 ): number {
-  const getRegion = ({ stand: node }: ColumnSlot) => node?.party.place
-  const cards = items.filter(({ stand: node }) => node !== null)
+  const getRegion = ({ node }: ColumnSlot) => node?.party.place
+  const cards = items.filter(({ node }) => node !== null)
   let misplaced = 0
   for (const place of new Set(cards.map(getRegion))) {
     if (place === undefined) continue
@@ -77,12 +77,10 @@ function countMisplacedCards(
 }
 
 /** Returns the layer index of every node. */
-export const ranksOf = (layers: Layers): ReadonlyMap<LayoutNode, number> =>
+export const getLayoutNodeRanks = (layers: LayoutLayers): ReadonlyMap<LayoutNode, number> =>
   new Map(
     layers.flatMap((layer, n) =>
-      layer.flatMap(({ stand: node }): [LayoutNode, number][] =>
-        node === null ? [] : [[node, n]],
-      ),
+      layer.flatMap(({ node }): [LayoutNode, number][] => (node === null ? [] : [[node, n]])),
     ),
   )
 
@@ -90,8 +88,8 @@ export const ranksOf = (layers: Layers): ReadonlyMap<LayoutNode, number> =>
  * Counts the lines on each side of a service's inner replicas, which are all but the first and
  * last.
  */
-export function innerLines(
-  { stands: nodes, ties: edges }: Graph,
+export function countInnerReplicaEdges(
+  { nodes, edges }: MapLayoutGraph,
   serviceId: string,
   ranks: ReadonlyMap<LayoutNode, number>,
 ): { left: number; right: number } {

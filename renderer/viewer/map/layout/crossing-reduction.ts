@@ -2,34 +2,34 @@
  * Orders the nodes in each column to reduce edge crossings, first with the barycenter heuristic and
  * then with pairwise swaps.
  */
-import type { Graph, LayoutEdge, LayoutNode } from './graph.ts'
+import type { LayoutEdge, LayoutNode, MapLayoutGraph } from './graph.ts'
 
 /** An entry in a column: a node, or a placeholder for an edge that passes through. */
 export interface ColumnSlot {
-  readonly stand: LayoutNode | null
+  readonly node: LayoutNode | null
   /** Edges to the next column. */
-  readonly next: Hop[]
+  readonly next: LayoutEdgeSegment[]
   /** Edges within the same column. */
-  readonly beside: Hop[]
+  readonly beside: LayoutEdgeSegment[]
 }
 /** An edge, or the segment of it between two adjacent columns. */
-export interface Hop {
+export interface LayoutEdgeSegment {
   readonly to: ColumnSlot
-  readonly tie: LayoutEdge
+  readonly edge: LayoutEdge
 }
 
 /** Columns from left to right, each ordered from top to bottom. */
-export type Layers = readonly (readonly ColumnSlot[])[]
+export type LayoutLayers = readonly (readonly ColumnSlot[])[]
 
 /** Assigns nodes to columns, and inserts placeholders for edges that span several columns. */
-export function layersOf(
-  { stands: nodes, ties: edges }: Graph,
+export function buildLayoutLayers(
+  { nodes, edges }: MapLayoutGraph,
   getRank: (node: LayoutNode) => number,
-): Layers {
+): LayoutLayers {
   const layers: ColumnSlot[][] = []
   const slotByNode = new Map<LayoutNode, ColumnSlot>()
   const addSlot = (rank: number, node: LayoutNode | null): ColumnSlot => {
-    const item: ColumnSlot = { stand: node, next: [], beside: [] }
+    const item: ColumnSlot = { node, next: [], beside: [] }
     while (layers.length <= rank) layers.push([])
     layers[rank]!.push(item)
     return item
@@ -40,28 +40,28 @@ export function layersOf(
     let left = slotByNode.get(a)!
     const right = slotByNode.get(b)!
     if (getRank(a) === getRank(b)) {
-      left.beside.push({ to: right, tie: edge })
+      left.beside.push({ to: right, edge })
       continue
     }
     for (let rank = getRank(a) + 1; rank < getRank(b); rank++) {
       const slot = addSlot(rank, null)
-      left.next.push({ to: slot, tie: edge })
+      left.next.push({ to: slot, edge })
       left = slot
     }
-    left.next.push({ to: right, tie: edge })
+    left.next.push({ to: right, edge })
   }
   return layers
 }
 
 /** A measure of how poorly the columns are ordered. */
-export interface Tangle {
+export interface LayerOrderScore {
   readonly crossings: number
   /** The penalty for related nodes that are not adjacent. */
   readonly apart: number
 }
 
 /** Sums the ordering score over all columns. */
-export function tangleOf(layers: Layers): Tangle {
+export function scoreLayerOrder(layers: LayoutLayers): LayerOrderScore {
   let [crossings, apart] = [0, 0]
   for (let n = 0; n < layers.length; n++) {
     const score = scoreLayer(layers, n)
@@ -72,7 +72,7 @@ export function tangleOf(layers: Layers): Tangle {
 }
 
 /** Counts the crossings between a column and the next, and the separation within the column. */
-function scoreLayer(layers: Layers, n: number): Tangle {
+function scoreLayer(layers: LayoutLayers, n: number): LayerOrderScore {
   const layer = layers[n]
   if (layer === undefined) return { crossings: 0, apart: 0 }
   const positions = new Map<ColumnSlot, number>()
@@ -98,16 +98,17 @@ function scoreLayer(layers: Layers, n: number): Tangle {
 function scoreSeparation(layer: readonly ColumnSlot[]): number {
   let apart = 0
   const seen = new Set<string>()
-  layer.forEach(({ stand: node, beside }, i) => {
+  layer.forEach(({ node, beside }, i) => {
     for (const { to } of beside) {
       const other = layer.indexOf(to)
-      const lower = layer[Math.max(i, other)]!.stand!
+      const lower = layer[Math.max(i, other)]!.node!
       const isFar = Math.abs(i - other) !== 1
-      if (isFar || lower.riders.length > 0 || node!.stacked * to.stand!.stacked > 1) apart += 3
+      if (isFar || lower.attachedLoads.length > 0 || node!.stacked * to.node!.stacked > 1)
+        apart += 3
     }
     if (node === null) return
     const group = node.party
-    const before = layer[i - 1]?.stand
+    const before = layer[i - 1]?.node
     if (before?.party !== group && seen.has(group.id)) apart++
     // A very small penalty keeps replicas in numerical order when that costs nothing else.
     if (before?.party === group && node.replica < before.replica) apart += 0.02
@@ -116,17 +117,17 @@ function scoreSeparation(layer: readonly ColumnSlot[]): number {
   return apart
 }
 
-const getTotalScore = ({ crossings, apart }: Tangle): number => crossings + apart
-const cloneLayers = (layers: Layers): ColumnSlot[][] => layers.map((layer) => [...layer])
+const getTotalScore = ({ crossings, apart }: LayerOrderScore): number => crossings + apart
+const cloneLayers = (layers: LayoutLayers): ColumnSlot[][] => layers.map((layer) => [...layer])
 
 /** Returns the columns reordered to reduce crossings. */
-export function untangled(layers: Layers): Layers {
+export function reduceEdgeCrossings(layers: LayoutLayers): LayoutLayers {
   let best = cloneLayers(layers)
-  let bestScore = getTotalScore(tangleOf(layers))
+  let bestScore = getTotalScore(scoreLayerOrder(layers))
   const current = cloneLayers(layers)
   for (let sweep = 0; sweep < 6 && bestScore > 0; sweep++) {
     sortByBarycenter(current, sweep % 2 === 0)
-    const sum = getTotalScore(tangleOf(current))
+    const sum = getTotalScore(scoreLayerOrder(current))
     if (sum < bestScore) [best, bestScore] = [cloneLayers(current), sum]
   }
   if (bestScore > 0) improveBySwapping(best)

@@ -1,29 +1,34 @@
 /** Builds the SVG paths between positioned cards. */
 
-import { px } from './constants.ts'
-import type { Side, Way, Ways } from './edge-routes.ts'
+import { mapDimensionsPx } from './constants.ts'
+import type { EdgeAttachmentSide, LayoutEdgeRoute, LayoutEdgeRoutes } from './edge-routes.ts'
 import type { LayoutNode } from './graph.ts'
-import { portOf } from './heights.ts'
-import { type Card, type Line, middleOf, roundCoordinate } from './layout-types.ts'
-import { type Plan, turnsDown } from './positions.ts'
-import { type Rail, Rails } from './rails.ts'
+import { getEdgePortY } from './heights.ts'
+import {
+  getCardCenterY,
+  type MapCardLayout,
+  type MapEdgeLayout,
+  roundCoordinate,
+} from './layout-types.ts'
+import { canWrapVertically, type MapLayoutCandidate } from './positions.ts'
+import { type ReplicaRail, ReplicaRailRegistry } from './rails.ts'
 
 type Point = readonly [x: number, y: number]
 
 /** An endpoint of a line. */
 interface Port {
   readonly at: Point
-  readonly cards: readonly Card[]
-  readonly rail?: Rail
+  readonly cards: readonly MapCardLayout[]
+  readonly rail?: ReplicaRail
 }
 
 /** Builds all of the lines for a layout whose cards are positioned. */
-export function linesOf(
-  plan: Plan,
-  cards: ReadonlyMap<LayoutNode, readonly Card[]>,
-  routes: Ways,
-): Line[] {
-  const rails = new Rails(cards, routes)
+export function buildMapEdgePaths(
+  plan: MapLayoutCandidate,
+  cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>,
+  routes: LayoutEdgeRoutes,
+): MapEdgeLayout[] {
+  const rails = new ReplicaRailRegistry(cards, routes)
   const builder = new EdgePathBuilder(plan, cards, routes, rails)
   const lines = routes.all.flatMap((route) => builder.lines(route))
   const loadLines = [...cards.keys()].flatMap((node) => buildLoadLines(node, cards, routes, rails))
@@ -36,12 +41,12 @@ export function linesOf(
  */
 function buildLoadLines(
   node: LayoutNode,
-  cards: ReadonlyMap<LayoutNode, readonly Card[]>,
-  routes: Ways,
-  rails: Rails,
-): Line[] {
+  cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>,
+  routes: LayoutEdgeRoutes,
+  rails: ReplicaRailRegistry,
+): MapEdgeLayout[] {
   const nodeCards = cards.get(node)!
-  return node.riders.map((loadNode): Line => {
+  return node.attachedLoads.map((loadNode): MapEdgeLayout => {
     const load = cards.get(loadNode)![0]!
     const [x, bottom] = [load.x + load.w / 2, load.y + load.h]
     const line = {
@@ -61,24 +66,24 @@ function buildLoadLines(
         rails: [null, null],
       }
     }
-    const rail = rails.at(node, routes.freeSide(node))
-    const path = `${start}V${roundCoordinate(bottom + px.drop / 2)}H${roundCoordinate(rail.x)}V${roundCoordinate(rail.top)}`
+    const rail = rails.getOrCreate(node, routes.chooseRailSide(node))
+    const path = `${start}V${roundCoordinate(bottom + mapDimensionsPx.drop / 2)}H${roundCoordinate(rail.x)}V${roundCoordinate(rail.top)}`
     return { ...line, path, tip: false, rails: [null, rail.x] }
   })
 }
 
 /** Builds the lines between cards. */
 class EdgePathBuilder {
-  readonly #plan: Plan
-  readonly #cards: ReadonlyMap<LayoutNode, readonly Card[]>
-  readonly #routes: Ways
-  readonly #rails: Rails
+  readonly #plan: MapLayoutCandidate
+  readonly #cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>
+  readonly #routes: LayoutEdgeRoutes
+  readonly #rails: ReplicaRailRegistry
 
   constructor(
-    plan: Plan,
-    cards: ReadonlyMap<LayoutNode, readonly Card[]>,
-    routes: Ways,
-    rails: Rails,
+    plan: MapLayoutCandidate,
+    cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>,
+    routes: LayoutEdgeRoutes,
+    rails: ReplicaRailRegistry,
   ) {
     this.#plan = plan
     this.#cards = cards
@@ -86,14 +91,14 @@ class EdgePathBuilder {
     this.#rails = rails
   }
 
-  lines(route: Way): Line[] {
-    const { items, tie: edge } = route
+  lines(route: LayoutEdgeRoute): MapEdgeLayout[] {
+    const { items, edge } = route
     const sides = [
       this.#routes.side(items[0]!, items[1]!),
       this.#routes.side(items.at(-1)!, items.at(-2)!),
     ] as const
     const { layers, columns } = this.#plan
-    if (sides[0] === 'beside' || (sides[0] === 'turn' && turnsDown(layers, columns))) {
+    if (sides[0] === 'beside' || (sides[0] === 'turn' && canWrapVertically(layers, columns))) {
       return [this.#buildVerticalLine(route)]
     }
     const starts = this.#getPorts(edge.a, sides[0], route)
@@ -111,13 +116,13 @@ class EdgePathBuilder {
    * cards.
    */
   #getStraighteningOffset(
-    { tie: edge, items }: Way,
-    sides: readonly [Side, Side],
+    { edge, items }: LayoutEdgeRoute,
+    sides: readonly [EdgeAttachmentSide, EdgeAttachmentSide],
     start: Port,
     stop: Port,
   ): number {
     const slant = start.at[1] - stop.at[1]
-    const isAlone = (node: LayoutNode, side: Side) =>
+    const isAlone = (node: LayoutNode, side: EdgeAttachmentSide) =>
       node.stacked === 1 && this.#routes.count(node, side) === 1
     const isFree =
       items.length === 2 &&
@@ -127,27 +132,32 @@ class EdgePathBuilder {
     return isFree && Math.abs(slant) < 14 ? slant : 0
   }
 
-  #getPorts(node: LayoutNode, side: Side, { items, tie: edge }: Way): Port[] {
+  #getPorts(node: LayoutNode, side: EdgeAttachmentSide, { items, edge }: LayoutEdgeRoute): Port[] {
     const cards = this.#cards.get(node)!
     const at = side === 'turn' ? 'right' : side
-    const getEdgeX = ({ x, w }: Card) => (at === 'left' ? x : x + w)
+    const getEdgeX = ({ x, w }: MapCardLayout) => (at === 'left' ? x : x + w)
     if (node.stacked === 1) {
       const card = cards[0]!
-      return [{ at: [getEdgeX(card), middleOf(card) + this.#routes.aside(node, at, edge)], cards }]
+      return [
+        {
+          at: [getEdgeX(card), getCardCenterY(card) + this.#routes.getPortOffset(node, at, edge)],
+          cards,
+        },
+      ]
     }
     // A single caller fans out to the replicas. If several lines meet there, a rail joins the
     // cards.
     const isFan = this.#routes.count(node, at) === 1 && !this.#rails.has(node, at)
     const isStack = node === edge.a && edge.b.stacked > 1
     if (isFan && items.length === 2 && !isStack) {
-      return cards.map((card) => ({ at: [getEdgeX(card), middleOf(card)], cards: [card] }))
+      return cards.map((card) => ({ at: [getEdgeX(card), getCardCenterY(card)], cards: [card] }))
     }
-    const rail = this.#rails.at(node, at)
+    const rail = this.#rails.getOrCreate(node, at)
     return [{ at: [rail.x, (rail.top + rail.bottom) / 2], cards, rail }]
   }
 
   /** Builds a vertical line within a column, curving around any cards in between. */
-  #buildVerticalLine({ tie: edge, items }: Way): Line {
+  #buildVerticalLine({ edge, items }: LayoutEdgeRoute): MapEdgeLayout {
     const [sourceCards, targetCards] = [this.#cards.get(edge.a)!, this.#cards.get(edge.b)!]
     const isDown = sourceCards[0]!.y < targetCards[0]!.y
     const [from, to] = isDown
@@ -158,8 +168,13 @@ class EdgePathBuilder {
       .flat()
       .some(({ x, y, w }) => x < from.x + from.w && from.x < x + w && y > high.y && y < low.y)
     const [left, right] = [Math.max(from.x, to.x), Math.min(from.x + from.w, to.x + to.w)]
-    const out = roundCoordinate(this.#plan.boxes.get(items[0]!)!.right + px.between * 0.7)
-    const [start, end] = [roundCoordinate(middleOf(from)), roundCoordinate(middleOf(to))]
+    const out = roundCoordinate(
+      this.#plan.boxes.get(items[0]!)!.right + mapDimensionsPx.between * 0.7,
+    )
+    const [start, end] = [
+      roundCoordinate(getCardCenterY(from)),
+      roundCoordinate(getCardCenterY(to)),
+    ]
     const path = isBlocked
       ? `M${roundCoordinate(from.x + from.w)} ${start}C${out} ${start} ${out} ${end} ${roundCoordinate(to.x + to.w)} ${end}`
       : `M${roundCoordinate((left + right) / 2)} ${roundCoordinate(isDown ? from.y + from.h : from.y)}V${roundCoordinate(isDown ? to.y : to.y + to.h)}`
@@ -177,7 +192,7 @@ class EdgePathBuilder {
   }
 
   /** Builds a line between columns. */
-  #buildHorizontalLine({ tie: edge, items }: Way, start: Port, stop: Port): Line {
+  #buildHorizontalLine({ edge, items }: LayoutEdgeRoute, start: Port, stop: Port): MapEdgeLayout {
     if (stop.rail) stop.rail.into = true
     if (start.rail && edge.back) start.rail.into = true
     return {
@@ -193,7 +208,7 @@ class EdgePathBuilder {
     }
   }
 
-  #buildPath(items: Way['items'], start: Point, stop: Point): string {
+  #buildPath(items: LayoutEdgeRoute['items'], start: Point, stop: Point): string {
     let at = start
     let path = `M${roundCoordinate(at[0])} ${roundCoordinate(at[1])}`
     for (let i = 1; i < items.length; i++) {
@@ -201,9 +216,9 @@ class EdgePathBuilder {
       const [from, box] = [this.#plan.boxes.get(before)!, this.#plan.boxes.get(item)!]
       const isFromLeft = this.#routes.side(item, before) === 'left'
       const to: Point =
-        after === undefined ? stop : [isFromLeft ? box.x : box.x + box.w, portOf(box)]
+        after === undefined ? stop : [isFromLeft ? box.x : box.x + box.w, getEdgePortY(box)]
       if (this.#routes.side(before, item) === 'turn') {
-        const out = roundCoordinate(Math.max(from.right, box.right) + px.turn)
+        const out = roundCoordinate(Math.max(from.right, box.right) + mapDimensionsPx.turn)
         path += `C${out} ${roundCoordinate(at[1])} ${out} ${roundCoordinate(to[1])} ${roundCoordinate(to[0])} ${roundCoordinate(to[1])}`
       } else {
         // The line leaves its column straight, so that the lines of a narrow card do not cross a

@@ -1,56 +1,56 @@
 /** Determines which columns each edge passes through and which side of a card it attaches to. */
 
-import { innerLines, ranksOf } from './cost.ts'
+import { countInnerReplicaEdges, getLayoutNodeRanks } from './cost.ts'
 import type { ColumnSlot } from './crossing-reduction.ts'
 import type { LayoutEdge, LayoutNode } from './graph.ts'
-import { portOf } from './heights.ts'
-import type { Plan } from './positions.ts'
+import { getEdgePortY } from './heights.ts'
+import type { MapLayoutCandidate } from './positions.ts'
 
 /** `turn` goes around the right edge of the map, and `beside` stays within the column. */
-export type Side = 'left' | 'right' | 'turn' | 'beside'
+export type EdgeAttachmentSide = 'left' | 'right' | 'turn' | 'beside'
 
 /** An edge and the slots that it passes through, from caller to callee. */
-export interface Way {
-  readonly tie: LayoutEdge
+export interface LayoutEdgeRoute {
+  readonly edge: LayoutEdge
   readonly items: readonly ColumnSlot[]
 }
 
 /** The routes of all edges in a layout. */
-export class Ways {
-  readonly all: readonly Way[]
-  readonly #plan: Plan
+export class LayoutEdgeRoutes {
+  readonly all: readonly LayoutEdgeRoute[]
+  readonly #plan: MapLayoutCandidate
   readonly #layerBySlot: ReadonlyMap<ColumnSlot, number>
   /** The edges that attach to each side of each node. */
   readonly #edgesBySide = new Map<string, LayoutEdge[]>()
 
-  constructor(plan: Plan) {
+  constructor(plan: MapLayoutCandidate) {
     this.#plan = plan
     this.#layerBySlot = new Map(
       plan.layers.flatMap((layer, n) => layer.map((item): [ColumnSlot, number] => [item, n])),
     )
-    const slotByNode = new Map(plan.layers.flat().map((item) => [item.stand, item]))
-    this.all = plan.graph.ties.map((edge) => ({
-      tie: edge,
+    const slotByNode = new Map(plan.layers.flat().map((item) => [item.node, item]))
+    this.all = plan.graph.edges.map((edge) => ({
+      edge,
       items: findRouteSlots(edge, slotByNode.get(edge.a)!, slotByNode.get(edge.b)!),
     }))
-    for (const { tie: edge, items } of this.all) {
+    for (const { edge, items } of this.all) {
       this.#attach(edge.a, this.side(items[0]!, items[1]!), edge)
       this.#attach(edge.b, this.side(items.at(-1)!, items.at(-2)!), edge)
     }
   }
 
-  #attach(node: LayoutNode, side: Side, edge: LayoutEdge): void {
+  #attach(node: LayoutNode, side: EdgeAttachmentSide, edge: LayoutEdge): void {
     const key = `${node.index} ${side}`
     this.#edgesBySide.set(key, [...(this.#edgesBySide.get(key) ?? []), edge])
   }
 
   /** Counts the edges that attach to one side of a node. */
-  count(node: LayoutNode, side: Side): number {
+  count(node: LayoutNode, side: EdgeAttachmentSide): number {
     return this.#edgesBySide.get(`${node.index} ${side}`)?.length ?? 0
   }
 
   /** Returns the side of `item` that faces `other`, its neighbor on the route. */
-  side(item: ColumnSlot, other: ColumnSlot): Side {
+  side(item: ColumnSlot, other: ColumnSlot): EdgeAttachmentSide {
     const { columns } = this.#plan
     const [a, b] = [this.#layerBySlot.get(item)!, this.#layerBySlot.get(other)!]
     if (a === b) return 'beside'
@@ -62,7 +62,7 @@ export class Ways {
    * Estimates the crossings that a rail on this side would cause. Incoming edges can share the
    * rail.
    */
-  #estimateRailCrossings(node: LayoutNode, side: Side): number {
+  #estimateRailCrossings(node: LayoutNode, side: EdgeAttachmentSide): number {
     const attached = this.#edgesBySide.get(`${node.index} ${side}`) ?? []
     return (
       attached.length +
@@ -71,7 +71,7 @@ export class Ways {
   }
 
   /** Returns the side on which a rail causes fewer crossings. */
-  freeSide(node: LayoutNode): 'left' | 'right' {
+  chooseRailSide(node: LayoutNode): 'left' | 'right' {
     const { graph, layers } = this.#plan
     const { left, right } =
       node.stacked > 1
@@ -79,7 +79,7 @@ export class Ways {
             left: this.#estimateRailCrossings(node, 'left'),
             right: this.#estimateRailCrossings(node, 'right'),
           }
-        : innerLines(graph, node.party.id, ranksOf(layers))
+        : countInnerReplicaEdges(graph, node.party.id, getLayoutNodeRanks(layers))
     return right <= left ? 'right' : 'left'
   }
 
@@ -87,16 +87,16 @@ export class Ways {
    * Returns a vertical offset that separates incoming from outgoing edges on one side, or 0 if that
    * would cause a crossing.
    */
-  aside(node: LayoutNode, side: Side, target: LayoutEdge): number {
+  getPortOffset(node: LayoutNode, side: EdgeAttachmentSide, target: LayoutEdge): number {
     if (target.b !== node) return 0
     const [incoming, outgoing]: [number[], number[]] = [[], []]
-    for (const { tie: edge, items } of this.all) {
+    for (const { edge, items } of this.all) {
       if (edge.a !== node && edge.b !== node) continue
       const isFrom = edge.a === node
       const [at, next] = isFrom ? [items[0]!, items[1]!] : [items.at(-1)!, items.at(-2)!]
       if (this.side(at, next) !== side) continue
       if (edge.back) return 0
-      ;(isFrom ? outgoing : incoming).push(portOf(this.#plan.boxes.get(next)!))
+      ;(isFrom ? outgoing : incoming).push(getEdgePortY(this.#plan.boxes.get(next)!))
     }
     if (incoming.length === 0 || outgoing.length === 0) return 0
     if (Math.min(...incoming) > Math.max(...outgoing)) return 10
@@ -119,7 +119,7 @@ function followSegments(
 ): ColumnSlot[] | undefined {
   const items = [from]
   while (items.at(-1) !== to) {
-    const segment = items.at(-1)!.next.find((next) => next.tie === edge)
+    const segment = items.at(-1)!.next.find((next) => next.edge === edge)
     if (segment === undefined) return undefined
     items.push(segment.to)
   }

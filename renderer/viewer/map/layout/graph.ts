@@ -3,17 +3,17 @@
  * which loads are attached to a card.
  */
 import { layoutPenalties } from './constants.ts'
-import type { Link, MapNode, System } from './system.ts'
+import type { MapNode, MapNodeLink, SystemTopology } from './system.ts'
 
 /** A node as it is drawn. The broker node can represent all of its queues. */
-export interface Shown extends MapNode {
+export interface DisplayedMapNode extends MapNode {
   readonly topics?: readonly MapNode[]
 }
 
 /** A card, or a stack of cards, that is positioned as a unit. */
 export interface LayoutNode {
   readonly index: number
-  readonly party: Shown
+  readonly party: DisplayedMapNode
   /** The replica number, or 0 for all replicas. */
   readonly replica: number
   /** The number of cards stacked vertically for equivalent replicas. */
@@ -21,7 +21,7 @@ export interface LayoutNode {
   /** The number of replicas drawn as numbered chips inside the card, or 0. */
   readonly chips: number
   /** The loads that are attached above the card. */
-  readonly riders: LayoutNode[]
+  readonly attachedLoads: LayoutNode[]
   /** True if the replicas communicate with each other. */
   mesh: boolean
 }
@@ -33,9 +33,9 @@ export interface LayoutEdge {
   back: boolean
 }
 
-export interface Graph {
-  readonly stands: readonly LayoutNode[]
-  readonly ties: readonly LayoutEdge[]
+export interface MapLayoutGraph {
+  readonly nodes: readonly LayoutNode[]
+  readonly edges: readonly LayoutEdge[]
   /** The IDs of the map nodes to position, in order. */
   readonly groups: readonly string[]
   /** The cost of the graph options, which does not depend on positions. */
@@ -45,7 +45,7 @@ export interface Graph {
 }
 
 /** The alternatives that the layout search tries. */
-export interface Choices {
+export interface LayoutGraphOptions {
   /** The maximum number of replicas that get one card each. */
   readonly most: number
   readonly oneBroker: boolean
@@ -56,10 +56,13 @@ export interface Choices {
 }
 
 /** Builds the layout graph of a system for one set of options. */
-export function graphOf({ parties, links }: System, options: Choices): Graph {
+export function buildLayoutGraph(
+  { parties, links }: SystemTopology,
+  options: LayoutGraphOptions,
+): MapLayoutGraph {
   const { most: maxReplicaCards, oneBroker, above, merged } = options
   const queues = parties.filter(({ kind }) => kind === 'queue')
-  const broker: Shown = {
+  const broker: DisplayedMapNode = {
     id: 'broker',
     name: 'broker',
     kind: 'queue',
@@ -67,7 +70,7 @@ export function graphOf({ parties, links }: System, options: Choices): Graph {
     topics: queues,
   }
   const displayNodeById = new Map(
-    parties.map((party): [string, Shown] => [
+    parties.map((party): [string, DisplayedMapNode] => [
       party.id,
       oneBroker && party.kind === 'queue' ? broker : party,
     ]),
@@ -76,7 +79,9 @@ export function graphOf({ parties, links }: System, options: Choices): Graph {
   const distinctIds = new Set(
     merged
       ? []
-      : shown.filter((party) => isApart(party, links, maxReplicaCards)).map(({ id }) => id),
+      : shown
+          .filter((party) => hasDistinctReplicaPeers(party, links, maxReplicaCards))
+          .map(({ id }) => id),
   )
   const nodes: LayoutNode[] = []
   for (const party of shown) {
@@ -99,8 +104,8 @@ export function graphOf({ parties, links }: System, options: Choices): Graph {
     .filter(({ replicas = 1 }) => replicas > maxReplicaCards && replicas <= 6)
     .reduce((total, { lines = 0 }) => total + layoutPenalties.grouped * (lines > 1 ? 2.5 : 1), 0)
   return {
-    stands: freeNodes,
-    ties: edges.filter((edge) => !attachedEdges.has(edge)),
+    nodes: freeNodes,
+    edges: edges.filter((edge) => !attachedEdges.has(edge)),
     groups: [...new Set(freeNodes.map(({ party }) => party.id))],
     fixed:
       grouped +
@@ -112,7 +117,7 @@ export function graphOf({ parties, links }: System, options: Choices): Graph {
 }
 
 function createLayoutNodes(
-  party: Shown,
+  party: DisplayedMapNode,
   firstIndex: number,
   maxReplicaCards: number | 'loose',
 ): LayoutNode[] {
@@ -122,7 +127,7 @@ function createLayoutNodes(
     replica,
     stacked,
     chips,
-    riders: [],
+    attachedLoads: [],
     mesh: false,
   })
   const { replicas = 1 } = party
@@ -132,9 +137,9 @@ function createLayoutNodes(
 }
 
 function createEdges(
-  links: readonly Link[],
-  displayNodeById: ReadonlyMap<string, Shown>,
-  findNode: (party: Shown, replica: number) => LayoutNode | undefined,
+  links: readonly MapNodeLink[],
+  displayNodeById: ReadonlyMap<string, DisplayedMapNode>,
+  findNode: (party: DisplayedMapNode, replica: number) => LayoutNode | undefined,
 ): LayoutEdge[] {
   const edges = new Map<string, LayoutEdge>()
   for (const { from, to, between } of links) {
@@ -168,7 +173,7 @@ function attachLoads(
     if (node.party.kind !== 'load') continue
     const [edge, ...rest] = edges.filter(({ a, b }) => a === node || b === node)
     if (edge === undefined || rest.length > 0 || edge.a !== node) continue
-    edge.b.riders.push(node)
+    edge.b.attachedLoads.push(node)
     attachedLoads.set(node, edge)
   }
   return attachedLoads
@@ -178,9 +183,9 @@ function attachLoads(
  * Returns whether a node's replicas have different callers or callees, in which case each is
  * positioned separately.
  */
-export function isApart(
+export function hasDistinctReplicaPeers(
   { id, replicas = 1 }: MapNode,
-  links: readonly Link[],
+  links: readonly MapNodeLink[],
   maxReplicaCards: number,
 ): boolean {
   if (replicas === 1 || replicas > maxReplicaCards) return false

@@ -1,25 +1,32 @@
 /** Assigns vertical positions that keep lines as straight as the order of each column allows. */
-import type { Bands, Box, Spot } from './boxes.ts'
-import { px } from './constants.ts'
+import type { LayoutBandHeights, LayoutSlotBox, PlacedLayoutLayer } from './boxes.ts'
+import { mapDimensionsPx } from './constants.ts'
 import type { ColumnSlot } from './crossing-reduction.ts'
 
 /** Returns the gap below an item, which is larger if a line connects it to the next item. */
-export function gapAfter(items: readonly ColumnSlot[], i: number): number {
+export function getGapBelowSlot(items: readonly ColumnSlot[], i: number): number {
   const [item, next] = [items[i], items[i + 1]]
   if (item === undefined || next === undefined) return 0
   const isJoined =
     item.beside.some(({ to }) => to === next) || next.beside.some(({ to }) => to === item)
-  return isJoined ? px.beside : px.above
+  return isJoined ? mapDimensionsPx.beside : mapDimensionsPx.above
 }
 
 /** Returns the y coordinate at which lines attach to a box. */
-export const portOf = ({ y, h, lead }: Box): number => y + lead + (h - lead) / 2
+export const getEdgePortY = ({ y, h, lead }: LayoutSlotBox): number => y + lead + (h - lead) / 2
 
-type Boxes = ReadonlyMap<ColumnSlot, Box>
+type Boxes = ReadonlyMap<ColumnSlot, LayoutSlotBox>
 
 /** Sets the y coordinate of every box. */
-export function settle(layers: readonly Spot[], boxes: Boxes, bands: Bands): void {
-  const tops = [px.pad, px.pad + bands.heights[0] + bands.between] as const
+export function assignVerticalPositions(
+  layers: readonly PlacedLayoutLayer[],
+  boxes: Boxes,
+  bands: LayoutBandHeights,
+): void {
+  const tops = [
+    mapDimensionsPx.pad,
+    mapDimensionsPx.pad + bands.heights[0] + bands.between,
+  ] as const
   const neighbors = findNeighbors(boxes)
   for (const layer of layers) stackCentered(layer, boxes, tops, bands)
   for (let sweep = 0; sweep < 8; sweep++) {
@@ -56,25 +63,33 @@ type Neighbors = ReadonlyMap<ColumnSlot, readonly ColumnSlot[]>
 type Tops = readonly [number, number]
 
 /** Stacks a column's items and centers them in the band. */
-function stackCentered({ items, band }: Spot, boxes: Boxes, tops: Tops, { heights }: Bands): void {
-  const total = items.reduce((sum, item, i) => sum + boxes.get(item)!.h + gapAfter(items, i), 0)
+function stackCentered(
+  { items, band }: PlacedLayoutLayer,
+  boxes: Boxes,
+  tops: Tops,
+  { heights }: LayoutBandHeights,
+): void {
+  const total = items.reduce(
+    (sum, item, i) => sum + boxes.get(item)!.h + getGapBelowSlot(items, i),
+    0,
+  )
   const rest = Math.max(0, heights[band] - total)
   const spread = items.length > 1 ? Math.min(26, rest / (items.length + 1)) : 0
   let y = tops[band] + (heights[band] - total - spread * (items.length - 1)) / 2
   items.forEach((item, i) => {
     const box = boxes.get(item)!
     box.y = y
-    y += box.h + gapAfter(items, i) + spread
+    y += box.h + getGapBelowSlot(items, i) + spread
   })
 }
 
 /** Moves items toward their neighbors' positions. Items that would overlap move as a group. */
 function pullTowardNeighbors(
-  layer: Spot,
+  layer: PlacedLayoutLayer,
   boxes: Boxes,
   neighbors: Neighbors,
   tops: Tops,
-  { heights }: Bands,
+  { heights }: LayoutBandHeights,
 ): void {
   const { items, band } = layer
   const groups: { at: number; weight: number }[] = []
@@ -84,7 +99,7 @@ function pullTowardNeighbors(
     const box = boxes.get(item)!
     offsets.push(offset)
     groups.push({ at: getPreferredY(box, neighbors.get(item)!, boxes) - offset, weight: 1 })
-    offset += box.h + gapAfter(items, i)
+    offset += box.h + getGapBelowSlot(items, i)
     while (groups.length > 1 && groups.at(-2)!.at > groups.at(-1)!.at) {
       const last = groups.pop()!
       const before = groups.at(-1)!
@@ -102,31 +117,31 @@ function pullTowardNeighbors(
   })
 }
 
-function getPreferredY(box: Box, neighbors: readonly ColumnSlot[], boxes: Boxes): number {
+function getPreferredY(box: LayoutSlotBox, neighbors: readonly ColumnSlot[], boxes: Boxes): number {
   if (neighbors.length === 0) return box.y
   const middle =
-    neighbors.reduce((sum, item) => sum + portOf(boxes.get(item)!), 0) / neighbors.length
+    neighbors.reduce((sum, item) => sum + getEdgePortY(boxes.get(item)!), 0) / neighbors.length
   return middle - box.lead - (box.h - box.lead) / 2
 }
 
 /** Straightens nearly straight lines where there is room to move. */
 function straighten(
-  layer: Spot,
+  layer: PlacedLayoutLayer,
   boxes: Boxes,
   neighbors: Neighbors,
   tops: Tops,
-  { heights }: Bands,
+  { heights }: LayoutBandHeights,
 ): void {
   const { items, band } = layer
   items.forEach((item, i) => {
     const box = boxes.get(item)!
     const above = items[i - 1] && boxes.get(items[i - 1]!)
     const below = items[i + 1] && boxes.get(items[i + 1]!)
-    const low = above ? above.y + above.h + gapAfter(items, i - 1) : tops[band]
-    const bottom = below ? below.y - gapAfter(items, i) : tops[band] + heights[band]
+    const low = above ? above.y + above.h + getGapBelowSlot(items, i - 1) : tops[band]
+    const bottom = below ? below.y - getGapBelowSlot(items, i) : tops[band] + heights[band]
     const shiftY = neighbors
       .get(item)!
-      .map((other) => portOf(boxes.get(other)!) - portOf(box))
+      .map((other) => getEdgePortY(boxes.get(other)!) - getEdgePortY(box))
       .filter((distance) => Math.abs(distance) < 16)
       .sort((a, b) => Math.abs(a) - Math.abs(b))[0]
     if (shiftY !== undefined && box.y + shiftY >= low && box.y + shiftY <= bottom - box.h)

@@ -2,7 +2,7 @@
 import type { MapNode } from './system.ts'
 
 /** A positioned card, in pixels. */
-export interface Card {
+export interface MapCardLayout {
   readonly party: string
   readonly name: string
   readonly kind: MapNode['kind']
@@ -22,7 +22,7 @@ export interface Card {
 }
 
 /** A connection between nodes, as an SVG path from `from` to `to`. */
-export interface Line {
+export interface MapEdgeLayout {
   readonly from: string
   readonly to: string
   readonly path: string
@@ -34,8 +34,8 @@ export interface Line {
   readonly tail: boolean
   /** A rail joins the replicas of a service. */
   readonly kind: 'line' | 'rail'
-  readonly starts: readonly Card[]
-  readonly stops: readonly Card[]
+  readonly starts: readonly MapCardLayout[]
+  readonly stops: readonly MapCardLayout[]
   /** The x coordinates of the rails at which the line starts and ends. */
   readonly rails: readonly [number | null, number | null]
 }
@@ -45,11 +45,11 @@ export interface MapLayout {
   readonly scale: number
   readonly width: number
   readonly height: number
-  readonly cards: readonly Card[]
-  readonly lines: readonly Line[]
+  readonly cards: readonly MapCardLayout[]
+  readonly lines: readonly MapEdgeLayout[]
 }
 
 /** Returns the y coordinate at which lines attach to a card. */
-export const middleOf = ({ y, h }: Card): number => y + h / 2
+export const getCardCenterY = ({ y, h }: MapCardLayout): number => y + h / 2
 /** Rounds a path coordinate to one decimal place. */
 export const roundCoordinate = (n: number): number => Math.round(n * 10) / 10

@@ -1,27 +1,27 @@
 /** Checks the layouts of recorded lab systems and some larger systems for visual defects. */
 import { expect, test } from 'vitest'
-import { layoutMap } from './layout.ts'
-import type { Card, MapLayout } from './layout-types.ts'
-import { cardOf, type End, wayOf } from './message-path.ts'
-import { type Point, pointsOf } from './points.ts'
-import type { System } from './system.ts'
+import { computeMapLayout } from './layout.ts'
+import type { MapCardLayout, MapLayout } from './layout-types.ts'
+import { findEndpointCard, findMessagePath, type MapEndpoint } from './message-path.ts'
+import { flattenSvgPath, type PathPoint } from './points.ts'
+import type { SystemTopology } from './system.ts'
 import recorded from './systems.jsonl?raw'
 
 const systems = recorded
   .trimEnd()
   .split('\n')
-  .map((line): System & { name: string } => JSON.parse(line))
+  .map((line): SystemTopology & { name: string } => JSON.parse(line))
 
 /**
  * Counts segment crossings. Lines that only touch or overlap do not count, because a small offset
  * separates them.
  */
-function countCrossings(first: readonly Point[], other: readonly Point[]): number {
-  const side = ([ax, ay]: Point, [bx, by]: Point, [cx, cy]: Point) =>
+function countCrossings(first: readonly PathPoint[], other: readonly PathPoint[]): number {
+  const side = ([ax, ay]: PathPoint, [bx, by]: PathPoint, [cx, cy]: PathPoint) =>
     Math.sign((bx - ax) * (cy - ay) - (by - ay) * (cx - ax))
-  const offsets = [0.3, -0.3].flatMap((x) => [0.37, -0.37].map((y): Point => [x, y]))
+  const offsets = [0.3, -0.3].flatMap((x) => [0.37, -0.37].map((y): PathPoint => [x, y]))
   const counts = offsets.map(([dx, dy]) => {
-    const moved = other.map(([x, y]): Point => [x + dx, y + dy])
+    const moved = other.map(([x, y]): PathPoint => [x + dx, y + dy])
     let count = 0
     for (let m = 1; m < first.length; m++) {
       const [p, q] = [first[m - 1]!, first[m]!]
@@ -35,11 +35,11 @@ function countCrossings(first: readonly Point[], other: readonly Point[]): numbe
   return Math.min(...counts)
 }
 
-const isInside = ({ x, y, w, h }: Card, [px, py]: Point, margin: number): boolean =>
+const isInside = ({ x, y, w, h }: MapCardLayout, [px, py]: PathPoint, margin: number): boolean =>
   px > x - margin && px < x + w + margin && py > y - margin && py < y + h + margin
 
 /** Returns whether a line passes behind a card. */
-const isBehind = (card: Card, points: readonly Point[]): boolean =>
+const isBehind = (card: MapCardLayout, points: readonly PathPoint[]): boolean =>
   points.some((to, i) => {
     const from = points[i - 1]
     if (from === undefined) return false
@@ -52,14 +52,14 @@ const isBehind = (card: Card, points: readonly Point[]): boolean =>
     )
   })
 
-const overlap = (a: Card, b: Card): boolean =>
+const overlap = (a: MapCardLayout, b: MapCardLayout): boolean =>
   Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x) > 0.5 &&
   Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y) > 0.5
 
 /** Describes the visual defects of a layout. */
-function findDefects(map: MapLayout, { links }: System): string[] {
+function findDefects(map: MapLayout, { links }: SystemTopology): string[] {
   const defects: string[] = []
-  const lines = map.lines.map((line) => ({ ...line, points: pointsOf(line.path) }))
+  const lines = map.lines.map((line) => ({ ...line, points: flattenSvgPath(line.path) }))
   lines.forEach((line, i) => {
     const name = `${line.from} – ${line.to}`
     for (const other of lines.slice(0, i)) {
@@ -88,13 +88,13 @@ function findDefects(map: MapLayout, { links }: System): string[] {
 }
 
 /** Checks that a message's path runs from the sender's card to the receiver's. */
-function findPathDefect(map: MapLayout, from: End, to: End): string | undefined {
-  const [start, end] = [cardOf(map, from)!, cardOf(map, to)!]
+function findPathDefect(map: MapLayout, from: MapEndpoint, to: MapEndpoint): string | undefined {
+  const [start, end] = [findEndpointCard(map, from)!, findEndpointCard(map, to)!]
   if (start === end) return undefined
-  const route = wayOf(map, from, to)
+  const route = findMessagePath(map, from, to)
   const name = `${from.party} ${from.replica} → ${to.party} ${to.replica}`
   if (route === undefined) return `${name} has no way`
-  const points = pointsOf(route.path)
+  const points = flattenSvgPath(route.path)
   if (route.back) points.reverse()
   const reachesCards = isInside(start, points[0]!, 2) && isInside(end, points.at(-1)!, 2)
   return reachesCards ? undefined : `${name} does not end at its cards`
@@ -112,7 +112,7 @@ test.each([
 ])('has no crossing lines and no lines behind cards at %i × %i px', (width, height) => {
   const defects: Record<string, string[]> = {}
   for (const system of systems) {
-    const map = layoutMap(system, { width, height })
+    const map = computeMapLayout(system, { width, height })
     expect(map.scale).toBeGreaterThanOrEqual(1)
     const found = findDefects(map, system)
     if (found.length > 0) defects[`${width} × ${height}: ${system.name}`] = found
@@ -126,7 +126,10 @@ test('gives leftover space to databases without removing detail lines or moving 
   for (const system of systems.filter(({ parties }) => parties.some(({ disk }) => disk))) {
     const parties = system.parties.map((party) => (party.disk ? { ...party, spare: 3 } : party))
     const stage = { width: 880, height: 305 }
-    const [plain, deep] = [layoutMap(system, stage), layoutMap({ ...system, parties }, stage)]
+    const [plain, deep] = [
+      computeMapLayout(system, stage),
+      computeMapLayout({ ...system, parties }, stage),
+    ]
     expect(findDefects(deep, system), system.name).toEqual([])
     const getInvariants = ({ scale, cards }: MapLayout) => [
       scale,

@@ -3,14 +3,19 @@
  * shows. Systems are small, so the algorithm scores candidate layouts and selects the cheapest.
  */
 
-import { layoutPenalties, px, usualStage } from './constants.ts'
-import { linesOf } from './edge-paths.ts'
-import { Ways } from './edge-routes.ts'
+import { layoutPenalties, mapDimensionsPx, referenceMapViewport } from './constants.ts'
+import { buildMapEdgePaths } from './edge-paths.ts'
+import { LayoutEdgeRoutes } from './edge-routes.ts'
 import type { LayoutNode } from './graph.ts'
-import type { Card, MapLayout } from './layout-types.ts'
-import { loadWidth, type Plan, place, ridersWidth } from './positions.ts'
-import { searched } from './search.ts'
-import type { Stage, System } from './system.ts'
+import type { MapCardLayout, MapLayout } from './layout-types.ts'
+import {
+  getAttachedLoadsWidth,
+  getLoadCardWidth,
+  type MapLayoutCandidate,
+  positionLayoutCards,
+} from './positions.ts'
+import { searchBestMapLayout } from './search.ts'
+import type { MapViewportSize, SystemTopology } from './system.ts'
 
 /** More spare rows would make a database look empty at the start of a run. */
 const maxSpareRows = 4
@@ -19,85 +24,101 @@ const maxSpareRows = 4
  * Lays out a system that has at least one node. The result is deterministic for a given system and
  * viewport.
  */
-export function layoutMap(system: System, stage: Stage): MapLayout {
+export function computeMapLayout(system: SystemTopology, stage: MapViewportSize): MapLayout {
   // The arrangement is chosen for a reference size, so that cards are not rearranged when the
   // window grows.
-  const reference = searched(system, usualStage)
-  let best = place(reference.graph, reference.layers, stage, reference.columns)!
-  if (stage.width < usualStage.width || stage.height < usualStage.height) {
-    const candidate = searched(system, stage)
+  const reference = searchBestMapLayout(system, referenceMapViewport)
+  let best = positionLayoutCards(reference.graph, reference.layers, stage, reference.columns)!
+  if (stage.width < referenceMapViewport.width || stage.height < referenceMapViewport.height) {
+    const candidate = searchBestMapLayout(system, stage)
     if (candidate.cost < best.cost - layoutPenalties.moved) best = candidate
   }
-  if (best.why.impossible > 0) return toMapLayout(layOutOverflowing(system, best), 1)
+  if (best.penalties.impossible > 0) return toMapLayout(layOutOverflowing(system, best), 1)
   const { plan, scale } = scaleToFit(best, stage)
   return toMapLayout(addSpareRows(plan), scale)
 }
 
 /** Adds as many table preview rows as possible without bending the lines between cards. */
-function addSpareRows(plan: Plan): Plan {
-  const { graph, layers, stage, columns, why: penalties } = plan
+function addSpareRows(plan: MapLayoutCandidate): MapLayoutCandidate {
+  const { graph, layers, stage, columns, penalties } = plan
   for (let rows = maxSpareRows; rows > 0; rows--) {
-    const deeper = place(graph, layers, stage, columns, Number.POSITIVE_INFINITY, rows)!
-    if (deeper.why.slope <= penalties.slope + 1) return deeper
+    const deeper = positionLayoutCards(
+      graph,
+      layers,
+      stage,
+      columns,
+      Number.POSITIVE_INFINITY,
+      rows,
+    )!
+    if (deeper.penalties.slope <= penalties.slope + 1) return deeper
   }
   return plan
 }
 
 /** Lays out a system that cannot fit at a readable font size on a larger canvas, which scrolls. */
-function layOutOverflowing(system: System, { graph, layers, columns, stage }: Plan): Plan {
+function layOutOverflowing(
+  system: SystemTopology,
+  { graph, layers, columns, stage }: MapLayoutCandidate,
+): MapLayoutCandidate {
   for (let size = 1.15; ; size *= 1.15) {
     const larger = { width: stage.width * Math.min(size, 2), height: stage.height * size }
-    const same = place(graph, layers, larger, columns)!
-    if (same.why.impossible > 0 && size <= 8) continue
-    const candidate = searched(system, larger)
+    const same = positionLayoutCards(graph, layers, larger, columns)!
+    if (same.penalties.impossible > 0 && size <= 8) continue
+    const candidate = searchBestMapLayout(system, larger)
     return candidate.cost < same.cost ? candidate : same
   }
 }
 
 /** Finds the largest scale at which the layout loses no more detail lines. */
-function scaleToFit(plan: Plan, { width, height }: Stage): { plan: Plan; scale: number } {
-  const countLostDetail = ({ why: penalties }: Plan) =>
+function scaleToFit(
+  plan: MapLayoutCandidate,
+  { width, height }: MapViewportSize,
+): { plan: MapLayoutCandidate; scale: number } {
+  const countLostDetail = ({ penalties }: MapLayoutCandidate) =>
     penalties.lostLine + penalties.lostRow + penalties.impossible
   for (const scale of [1.35, 1.25, 1.15, 1.08]) {
     const stage = { width: width / scale, height: height / scale }
-    const larger = place(plan.graph, plan.layers, stage, plan.columns)!
+    const larger = positionLayoutCards(plan.graph, plan.layers, stage, plan.columns)!
     if (countLostDetail(larger) <= countLostDetail(plan)) return { plan: larger, scale }
   }
   return { plan, scale: 1 }
 }
 
-function toMapLayout(plan: Plan, scale: number): MapLayout {
-  const routes = new Ways(plan)
+function toMapLayout(plan: MapLayoutCandidate, scale: number): MapLayout {
+  const routes = new LayoutEdgeRoutes(plan)
   const cards = createCards(plan, routes)
   return {
     scale,
     width: plan.stage.width,
     height: plan.stage.height,
     cards: [...cards.values()].flat(),
-    lines: linesOf(plan, cards, routes),
+    lines: buildMapEdgePaths(plan, cards, routes),
   }
 }
 
-function createCards({ boxes }: Plan, routes: Ways): Map<LayoutNode, Card[]> {
-  const cards = new Map<LayoutNode, Card[]>()
-  for (const [{ stand: node }, box] of boxes) {
+function createCards(
+  { boxes }: MapLayoutCandidate,
+  routes: LayoutEdgeRoutes,
+): Map<LayoutNode, MapCardLayout[]> {
+  const cards = new Map<LayoutNode, MapCardLayout[]>()
+  for (const [{ node }, box] of boxes) {
     if (node === null) continue
     const { stacked } = node
     const nodeCards = Array.from({ length: stacked }, (_, i) => ({
       ...createBaseCard(node),
       replica: stacked > 1 ? i + 1 : node.replica,
       x: box.x,
-      y: box.y + box.lead + i * (box.each + px.above),
+      y: box.y + box.lead + i * (box.each + mapDimensionsPx.above),
       w: box.w,
       h: stacked > 1 ? box.each : box.h - box.lead,
       ...box.gain,
     }))
     cards.set(node, nodeCards)
   }
-  for (const [{ stand: node }, box] of boxes) {
-    if (node === null || node.riders.length === 0) continue
+  for (const [{ node }, box] of boxes) {
+    if (node === null || node.attachedLoads.length === 0) continue
     // Above a stack of replicas, loads are aligned with the side on which their line runs down.
-    const side = node.stacked > 1 ? routes.freeSide(node) : 'middle'
+    const side = node.stacked > 1 ? routes.chooseRailSide(node) : 'middle'
     for (const [load, card] of positionAttachedLoads(node, box, side)) cards.set(load, [card])
   }
   return cards
@@ -119,15 +140,15 @@ function positionAttachedLoads(
   node: LayoutNode,
   { x, y, w }: { readonly x: number; readonly y: number; readonly w: number },
   side: 'left' | 'middle' | 'right',
-): [LayoutNode, Card][] {
-  const { riders: loads } = node
+): [LayoutNode, MapCardLayout][] {
+  const { attachedLoads: loads } = node
   const gaps = 8 * (loads.length - 1)
-  const stretch = Math.min(1.6, Math.max(1, (w - gaps) / (ridersWidth(node) - gaps)))
-  const widths = loads.map((load) => loadWidth(load) * stretch)
+  const stretch = Math.min(1.6, Math.max(1, (w - gaps) / (getAttachedLoadsWidth(node) - gaps)))
+  const widths = loads.map((load) => getLoadCardWidth(load) * stretch)
   const rest = w - widths.reduce((a, b) => a + b, gaps)
   let nextX = x + (side === 'left' ? 0 : side === 'right' ? rest : rest / 2)
   return loads.map((load, i) => {
-    const card = { ...createBaseCard(load), x: nextX, y, w: widths[i]!, h: px.load }
+    const card = { ...createBaseCard(load), x: nextX, y, w: widths[i]!, h: mapDimensionsPx.load }
     nextX += widths[i]! + 8
     return [load, card]
   })

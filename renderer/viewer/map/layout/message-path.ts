@@ -1,20 +1,29 @@
 /** Finds the path that a message follows on a finished map. */
-import { type Card, type Line, type MapLayout, middleOf, roundCoordinate } from './layout-types.ts'
+import {
+  getCardCenterY,
+  type MapCardLayout,
+  type MapEdgeLayout,
+  type MapLayout,
+  roundCoordinate,
+} from './layout-types.ts'
 
 /** A sender or receiver: a node ID and a one-based replica number. */
-export interface End {
+export interface MapEndpoint {
   readonly party: string
   readonly replica: number
 }
 
 /** An SVG path. If `back` is true, the message travels from the path's end to its start. */
-export interface MessageWay {
+export interface MapMessagePath {
   readonly path: string
   readonly back: boolean
 }
 
 /** Finds the card that shows a node's replica. */
-export function cardOf({ cards }: MapLayout, { party, replica }: End): Card | undefined {
+export function findEndpointCard(
+  { cards }: MapLayout,
+  { party, replica }: MapEndpoint,
+): MapCardLayout | undefined {
   return cards.find(
     (card) =>
       (card.party === party || card.topics.includes(party)) &&
@@ -23,10 +32,14 @@ export function cardOf({ cards }: MapLayout, { party, replica }: End): Card | un
 }
 
 /** Returns undefined if both endpoints are on the same card or no line connects them. */
-export function wayOf(map: MapLayout, from: End, to: End): MessageWay | undefined {
-  const [a, b] = [cardOf(map, from), cardOf(map, to)]
+export function findMessagePath(
+  map: MapLayout,
+  from: MapEndpoint,
+  to: MapEndpoint,
+): MapMessagePath | undefined {
+  const [a, b] = [findEndpointCard(map, from), findEndpointCard(map, to)]
   if (a === undefined || b === undefined || a === b) return undefined
-  const findLine = (source: Card, target: Card) =>
+  const findLine = (source: MapCardLayout, target: MapCardLayout) =>
     map.lines.find(({ starts, stops }) => starts.includes(source) && stops.includes(target))
   const forwards = findLine(a, b)
   const line = forwards ?? findLine(b, a)
@@ -36,16 +49,21 @@ export function wayOf(map: MapLayout, from: End, to: End): MessageWay | undefine
 }
 
 /** Returns a line's path, extended to the specific cards where it ends at a rail. */
-function extendPath({ kind, path, rails }: Line, start: Card, end: Card): string {
+function extendPath(
+  { kind, path, rails }: MapEdgeLayout,
+  start: MapCardLayout,
+  end: MapCardLayout,
+): string {
   const [first, last] = rails
   const from = (rail: number) =>
-    `M${getFacingEdgeX(start, rail)} ${roundCoordinate(middleOf(start))}H${roundCoordinate(rail)}`
-  const to = (rail: number) => `V${roundCoordinate(middleOf(end))}H${getFacingEdgeX(end, rail)}`
+    `M${getFacingEdgeX(start, rail)} ${roundCoordinate(getCardCenterY(start))}H${roundCoordinate(rail)}`
+  const to = (rail: number) =>
+    `V${roundCoordinate(getCardCenterY(end))}H${getFacingEdgeX(end, rail)}`
   if (kind === 'rail' && first !== null) return `${from(first)}${to(first)}`
   const extended =
     first === null ? path : path.replace(/^M\S+ ([\d.-]+)/, (_, y) => `${from(first)}V${y}`)
   return last === null ? extended : `${extended}${to(last)}`
 }
 
-const getFacingEdgeX = ({ x, w }: Card, rail: number): number =>
+const getFacingEdgeX = ({ x, w }: MapCardLayout, rail: number): number =>
   roundCoordinate(rail < x ? x : x + w)

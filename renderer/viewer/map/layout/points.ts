@@ -1,12 +1,12 @@
 /** Flattens an SVG path into straight segments, so that a message can be positioned along it. */
 
-export type Point = readonly [x: number, y: number]
+export type PathPoint = readonly [x: number, y: number]
 
 const segmentsPerCurve = 16
 
 /** Converts a path of M, H, V, and C commands to a polyline. */
-export function pointsOf(path: string): Point[] {
-  const points: Point[] = []
+export function flattenSvgPath(path: string): PathPoint[] {
+  const points: PathPoint[] = []
   for (const part of path.match(/[MHVC][^MHVC]*/g) ?? []) {
     const n = part.slice(1).trim().split(' ').map(Number) as [number, ...number[]]
     const [x, y] = points.at(-1) ?? [0, 0]
@@ -30,26 +30,26 @@ const evaluateCubicBezier = (t: number, a: number, b: number, c: number, d: numb
   (1 - t) ** 3 * a + 3 * (1 - t) ** 2 * t * b + 3 * (1 - t) * t * t * c + t ** 3 * d
 
 /** A polyline that can be sampled by distance. */
-export interface Track {
+export interface MeasuredSvgPath {
   readonly length: number
   /** Returns the point at a distance from the start. */
-  at(px: number): Point
+  at(px: number): PathPoint
 }
 
-const cache = new Map<string, Track>()
+const cache = new Map<string, MeasuredSvgPath>()
 const maxCacheSize = 400
 
 /** Measures a path. Results are cached because the same paths are used in every frame. */
-export function trackOf(path: string): Track {
+export function measureSvgPath(path: string): MeasuredSvgPath {
   const cached = cache.get(path)
   if (cached !== undefined) return cached
   if (cache.size >= maxCacheSize) cache.clear()
-  const track = measurePolyline(pointsOf(path))
+  const track = measurePolyline(flattenSvgPath(path))
   cache.set(path, track)
   return track
 }
 
-function measurePolyline(points: readonly Point[]): Track {
+function measurePolyline(points: readonly PathPoint[]): MeasuredSvgPath {
   const distances = [0]
   for (let i = 1; i < points.length; i++) {
     const [[x, y], [toX, toY]] = [points[i - 1]!, points[i]!]

@@ -1,65 +1,78 @@
 /** Computes the sizes, positions, and cost of a candidate layout. */
-import type { Bands, Box, Gain, Spot, Why } from './boxes.ts'
-import { chipsInRow, layoutPenalties, px } from './constants.ts'
-import { judge } from './cost.ts'
-import { type ColumnSlot, type Layers, tangleOf } from './crossing-reduction.ts'
-import type { Graph, LayoutNode } from './graph.ts'
-import { gapAfter, settle } from './heights.ts'
-import type { Stage } from './system.ts'
+import type {
+  CardExtraRows,
+  LayoutBandHeights,
+  LayoutPenaltyCounts,
+  LayoutSlotBox,
+  PlacedLayoutLayer,
+} from './boxes.ts'
+import { countReplicaChipsPerRow, layoutPenalties, mapDimensionsPx } from './constants.ts'
+import { addPositionPenalties } from './cost.ts'
+import { type ColumnSlot, type LayoutLayers, scoreLayerOrder } from './crossing-reduction.ts'
+import type { LayoutNode, MapLayoutGraph } from './graph.ts'
+import { assignVerticalPositions, getGapBelowSlot } from './heights.ts'
+import type { MapViewportSize } from './system.ts'
 
 /** A candidate layout with positioned cards. */
-export interface Plan {
-  readonly graph: Graph
-  readonly layers: Layers
+export interface MapLayoutCandidate {
+  readonly graph: MapLayoutGraph
+  readonly layers: LayoutLayers
   /** The number of columns in the first band. */
   readonly columns: number
-  readonly boxes: ReadonlyMap<ColumnSlot, Box>
+  readonly boxes: ReadonlyMap<ColumnSlot, LayoutSlotBox>
   /** The number of occurrences of each penalty. */
-  readonly why: Readonly<Why>
+  readonly penalties: Readonly<LayoutPenaltyCounts>
   readonly cost: number
-  readonly stage: Stage
+  readonly stage: MapViewportSize
 }
-const penaltyNames = Object.keys(layoutPenalties) as (keyof Why)[]
+const penaltyNames = Object.keys(layoutPenalties) as (keyof LayoutPenaltyCounts)[]
 
 /** Returns the width that a load's name needs. */
-export const loadWidth = ({ party }: LayoutNode): number =>
+export const getLoadCardWidth = ({ party }: LayoutNode): number =>
   Math.max(76, Math.round(party.name.length * 6.9 + 18))
 /** Returns the total width of the loads attached to a card. */
-export const ridersWidth = ({ riders: loads }: LayoutNode): number =>
-  loads.reduce((sum, load) => sum + loadWidth(load) + 8, -8)
+export const getAttachedLoadsWidth = ({ attachedLoads: loads }: LayoutNode): number =>
+  loads.reduce((sum, load) => sum + getLoadCardWidth(load) + 8, -8)
 
 /** Returns the minimum and maximum widths. */
-function getWidthRange({ stand: node }: ColumnSlot): readonly [number, number] {
+function getWidthRange({ node }: ColumnSlot): readonly [number, number] {
   if (node === null) return [0, 0]
   const { party } = node
-  if (party.kind === 'load') return [loadWidth(node), 130]
+  if (party.kind === 'load') return [getLoadCardWidth(node), 130]
   if (party.kind === 'queue' && party.topics === undefined) {
     const queueWidth = Math.max(
-      px.queue,
+      mapDimensionsPx.queue,
       party.size?.w ?? 0,
       Math.round(party.name.length * 6.3 + 12),
     )
     return [queueWidth, queueWidth]
   }
-  const name = Math.max(px.card, Math.min(200, Math.round(party.name.length * 7.6 + 76)))
-  const loads = ridersWidth(node) + (node.stacked > 1 ? px.rail : 0)
-  return [Math.max(name, loads), Math.max(px.widest, loads)]
+  const name = Math.max(
+    mapDimensionsPx.card,
+    Math.min(200, Math.round(party.name.length * 7.6 + 76)),
+  )
+  const loads = getAttachedLoadsWidth(node) + (node.stacked > 1 ? mapDimensionsPx.rail : 0)
+  return [Math.max(name, loads), Math.max(mapDimensionsPx.widest, loads)]
 }
 
 /** Returns the height without any optional lines. */
-function getMinHeight({ stand: node }: ColumnSlot, width: number): number {
-  if (node === null) return px.slot
-  const { party, riders: loads, chips, stacked } = node
-  if (party.kind === 'load') return px.load
-  if (party.topics !== undefined) return px.head + px.line * Math.min(3, party.topics.length)
-  if (party.kind === 'queue') return party.size?.h ?? px.queueHigh
-  const lead = loads.length > 0 ? px.load + px.drop : 0
-  const rows = chips > 0 ? Math.ceil(chips / chipsInRow(width)) * px.chipRow + 6 : 0
-  return lead + stacked * (px.head + px.above) - px.above + rows
+function getMinHeight({ node }: ColumnSlot, width: number): number {
+  if (node === null) return mapDimensionsPx.slot
+  const { party, attachedLoads: loads, chips, stacked } = node
+  if (party.kind === 'load') return mapDimensionsPx.load
+  if (party.topics !== undefined)
+    return mapDimensionsPx.head + mapDimensionsPx.line * Math.min(3, party.topics.length)
+  if (party.kind === 'queue') return party.size?.h ?? mapDimensionsPx.queueHigh
+  const lead = loads.length > 0 ? mapDimensionsPx.load + mapDimensionsPx.drop : 0
+  const rows =
+    chips > 0 ? Math.ceil(chips / countReplicaChipsPerRow(width)) * mapDimensionsPx.chipRow + 6 : 0
+  return (
+    lead + stacked * (mapDimensionsPx.head + mapDimensionsPx.above) - mapDimensionsPx.above + rows
+  )
 }
 
 /** Returns the optional detail lines and database rows that a card can use. */
-function getPreferredRows({ stand: node }: ColumnSlot): Gain {
+function getPreferredRows({ node }: ColumnSlot): CardExtraRows {
   if (node === null) return { lines: 0, disk: 0 }
   const { topics, kind, lines = 0, disk = 0 } = node.party
   if (topics !== undefined) return { lines: topics.length - 3, disk: 0 }
@@ -70,16 +83,16 @@ function getPreferredRows({ stand: node }: ColumnSlot): Gain {
  * Returns whether there is a single card on each side of the wrap, so that a vertical line can
  * replace a curve around the edge.
  */
-export const turnsDown = (layers: Layers, columns: number): boolean =>
+export const canWrapVertically = (layers: LayoutLayers, columns: number): boolean =>
   [layers[columns - 1], layers[columns]].every(
-    (layer) => layer?.length === 1 && layer[0]!.stand?.stacked === 1,
+    (layer) => layer?.length === 1 && layer[0]!.node?.stacked === 1,
   )
 
 /**
  * Assigns layers to columns and bands. Layers after the wrap are placed below in reverse order, so
  * that their lines nest.
  */
-export function spotsOf(layers: Layers, columns: number): Spot[] {
+export function assignLayersToBands(layers: LayoutLayers, columns: number): PlacedLayoutLayer[] {
   return layers.map((layer, n) =>
     n < columns
       ? { column: n, band: 0, items: layer }
@@ -92,34 +105,36 @@ export function spotsOf(layers: Layers, columns: number): Spot[] {
  * number of columns before the map wraps. `maxSpareRows` limits the spare rows that a database may
  * use.
  */
-export function place(
-  graph: Graph,
-  layers: Layers,
-  stage: Stage,
+export function positionLayoutCards(
+  graph: MapLayoutGraph,
+  layers: LayoutLayers,
+  stage: MapViewportSize,
   columns: number,
   limit = Number.POSITIVE_INFINITY,
   maxSpareRows = 0,
-): Plan | undefined {
-  const penalties = Object.fromEntries(penaltyNames.map((penalty) => [penalty, 0])) as Why
+): MapLayoutCandidate | undefined {
+  const penalties = Object.fromEntries(
+    penaltyNames.map((penalty) => [penalty, 0]),
+  ) as LayoutPenaltyCounts
   const getCost = () => {
     let cost = graph.fixed
     for (const penalty of penaltyNames) cost += layoutPenalties[penalty] * penalties[penalty]
     return cost
   }
-  const { crossings, apart } = tangleOf(layers)
+  const { crossings, apart } = scoreLayerOrder(layers)
   penalties.crossing = crossings
   penalties.apart = apart
   penalties.turn = layers.length > columns ? 1 : 0
   if (getCost() >= limit) return undefined
-  const placedLayers = spotsOf(layers, columns)
+  const placedLayers = assignLayersToBands(layers, columns)
   const columnLayout = layOutColumns(placedLayers, layers, columns, stage, penalties)
   const heights = layOutBands(placedLayers, columnLayout, stage, penalties)
   const boxes = createBoxes(placedLayers, columnLayout, heights, penalties, maxSpareRows)
   if (getCost() >= limit) return undefined
-  settle(placedLayers, boxes, heights)
-  judge(graph, layers, boxes, penalties)
+  assignVerticalPositions(placedLayers, boxes, heights)
+  addPositionPenalties(graph, layers, boxes, penalties)
   const cost = getCost()
-  return cost >= limit ? undefined : { graph, layers, columns, boxes, why: penalties, cost, stage }
+  return cost >= limit ? undefined : { graph, layers, columns, boxes, penalties, cost, stage }
 }
 
 /** The left edges and widths of the columns. */
@@ -130,18 +145,19 @@ interface ColumnLayout {
 
 /** Distributes spare width first to the gaps, then to the cards, and then to the gaps again. */
 function layOutColumns(
-  placedLayers: readonly Spot[],
-  layers: Layers,
+  placedLayers: readonly PlacedLayoutLayer[],
+  layers: LayoutLayers,
   columns: number,
-  stage: Stage,
-  penalties: Why,
+  stage: MapViewportSize,
+  penalties: LayoutPenaltyCounts,
 ): ColumnLayout {
-  const hasCurvedWrap = layers.length > columns && !turnsDown(layers, columns)
+  const hasCurvedWrap = layers.length > columns && !canWrapVertically(layers, columns)
   const isRailed = layers
     .flat()
-    .some(({ stand: node }) => node !== null && (node.stacked > 1 || node.mesh))
-  const railed = isRailed ? px.rail : 0
-  const width = stage.width - 2 * px.pad - (hasCurvedWrap ? px.turn : 0) - railed
+    .some(({ node }) => node !== null && (node.stacked > 1 || node.mesh))
+  const railed = isRailed ? mapDimensionsPx.rail : 0
+  const width =
+    stage.width - 2 * mapDimensionsPx.pad - (hasCurvedWrap ? mapDimensionsPx.turn : 0) - railed
   const ranges = Array.from({ length: columns }, (_, column) => {
     const slots = placedLayers
       .filter((placed) => placed.column === column)
@@ -155,18 +171,20 @@ function layOutColumns(
   const gaps = columns - 1
   const minWidth = ranges.reduce((sum, { low }) => sum + low, 0)
   const maxWidth = ranges.reduce((sum, { high }) => sum + high, 0)
-  let rest = width - minWidth - px.between * gaps
+  let rest = width - minWidth - mapDimensionsPx.between * gaps
   if (rest < 0) penalties.impossible += 1 - rest / 100
   rest = Math.max(0, rest)
-  const extraGap = gaps > 0 ? Math.min(px.airy - px.between, rest / gaps) : 0
+  const extraGap =
+    gaps > 0 ? Math.min(mapDimensionsPx.airy - mapDimensionsPx.between, rest / gaps) : 0
   rest -= extraGap * gaps
   const growth = maxWidth > minWidth ? Math.min(1, rest / (maxWidth - minWidth)) : 0
   rest -= growth * (maxWidth - minWidth)
-  const more = gaps > 0 ? Math.min(px.widestGap - px.airy, rest / gaps) : 0
-  const gap = px.between + extraGap + more
+  const more =
+    gaps > 0 ? Math.min(mapDimensionsPx.widestGap - mapDimensionsPx.airy, rest / gaps) : 0
+  const gap = mapDimensionsPx.between + extraGap + more
   const widths = ranges.map(({ low, high }) => low + growth * (high - low))
   const used = widths.reduce((a, b) => a + b, 0) + gap * gaps
-  let x = px.pad + railed / 2 + (width - used) / 2
+  let x = mapDimensionsPx.pad + railed / 2 + (width - used) / 2
   const lefts = widths.map((columnWidth) => {
     const at = x
     x += columnWidth + gap
@@ -178,24 +196,29 @@ function layOutColumns(
 function getSlotWidth(item: ColumnSlot, { widths }: ColumnLayout, column: number): number {
   const [minWidth, maxWidth] = getWidthRange(item)
   const columnWidth = widths[column]!
-  return item.stand === null ? columnWidth : Math.min(maxWidth, Math.max(minWidth, columnWidth))
+  return item.node === null ? columnWidth : Math.min(maxWidth, Math.max(minWidth, columnWidth))
 }
 
-const getMinLayerHeight = ({ items, column }: Spot, columnLayout: ColumnLayout): number =>
+const getMinLayerHeight = (
+  { items, column }: PlacedLayoutLayer,
+  columnLayout: ColumnLayout,
+): number =>
   items.reduce(
     (sum, item, i) =>
-      sum + getMinHeight(item, getSlotWidth(item, columnLayout, column)) + gapAfter(items, i),
+      sum +
+      getMinHeight(item, getSlotWidth(item, columnLayout, column)) +
+      getGapBelowSlot(items, i),
     0,
   )
 
 /** Gives each band its minimum height plus an equal share of the remainder. */
 function layOutBands(
-  placedLayers: readonly Spot[],
+  placedLayers: readonly PlacedLayoutLayer[],
   columnLayout: ColumnLayout,
-  stage: Stage,
-  penalties: Why,
-): Bands {
-  const height = stage.height - 2 * px.pad
+  stage: MapViewportSize,
+  penalties: LayoutPenaltyCounts,
+): LayoutBandHeights {
+  const height = stage.height - 2 * mapDimensionsPx.pad
   const getMinBandHeight = (band: number) =>
     Math.max(
       0,
@@ -205,7 +228,7 @@ function layOutBands(
     )
   const needs = [getMinBandHeight(0), getMinBandHeight(1)] as const
   const isTurned = placedLayers.some(({ band }) => band === 1)
-  const between = isTurned ? px.turn : 0
+  const between = isTurned ? mapDimensionsPx.turn : 0
   const need = needs[0] + needs[1] + between
   penalties.tight = need / height
   if (need > height) penalties.impossible += 1 + (need - height) / 100
@@ -215,13 +238,13 @@ function layOutBands(
 
 /** Sizes each card to include the detail lines that fit. */
 function createBoxes(
-  placedLayers: readonly Spot[],
+  placedLayers: readonly PlacedLayoutLayer[],
   columnLayout: ColumnLayout,
-  { heights }: Bands,
-  penalties: Why,
+  { heights }: LayoutBandHeights,
+  penalties: LayoutPenaltyCounts,
   maxSpareRows: number,
-): Map<ColumnSlot, Box> {
-  const boxes = new Map<ColumnSlot, Box>()
+): Map<ColumnSlot, LayoutSlotBox> {
+  const boxes = new Map<ColumnSlot, LayoutSlotBox>()
   for (const placed of placedLayers) {
     const { column, band, items } = placed
     const gains = distributeRows(
@@ -237,18 +260,21 @@ function createBoxes(
       penalties.lostLine += preferred.lines - gain.lines
       penalties.lostRow += Math.max(0, preferred.disk - gain.disk)
       const w = getSlotWidth(item, columnLayout, column)
-      if (item.stand?.party.kind === 'service') penalties.narrow += Math.max(0, 210 - w)
-      const rim = gain.disk > 0 ? px.rim : gain.lines > 0 ? 4 : 0
-      const extraHeight = px.line * (gain.lines + gain.disk) + rim
+      if (item.node?.party.kind === 'service') penalties.narrow += Math.max(0, 210 - w)
+      const rim = gain.disk > 0 ? mapDimensionsPx.rim : gain.lines > 0 ? 4 : 0
+      const extraHeight = mapDimensionsPx.line * (gain.lines + gain.disk) + rim
       boxes.set(item, {
         x: left + (room - w) / 2,
         y: 0,
         left,
         right: left + room,
         w,
-        h: getMinHeight(item, w) + extraHeight * (item.stand?.stacked ?? 1),
-        lead: (item.stand?.riders.length ?? 0) > 0 ? px.load + px.drop : 0,
-        each: px.head + extraHeight,
+        h: getMinHeight(item, w) + extraHeight * (item.node?.stacked ?? 1),
+        lead:
+          (item.node?.attachedLoads.length ?? 0) > 0
+            ? mapDimensionsPx.load + mapDimensionsPx.drop
+            : 0,
+        each: mapDimensionsPx.head + extraHeight,
         gain,
         band,
       })
@@ -262,8 +288,10 @@ function distributeRows(
   items: readonly ColumnSlot[],
   room: number,
   maxSpareRows: number,
-): Map<ColumnSlot, Gain> {
-  const gains = new Map(items.map((item): [ColumnSlot, Gain] => [item, { lines: 0, disk: 0 }]))
+): Map<ColumnSlot, CardExtraRows> {
+  const gains = new Map(
+    items.map((item): [ColumnSlot, CardExtraRows] => [item, { lines: 0, disk: 0 }]),
+  )
   let rest = room
   for (let round = 0; round < 12; round++) {
     for (const [item, gain] of gains) {
@@ -272,17 +300,23 @@ function distributeRows(
       // state.
       const isDisk = gain.disk < disk && (gain.disk === 0 || gain.lines >= Math.min(lines, 2))
       if (!isDisk && gain.lines >= lines) continue
-      const rim = isDisk ? (gain.disk === 0 ? px.rim : 0) : gain.lines + gain.disk === 0 ? 4 : 0
-      const neededPx = (item.stand?.stacked ?? 1) * (px.line + rim)
+      const rim = isDisk
+        ? gain.disk === 0
+          ? mapDimensionsPx.rim
+          : 0
+        : gain.lines + gain.disk === 0
+          ? 4
+          : 0
+      const neededPx = (item.node?.stacked ?? 1) * (mapDimensionsPx.line + rim)
       if (rest < neededPx) continue
       rest -= neededPx
       gain[isDisk ? 'disk' : 'lines']++
     }
   }
   for (let round = 0; round < maxSpareRows; round++) {
-    for (const [{ stand: node }, gain] of gains) {
+    for (const [{ node }, gain] of gains) {
       const { disk = 0, spare = 0 } = node?.party ?? {}
-      const neededPx = (node?.stacked ?? 1) * px.line
+      const neededPx = (node?.stacked ?? 1) * mapDimensionsPx.line
       if (gain.disk < disk || gain.disk >= disk + spare || rest < neededPx) continue
       rest -= neededPx
       gain.disk++

@@ -3,30 +3,36 @@
  * lines end or where the replicas communicate with each other.
  */
 
-import { px } from './constants.ts'
-import type { Ways } from './edge-routes.ts'
+import { mapDimensionsPx } from './constants.ts'
+import type { LayoutEdgeRoutes } from './edge-routes.ts'
 import type { LayoutNode } from './graph.ts'
-import { type Card, type Line, middleOf, roundCoordinate } from './layout-types.ts'
+import {
+  getCardCenterY,
+  type MapCardLayout,
+  type MapEdgeLayout,
+  roundCoordinate,
+} from './layout-types.ts'
 
-export interface Rail {
+export interface ReplicaRail {
   readonly x: number
   readonly top: number
   readonly bottom: number
-  readonly cards: readonly Card[]
+  readonly cards: readonly MapCardLayout[]
   /** True if messages arrive through the rail. */
   into: boolean
 }
 
 /** The rails of a map, which are created on demand. */
-export class Rails {
-  readonly #rails = new Map<string, Rail>()
-  readonly #cards: ReadonlyMap<LayoutNode, readonly Card[]>
+export class ReplicaRailRegistry {
+  readonly #rails = new Map<string, ReplicaRail>()
+  readonly #cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>
 
-  constructor(cards: ReadonlyMap<LayoutNode, readonly Card[]>, routes: Ways) {
+  constructor(cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>, routes: LayoutEdgeRoutes) {
     this.#cards = cards
     for (const node of cards.keys()) {
-      const isCalledFromAbove = node.stacked > 1 && node.riders.length > 0
-      if (node.mesh || isCalledFromAbove) this.at(node, routes.freeSide(node)).into = true
+      const isCalledFromAbove = node.stacked > 1 && node.attachedLoads.length > 0
+      if (node.mesh || isCalledFromAbove)
+        this.getOrCreate(node, routes.chooseRailSide(node)).into = true
     }
   }
 
@@ -35,7 +41,7 @@ export class Rails {
   }
 
   /** Returns the rail on one side of a service's replicas, creating it if necessary. */
-  at(node: LayoutNode, side: string): Rail {
+  getOrCreate(node: LayoutNode, side: string): ReplicaRail {
     const key = getRailKey(node, side)
     const existing = this.#rails.get(key)
     if (existing !== undefined) return existing
@@ -47,9 +53,10 @@ export class Rails {
           )
     const [first, last] = [cards[0]!, cards.at(-1)!]
     const rail = {
-      x: side === 'left' ? first.x - px.rail : first.x + first.w + px.rail,
-      top: middleOf(first),
-      bottom: middleOf(last),
+      x:
+        side === 'left' ? first.x - mapDimensionsPx.rail : first.x + first.w + mapDimensionsPx.rail,
+      top: getCardCenterY(first),
+      bottom: getCardCenterY(last),
       cards,
       into: false,
     }
@@ -58,13 +65,13 @@ export class Rails {
   }
 
   /** Returns the lines that draw each rail, including a stub to each card. */
-  lines(): Line[] {
+  lines(): MapEdgeLayout[] {
     return [...this.#rails.values()].flatMap(({ x, top, bottom, cards, into }) => {
       const party = cards[0]!.party
       const line = { from: party, to: party, tail: false, kind: 'rail' } as const
-      const stubs = cards.map((card): Line => {
+      const stubs = cards.map((card): MapEdgeLayout => {
         const side = x < card.x ? card.x : card.x + card.w
-        const path = `M${roundCoordinate(x)} ${roundCoordinate(middleOf(card))}H${roundCoordinate(side)}`
+        const path = `M${roundCoordinate(x)} ${roundCoordinate(getCardCenterY(card))}H${roundCoordinate(side)}`
         return { ...line, path, tip: into, starts: [], stops: [card], rails: [null, null] }
       })
       const path = `M${roundCoordinate(x)} ${roundCoordinate(top)}V${roundCoordinate(bottom)}`

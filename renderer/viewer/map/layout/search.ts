@@ -4,40 +4,44 @@
  */
 
 import { layoutPenalties } from './constants.ts'
-import { layersOf, untangled } from './crossing-reduction.ts'
+import { buildLayoutLayers, reduceEdgeCrossings } from './crossing-reduction.ts'
 import {
-  type Choices,
-  type Graph,
-  graphOf,
-  isApart,
+  buildLayoutGraph,
+  hasDistinctReplicaPeers,
   type LayoutEdge,
+  type LayoutGraphOptions,
   type LayoutNode,
+  type MapLayoutGraph,
 } from './graph.ts'
-import { type Plan, place } from './positions.ts'
-import type { Stage, System } from './system.ts'
+import { type MapLayoutCandidate, positionLayoutCards } from './positions.ts'
+import type { MapViewportSize, SystemTopology } from './system.ts'
 
-export function searched(system: System, stage: Stage): Plan {
-  let best: Plan | undefined
+export function searchBestMapLayout(
+  system: SystemTopology,
+  stage: MapViewportSize,
+): MapLayoutCandidate {
+  let best: MapLayoutCandidate | undefined
   for (const options of listGraphOptions(system)) {
-    const graph = graphOf(system, options)
+    const graph = buildLayoutGraph(system, options)
     // Separate lines per replica show the call pattern, but too many of them are unreadable.
-    if (!options.merged && graph.loose && graph.ties.length > 14) continue
+    if (!options.merged && graph.loose && graph.edges.length > 14) continue
     const candidate = hillClimb(graph, stage)
     if (best === undefined || candidate.cost < best.cost - 1e-6) best = candidate
   }
   return best!
 }
 
-function listGraphOptions({ parties, links }: System): Choices[] {
+function listGraphOptions({ parties, links }: SystemTopology): LayoutGraphOptions[] {
   const queues = parties.filter(({ kind }) => kind === 'queue').length
   const hasFewReplicas = parties.some(({ replicas = 1 }) => replicas > 1 && replicas <= 6)
   const brokers = queues > 5 ? [true] : queues > 1 ? [false, true] : [false]
   return brokers.flatMap((oneBroker) =>
     (hasFewReplicas ? [6, 1] : [6]).flatMap((most) =>
       [true, false].flatMap((above) =>
-        (parties.some((party) => isApart(party, links, most)) ? [false, true] : [false]).map(
-          (merged) => ({ oneBroker, most, above, merged }),
-        ),
+        (parties.some((party) => hasDistinctReplicaPeers(party, links, most))
+          ? [false, true]
+          : [false]
+        ).map((merged) => ({ oneBroker, most, above, merged })),
       ),
     ),
   )
@@ -46,13 +50,13 @@ function listGraphOptions({ parties, links }: System): Choices[] {
 /** Maps each node ID to its column. */
 type Ranks = ReadonlyMap<string, number>
 
-function hillClimb(graph: Graph, stage: Stage): Plan {
+function hillClimb(graph: MapLayoutGraph, stage: MapViewportSize): MapLayoutCandidate {
   const connected = getConnectedSubgraph(graph)
   const idle = graph.groups.filter((id) => !connected.groups.includes(id))
-  let best: Plan | undefined
+  let best: MapLayoutCandidate | undefined
   for (const rankInitially of [rankByLongestPath, rankByShortestPath, rankEvenly]) {
     // The last starting point is only worth trying if lines still cross.
-    if (rankInitially === rankEvenly && best?.why.crossing === 0) break
+    if (rankInitially === rankEvenly && best?.penalties.crossing === 0) break
     let candidate = improveRanks(connected, rankInitially(connected), connected.groups, stage)
     if (idle.length > 0) {
       // Unconnected nodes start in the last column and move only if there is no room.
@@ -66,14 +70,14 @@ function hillClimb(graph: Graph, stage: Stage): Plan {
 }
 
 /** Returns the connected part of the graph, or the whole graph if nothing is connected. */
-function getConnectedSubgraph(graph: Graph): Graph {
-  const connectedIds = new Set(graph.ties.flatMap(({ a, b }) => [a.party.id, b.party.id]))
-  for (const { party, riders: loads } of graph.stands)
+function getConnectedSubgraph(graph: MapLayoutGraph): MapLayoutGraph {
+  const connectedIds = new Set(graph.edges.flatMap(({ a, b }) => [a.party.id, b.party.id]))
+  for (const { party, attachedLoads: loads } of graph.nodes)
     if (loads.length > 0) connectedIds.add(party.id)
   if (connectedIds.size === 0) return graph
   return {
     ...graph,
-    stands: graph.stands.filter(({ party }) => connectedIds.has(party.id)),
+    nodes: graph.nodes.filter(({ party }) => connectedIds.has(party.id)),
     groups: graph.groups.filter((id) => connectedIds.has(id)),
   }
 }
@@ -81,7 +85,7 @@ function getConnectedSubgraph(graph: Graph): Graph {
 /**
  * Returns the search budget, which shrinks as the graph grows because each candidate takes longer.
  */
-const getSearchBudget = ({ stands: nodes, ties: edges }: Graph): number =>
+const getSearchBudget = ({ nodes, edges }: MapLayoutGraph): number =>
   Math.ceil(100_000_000 / (nodes.length + edges.length) ** 3)
 
 /**
@@ -89,11 +93,11 @@ const getSearchBudget = ({ stands: nodes, ties: edges }: Graph): number =>
  * out.
  */
 function improveRanks(
-  graph: Graph,
+  graph: MapLayoutGraph,
   start: Ranks,
   parties: readonly string[],
-  stage: Stage,
-): { readonly plan: Plan; readonly ranks: Ranks } {
+  stage: MapViewportSize,
+): { readonly plan: MapLayoutCandidate; readonly ranks: Ranks } {
   let ranks = start
   let plan = layOutRanks(graph, ranks, stage)!
   let remainingTries = getSearchBudget(graph)
@@ -118,7 +122,7 @@ function improveRanks(
 }
 
 /** Ranks each node by its longest path from the start. */
-function rankByLongestPath({ groups, ties: edges }: Graph): Ranks {
+function rankByLongestPath({ groups, edges }: MapLayoutGraph): Ranks {
   const ranks = new Map(groups.map((id) => [id, 0]))
   const isForwards = ({ a, b }: LayoutEdge) =>
     groups.indexOf(a.party.id) < groups.indexOf(b.party.id)
@@ -133,7 +137,7 @@ function rankByLongestPath({ groups, ties: edges }: Graph): Ranks {
 }
 
 /** Ranks each node by its shortest path from a node that has no callers. */
-function rankByShortestPath({ groups, ties: edges }: Graph): Ranks {
+function rankByShortestPath({ groups, edges }: MapLayoutGraph): Ranks {
   const called = new Set(edges.map(({ b }) => b.party.id))
   const ranks = new Map(groups.filter((id) => !called.has(id)).map((id) => [id, 0]))
   if (ranks.size === 0) ranks.set(groups[0]!, 0)
@@ -149,21 +153,21 @@ function rankByShortestPath({ groups, ties: edges }: Graph): Ranks {
 }
 
 /** Spreads nodes evenly over five columns in the order of their first messages. */
-const rankEvenly = ({ groups }: Graph): Ranks =>
+const rankEvenly = ({ groups }: MapLayoutGraph): Ranks =>
   new Map(groups.map((id, i) => [id, Math.floor((i * 5) / groups.length)]))
 
 /** Returns the best layout for these ranks if it costs less than `limit`. */
 function layOutRanks(
-  graph: Graph,
+  graph: MapLayoutGraph,
   ranks: Ranks,
-  stage: Stage,
+  stage: MapViewportSize,
   limit = Number.POSITIVE_INFINITY,
-): Plan | undefined {
+): MapLayoutCandidate | undefined {
   const used = [...new Set(ranks.values())].sort((a, b) => a - b)
   const getRank = ({ party }: LayoutNode) => used.indexOf(ranks.get(party.id)!)
   // A lower bound on the cost rejects most rankings before anything is positioned.
   let lowerBound = graph.fixed
-  for (const { a, b, back } of graph.ties) {
+  for (const { a, b, back } of graph.edges) {
     const span = getRank(b) - getRank(a)
     if (span === 0) lowerBound += layoutPenalties.beside
     else
@@ -172,11 +176,11 @@ function layOutRanks(
         (span < 0 && !back ? layoutPenalties.backwards : 0)
   }
   if (lowerBound >= limit) return undefined
-  const layers = untangled(layersOf(graph, getRank))
-  let best: Plan | undefined
+  const layers = reduceEdgeCrossings(buildLayoutLayers(graph, getRank))
+  let best: MapLayoutCandidate | undefined
   for (let columns = Math.ceil(layers.length / 2); columns <= layers.length; columns++) {
     const costLimit = Math.min(limit, best === undefined ? limit : best.cost - 1e-6)
-    best = place(graph, layers, stage, columns, costLimit) ?? best
+    best = positionLayoutCards(graph, layers, stage, columns, costLimit) ?? best
   }
   return best !== undefined && best.cost < limit ? best : undefined
 }

@@ -25,7 +25,7 @@ export interface MapNode {
 }
 
 /** A node that sends messages to another. Links are ordered by their first message. */
-export interface Link {
+export interface MapNodeLink {
   readonly from: string
   readonly to: string
   /** The pairs of one-based replica numbers that communicate. */
@@ -33,13 +33,13 @@ export interface Link {
 }
 
 /** Nodes are in the order in which messages first reach them, starting with the busiest load. */
-export interface System {
+export interface SystemTopology {
   readonly parties: readonly MapNode[]
-  readonly links: readonly Link[]
+  readonly links: readonly MapNodeLink[]
 }
 
 /** The space available for a map, in pixels. */
-export interface Stage {
+export interface MapViewportSize {
   readonly width: number
   readonly height: number
 }
