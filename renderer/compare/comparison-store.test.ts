@@ -217,9 +217,9 @@ test('lists the schedule settings that differ between two runs', () => {
   expect(scheduleDifferences(baseline, createRequest('pattern'))).toEqual([])
   const other = { ...createRequest('naive', 2), scenario: 'calm', knobs: { rate: 2 } }
   expect(scheduleDifferences(baseline, other)).toEqual([
-    'another scenario',
-    'another seed',
-    'other knobs',
+    'a different scenario',
+    'a different seed',
+    'different parameters',
   ])
   expect(scheduleDifferences(baseline, { ...baseline, withoutScenarioFaults: true })).toEqual([
     'other faults',

@@ -13,7 +13,7 @@ const executing: Executing = {
 
 test('marks a footnote only if the lesson refers to it', () => {
   expect(marksOf('order.ts', source, new Set([1]), null)).toEqual([
-    { line: 2, kind: 'footnote', hover: '[1] in the note' },
+    { line: 2, kind: 'footnote', hover: '[1] in the lesson' },
   ])
 })
 

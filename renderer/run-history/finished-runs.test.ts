@@ -202,15 +202,15 @@ test('summarizes check results and their changes from the parent', () => {
     held.map((passed, at) => {
       return { name: `c${at}`, kind: 'always' as const, judged: true, held: passed }
     }) as never[]
-  expect(verdictText(checks(true, true))).toBe('2 held')
-  expect(verdictText(checks(true, false))).toBe('1 held, 1 failed')
+  expect(verdictText(checks(true, true))).toBe('2 passed')
+  expect(verdictText(checks(true, false))).toBe('1 passed, 1 failed')
   expect(verdictText(checks())).toBe('no checks')
   // A `sometimes` check that was not observed is not a failure, because it may apply to another
   // scenario.
   const rare = { name: 'rare', kind: 'sometimes', judged: true, held: false }
   const open = { name: 'open', kind: 'always', judged: false, held: false }
-  expect(verdictText([...checks(true), rare] as never)).toBe('1 held, 1 unseen')
-  expect(verdictText([...checks(true), open] as never)).toBe('1 held, 1 not judged')
+  expect(verdictText([...checks(true), rare] as never)).toBe('1 passed, 1 not observed')
+  expect(verdictText([...checks(true), open] as never)).toBe('1 passed, 1 not evaluated')
   expect(changedChecks(checks(true, false, true), checks(true, true, false))).toEqual({
     nowHeld: ['c2'],
     nowFailed: ['c1'],

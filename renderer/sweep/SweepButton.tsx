@@ -20,7 +20,7 @@ export function SearchButton() {
       onClick={() => viewStore.set({ dialog: 'search' })}
     >
       {t('search.searchForWhatBreaks')}
-      {phase === 'searching' && <b className="num">{percent} %</b>}
+      {phase === 'searching' && <b className="num">{percent}%</b>}
     </Button>
   )
 }

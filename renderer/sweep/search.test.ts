@@ -14,7 +14,9 @@ test("omits the run's faults from a sweep, except in seeds mode", () => {
 
 test('reports nothing about checks if the sweep stopped before a run finished', () => {
   const stopped = { schedules: 0, error: { code: 'stopped', message: '' } }
-  expect(resultText('seeds', stopped as never)).toEqual(['Stopped before the first run was over.'])
+  expect(resultText('seeds', stopped as never)).toEqual([
+    'The search stopped before the first run finished.',
+  ])
 })
 
 test('treats findings as current until the code or a knob changes', () => {

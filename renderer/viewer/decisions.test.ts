@@ -134,10 +134,10 @@ test('builds charts for rates, client latency, queues, and every lab metric', ()
   )
   expect(charts.map(({ title, unit }) => `${title} (${unit})`)).toEqual([
     'Outbox (rows)',
-    'Sent (in total)',
+    'Sent (total)',
     'Throughput (1/s)',
     'Latency of shop.placeOrder (ms)',
-    'Under way and waiting (messages)',
+    'In flight and queued (messages)',
   ])
   const [, sent, throughput, latency] = charts
   expect(sent!.lines[0]!.points.map(({ value }) => value)).toEqual([1, 2])

@@ -98,7 +98,7 @@ test('conflicts: a custom lab follows an external editor', async ({ context, orr
   }
   await panes.show('Sources')
   await page.getByRole('button', { name: 'Copy this lab' }).click()
-  await expect(page.getByRole('heading', { name: /, my way$/, level: 1 })).toBeVisible({
+  await expect(page.getByRole('heading', { name: / \(copy\)$/, level: 1 })).toBeVisible({
     timeout: 90_000,
   })
   await panes.choose('show pattern')

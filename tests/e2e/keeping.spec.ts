@@ -65,11 +65,13 @@ test('opens read-only if the data folder is not writable', async ({ context, orr
   await panes.opened()
   const findNotice = (text: string) => page.locator('.notice').filter({ hasText: text })
   await expect(
-    findNotice(`Nothing can be saved in ${data}: what should be its folder`),
+    findNotice(`Nothing can be saved in ${data}: a part of its path is not a folder`),
   ).toBeVisible()
   await panes.lines.click()
   await page.keyboard.insertText('// mine\n')
-  await expect(findNotice('shop.ts could not be saved: what should be its folder is')).toBeVisible()
+  await expect(
+    findNotice('shop.ts could not be saved: a part of its path is not a folder'),
+  ).toBeVisible()
   await expect(panes.status).toContainText('Not saved')
   // The main process still has the edit, and it also warns windows that open later.
   await page.reload()

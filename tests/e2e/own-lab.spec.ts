@@ -51,7 +51,7 @@ test('edits a custom lab, reports an error in it, and adds a service', async ({
     await expect(page.getByRole('heading', { name: 'Retry' })).toBeVisible({ timeout: 90_000 })
     await page.getByRole('tab', { name: 'Sources' }).click()
     await page.getByRole('button', { name: 'Copy this lab' }).click()
-    const title = page.getByRole('heading', { name: 'Retry, my way', level: 1 })
+    const title = page.getByRole('heading', { name: 'Retry (copy)', level: 1 })
     // The copy must be evaluated first, and on the first start so must all other labs.
     await expect(title).toBeVisible({ timeout: 90_000 })
     await panes.choose('show mine')

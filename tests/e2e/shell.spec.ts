@@ -19,7 +19,7 @@ test('runs a lab and restores an edit after a restart', async () => {
 
   await test.step('a lab runs', async () => {
     await panes.pick('transactional-outbox')
-    await page.getByRole('button', { name: 'Skip' }).click()
+    await page.getByRole('button', { name: 'Skip', exact: true }).click()
     await panes.variant('pattern')
     await page.keyboard.press('ControlOrMeta+Enter')
     await panes.finished()

@@ -9,7 +9,7 @@ test('shows query results for the selected event and updates them with the timel
   const page = await context.newPage()
   await page.goto(`${await orrery.start()}#transactional-outbox`)
   const panes = new Panes(page)
-  await page.getByRole('button', { name: 'Skip' }).click()
+  await page.getByRole('button', { name: 'Skip', exact: true }).click()
   await panes.variant('pattern')
   await expect(panes.lines).toContainText('outbox')
   await page.keyboard.press('ControlOrMeta+Enter')
@@ -54,7 +54,7 @@ test('shows query results for the selected event and updates them with the timel
 
   await field.fill('delete from orders')
   await field.press('ControlOrMeta+Enter')
-  await expect(page.locator('.sql-problem')).toContainText('Only reading is possible here')
+  await expect(page.locator('.sql-problem')).toContainText('Queries are read-only')
 
   await page.getByRole('combobox', { name: 'Database' }).click()
   await page.getByRole('option', { name: 'The whole run' }).click()

@@ -39,7 +39,7 @@ for (const theme of ['dark', 'light'] as const) {
 async function openLab(panes: Panes): Promise<void> {
   const { page, note } = panes
   await panes.pick('transactional-outbox')
-  await page.getByRole('button', { name: 'Skip' }).click()
+  await page.getByRole('button', { name: 'Skip', exact: true }).click()
   await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
   await expect(note).toContainText('no transaction spans')
   await expect(page.getByRole('button', { name: 'File: order.ts' })).toBeVisible()
