@@ -222,6 +222,6 @@ test('lists the schedule settings that differ between two runs', () => {
     'different parameters',
   ])
   expect(scheduleDifferences(baseline, { ...baseline, withoutScenarioFaults: true })).toEqual([
-    'other faults',
+    'different faults',
   ])
 })
