@@ -218,11 +218,11 @@ test('lists the schedule settings that differ between two runs', () => {
   expect(listScheduleDifferences(baseline, createRequest('pattern'))).toEqual([])
   const other = { ...createRequest('naive', 2), scenario: 'calm', knobs: { rate: 2 } }
   expect(listScheduleDifferences(baseline, other)).toEqual([
-    'another scenario',
-    'another seed',
-    'other knobs',
+    'a different scenario',
+    'a different seed',
+    'different parameters',
   ])
   expect(listScheduleDifferences(baseline, { ...baseline, withoutScenarioFaults: true })).toEqual([
-    'other faults',
+    'different faults',
   ])
 })

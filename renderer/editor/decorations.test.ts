@@ -18,7 +18,7 @@ const executing: ExecutionPosition = {
 
 test('marks a footnote only if the lesson refers to it', () => {
   expect(computeLineMarks('order.ts', source, new Set([1]), null)).toEqual([
-    { line: 2, kind: 'footnote', hover: '[1] in the note' },
+    { line: 2, kind: 'footnote', hover: '[1] in the lesson' },
   ])
 })
 

@@ -15,7 +15,7 @@ test("omits the run's faults from a sweep, except in seeds mode", () => {
 test('reports nothing about checks if the sweep stopped before a run finished', () => {
   const stopped = { schedules: 0, error: { code: 'stopped', message: '' } }
   expect(formatSweepSummary('seeds', stopped as never)).toEqual([
-    'Stopped before the first run was over.',
+    'The search stopped before the first run finished.',
   ])
 })
 
