@@ -67,9 +67,9 @@ test('reports every problem of every lab with its location', () => {
     ok: false,
     problems: [
       'one: cards.md is missing.',
-      'two/note.md: the note does not begin with front matter between two --- lines.',
-      'glossary.md: there is text before the first "## term".',
-      'glossary.md: there is no "## term".',
+      'two/note.md: the lesson must begin with front matter between two --- lines.',
+      'glossary.md: there is text before the first "## term" heading. Remove it or move it below a heading.',
+      'glossary.md: the file has no "## term" heading. Add at least one.',
     ],
   })
 })

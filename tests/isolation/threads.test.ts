@@ -100,7 +100,7 @@ const threadCases: readonly ThreadCase[] = [
   // Migration discovery already encounters this hang, before the threads start.
   reuseCase('a catastrophic regular expression at the top level'),
   reuseCase('an endless recursive query', {
-    says: /^The database of target did not come back from the statement at target\.ts:5/,
+    says: /^The database of target hung in the statement at target\.ts:5/,
   }),
   {
     name: 'an array that doubles indefinitely',

@@ -60,15 +60,15 @@ test("requeues a consumer's messages as soon as a long partition breaks its conn
     result.text('partition', 'heal', 'disconnect', 'connect', 'requeue', 'deliver', 'ack'),
   ).toMatchInlineSnapshot(`
     "
-    0.013 000 s  worker#1  deliver  ← broker jobs 1
-    0.100 000 s  worker#1  partition → broker worker#1 – broker
-    3.100 000 s  worker#1  disconnect · broker nothing got through for 3 s
-    3.100 000 s  broker    requeue  · worker#1 jobs taken back: its connection broke
-    3.101 000 s  worker#2  deliver  ← broker jobs attempt 2, 1
-    4.013 000 s  worker#1  ack      → broker jobs too late: the broker has taken it back
-    5.000 000 s  worker#1  heal     → broker worker#1 – broker
-    5.000 000 s  worker#1  connect  · broker connected
-    7.101 000 s  worker#2  ack      → broker jobs acknowledged
+    13.000 ms  worker#1  deliver  ← broker jobs 1
+    100.000 ms  worker#1  partition → broker worker#1 – broker
+    3100.000 ms  worker#1  disconnect · broker nothing got through for 3 s
+    3100.000 ms  broker    requeue  · worker#1 jobs requeued: its connection broke
+    3101.000 ms  worker#2  deliver  ← broker jobs attempt 2, 1
+    4013.000 ms  worker#1  ack      → broker jobs too late: the broker has taken it back
+    5000.000 ms  worker#1  heal     → broker worker#1 – broker
+    5000.000 ms  worker#1  connect  · broker connected
+    7101.000 ms  worker#2  ack      → broker jobs acknowledged
     "
   `)
 })
@@ -186,10 +186,10 @@ test('records a drop event for each message lost with a broken connection', asyn
   })
   expect(result.text('drop', 'accept')).toMatchInlineSnapshot(`
     "
-    0.012 000 s  broker   accept   ← sender jobs 1
-    3.005 000 s  store    drop     → web get its connection broke
-    3.015 000 s  sender   drop     → broker jobs its connection broke
-    3.200 000 s  web      drop     → store get its sender died before it got through
+    12.000 ms  broker   accept   ← sender jobs 1
+    3005.000 ms  store    drop     → web get its connection broke
+    3015.000 ms  sender   drop     → broker jobs its connection broke
+    3200.000 ms  web      drop     → store get its sender died before it got through
     "
   `)
 })
@@ -240,16 +240,16 @@ test("requeues all of a channel's deliveries when one acknowledgement times out"
   })
   expect(result.text('deliver', 'requeue', 'ack')).toMatchInlineSnapshot(`
     "
-    0.053 000 s  worker   deliver  ← broker jobs 1
-    0.103 000 s  worker   deliver  ← broker jobs 2
-    0.152 000 s  broker   requeue  · worker jobs taken back: it was not acknowledged in time
-    0.152 000 s  broker   requeue  · worker jobs taken back: its channel was closed: another was not acknowledged in time
-    0.153 000 s  worker   deliver  ← broker jobs attempt 2, 1
-    0.153 000 s  worker   deliver  ← broker jobs attempt 2, 2
-    0.163 000 s  worker   ack      → broker jobs acknowledged
-    0.163 000 s  worker   ack      → broker jobs acknowledged
-    0.203 000 s  worker   ack      → broker jobs too late: the broker has taken it back
-    0.253 000 s  worker   ack      → broker jobs too late: the broker has taken it back
+    53.000 ms  worker   deliver  ← broker jobs 1
+    103.000 ms  worker   deliver  ← broker jobs 2
+    152.000 ms  broker   requeue  · worker jobs requeued: it was not acknowledged in time
+    152.000 ms  broker   requeue  · worker jobs requeued: its channel was closed: another was not acknowledged in time
+    153.000 ms  worker   deliver  ← broker jobs attempt 2, 1
+    153.000 ms  worker   deliver  ← broker jobs attempt 2, 2
+    163.000 ms  worker   ack      → broker jobs acknowledged
+    163.000 ms  worker   ack      → broker jobs acknowledged
+    203.000 ms  worker   ack      → broker jobs too late: the broker has taken it back
+    253.000 ms  worker   ack      → broker jobs too late: the broker has taken it back
     "
   `)
 })

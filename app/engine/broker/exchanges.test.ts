@@ -28,24 +28,24 @@ test('copies a message only to queues with a matching binding', async () => {
   })
   expect(result.text()).toMatchInlineSnapshot(`
     "
-    0.000 000 s  shop     declare  · broker events exchange of type topic
-    0.000 000 s  books    declare  · broker events exchange of type topic
-    0.000 000 s  books    declare  · broker invoices queue
-    0.000 000 s  books    declare  · broker invoices gets 'order.*' from events
-    0.010 000 s  clients  arrive   → shop send { key: 'order.created' }
-    0.010 000 s  shop     publish  → broker events 'order.created'
-    0.011 000 s  broker   accept   ← shop events 'order.created', key order.created
-    0.011 000 s  broker   route    invoices gets a copy
-    0.012 000 s  books    deliver  ← broker invoices 'order.created'
-    0.012 000 s  books    log      order.created
-    0.012 000 s  books    ack      → broker invoices acknowledged
-    0.012 000 s  shop     confirm  ← broker events the broker has it
-    0.012 000 s  shop     reply    → clients send
-    0.020 000 s  clients  arrive   → shop send { key: 'order.created.eu' }
-    0.020 000 s  shop     publish  → broker events 'order.created.eu'
-    0.021 000 s  broker   accept   ← shop events 'order.created.eu', key order.created.eu
-    0.022 000 s  shop     confirm  ← broker events the broker has it
-    0.022 000 s  shop     reply    → clients send
+    0.000 ms  shop     declare  · broker events exchange of type topic
+    0.000 ms  books    declare  · broker events exchange of type topic
+    0.000 ms  books    declare  · broker invoices queue
+    0.000 ms  books    declare  · broker invoices receives 'order.*' from events
+    10.000 ms  clients  arrive   → shop send { key: 'order.created' }
+    10.000 ms  shop     publish  → broker events 'order.created'
+    11.000 ms  broker   accept   ← shop events 'order.created', key order.created
+    11.000 ms  broker   route    invoices routed to the queue
+    12.000 ms  books    deliver  ← broker invoices 'order.created'
+    12.000 ms  books    log      order.created
+    12.000 ms  books    ack      → broker invoices acknowledged
+    12.000 ms  shop     confirm  ← broker events confirmed by the broker
+    12.000 ms  shop     reply    → clients send
+    20.000 ms  clients  arrive   → shop send { key: 'order.created.eu' }
+    20.000 ms  shop     publish  → broker events 'order.created.eu'
+    21.000 ms  broker   accept   ← shop events 'order.created.eu', key order.created.eu
+    22.000 ms  shop     confirm  ← broker events confirmed by the broker
+    22.000 ms  shop     reply    → clients send
     "
   `)
 })
@@ -156,10 +156,10 @@ test('keeps durable state and repeats declarations after a broker crash', async 
   `)
   expect(result.text('crash', 'disconnect', 'restart', 'connect')).toMatchInlineSnapshot(`
     "
-    0.010 000 s  broker   crash    at 10 ms
-    0.010 000 s  shop     disconnect · broker the broker died
-    0.020 000 s  broker   restart  what is durable is there again
-    0.020 000 s  shop     connect  · broker connected
+    10.000 ms  broker   crash    at 10 ms
+    10.000 ms  shop     disconnect · broker the broker died
+    20.000 ms  broker   restart  what is durable is there again
+    20.000 ms  shop     connect  · broker connected
     "
   `)
   const later = await runTestSimulation({

@@ -37,34 +37,34 @@ test('preserves the order of each key and assigns each partition to one group me
   })
   expect(result.text('route', 'deliver', 'offset', 'assign')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  reader#1  assign   · broker moves/reader[0] reads on from record 0
-    0.000 000 s  reader#1  assign   · broker moves/reader[1] reads on from record 0
-    0.000 000 s  reader#1  assign   · broker moves/reader[2] reads on from record 0
-    0.000 000 s  reader#2  assign   · broker moves/reader[2] reads on from record 0
-    0.010 000 s  broker    route    moves[0] has it as record 0
-    0.010 000 s  reader#1  deliver  ← broker moves 1
-    0.014 000 s  broker    offset   moves/reader[0] goes on at record 1
-    0.020 000 s  broker    route    moves[2] has it as record 0
-    0.020 000 s  reader#2  deliver  ← broker moves 2
-    0.024 000 s  broker    offset   moves/reader[2] goes on at record 1
-    0.030 000 s  broker    route    moves[2] has it as record 1
-    0.030 000 s  reader#2  deliver  ← broker moves 3
-    0.034 000 s  broker    offset   moves/reader[2] goes on at record 2
-    0.040 000 s  broker    route    moves[2] has it as record 2
-    0.040 000 s  reader#2  deliver  ← broker moves 4
-    0.044 000 s  broker    offset   moves/reader[2] goes on at record 3
-    0.050 000 s  broker    route    moves[0] has it as record 1
-    0.050 000 s  reader#1  deliver  ← broker moves 5
-    0.054 000 s  broker    offset   moves/reader[0] goes on at record 2
-    0.060 000 s  broker    route    moves[2] has it as record 3
-    0.060 000 s  reader#2  deliver  ← broker moves 6
-    0.064 000 s  broker    offset   moves/reader[2] goes on at record 4
-    0.070 000 s  broker    route    moves[2] has it as record 4
-    0.070 000 s  reader#2  deliver  ← broker moves 7
-    0.074 000 s  broker    offset   moves/reader[2] goes on at record 5
-    0.080 000 s  broker    route    moves[2] has it as record 5
-    0.080 000 s  reader#2  deliver  ← broker moves 8
-    0.084 000 s  broker    offset   moves/reader[2] goes on at record 6
+    0.000 ms  reader#1  assign   · broker moves/reader[0] reads from offset 0
+    0.000 ms  reader#1  assign   · broker moves/reader[1] reads from offset 0
+    0.000 ms  reader#1  assign   · broker moves/reader[2] reads from offset 0
+    0.000 ms  reader#2  assign   · broker moves/reader[2] reads from offset 0
+    10.000 ms  broker    route    moves[0] appended at offset 0
+    10.000 ms  reader#1  deliver  ← broker moves 1
+    14.000 ms  broker    offset   moves/reader[0] offset advanced to 1
+    20.000 ms  broker    route    moves[2] appended at offset 0
+    20.000 ms  reader#2  deliver  ← broker moves 2
+    24.000 ms  broker    offset   moves/reader[2] offset advanced to 1
+    30.000 ms  broker    route    moves[2] appended at offset 1
+    30.000 ms  reader#2  deliver  ← broker moves 3
+    34.000 ms  broker    offset   moves/reader[2] offset advanced to 2
+    40.000 ms  broker    route    moves[2] appended at offset 2
+    40.000 ms  reader#2  deliver  ← broker moves 4
+    44.000 ms  broker    offset   moves/reader[2] offset advanced to 3
+    50.000 ms  broker    route    moves[0] appended at offset 1
+    50.000 ms  reader#1  deliver  ← broker moves 5
+    54.000 ms  broker    offset   moves/reader[0] offset advanced to 2
+    60.000 ms  broker    route    moves[2] appended at offset 3
+    60.000 ms  reader#2  deliver  ← broker moves 6
+    64.000 ms  broker    offset   moves/reader[2] offset advanced to 4
+    70.000 ms  broker    route    moves[2] appended at offset 4
+    70.000 ms  reader#2  deliver  ← broker moves 7
+    74.000 ms  broker    offset   moves/reader[2] offset advanced to 5
+    80.000 ms  broker    route    moves[2] appended at offset 5
+    80.000 ms  reader#2  deliver  ← broker moves 8
+    84.000 ms  broker    offset   moves/reader[2] offset advanced to 6
     "
   `)
 })
@@ -104,19 +104,19 @@ test('starts a new group at the oldest retained record or at the end of the log'
   `)
   expect(truncated.text('offset')).toMatchInlineSnapshot(`
     "
-    0.080 000 s  broker   offset   moves[0] begins at record 1 now
-    0.090 000 s  broker   offset   moves[2] begins at record 1 now
-    0.100 000 s  broker   offset   moves[2] begins at record 2 now
-    0.100 000 s  broker   offset   moves/first[2] goes on at record 2
-    0.100 000 s  broker   offset   moves/first[0] goes on at record 2
-    0.100 000 s  broker   offset   moves/first[2] goes on at record 3
-    0.100 000 s  broker   offset   moves/first[2] goes on at record 4
-    0.110 000 s  broker   offset   moves[2] begins at record 3 now
-    0.120 000 s  broker   offset   moves[0] begins at record 2 now
-    0.130 000 s  broker   offset   moves[2] begins at record 4 now
-    0.160 000 s  broker   offset   moves/first[0] goes on at record 3
-    0.160 000 s  broker   offset   moves/last[0] goes on at record 3
-    0.230 000 s  broker   offset   moves[0] begins at record 3 now
+    80.000 ms  broker   offset   moves[0] now starts at offset 1
+    90.000 ms  broker   offset   moves[2] now starts at offset 1
+    100.000 ms  broker   offset   moves[2] now starts at offset 2
+    100.000 ms  broker   offset   moves/first[2] offset advanced to 2
+    100.000 ms  broker   offset   moves/first[0] offset advanced to 2
+    100.000 ms  broker   offset   moves/first[2] offset advanced to 3
+    100.000 ms  broker   offset   moves/first[2] offset advanced to 4
+    110.000 ms  broker   offset   moves[2] now starts at offset 3
+    120.000 ms  broker   offset   moves[0] now starts at offset 2
+    130.000 ms  broker   offset   moves[2] now starts at offset 4
+    160.000 ms  broker   offset   moves/first[0] offset advanced to 3
+    160.000 ms  broker   offset   moves/last[0] offset advanced to 3
+    230.000 ms  broker   offset   moves[0] now starts at offset 3
     "
   `)
 })
@@ -130,14 +130,14 @@ test('reassigns partitions when a reader crashes and when another joins', async 
   })
   expect(result.text('assign', 'crash', 'requeue')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  reader#1  assign   · broker moves/reader[0] reads on from record 0
-    0.000 000 s  reader#1  assign   · broker moves/reader[1] reads on from record 0
-    0.000 000 s  reader#1  assign   · broker moves/reader[2] reads on from record 0
-    0.000 000 s  reader#2  assign   · broker moves/reader[2] reads on from record 0
-    0.032 000 s  reader#1  crash    at 32 ms
-    0.032 000 s  reader#2  assign   · broker moves/reader[0] reads on from record 1
-    0.032 000 s  reader#2  assign   · broker moves/reader[1] reads on from record 0
-    0.070 000 s  reader#3  assign   · broker moves/reader[2] reads on from record 4
+    0.000 ms  reader#1  assign   · broker moves/reader[0] reads from offset 0
+    0.000 ms  reader#1  assign   · broker moves/reader[1] reads from offset 0
+    0.000 ms  reader#1  assign   · broker moves/reader[2] reads from offset 0
+    0.000 ms  reader#2  assign   · broker moves/reader[2] reads from offset 0
+    32.000 ms  reader#1  crash    at 32 ms
+    32.000 ms  reader#2  assign   · broker moves/reader[0] reads from offset 1
+    32.000 ms  reader#2  assign   · broker moves/reader[1] reads from offset 0
+    70.000 ms  reader#3  assign   · broker moves/reader[2] reads from offset 4
     "
   `)
   const read = result.logged.map((line) => Number(line.split(' ')[2]))

@@ -25,17 +25,17 @@ test('resolves publish when the broker accepts the message and acknowledges afte
   })
   expect(result.text()).toMatchInlineSnapshot(`
     "
-    0.010 000 s  clients  arrive   → shop buy { n: 1 }
-    0.010 000 s  shop     publish  → broker bought { id: 1 }
-    0.011 000 s  broker   accept   ← shop bought { id: 1 }, key k
-    0.012 000 s  mail     deliver  ← broker bought { id: 1 }
-    0.012 000 s  mail     sleep    3 ms
-    0.012 000 s  shop     confirm  ← broker bought the broker has it
-    0.012 000 s  shop     log      told
-    0.012 000 s  shop     reply    → clients buy
-    0.015 000 s  mail     wake
-    0.015 000 s  mail     log      [1,"m-1","k",1,11]
-    0.015 000 s  mail     ack      → broker bought acknowledged
+    10.000 ms  clients  arrive   → shop buy { n: 1 }
+    10.000 ms  shop     publish  → broker bought { id: 1 }
+    11.000 ms  broker   accept   ← shop bought { id: 1 }, key k
+    12.000 ms  mail     deliver  ← broker bought { id: 1 }
+    12.000 ms  mail     sleep    3 ms
+    12.000 ms  shop     confirm  ← broker bought confirmed by the broker
+    12.000 ms  shop     log      told
+    12.000 ms  shop     reply    → clients buy
+    15.000 ms  mail     wake
+    15.000 ms  mail     log      [1,"m-1","k",1,11]
+    15.000 ms  mail     ack      → broker bought acknowledged
     "
   `)
   expect(result.logged).toMatchInlineSnapshot(`
@@ -70,12 +70,12 @@ test('redelivers a message to the restarted instance when its consumer crashes',
   })
   expect(result.text('deliver', 'crash', 'requeue', 'restart', 'ack')).toMatchInlineSnapshot(`
     "
-    0.002 000 s  stock    deliver  ← broker orders 7
-    0.005 000 s  stock    crash    at 5 ms
-    0.006 000 s  broker   requeue  · stock orders taken back: its consumer died
-    0.025 000 s  stock    restart  memory empty, database kept
-    0.026 000 s  stock    deliver  ← broker orders attempt 2, 7
-    0.036 000 s  stock    ack      → broker orders acknowledged
+    2.000 ms  stock    deliver  ← broker orders 7
+    5.000 ms  stock    crash    at 5 ms
+    6.000 ms  broker   requeue  · stock orders requeued: its consumer died
+    25.000 ms  stock    restart  memory empty, database kept
+    26.000 ms  stock    deliver  ← broker orders attempt 2, 7
+    36.000 ms  stock    ack      → broker orders acknowledged
     "
   `)
   expect(result.logged).toEqual(['36 7 packed at attempt 2'])
@@ -114,7 +114,7 @@ test('preserves queue order when a handler throws', async () => {
   `)
   expect(result.text('deadLetter')).toMatchInlineSnapshot(`
     "
-    0.200 000 s  broker   deadLetter · stock orders put aside: delivered 3 times: never
+    200.000 ms  broker   deadLetter · stock orders dead-lettered: delivered 3 times: never
     "
   `)
 })

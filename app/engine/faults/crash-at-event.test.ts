@@ -91,13 +91,13 @@ test('runs no more code after the crash but delivers a message that was already 
   const cut = await runTestSimulation({ ...setup, faults: [crash('shop').afterEvent(send)] })
   expect(cut.text()).toMatchInlineSnapshot(`
     "
-    0.000 000 s  clients  arrive   → shop buy { n: 1 }
-    0.000 000 s  shop     send     → bank pay
-    0.000 000 s  shop     crash    right after event 4
-    0.000 000 s  bank     receive  ← shop pay
-    0.000 000 s  bank     log      paid
-    0.000 000 s  bank     reply    → shop pay
-    0.000 000 s  clients  reject   ← shop buy lost: shop crashed: connection lost
+    0.000 ms  clients  arrive   → shop buy { n: 1 }
+    0.000 ms  shop     send     → bank pay
+    0.000 ms  shop     crash    right after event 4
+    0.000 ms  bank     receive  ← shop pay
+    0.000 ms  bank     log      paid
+    0.000 ms  bank     reply    → shop pay
+    0.000 ms  clients  reject   ← shop buy lost: shop crashed: connection lost
     "
   `)
 })
@@ -129,12 +129,12 @@ test('crashes an instance that starts at the row and ignores one that is already
   )
   expect(await after(restartRow!)).toMatchInlineSnapshot(`
     "
-    0.000 000 s  store   log      born
-    0.005 000 s  store   crash    at 5 ms
-    0.015 000 s  store   restart  memory empty, database kept
-    0.015 000 s  store   crash    right after event 4
-    0.025 000 s  store   restart  memory empty, database kept
-    0.025 000 s  store   log      born
+    0.000 ms  store   log      born
+    5.000 ms  store   crash    at 5 ms
+    15.000 ms  store   restart  memory empty, database kept
+    15.000 ms  store   crash    right after event 4
+    25.000 ms  store   restart  memory empty, database kept
+    25.000 ms  store   log      born
     "
   `)
 })
@@ -146,8 +146,8 @@ test('crashes all replicas of a service and ignores a row that is never reached'
   const both = await runTestSimulation({ ...setup, faults: [crash('store').afterEvent(2)] })
   expect(both.text('crash')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  store#1  crash    right after event 2
-    0.000 000 s  store#2  crash    right after event 2
+    0.000 ms  store#1  crash    right after event 2
+    0.000 ms  store#2  crash    right after event 2
     "
   `)
   const none = await runTestSimulation({ ...setup, faults: [crash('store').afterEvent(2_000)] })

@@ -33,9 +33,9 @@ test('runs no continuation, catch block, finally block, or timer after a crash',
   expect(result.logged).toEqual(['15 every', '15 interval'])
   expect(result.text('crash', 'wake', 'reject')).toMatchInlineSnapshot(`
     "
-    0.019 000 s  store    crash    at 19 ms
-    0.019 000 s  clients  reject   ← store get lost: store crashed: connection lost after 19 ms
-    0.019 000 s  clients  reject   ← store chain lost: store crashed: connection lost after 19 ms
+    19.000 ms  store    crash    at 19 ms
+    19.000 ms  clients  reject   ← store get lost: store crashed: connection lost after 19 ms
+    19.000 ms  clients  reject   ← store chain lost: store crashed: connection lost after 19 ms
     "
   `)
 })
@@ -96,13 +96,13 @@ test('ignores a crash while the instance is down and supports restart faults', a
   })
   expect(result.text('crash', 'restart', 'log')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  store   log      born
-    0.010 000 s  store   crash    at 10 ms
-    0.030 000 s  store   restart  memory empty, database kept
-    0.030 000 s  store   log      born
-    0.050 000 s  store   crash    at 50 ms
-    0.055 000 s  store   restart  memory empty, database kept
-    0.055 000 s  store   log      born
+    0.000 ms  store   log      born
+    10.000 ms  store   crash    at 10 ms
+    30.000 ms  store   restart  memory empty, database kept
+    30.000 ms  store   log      born
+    50.000 ms  store   crash    at 50 ms
+    55.000 ms  store   restart  memory empty, database kept
+    55.000 ms  store   log      born
     "
   `)
 })
@@ -200,11 +200,11 @@ test('ends the run if the first startup throws and crashes the instance if a lat
   expect(bootCount).toBe(3)
   expect(later.text('crash', 'restart', 'uncaught')).toMatchInlineSnapshot(`
     "
-    0.005 000 s  store   crash    at 5 ms
-    0.015 000 s  store   restart  memory empty, database kept
-    0.015 000 s  store   uncaught Error: disk full
-    0.015 000 s  store   crash    its start failed: Error: disk full
-    0.025 000 s  store   restart  memory empty, database kept
+    5.000 ms  store   crash    at 5 ms
+    15.000 ms  store   restart  memory empty, database kept
+    15.000 ms  store   uncaught Error: disk full
+    15.000 ms  store   crash    its start failed: Error: disk full
+    25.000 ms  store   restart  memory empty, database kept
     "
   `)
 })

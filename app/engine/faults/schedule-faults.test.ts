@@ -19,15 +19,15 @@ test('runs the events that were due during a pause in order after it ends', asyn
   })
   expect(result.text('pause', 'unpause', 'log')).toMatchInlineSnapshot(`
     "
-    0.010 000 s  store    log      1 in
-    0.012 000 s  store    pause
-    0.040 000 s  store    unpause
-    0.040 000 s  store    log      1 out
-    0.040 000 s  store    log      timer
-    0.040 000 s  store    log      2 in
-    0.040 000 s  store    log      3 in
-    0.044 000 s  store    log      2 out
-    0.044 000 s  store    log      3 out
+    10.000 ms  store    log      1 in
+    12.000 ms  store    pause
+    40.000 ms  store    unpause
+    40.000 ms  store    log      1 out
+    40.000 ms  store    log      timer
+    40.000 ms  store    log      2 in
+    40.000 ms  store    log      3 in
+    44.000 ms  store    log      2 out
+    44.000 ms  store    log      3 out
     "
   `)
 })
@@ -44,11 +44,11 @@ test('ends overlapping pauses with the last one and does not pause a restarted i
   })
   expect(result.text('pause', 'unpause', 'crash', 'restart')).toMatchInlineSnapshot(`
     "
-    0.010 000 s  store   pause
-    0.040 000 s  store   unpause
-    0.050 000 s  store   pause
-    0.055 000 s  store   crash    at 55 ms
-    0.060 000 s  store   restart  memory empty, database kept
+    10.000 ms  store   pause
+    40.000 ms  store   unpause
+    50.000 ms  store   pause
+    55.000 ms  store   crash    at 55 ms
+    60.000 ms  store   restart  memory empty, database kept
     "
   `)
 })
@@ -86,14 +86,14 @@ test('crashes all replicas for a service name and one replica for an instance na
   }
   expect(await runCrash('store')).toMatchInlineSnapshot(`
     "
-    0.005 000 s  store#1  crash    at 5 ms
-    0.005 000 s  store#2  crash    at 5 ms
-    0.005 000 s  store#3  crash    at 5 ms
+    5.000 ms  store#1  crash    at 5 ms
+    5.000 ms  store#2  crash    at 5 ms
+    5.000 ms  store#3  crash    at 5 ms
     "
   `)
   expect(await runCrash('store#2')).toMatchInlineSnapshot(`
     "
-    0.005 000 s  store#2  crash    at 5 ms
+    5.000 ms  store#2  crash    at 5 ms
     "
   `)
 })
@@ -114,7 +114,7 @@ test('delivers a delayed message late', async () => {
   expect(result.logged).toEqual(['0 1', '30 1'])
   expect(result.text('delay')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  web      delay    → store get fault: delayed by 30 ms
+    0.000 ms  web      delay    → store get fault: delayed by 30 ms
     "
   `)
 })

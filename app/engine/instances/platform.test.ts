@@ -37,12 +37,12 @@ test('starts an instance, routes calls to it, and drains it before stopping it',
   `)
   expect(result.text('launch', 'restart', 'drain', 'stop', 'obeyed')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  scaler    launch   · server#2 takes 50 ms
-    0.050 000 s  server#2  restart  joins
-    0.050 000 s  scaler    obeyed   · server#2 is ready
-    0.060 000 s  scaler    drain    · server#2 has 100 ms to finish
-    0.080 000 s  server#2  stop     it had finished
-    0.080 000 s  scaler    obeyed   · server#2 is gone
+    0.000 ms  scaler    launch   · server#2 takes 50 ms
+    50.000 ms  server#2  restart  joins
+    50.000 ms  scaler    obeyed   · server#2 is ready
+    60.000 ms  scaler    drain    · server#2 has 100 ms to finish
+    80.000 ms  server#2  stop     it had finished
+    80.000 ms  scaler    obeyed   · server#2 is gone
     "
   `)
 })
@@ -93,8 +93,8 @@ test('addresses the first replica by number after a service grows from one repli
   `)
   expect(result.text('crash')).toMatchInlineSnapshot(`
     "
-    0.050 000 s  server    crash    at 50 ms
-    0.060 000 s  server#2  crash    at 60 ms
+    50.000 ms  server    crash    at 50 ms
+    60.000 ms  server#2  crash    at 60 ms
     "
   `)
 })
@@ -176,8 +176,8 @@ test('lets a draining consumer finish its messages without receiving more', asyn
   `)
   expect(result.text('drain', 'stop', 'requeue')).toMatchInlineSnapshot(`
     "
-    0.010 000 s            drain    · worker#1 has 1 s to finish
-    0.030 000 s  worker#1  stop     it had finished
+    10.000 ms            drain    · worker#1 has 1 s to finish
+    30.000 ms  worker#1  stop     it had finished
     "
   `)
 })

@@ -100,10 +100,10 @@ test('drains all microtasks before the next event', async () => {
   })
   expect(result.text('arrive', 'log')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  clients  arrive   → store get { n: 1 }
-    0.000 000 s  store    log      1
-    0.000 000 s  clients  arrive   → store get { n: 2 }
-    0.000 000 s  store    log      2
+    0.000 ms  clients  arrive   → store get { n: 1 }
+    0.000 ms  store    log      1
+    0.000 ms  clients  arrive   → store get { n: 2 }
+    0.000 ms  store    log      2
     "
   `)
 })

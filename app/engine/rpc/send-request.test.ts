@@ -28,16 +28,16 @@ test('carries a request to its handler and the response back over 2 ms links', a
   })
   expect(result.text()).toMatchInlineSnapshot(`
     "
-    0.000 000 s  clients  send     → web page { n: 1 }
-    0.002 000 s  web      receive  ← clients page { n: 1 }
-    0.002 000 s  web      send     → store get { n: 1 }
-    0.004 000 s  store    receive  ← web get { n: 1 }
-    0.004 000 s  store    work     5 ms
-    0.009 000 s  store    worked
-    0.009 000 s  store    reply    → web get 'article 1'
-    0.011 000 s  web      resume   ← store get 'article 1' after 9 ms
-    0.011 000 s  web      reply    → clients page { title: 'article 1' }
-    0.013 000 s  clients  resume   ← web page { title: 'article 1' } after 13 ms
+    0.000 ms  clients  send     → web page { n: 1 }
+    2.000 ms  web      receive  ← clients page { n: 1 }
+    2.000 ms  web      send     → store get { n: 1 }
+    4.000 ms  store    receive  ← web get { n: 1 }
+    4.000 ms  store    work     5 ms
+    9.000 ms  store    worked
+    9.000 ms  store    reply    → web get 'article 1'
+    11.000 ms  web      resume   ← store get 'article 1' after 9 ms
+    11.000 ms  web      reply    → clients page { title: 'article 1' }
+    13.000 ms  clients  resume   ← web page { title: 'article 1' } after 13 ms
     "
   `)
   expect(result.sim.metrics.totals(1_000)['clients.page']).toMatchObject({ count: 1, mean: 13 })
@@ -77,17 +77,17 @@ test('handles calls one at a time in arrival order with a concurrency of 1', asy
   })
   expect(result.text('arrive', 'start', 'sleep', 'reply')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  clients  arrive   → store get { n: 1 }
-    0.000 000 s  store    sleep    10 ms
-    0.000 000 s  clients  arrive   → store get { n: 2 }
-    0.000 000 s  clients  arrive   → store get { n: 3 }
-    0.010 000 s  store    reply    → clients get
-    0.010 000 s  store    start    · clients get begins, waited 10 ms
-    0.010 000 s  store    sleep    10 ms
-    0.020 000 s  store    reply    → clients get
-    0.020 000 s  store    start    · clients get begins, waited 20 ms
-    0.020 000 s  store    sleep    10 ms
-    0.030 000 s  store    reply    → clients get
+    0.000 ms  clients  arrive   → store get { n: 1 }
+    0.000 ms  store    sleep    10 ms
+    0.000 ms  clients  arrive   → store get { n: 2 }
+    0.000 ms  clients  arrive   → store get { n: 3 }
+    10.000 ms  store    reply    → clients get
+    10.000 ms  store    start    · clients get started after waiting 10 ms
+    10.000 ms  store    sleep    10 ms
+    20.000 ms  store    reply    → clients get
+    20.000 ms  store    start    · clients get started after waiting 20 ms
+    20.000 ms  store    sleep    10 ms
+    30.000 ms  store    reply    → clients get
     "
   `)
 })

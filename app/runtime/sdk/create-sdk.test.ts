@@ -118,12 +118,12 @@ test('records each state change with its path and ignores assignments of the sam
   })
   expect(ran.text('state')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  shop     state    orders = []
-    0.000 000 s  shop     state    totals = { open: 0 }
-    0.001 000 s  shop     state    orders.0 = { id: 1 }
-    0.001 000 s  shop     state    orders.0.id = 2
-    0.001 000 s  shop     state    totals.open = 1
-    0.001 000 s  shop     state    totals.open = undefined
+    0.000 ms  shop     state    orders = []
+    0.000 ms  shop     state    totals = { open: 0 }
+    1.000 ms  shop     state    orders.0 = { id: 1 }
+    1.000 ms  shop     state    orders.0.id = 2
+    1.000 ms  shop     state    totals.open = 1
+    1.000 ms  shop     state    totals.open = undefined
     "
   `)
 })
