@@ -5,7 +5,7 @@ export default defineConfig({
   // Tests import lab exercises directly. Elsewhere, only the lab compiler resolves the `orrery`
   // module.
   resolve: {
-    alias: { orrery: fileURLToPath(new URL('tests/engine/lab-words.ts', import.meta.url)) },
+    alias: { orrery: fileURLToPath(new URL('tests/engine/lab-builders.ts', import.meta.url)) },
   },
   test: {
     include: ['{app,workers,main,renderer,bench,tests}/**/*.test.{ts,tsx}'],

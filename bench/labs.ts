@@ -19,7 +19,7 @@ import {
   measureRunWithEventCount,
   readBuiltInLabFiles,
 } from './measure.ts'
-import { recordSqlReplayBaseline } from './statements.ts'
+import { recordSqlReplayBaseline } from './sql-replay-baseline.ts'
 
 const maxTraceRows = 1_000_000
 

@@ -2,12 +2,12 @@
 import type { CompiledModule, CompileResult } from '../app/protocol/compiled-module.ts'
 import { getStatementRange } from './compile/ast.ts'
 import { checkIdentifiers } from './compile/check-names.ts'
+import { instrumentSourceFile } from './compile/instrument.ts'
 import { collectLabExports, extractSdkImports, stripServiceExports } from './compile/modules.ts'
-import { instrumentSourceFile } from './compile/rewrite.ts'
 import { analyzeScopes } from './compile/scopes.ts'
 import { resolveSdkBindings } from './compile/sdk-bindings.ts'
 import { type CompiledFileKind, SourceFile } from './compile/source-file.ts'
-import { createNestingTooDeepProblem, stripTypesAndParse } from './compile/strip.ts'
+import { createNestingTooDeepProblem, stripTypesAndParse } from './compile/strip-types.ts'
 
 /**
  * Compiles a service file to the body of an async function and preserves its line numbers. The

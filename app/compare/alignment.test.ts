@@ -4,7 +4,7 @@ import {
   buildSyntheticTrace,
   type SyntheticHandlerStep,
   type SyntheticRequest,
-} from '../../tests/fixtures/story.ts'
+} from '../../tests/fixtures/synthetic-trace.ts'
 import { parseTestTrace } from '../../tests/fixtures/trace.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { describeEvent } from '../trace/text/describe-event.ts'

@@ -1,5 +1,5 @@
 import type { RunReference } from './link-syntax.ts'
-import type { EventLink } from './resolve-instant.ts'
+import type { EventLink } from './resolve-event-link.ts'
 
 export type MarkdownInline =
   | { readonly kind: 'text'; readonly text: string }

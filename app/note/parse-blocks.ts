@@ -11,7 +11,7 @@ import {
   type MarkdownParseContext,
   withoutGlossaryTerms,
 } from './parse-inline.ts'
-import type { EventLink } from './resolve-instant.ts'
+import type { EventLink } from './resolve-event-link.ts'
 import { LessonRunTracker, type LiveMarkdownBlock } from './run-context.ts'
 
 export type MarkdownBlock =

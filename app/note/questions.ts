@@ -2,7 +2,7 @@
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { ParsedPredictionQuestion } from './parse-blocks.ts'
 import { inlinesToPlainText } from './parse-inline.ts'
-import { resolveEventLink, type TracedRun } from './resolve-instant.ts'
+import { resolveEventLink, type TracedRun } from './resolve-event-link.ts'
 
 /** Returns the last bold text, or all text before the answers if none is bold. */
 export function getQuestionText({ asked }: ParsedPredictionQuestion): string {

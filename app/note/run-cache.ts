@@ -4,7 +4,7 @@ import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
 import type { SqlQueryResult } from '../protocol/sql-query.ts'
 import type { Supervisor } from '../supervisor/supervisor.ts'
 import { TraceReader } from '../trace/reader.ts'
-import type { TracedRun } from './resolve-instant.ts'
+import type { TracedRun } from './resolve-event-link.ts'
 import type { SqlQueryableRun } from './resolve-number.ts'
 import type { ResolvedRun } from './resolve-run.ts'
 

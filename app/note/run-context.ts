@@ -6,7 +6,7 @@ import {
   parseRunReference,
   type RunReference,
 } from './link-syntax.ts'
-import type { EventLink } from './resolve-instant.ts'
+import type { EventLink } from './resolve-event-link.ts'
 
 /**
  * The run in a paragraph's first link also applies to later paragraphs. A run that is named later

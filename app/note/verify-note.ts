@@ -22,7 +22,7 @@ import {
   parseMarkdownBlocks,
 } from './parse-blocks.ts'
 import { inlinesToPlainText } from './parse-inline.ts'
-import { type EventLink, resolveEventLink } from './resolve-instant.ts'
+import { type EventLink, resolveEventLink } from './resolve-event-link.ts'
 import { type FigureQueries, resolveLiveNumber } from './resolve-number.ts'
 import { formatResolvedRun, type ResolvedRun, resolveRunReference } from './resolve-run.ts'
 import type { LessonRunner } from './run-cache.ts'

@@ -4,7 +4,7 @@ import {
   type LazyTableRows,
   type RowsByServiceTable,
   readAllLazyTables,
-} from './embedded/tables.ts'
+} from './embedded/read-tables.ts'
 
 /** A database whose tables can be read unless its backend has terminated. */
 interface Source {

@@ -5,7 +5,7 @@
 
 import { DatabaseActor } from '../postgres/embedded/actor.ts'
 import { findExtensionBundles } from '../postgres/embedded/extensions.ts'
-import type { LazyTableRows, RowsByServiceTable } from '../postgres/embedded/tables.ts'
+import type { LazyTableRows, RowsByServiceTable } from '../postgres/embedded/read-tables.ts'
 import { DbSession as Connection, type DatabaseCostsUs, type DatabaseJob } from '../postgres/job.ts'
 import type { PreparedDatabase, ServiceMigration } from '../postgres/prepared-database.ts'
 import { migrateServer } from '../postgres/server/migrations.ts'
@@ -46,11 +46,11 @@ import {
   resolveScenarioKnobs,
 } from './lab-definition.ts'
 import { countLabLoopIteration, resetLabLoopBudget } from './loop-budget.ts'
-import { hasPerInstanceDatabase, resolveServiceDatabase } from './placement.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
 import { RunSession } from './run-session.ts'
 import { CallError, DatabaseError } from './sdk/errors.ts'
 import { labBuilders } from './sdk/lab-builders.ts'
+import { hasPerInstanceDatabase, resolveServiceDatabase } from './service-resources.ts'
 
 export { evaluateComparisonForSeed, guardHostFunction, leaveLabCode, startMigrationDiscovery }
 

@@ -41,10 +41,14 @@ import {
 import { loadServiceModule } from './load-module.ts'
 import { findErrorSourceLocation } from './locate-error.ts'
 import { resetLabLoopBudget } from './loop-budget.ts'
-import { hasPerInstanceDatabase, resolveServiceCores, resolveServiceDatabase } from './placement.ts'
 import type { RunInputs } from './run-inputs.ts'
 import type { FinishedRunOutcome, RunEvaluationOptions } from './run-outcome.ts'
 import { createSdkBindings } from './sdk/create-sdk.ts'
+import {
+  hasPerInstanceDatabase,
+  resolveServiceCores,
+  resolveServiceDatabase,
+} from './service-resources.ts'
 import { resolveTopicPlans } from './topic-config.ts'
 import { validateRunTargets } from './validate-targets.ts'
 

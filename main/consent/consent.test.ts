@@ -9,7 +9,7 @@ import {
   createFakeLabProcess,
   startTestOrrery,
   type TestOrrery,
-} from '../../tests/fixtures/orrery.ts'
+} from '../../tests/fixtures/test-backend.ts'
 import { type OrreryBackend, startBackend } from '../create-app.ts'
 import { getConsentRecordsPath } from './records.ts'
 

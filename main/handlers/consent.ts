@@ -7,7 +7,7 @@ import { type LabFileMap, resolveVariantFiles } from '../../app/lab/lab-files.ts
 import type { ConsentManager } from '../consent/consent.ts'
 import { hashCodeForConsent } from '../consent/records.ts'
 import { extractLabCode } from '../consent/sources.ts'
-import type { LabRepository } from '../labs/catalogue.ts'
+import type { LabRepository } from '../labs/lab-repository.ts'
 import { type LabService, userVariantId } from '../labs/lab-service.ts'
 
 /** Aligning two files takes memory in proportion to the product of their line counts. */

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
-import { startTestOrrery } from '../../tests/fixtures/orrery.ts'
+import { startTestOrrery } from '../../tests/fixtures/test-backend.ts'
 
 test('allows editing every file of a custom lab and no file of a shipped lab', async () => {
   const orrery = startTestOrrery()

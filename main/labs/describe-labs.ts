@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { createSupervisor } from '../../app/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { resolveInstallPaths } from '../storage/paths.ts'
-import { LabRepository } from './catalogue.ts'
+import { LabRepository } from './lab-repository.ts'
 
 // No run follows, so the lab process does not need to warm up.
 process.env.ORRERY_COLD = '1'

@@ -15,8 +15,8 @@ import type { RunSpec } from '../../app/protocol/run.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import { createConsentError } from '../consent/guard.ts'
 import type { UserFiles } from '../storage/user-files.ts'
-import type { LabDescriptionResult, LabRepository } from './catalogue.ts'
 import type { LoadedLab } from './lab-folders.ts'
+import type { LabDescriptionResult, LabRepository } from './lab-repository.ts'
 
 /** The name of the variant that consists of the user's edited files. */
 export const userVariantId = 'mine'

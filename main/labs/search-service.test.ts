@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
-import { startTestOrrery } from '../../tests/fixtures/orrery.ts'
+import { startTestOrrery } from '../../tests/fixtures/test-backend.ts'
 
 test('finds text that was written after the previous search started', async () => {
   const orrery = startTestOrrery({ 'notes/queue.md': 'Ask Mira on Tuesday.' })

@@ -12,8 +12,8 @@ import {
 import { type SearchDocument, SearchIndex } from '../../app/search/search-index.ts'
 import type { StudyStore } from '../storage/study.ts'
 import type { UserFiles } from '../storage/user-files.ts'
-import type { LabRepository } from './catalogue.ts'
 import type { LoadedLab } from './lab-folders.ts'
+import type { LabRepository } from './lab-repository.ts'
 
 /** How long a search waits for the initial indexing before it returns partial results. */
 const initialIndexWaitMs = 150

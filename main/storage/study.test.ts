@@ -2,8 +2,8 @@ import { setTimeout } from 'node:timers/promises'
 import { expect, test, vi } from 'vitest'
 import { createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
-import { startTestOrrery } from '../../tests/fixtures/orrery.ts'
-import { LabRepository } from '../labs/catalogue.ts'
+import { startTestOrrery } from '../../tests/fixtures/test-backend.ts'
+import { LabRepository } from '../labs/lab-repository.ts'
 
 test('keeps the later of two concurrent answers even if its lab lookup finishes first', async () => {
   const orrery = startTestOrrery()

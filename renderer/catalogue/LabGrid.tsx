@@ -1,5 +1,5 @@
 import type { LabProgress, LabSummary } from '../../app/contract/api.ts'
-import { EmptyState } from '../controls/Empty.tsx'
+import { EmptyState } from '../controls/EmptyState.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { courses, type SourceCourse } from '../../patterns/courses.ts'
-import { SegmentedControl } from '../controls/Segments.tsx'
+import { SegmentedControl } from '../controls/SegmentedControl.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore } from '../store/lab.ts'

@@ -2,8 +2,8 @@
  * Defines every command. Keyboard shortcuts, the command palette, and the shortcuts dialog all use
  * this table.
  */
-import { exportCommands } from './save-actions.ts'
-import { studyCommands } from './study-actions.ts'
+import { exportCommands } from './export-commands.ts'
+import { studyCommands } from './study-commands.ts'
 
 /**
  * Where a shortcut is active.

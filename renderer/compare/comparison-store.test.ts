@@ -8,7 +8,7 @@ import { RunStore } from '../current-run/run-store.ts'
 import { FinishedRunCache } from '../run-history/finished-runs.ts'
 import { RunComparisonStore } from './comparison-store.ts'
 import { listScheduleDifferences } from './compute-comparison.ts'
-import { filterAlignedLines } from './lines.ts'
+import { filterAlignedLines } from './filter-aligned-lines.ts'
 
 const createRequest = (variant: string, seed = 1) =>
   ({

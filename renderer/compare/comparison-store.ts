@@ -5,7 +5,7 @@
  */
 import type { ApiParams } from '../../app/contract/api.ts'
 import { createStore, type Store } from '../create-store.ts'
-import { browserFrameScheduler, type FrameScheduler } from '../current-run/frames.ts'
+import { browserFrameScheduler, type FrameScheduler } from '../current-run/frame-scheduler.ts'
 import { toFinishedRun } from '../current-run/run-state.ts'
 import { RunStore, runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'

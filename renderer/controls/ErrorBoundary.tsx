@@ -1,7 +1,7 @@
 import { Component, type ReactNode } from 'react'
 import { t } from '../i18n/translate.ts'
 import { Button } from './Button.tsx'
-import { EmptyState } from './Empty.tsx'
+import { EmptyState } from './EmptyState.tsx'
 
 /** Confines a rendering error to one pane and offers a retry button. */
 export class ErrorBoundary extends Component<

@@ -12,13 +12,8 @@ import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { createStore, type Store } from '../create-store.ts'
 import { getRpcClient } from '../store/client.ts'
 import { locateFailedChecks } from './failures.ts'
-import { browserFrameScheduler } from './frames.ts'
+import { browserFrameScheduler } from './frame-scheduler.ts'
 import { RunNavigator } from './navigation.ts'
-import {
-  type RunStoreDependencies,
-  type RunUpdateMessage,
-  subscribeToRunUpdates,
-} from './run-ports.ts'
 import {
   createEmptyRunState,
   type FinishedRun,
@@ -34,6 +29,11 @@ import {
   resetRunState,
   restoreFinishedRun,
 } from './run-state.ts'
+import {
+  type RunStoreDependencies,
+  type RunUpdateMessage,
+  subscribeToRunUpdates,
+} from './run-updates.ts'
 import {
   applySpoilerCover,
   reducePlaybackFrame,

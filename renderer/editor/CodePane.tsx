@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
 import { useCommandHandlers } from '../commands/command-registry.ts'
-import { EmptyState } from '../controls/Empty.tsx'
+import { EmptyState } from '../controls/EmptyState.tsx'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -20,15 +20,15 @@ import {
 } from '../store/lab.ts'
 import { isCodeLocked } from '../store/locked-code.ts'
 import { getVariantFileText, listServiceFiles, userVariant } from '../store/variant-files.ts'
+import { CodeProblemList } from './CodeProblemList.tsx'
 import { isFileCompared, toggleCodeComparison, useVariantRunComparison } from './compared-code.ts'
 import { computeLineMarks } from './decorations.ts'
-import { useExecutionPosition } from './executing.ts'
-import { useEditorFollowsRun } from './follow.ts'
-import { CodeProblemList } from './Problems.tsx'
+import { useExecutionPosition } from './execution-position.ts'
+import { useEditorFollowsRun } from './follow-run.ts'
 import { useRunProblems } from './problems.ts'
 import './editor.css'
 
-const Editor = createLazyComponent(async () => (await import('./Editor.tsx')).CodeEditor)
+const Editor = createLazyComponent(async () => (await import('./CodeEditor.tsx')).CodeEditor)
 const Merged = createLazyComponent(async () => (await import('./InlineDiff.tsx')).InlineDiff)
 
 /** Shows the selected file in the editor or as a diff, with its problems below. */

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { type DisplayedFile, toMonacoDecorations } from './code-view.ts'
 import { findExecutingAnnotation } from './decorations.ts'
-import { LineAnnotation } from './line-note.ts'
+import { LineAnnotation } from './line-annotation.ts'
 import { type FileRevision, getEditorModel, setModelRevision, switchModelsToLab } from './models.ts'
 import { editorOptions, monaco } from './monaco.ts'
 

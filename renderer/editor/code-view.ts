@@ -1,7 +1,7 @@
 import { cleanPastedCode } from '../../app/formats/pasted-code.ts'
 import { t } from '../i18n/translate.ts'
 import { type EditorLineMark, findExecutingAnnotation, type LocatedProblem } from './decorations.ts'
-import { LineAnnotation } from './line-note.ts'
+import { LineAnnotation } from './line-annotation.ts'
 import {
   type FileRevision,
   getEditorModel,

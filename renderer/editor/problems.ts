@@ -6,7 +6,7 @@ import { useRun } from '../current-run/use-run.ts'
 import { labStore } from '../store/lab.ts'
 import { type FileTextsByName, listServiceFiles } from '../store/variant-files.ts'
 import { type LocatedProblem, locateProblems } from './decorations.ts'
-import { runMatchesFile } from './executing.ts'
+import { runMatchesFile } from './execution-position.ts'
 
 /** The latest type errors in the displayed variant. */
 export const typeProblemStore = createStore<{ problems: readonly LocatedProblem[] }>({

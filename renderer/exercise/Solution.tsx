@@ -3,7 +3,7 @@ import type { ApiResult } from '../../app/contract/api.ts'
 import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { t } from '../i18n/translate.ts'
-import { type LessonContext, MarkdownBlocks } from '../note/Prose.tsx'
+import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
 import { getRpcClient, showError } from '../store/client.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 

@@ -5,12 +5,12 @@ import { createStore } from '../create-store.ts'
 import type { RunStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/client.ts'
+import { type ExportableView, findExportableElement, formatImageTitle } from './exportable-views.ts'
 import { buildExportFileName } from './file-name.ts'
 import { withFullHeightView } from './render-offscreen.tsx'
 import { createImageCaption } from './svg/caption.ts'
-import { type ExportedSvgImage, renderElementAsSvg } from './svg/picture.ts'
 import { rasterizeSvgToPng } from './svg/raster.ts'
-import { type ExportableView, findExportableElement, formatImageTitle } from './views.ts'
+import { type ExportedSvgImage, renderElementAsSvg } from './svg/svg-image.ts'
 
 /** Image export options. `light` forces the light theme, for printing. */
 export const imageExportOptionsStore = createStore<{ light: boolean }>({ light: false })

@@ -5,7 +5,7 @@ import { RunContext } from '../current-run/use-run.ts'
 import { maxRenderedSteps } from '../viewer/sequence/columns.ts'
 import { SequenceDiagramPane } from '../viewer/sequence/Sequence.tsx'
 import { RequestWaterfall } from '../viewer/waterfall/Waterfall.tsx'
-import type { ExportableView } from './views.ts'
+import type { ExportableView } from './exportable-views.ts'
 
 /** The height of the header, which holds the lane names or the request name. */
 const headerPx = 40

@@ -1,7 +1,7 @@
 /** Splits a lesson into captions, each of which is a sentence that links to an event. */
 import type { MarkdownInline } from '../../app/note/inline-types.ts'
 import { iterateLessonLinks } from '../../app/note/links.ts'
-import type { EventLink } from '../../app/note/resolve-instant.ts'
+import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import type { LessonMoment } from './moments.ts'
 
 export interface LessonCaption {

@@ -7,7 +7,7 @@ import {
   type EventLinkResolution,
   resolveEventLink,
   type TracedRun,
-} from '../../app/note/resolve-instant.ts'
+} from '../../app/note/resolve-event-link.ts'
 import type { SqlQueryableRun } from '../../app/note/resolve-number.ts'
 import { type ResolvedRun, resolveRunReference } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'

@@ -11,12 +11,12 @@ import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
 import { getVariantFileText, listLabVariants, listServiceFiles } from '../store/variant-files.ts'
 import { findFootnoteLocation, parseCodeFootnotes } from './footnotes.ts'
-import { LessonEventLink } from './InstantLink.tsx'
-import { LessonRunDirective } from './LiveBlock.tsx'
+import { InlineRunValue } from './InlineRunValue.tsx'
+import { LessonEventLink } from './LessonEventLink.tsx'
+import { LessonRunDirective } from './LessonRunDirective.tsx'
+import type { LessonContext } from './MarkdownBlocks.tsx'
 import { removeRedundantDirectives } from './moments.ts'
-import type { LessonContext } from './Prose.tsx'
-import { PredictionQuestion } from './QuestionBox.tsx'
-import { InlineRunValue } from './RunNumber.tsx'
+import { PredictionQuestion } from './PredictionQuestion.tsx'
 
 /** Parses a lab's `note.md` into the lesson and its exercises section. */
 export function useLessonBlocks({ summary, note, glossary }: LabContents) {

@@ -5,7 +5,7 @@
 
 import { iterateLessonLinks } from '../../app/note/links.ts'
 import type { MarkdownBlock, ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
-import type { EventLink } from '../../app/note/resolve-instant.ts'
+import type { EventLink } from '../../app/note/resolve-event-link.ts'
 
 /** A block that links to events of one run or asks a question about it. */
 export interface LessonMoment {

@@ -1,6 +1,6 @@
 /** Seeks the simulation view to the events that a lesson links to. */
 import type { ApiParams } from '../../app/contract/api.ts'
-import type { EventLink } from '../../app/note/resolve-instant.ts'
+import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import { findCheckByPrefix } from '../../app/note/resolve-number.ts'
 import { type ResolvedRun, resolveRunReference } from '../../app/note/resolve-run.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'

@@ -8,7 +8,7 @@ import { labStore, openLab, showVariant } from '../store/lab.ts'
 import { updatePreferences } from '../store/preferences.ts'
 import { getVariantFileText } from '../store/variant-files.ts'
 import { showWindowView } from '../store/view.ts'
-import { showFlashcard } from '../study/study.ts'
+import { showFlashcard } from '../study/flashcard-store.ts'
 import type { PaletteTarget } from './entries.ts'
 
 /**

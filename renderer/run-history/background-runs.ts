@@ -1,6 +1,6 @@
 /** Executes runs without displaying them and adds them to the finished runs. */
 import type { ApiParams } from '../../app/contract/api.ts'
-import { browserFrameScheduler } from '../current-run/frames.ts'
+import { browserFrameScheduler } from '../current-run/frame-scheduler.ts'
 import { RunStore } from '../current-run/run-store.ts'
 import { getRpcClient, showNotice } from '../store/client.ts'
 import { runCacheKey } from '../store/settings.ts'

@@ -35,14 +35,14 @@ import { type LabUrlState, parseLabUrlHash } from '../store/url-state.ts'
 import { userVariant } from '../store/variant-files.ts'
 import { windowViewStore } from '../store/view.ts'
 import { applyColorScheme } from '../theme/scheme.ts'
+import { AppWindow, preloadSimulationView } from './AppWindow.tsx'
 import { watchMainConnection } from './connection.ts'
 import { createUrlWriter } from './url-sync.ts'
-import { AppWindow, preloadSimulationView } from './Window.tsx'
 import '../theme/fonts.css'
 import '../theme/tokens.css'
 import '../theme/base.css'
 import '../controls/controls.css'
-import '../theme/forced.css'
+import '../theme/forced-colors.css'
 
 /**
  * How long the first render waits for the preferences, which contain the pane sizes, and for the UI
@@ -61,7 +61,7 @@ export async function startRenderer(client: ApiClient): Promise<void> {
     // The simulation view and the editor are most of the bundle, so they start loading before the
     // lab does.
     preloadSimulationView()
-    import('../editor/Editor.tsx').catch(() => {})
+    import('../editor/CodeEditor.tsx').catch(() => {})
   }
   const appearanceReady = preferences.then(applyAppearance)
   await Promise.race([

@@ -14,8 +14,8 @@ import {
   windowViewIds,
   windowViewStore,
 } from '../store/view.ts'
-import { exportCardsToAnki } from '../study/save-cards.ts'
-import { startReviewRound } from '../study/study.ts'
+import { exportCardsToAnki } from '../study/anki-export.ts'
+import { startReviewRound } from '../study/flashcard-store.ts'
 import type { WindowLayout } from './layout.ts'
 
 /** Registers the global commands and the playback commands. */

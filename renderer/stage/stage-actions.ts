@@ -1,12 +1,12 @@
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { resumeFollowMode, skipQuestion, stepCaption } from '../note/reading-position.ts'
 import { useReplayCommands } from '../replay/replay-actions.ts'
-import { useRunNavigationCommands } from '../run-history/BranchList.tsx'
+import { useRunNavigationCommands } from '../run-history/FinishedRunList.tsx'
+import { toggleExecutionHost } from '../run-settings/ExecutionHostMenu.tsx'
 import { redoFaults, undoFaults } from '../run-settings/fault-plan.ts'
-import { toggleExecutionHost } from '../run-settings/Host.tsx'
 import { panesStore, showRunView, toggleToolPanel } from '../store/panes.ts'
-import { draftCardFromFailure } from '../study/own-cards.ts'
-import { openExperimentPanel } from './Experiment.tsx'
+import { draftCardFromFailure } from '../study/custom-cards.ts'
+import { openExperimentPanel } from './ExperimentPanel.tsx'
 
 /** Registers the commands of the simulation view, for all of its layouts. */
 export function useSimulationViewCommands(): void {

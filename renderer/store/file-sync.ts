@@ -3,8 +3,8 @@ import type { FileSavedEvent, LabContents } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
 import { getRpcClient, showNotice } from './client.ts'
 import { codeDrafts, draftKey, labStore, nextRevision } from './lab.ts'
-import { noteDrafts } from './own-note.ts'
 import { customLabDefinitionStore } from './settings.ts'
+import { noteDrafts } from './user-note.ts'
 import { type FileTextsByName, listServiceFiles } from './variant-files.ts'
 
 /** Reloads files when another window saves them or this one gets the focus; reports conflicts. */

@@ -6,7 +6,6 @@ import { t } from '../i18n/translate.ts'
 import { dismissNoticesByTopic, getRpcClient, showError, showNotice } from './client.ts'
 import { FileDraftTracker } from './drafts.ts'
 import { isCodeLocked } from './locked-code.ts'
-import { flushNotes, noteDrafts } from './own-note.ts'
 import { updatePreferences } from './preferences.ts'
 import {
   customLabDefinitionStore,
@@ -15,6 +14,7 @@ import {
   type ScenarioDescription,
 } from './settings.ts'
 import type { LabUrlState } from './url-state.ts'
+import { flushNotes, noteDrafts } from './user-note.ts'
 import {
   copyVariantAsEdits,
   type FileTextsByName,

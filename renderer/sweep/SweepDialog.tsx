@@ -8,7 +8,7 @@ import type {
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
-import { SegmentedControl } from '../controls/Segments.tsx'
+import { SegmentedControl } from '../controls/SegmentedControl.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { getNextRunRequest } from '../run-settings/actions.ts'
@@ -28,7 +28,7 @@ import {
   sweepStore,
   updateSweepOptions,
 } from './sweep-store.ts'
-import './search.css'
+import './sweep.css'
 
 const getModeOptions = (): readonly { value: SweepMode; label: string; about: string }[] => [
   {

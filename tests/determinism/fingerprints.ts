@@ -13,7 +13,7 @@ import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { isProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { canRunLabOnThisMachine, createTestServerOptions } from '../fixtures/server.ts'
+import { canRunLabOnThisMachine, createTestServerOptions } from '../fixtures/postgres-server.ts'
 import {
   type FingerprintsByLab,
   formatGoldenRunKey,

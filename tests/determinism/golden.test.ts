@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
-import { canRunLabOnThisMachine } from '../fixtures/server.ts'
+import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { getCachedTestResult, getLabCodeFiles } from '../support/result-cache.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import written from './golden.json' with { type: 'json' }

@@ -1,10 +1,10 @@
 /** Tests that the UI works with assistive technology, high contrast, and zoom. */
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
+import { expect, test } from './fixtures.ts'
 import { findClippedElements, findTinyText } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 import { emulateTheme, testedThemes } from './themes.ts'
-import { expect, test } from './window.ts'
 
 /**
  * Returns the serious and critical axe violations with their selectors. The page has no frames, and

@@ -1,6 +1,7 @@
 /** Tests the comparison of edited code with the reference solution. */
+
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 test('shows where edited code diverges from the pattern and compares the metrics', async ({
   context,

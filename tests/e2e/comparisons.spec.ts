@@ -1,6 +1,7 @@
 /** Tests the checks that compare several runs of a lab. */
+
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 test('evaluates comparisons on request and opens one of their runs', async ({
   context,

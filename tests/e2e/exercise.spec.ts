@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator } from '@playwright/test'
+import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 const shipped = readFileSync(
   path.join(e2eRepositoryRoot, 'patterns/transactional-outbox/services/order.ts'),

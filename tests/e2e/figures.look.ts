@@ -3,10 +3,10 @@
  * asserted.
  */
 import type { Page } from '@playwright/test'
+import { test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { StartupBrowserProfile, type StartupTimes } from './starts.ts'
+import { StartupBrowserProfile, type StartupTimes } from './startup-timing.ts'
 import { awaitWithinSeconds } from './waits.ts'
-import { test } from './window.ts'
 
 const lab = 'transactional-outbox'
 const starts = 5

@@ -1,7 +1,7 @@
 /** Tests the full-text search, including keyboard use and typo tolerance. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test } from './window.ts'
+import { expect, test } from './fixtures.ts'
 
 const folder = process.env.ORRERY_SHOTS
 

@@ -1,7 +1,8 @@
 /** Tests reopening runs from earlier sessions on the home page and in a lab's history. */
+
+import { expect, test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 test('keeps a run across a restart and replays it identically', async ({ context, orrery }) => {
   orrery.preferTourDone()

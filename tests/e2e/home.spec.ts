@@ -1,8 +1,8 @@
 /** Tests the home page for a returning user. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 const folder = process.env.ORRERY_SHOTS
 

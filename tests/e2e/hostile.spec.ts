@@ -1,7 +1,7 @@
 /** Tests that malicious or buggy service code cannot block the UI. */
 import type { Page } from '@playwright/test'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 /**
  * The limit is generous because a busy machine stalls the UI briefly, whereas an infinite loop

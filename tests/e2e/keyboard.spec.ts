@@ -1,7 +1,7 @@
 /** Tests that the main workflow is possible without a mouse. */
 import type { Page } from '@playwright/test'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 // The viewport must fit a whole file, because the editor renders only the visible lines.
 test.use({ viewport: { width: 2200, height: 1700 } })

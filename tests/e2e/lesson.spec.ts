@@ -1,6 +1,7 @@
 /** Tests how a lesson controls the simulation view and hides the answers to its questions. */
+
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 test('pauses at a question, answers it with the run, and follows the lesson', async ({
   context,

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 const address = '#transactional-outbox?variant=naive&scenario=crash-between&seed=42'
 /** The timeout allows for a run on a busy machine. */

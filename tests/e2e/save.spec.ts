@@ -4,8 +4,8 @@ import type { Page } from '@playwright/test'
 import { validateChromeTrace } from '../formats/chrome.ts'
 import { parseStrictCsv } from '../formats/csv.ts'
 import { listOtlpSpans, validateOtlpJson } from '../formats/otlp.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 test('exports the images, traces, and tables of a run', async ({ context, orrery }) => {
   orrery.preferTourDone()

@@ -1,6 +1,7 @@
 /** Tests the fault search in the UI. */
+
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 test('finds a failing crash, minimizes it, and opens its run', async ({ context, orrery }) => {
   orrery.preferTourDone()

@@ -6,10 +6,10 @@
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
+import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 import { emulateTheme } from './themes.ts'
-import { expect, test } from './window.ts'
 
 const folder = process.env.ORRERY_SHOTS ?? path.join(e2eRepositoryRoot, 'out', 'shots')
 /** The folder for the README's screenshots, which `npm run shots -- --readme` updates. */

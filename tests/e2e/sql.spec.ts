@@ -1,6 +1,7 @@
 /** Tests that SQL queries follow the timeline and cannot change data. */
+
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 test('shows query results for the selected event and updates them with the timeline', async ({
   context,

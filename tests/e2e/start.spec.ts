@@ -1,6 +1,7 @@
 /** Tests the first paint before scripts load, and the editor's features after startup. */
+
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 const lab = 'transactional-outbox'
 

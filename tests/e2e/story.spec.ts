@@ -1,7 +1,7 @@
 /** Tests a new user's first session in both themes, starting with an empty data folder. */
 import type { Page } from '@playwright/test'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 const crash = 'The order service dies just before it publishes'
 

@@ -1,7 +1,8 @@
 /** Tests runs on real threads. */
+
+import { expect, test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
-import { expect, test } from './window.ts'
 
 test('labels a run on real threads as measured and steps through it', async ({
   context,

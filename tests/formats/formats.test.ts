@@ -24,7 +24,7 @@ import { createOutboxRun } from '../fixtures/outbox-run.ts'
 import { validateChromeTrace } from './chrome.ts'
 import { parseStrictCsv } from './csv.ts'
 import { validateOtlpJson } from './otlp.ts'
-import { arbitraryTraceRows, buildTraceFromRows } from './traces.ts'
+import { arbitraryTraceRows, buildTraceFromRows } from './random-traces.ts'
 
 const options = { seed: 20_260, numRuns: 300 } as const
 const joinChunks = (chunks: Iterable<string>) => [...chunks].join('')

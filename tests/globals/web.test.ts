@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
-import { runServicesAndCollectLogs } from './said.ts'
+import { runServicesAndCollectLogs } from './run-services.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {

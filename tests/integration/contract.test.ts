@@ -15,7 +15,7 @@ import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { generateApiReference } from '../../app/contract/reference.ts'
 import { startLoopbackServer } from '../../main/web/http-server.ts'
 import { createSocketTransport } from '../../renderer/transport.ts'
-import { createFakeTracePart, startTestOrrery, type TestOrrery } from '../fixtures/orrery.ts'
+import { createFakeTracePart, startTestOrrery, type TestOrrery } from '../fixtures/test-backend.ts'
 
 interface Window {
   readonly client: ApiClient

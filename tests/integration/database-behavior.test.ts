@@ -5,7 +5,7 @@ import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { installedPostgresBinaries } from '../fixtures/server.ts'
+import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 
 vi.setConfig({ testTimeout: 300_000 })

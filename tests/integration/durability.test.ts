@@ -12,7 +12,7 @@ import { ReplayStore } from '../../main/storage/replays.ts'
 import { RunHistoryStore } from '../../main/storage/run-history.ts'
 import { StudyStore } from '../../main/storage/study.ts'
 import { UserFiles } from '../../main/storage/user-files.ts'
-import { type BundledProgram, bundleTestProgram } from '../fixtures/bundled.ts'
+import { type BundledProgram, bundleTestProgram } from '../fixtures/bundle-program.ts'
 
 let typist: BundledProgram
 let folder: string

@@ -10,7 +10,7 @@ import { WebSocket } from 'ws'
 import { decodeMessageFrame, encodeMessageFrame } from '../../app/contract/codec.ts'
 import { type LoopbackServer, startLoopbackServer } from '../../main/web/http-server.ts'
 import { decryptChallengeResponse } from '../../renderer/shell/decrypt-message.ts'
-import { startTestOrrery, type TestOrrery } from '../fixtures/orrery.ts'
+import { startTestOrrery, type TestOrrery } from '../fixtures/test-backend.ts'
 
 const randomHex = (bytes: number) => randomBytes(bytes).toString('hex')
 

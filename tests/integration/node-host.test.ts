@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import { createApiClient } from '../../app/contract/client.ts'
 import { createSocketTransport } from '../../renderer/transport.ts'
-import { type BundledProgram, bundleTestProgram } from '../fixtures/bundled.ts'
+import { type BundledProgram, bundleTestProgram } from '../fixtures/bundle-program.ts'
 
 let program: BundledProgram
 let data: string

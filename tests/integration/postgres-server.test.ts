@@ -12,12 +12,12 @@ import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
+import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import {
   createScheduleLab,
   type TransactionSchedule,
   transactionSchedules,
 } from '../fixtures/schedules.ts'
-import { installedPostgresBinaries } from '../fixtures/server.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { isDeepTestRun } from '../support/result-cache.ts'
 import { repositoryRoot } from '../support/source-files.ts'

@@ -5,7 +5,7 @@
  */
 import { expect, test } from 'vitest'
 import { advanceToEnd, createTestSimulation, type TestServiceSdk } from '../engine/harness.ts'
-import { poisson } from '../engine/lab-words.ts'
+import { poisson } from '../engine/lab-builders.ts'
 
 const replications = 16
 const customers = 20_000

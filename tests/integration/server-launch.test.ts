@@ -17,7 +17,7 @@ import {
   launchPostgresServer,
   type PostgresLaunchOptions,
 } from '../../workers/postgres/server/launch.ts'
-import { installedPostgresBinaries } from '../fixtures/server.ts'
+import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })
 

@@ -5,7 +5,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { closeTestRunner, createTestRunner, observeRun, observeSweep } from '../fixtures/parity.ts'
+import {
+  closeTestRunner,
+  createTestRunner,
+  observeRun,
+  observeSweep,
+} from '../fixtures/sweep-parity.ts'
 import { buildWorkers } from '../support/build.ts'
 
 const seeds = 3

@@ -7,14 +7,14 @@ import { EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { isProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
+import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import {
   closeTestRunner,
   createTestRunner,
   observeRun,
   observeSweep,
   type RunParityObservation,
-} from '../fixtures/parity.ts'
-import { canRunLabOnThisMachine } from '../fixtures/server.ts'
+} from '../fixtures/sweep-parity.ts'
 import { buildWorkers } from '../support/build.ts'
 import { isDeepTestRun } from '../support/result-cache.ts'
 import { repositoryRoot } from '../support/source-files.ts'

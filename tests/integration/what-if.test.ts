@@ -9,7 +9,7 @@ import {
 } from '../../renderer/run-history/what-if.ts'
 import { formatFaultDescription } from '../../renderer/run-settings/fault-text.ts'
 import { runTestSimulation, type TestRunResult, type TestRunSetup } from '../engine/harness.ts'
-import { crash, drop, partition, pause } from '../engine/lab-words.ts'
+import { crash, drop, partition, pause } from '../engine/lab-builders.ts'
 
 const shop: TestRunSetup = {
   endMs: 300,

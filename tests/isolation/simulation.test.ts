@@ -6,9 +6,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
-import { faultyServiceCases } from './attacks.ts'
-import { createIsolationRunSpec, createServiceWithHandler, isolationTestLab } from './target.ts'
-import { resourceAbuseCases } from './tricks.ts'
+import { faultyServiceCases } from './faulty-services.ts'
+import {
+  createIsolationRunSpec,
+  createServiceWithHandler,
+  isolationTestLab,
+} from './isolation-lab.ts'
+import { resourceAbuseCases } from './resource-abuse.ts'
 
 let supervisor: Supervisor
 let baselineFingerprint = ''

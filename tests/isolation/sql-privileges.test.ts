@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { installedPostgresBinaries } from '../fixtures/server.ts'
+import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { MarkerFolder, runWithLog } from './fixtures.ts'
 

@@ -9,8 +9,8 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
-import { faultyServiceCases } from './attacks.ts'
-import { createServiceWithHandler, type FaultyServiceCase } from './target.ts'
+import { faultyServiceCases } from './faulty-services.ts'
+import { createServiceWithHandler, type FaultyServiceCase } from './isolation-lab.ts'
 
 // These runs take real time and mostly wait, so two of them run concurrently.
 vi.setConfig({ maxConcurrency: 2 })

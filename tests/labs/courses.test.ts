@@ -23,7 +23,9 @@ test('lets a section inherit the labs of its parent', () => {
 })
 
 test('rejects a skipped level and a section without labs', () => {
-  expect(() => parseCourseOutline('A')).toThrow('outline: "A" lists no labs and has no parent section to inherit them from')
+  expect(() => parseCourseOutline('A')).toThrow(
+    'outline: "A" lists no labs and has no parent section to inherit them from',
+  )
   expect(() => parseCourseOutline('A > x\n    C > w')).toThrow(
     'outline: "C" is indented by 4 spaces',
   )

@@ -9,7 +9,7 @@ import type { ExerciseVerdict } from '../../app/protocol/exercise.ts'
 import type { Edit, Exercise } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
-import { canRunLabOnThisMachine, requiresPostgresServer } from '../fixtures/server.ts'
+import { canRunLabOnThisMachine, requiresPostgresServer } from '../fixtures/postgres-server.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { getTestEventBudget } from '../support/event-budget.ts'
 import {

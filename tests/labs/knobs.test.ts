@@ -3,7 +3,7 @@ import path from 'node:path'
 import { afterAll, beforeAll } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
-import { canRunLabOnThisMachine } from '../fixtures/server.ts'
+import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import {
   collectTestProblems,

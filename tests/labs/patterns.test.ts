@@ -18,7 +18,7 @@ import type { LabSpec } from '../../app/sdk/orrery.d.ts'
 import { runParallelSweep } from '../../app/supervisor/parallel-sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { listLabIds, readLabFiles, readLabLibrary } from '../../workers/read-labs.ts'
-import { canRunLabOnThisMachine, requiresPostgresServer } from '../fixtures/server.ts'
+import { canRunLabOnThisMachine, requiresPostgresServer } from '../fixtures/postgres-server.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { getSweepSeedBudget } from '../support/event-budget.ts'
 import {

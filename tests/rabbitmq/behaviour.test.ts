@@ -14,7 +14,7 @@ import {
   BrokerTestHarness,
   captureBrokerError,
   createQueuedMessage,
-} from './bench.ts'
+} from './broker-harness.ts'
 
 /** Replays a case. The result must be a subset of the recorded observation. */
 type Replay = (broker: BrokerTestHarness) => unknown

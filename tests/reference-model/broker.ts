@@ -1,6 +1,6 @@
 /** The reference model's broker. A message stays with one consumer until that consumer responds. */
 import { getReferenceConnection, type ReferenceBrokerConnection } from './connection.ts'
-import type { ReferenceInstance } from './life.ts'
+import type { ReferenceInstance } from './instance.ts'
 import type { ConsumerProgram } from './program.ts'
 import type { ReferenceSimulator } from './simulator.ts'
 

@@ -1,4 +1,4 @@
-import type { ReferenceInstance } from './life.ts'
+import type { ReferenceInstance } from './instance.ts'
 import type { ReferenceSendOutcome } from './network.ts'
 import type { ConsumerProgram } from './program.ts'
 import type { ReferenceSimulator } from './simulator.ts'

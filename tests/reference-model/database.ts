@@ -2,7 +2,7 @@
  * The reference model's database. It runs statements serially, and a transaction holds it
  * exclusively.
  */
-import type { ReferenceInstance } from './life.ts'
+import type { ReferenceInstance } from './instance.ts'
 import type { ReferenceSimulator } from './simulator.ts'
 
 /** The SQL that the engine sends to PostgreSQL and that the reference model imitates. */

@@ -4,7 +4,7 @@
 
 import type { Message } from '../../app/sdk/orrery.d.ts'
 import type { TestRunSetup, TestServiceSdk, TestServiceSetup } from '../engine/harness.ts'
-import { burst } from '../engine/lab-words.ts'
+import { burst } from '../engine/lab-builders.ts'
 import { referenceStatements } from './database.ts'
 import type { RandomProgram, RandomProgramStep, ServiceProgram } from './program.ts'
 

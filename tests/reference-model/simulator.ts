@@ -6,7 +6,7 @@ import { randomStreamIds, SeededRandom } from '../../app/engine/random.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { ReferenceBroker } from './broker.ts'
 import { ReferenceDatabase } from './database.ts'
-import { ReferenceInstance, type ReferenceReplica } from './life.ts'
+import { ReferenceInstance, type ReferenceReplica } from './instance.ts'
 import { ReferenceNetwork, referenceConnectionTimeoutUs } from './network.ts'
 import type { RandomProgram, RandomProgramStep } from './program.ts'
 

@@ -12,7 +12,7 @@ import { DatabasePool } from './database-pool.ts'
 import { withMicrotaskDrain } from './drain-microtasks.ts'
 import type { SimulationThreadData } from './messages.ts'
 import { createSimulationRealm, type SimulationRealm } from './realm.ts'
-import { readsTransactionIds } from './sweep/find-statements.ts'
+import { readsTransactionIds } from './sweep/detect-transaction-ids.ts'
 
 /**
  * The loop yields to the event loop at least this often in real time, so that it can receive

@@ -4,8 +4,8 @@
  */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { executeSingleRun } from './run.ts'
 import type { SimulationRunner } from './simulation-runner.ts'
+import { executeSingleRun } from './single-run.ts'
 import { createWarmUpLab } from './warm-up-lab.ts'
 
 /** A user may read for this long before starting a run. */

@@ -10,13 +10,13 @@ import { allocateSharedTrace, SharedTrace } from '../../app/threads/trace-memory
 import type { TraceLane } from '../../app/trace/format.ts'
 import { buildRunInputs, isProblem } from '../simulation/compile-lab.ts'
 import type { SimulationThreadMessage } from '../simulation/messages.ts'
+import type { SimulationRunner } from '../simulation/simulation-runner.ts'
 import {
   buildRunResult,
   buildStartFailureReport,
   createSharedRecording,
   reportRunPhase,
-} from '../simulation/run.ts'
-import type { SimulationRunner } from '../simulation/simulation-runner.ts'
+} from '../simulation/single-run.ts'
 import { findSqlCheckIdentifiers } from '../sql/checks.ts'
 import { allocateRunClockOrigin, createRunWallClock, startRunClock } from './clock.ts'
 import { ThreadsRunLoop } from './driver.ts'

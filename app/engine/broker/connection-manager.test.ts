@@ -8,7 +8,7 @@ import {
   singleBurstLoad,
   type TestServiceSdk,
 } from '../../../tests/engine/harness.ts'
-import { constant, crash, partition } from '../../../tests/engine/lab-words.ts'
+import { constant, crash, partition } from '../../../tests/engine/lab-builders.ts'
 
 const links = [{ from: '*', to: '*', latencyMs: 1 }]
 

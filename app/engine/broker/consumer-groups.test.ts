@@ -5,7 +5,7 @@ import {
   type TestRunSetup,
   type TestServiceCode,
 } from '../../../tests/engine/harness.ts'
-import { crash, partition, pause, stop } from '../../../tests/engine/lab-words.ts'
+import { crash, partition, pause, stop } from '../../../tests/engine/lab-builders.ts'
 import type { SubscribeOptions } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 

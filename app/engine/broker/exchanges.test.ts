@@ -4,7 +4,7 @@ import {
   singleBurstLoad,
   type TestRunSetup,
 } from '../../../tests/engine/harness.ts'
-import { crash, restart } from '../../../tests/engine/lab-words.ts'
+import { crash, restart } from '../../../tests/engine/lab-builders.ts'
 
 const sendAt = (startMs: number, payload: unknown) =>
   singleBurstLoad('shop', 'send', { startMs, payload: () => payload })

@@ -4,7 +4,7 @@ import {
   singleBurstLoad,
   type TestRunSetup,
 } from '../../../tests/engine/harness.ts'
-import { crash, start } from '../../../tests/engine/lab-words.ts'
+import { crash, start } from '../../../tests/engine/lab-builders.ts'
 
 const topic = { name: 'moves', partitions: 3, retentionUs: Number.POSITIVE_INFINITY }
 

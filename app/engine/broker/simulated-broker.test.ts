@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
-import { crash, drop, duplicate } from '../../../tests/engine/lab-words.ts'
+import { crash, drop, duplicate } from '../../../tests/engine/lab-builders.ts'
 
 const links = [{ from: '*', to: 'broker', latencyMs: 1 }]
 

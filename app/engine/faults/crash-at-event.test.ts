@@ -4,7 +4,7 @@ import {
   singleBurstLoad,
   type TestRunSetup,
 } from '../../../tests/engine/harness.ts'
-import { crash, deliver, drop, partition } from '../../../tests/engine/lab-words.ts'
+import { crash, deliver, drop, partition } from '../../../tests/engine/lab-builders.ts'
 import { findFirstDivergence } from '../../compare/divergence.ts'
 import { EventKind } from '../../trace/format.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
-import { crash, restart } from '../../../tests/engine/lab-words.ts'
+import { crash, restart } from '../../../tests/engine/lab-builders.ts'
 
 test('runs no continuation, catch block, finally block, or timer after a crash', async () => {
   const result = await runTestSimulation({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
-import { constant, crash, delay, pause, start } from '../../../tests/engine/lab-words.ts'
+import { constant, crash, delay, pause, start } from '../../../tests/engine/lab-builders.ts'
 
 test('runs the events that were due during a pause in order after it ends', async () => {
   const result = await runTestSimulation({

@@ -17,7 +17,7 @@ import {
   slow,
   start,
   stop,
-} from '../../../tests/engine/lab-words.ts'
+} from '../../../tests/engine/lab-builders.ts'
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { findUntriggeredFaults } from './unmatched-faults.ts'
 

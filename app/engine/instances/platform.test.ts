@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runTestSimulation, type TestServiceCode } from '../../../tests/engine/harness.ts'
-import { crash, start, stop } from '../../../tests/engine/lab-words.ts'
+import { crash, start, stop } from '../../../tests/engine/lab-builders.ts'
 
 const server: TestServiceCode = ({ handle, self, work }) => {
   handle('get', async () => {

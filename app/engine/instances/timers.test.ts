@@ -4,7 +4,7 @@ import {
   singleBurstLoad,
   type TestServiceCode,
 } from '../../../tests/engine/harness.ts'
-import { slow } from '../../../tests/engine/lab-words.ts'
+import { slow } from '../../../tests/engine/lab-builders.ts'
 import { msToUs } from './timers.ts'
 
 test('converts milliseconds to whole, non-negative microseconds', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runTestSimulation, type TestRunSetup } from '../../../tests/engine/harness.ts'
-import { burst, closedLoop, constant, poisson, ramp } from '../../../tests/engine/lab-words.ts'
+import { burst, closedLoop, constant, poisson, ramp } from '../../../tests/engine/lab-builders.ts'
 
 type Loads = NonNullable<TestRunSetup['loads']>
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
-import { constant } from '../../../tests/engine/lab-words.ts'
+import { constant } from '../../../tests/engine/lab-builders.ts'
 import { chooseMetricStepMs, MetricsCollector } from './metrics.ts'
 
 test('chooses a step of 1, 2, or 5 × 10ⁿ ms that gives about 100 points', () => {

@@ -5,7 +5,7 @@ import {
   runTestSimulation,
   type TestRunSetup,
 } from '../../../tests/engine/harness.ts'
-import { poisson } from '../../../tests/engine/lab-words.ts'
+import { poisson } from '../../../tests/engine/lab-builders.ts'
 import { EventKind, payloadChunkBytes } from '../../trace/format.ts'
 import type { Simulation } from '../simulation.ts'
 import { TraceRecorder } from './recorder.ts'

@@ -4,7 +4,7 @@ import {
   runTestSimulation,
   singleBurstLoad,
 } from '../../../tests/engine/harness.ts'
-import { crash, drop, duplicate, pause } from '../../../tests/engine/lab-words.ts'
+import { crash, drop, duplicate, pause } from '../../../tests/engine/lab-builders.ts'
 import { EventKind } from '../../trace/format.ts'
 import { LinkMessageIndex } from '../../trace/indexes/link-messages.ts'
 

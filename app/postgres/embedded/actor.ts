@@ -27,8 +27,6 @@ import {
 } from './connection.ts'
 import { EmbeddedJobExecutor, type SqlExecutionOptions } from './execution.ts'
 import { AdvisoryLockWaiters } from './lock-waiters.ts'
-import { type CachedSchema, readDatabaseSchema } from './schema-cache.ts'
-import { classifyStatement } from './statement-info.ts'
 import {
   createTableLocator,
   type FinalTables,
@@ -37,7 +35,9 @@ import {
   type TableLocation,
   type TableTextSnapshot,
   toTableShape,
-} from './tables.ts'
+} from './read-tables.ts'
+import { type CachedSchema, readDatabaseSchema } from './schema-cache.ts'
+import { classifyStatement } from './statement-info.ts'
 import { EmbeddedWarningCollector } from './warnings.ts'
 
 const listenPattern = /^\s*listen\b/i

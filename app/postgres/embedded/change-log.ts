@@ -10,8 +10,8 @@ import type { CommittedRowChange } from '../job.ts'
 import { infoNoticeCodes } from '../sql/bootstrap-sql.ts'
 import { parsePgRowText } from '../wire/decode-values.ts'
 import type { RowChangeNotice } from '../wire/response-parser.ts'
+import type { TableLocation, TableTextSnapshot } from './read-tables.ts'
 import type { SqlStatementInfo } from './statement-info.ts'
-import type { TableLocation, TableTextSnapshot } from './tables.ts'
 
 /** Maps the text of each row in a table to its number of occurrences. */
 type RowCounts = Map<string, number>

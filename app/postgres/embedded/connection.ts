@@ -18,9 +18,9 @@ import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-
 import type { EncodedParams } from '../wire/encode-params.ts'
 import type { PostgresPort } from '../wire/port.ts'
 import { type PgResponseParser, PgTransactionStatus } from '../wire/response-parser.ts'
-import { EmbeddedChannel } from './channel.ts'
 import { SessionMultiplexer, type SessionMultiplexerState } from './sessions.ts'
 import { classifyStatement, type SqlStatementInfo } from './statement-info.ts'
+import { EmbeddedChannel } from './wire-channel.ts'
 
 export interface EmbeddedConnectionOptions {
   readonly dates: RealmDateConstructor

@@ -9,7 +9,7 @@ import type { RunWarning } from '../../protocol/run.ts'
 import type { DatabaseActorOptions, DatabaseActorState } from '../embedded/actor.ts'
 import { EmbeddedConnection as OwnerConnection } from '../embedded/connection.ts'
 import { transactionMisuseErrors } from '../embedded/execution.ts'
-import { type FinalTables, readFinalTables } from '../embedded/tables.ts'
+import { type FinalTables, readFinalTables } from '../embedded/read-tables.ts'
 import { crashedDuringStatementError } from '../health.ts'
 import {
   abandonDatabaseJob,

@@ -8,7 +8,7 @@ import {
   createTableLocator,
   type TableLocation,
   type TableTextSnapshot,
-} from '../embedded/tables.ts'
+} from '../embedded/read-tables.ts'
 import type { CommittedRowChange, DatabaseActorHost, DatabaseJob, DbSession } from '../job.ts'
 import { buildHistorySettingSql } from '../sql/bootstrap-sql.ts'
 import { createBackendTerminatedError } from '../sql/rejected-statements.ts'

@@ -4,7 +4,7 @@ import {
   singleBurstLoad,
   type TestRunSetup,
 } from '../../../tests/engine/harness.ts'
-import { crash, delay, drop, partition } from '../../../tests/engine/lab-words.ts'
+import { crash, delay, drop, partition } from '../../../tests/engine/lab-builders.ts'
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { createRunView, percentile } from './run-view.ts'
 

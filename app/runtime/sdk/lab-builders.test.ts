@@ -15,7 +15,7 @@ import {
   restart,
   slow,
   start,
-} from '../../../tests/engine/lab-words.ts'
+} from '../../../tests/engine/lab-builders.ts'
 
 const target = { to: 'shop', method: 'buy' }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runTestSimulation } from '../../../tests/engine/harness.ts'
-import { pause } from '../../../tests/engine/lab-words.ts'
+import { pause } from '../../../tests/engine/lab-builders.ts'
 import { IndexedTrace } from './indexed-trace.ts'
 
 const writing = { shape: 'constant' as const, to: 'bank', method: 'move', rate: 100 }

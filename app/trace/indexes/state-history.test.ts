@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runTestSimulation } from '../../../tests/engine/harness.ts'
-import { crash } from '../../../tests/engine/lab-words.ts'
+import { crash } from '../../../tests/engine/lab-builders.ts'
 import { StateHistoryIndex } from './state-history.ts'
 
 test('omits state values that were deleted or lost in a crash', async () => {

@@ -1,4 +1,4 @@
-import type { ExportedSvgImage } from './picture.ts'
+import type { ExportedSvgImage } from './svg-image.ts'
 
 /** Device pixels per CSS pixel, as on a high-density display. */
 const pixelRatio = 2

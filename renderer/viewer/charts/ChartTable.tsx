@@ -1,7 +1,7 @@
 import { useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { formatAxisNumber } from './LineDrawing.tsx'
-import type { MetricChart } from './specs.ts'
+import type { MetricChart } from './build-charts.ts'
+import { formatAxisNumber } from './MetricLineChart.tsx'
 
 const maxRows = 60
 

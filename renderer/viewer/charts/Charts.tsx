@@ -3,28 +3,28 @@ import { memo, useDeferredValue, useEffect, useMemo, useRef, useState } from 're
 import { listTraceServices } from '../../../app/trace/indexes/lane-order.ts'
 import { formatShortcut } from '../../commands/command-registry.ts'
 import { getComparedRunNames } from '../../compare/run-labels.ts'
-import { useRunDiff } from '../../compare/use-compared.ts'
+import { useRunDiff } from '../../compare/use-run-diff.ts'
 import { Button } from '../../controls/Button.tsx'
-import { EmptyState } from '../../controls/Empty.tsx'
+import { EmptyState } from '../../controls/EmptyState.tsx'
 import { useStore } from '../../create-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { MeasuredOnMachineLabel } from '../../run-settings/Host.tsx'
+import { MeasuredOnMachineLabel } from '../../run-settings/ExecutionHostMenu.tsx'
 import { labStore } from '../../store/lab.ts'
 import { panesStore } from '../../store/panes.ts'
 import { getServiceColorByName } from '../../theme/colours.ts'
 import { getRunEndUs } from '../timeline/use-time-window.ts'
-import { ChartDataTable } from './ChartTable.tsx'
-import { LatencyDistributionCharts } from './Distributions.tsx'
-import { limitChartToCursor } from './known-at-cursor.ts'
-import { chartPlotInsets, comparedRunDash, MetricLineChart } from './LineDrawing.tsx'
-import { StateTimelineChart } from './States.tsx'
 import {
   buildMetricCharts,
   findChartByNameOrTopic,
   type MetricChart,
   overlayComparedCharts,
-} from './specs.ts'
+} from './build-charts.ts'
+import { ChartDataTable } from './ChartTable.tsx'
+import { LatencyDistributionCharts } from './Distributions.tsx'
+import { limitChartToCursor } from './known-at-cursor.ts'
+import { chartPlotInsets, comparedRunDash, MetricLineChart } from './MetricLineChart.tsx'
+import { StateTimelineChart } from './StateTimelineChart.tsx'
 import './charts.css'
 
 /** Charts the run's rates, latencies, queues, and custom metrics over time. */

@@ -7,7 +7,7 @@ import {
   computeLatencyHistogram,
   getSortedQuantile,
   type RequestLatencyDistribution,
-} from './distribution.ts'
+} from './latency-distribution.ts'
 
 const bucketCount = 36
 const size = { width: 320, height: 112 } as const

@@ -1,4 +1,4 @@
-import type { MetricChart } from './specs.ts'
+import type { MetricChart } from './build-charts.ts'
 import { sumByEventTimeWindow } from './time-buckets.ts'
 
 /**

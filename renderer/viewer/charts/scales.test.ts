@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { findChartByNameOrTopic, type MetricChart } from './build-charts.ts'
 import { computeAxisTicks } from './scales.ts'
-import { findChartByNameOrTopic, type MetricChart } from './specs.ts'
 
 test('produces at most six round ticks from 0 that cover the maximum', () => {
   expect(computeAxisTicks(372)).toEqual([0, 100, 200, 300, 400])

@@ -4,13 +4,13 @@ import {
   isCheckViolated,
 } from '../../../app/protocol/run.ts'
 import { formatShortcut } from '../../commands/command-registry.ts'
-import { EmptyState } from '../../controls/Empty.tsx'
+import { EmptyState } from '../../controls/EmptyState.tsx'
 import { Icon } from '../../controls/Icon.tsx'
 import { describeCheckOutcome, getCheckIcon } from '../../current-run/check-labels.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { formatCheckSummary } from '../../run-history/tree.ts'
-import { CrossRunChecks } from './Comparisons.tsx'
+import { CrossRunChecks } from './CrossRunChecks.tsx'
 import './checks.css'
 
 /** Lists the lab's checks and their outcomes, failures first, with links to the witness events. */

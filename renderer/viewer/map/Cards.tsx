@@ -1,12 +1,12 @@
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { t } from '../../i18n/translate.ts'
+import type { LanesByMapNode } from './build-topology.ts'
 import type { MapCardProps } from './card-props.ts'
-import { SharedDatabaseCard } from './DiskCard.tsx'
 import { LoadGeneratorCard } from './LoadCard.tsx'
 import type { MapLayout } from './layout/layout-types.ts'
-import type { LanesByMapNode } from './nodes.ts'
 import { QueueCard } from './QueueCard.tsx'
 import { ServiceCard } from './ServiceCard.tsx'
+import { SharedDatabaseCard } from './SharedDatabaseCard.tsx'
 
 /** Renders all map cards as a list that supports arrow-key navigation. */
 export function SystemMapCards(props: {

@@ -1,7 +1,7 @@
 import type { LogPartitionState } from '../../../app/trace/indexes/partitions.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { maxDisplayedPartitions } from './nodes.ts'
+import { maxDisplayedPartitions } from './build-topology.ts'
 
 /** The number of most recent records to draw for each partition. */
 const visibleRecords = 8

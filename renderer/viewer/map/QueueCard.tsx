@@ -1,9 +1,9 @@
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
+import { getQueueNodeId } from './build-topology.ts'
 import { getMapCardStyle } from './card-position.ts'
 import type { MapCardProps } from './card-props.ts'
-import { getQueueNodeId } from './nodes.ts'
 import { LogPartitionRows } from './PartitionRows.tsx'
 
 /** The number of waiting messages to draw individually. */

@@ -12,13 +12,13 @@ import { useLaneColours } from '../use-lanes.ts'
 import { getMapCardStyle } from './card-position.ts'
 import type { MapCardProps } from './card-props.ts'
 import { useSourceLineLookup } from './code-line.ts'
-import { ServiceDatabasePreview } from './Disk.tsx'
 import {
   getInstanceActivity,
   getInstanceSnapshot,
   type InstanceActivity,
   type InstanceSnapshot,
-} from './scene.ts'
+} from './map-state.ts'
+import { ServiceDatabasePreview } from './ServiceDatabasePreview.tsx'
 
 /** The card for one instance of a service, or for all instances if they share a card. */
 export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import type { MapLayout } from './layout/layout-types.ts'
-import type { SystemTopology } from './layout/system.ts'
+import type { SystemTopology } from './layout/topology.ts'
 import type { MapLayoutTask } from './layout.worker.ts'
 import { getCachedMapLayout, requestMapLayout } from './layout-cache.ts'
 

@@ -1,6 +1,6 @@
 /** Caches layouts by system and viewport size, so that a system keeps its map from run to run. */
 import type { MapLayout } from './layout/layout-types.ts'
-import type { MapViewportSize, SystemTopology } from './layout/system.ts'
+import type { MapViewportSize, SystemTopology } from './layout/topology.ts'
 import type { MapLayoutTask } from './layout.worker.ts'
 import LayoutWorker from './layout.worker.ts?worker'
 

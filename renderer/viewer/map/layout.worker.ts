@@ -1,6 +1,6 @@
 /** Computes map layouts off the UI thread, because a large system takes longer than a frame. */
 import { computeMapLayout } from './layout/layout.ts'
-import type { MapViewportSize, SystemTopology } from './layout/system.ts'
+import type { MapViewportSize, SystemTopology } from './layout/topology.ts'
 
 export interface MapLayoutTask {
   readonly system: SystemTopology

@@ -2,10 +2,10 @@ import { useEffect, useMemo, useState } from 'react'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun } from '../../current-run/use-run.ts'
+import { buildSystemTopology, groupLanesByNode } from './build-topology.ts'
 import type { MapLayout } from './layout/layout-types.ts'
-import type { SystemTopology } from './layout/system.ts'
+import type { SystemTopology } from './layout/topology.ts'
 import { getCachedMapLayout, requestMapLayout, roundMapViewport } from './layout-cache.ts'
-import { buildSystemTopology, groupLanesByNode } from './nodes.ts'
 
 /** Returns a count that increases with each link, binding, and partition. */
 const countLinks = ({ traffic, bindings, partitions }: IndexedTrace): number =>

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useId, useMemo } from 'react'
 import { formatShortcut } from '../../commands/command-registry.ts'
-import { EmptyState } from '../../controls/Empty.tsx'
+import { EmptyState } from '../../controls/EmptyState.tsx'
 import { useVirtualList } from '../../controls/use-virtual-list.ts'
 import type { RunStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
@@ -17,7 +17,7 @@ import {
   type SequenceColumnLayout,
   sequenceStepHeightPx,
 } from './columns.ts'
-import { SequenceDiagramSvg } from './Drawing.tsx'
+import { SequenceDiagramSvg } from './SequenceDiagramSvg.tsx'
 import { SequenceStepRow } from './StepLine.tsx'
 import './sequence.css'
 

@@ -1,5 +1,5 @@
 import { t } from '../../i18n/translate.ts'
-import type { QueryPlan, QueryPlanNode } from './plan.ts'
+import type { QueryPlan, QueryPlanNode } from './query-plan.ts'
 
 /** Shows a query plan as a tree, with each node's cost and row counts. */
 export function QueryPlanTree({ plan }: { plan: QueryPlan }) {

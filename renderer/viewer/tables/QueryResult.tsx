@@ -5,7 +5,7 @@ import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { QueryPlanTree } from './PlanTree.tsx'
-import { parseQueryPlan } from './plan.ts'
+import { parseQueryPlan } from './query-plan.ts'
 import { runTablesScope, sqlQueryStore } from './query-store.ts'
 
 const numericTypes = /^(smallint|integer|bigint|numeric|double precision|real)/

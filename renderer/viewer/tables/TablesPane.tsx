@@ -1,15 +1,15 @@
 import { useEffect } from 'react'
 import { formatShortcut, useCommandHandlers } from '../../commands/command-registry.ts'
 import { Button } from '../../controls/Button.tsx'
-import { EmptyState } from '../../controls/Empty.tsx'
+import { EmptyState } from '../../controls/EmptyState.tsx'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { getNotReproducibleMessage } from '../../run-settings/threads-notice.ts'
 import { getRpcClient } from '../../store/client.ts'
+import { DatabaseTablesView } from './DatabaseTablesView.tsx'
 import { restoreSavedQueries, sqlQueryStore } from './query-store.ts'
-import { SqlConsole } from './SqlBox.tsx'
-import { DatabaseTablesView } from './Tables.tsx'
+import { SqlConsole } from './SqlConsole.tsx'
 
 /** Shows either the table rows at the cursor or the SQL console. */
 export function TablesPane() {

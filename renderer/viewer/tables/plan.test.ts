@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseQueryPlan } from './plan.ts'
+import { parseQueryPlan } from './query-plan.ts'
 
 const lines = (text: string) => text.split('\n').slice(1, -1)
 

@@ -20,7 +20,7 @@ import {
   locateFaultInRun,
   shiftFaultOccurrence,
   shiftFaultTime,
-} from './fault-places.ts'
+} from './fault-positions.ts'
 
 /** Faults beyond this number appear only in the fault list. */
 const maxMarkers = 40

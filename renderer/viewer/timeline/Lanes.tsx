@@ -3,13 +3,13 @@ import { formatDuration } from '../../../app/trace/text/format-value.ts'
 import type { TimelineScale } from '../../../app/trace/time-map.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
+import { buildDensityStripPath, smoothDensityCounts } from './density-strips.ts'
 import {
   layOutTimelineLanes,
   minimapHeightPx,
   timelineMarginsPx,
   timeToTimelineX,
 } from './dimensions.ts'
-import { buildDensityStripPath, smoothDensityCounts } from './strips.ts'
 import { computeTimelineTicks } from './ticks.ts'
 import { getActivityInRange, type TimelineActivity } from './tracks.ts'
 import type { TimelineTrack } from './use-tracks.ts'

@@ -3,8 +3,8 @@ import { TimelineScale } from '../../../app/trace/time-map.ts'
 import { locateFailedChecks } from '../../current-run/failures.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
+import { buildDensityStripPath, smoothDensityCounts } from './density-strips.ts'
 import { minimapHeightPx, spreadOverlappingMarkers, timelineMarginsPx } from './dimensions.ts'
-import { buildDensityStripPath, smoothDensityCounts } from './strips.ts'
 import type { TimelineWindow } from './use-time-window.ts'
 
 const columnPx = 4

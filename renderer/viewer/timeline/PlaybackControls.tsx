@@ -1,8 +1,8 @@
 import { isCheckViolated } from '../../../app/protocol/run.ts'
 import { formatCount, formatTime } from '../../../app/trace/text/format-value.ts'
 import { formatShortcut, runCommand, useCommandHandlers } from '../../commands/command-registry.ts'
-import { ControlToolbar } from '../../controls/Bar.tsx'
 import { Button, IconButton } from '../../controls/Button.tsx'
+import { ControlToolbar } from '../../controls/ControlToolbar.tsx'
 import { Icon } from '../../controls/Icon.tsx'
 import { Menu, MenuRadioGroup } from '../../controls/Menu.tsx'
 import {
@@ -12,7 +12,7 @@ import {
 } from '../../current-run/playback.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { MeasuredOnMachineLabel } from '../../run-settings/Host.tsx'
+import { MeasuredOnMachineLabel } from '../../run-settings/ExecutionHostMenu.tsx'
 
 /** The navigation buttons from left to right. Each ID is the command with the same effect. */
 const getNavigationButtons = () =>

@@ -1,11 +1,12 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react'
 import { formatTime } from '../../../app/trace/text/format-value.ts'
-import { ComparedRunHeader } from '../../compare/RunHead.tsx'
-import { useRunDiff } from '../../compare/use-compared.ts'
+import { ComparedRunHeader } from '../../compare/ComparedRunHeader.tsx'
+import { useRunDiff } from '../../compare/use-run-diff.ts'
 import { useElementSize } from '../../controls/use-size.ts'
 import { type RunStore, runStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
+import { ComparedRunTimeline } from './ComparedRunTimeline.tsx'
 import {
   layOutTimelineLanes,
   minimapHeightPx,
@@ -16,11 +17,10 @@ import { TimelineFaultMarkers } from './FaultMarks.tsx'
 import { DowntimeHatchPattern } from './Hatch.tsx'
 import { TimelineLanes } from './Lanes.tsx'
 import { TimelineMinimap } from './Minimap.tsx'
-import { ComparedRunTimeline } from './OtherRun.tsx'
 import { panTimeRange, type TimeRangeUs, zoomTimeRange } from './time-window.ts'
 import { type TimelineWindow, useTimeWindow } from './use-time-window.ts'
 import { useTimelineTracks } from './use-tracks.ts'
-import './time.css'
+import './timeline.css'
 
 /** The part of the timeline that the pointer is dragging. */
 type DragTarget = 'time' | 'window' | 'from' | 'to'

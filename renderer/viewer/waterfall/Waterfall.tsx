@@ -8,7 +8,7 @@ import {
 } from '../../../app/trace/spans.ts'
 import { formatDuration, formatSqlStatement } from '../../../app/trace/text/format-value.ts'
 import { Button } from '../../controls/Button.tsx'
-import { EmptyState } from '../../controls/Empty.tsx'
+import { EmptyState } from '../../controls/EmptyState.tsx'
 import { useVirtualList } from '../../controls/use-virtual-list.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'

@@ -12,7 +12,7 @@ import {
   evaluateLabComparisons,
   formatComparisonResults,
   formatUnevaluatedComparisons,
-} from '../output/claims-report.ts'
+} from '../output/comparisons-report.ts'
 import { writeRunCsvFiles } from '../output/csv.ts'
 import {
   formatChecksSection,

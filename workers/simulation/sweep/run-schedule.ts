@@ -7,8 +7,8 @@ import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../../app/runtime/run-session.ts'
 import type { SweepSchedule } from '../../../app/sweep/schedule.ts'
 import { isProblem } from '../compile-lab.ts'
-import { getTraceLimits } from '../run.ts'
 import { createTraceHash, type PreparedRun, type SimulationRunner } from '../simulation-runner.ts'
+import { getTraceLimits } from '../single-run.ts'
 import type { TraceBufferPool } from './trace-buffer-pool.ts'
 
 /**

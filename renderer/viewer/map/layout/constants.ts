@@ -1,5 +1,5 @@
 /** The dimensions and penalties that determine how the map looks. */
-import type { MapViewportSize } from './system.ts'
+import type { MapViewportSize } from './topology.ts'
 
 /**
  * Dimensions in pixels at scale 1, where names use a 13 px font, detail lines use 11.5 px, and no

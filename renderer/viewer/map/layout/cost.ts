@@ -1,7 +1,7 @@
 import type { LayoutPenaltyCounts, LayoutSlotBox } from './boxes.ts'
 import type { ColumnSlot, LayoutLayers } from './crossing-reduction.ts'
 import type { LayoutNode, MapLayoutGraph } from './graph.ts'
-import { getEdgePortY } from './heights.ts'
+import { getEdgePortY } from './vertical-positions.ts'
 
 /** Adds the penalties that depend on the final positions to `penalties`. */
 export function addPositionPenalties(

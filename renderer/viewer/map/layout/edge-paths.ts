@@ -3,7 +3,6 @@
 import { mapDimensionsPx } from './constants.ts'
 import type { EdgeAttachmentSide, LayoutEdgeRoute, LayoutEdgeRoutes } from './edge-routes.ts'
 import type { LayoutNode } from './graph.ts'
-import { getEdgePortY } from './heights.ts'
 import {
   getCardCenterY,
   type MapCardLayout,
@@ -12,6 +11,7 @@ import {
 } from './layout-types.ts'
 import { canWrapVertically, type MapLayoutCandidate } from './positions.ts'
 import { type ReplicaRail, ReplicaRailRegistry } from './rails.ts'
+import { getEdgePortY } from './vertical-positions.ts'
 
 type Point = readonly [x: number, y: number]
 

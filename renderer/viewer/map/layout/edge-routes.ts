@@ -3,8 +3,8 @@
 import { countInnerReplicaEdges, getLayoutNodeRanks } from './cost.ts'
 import type { ColumnSlot } from './crossing-reduction.ts'
 import type { LayoutEdge, LayoutNode } from './graph.ts'
-import { getEdgePortY } from './heights.ts'
 import type { MapLayoutCandidate } from './positions.ts'
+import { getEdgePortY } from './vertical-positions.ts'
 
 /** `turn` goes around the right edge of the map, and `beside` stays within the column. */
 export type EdgeAttachmentSide = 'left' | 'right' | 'turn' | 'beside'

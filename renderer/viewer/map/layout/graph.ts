@@ -3,7 +3,7 @@
  * which loads are attached to a card.
  */
 import { layoutPenalties } from './constants.ts'
-import type { MapNode, MapNodeLink, SystemTopology } from './system.ts'
+import type { MapNode, MapNodeLink, SystemTopology } from './topology.ts'
 
 /** A node as it is drawn. The broker node can represent all of its queues. */
 export interface DisplayedMapNode extends MapNode {

@@ -1,5 +1,5 @@
 /** The output types of the map layout. */
-import type { MapNode } from './system.ts'
+import type { MapNode } from './topology.ts'
 
 /** A positioned card, in pixels. */
 export interface MapCardLayout {

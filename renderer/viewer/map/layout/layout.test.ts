@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { computeMapLayout } from './layout.ts'
 import type { MapCardLayout, MapLayout } from './layout-types.ts'
 import { findEndpointCard, findMessagePath, type MapEndpoint } from './message-path.ts'
-import { flattenSvgPath, type PathPoint } from './points.ts'
-import type { SystemTopology } from './system.ts'
+import { flattenSvgPath, type PathPoint } from './path-sampling.ts'
 import recorded from './systems.jsonl?raw'
+import type { SystemTopology } from './topology.ts'
 
 const systems = recorded
   .trimEnd()

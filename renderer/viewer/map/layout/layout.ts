@@ -15,7 +15,7 @@ import {
   positionLayoutCards,
 } from './positions.ts'
 import { searchBestMapLayout } from './search.ts'
-import type { MapViewportSize, SystemTopology } from './system.ts'
+import type { MapViewportSize, SystemTopology } from './topology.ts'
 
 /** More spare rows would make a database look empty at the start of a run. */
 const maxSpareRows = 4

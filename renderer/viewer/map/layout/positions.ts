@@ -10,8 +10,8 @@ import { countReplicaChipsPerRow, layoutPenalties, mapDimensionsPx } from './con
 import { addPositionPenalties } from './cost.ts'
 import { type ColumnSlot, type LayoutLayers, scoreLayerOrder } from './crossing-reduction.ts'
 import type { LayoutNode, MapLayoutGraph } from './graph.ts'
-import { assignVerticalPositions, getGapBelowSlot } from './heights.ts'
-import type { MapViewportSize } from './system.ts'
+import type { MapViewportSize } from './topology.ts'
+import { assignVerticalPositions, getGapBelowSlot } from './vertical-positions.ts'
 
 /** A candidate layout with positioned cards. */
 export interface MapLayoutCandidate {

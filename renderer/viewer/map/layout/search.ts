@@ -14,7 +14,7 @@ import {
   type MapLayoutGraph,
 } from './graph.ts'
 import { type MapLayoutCandidate, positionLayoutCards } from './positions.ts'
-import type { MapViewportSize, SystemTopology } from './system.ts'
+import type { MapViewportSize, SystemTopology } from './topology.ts'
 
 export function searchBestMapLayout(
   system: SystemTopology,

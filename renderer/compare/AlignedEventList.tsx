@@ -1,0 +1,180 @@
+import { memo, useMemo, useState } from 'react'
+import {
+  AlignmentMatch,
+  type AlignmentMatchCode,
+  type RunAlignment,
+} from '../../app/compare/alignment.ts'
+import { countSortedAtMost } from '../../app/compare/binary-search.ts'
+import { diffLineMarkers, formatRowDifferences } from '../../app/compare/format-diff.ts'
+import { listTraceServices } from '../../app/trace/indexes/lane-order.ts'
+import type { TraceReader } from '../../app/trace/reader.ts'
+import { describeEventDetail, formatEventPeer } from '../../app/trace/text/describe-event.ts'
+import { formatCount, formatDuration, formatTimestamp } from '../../app/trace/text/format-value.ts'
+import { ToggleSwitch } from '../controls/Switch.tsx'
+import { VirtualList } from '../controls/VirtualList.tsx'
+import { useStore } from '../create-store.ts'
+import { RequestFilterChip } from '../current-run/RequestChip.tsx'
+import { useRun } from '../current-run/use-run.ts'
+import { t } from '../i18n/translate.ts'
+import { getLaneColor } from '../theme/colours.ts'
+import { runComparison } from './comparison-store.ts'
+import type { RunDiff } from './compute-comparison.ts'
+import { filterAlignedLines } from './filter-aligned-lines.ts'
+import type { ComparedRunNames } from './run-labels.ts'
+
+const getMatchLabels = (): Readonly<Record<AlignmentMatchCode, string>> => ({
+  [AlignmentMatch.same]: t('compare.theSame'),
+  [AlignmentMatch.moved]: t('compare.atAnotherTime'),
+  [AlignmentMatch.changed]: 'differs',
+  [AlignmentMatch.onlyA]: t('compare.onlyInA'),
+  [AlignmentMatch.onlyB]: t('compare.onlyInB'),
+  [AlignmentMatch.apartA]: t('compare.inAnotherOrder'),
+  [AlignmentMatch.apartB]: t('compare.inAnotherOrder'),
+})
+
+/**
+ * Lists both traces aligned. Matching events share a line, and an event that occurs in only one run
+ * has its own line.
+ */
+export function AlignedEventList({
+  found: diff,
+  names,
+}: {
+  found: RunDiff
+  names: ComparedRunNames
+}) {
+  const [onlyDifferences, setOnlyDifferences] = useState(false)
+  const request = useRun((run) => run.filter.request)
+  const { alignment } = diff
+  const lines = useMemo(
+    () => filterAlignedLines(alignment, { onlyDifferences, request }),
+    [alignment, onlyDifferences, request],
+  )
+  return (
+    <div className="col">
+      <div className="compare-columns">
+        <span className="compare-sign" />
+        <b className="cut" title={names.a}>
+          A {names.a}
+        </b>
+        <b className="cut" title={names.b}>
+          B {names.b}
+        </b>
+        <span className="compare-tools">
+          <RequestFilterChip />
+          <span className="dim num">{t('compare.lines', { count: lines.length })}</span>
+          <ToggleSwitch checked={onlyDifferences} onChange={setOnlyDifferences}>
+            {t('compare.onlyDifferences')}
+          </ToggleSwitch>
+        </span>
+      </div>
+      <AlignedLineList alignment={alignment} lines={lines} />
+    </div>
+  )
+}
+
+function AlignedLineList({ alignment, lines }: { alignment: RunAlignment; lines: Int32Array }) {
+  useStore(runComparison.store, (state) => state.chosen)
+  const line = runComparison.lineAt(useRun((run) => run.cursorRow))
+  const cursor = countSortedAtMost(lines, line) - 1
+  const isAt = cursor >= 0 && lines[cursor] === line
+  const coloursA = useLaneColors(alignment.a)
+  const coloursB = useLaneColors(alignment.b)
+  return (
+    <VirtualList
+      label={t('compare.eventsOfBothRuns')}
+      count={lines.length}
+      cursor={cursor}
+      isAt={isAt}
+      onGo={(index) => runComparison.selectLine(lines[index]!)}
+      classOf={(index) =>
+        `compare-line match-${alignment.match(lines[index]!)}${isAt && index === cursor ? ' now' : ''}`
+      }
+    >
+      {(index) => <AlignedLine {...{ alignment, line: lines[index]!, coloursA, coloursB }} />}
+    </VirtualList>
+  )
+}
+
+function useLaneColors(trace: TraceReader): readonly string[] {
+  return useMemo(() => {
+    const services = listTraceServices(trace)
+    return trace.lanes.map((lane) => getLaneColor(services, lane))
+  }, [trace])
+}
+
+const AlignedLine = memo(function AlignedLine(props: {
+  alignment: RunAlignment
+  line: number
+  coloursA: readonly string[]
+  coloursB: readonly string[]
+}) {
+  const { alignment, line, coloursA, coloursB } = props
+  const { a, b } = alignment
+  const match = alignment.match(line)
+  return (
+    <>
+      <span className="compare-sign" aria-hidden="true">
+        {diffLineMarkers[match]}
+      </span>
+      <span className="hidden-text">{getMatchLabels()[match]}</span>
+      <EventCell
+        trace={a}
+        row={alignment.rowA(line)}
+        colours={coloursA}
+        note={formatNoteA(alignment, line)}
+      />
+      <EventCell
+        trace={b}
+        row={alignment.rowB(line)}
+        colours={coloursB}
+        note={formatNoteB(alignment, line)}
+      />
+    </>
+  )
+})
+
+function EventCell(props: {
+  trace: TraceReader
+  row: number
+  colours: readonly string[]
+  note: string
+}) {
+  const { trace, row, colours, note } = props
+  if (row === 0) return <span className="compare-half none" />
+  const lane = trace.instance(row)
+  return (
+    <span className="compare-half">
+      <span className="compare-time">{formatTimestamp(trace.time(row))}</span>
+      <i className="swatch" style={{ background: colours[lane] ?? 'var(--s0)' }} />
+      <span className="cut compare-text">
+        {trace.lane(lane).name} <b>{trace.kindName(row)}</b> {formatEventPeer(trace, row)}{' '}
+        {describeEventDetail(trace, row)}
+      </span>
+      {note !== '' && <span className="compare-note">{note}</span>}
+    </span>
+  )
+}
+
+function formatNoteA(alignment: RunAlignment, line: number): string {
+  if (alignment.match(line) !== AlignmentMatch.apartA) return ''
+  return t('compare.bEvent', { event: formatCount(alignment.matchOfA(alignment.rowA(line))) })
+}
+
+/** Describes how the event in run B differs from the one in run A. */
+function formatNoteB(alignment: RunAlignment, line: number): string {
+  const rowA = alignment.rowA(line)
+  const rowB = alignment.rowB(line)
+  switch (alignment.match(line)) {
+    case AlignmentMatch.moved: {
+      const us = alignment.b.time(rowB) - alignment.a.time(rowA)
+      return `${us > 0 ? '+' : '−'}${formatDuration(Math.abs(us))}`
+    }
+    case AlignmentMatch.changed:
+      return formatRowDifferences(alignment.differences(line))
+    case AlignmentMatch.apartB:
+      return t('compare.aEvent', { event: formatCount(alignment.matchOfB(rowB)) })
+    default:
+      return ''
+  }
+}

@@ -1,0 +1,18 @@
+import { useCommandHandlers } from '../commands/command-registry.ts'
+import { useStore } from '../create-store.ts'
+import { labStore } from '../store/lab.ts'
+import { windowViewStore } from '../store/view.ts'
+import { copyOpenLab } from './custom-lab-operations.ts'
+
+/**
+ * Registers the commands for custom labs. They are separate from the simulation view's commands
+ * because the lesson offers them even when that view is absent or still loading.
+ */
+export function useCustomLabCommands(): void {
+  const isOpen = useStore(labStore, ({ contents }) => contents !== null)
+  const isCustom = useStore(labStore, ({ contents }) => contents?.summary.own === true)
+  useCommandHandlers({
+    ...(isOpen ? { 'copy-lab': () => void copyOpenLab() } : {}),
+    ...(isCustom ? { 'own-lab': () => windowViewStore.set({ dialog: 'own-lab' }) } : {}),
+  })
+}

@@ -1,0 +1,181 @@
+import type { LabContents } from '../../app/contract/api.ts'
+import { formatShortcut, runCommand } from '../commands/command-registry.ts'
+import { Button, IconButton } from '../controls/Button.tsx'
+import { Icon } from '../controls/Icon.tsx'
+import {
+  Menu,
+  MenuCheckboxItem,
+  MenuItem,
+  MenuRadioGroup,
+  MenuSeparator,
+} from '../controls/Menu.tsx'
+import { Select } from '../controls/Select.tsx'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { showError } from '../store/client.ts'
+import { editorPositionStore } from '../store/editor-position.ts'
+import {
+  type LabState,
+  labStore,
+  resetUserEdits,
+  setComparedVariant,
+  showLabFile,
+  undoReset,
+} from '../store/lab.ts'
+import { updatePreferences, usePreference } from '../store/preferences.ts'
+import {
+  getServiceNameForFile,
+  listDefinitionFiles,
+  listDifferingFiles,
+  listLabVariants,
+  listServiceFiles,
+} from '../store/variant-files.ts'
+import { getServiceColorByName } from '../theme/colours.ts'
+import { isFileCompared, toggleCodeComparison } from './compared-code.ts'
+import { VariantSelector } from './VariantSelector.tsx'
+
+/**
+ * The toolbar above the code, with the save status and the file, variant, and comparison selectors.
+ */
+export function CodeToolbar() {
+  const state = useStore(labStore, (all) => all)
+  const { contents } = state
+  if (!contents) return null
+  return (
+    <div className="tools">
+      <EditorStatus saving={state.saving} />
+      <FileSelector state={state} contents={contents} />
+      <VariantSelector contents={contents} variant={state.variant} />
+      {isFileCompared(state) && <ComparisonSelector state={state} contents={contents} />}
+      <EditActions state={state} />
+    </div>
+  )
+}
+
+const getSaveLabels = () =>
+  ({ saved: t('editor.saved'), saving: t('editor.saving'), failed: t('editor.notSaved') }) as const
+
+/**
+ * Shows the save status and, while the editor has focus, the cursor position and how to leave by
+ * keyboard.
+ */
+function EditorStatus({ saving }: { saving: LabState['saving'] }) {
+  const { line, column, focused } = useStore(editorPositionStore, (state) => state)
+  return (
+    <span className="code-place num">
+      {focused && <span title={t('editor.escThenTabLeaves')}>{t('editor.escTabLeaves')}</span>}
+      {focused && (
+        <span>
+          {line}:{column}
+        </span>
+      )}
+      <span className={saving === 'failed' ? 'failed' : undefined}>{getSaveLabels()[saving]}</span>
+    </span>
+  )
+}
+
+function FileSelector({ state, contents }: { state: LabState; contents: LabContents }) {
+  const { file, edits, variant, against } = state
+  const { own, description } = contents.summary
+  const services = description?.services ?? []
+  const getColor = (name: string) => getServiceColorByName(services, getServiceNameForFile(name))
+  const differing = against === null ? [] : listDifferingFiles(contents, edits, against, variant)
+  const renderLabel = (name: string) => (
+    <>
+      <i className="swatch" style={{ background: getColor(name) }} />
+      {name}
+      {name in edits && <small className="dim"> {t('editor.edited')}</small>}
+      {differing.includes(name) && <small className="dim"> {t('editor.differs')}</small>}
+    </>
+  )
+  const files = [...listServiceFiles(contents), ...(file in contents.definition ? [file] : [])]
+  return (
+    <Menu
+      align="end"
+      trigger={
+        <Button weight="quiet" className="file" aria-label={t('editor.file', { file })}>
+          <i className="swatch" style={{ background: getColor(file) }} />
+          <b>{file}</b>
+          <Icon name="down" size={12} />
+        </Button>
+      }
+    >
+      <MenuRadioGroup
+        value={file}
+        onChange={showLabFile}
+        options={files.map((name) => ({ value: name, label: renderLabel(name) }))}
+      />
+      <MenuSeparator />
+      {listDefinitionFiles(contents).map((name) => (
+        <MenuItem key={name} onSelect={() => showLabFile(name)}>
+          {own ? t('editor.edit') : t('editor.read')} {name}
+        </MenuItem>
+      ))}
+      {own && (
+        <MenuItem onSelect={() => runCommand('own-lab')}>{t('editor.addOrTakeOut')}</MenuItem>
+      )}
+    </Menu>
+  )
+}
+
+/** Selects the variant to compare with. */
+function ComparisonSelector({ state, contents }: { state: LabState; contents: LabContents }) {
+  const { variant, against } = state
+  const others = listLabVariants(contents).filter((name) => name !== variant)
+  return (
+    <>
+      {/* A legend for the diff signs of the two variants. */}
+      <span className="dim against">{t('editor.against')}</span>
+      <Select
+        label={t('editor.comparedWith')}
+        value={against!}
+        options={others.map((value) => ({ value, label: value }))}
+        onChange={setComparedVariant}
+        quiet
+      />
+    </>
+  )
+}
+
+function EditActions({ state }: { state: LabState }) {
+  const { file, edits, against, removed } = state
+  const changed = file in edits
+  const follow = usePreference('follow')
+  return (
+    <>
+      <Button
+        weight="quiet"
+        icon="compare"
+        tip={t(against === null ? 'editor.compareTip' : 'editor.endComparison')}
+        keys={formatShortcut('compare')}
+        {...(against === null ? { 'aria-label': t('editor.compare') } : {})}
+        onClick={toggleCodeComparison}
+      >
+        {against !== null && t('editor.done')}
+      </Button>
+      <IconButton
+        icon="reset"
+        label={
+          changed ? t('editor.resetToThePattern', { file }) : t('editor.isNotEdited', { file })
+        }
+        disabled={!changed}
+        onClick={() => void resetUserEdits(file).catch(showError)}
+      />
+      <Menu align="end" trigger={<IconButton icon="more" label={t('editor.moreAboutTheCode')} />}>
+        <MenuItem
+          disabled={Object.keys(edits).length === 0}
+          onSelect={() => void resetUserEdits().catch(showError)}
+        >
+          {t('editor.resetAllFiles')}
+        </MenuItem>
+        <MenuItem disabled={!removed} onSelect={undoReset}>
+          {t('editor.undoTheReset')}
+        </MenuItem>
+        <MenuSeparator />
+        <MenuCheckboxItem checked={follow} onChange={(on) => updatePreferences({ follow: on })}>
+          {t('editor.followTheRun')}
+        </MenuCheckboxItem>
+      </Menu>
+    </>
+  )
+}

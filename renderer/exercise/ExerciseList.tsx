@@ -1,0 +1,127 @@
+import { useMemo, useState } from 'react'
+import type { LabContents } from '../../app/contract/api.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import { Button } from '../controls/Button.tsx'
+import { Icon } from '../controls/Icon.tsx'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
+import { setUpExercise } from '../run-settings/actions.ts'
+import {
+  cancelGrading,
+  findGradingAttempt,
+  gradingStore,
+  isBeingGraded,
+  submitExercise,
+} from './grading-store.ts'
+import {
+  ExerciseResultsTable,
+  ExerciseStars,
+  TryMoreSeedsButton,
+  useExerciseResults,
+} from './Results.tsx'
+import { ExerciseSolutionView } from './Solution.tsx'
+import { ExerciseVerdictView } from './Verdict.tsx'
+import './exercise.css'
+
+type Exercise = LabDescription['exercises'][number]
+
+/** Lists the lab's exercises, each with its task and grading results. */
+export function ExerciseList({ contents, world }: { contents: LabContents; world: LessonContext }) {
+  const { id, description, solved } = contents.summary
+  const exercises = description?.exercises ?? []
+  if (exercises.length === 0) return null
+  return (
+    <section aria-label={t('exercise.exercisesWithChecks')}>
+      {exercises.map((exercise) => (
+        <ExerciseCard
+          key={exercise.id}
+          lab={id}
+          exercise={exercise}
+          isSolved={solved.includes(exercise.id)}
+          world={world}
+        />
+      ))}
+    </section>
+  )
+}
+
+function ExerciseCard(props: {
+  lab: string
+  exercise: Exercise
+  /** True if the exercise was ever solved, with any code. */
+  isSolved: boolean
+  world: LessonContext
+}) {
+  const { lab, exercise, isSolved, world } = props
+  const [isHintVisible, setHintVisible] = useState(false)
+  const [isSolutionVisible, setSolutionVisible] = useState(false)
+  const task = useMemo(() => parseMarkdownBlocks(exercise.task), [exercise.task])
+  const hint = useMemo(() => parseMarkdownBlocks(exercise.hint), [exercise.hint])
+  const answer = useStore(gradingStore, (state) => findGradingAttempt(state, lab, exercise.id))
+  const busy = answer !== null && isBeingGraded(answer)
+  const results = useExerciseResults(lab, exercise.id, answer?.verdict ?? null)
+  const hasTried = isSolved || isSolutionVisible || answer?.verdict
+  return (
+    <div className="exercise" data-exercise={exercise.id}>
+      <h3>
+        {exercise.title}
+        {isSolved && (
+          <span className="solved">
+            <Icon name="check" size={13} />
+            {t('exercise.solved')}
+          </span>
+        )}
+        <ExerciseStars results={results} />
+      </h3>
+      <MarkdownBlocks blocks={task} world={world} />
+      {isHintVisible && (
+        <div className="hint">
+          <MarkdownBlocks blocks={hint} world={world} />
+        </div>
+      )}
+      <ExerciseVerdictView answer={answer} />
+      <ExerciseResultsTable results={results} />
+      <footer>
+        {/*
+         * One button both starts and stops grading, because replacing the button would lose the
+         * focus.
+         */}
+        <Button
+          icon={busy ? 'stop' : 'check'}
+          onClick={() => (busy ? cancelGrading(answer) : void submitExercise(exercise.id))}
+        >
+          {busy ? t('exercise.stopChecking') : t('exercise.checkMySolution')}
+        </Button>
+        <TryMoreSeedsButton
+          isSolved={answer?.verdict?.solved === true}
+          results={results}
+          onTry={(seeds) => void submitExercise(exercise.id, seeds)}
+        />
+        <Button weight="quiet" onClick={() => setUpExercise(exercise.id)}>
+          {t('exercise.goToTheCode')}
+        </Button>
+        {exercise.hint !== '' && (
+          <Button
+            weight="quiet"
+            aria-expanded={isHintVisible}
+            onClick={() => setHintVisible(!isHintVisible)}
+          >
+            {isHintVisible ? t('exercise.hideTheHint') : t('exercise.hint')}
+          </Button>
+        )}
+        {hasTried && (
+          <Button
+            weight="quiet"
+            aria-expanded={isSolutionVisible}
+            onClick={() => setSolutionVisible(!isSolutionVisible)}
+          >
+            {isSolutionVisible ? t('exercise.hideTheSolution') : t('exercise.showASolution')}
+          </Button>
+        )}
+      </footer>
+      {isSolutionVisible && <ExerciseSolutionView lab={lab} exercise={exercise} world={world} />}
+    </div>
+  )
+}

@@ -1,0 +1,28 @@
+import { useCommandHandlers } from '../commands/command-registry.ts'
+import { useRunStore } from '../current-run/use-run.ts'
+import { getActiveRunView, panesStore, runViewIds } from '../store/panes.ts'
+import { exportMenuStore, showErrorOnFailure } from './ExportMenu.tsx'
+import { saveMetricsZip, saveTablesAsCsv, saveTraceFile } from './export-data.ts'
+import { exportViewImage } from './export-image.ts'
+
+/** Registers the export commands for the active view and the run while the viewer is mounted. */
+export function useExportCommands(): void {
+  const store = useRunStore()
+  const exportableViews = runViewIds.filter((view) => view !== 'code')
+  const view = () => getActiveRunView(panesStore.get().recent, exportableViews)
+  useCommandHandlers({
+    'save-view': () => exportMenuStore.set({ open: view() }),
+    'save-svg': () => showErrorOnFailure(exportViewImage(view(), store, 'svg')),
+    'save-png': () => showErrorOnFailure(exportViewImage(view(), store, 'png')),
+    'copy-picture': () => showErrorOnFailure(exportViewImage(view(), store, 'copy')),
+    'save-time-bar': () => showErrorOnFailure(exportViewImage('time-bar', store, 'svg')),
+    'save-otlp': () => showErrorOnFailure(saveTraceFile(store.state, 'otlp')),
+    'save-otlp-metrics': () => showErrorOnFailure(saveTraceFile(store.state, 'otlp-metrics')),
+    'save-otlp-logs': () => showErrorOnFailure(saveTraceFile(store.state, 'otlp-logs')),
+    'save-chrome': () => showErrorOnFailure(saveTraceFile(store.state, 'chrome')),
+    'save-json': () => showErrorOnFailure(saveTraceFile(store.state, 'json')),
+    'save-csv': () => showErrorOnFailure(saveTraceFile(store.state, 'csv')),
+    'save-metrics': () => showErrorOnFailure(saveMetricsZip(store.state)),
+    'save-tables': () => showErrorOnFailure(saveTablesAsCsv(store.state, null)),
+  })
+}

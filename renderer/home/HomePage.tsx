@@ -1,0 +1,176 @@
+import { useEffect, useRef, useState } from 'react'
+import { ChapterList } from '../catalogue/ChapterList.tsx'
+import { getLabTitle, listChaptersWithLabs } from '../catalogue/chapters.ts'
+import { LabGrid } from '../catalogue/LabGrid.tsx'
+import { suggestNextLab } from '../catalogue/outline.ts'
+import { Icon } from '../controls/Icon.tsx'
+import { createLazyComponent } from '../controls/lazy-component.tsx'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { resumeLessonAt } from '../note/reading-position.ts'
+import { RecentRunList } from '../run-history/PastRuns.tsx'
+import { catalogueStore } from '../store/lab.ts'
+import { type SavedReadingPosition, usePreference } from '../store/preferences.ts'
+import { formatLabUrlHash } from '../store/url-state.ts'
+import { DueCardsSummary } from '../study/DueCardsSummary.tsx'
+import { TimelineThumbnailView } from './TimelineThumbnailView.tsx'
+import './home.css'
+
+// The code that renders a run is half of the bundle, so it loads lazily and the text appears first.
+const LabsByCourse = createLazyComponent(
+  async () => (await import('../catalogue/Outline.tsx')).LabsByCourse,
+)
+const Shop = createLazyComponent(async () => (await import('./DemoShop.tsx')).DemoShop)
+
+/**
+ * The home page. It shows an introduction on first launch, and afterward the last lab and the
+ * catalogue.
+ */
+export function HomePage() {
+  const lastLab = usePreference('lastLab')
+  if (lastLab === null) return <FirstLaunch />
+  return (
+    <div className="front">
+      <section className="front-text scroll">
+        <ContinueReading lab={lastLab} />
+        <DueCardsSummary />
+        <RecentRunList />
+      </section>
+      <section className="front-labs scroll">
+        <Labs />
+      </section>
+    </div>
+  )
+}
+
+/** Shows a running demo shop and invites the user to find the order that it loses. */
+function FirstLaunch() {
+  return (
+    <div className="front">
+      <section className="front-text scroll">
+        <h1>{t('front.oneOfTheseOrders')}</h1>
+        <p>{t('front.theShopBesideThis')}</p>
+        <PrimaryLink href={formatLabUrlHash({ lab: 'transactional-outbox' })}>
+          {t('front.findTheLostOrder')}
+        </PrimaryLink>
+        <p className="front-about">{t('front.orreryIsAStudy')}</p>
+        <Chapters />
+      </section>
+      <section className="front-stage" aria-label={t('front.aShopAtWork')}>
+        <Shop />
+      </section>
+    </div>
+  )
+}
+
+function ContinueReading({ lab }: { lab: string }) {
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  const last = usePreference('lastPlace')
+  const summary = catalogue?.labs.find(({ id }) => id === lab)
+  const position = last?.lab === lab ? last : null
+  const isDone = summary?.progress === 'passed'
+  const next = catalogue && suggestNextLab(catalogue, lab)
+  return (
+    <>
+      <p className="eyebrow">{isDone ? t('front.youHaveDone') : t('front.youWereReading')}</p>
+      <h1>{getLabTitle(catalogue, lab)}</h1>
+      {position?.sketch && <TimelineThumbnailView sketch={position.sketch} />}
+      {position?.words ? (
+        <blockquote className="last-place">{position.words}</blockquote>
+      ) : (
+        summary && <p>{summary.summary}</p>
+      )}
+      <PrimaryLink
+        href={position?.address ?? formatLabUrlHash({ lab })}
+        onClick={() => position && resumeLessonAt(lab, position.moment)}
+      >
+        {t('front.readOn')}
+      </PrimaryLink>
+      {position && <span className="last-moment num">{formatPosition(position)}</span>}
+      {next && (
+        <p className="next-lab">
+          {isDone ? t('front.next') : t('front.orBegin')}:{' '}
+          <a href={formatLabUrlHash({ lab: next.id })} title={next.summary}>
+            {next.title}
+          </a>
+        </p>
+      )}
+    </>
+  )
+}
+
+/** Formats a position such as `Moment 3 of 14 · 0.937 s`, omitting unknown parts. */
+function formatPosition({ moment, moments, instant }: SavedReadingPosition): string {
+  const at = moments && t('note.momentOf', { at: moment + 1, count: moments })
+  return [at, instant].filter(Boolean).join(' · ')
+}
+
+/** The primary link. It takes the focus, so that Enter follows it. */
+function PrimaryLink(props: { href: string; onClick?: () => void; children: string }) {
+  const { href, onClick, children } = props
+  const link = useRef<HTMLAnchorElement>(null)
+  useEffect(() => link.current?.focus(), [])
+  return (
+    <a
+      ref={link}
+      className="begin"
+      href={href}
+      onClick={onClick}
+      aria-label={children}
+      data-keys="↵"
+    >
+      <Icon name="play" />
+      {children}
+    </a>
+  )
+}
+
+/** The overview on first launch. It shows the chapters, or optionally the outline of a course. */
+function Chapters() {
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  const course = usePreference('course')
+  const [isByCourse, setByCourse] = useState(course !== null)
+  const chapters = catalogue ? listChaptersWithLabs(catalogue) : []
+  const count = chapters.reduce((sum, { labs }) => sum + labs.length, 0)
+  return (
+    <>
+      <header>
+        <h2>
+          {count > 0
+            ? t('front.systemsInChapters', { count, chapters: chapters.length })
+            : t('front.labs')}
+        </h2>
+      </header>
+      {!isByCourse && <ChapterList />}
+      <p className="by-course">
+        {t('front.takingACourse')}{' '}
+        <button type="button" aria-expanded={isByCourse} onClick={() => setByCourse(!isByCourse)}>
+          {t('front.followItSectionBy')}
+        </button>
+      </p>
+      {isByCourse && <LabsByCourse />}
+    </>
+  )
+}
+
+function Labs() {
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  const labs = catalogue ? listChaptersWithLabs(catalogue).flatMap((chapter) => chapter.labs) : []
+  const done = labs.filter(({ progress }) => progress === 'passed').length
+  const begun = labs.filter(({ progress }) => progress === 'run' || progress === 'opened').length
+  const progressLabels = [
+    done > 0 && t('front.done', { done }),
+    begun > 0 && t('front.begun', { begun }),
+  ].filter(Boolean)
+  return (
+    <>
+      <header>
+        <h2>
+          {labs.length > 0 ? t('front.systemsToBreak', { count: labs.length }) : t('front.labs')}
+        </h2>
+        <span className="dim">{progressLabels.join(', ')}</span>
+      </header>
+      <LabsByCourse meanwhile={<LabGrid />} />
+    </>
+  )
+}

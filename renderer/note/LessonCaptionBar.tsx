@@ -1,0 +1,63 @@
+import { useEffect, useMemo } from 'react'
+import type { LabContents } from '../../app/contract/api.ts'
+import { formatShortcut, runCommand } from '../commands/command-registry.ts'
+import { IconButton } from '../controls/Button.tsx'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { labStore } from '../store/lab.ts'
+import { extractCaptions } from './captions.ts'
+import { useLessonBlocks, useLessonContext } from './lesson-context.tsx'
+import { InlineMarkdown, MarkdownBlocks } from './MarkdownBlocks.tsx'
+import { findCurrentCaptionIndex, openLesson, readingPositionStore } from './reading-position.ts'
+import './note.css'
+import './moments.css'
+
+/** Shows the lesson one sentence at a time above the panes when all panes are open. */
+export function LessonCaptionBar() {
+  const contents = useStore(labStore, (state) => state.contents)
+  return contents?.summary.description ? <CaptionLine contents={contents} /> : null
+}
+
+function CaptionLine({ contents }: { contents: LabContents }) {
+  const [blocks] = useLessonBlocks(contents)
+  const world = useLessonContext(contents)
+  const { description } = contents.summary
+  useEffect(() => {
+    if (description !== null) openLesson(description, blocks)
+  }, [description, blocks])
+  const reading = useStore(readingPositionStore, (state) => state)
+  const captions = useMemo(() => extractCaptions(reading.moments), [reading.moments])
+  const at = findCurrentCaptionIndex(captions, reading)
+  const caption = captions[at]
+  if (captions.length === 0) return null
+  return (
+    <section className="subtitle" aria-label={t('note.lesson')} data-text>
+      <IconButton
+        icon="back"
+        label={t('note.theSentenceBefore')}
+        keys={formatShortcut('read-back')}
+        disabled={at <= 0}
+        onClick={() => runCommand('read-back')}
+      />
+      <span className="num">{t('note.of', { at: at + 1, count: captions.length })}</span>
+      <IconButton
+        icon="forward"
+        label={t('note.readOn')}
+        keys={formatShortcut('read-on')}
+        disabled={at >= captions.length - 1}
+        onClick={() => runCommand('read-on')}
+      />
+      <div className="prose" aria-live="polite">
+        {caption?.inside ? (
+          <p>
+            <InlineMarkdown inside={caption.inside} world={world} />
+          </p>
+        ) : caption ? (
+          <MarkdownBlocks blocks={[reading.moments[caption.at]!.block]} world={world} />
+        ) : (
+          <p className="dim">{contents.summary.summary}</p>
+        )}
+      </div>
+    </section>
+  )
+}

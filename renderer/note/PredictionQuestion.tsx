@@ -1,0 +1,225 @@
+import { type MouseEvent, useMemo, useRef } from 'react'
+import type { LabContents } from '../../app/contract/api.ts'
+import type { ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
+import { findCorrectAnswers } from '../../app/note/questions.ts'
+import { formatResolvedRun, type ResolvedRun } from '../../app/note/resolve-run.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
+import { Button } from '../controls/Button.tsx'
+import { Icon } from '../controls/Icon.tsx'
+import { useStore } from '../create-store.ts'
+import { followModeStore } from '../current-run/follow-mode.ts'
+import { runStore } from '../current-run/run-store.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { t } from '../i18n/translate.ts'
+import { backgroundRunStore } from '../run-history/background-runs.ts'
+import { describeRunDifference, isExactLessonRun } from './current-run.ts'
+import {
+  InlineMarkdown,
+  type LessonContext,
+  MarkdownBlocks,
+  StaticQuestion,
+} from './MarkdownBlocks.tsx'
+import {
+  getQuestionKey,
+  type PredictionAnswer,
+  predictionAnswerStore,
+  recordPredictionAnswer,
+} from './quiz-answers.ts'
+import { readingPositionStore, resetQuestion, skipQuestion } from './reading-position.ts'
+import { findLinkedCheck, playToAnswer, withRunForAnswer } from './seek-to-moment.ts'
+import { findRunForQuestion } from './spoilers.ts'
+
+interface Props {
+  readonly question: ParsedPredictionQuestion
+  readonly contents: LabContents
+  readonly world: LessonContext
+}
+
+/**
+ * A prediction question. The user chooses an answer, and a run determines which answer is correct.
+ */
+export function PredictionQuestion({ question, contents, world }: Props) {
+  const { description } = contents.summary
+  const target = useMemo(() => findRunForQuestion(question, description), [question, description])
+  if (target === null || description === null)
+    return <StaticQuestion question={question} world={world} />
+  return <InteractiveQuestion {...{ question, world, meant: target }} lab={description} />
+}
+
+type InteractiveQuestionProps = Omit<Props, 'contents'> & {
+  meant: ResolvedRun
+  lab: LabDescription
+}
+
+function InteractiveQuestion({ question, world, meant: target, lab }: InteractiveQuestionProps) {
+  const key = getQuestionKey(lab.id, question)
+  const answer = useStore(predictionAnswerStore, (state) => state.said.get(key))
+  const response = answer === 'passed' ? undefined : answer
+  const isDeciding = useIsEvaluatingAnswer([key])
+  const box = useRef<HTMLElement>(null)
+  const choose = (chosen: string) => {
+    if (isDeciding) return
+    recordPredictionAnswer(lab.id, question, { chosen, verdict: null })
+    followModeStore.set({ isLeading: true })
+    void evaluateAnswer(question, chosen, target, lab)
+    // The buttons are about to be removed, which would lose the focus.
+    box.current?.focus({ preventScroll: true })
+  }
+  const hasVerdict = response?.verdict && !isDeciding
+  return (
+    <section
+      ref={box}
+      tabIndex={-1}
+      className={hasVerdict ? 'question judged' : 'question'}
+      aria-label={t('note.whatDoYouExpect')}
+      data-moment={world.moments.get(question as ParsedPredictionQuestion & { kind: 'question' })}
+    >
+      {answer === undefined || isDeciding ? (
+        <b className="question-head">{t('note.beforeYouReadOn')}</b>
+      ) : null}
+      <MarkdownBlocks blocks={question.asked} world={{ ...world, moments: new Map() }} />
+      <div className="answers">
+        {hasVerdict ? (
+          <AnswerResult question={question} said={response} world={world} />
+        ) : (
+          <ol>
+            {question.answers.map(({ inside }, index) => (
+              <li key={index}>
+                {/* Answers are plain text, because a link would reveal the correct one. */}
+                <button
+                  type="button"
+                  aria-pressed={response?.chosen === inlinesToPlainText(inside)}
+                  aria-disabled={isDeciding}
+                  onClick={() => choose(inlinesToPlainText(inside))}
+                >
+                  {inlinesToPlainText(inside)}
+                </button>
+              </li>
+            ))}
+          </ol>
+        )}
+        <footer>
+          <p role="status">{isDeciding ? t('note.theRunDecides') : formatStatus(answer, target)}</p>
+          {!isDeciding && <SkipOrRetryButton question={question} isOpen={answer === undefined} />}
+        </footer>
+      </div>
+    </section>
+  )
+}
+
+/** Skips the question or asks it again, and moves the focus accordingly. */
+function SkipOrRetryButton({
+  question,
+  isOpen,
+}: {
+  question: ParsedPredictionQuestion
+  isOpen: boolean
+}) {
+  const handleClick = ({ currentTarget }: MouseEvent) => {
+    const box = currentTarget.closest<HTMLElement>('.question')
+    if (isOpen) skipQuestion(question)
+    else resetQuestion(question)
+    const next = isOpen ? box?.nextElementSibling : box
+    if (next instanceof HTMLElement) next.focus({ preventScroll: true })
+  }
+  return (
+    <Button weight="quiet" onClick={handleClick}>
+      {isOpen ? t('note.readOnWithoutAn') : t('note.askMeAgain')}
+      {isOpen && <kbd>{formatShortcut('uncover')}</kbd>}
+    </Button>
+  )
+}
+
+/**
+ * Returns true while the run that decides one of these questions is executing or playing toward the
+ * result.
+ */
+export function useIsEvaluatingAnswer(keys: readonly string[]): boolean {
+  const isLast = useStore(predictionAnswerStore, ({ last }) => last !== null && keys.includes(last))
+  // Further reading starts other runs, which must not count once the answer has a verdict.
+  const hasVerdict = useStore(predictionAnswerStore, ({ last, said: response }) => {
+    const answer = last === null ? undefined : response.get(last)
+    return answer === 'passed' || (answer !== undefined && answer.verdict !== null)
+  })
+  const isRunning = useStore(
+    backgroundRunStore.store,
+    ({ phase }) => phase === 'starting' || phase === 'running',
+  )
+  const isPlaying = useRun(({ cover }) => cover?.isLifting === true)
+  return isLast && ((isRunning && !hasVerdict) || isPlaying)
+}
+
+/** Executes the run if necessary and uses it to evaluate the answer. */
+async function evaluateAnswer(
+  question: ParsedPredictionQuestion,
+  chosen: string,
+  target: ResolvedRun,
+  lab: LabDescription,
+): Promise<void> {
+  await withRunForAnswer(target, lab, (run) => {
+    const difference = isExactLessonRun(run, target) ? '' : describeRunDifference(run, target)
+    const right = findCorrectAnswers(question, lab, run).map((index) => question.answers[index]!)
+    const answer = right.length === 1 ? right[0]!.at : null
+    const because = (answer && findLinkedCheck(answer, run, lab)?.witness?.because) ?? ''
+    const rightAnswers = right.map(({ inside }) => inlinesToPlainText(inside))
+    recordPredictionAnswer(lab.id, question, {
+      chosen,
+      verdict: { right: rightAnswers, difference, because },
+    })
+    const moment = readingPositionStore
+      .get()
+      .moments.find((candidate) => candidate.question === question)
+    if (answer === null || moment === undefined) runStore.uncover()
+    else playToAnswer(moment, answer, run, lab)
+  })
+}
+
+/** Shows the user's answer and the actual outcome, which links to its event. */
+function AnswerResult({
+  question,
+  said: response,
+  world,
+}: Omit<Props, 'contents'> & { said: PredictionAnswer }) {
+  const { chosen, verdict } = response
+  const right = question.answers.filter(({ inside }) =>
+    verdict?.right.includes(inlinesToPlainText(inside)),
+  )
+  const correctChoice = right.find(({ inside }) => inlinesToPlainText(inside) === chosen)
+  return (
+    <>
+      <p className={correctChoice ? 'right' : 'wrong'}>
+        <b>{t('note.youSaid')}</b>{' '}
+        {correctChoice ? <InlineMarkdown inside={correctChoice.inside} world={world} /> : chosen}
+        <Icon name={correctChoice ? 'check' : 'cross'} size={14} />
+      </p>
+      {right
+        .filter((answer) => answer !== correctChoice)
+        .map(({ inside }, index) => (
+          <p key={index} className="right">
+            <b>{t('note.whatHappened')}</b> <InlineMarkdown inside={inside} world={world} />
+          </p>
+        ))}
+    </>
+  )
+}
+
+/** Returns the status text for the state of an answer. */
+function formatStatus(
+  answer: PredictionAnswer | 'passed' | undefined,
+  target: ResolvedRun,
+): string {
+  if (answer === undefined) return t('note.chooseTheRunDecides')
+  if (answer === 'passed') return t('note.youHaveReadOn')
+  if (answer.verdict === null) return t('note.noRunHasDecided')
+  const { chosen, verdict } = answer
+  const { right, difference, because } = verdict
+  const runLabel =
+    difference === '' ? formatResolvedRun(target) : t('note.thisRunWith', { difference })
+  if (right.length !== 1) return t('note.hereWentAnotherWay', { which: runLabel })
+  const evidence = because === '' ? runLabel : `${because.replace(/\.$/, '')} (${runLabel})`
+  return right.includes(chosen)
+    ? t('note.soItIs', { shown: evidence })
+    : t('note.theRunShowsSomething', { shown: evidence })
+}

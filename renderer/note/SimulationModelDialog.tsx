@@ -1,0 +1,29 @@
+import { useEffect, useMemo, useState } from 'react'
+import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { Dialog } from '../controls/Dialog.tsx'
+import { t } from '../i18n/translate.ts'
+import { getRpcClient, showError } from '../store/client.ts'
+import { MarkdownBlocks, plainLessonContext } from './MarkdownBlocks.tsx'
+
+const title = /^# (.*)\n/
+
+/** A dialog that explains what the simulation models, what it omits, and how it is validated. */
+export function SimulationModelDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
+  const [markdown, setMarkdown] = useState('')
+  useEffect(() => {
+    if (open)
+      getRpcClient()
+        .simulationPage()
+        .then((page) => setMarkdown(page.markdown), showError)
+  }, [open])
+  const blocks = useMemo(() => parseMarkdownBlocks(markdown.replace(title, ''), []), [markdown])
+  const heading = title.exec(markdown)?.[1] ?? t('note.whatARunModels')
+  return (
+    <Dialog open={open} onClose={onClose} title={heading} className="page">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long text must be scrollable by keyboard */}
+      <div className="prose" tabIndex={0}>
+        <MarkdownBlocks blocks={blocks} world={plainLessonContext} />
+      </div>
+    </Dialog>
+  )
+}

@@ -1,0 +1,45 @@
+import { useEffect, useState } from 'react'
+import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { Button } from '../controls/Button.tsx'
+import { t } from '../i18n/translate.ts'
+import { useSaveOnLeave } from '../store/flush-on-leave.ts'
+import { updateCachedUserNote } from '../store/lab.ts'
+import { editNote, flushNotes, noteDrafts } from '../store/user-note.ts'
+import { MarkdownBlocks, plainLessonContext } from './MarkdownBlocks.tsx'
+
+/** Edits the user's Markdown note on a lab and saves it automatically. */
+export function UserNoteEditor({ lab, text: savedText }: { lab: string; text: string }) {
+  const [text, setText] = useState(savedText)
+  const [isPreview, setPreview] = useState(false)
+  useSaveOnLeave(flushNotes)
+  // `savedText` also changes when the note is reloaded from disk.
+  useEffect(() => {
+    if (!noteDrafts.hasUnsent(lab)) setText(savedText)
+  }, [lab, savedText])
+  return (
+    <section aria-labelledby="note-own">
+      <h2 id="note-own">{t('note.yourNote')}</h2>
+      <div className="own-note">
+        {isPreview ? (
+          <div className="own-note-text">
+            <MarkdownBlocks blocks={parseMarkdownBlocks(text)} world={plainLessonContext} />
+          </div>
+        ) : (
+          <textarea
+            aria-labelledby="note-own"
+            value={text}
+            rows={Math.min(24, Math.max(4, text.split('\n').length + 1))}
+            placeholder={t('note.whatYouWantTo')}
+            onChange={({ target: { value } }) => {
+              setText(value)
+              editNote(lab, value, () => updateCachedUserNote(lab, value))
+            }}
+          />
+        )}
+        <Button weight="quiet" disabled={text.trim() === ''} onClick={() => setPreview(!isPreview)}>
+          {isPreview ? t('note.write') : t('note.read')}
+        </Button>
+      </div>
+    </section>
+  )
+}

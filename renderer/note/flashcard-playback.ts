@@ -1,0 +1,138 @@
+/**
+ * Controls the simulation view for a flashcard that refers to a run. The run pauses at the question
+ * and resumes when the card is turned.
+ */
+import type { CardFailingRun } from '../../app/contract/study.ts'
+import type { ParsedCardMarkdown } from '../../app/note/parse-blocks.ts'
+import type { EventLink } from '../../app/note/resolve-event-link.ts'
+import { resolveRunReference } from '../../app/note/resolve-run.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import { whenCardApproved, withdrawConsentRequest } from '../consent/consent.ts'
+import { followModeStore } from '../current-run/follow-mode.ts'
+import { runStore } from '../current-run/run-store.ts'
+import { showOnlyRunView } from '../store/panes.ts'
+import { showReplayCode } from '../store/replayed-code.ts'
+import { runCacheKey } from '../store/settings.ts'
+import { getFinishedSimulatedRun, type QueryableRun } from './current-run.ts'
+import { extractEventLinks, linksToSameRun } from './moments.ts'
+import {
+  playRunToRow,
+  playToAnswer,
+  seekAndHideAfter,
+  seekToMoment,
+  withDisplayedRun,
+  withRunForAnswer,
+} from './seek-to-moment.ts'
+
+interface CardController {
+  /**
+   * Seeks to the card's question, or to the link that the user chose. If `isCovered` is true, later
+   * events are hidden.
+   */
+  ask(isCovered: boolean, chosen?: EventLink): void
+  /** Plays the run to the answer. */
+  answer(): void
+}
+
+/** The card that is displayed instead of the lesson. */
+let activeCard: { readonly stage: CardController; isTurned: boolean } | null = null
+
+/** Opens a card. If it refers to a run, it controls the simulation view. */
+export function openFlashcard(
+  text: ParsedCardMarkdown,
+  lab: LabDescription | null,
+  run: CardFailingRun | undefined,
+): void {
+  closeFlashcard()
+  const controller =
+    lab &&
+    (run === undefined
+      ? createLinkedCardController(text, lab)
+      : createFailedRunController(run, lab))
+  if (controller === null) return
+  activeCard = { stage: controller, isTurned: false }
+  if (followModeStore.get().isLeading) seekToFlashcard()
+}
+
+/** Closes the card and reveals its whole run. Returns true if a card was open. */
+export function closeFlashcard(): boolean {
+  const wasOpen = activeCard !== null
+  activeCard = null
+  withdrawConsentRequest('card')
+  if (wasOpen) runStore.uncover()
+  return wasOpen
+}
+
+/** Turns the card over and reveals the answer in the run. */
+export function revealFlashcardAnswer(): void {
+  if (activeCard === null || activeCard.isTurned) return
+  activeCard.isTurned = true
+  if (followModeStore.get().isLeading) activeCard.stage.answer()
+  else runStore.uncover()
+}
+
+/** Seeks to the card's question or to `chosen`. Returns false if no card controls the view. */
+export function seekToFlashcard(chosen?: EventLink): boolean {
+  if (activeCard === null) return false
+  activeCard.stage.ask(!activeCard.isTurned, chosen)
+  return true
+}
+
+/** Returns true if a card controls the view instead of the lesson. */
+export const isFlashcardOpen = (): boolean => activeCard !== null
+
+/** Creates the controller for a lab's card, or returns null if its question has no event links. */
+function createLinkedCardController(
+  { question, answer }: ParsedCardMarkdown,
+  lab: LabDescription,
+): CardController | null {
+  const instants = extractEventLinks(question)
+  const last = instants.at(-1)
+  if (last === undefined) return null
+  const next = extractEventLinks(answer).find((link) => linksToSameRun(link, last))
+  const goal = next ?? { ...last, what: 'end', after: null }
+  const target = last.run && resolveRunReference(last.run, lab)
+  return {
+    ask: (isCovered, chosen) =>
+      seekToMoment({ instants }, isCovered ? { instants } : null, lab, chosen),
+    answer: () => {
+      if (target === null || typeof target === 'string') return
+      void withRunForAnswer(target, lab, (run) => playToAnswer({ instants }, goal, run, lab))
+    },
+  }
+}
+
+/** Creates the controller for a card that the user made from a failed run. */
+function createFailedRunController(
+  { event, check, ...schedule }: CardFailingRun,
+  { id: lab }: LabDescription,
+) {
+  const spec = { lab, history: true, ...schedule }
+  const cacheKey = runCacheKey(spec)
+  const getCurrentRun = () => {
+    const run = getFinishedSimulatedRun(runStore.state)
+    return run && runCacheKey(run.spec) === cacheKey ? run : null
+  }
+  const withApprovedRun = (action: (run: QueryableRun, failureRow: number) => void) =>
+    whenCardApproved(spec, () => withRun(action))
+  const withRun = (action: (run: QueryableRun, failureRow: number) => void) =>
+    void withDisplayedRun(spec, getCurrentRun, (run) => {
+      const { variant, code = {} } = schedule
+      showReplayCode({ lab, variant, code })
+      const found = run.result.checks.find(({ name }) => name === check)
+      action(run, found?.witness?.event || run.trace.count)
+    })
+  const controller: CardController = {
+    ask: (isCovered) =>
+      withApprovedRun((run, failureRow) => {
+        const row = Math.min(event, failureRow - 1)
+        seekAndHideAfter(run, row, isCovered ? row : null)
+        showOnlyRunView('code')
+      }),
+    answer: () =>
+      withApprovedRun((run, failureRow) =>
+        playRunToRow(run, event, failureRow, () => showOnlyRunView('checks')),
+      ),
+  }
+  return controller
+}

@@ -1,0 +1,191 @@
+import { type ReactNode, useEffect, useState } from 'react'
+import { LabsSheet } from '../catalogue/LabsSheet.tsx'
+import { KeyboardShortcutsDialog } from '../commands/KeyboardShortcutsDialog.tsx'
+import { ConsentBar } from '../consent/ConsentBar.tsx'
+import { ErrorBoundary } from '../controls/ErrorBoundary.tsx'
+import { createLazyComponent } from '../controls/lazy-component.tsx'
+import { SplitPanes } from '../controls/SplitPanes.tsx'
+import { Tabs } from '../controls/Tabs.tsx'
+import { TooltipProvider } from '../controls/Tooltip.tsx'
+import { useStore } from '../create-store.ts'
+import { CustomLabDialog } from '../custom-labs/CustomLabDialog.tsx'
+import { useCustomLabCommands } from '../custom-labs/custom-lab-commands.ts'
+import { HomePage } from '../home/HomePage.tsx'
+import { t } from '../i18n/translate.ts'
+import { SimulationModelDialog } from '../note/SimulationModelDialog.tsx'
+import { SavedReplaysDialog } from '../replay/SavedReplays.tsx'
+import { labStore } from '../store/lab.ts'
+import { panesStore } from '../store/panes.ts'
+import { showWindowView, type WindowViewId, windowViewStore } from '../store/view.ts'
+import { NewFlashcardDialog } from '../study/NewFlashcardDialog.tsx'
+import { SweepDialog } from '../sweep/SweepDialog.tsx'
+import { AboutAndDataDialogs } from './About.tsx'
+import { LessonPane } from './LessonPane.tsx'
+import { computeWindowLayout, type WindowLayout } from './layout.ts'
+import { NoticeStack } from './NoticeStack.tsx'
+import { TopBar } from './TopBar.tsx'
+import { OnboardingTour } from './Tour.tsx'
+import { useGlobalCommands } from './window-actions.ts'
+import './app.css'
+
+// The run panes are half of the bundle, so they load lazily and the lesson appears first.
+const Stage = createLazyComponent(
+  async () => (await import('../stage/SimulationView.tsx')).SimulationView,
+)
+const ShortStage = createLazyComponent(
+  async () => (await import('../stage/CompactSimulationViews.tsx')).StackedSimulationView,
+)
+const TabbedStage = createLazyComponent(
+  async () => (await import('../stage/CompactSimulationViews.tsx')).TabbedSimulationView,
+)
+const Code = createLazyComponent(
+  async () => (await import('../stage/CompactSimulationViews.tsx')).StandaloneCodeView,
+)
+const Palette = createLazyComponent(
+  async () => (await import('../palette/CommandPalette.tsx')).CommandPalette,
+)
+
+const topPx = 40
+
+/** Starts loading the simulation view before the first render. */
+export const preloadSimulationView = Stage.fetch
+
+/** The root component. */
+export function AppWindow() {
+  const { width, height } = useWindowSize()
+  const layout = computeWindowLayout(width, height)
+  useGlobalCommands(layout)
+  useCustomLabCommands()
+  const isHome = useStore(labStore, ({ id }) => id === null)
+  return (
+    <TooltipProvider>
+      <div className="app">
+        <TopBar />
+        <ConsentBar />
+        <main className="app-body">
+          {isHome ? (
+            <ErrorBoundary name={t('app.theFirstPage')}>
+              <HomePage />
+            </ErrorBoundary>
+          ) : (
+            <LabLayout layout={layout} heightPx={height - topPx} />
+          )}
+        </main>
+      </div>
+      <NoticeStack />
+      <Dialogs />
+    </TooltipProvider>
+  )
+}
+
+function useWindowSize(): { width: number; height: number } {
+  const [size, setSize] = useState({ width: innerWidth, height: innerHeight })
+  useEffect(() => {
+    const measure = () => setSize({ width: innerWidth, height: innerHeight })
+    window.addEventListener('resize', measure)
+    return () => window.removeEventListener('resize', measure)
+  }, [])
+  return size
+}
+
+function NotePane() {
+  return (
+    <ErrorBoundary name={t('app.theNote')}>
+      <LessonPane />
+    </ErrorBoundary>
+  )
+}
+const note = <NotePane />
+const withErrorBoundary = (stage: ReactNode) => (
+  <ErrorBoundary name={t('app.theViewOfThe')}>{stage}</ErrorBoundary>
+)
+
+/** Lays out the lesson and the simulation view, or only the simulation view. */
+function LabLayout({ layout, heightPx }: { layout: WindowLayout; heightPx: number }) {
+  const isWhole = useStore(panesStore, (state) => state.isWhole)
+  const { columns, noteWidth, panes } = layout
+  if (columns === 'one') return <SingleViewLayout />
+  if (isWhole) {
+    return withErrorBoundary(
+      <Stage panes={columns === 'beside' ? 'all' : 'one'} heightPx={heightPx} />,
+    )
+  }
+  if (columns === 'above') {
+    return (
+      <SplitPanes
+        id="stacked"
+        orientation="vertical"
+        panes={[
+          {
+            id: 'stage',
+            label: t('app.heightOfTheStage'),
+            size: Math.round(heightPx / 2),
+            min: 200,
+            content: withErrorBoundary(<ShortStage />),
+          },
+          { id: 'note', label: t('app.heightOfTheNote'), min: 160, content: note },
+        ]}
+      />
+    )
+  }
+  return (
+    <SplitPanes
+      id="lab"
+      orientation="horizontal"
+      panes={[
+        { id: 'note', label: t('app.noteWidth'), size: noteWidth, min: 360, content: note },
+        {
+          id: 'stage',
+          label: t('app.stageWidth'),
+          min: 560,
+          content: withErrorBoundary(<Stage panes={panes} heightPx={heightPx} />),
+        },
+      ]}
+    />
+  )
+}
+
+const getTabs = (): readonly { id: WindowViewId; label: string }[] => [
+  { id: 'note', label: t('app.note') },
+  { id: 'code', label: t('app.code') },
+  { id: 'run', label: t('app.run') },
+]
+
+/** Shows one view at a time, for a small window or at 200% zoom. */
+function SingleViewLayout() {
+  const view = useStore(windowViewStore, (state) => state.view)
+  return (
+    <div className="single">
+      <Tabs
+        label={t('app.views')}
+        items={getTabs()}
+        value={view}
+        onChange={(id) => showWindowView(id as WindowViewId)}
+      >
+        {(id) => {
+          if (id === 'note') return note
+          return withErrorBoundary(id === 'code' ? <Code /> : <TabbedStage />)
+        }}
+      </Tabs>
+    </div>
+  )
+}
+
+function Dialogs() {
+  const dialog = useStore(windowViewStore, (state) => state.dialog)
+  const close = () => windowViewStore.set({ dialog: null })
+  return (
+    <>
+      <Palette open={dialog === 'palette'} onClose={close} />
+      <LabsSheet open={dialog === 'labs'} onClose={close} />
+      <KeyboardShortcutsDialog open={dialog === 'keys'} onClose={close} />
+      <AboutAndDataDialogs open={dialog === 'about'} onClose={close} />
+      <SavedReplaysDialog open={dialog === 'kept-replays'} onClose={close} />
+      <SimulationModelDialog open={dialog === 'simulation-page'} onClose={close} />
+      <SweepDialog open={dialog === 'search'} onClose={close} />
+      <NewFlashcardDialog open={dialog === 'new-card'} onClose={close} />
+      <CustomLabDialog open={dialog === 'own-lab'} onClose={close} />
+      <OnboardingTour open={dialog === 'tour'} onClose={close} />
+    </>
+  )
+}

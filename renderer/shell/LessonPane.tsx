@@ -1,0 +1,225 @@
+import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import type { LabContents } from '../../app/contract/api.ts'
+import type { MarkdownBlock } from '../../app/note/parse-blocks.ts'
+import { findChapterTitle, getLabTitle } from '../catalogue/chapters.ts'
+import { Button } from '../controls/Button.tsx'
+import { EmptyState } from '../controls/EmptyState.tsx'
+import { Tabs } from '../controls/Tabs.tsx'
+import { useStore } from '../create-store.ts'
+import { followModeStore } from '../current-run/follow-mode.ts'
+import { ExerciseList } from '../exercise/ExerciseList.tsx'
+import { t } from '../i18n/translate.ts'
+import { LessonProgressRail } from '../note/LessonProgressRail.tsx'
+import { LessonText } from '../note/LessonText.tsx'
+import { useLessonBlocks, useLessonContext } from '../note/lesson-context.tsx'
+import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
+import { extractLessonMoments } from '../note/moments.ts'
+import {
+  findScrollTarget,
+  type LessonTabId,
+  lessonNavigationStore,
+  lessonTabIds,
+} from '../note/note-navigation.ts'
+import {
+  resumeFollowMode,
+  skipQuestionsHiding,
+  useLessonScrollSync,
+} from '../note/reading-position.ts'
+import { LabScopeAndSources } from '../note/Sources.tsx'
+import { UserNoteEditor } from '../note/UserNoteEditor.tsx'
+import { catalogueStore, labStore } from '../store/lab.ts'
+import { formatLabUrlHash } from '../store/url-state.ts'
+import { FlashcardPanel } from '../study/FlashcardPanel.tsx'
+import '../note/note.css'
+import '../note/moments.css'
+
+/** The tabs for the open lab's lesson, exercises, cards, user note, and sources. */
+export function LessonPane() {
+  const { contents, problem } = useStore(labStore, (state) => state)
+  if (contents) return <LabTabs key={contents.summary.id} contents={contents} />
+  return (
+    <section className="note" aria-label={t('note.note')} data-pane="note">
+      <EmptyState>
+        {problem ?? (
+          <>
+            {t('note.theLabIsBeing')}
+            <i className="busy-line" />
+          </>
+        )}
+      </EmptyState>
+    </section>
+  )
+}
+
+function LabTabs({ contents }: { contents: LabContents }) {
+  const part = useStore(lessonNavigationStore, (state) => state.part)
+  const box = useRef<HTMLElement>(null)
+  useScrollToTarget(box)
+  // The next lab opens on its lesson tab unless another tab is requested.
+  useEffect(() => () => lessonNavigationStore.set({ part: 'lesson', wanted: null }), [])
+  const exercises = contents.summary.description?.exercises.length ?? 0
+  const counts = { lesson: 0, exercises, cards: contents.cards.length, own: 0, sources: 0 }
+  const items = lessonTabIds
+    .filter((id) => (id !== 'exercises' && id !== 'cards') || counts[id] > 0)
+    .map((id) => ({
+      id,
+      label: (
+        <>
+          {getTabTitles()[id]}
+          {counts[id] > 0 && <small className="num">{counts[id]}</small>}
+        </>
+      ),
+      // The lesson stays mounted to preserve its scroll position.
+      keep: id === 'lesson',
+    }))
+  return (
+    <section ref={box} className="note" aria-label={t('note.note')} data-pane="note">
+      <Tabs
+        label={t('note.partsOfTheText')}
+        items={items}
+        value={items.some(({ id }) => id === part) ? part : 'lesson'}
+        onChange={(id) => lessonNavigationStore.set({ part: id as LessonTabId, wanted: null })}
+        tools={<FollowButton />}
+      >
+        {(id) => <TabContent part={id as LessonTabId} contents={contents} />}
+      </Tabs>
+    </section>
+  )
+}
+
+const getTabTitles = (): Readonly<Record<LessonTabId, string>> => ({
+  lesson: t('note.lesson'),
+  exercises: t('note.exercises'),
+  cards: t('note.cards'),
+  own: t('note.myNote'),
+  sources: t('note.sources'),
+})
+
+/** Appears outside follow mode and turns it back on. */
+function FollowButton() {
+  const isLeading = useStore(followModeStore, (state) => state.isLeading)
+  if (isLeading) return null
+  return (
+    <Button weight="quiet" icon="jump" tip={t('note.theStageGoesWhere')} onClick={resumeFollowMode}>
+      {t('note.follow')}
+    </Button>
+  )
+}
+
+function TabContent({ part, contents }: { part: LessonTabId; contents: LabContents }) {
+  const { summary } = contents
+  const world = useLessonContext(contents)
+  const [lesson, tasks] = useLessonBlocks(contents)
+  const cards = useMemo(
+    () => contents.cards.map((card) => ({ lab: summary.id, ...card })),
+    [contents.cards, summary.id],
+  )
+  switch (part) {
+    case 'lesson':
+      return <Lesson blocks={lesson} contents={contents} world={world} />
+    case 'exercises':
+      return (
+        <Page>
+          <MarkdownBlocks blocks={tasks} world={world} />
+          <ExerciseList contents={contents} world={world} />
+        </Page>
+      )
+    case 'cards':
+      return (
+        <Page>
+          <FlashcardPanel cards={cards} world={world} lab={summary.description} />
+        </Page>
+      )
+    case 'own':
+      return (
+        <Page>
+          <UserNoteEditor lab={summary.id} text={contents.ownNote} />
+        </Page>
+      )
+    case 'sources':
+      return (
+        <Page>
+          <LabScopeAndSources contents={contents} />
+        </Page>
+      )
+  }
+}
+
+function Page({ children }: { children: ReactNode }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll area must be reachable by keyboard
+    <div className="scroll" tabIndex={0}>
+      <div className="prose">{children}</div>
+    </div>
+  )
+}
+
+function Lesson(props: {
+  blocks: readonly MarkdownBlock[]
+  contents: LabContents
+  world: LessonContext
+}) {
+  const { blocks, contents, world } = props
+  const { summary, faults } = contents
+  const area = useRef<HTMLElement>(null)
+  useLessonScrollSync(area, blocks, contents)
+  const moments = useMemo(
+    () => new Map(extractLessonMoments(blocks).map(({ block }, at) => [block, at])),
+    [blocks],
+  )
+  return (
+    <div className="railed">
+      {summary.description && <LessonProgressRail blocks={blocks} lab={summary.description} />}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the lesson must be scrollable by keyboard */}
+      <article ref={area} className="scroll lesson" tabIndex={0} aria-label={t('note.lesson')}>
+        <div className="prose" lang="en">
+          <Eyebrow contents={contents} />
+          <h1>{summary.title}</h1>
+          {[...faults, ...(summary.problem ? [summary.problem.message] : [])].map((fault) => (
+            <p key={fault} className="fault">
+              {fault}
+            </p>
+          ))}
+          <LessonText blocks={blocks} lab={summary.description} world={{ ...world, moments }} />
+        </div>
+      </article>
+    </div>
+  )
+}
+
+/** Shows the chapter and the prerequisite labs above the title. */
+function Eyebrow({ contents }: { contents: LabContents }) {
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  const { summary } = contents
+  const chapter = (catalogue && findChapterTitle(catalogue, summary.id)) ?? summary.chapter
+  return (
+    <p className="eyebrow">
+      {chapter}
+      {summary.after.map((id, index) => (
+        <span key={id}>
+          {index === 0 ? ` · ${t('note.after')} ` : ', '}
+          <a href={formatLabUrlHash({ lab: id })}>{getLabTitle(catalogue, id)}</a>
+        </span>
+      ))}
+    </p>
+  )
+}
+
+/** Briefly highlights an element. */
+function flash(element: HTMLElement): void {
+  element.classList.add('found')
+  setTimeout(() => element.classList.remove('found'), 2_000)
+}
+
+/** Scrolls to the requested element and focuses or highlights it. */
+function useScrollToTarget(box: React.RefObject<HTMLElement | null>): void {
+  const target = useStore(lessonNavigationStore, (state) => state.wanted)
+  useEffect(() => {
+    const element = target && box.current && findScrollTarget(box.current, target)
+    if (!element) return
+    if (element.closest('[hidden]')) skipQuestionsHiding(element)
+    element.scrollIntoView({ block: 'center' })
+    if ('selector' in target && target.focus) element.focus()
+    if ('text' in target) flash(element)
+  }, [target, box])
+}

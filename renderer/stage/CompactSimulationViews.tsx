@@ -1,0 +1,87 @@
+import { useStore } from '../create-store.ts'
+import { CodePane } from '../editor/CodePane.tsx'
+import { CodeToolbar } from '../editor/CodeToolbar.tsx'
+import { useExportCommands } from '../export/use-export-commands.ts'
+import { t } from '../i18n/translate.ts'
+import { ReplayStatusBar } from '../replay/ReplayStatusBar.tsx'
+import { RunBranchBar } from '../run-history/RunBranchBar.tsx'
+import { WhatIfMenu } from '../run-history/WhatIf.tsx'
+import { panesStore, type RunView, showRunView } from '../store/panes.ts'
+import { SystemMap } from '../viewer/map/SystemMap.tsx'
+import { useOpenSqlCommand } from '../viewer/tables/TablesPane.tsx'
+import { PlaybackControls } from '../viewer/timeline/PlaybackControls.tsx'
+import { RunProgressBar } from '../viewer/timeline/RunProgress.tsx'
+import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
+import { ExperimentPanel } from './ExperimentPanel.tsx'
+import { RunHistoryPanel } from './RunHistoryPanel.tsx'
+import { RunViewTabs } from './RunViewTabs.tsx'
+import { SimulationToolbar } from './SimulationToolbar.tsx'
+import { useSimulationViewCommands } from './stage-actions.ts'
+import './stage.css'
+
+/** The simulation view for the stacked layout. It shows only the map and the playback controls. */
+export function StackedSimulationView() {
+  const tool = useStore(panesStore, (state) => state.tool)
+  useSimulationViewCommands()
+  return (
+    <section className="stage col" aria-label={t('stage.run')} data-pane="run">
+      <SimulationToolbar />
+      <RunProgressBar />
+      <div className="rest">{tool === null ? <SystemMap /> : <Tool tool={tool} />}</div>
+      <PlaybackControls />
+      <WhatIfMenu />
+    </section>
+  )
+}
+
+const views: readonly RunView[] = [
+  'map',
+  'sequence',
+  'tables',
+  'checks',
+  'charts',
+  'trace',
+  'log',
+  'compare',
+]
+
+/** The simulation view for a small window. It shows one view at a time. */
+export function TabbedSimulationView() {
+  const tool = useStore(panesStore, (state) => state.tool)
+  useSimulationViewCommands()
+  useOpenSqlCommand(() => showRunView('tables'))
+  useExportCommands()
+  return (
+    <section className="stage col" aria-label={t('stage.run')} data-pane="run">
+      <SimulationToolbar />
+      <RunProgressBar />
+      <RunBranchBar />
+      <ReplayStatusBar />
+      <RunTimeline />
+      <PlaybackControls />
+      <div className="rest">
+        {tool === null ? <RunViewTabs ids={views} /> : <Tool tool={tool} />}
+      </div>
+      <WhatIfMenu />
+    </section>
+  )
+}
+
+function Tool({ tool }: { tool: 'experiment' | 'history' }) {
+  return tool === 'experiment' ? <ExperimentPanel /> : <RunHistoryPanel />
+}
+
+/** The code view for a small window, with its toolbar. */
+export function StandaloneCodeView() {
+  return (
+    <div className="col">
+      <div className="tabbar">
+        <span className="grow" />
+        <CodeToolbar />
+      </div>
+      <div className="rest">
+        <CodePane />
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,191 @@
+import type { ReactNode } from 'react'
+import { isCheckViolated } from '../../app/protocol/run.ts'
+import { Button } from '../controls/Button.tsx'
+import { Icon } from '../controls/Icon.tsx'
+import { createLazyComponent } from '../controls/lazy-component.tsx'
+import { Menu, MenuItem } from '../controls/Menu.tsx'
+import { SplitPanes } from '../controls/SplitPanes.tsx'
+import { type TabItem, Tabs } from '../controls/Tabs.tsx'
+import { useStore } from '../create-store.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { CodePane } from '../editor/CodePane.tsx'
+import { CodeToolbar } from '../editor/CodeToolbar.tsx'
+import { isFileCompared } from '../editor/compared-code.ts'
+import { ExportChartMenu, ExportViewMenu } from '../export/ExportMenu.tsx'
+import { getViewDisplayName } from '../export/exportable-views.ts'
+import { t } from '../i18n/translate.ts'
+import { labStore } from '../store/lab.ts'
+import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/panes.ts'
+import { draftCardFromFailure } from '../study/custom-cards.ts'
+import { CheckResultSummary, RunChecksPane } from '../viewer/checks/Checks.tsx'
+import { RunLogPane } from '../viewer/log/Log.tsx'
+import { SystemMap } from '../viewer/map/SystemMap.tsx'
+import { EventDetailPanel } from '../viewer/sequence/EventDetailPanel.tsx'
+import { SequenceDiagramPane } from '../viewer/sequence/Sequence.tsx'
+import { SequenceToolbar } from '../viewer/sequence/SequenceToolbar.tsx'
+import { SqlConsoleToggle, TablesPane } from '../viewer/tables/TablesPane.tsx'
+import { RequestWaterfall } from '../viewer/waterfall/Waterfall.tsx'
+import { SpoilerPlaceholder } from './SpoilerPlaceholder.tsx'
+
+// These views depend on libraries as large as the rest of the bundle, so they load on first use.
+const Charts = createLazyComponent(
+  async () => (await import('../viewer/charts/Charts.tsx')).RunChartsPane,
+)
+const Compare = createLazyComponent(
+  async () => (await import('../compare/RunComparisonPane.tsx')).RunComparisonPane,
+)
+
+/** Rarely used views, which move to the More menu when there are many tabs. */
+const overflowViews: readonly RunView[] = ['trace', 'log', 'compare']
+const maxTabs = 6
+
+/** Shows several views as tabs. The most recently selected one is active. */
+export function RunViewTabs({ ids }: { ids: readonly RunView[] }) {
+  const view = useStore(panesStore, ({ recent }) => getActiveRunView(recent, ids))
+  const failed = useRun((run) => run.result?.checks.filter(isCheckViolated).length ?? 0)
+  const isComparing = useStore(labStore, isFileCompared) && view === 'code'
+  const hidden =
+    ids.length > maxTabs ? ids.filter((id) => overflowViews.includes(id) && id !== view) : []
+  const items = ids
+    // The comparison's variant selectors need the space of the other tabs.
+    .filter((id) => (isComparing ? id === 'code' : !hidden.includes(id)))
+    .map(
+      (id): TabItem => ({
+        id,
+        label: getViewDisplayName(id),
+        // The editor stays mounted to preserve its position and undo history.
+        keep: id === 'code',
+        ...(id === 'checks' && failed > 0 ? { failed } : {}),
+      }),
+    )
+  return (
+    <Tabs
+      label={
+        ids.includes('code') && ids.length > 1 ? t('stage.codeAndRun') : t('stage.viewsOfTheRun')
+      }
+      items={items}
+      value={view}
+      onChange={(id) => showRunView(id as RunView)}
+      after={hidden.length > 0 && !isComparing && <MoreMenu ids={hidden} />}
+      tools={<Tools view={view} />}
+    >
+      {(id) => <View id={id as RunView} />}
+    </Tabs>
+  )
+}
+
+function MoreMenu({ ids }: { ids: readonly RunView[] }) {
+  return (
+    <Menu
+      trigger={
+        <Button weight="quiet">
+          {t('stage.more')}
+          <Icon name="down" size={12} />
+        </Button>
+      }
+    >
+      {ids.map((id) => (
+        <MenuItem key={id} onSelect={() => showRunView(id)}>
+          {getViewDisplayName(id)}
+        </MenuItem>
+      ))}
+    </Menu>
+  )
+}
+
+function Tools({ view }: { view: RunView }) {
+  if (view === 'code') return <CodeToolbar />
+  return (
+    <>
+      {view === 'sequence' && <SequenceToolbar />}
+      {view === 'tables' && <SqlConsoleToggle />}
+      <ExportViewMenu view={view} />
+    </>
+  )
+}
+
+/** Shows a single view with a heading instead of tabs. */
+export function TitledRunView({ id, tools }: { id: RunView; tools?: ReactNode }) {
+  return (
+    <div className="col">
+      <div className="tabbar">
+        <h2 className="pane-title">{getViewDisplayName(id)}</h2>
+        <span className="grow" />
+        {id === 'checks' && <CheckResultSummary />}
+        {tools}
+        <ExportViewMenu view={id} />
+      </div>
+      <div className="rest">
+        <View id={id} />
+      </div>
+    </div>
+  )
+}
+
+function View({ id }: { id: RunView }) {
+  const isCovered = useRun(({ cover }) => cover !== null)
+  return (
+    <div className="pictured" data-pictured={id}>
+      {isCovered && (id === 'checks' || id === 'compare') ? (
+        <SpoilerPlaceholder />
+      ) : (
+        <ViewContent id={id} />
+      )}
+    </div>
+  )
+}
+
+function ViewContent({ id }: { id: RunView }) {
+  switch (id) {
+    case 'code':
+      return <CodePane />
+    case 'map':
+      return <SystemMap />
+    case 'sequence':
+      return <SequenceWithDetail />
+    case 'charts':
+      return <Charts SaveMenu={ExportChartMenu} />
+    case 'trace':
+      return <RequestWaterfall />
+    case 'log':
+      return <RunLogPane />
+    case 'compare':
+      return <Compare />
+    case 'tables':
+      return <TablesPane />
+    case 'checks':
+      return <RunChecksPane onMakeCard={draftCardFromFailure} />
+  }
+}
+
+function SequenceWithDetail() {
+  const detail = useStore(panesStore, (panes) => panes.detail)
+  const empty = useRun((run) => run.rows === 0)
+  // The split is always rendered, so that the sequence keeps its position and focus when the detail
+  // pane toggles.
+  return (
+    <SplitPanes
+      id="sequence"
+      orientation="horizontal"
+      panes={[
+        {
+          id: 'steps',
+          label: t('stage.sequenceWidth'),
+          min: 280,
+          content: <SequenceDiagramPane />,
+        },
+        ...(detail && !empty
+          ? [
+              {
+                id: 'detail',
+                label: t('stage.eventWidth'),
+                size: 280,
+                min: 180,
+                content: <EventDetailPanel />,
+              },
+            ]
+          : []),
+      ]}
+    />
+  )
+}

@@ -1,0 +1,160 @@
+import { formatShortcut, useCommandHandlers } from '../commands/command-registry.ts'
+import { Button } from '../controls/Button.tsx'
+import { ControlToolbar } from '../controls/ControlToolbar.tsx'
+import { Icon } from '../controls/Icon.tsx'
+import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
+import { useStore } from '../create-store.ts'
+import { followModeStore } from '../current-run/follow-mode.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { t } from '../i18n/translate.ts'
+import { finishedRuns } from '../run-history/finished-runs.ts'
+import { getNextRunRequest, startNextRun, stopCurrentRun } from '../run-settings/actions.ts'
+import { usePlannedFaults } from '../run-settings/Faults.tsx'
+import { chooseScenario } from '../run-settings/scenario.ts'
+import { labStore } from '../store/lab.ts'
+import { panesStore, toggleToolPanel } from '../store/panes.ts'
+import { runCacheKey, runSettingsStore, type ScenarioDescription } from '../store/settings.ts'
+
+/** The toolbar with the Run button, the scenario menu, and the panel toggles. */
+export function SimulationToolbar() {
+  const contents = useStore(labStore, (state) => state.contents)
+  const scenarios = contents?.summary.description?.scenarios ?? []
+  const chosen = useStore(runSettingsStore, (state) => state.scenario)
+  const scenario = scenarios.find(({ id }) => id === chosen)
+  const { tool, isWhole } = useStore(panesStore, (state) => state)
+  const runCount = useStore(finishedRuns.store, ({ runs }) => runs.length)
+  const toggleAllPanes = () => panesStore.set((state) => ({ isWhole: !state.isWhole }))
+  useCommandHandlers({ whole: toggleAllPanes })
+  return (
+    <ControlToolbar label={t('stage.run')} className="stage-head">
+      <RunButton ready={scenario !== undefined} />
+      {scenario && <ScenarioMenu scenario={scenario} scenarios={scenarios} />}
+      {scenario && <ExperimentButton isOpen={tool === 'experiment'} />}
+      {(runCount > 0 || tool === 'history') && (
+        <Button
+          inBar
+          weight="quiet"
+          icon="clock"
+          tip={t('stage.theRunsThereWere')}
+          keys={formatShortcut('runs')}
+          aria-pressed={tool === 'history'}
+          onClick={() => toggleToolPanel('history')}
+        >
+          <span className="long">{t('stage.history')}</span> <b className="num">{runCount}</b>
+        </Button>
+      )}
+      <span className="grow" />
+      <Button
+        inBar
+        weight="quiet"
+        icon={isWhole ? 'panel' : 'whole'}
+        tip={isWhole ? t('stage.theTextBesideThe') : t('stage.everyPaneInPlace')}
+        keys={formatShortcut('whole')}
+        aria-pressed={isWhole}
+        onClick={toggleAllPanes}
+      >
+        <span className="long">{isWhole ? t('stage.backToTheText') : t('stage.allPanes')}</span>
+      </Button>
+    </ControlToolbar>
+  )
+}
+
+/** The button is highlighted if the next run would differ from the current one. */
+function RunButton({ ready }: { ready: boolean }) {
+  const phase = useRun((state) => state.phase)
+  const spec = useRun((state) => state.spec)
+  const isLeading = useStore(followModeStore, (state) => state.isLeading)
+  // Rerenders when the inputs of the next run change.
+  useStore(runSettingsStore, (state) => state)
+  useStore(labStore, (state) => state)
+  if (phase === 'starting' || phase === 'running') {
+    return (
+      <Button
+        inBar
+        icon="stop"
+        tip={t('stage.stop')}
+        keys={formatShortcut('stop')}
+        onClick={stopCurrentRun}
+      >
+        {t('stage.stop')}
+      </Button>
+    )
+  }
+  const next = getNextRunRequest()
+  // In follow mode, the lesson starts its own runs, so the button is not highlighted before the
+  // first one.
+  const isNew =
+    next !== null && (spec === null ? !isLeading : runCacheKey(next) !== runCacheKey(spec))
+  return (
+    <Button
+      inBar
+      weight={isNew ? 'primary' : 'plain'}
+      icon="play"
+      tip={isNew && spec !== null ? t('stage.runItWithYour') : t('stage.runTheShownCode')}
+      aria-label={t('stage.run')}
+      data-keys={formatShortcut('run')}
+      disabled={!ready}
+      onClick={startNextRun}
+      data-tour="run"
+    >
+      {t('stage.run')}
+    </Button>
+  )
+}
+
+function ScenarioMenu(props: {
+  scenario: ScenarioDescription
+  scenarios: readonly ScenarioDescription[]
+}) {
+  const { scenario, scenarios } = props
+  return (
+    <Menu
+      trigger={
+        <Button
+          inBar
+          weight="quiet"
+          className="scenario"
+          aria-label={t('stage.scenario', { title: scenario.title })}
+        >
+          <span className="cut">{scenario.title}</span>
+          <Icon name="down" size={12} />
+        </Button>
+      }
+    >
+      <MenuRadioGroup
+        value={scenario.id}
+        onChange={chooseScenario}
+        options={scenarios.map(({ id, title, about, variant }) => ({
+          value: id,
+          label: (
+            <>
+              {title} <code>{variant}</code>
+            </>
+          ),
+          about,
+        }))}
+      />
+    </Menu>
+  )
+}
+
+/** Shows the number of changes to the scenario's settings. */
+function ExperimentButton({ isOpen }: { isOpen: boolean }) {
+  const addedFaults = usePlannedFaults().filter(({ isScenarios }) => !isScenarios).length
+  const { knobs, withoutScenarioFaults } = useStore(runSettingsStore, (state) => state)
+  const changes = addedFaults + Object.keys(knobs).length + (withoutScenarioFaults ? 1 : 0)
+  return (
+    <Button
+      inBar
+      weight="quiet"
+      icon="knobs"
+      tip={t('stage.changeWhatHappensIn')}
+      keys={formatShortcut('knobs')}
+      aria-pressed={isOpen}
+      onClick={() => toggleToolPanel('experiment')}
+    >
+      <span className="long">{t('stage.experiment')}</span>
+      {changes > 0 && <b className="num">{changes}</b>}
+    </Button>
+  )
+}

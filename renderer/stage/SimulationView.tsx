@@ -1,0 +1,256 @@
+import type { ReactNode } from 'react'
+import { useRunDiff } from '../compare/use-run-diff.ts'
+import { type SplitPaneConfig, SplitPanes } from '../controls/SplitPanes.tsx'
+import { useStore } from '../create-store.ts'
+import { isFileCompared } from '../editor/compared-code.ts'
+import { ExportViewMenu } from '../export/ExportMenu.tsx'
+import { useExportCommands } from '../export/use-export-commands.ts'
+import { t } from '../i18n/translate.ts'
+import { LessonCaptionBar } from '../note/LessonCaptionBar.tsx'
+import { ReplayStatusBar } from '../replay/ReplayStatusBar.tsx'
+import { RunBranchBar } from '../run-history/RunBranchBar.tsx'
+import { WhatIfMenu } from '../run-history/WhatIf.tsx'
+import { labStore } from '../store/lab.ts'
+import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/panes.ts'
+import { SystemMap } from '../viewer/map/SystemMap.tsx'
+import { SqlConsoleToggle, useOpenSqlCommand } from '../viewer/tables/TablesPane.tsx'
+import { PlaybackControls } from '../viewer/timeline/PlaybackControls.tsx'
+import { RunProgressBar } from '../viewer/timeline/RunProgress.tsx'
+import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
+import { ExperimentPanel } from './ExperimentPanel.tsx'
+import { RunHistoryPanel } from './RunHistoryPanel.tsx'
+import { RunViewTabs, TitledRunView } from './RunViewTabs.tsx'
+import { SimulationToolbar } from './SimulationToolbar.tsx'
+import { useSimulationViewCommands } from './stage-actions.ts'
+import './stage.css'
+
+/** The number of panes below the map. */
+export type SimulationPaneCount = 'one' | 'two' | 'all'
+
+/** From this width on, the map fits next to 100 columns of code. */
+const widePx = 2_500
+
+const sideViews: readonly RunView[] = ['tables', 'checks']
+const tabbedViews = {
+  one: ['code', 'sequence', 'tables', 'charts', 'checks', 'trace', 'log', 'compare'],
+  two: ['code', 'sequence', 'charts', 'trace', 'log', 'compare'],
+  all: ['sequence', 'charts', 'trace', 'log', 'compare'],
+} as const satisfies Record<SimulationPaneCount, readonly RunView[]>
+
+/**
+ * Shows the map, code, and timeline of a run at one point in time. `heightPx` is the available
+ * height.
+ */
+export function SimulationView({
+  panes,
+  heightPx,
+}: {
+  panes: SimulationPaneCount
+  heightPx: number
+}) {
+  useOpenSqlCommand(() => showRunView('tables'))
+  useSimulationViewCommands()
+  useExportCommands()
+  const isWhole = useStore(panesStore, (state) => state.isWhole)
+  // The map gets about half of the height that the toolbars and the timeline leave.
+  const mapPx = Math.round((heightPx - 2 * 40 - 130) * 0.49)
+  const time = <TimeSection />
+  // A comparison of code or runs also uses the map's space.
+  const isComparing = useIsComparing(panes)
+  const map: SplitPaneConfig = {
+    id: 'map',
+    label: t('stage.heightOfTheMap'),
+    size: mapPx,
+    min: 140,
+    content: <MapPane />,
+  }
+  return (
+    <section className="stage col" aria-label={t('stage.run')} data-pane="run">
+      <SimulationToolbar />
+      <RunProgressBar />
+      {isWhole && <LessonCaptionBar />}
+      <div className="rest">
+        {panes === 'all' ? (
+          <AllPanes heightPx={heightPx} time={time} />
+        ) : (
+          <SplitPanes
+            id="stage"
+            orientation="vertical"
+            panes={[
+              ...(isComparing ? [] : [map]),
+              {
+                id: 'below',
+                label: t('stage.heightOfThePanes'),
+                min: 120,
+                content: (
+                  <LowerArea>
+                    {panes === 'two' ? <TwoPanes /> : <RunViewTabs ids={tabbedViews.one} />}
+                  </LowerArea>
+                ),
+              },
+            ]}
+          />
+        )}
+      </div>
+      {panes !== 'all' && time}
+      <WhatIfMenu />
+    </section>
+  )
+}
+
+/** Returns true if the active view compares two variants or two runs. */
+function useIsComparing(panes: SimulationPaneCount): boolean {
+  const activeView = useStore(panesStore, ({ recent, tool }) =>
+    tool === null ? getActiveRunView(recent, tabbedViews[panes]) : null,
+  )
+  const hasTwoTexts = useStore(labStore, isFileCompared)
+  const hasTwoRuns = useRunDiff() !== null
+  return activeView === 'code' ? hasTwoTexts : activeView === 'compare' && hasTwoRuns
+}
+
+/** Shows the branches, the replay status, the timeline, and the playback controls. */
+function TimeSection() {
+  return (
+    <div className="time">
+      <div className="over-time">
+        <RunBranchBar />
+        <ReplayStatusBar />
+      </div>
+      <RunTimeline />
+      <PlaybackControls />
+    </div>
+  )
+}
+
+function MapPane() {
+  return (
+    <div className="map-place" data-pictured="map">
+      <SystemMap />
+      <span className="map-tools" data-picture="none">
+        <ExportViewMenu view="map" />
+      </span>
+    </div>
+  )
+}
+
+/** The experiment and history panels replace the views, so that the map stays visible. */
+function LowerArea({ children }: { children: ReactNode }) {
+  const tool = useStore(panesStore, (state) => state.tool)
+  return (
+    <>
+      {/* The views stay mounted, so that the editor keeps its position and undo history. */}
+      <div className="col" hidden={tool !== null}>
+        {children}
+      </div>
+      {tool === 'experiment' && <ExperimentPanel />}
+      {tool === 'history' && <RunHistoryPanel />}
+    </>
+  )
+}
+
+function TwoPanes() {
+  return (
+    <SplitPanes
+      id="below"
+      orientation="horizontal"
+      panes={[
+        {
+          id: 'views',
+          label: t('stage.viewsWidth'),
+          min: 420,
+          content: <RunViewTabs ids={tabbedViews.two} />,
+        },
+        {
+          id: 'side',
+          label: t('stage.stateWidth'),
+          size: 390,
+          min: 240,
+          content: <RunViewTabs ids={sideViews} />,
+        },
+      ]}
+    />
+  )
+}
+
+/**
+ * Shows all views: the map and code on top, followed by the timeline and the run details.
+ */
+function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
+  return (
+    <SplitPanes
+      id="all"
+      orientation="vertical"
+      panes={[
+        {
+          id: 'upper',
+          label: t('stage.heightOfMapAnd'),
+          // In a short window, the run details would otherwise get only four lines.
+          size: Math.round(heightPx * (heightPx < 1_000 ? 0.39 : 0.46)),
+          min: 160,
+          content: (
+            <SplitPanes
+              id="upper"
+              orientation="horizontal"
+              panes={[
+                { id: 'map', label: t('stage.mapWidth'), min: 380, content: <MapPane /> },
+                {
+                  id: 'code',
+                  label: t('stage.codeWidth'),
+                  size: innerWidth >= widePx ? 880 : 620,
+                  min: 320,
+                  content: <RunViewTabs ids={['code']} />,
+                },
+              ]}
+            />
+          ),
+        },
+        {
+          id: 'lower',
+          label: t('stage.heightOfThePanes'),
+          min: 200,
+          content: (
+            <div className="col">
+              {time}
+              <div className="rest">
+                <LowerArea>
+                  <ThreePanes />
+                </LowerArea>
+              </div>
+            </div>
+          ),
+        },
+      ]}
+    />
+  )
+}
+
+function ThreePanes() {
+  return (
+    <SplitPanes
+      id="run"
+      orientation="horizontal"
+      panes={[
+        {
+          id: 'views',
+          label: t('stage.viewsWidth'),
+          min: 360,
+          content: <RunViewTabs ids={tabbedViews.all} />,
+        },
+        {
+          id: 'tables',
+          label: t('stage.tablesWidth'),
+          size: 330,
+          min: 200,
+          content: <TitledRunView id="tables" tools={<SqlConsoleToggle />} />,
+        },
+        {
+          id: 'checks',
+          label: t('stage.checksWidth'),
+          size: 330,
+          min: 180,
+          content: <TitledRunView id="checks" />,
+        },
+      ]}
+    />
+  )
+}

@@ -1,0 +1,23 @@
+import { runCommand } from '../commands/command-registry.ts'
+import { Button } from '../controls/Button.tsx'
+import { EmptyState } from '../controls/EmptyState.tsx'
+import { useRun } from '../current-run/use-run.ts'
+import { t } from '../i18n/translate.ts'
+
+/** Replaces content that would reveal the answer to the lesson's question. */
+export function SpoilerPlaceholder() {
+  const isLifting = useRun(({ cover }) => cover?.isLifting === true)
+  if (isLifting) {
+    return (
+      <EmptyState>
+        <p>{t('stage.theRunDecides')}</p>
+      </EmptyState>
+    )
+  }
+  return (
+    <EmptyState>
+      <p>{t('stage.thisWouldAnswerThe')}</p>
+      <Button onClick={() => runCommand('uncover')}>{t('stage.readOnWithoutAn')}</Button>
+    </EmptyState>
+  )
+}

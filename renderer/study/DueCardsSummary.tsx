@@ -1,0 +1,97 @@
+import { useEffect } from 'react'
+import { parseInlineMarkdown } from '../../app/note/parse-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
+import { findCardsReviewedToday } from '../../app/study/schedule.ts'
+import { getLabTitle } from '../catalogue/chapters.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
+import { Button } from '../controls/Button.tsx'
+import { NumberField } from '../controls/NumberField.tsx'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { catalogueStore } from '../store/lab.ts'
+import { updatePreferences, usePreference } from '../store/preferences.ts'
+import { exportCardsToAnki } from './anki-export.ts'
+import {
+  flashcardStore,
+  getCardsDueNow,
+  loadCardsAndReviews,
+  startReviewRound,
+} from './flashcard-store.ts'
+import './study.css'
+
+/** Shows on the home page how many cards are due, their labs, and the first question. */
+export function DueCardsSummary() {
+  useStore(catalogueStore, (state) => state.catalogue)
+  const reviews = useStore(flashcardStore, (state) => state.reviews)
+  useStore(flashcardStore, (state) => state.cards)
+  usePreference('cardsADay')
+  useEffect(() => void loadCardsAndReviews(), [])
+  const due = getCardsDueNow()
+  const [first] = due
+  const answered = findCardsReviewedToday(reviews, Date.now()).size
+  if (!first && answered === 0) return null
+  return (
+    <section className="due" aria-labelledby="cards-due">
+      <h2 id="cards-due">
+        {first === undefined
+          ? t('study.noMoreCardsToday')
+          : t('study.cardsAreDue', { count: due.length })}
+      </h2>
+      {first && (
+        <>
+          <p>{inlinesToPlainText(parseInlineMarkdown(first.question))}</p>
+          <Button onClick={() => void startReviewRound()}>
+            {t('study.answer')} <kbd>{formatShortcut('cards')}</kbd>
+          </Button>
+          <ByLab labs={due.map(({ lab }) => lab)} />
+        </>
+      )}
+      <DailyLimit answered={answered} />
+    </section>
+  )
+}
+
+/** Shows the number of due cards in each lab. Each button starts a round for that lab. */
+function ByLab({ labs }: { labs: readonly string[] }) {
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  const counts = new Map<string, number>()
+  for (const lab of labs) counts.set(lab, (counts.get(lab) ?? 0) + 1)
+  return (
+    <ul className="due-labs" aria-label={t('study.dueByLab')}>
+      {[...counts].map(([lab, count]) => (
+        <li key={lab}>
+          <Button weight="quiet" onClick={() => void startReviewRound(lab)}>
+            {getLabTitle(catalogue, lab)} <small className="num">{count}</small>
+          </Button>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+function DailyLimit({ answered }: { answered: number }) {
+  const limit = usePreference('cardsADay')
+  return (
+    <p className="limit">
+      {t('study.atMost')}
+      <NumberField
+        label={t('study.cardsADay')}
+        value={limit}
+        min={0}
+        max={999}
+        width={3}
+        onChange={(cardsADay) => updatePreferences({ cardsADay })}
+      />
+      {t('study.aDay', { answered })}
+      <span className="grow" />
+      <Button
+        weight="quiet"
+        icon="save"
+        tip={t('study.theCardsOfAll')}
+        onClick={() => void exportCardsToAnki()}
+      >
+        {t('study.forAnki')}
+      </Button>
+    </p>
+  )
+}

@@ -1,0 +1,93 @@
+/** Creates and removes custom cards. Each one stores the settings that reproduce a failed run. */
+import type { CardFailingRun, StudyCard } from '../../app/contract/study.ts'
+import type { CheckResult } from '../../app/protocol/run.ts'
+import { locateFailedChecks } from '../current-run/failures.ts'
+import { runStore } from '../current-run/run-store.ts'
+import { t } from '../i18n/translate.ts'
+import { getNotReproducibleMessage } from '../run-settings/threads-notice.ts'
+import { getRpcClient, showError, showNotice } from '../store/client.ts'
+import { findOpenLabScenario } from '../store/lab.ts'
+import { patternVariantName, userVariant } from '../store/variant-files.ts'
+import { windowViewStore } from '../store/view.ts'
+import { flashcardStore, loadCardsAndReviews } from './flashcard-store.ts'
+
+/**
+ * Opens a draft card for `failed`, or else for the first failed check. Shows a notice if that is
+ * not possible.
+ */
+export function draftCardFromFailure(failed?: CheckResult): void {
+  const { result, spec, rows } = runStore.state
+  const check = failed ?? locateFailedChecks(result?.checks ?? [], rows)[0]?.check
+  if (result === null || spec === null || check === undefined) {
+    showNotice(t('study.nothingFailedHereThat'))
+    return
+  }
+  if (result.host === 'threads') {
+    showNotice(getNotReproducibleMessage())
+    return
+  }
+  flashcardStore.set({ draft: createDraft(check) })
+  windowViewStore.set({ dialog: 'new-card' })
+}
+
+/** Creates the suggested card, which the user can edit. */
+function createDraft(check: CheckResult): StudyCard {
+  const { reader, readings, rows, cursorRow } = runStore.state
+  const spec = runStore.state.spec!
+  const failureRow = check.witness?.event || rows
+  // If the cursor is before the failure, the card asks its question at the cursor.
+  const before = readings.steps.neighbour(failureRow, -1) || failureRow - 1
+  const event = cursorRow > 0 && cursorRow < failureRow ? cursorRow : Math.max(1, before)
+  const {
+    lab,
+    variant,
+    base = patternVariantName,
+    scenario,
+    seed,
+    history: _,
+    host: __,
+    ...rest
+  } = spec
+  const title = findOpenLabScenario(scenario)?.title ?? scenario
+  const builtInVariant = variant === userVariant ? base : variant
+  const run: CardFailingRun = {
+    ...rest,
+    variant: builtInVariant,
+    scenario,
+    seed,
+    event,
+    check: check.name,
+  }
+  const atMs = (reader.time(event) / 1_000).toFixed(3)
+  const because = check.witness?.because ?? t('study.itDidNotHold')
+  return {
+    lab,
+    question: t('study.seedWhatBreaksAfter', { title, variant, seed, atMs }),
+    answer: t('study.fails', { name: check.name, because: because.replace(/\.$/, '') }),
+    run,
+  }
+}
+
+export async function saveCustomCard(card: StudyCard): Promise<void> {
+  try {
+    await getRpcClient().keepCard(card)
+    await loadCardsAndReviews()
+    showNotice(t('study.theCardIsKept'))
+  } catch (error) {
+    showError(error, 'cards')
+  }
+}
+
+/** Removes a custom card and offers to undo that. */
+export async function removeCustomCard({ lab, question }: StudyCard): Promise<void> {
+  try {
+    const { card } = await getRpcClient().removeCard({ lab, question })
+    await loadCardsAndReviews()
+    if (card === null) return
+    showNotice(t('study.theCardIsGone'), {
+      action: { label: t('study.undo'), run: () => void saveCustomCard(card) },
+    })
+  } catch (error) {
+    showError(error, 'cards')
+  }
+}

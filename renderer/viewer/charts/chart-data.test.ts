@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest'
+import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
+import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
+import { buildMetricCharts } from './build-charts.ts'
+import {
+  computeLatencyDistributions,
+  computeLatencyHistogram,
+  getSortedQuantile,
+} from './latency-distribution.ts'
+import { buildStateTimelines } from './state-timelines.ts'
+
+function indexTrace(text: string): IndexedTrace {
+  const readings = new IndexedTrace()
+  for (const part of parseTestTraceToWriter(text).parts()) readings.trace.append(part)
+  readings.indexRows(() => false)
+  return readings
+}
+
+test('charts a state that alternates between a few values, and ends its interval at a crash', () => {
+  const readings = indexTrace(`
+    service checkout
+    1000  checkout  state  breaker 'closed'
+    1000  checkout  state  failures {"n":1}
+    1000  checkout  state  name 'one'
+    4000  checkout  state  breaker 'open'
+    6000  checkout  crash
+    7000  checkout  restart
+    8000  checkout  state  breaker 'closed'
+  `)
+  expect(buildStateTimelines(readings, 10)).toEqual([
+    {
+      label: 'checkout breaker',
+      service: 'checkout',
+      stays: [
+        { fromMs: 1, toMs: 4, value: 'closed' },
+        { fromMs: 4, toMs: 6, value: 'open' },
+        { fromMs: 8, toMs: 10, value: 'closed' },
+      ],
+    },
+  ])
+})
+
+test('measures the latency of external requests and excludes rejected ones', () => {
+  const calls = Array.from({ length: 40 }, (_, i) => {
+    const timeUs = 100_000 * (i + 1)
+    const call = 1 + 2 * i
+    return `${timeUs}  shop  arrive →order place\n${timeUs + 1_000 * (i + 1)}  order reply →shop place <${call} =${call}`
+  })
+  const readings = indexTrace(`
+    load shop · service order
+    ${calls.join('\n')}
+    9000000  shop  arrive →order place
+    9000000  shop  reject →order place =81 {"code":"refused"}
+  `)
+  const [distribution, ...rest] = computeLatencyDistributions(readings)
+  expect(rest).toEqual([])
+  expect(distribution!.name).toBe('shop.place')
+  expect(distribution!.tookMs).toHaveLength(40)
+  expect([0.5, 0.95, 1].map((share) => getSortedQuantile(distribution!.tookMs, share))).toEqual([
+    20, 38, 40,
+  ])
+  const columns = computeLatencyHistogram(distribution!, 10)
+  expect(columns.reduce((sum, { count }) => sum + count, 0)).toBe(40)
+  expect(columns[0]!.fromMs).toBe(1)
+  expect(columns.at(-1)!.toMs).toBeCloseTo(40)
+})
+
+test('gives each percentile in a shared chart its own label and dash pattern', () => {
+  const points = [{ atMs: 10, value: 3, p50: 1, p95: 2, p99: 3 }]
+  const measured = ['a.get', 'b.get'].map((name) => ({
+    name,
+    kind: 'latency' as const,
+    stepMs: 10,
+    points,
+  }))
+  const getLines = (...series: string[]) =>
+    buildMetricCharts(measured, [{ title: 'Waits', unit: 'ms', series }], [])[0]!.lines
+  const both = getLines('a.get', 'b.get')
+  expect(both.map(({ label }) => label)).toEqual([
+    'a.get P50',
+    'a.get P99',
+    'b.get P50',
+    'b.get P99',
+  ])
+  expect(new Set(both.map(({ dash }) => dash)).size).toBe(4)
+  expect(getLines('a.get.p50', 'a.get.p99').map((line) => line.points[0]!.value)).toEqual([1, 3])
+})

@@ -1,0 +1,103 @@
+import type { ApiParams } from '../../../app/contract/api.ts'
+import type { ComparisonResult, ComparisonRun } from '../../../app/protocol/sweep.ts'
+import { formatCount } from '../../../app/trace/text/format-value.ts'
+import { Icon } from '../../controls/Icon.tsx'
+import { useStore } from '../../create-store.ts'
+import { t } from '../../i18n/translate.ts'
+import { startRunAndSeek } from '../../run-settings/actions.ts'
+import { labStore } from '../../store/lab.ts'
+import {
+  createMeasuredRunRequest,
+  crossRunChecksStore,
+  evaluateCrossRunChecks,
+} from './cross-run-checks-store.ts'
+
+/**
+ * Lists the lab's checks that compare several runs. They are evaluated on demand, and each run can
+ * be opened.
+ */
+export function CrossRunChecks({ of: request }: { of: ApiParams<'startRun'> }) {
+  const comparisons = useStore(
+    labStore,
+    ({ contents }) => contents?.summary.description?.comparisons,
+  )
+  const state = useStore(crossRunChecksStore, (item) => item)
+  const isRequested = state.of === request
+  const results = isRequested ? state.results : null
+  if (comparisons === undefined || comparisons.length === 0) return null
+  return (
+    <>
+      <h3 className="several-runs">
+        {t('checks.overSeveralRuns')}
+        {!isRequested && (
+          <button
+            type="button"
+            className="link"
+            onClick={() => void evaluateCrossRunChecks(request)}
+          >
+            {t('checks.makeAndCompareThem')}
+          </button>
+        )}
+        {isRequested && results === null && <span className="dim">{t('checks.beingMade')}</span>}
+      </h3>
+      {isRequested && state.problem && <p className="run-problem">{state.problem}</p>}
+      <ul className="checks" aria-label={t('checks.overSeveralRuns')}>
+        {comparisons.map(({ name, runs }) => {
+          const result = results?.find((item) => item.name === name)
+          return <ComparisonItem key={name} {...{ name, runs, result, of: request }} />
+        })}
+      </ul>
+    </>
+  )
+}
+
+function getOutcome(result: ComparisonResult | undefined): ['check' | 'cross' | 'minus', string] {
+  if (result?.held) return ['check', 'held']
+  return result?.judged ? ['cross', 'failed'] : ['minus', 'not judged']
+}
+
+function ComparisonItem(props: {
+  name: string
+  runs: readonly string[]
+  result: ComparisonResult | undefined
+  of: ApiParams<'startRun'>
+}) {
+  const { name, runs, result, of: request } = props
+  const [icon, outcome] = getOutcome(result)
+  return (
+    <li className={outcome.replace(' ', '-')}>
+      <span className="check-sign">
+        <Icon name={icon} size={14} />
+        <span className="hidden-text">{t('checks.verdict', { word: outcome })}</span>
+      </span>
+      <div>
+        <b>{name}</b>
+        <p>
+          {result === undefined && t('checks.compares', { runs: runs.join(', ') })}
+          {result?.judged === false && result.because}
+          {result?.judged &&
+            result.runs.map((run) => <MeasuredRunLink key={run.name} {...{ run, of: request }} />)}
+          {result?.judged && result.unit}
+        </p>
+      </div>
+    </li>
+  )
+}
+
+/** Shows a run's measured value, with a link that makes it the current run. */
+function MeasuredRunLink({ run, of: request }: { run: ComparisonRun; of: ApiParams<'startRun'> }) {
+  return (
+    <>
+      {run.name} <b className="num">{formatCount(run.value)}</b>{' '}
+      <button
+        type="button"
+        className="link"
+        onClick={() => startRunAndSeek(createMeasuredRunRequest(request, run), 0)}
+      >
+        {t('checks.open')}
+        <Icon name="jump" size={12} />
+        <span className="hidden-text">{run.name}</span>
+      </button>{' '}
+    </>
+  )
+}

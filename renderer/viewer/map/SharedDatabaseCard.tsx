@@ -1,0 +1,43 @@
+import { useRun } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
+import { showRunView } from '../../store/panes.ts'
+import { getMapCardStyle } from './card-position.ts'
+import type { MapCardProps } from './card-props.ts'
+import { getDatabaseTableOwners, parseDatabaseNodeId } from './database-nodes.ts'
+import { getDatabaseFaultState } from './map-state.ts'
+import { renderDatabaseFaultLabel } from './ServiceDatabasePreview.tsx'
+import { DatabaseTablePreviews } from './TablePreviews.tsx'
+
+/** The card for a shared database, with the tables of every service that uses it. */
+export function SharedDatabaseCard({ card, tabIndex, onFocus }: MapCardProps) {
+  const readings = useRun((run) => run.readings)
+  const row = useRun((run) => run.cursorRow)
+  const name = parseDatabaseNodeId(card.party)!
+  const state = getDatabaseFaultState(readings, name, row)
+  const showTables = () => showRunView('tables')
+  return (
+    <div
+      role="option"
+      aria-selected={false}
+      className={`map-card disk ${state ?? ''}`}
+      style={getMapCardStyle(card)}
+      onClick={showTables}
+      onKeyDown={({ key }) => {
+        if (key === 'Enter') showTables()
+      }}
+      tabIndex={tabIndex}
+      onFocus={onFocus}
+    >
+      <header>
+        <b className="cut">{name}</b>
+        <span className="grow" />
+        {renderDatabaseFaultLabel(state) ?? <span className="map-state">{t('map.database')}</span>}
+      </header>
+      <DatabaseTablePreviews
+        owners={getDatabaseTableOwners(readings, name)}
+        rows={card.disk}
+        widthPx={card.w}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,68 @@
+import { useRun } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
+import type { LanesByMapNode } from './build-topology.ts'
+import { parseDatabaseNodeId } from './database-nodes.ts'
+import type { MapCardLayout, MapEdgeLayout, MapLayout } from './layout/layout-types.ts'
+import { measureSvgPath } from './layout/path-sampling.ts'
+import { getDatabaseFaultState, getInstanceSnapshot, getPartitionedNodePairs } from './map-state.ts'
+
+/** The length of an arrowhead along its path. */
+const arrowheadPx = 6
+
+/** Draws the connections between nodes. A connection is red if no messages can get through. */
+export function SystemMapEdges({ map, lanes }: { map: MapLayout; lanes: LanesByMapNode }) {
+  const readings = useRun((run) => run.readings)
+  const row = useRun((run) => run.cursorRow)
+  const partitions = getPartitionedNodePairs(readings, lanes, row)
+  const isCrashed = ({ party: nodeId, replica, kind }: MapCardLayout) => {
+    const database = parseDatabaseNodeId(nodeId)
+    if (database !== undefined) return getDatabaseFaultState(readings, database, row) === 'crashed'
+    const nodeLanes = lanes.get(nodeId) ?? []
+    const cardLanes = replica === 0 ? nodeLanes : nodeLanes.slice(replica - 1, replica)
+    const states = cardLanes.map((lane) => getInstanceSnapshot(readings, lane, row).state)
+    return kind === 'service' && states.every((state) => state === 'crashed')
+  }
+  const isQueue = (nodeId: string) =>
+    !lanes.has(nodeId) && parseDatabaseNodeId(nodeId) === undefined
+  const isPartitioned = ({ from, to, kind }: MapEdgeLayout) => {
+    const [a, b] = [from, to].map((nodeId) => (isQueue(nodeId) ? 'broker' : nodeId))
+    return kind !== 'rail' && partitions.has(`${a} ${b}`)
+  }
+  const isBlocked = (line: MapEdgeLayout) =>
+    isPartitioned(line) ||
+    (line.kind !== 'rail' && !isQueue(line.from) && line.stops.every(isCrashed))
+  return (
+    <svg className="map-lines" width={map.width} height={map.height} aria-hidden="true">
+      {map.lines.map((line) => (
+        <g key={line.path} className={isBlocked(line) ? 'cut-off' : undefined}>
+          <path d={line.path} />
+          {line.tip && <Arrowhead path={line.path} />}
+          {line.tail && <Arrowhead path={line.path} isTail />}
+          {isPartitioned(line) && <PartitionLabel path={line.path} />}
+        </g>
+      ))}
+    </svg>
+  )
+}
+
+/** Labels a partitioned link, to distinguish it from a link whose receiver has crashed. */
+function PartitionLabel({ path }: { path: string }) {
+  const track = measureSvgPath(path)
+  const [x, y] = track.at(track.length / 2)
+  return (
+    <text x={x} y={y + 4}>
+      {t('map.cut')}
+    </text>
+  )
+}
+
+function Arrowhead({ path, isTail }: { path: string; isTail?: boolean }) {
+  const track = measureSvgPath(path)
+  const [end, before] = isTail
+    ? [track.at(0), track.at(arrowheadPx)]
+    : [track.at(track.length), track.at(track.length - arrowheadPx)]
+  const angle = (Math.atan2(end[1] - before[1], end[0] - before[0]) * 180) / Math.PI
+  return (
+    <path d="M-6 -4.5L0 0L-6 4.5" transform={`translate(${end[0]} ${end[1]}) rotate(${angle})`} />
+  )
+}

@@ -1,0 +1,149 @@
+import { findCausalChain } from '../../../app/trace/causes.ts'
+import { EventKind } from '../../../app/trace/format.ts'
+import type { TraceReader } from '../../../app/trace/reader.ts'
+import {
+  describeEventDetail,
+  findPayloadRow,
+  formatEventPeer,
+} from '../../../app/trace/text/describe-event.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatTimestamp,
+} from '../../../app/trace/text/format-value.ts'
+import { Button } from '../../controls/Button.tsx'
+import { EmptyState } from '../../controls/EmptyState.tsx'
+import { runStore } from '../../current-run/run-store.ts'
+import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
+import { openWhatIfMenu } from '../../run-history/branch.ts'
+import { useLaneColours } from '../use-lanes.ts'
+import { findOwningRequest } from './marks.ts'
+import { formatPayloadIndented } from './payload-text.ts'
+import './detail.css'
+
+/** Shows the event at the cursor, including its payload and causes. */
+export function EventDetailPanel() {
+  const store = useRunStore()
+  const trace = useRun((run) => run.reader)
+  const row = useRun((run) => run.cursorRow)
+  const filteredRequest = useRun((run) => run.filter.request)
+  if (row === 0) return <EmptyState>{t('sequence.noEventIsChosen')}</EmptyState>
+  const request = findOwningRequest(trace, row)
+  const location = formatSourceLocation(trace, row)
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    <section className="scroll detail" tabIndex={0} aria-label={t('sequence.theEventAtThe')}>
+      <h3>
+        <b>{trace.kindName(row)}</b>
+        <span className="cut">{formatEventPeer(trace, row)}</span>
+      </h3>
+      <dl>
+        <dt>{t('sequence.at')}</dt>
+        <dd className="num">
+          {t('sequence.sEvent', {
+            seconds: formatTimestamp(trace.time(row)),
+            event: formatCount(row),
+          })}
+        </dd>
+        <dt>{t('sequence.on')}</dt>
+        <dd>
+          {trace.lane(trace.instance(row)).name || t('sequence.nobody')}
+          {location !== '' && <span className="dim">, {location}</span>}
+        </dd>
+        {request !== 0 && (
+          <>
+            <dt>{t('sequence.for')}</dt>
+            <dd>
+              <span className="num">
+                {t('sequence.requestIn', {
+                  request,
+                  into: formatDuration(trace.time(row) - trace.time(request)),
+                })}
+              </span>
+            </dd>
+          </>
+        )}
+      </dl>
+      <Payload trace={trace} row={row} />
+      {request !== 0 && (
+        <Button
+          icon="filter"
+          aria-pressed={filteredRequest === request}
+          onClick={() => store.setFilter({ request: filteredRequest === request ? 0 : request })}
+        >
+          {filteredRequest === request
+            ? t('sequence.showAllRequests')
+            : t('sequence.onlyThisRequest')}
+        </Button>
+      )}
+      {store === runStore && (
+        <Button
+          icon="branch"
+          onClick={({ currentTarget }) => {
+            const { left, bottom } = currentTarget.getBoundingClientRect()
+            openWhatIfMenu({ x: left, y: bottom })
+          }}
+        >
+          {t('sequence.whatIf')}
+        </Button>
+      )}
+      <CausalChain trace={trace} row={row} />
+    </section>
+  )
+}
+
+/** Returns the source location, such as `order.ts:12`, or '' if the row has none. */
+function formatSourceLocation(trace: TraceReader, row: number): string {
+  const line = trace.line(row)
+  return line === 0 ? '' : `${trace.lane(trace.instance(row)).service}.ts:${line}`
+}
+
+function Payload({ trace, row }: { trace: TraceReader; row: number }) {
+  const kind = trace.kind(row)
+  const sql =
+    kind === EventKind.query || kind === EventKind.execute
+      ? describeEventDetail(trace, row, 4_000)
+      : ''
+  if (sql !== '') return <pre className="payload">{sql}</pre>
+  const sourceRow = findPayloadRow(trace, row)
+  if (sourceRow === 0) {
+    const description = describeEventDetail(trace, row, 4_000)
+    return description === '' ? null : <p>{description}</p>
+  }
+  return <pre className="payload">{formatPayloadIndented(trace.payload(sourceRow))}</pre>
+}
+
+/** Lists the causal chain of an event, oldest first. Clicking an entry moves the cursor to it. */
+function CausalChain({ trace, row }: { trace: TraceReader; row: number }) {
+  const store = useRunStore()
+  const colours = useLaneColours()
+  const causes = findCausalChain(trace, row)
+  if (causes.length < 2) return null
+  return (
+    <>
+      <h4>{t('sequence.why')}</h4>
+      <ol className="causes">
+        {causes.map((cause) => (
+          <li key={cause}>
+            <button
+              type="button"
+              aria-current={cause === row ? 'step' : undefined}
+              onClick={() => {
+                store.pause()
+                store.seek(cause)
+              }}
+            >
+              <i className="swatch" style={{ background: colours(trace.instance(cause)) }} />
+              <span className="num dim">{formatTimestamp(trace.time(cause))}</span>
+              <span className="cut">
+                {trace.lane(trace.instance(cause)).name} {trace.kindName(cause)}{' '}
+                {formatEventPeer(trace, cause) || describeEventDetail(trace, cause, 60)}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </>
+  )
+}

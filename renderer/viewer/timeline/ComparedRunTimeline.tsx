@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'react'
+import { ComparedRunHeader } from '../../compare/ComparedRunHeader.tsx'
+import type { RunDiff } from '../../compare/compute-comparison.ts'
+import { browserFrameScheduler } from '../../current-run/frame-scheduler.ts'
+import { RunStore } from '../../current-run/run-store.ts'
+import { RunContext, useRun } from '../../current-run/use-run.ts'
+import { getRpcClient } from '../../store/client.ts'
+import { layOutTimelineLanes, minimapHeightPx, timeToTimelineX } from './dimensions.ts'
+import { TimelineLanes } from './Lanes.tsx'
+import type { TimelineWindow } from './use-time-window.ts'
+import { useTimelineTracks } from './use-tracks.ts'
+
+interface Props {
+  readonly time: TimelineWindow
+  readonly nowUs: number
+  /** The width of the lanes. `widthPx` is the total width. */
+  readonly lanesPx: number
+  readonly widthPx: number
+}
+
+/** Shows the compared run on the same time axis and playhead as the current run. */
+export function ComparedRunTimeline({ found: diff, ...props }: Props & { found: RunDiff }) {
+  const [store] = useState(
+    () => new RunStore({ client: getRpcClient, frames: browserFrameScheduler }),
+  )
+  useEffect(() => {
+    store.show(diff.b, diff.b.readings.trace.count)
+    return () => store.clear()
+  }, [store, diff])
+  return (
+    <>
+      <ComparedRunHeader found={diff} of="b" />
+      <RunContext.Provider value={store}>
+        <ComparedLanes {...props} />
+      </RunContext.Provider>
+    </>
+  )
+}
+
+function ComparedLanes({ time, nowUs, lanesPx, widthPx }: Props) {
+  const rows = useRun((run) => run.rows)
+  const { tracks, trackOf } = useTimelineTracks()
+  const { top, height } = layOutTimelineLanes(tracks.length)
+  const { fromUs, toUs } = time.span
+  const x = timeToTimelineX(time.map, nowUs, lanesPx)
+  // The time axis is cropped because the current run's axis above also applies.
+  const viewBox = `0 ${top} ${widthPx} ${height - top}`
+  return (
+    <svg width={widthPx} height={height - top} viewBox={viewBox} aria-hidden="true">
+      {rows > 0 && (
+        <TimelineLanes
+          map={time.map}
+          widthPx={lanesPx}
+          rows={rows}
+          tracks={tracks}
+          trackOf={trackOf}
+        />
+      )}
+      {nowUs >= fromUs && nowUs <= toUs && (
+        <path className="playhead" d={`M${x} ${minimapHeightPx}V${height}`} />
+      )}
+    </svg>
+  )
+}

@@ -1,0 +1,96 @@
+/** Tests a lesson's event links, measured numbers, and questions. */
+import type { Page } from '@playwright/test'
+import { expect, test } from './fixtures.ts'
+import { AppPageObject } from './panes.ts'
+
+test('follows lesson links and answers a question by mouse (dark)', async ({ context, orrery }) => {
+  const panes = await openCircuitBreaker(await context.newPage(), 'dark', orrery)
+  const { page, note } = panes
+  const selected = page.getByRole('option', { selected: true })
+  const moment = (name: string) => note.getByRole('link', { name, exact: true })
+
+  await test.step('a link starts its run and selects its event', async () => {
+    await moment('it blows').click()
+    await panes.waitForRunEnd()
+    await expect(moment('it blows')).toHaveAttribute('aria-current', 'location')
+    const blown = await panes.event()
+    await moment('one call').click()
+    await expect(moment('one call')).toHaveAttribute('aria-current', 'location')
+    await expect.poll(async () => (await panes.event()).at).toBeGreaterThan(blown.at)
+    await moment('refuses connections').click()
+    await expect(moment('refuses connections')).toHaveAttribute('aria-current', 'location')
+    await expect(selected).toContainText('charge')
+  })
+
+  await test.step('a question hides its answer and then reveals it', async () => {
+    const question = note.getByRole('region', { name: 'What do you expect?' })
+    await expect(question.getByRole('link', { name: 'It stays down' })).toHaveCount(0)
+    await question.scrollIntoViewIfNeeded()
+    await question.getByRole('button', { name: 'It is well again at once' }).click()
+    await expect(question.getByRole('status')).toContainText('The run shows a different result')
+    await expect(question).toContainText('Your answer')
+    const answer = question.getByRole('link', { name: 'It stays down' })
+    await moment('as fast as ever').click()
+    await answer.click()
+    await expect(answer).toHaveAttribute('aria-current', 'location')
+    await expect(panes.checks.locator('li.failed')).toContainText(['once payments is well again'])
+  })
+
+  await test.step('a parameter in the lesson starts a new run, and the changed numbers are marked', async () => {
+    await note.getByRole('button', { name: /^5: Failures in a row/ }).click()
+    const field = page.getByRole('textbox', { name: /Failures in a row/ })
+    await field.fill('20')
+    await field.press('Enter')
+    await page.getByRole('button', { name: 'Run with this value' }).click()
+    const number = note.getByRole('button', { name: /^20: Failures in a row/ })
+    await expect(number).toBeVisible({ timeout: 60_000 })
+    await expect(note.locator('.run-number.own')).not.toHaveCount(1)
+  })
+})
+
+test('follows lesson links and answers a question by keyboard (light)', async ({
+  context,
+  orrery,
+}) => {
+  const panes = await openCircuitBreaker(await context.newPage(), 'light', orrery)
+  const { page, note } = panes
+  const link = note.getByRole('link', { name: 'payments is silent' })
+  await note.getByRole('article').focus()
+  await tabTo(page, 'payments is silent')
+  await page.keyboard.press('Enter')
+  await panes.waitForRunEnd()
+  await expect(link).toHaveAttribute('aria-current', 'location')
+  await expect(link).toBeFocused()
+
+  const question = note.getByRole('region', { name: 'What do you expect?' })
+  await tabTo(page, 'It stays down')
+  await page.keyboard.press('Enter')
+  await expect(question.getByRole('status')).toContainText('Correct')
+  // The buttons have been removed, so the question takes the focus and Tab continues from there.
+  await expect(question).toBeFocused()
+  await tabTo(page, 'It stays down')
+  await page.keyboard.press('Enter')
+  await expect(panes.checks.locator('li.failed')).toContainText(['once payments is well again'])
+})
+
+async function openCircuitBreaker(
+  page: Page,
+  colorScheme: 'dark' | 'light',
+  orrery: { preferTourDone(): void; start(): Promise<string> },
+): Promise<AppPageObject> {
+  orrery.preferTourDone()
+  await page.emulateMedia({ colorScheme })
+  await page.goto(await orrery.start())
+  const panes = new AppPageObject(page)
+  await panes.open('circuit-breaker')
+  return panes
+}
+
+/** Presses Tab until the element with the given text has the focus. */
+async function tabTo(page: Page, text: string): Promise<void> {
+  for (let presses = 0; presses < 40; presses++) {
+    if ((await page.locator(':focus').innerText()).trim() === text) return
+    await page.keyboard.press('Tab')
+  }
+  throw new Error(`40 times Tab, and no "${text}"`)
+}

@@ -1,0 +1,63 @@
+/** Tests editing faults on the timeline. */
+
+import { expect, test } from './fixtures.ts'
+import { AppPageObject } from './panes.ts'
+
+test('drags a fault, moves it by keyboard, undoes the change, and moves its end', async ({
+  context,
+  orrery,
+}) => {
+  orrery.preferTourDone()
+  const page = await context.newPage()
+  await page.goto(await orrery.start())
+  const panes = new AppPageObject(page)
+  await panes.open('mapreduce')
+  await panes.scenario('A worker dies with finished work on its disk')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await panes.waitForRunEnd()
+
+  await panes.zoomToWholeRun()
+  // The Run button is highlighted if the settings differ from those of the current run.
+  const run = panes.bar.getByRole('button', { name: 'Run', exact: true })
+  const scenarioFault = page.getByRole('button', { name: /^Scenario fault: worker#2 crashes at/ })
+  const userFault = page.getByRole('button', { name: /^Your fault: worker#2 crashes at/ })
+  await test.step('a drag can be undone', async () => {
+    const box = (await scenarioFault.boundingBox())!
+    await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2)
+    await page.mouse.down()
+    await page.mouse.move(box.x + 80, box.y + box.height / 2, { steps: 6 })
+    await page.mouse.up()
+    await expect(userFault).toBeVisible()
+    await expect(run).toHaveClass(/primary/)
+    await panes.clearFocus()
+    await page.keyboard.press('ControlOrMeta+z')
+    await expect(scenarioFault).toBeVisible()
+    await expect(run).not.toHaveClass(/primary/)
+    await expect(userFault).toHaveCount(0)
+  })
+
+  await test.step('shortcuts move and delete the fault', async () => {
+    await scenarioFault.focus()
+    await page.keyboard.press('ArrowRight')
+    await expect(userFault).toBeVisible()
+    await userFault.focus()
+    await page.keyboard.press('Delete')
+    await expect(userFault).toHaveCount(0)
+    await panes.clearFocus()
+    await page.keyboard.press('ControlOrMeta+z')
+    await expect(userFault).toBeVisible()
+  })
+
+  await test.step("the end of a fault's time window can be moved", async () => {
+    await panes.scenario('One worker is eight times slower than the rest')
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await panes.waitForRunEnd()
+    await panes.zoomToWholeRun()
+    const end = page.getByRole('button', { name: /^End of: worker#3/ })
+    await expect(end).toBeVisible({ timeout: 60_000 })
+    const before = await end.getAttribute('aria-label')
+    await end.focus()
+    await page.keyboard.press('Shift+ArrowLeft')
+    await expect(end).not.toHaveAttribute('aria-label', before!)
+  })
+})

@@ -1,0 +1,72 @@
+/** Tests user data: exercise results, custom labs, and export and import. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { expect, test } from './fixtures.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
+
+const folder = process.env.ORRERY_SHOTS
+
+test('tracks best results and stars, copies a lab, and exports and imports all data', async ({
+  context,
+  orrery,
+}) => {
+  orrery.preferTourDone()
+  const data = path.join(orrery.folder, 'data')
+  const shop = readFileSync(
+    path.join(e2eRepositoryRoot, 'patterns/bounded-contexts/services/shop.ts'),
+    'utf8',
+  )
+  const solved = shop.replace("payment: 'payment'", "payment: 'order'")
+  mkdirSync(path.join(data, 'workspace', 'bounded-contexts'), { recursive: true })
+  writeFileSync(path.join(data, 'workspace', 'bounded-contexts', 'shop.ts'), solved)
+  const before = {
+    ...{ lab: 'bounded-contexts', exercise: 'three-targets', at: '2026-01-01T00:00:00.000Z' },
+    ...{ solved: false, seeds: 5 },
+    measured: [{ title: 'calls between services', unit: '', value: 7, atMost: 5 }],
+  }
+  writeFileSync(path.join(data, 'results.jsonl'), `${JSON.stringify(before)}\n`)
+  const page = await context.newPage()
+  await page.goto(`${await orrery.start()}#bounded-contexts`)
+  await page.getByRole('tab', { name: /^Exercises/ }).click()
+  const exercise = page.locator('.exercise', { hasText: 'Three targets' })
+  await exercise.getByRole('button', { name: 'Check my solution' }).click()
+  await expect(exercise).toContainText('Solved', { timeout: 90_000 })
+  const calls = exercise.getByRole('row', { name: /calls between services/ })
+  await expect(calls).toContainText('at most 5')
+  await expect(calls.getByRole('cell').last()).toHaveText('7')
+  await expect(exercise.getByRole('img', { name: /1 of 3 stars/ })).toBeVisible()
+  await exercise.getByRole('button', { name: /Test with 50 seeds/ }).click()
+  await expect(exercise.getByRole('img', { name: /2 of 3 stars/ })).toBeVisible({ timeout: 90_000 })
+  await exercise.scrollIntoViewIfNeeded()
+  if (folder) await page.screenshot({ path: `${folder}/targets.png` })
+
+  await page.getByRole('tab', { name: 'Sources' }).click()
+  await page.getByRole('button', { name: 'Copy this lab' }).click()
+  await expect(page.getByRole('heading', { name: / \(copy\)/, level: 1 })).toBeVisible()
+  const copy = path.join(data, 'labs', 'my-bounded-contexts')
+  expect(readFileSync(path.join(copy, 'services', 'shop.ts'), 'utf8')).toBe(solved)
+  await page.getByRole('link', { name: 'Orrery' }).click()
+  await expect(page.getByRole('navigation', { name: 'Labs' })).toContainText('Your labs')
+  if (folder) await page.screenshot({ path: `${folder}/home.png` })
+
+  await page.getByRole('button', { name: 'Appearance and help' }).click()
+  await page.getByRole('menuitem', { name: /About/ }).click()
+  const saving = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Export all data' }).click()
+  const file = path.join(orrery.folder, 'all.json')
+  await (await saving).saveAs(file)
+  const { files } = JSON.parse(readFileSync(file, 'utf8'))
+  expect(files['workspace/bounded-contexts/shop.ts']).toBe(solved)
+
+  writeFileSync(path.join(data, 'workspace', 'bounded-contexts', 'shop.ts'), 'of another day')
+  const loaded = page.waitForEvent('load')
+  await new AppPageObject(page).chooseFile(file, () =>
+    page.getByRole('button', { name: 'Import data' }).click(),
+  )
+  await page.getByRole('button', { name: /^Import \d+ files?$/ }).click()
+  await page.getByRole('button', { name: 'Close and reload' }).click()
+  await loaded
+  const back = readFileSync(path.join(data, 'workspace', 'bounded-contexts', 'shop.ts'), 'utf8')
+  expect(back).toBe(solved)
+})
