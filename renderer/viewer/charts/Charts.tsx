@@ -78,10 +78,10 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
     )
   }
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section
       ref={containerRef}
       className="scroll charts"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region needs keyboard access
       tabIndex={0}
       aria-label={t('charts.charts')}
     >
