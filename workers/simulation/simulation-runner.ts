@@ -89,7 +89,7 @@ export class SimulationRunner {
     const plans = this.planDatabases(parts)
     if (isProblem(plans)) return plans
     if (plans.length === 0) return { parts, databases: [] }
-    const migrations = await this.startMigrationDiscovery(parts, recording)
+    const migrations = await this.discoverMigrations(parts, recording)
     if (isProblem(migrations)) return migrations
     loading()
     const migrating = { migrations, doing: loading }
@@ -111,7 +111,7 @@ export class SimulationRunner {
   }
 
   /** Starts the services once without load to collect their migrations. */
-  async rehearse(
+  async discoverMigrations(
     parts: RunInputs,
     recording?: TraceRecordingSetup,
   ): Promise<ServiceMigration[] | RunProblem> {

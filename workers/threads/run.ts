@@ -65,7 +65,7 @@ async function runParts(
   if (isProblem(plans)) return buildStartFailureReport(spec, plans, startedAt)
   // As in the simulation, migrations are applied before the clock starts.
   const recording = createSharedRecording(spec, run, post)
-  const migrations = plans.length === 0 ? [] : await host.startMigrationDiscovery(parts, recording)
+  const migrations = plans.length === 0 ? [] : await host.discoverMigrations(parts, recording)
   if (isProblem(migrations)) return buildStartFailureReport(spec, migrations, startedAt)
   const limits = { ...defaultLimits, ...spec.limits }
   const memory = allocateSharedTrace(limits.traceRows, limits.payloadBytes)
