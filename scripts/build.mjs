@@ -84,8 +84,8 @@ async function buildWorkers() {
     logLevel: 'warn',
     publicDir: false,
     mode: 'production',
-    // The window's too, which is bundled: an installer does not hold it a second time.
-    ssr: { noExternal: ['marked'] },
+    // These development dependencies are bundled, because an installed app does not include them.
+    ssr: { noExternal: ['diff', 'marked'] },
   }
   const common = {
     outDir: temporary,

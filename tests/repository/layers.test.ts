@@ -26,6 +26,8 @@ const layers: readonly Layer[] = [
   { files: 'app/replay/', from: ['app/'], packages: ['zod'] },
   { files: 'app/study/', from: ['app/'], packages: ['ts-fsrs'] },
   { files: 'app/search/', from: ['app/'], packages: ['minisearch'] },
+  // Only this file can use `diff`, because other files in its folder run inside the realm.
+  { files: 'app/exercise/solution-diff.ts', from: ['app/'], packages: ['diff'] },
   { files: 'app/note/', from: ['app/'], packages: ['marked'] },
   // Workers are the threads and processes that host the core.
   {
@@ -73,6 +75,7 @@ const layers: readonly Layer[] = [
       'react',
       'react-dom',
       '@base-ui/react',
+      '@dagrejs/dagre',
       '@fontsource-variable/inter',
       '@fontsource-variable/jetbrains-mono',
       'monaco-editor',
