@@ -1,11 +1,10 @@
 import { useId, useMemo } from 'react'
-import { type PlacedNode, placeGraph } from './diagram/layout.ts'
+import { t } from '../i18n/translate.ts'
+import { columnPx, edgeLinePx, nodeLinePx, type PlacedNode, placeGraph } from './diagram/layout.ts'
 import { parseGraph } from './diagram/parse.ts'
 
 /** At a smaller scale, the 11.5 px labels would be hard to read. */
 const minScale = 0.96
-/** The width of the lesson text in a small window. */
-const textPx = 396
 
 /** Renders a static Mermaid flowchart or state diagram. Unsupported source is shown as code. */
 export function Drawing({ source }: { source: string }) {
@@ -15,7 +14,7 @@ export function Drawing({ source }: { source: string }) {
   }, [source])
   const id = useId()
   // A wide diagram scrolls, so it must be focusable.
-  const isWide = graph !== null && graph.width > textPx
+  const isWide = graph !== null && graph.width > columnPx
   if (!graph) {
     return (
       <pre>
@@ -25,8 +24,10 @@ export function Drawing({ source }: { source: string }) {
   }
   const descriptions = graph.edges.map(({ from, to, label }) => {
     const name = (node: string) =>
-      graph.nodes.find((candidate) => candidate.id === node)?.label || 'the start'
-    return `${name(from)} to ${name(to)}${label ? `: ${label}` : ''}`
+      graph.nodes.find((candidate) => candidate.id === node)?.label ||
+      t(node === from ? 'note.diagramStart' : 'note.diagramEnd')
+    const edge = t('note.diagramEdge', { from: name(from), to: name(to) })
+    return label ? `${edge}: ${label}` : edge
   })
   return (
     <figure className={`figure drawing${isWide ? ' wide' : ''}`} tabIndex={isWide ? 0 : undefined}>
@@ -49,28 +50,26 @@ export function Drawing({ source }: { source: string }) {
             <path d="M0 .8 7.2 4 0 7.2z" fill="var(--ink2)" />
           </marker>
         </defs>
-        {graph.groups.map(({ label, x, y, width, height }) => (
-          <g key={label}>
-            <rect className="group" x={x} y={y} width={width} height={height} rx="5" />
-            <text className="group-label" x={x + 8} y={y + 15}>
-              {label}
-            </text>
-          </g>
+        {graph.groups.map(({ x, y, width, height }, index) => (
+          <rect key={index} className="group" x={x} y={y} width={width} height={height} rx="5" />
         ))}
-        {graph.edges.map(({ from, to, label, path, dashed, plain, labelX, labelY }) => (
-          <g key={`${from} ${to} ${label}`}>
-            <path
-              className="edge"
-              d={path}
-              {...(dashed ? { strokeDasharray: '4 3' } : {})}
-              {...(plain ? {} : { markerEnd: `url(#${id})` })}
-            />
-            {label && (
-              <text className="edge-label" x={labelX} y={labelY + 4} textAnchor="middle">
-                {label}
-              </text>
-            )}
-          </g>
+        {graph.edges.map(({ path, dashed, plain }, index) => (
+          <path
+            key={index}
+            className="edge"
+            d={path}
+            {...(dashed ? { strokeDasharray: '4 3' } : {})}
+            {...(plain ? {} : { markerEnd: `url(#${id})` })}
+          />
+        ))}
+        {/* Labels are drawn after all edges so that no edge covers them. */}
+        {graph.groups.map(({ label, x, y }, index) => (
+          <text key={index} className="group-label" x={x + 8} y={y + 14}>
+            {label}
+          </text>
+        ))}
+        {graph.edges.map(({ lines, labelX, labelY }, index) => (
+          <Label key={index} kind="edge" lines={lines} x={labelX} y={labelY} />
         ))}
         {graph.nodes.map((node) => (
           <Node key={node.id} node={node} />
@@ -80,17 +79,36 @@ export function Drawing({ source }: { source: string }) {
   )
 }
 
+interface LabelProps {
+  readonly kind: 'node' | 'edge'
+  readonly lines: readonly string[]
+  readonly x: number
+  readonly y: number
+}
+
+/** Renders lines of text that are centered on a point. */
+function Label({ kind, lines, x, y }: LabelProps) {
+  const linePx = kind === 'node' ? nodeLinePx : edgeLinePx
+  const firstBaseline = y + 4.5 - ((lines.length - 1) * linePx) / 2
+  return lines.map((line, index) => (
+    <text
+      key={index}
+      className={`${kind}-label`}
+      x={x}
+      y={firstBaseline + index * linePx}
+      textAnchor="middle"
+    >
+      {line}
+    </text>
+  ))
+}
+
 function Node({ node }: { node: PlacedNode }) {
   const { x, y, width, height, lines } = node
-  const first = y + 4.5 - ((lines.length - 1) * 16) / 2
   return (
     <g>
       <NodeShape node={node} />
-      {lines.map((line, index) => (
-        <text key={line} className="node-label" x={x} y={first + index * 16} textAnchor="middle">
-          {line}
-        </text>
-      ))}
+      <Label kind="node" lines={lines} x={x} y={y} />
       {node.shape === 'store' && (
         <path
           className="node-line"

@@ -3,9 +3,12 @@ import type { Inline } from '../../app/note/inline-types.ts'
 import type { Block, Question } from '../../app/note/parse-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-instant.ts'
 import type { Live } from '../../app/note/run-context.ts'
+import { later } from '../controls/lazy-component.tsx'
 import { Tip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'
-import { Drawing } from './Diagram.tsx'
+
+/** Diagrams load separately, because their layout library would add 50 kB to the first bundle. */
+export const LazyDiagram = later(async () => (await import('./Diagram.tsx')).Drawing)
 
 /** The lab-specific data and renderers that lesson text needs. */
 export interface LessonContext {
@@ -78,7 +81,7 @@ function renderBlock(block: Block, world: LessonContext): ReactNode {
       )
     case 'code':
       return block.language === 'mermaid' ? (
-        <Drawing source={block.text} />
+        <LazyDiagram source={block.text} />
       ) : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: long lines must be scrollable by keyboard
         <pre tabIndex={0}>

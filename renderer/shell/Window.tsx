@@ -12,6 +12,7 @@ import { OwnLab } from '../custom-labs/OwnLab.tsx'
 import { useOwnLabActions } from '../custom-labs/own-actions.ts'
 import { FrontPage } from '../home/FrontPage.tsx'
 import { t } from '../i18n/translate.ts'
+import { LazyDiagram } from '../note/Prose.tsx'
 import { SimulationPage } from '../note/SimulationPage.tsx'
 import { KeptReplays } from '../replay/SavedReplays.tsx'
 import { labStore } from '../store/lab.ts'
@@ -37,8 +38,11 @@ const Palette = later(async () => (await import('../palette/Palette.tsx')).Palet
 
 const topPx = 40
 
-/** Starts loading the simulation view before the first render. */
-export const fetchStage = Stage.fetch
+/** Starts loading the simulation view and the lesson's diagrams before the first render. */
+export function fetchStage(): void {
+  Stage.fetch()
+  LazyDiagram.fetch()
+}
 
 /** The root component. */
 export function Window() {

@@ -3,6 +3,7 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseBlocks } from '../../app/note/parse-blocks.ts'
 import { wordsOf } from '../../app/note/questions.ts'
+import { columnPx, placeGraph } from '../../renderer/note/diagram/layout.ts'
 import { parseGraph } from '../../renderer/note/diagram/parse.ts'
 import { labIds, readLabFiles } from '../../workers/read-labs.ts'
 import { root } from '../support/source-files.ts'
@@ -11,11 +12,16 @@ const folder = path.join(root, 'patterns')
 
 const readNote = (id: string) => readLabFiles(folder, id).files['note.md'] ?? ''
 
+const readDiagrams = (id: string) =>
+  [...readNote(id).matchAll(/```mermaid\n(.*?)```/gs)].map(([, source = '']) => source)
+
 test.each(labIds(folder))('%s: every diagram is a flowchart or a state diagram', (id) => {
-  const diagrams = [...readNote(id).matchAll(/```mermaid\n(.*?)```/gs)].map(
-    ([, source = '']) => source,
-  )
-  expect(diagrams.filter((source) => parseGraph(source) === null)).toEqual([])
+  expect(readDiagrams(id).filter((source) => parseGraph(source) === null)).toEqual([])
+})
+
+test.each(labIds(folder))('%s: every diagram fits the lesson column', (id) => {
+  const isTooWide = (source: string) => placeGraph(parseGraph(source)!).width > columnPx
+  expect(readDiagrams(id).filter(isTooWide)).toEqual([])
 })
 
 test.each(labIds(folder))('%s: every question has distinct text', (id) => {

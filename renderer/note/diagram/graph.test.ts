@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { layersOf, placeGraph } from './layout.ts'
+import { placeGraph } from './layout.ts'
 import { type Graph, parseGraph } from './parse.ts'
 
 const outbox = `flowchart LR
@@ -68,15 +68,40 @@ test('returns null for an unsupported diagram type', () => {
   expect(parseGraph('sequenceDiagram\n a->>b: hi')).toBeNull()
 })
 
+/** Returns the node IDs of a vertical layout, row by row and from left to right. */
+function listRows(source: string): string[] {
+  const nodes = [...placeGraph(parse(source)).nodes].sort((a, b) => a.y - b.y || a.x - b.x)
+  return [...new Set(nodes.map(({ y }) => y))].map((y) =>
+    nodes.flatMap((node) => (node.y === y ? [node.id] : [])).join(' '),
+  )
+}
+
 test('assigns layers along edges and ignores back edges', () => {
-  expect(layersOf(parse(breaker))).toEqual([['[*] start'], ['closed'], ['open'], ['half_open']])
-  expect(layersOf(parse(outbox))).toEqual([
-    ['shop'],
-    ['order'],
-    ['orders', 'outbox'],
-    ['broker'],
-    ['shipping'],
-  ])
+  expect(listRows(breaker)).toEqual(['[*] start', 'closed', 'open', 'half_open'])
+  expect(listRows(outbox)).toEqual(['shop', 'order', 'orders outbox', 'broker', 'shipping'])
+})
+
+test('keeps sibling nodes in source order', () => {
+  expect(listRows('graph TD\n  ring --> s1 & s2 & s3')).toEqual(['ring', 's1 s2 s3'])
+  const { nodes } = placeGraph(parse('graph LR\n  ring --> s1 & s2'))
+  expect(nodes[1]!.y).toBeLessThan(nodes[2]!.y)
+})
+
+test.each(['TD', 'LR'])('separates self-loops and parallel edges in direction %s', (direction) => {
+  const source = `graph ${direction}
+    constructor --> constructor
+    constructor -->|one| b
+    constructor -->|two| b`
+  const { edges, width, height } = placeGraph(parse(source))
+  expect(new Set(edges.map(({ path }) => path)).size).toBe(3)
+  for (const { path } of edges) {
+    const points = path.split(/[MLQ]/).slice(1).join(' ').split(' ').map(Number)
+    expect(points.slice(0, 2)).not.toEqual(points.slice(-2))
+    for (const [index, value] of points.entries()) {
+      expect(value).toBeGreaterThanOrEqual(0)
+      expect(value).toBeLessThanOrEqual(index % 2 === 0 ? width : height)
+    }
+  }
 })
 
 test.each([outbox, breaker])('places nodes within the bounds and without overlap', (source) => {
@@ -93,8 +118,7 @@ test.each([outbox, breaker])('places nodes within the bounds and without overlap
       expect([a.id, b.id, apart]).toEqual([a.id, b.id, true])
     }
   }
-  for (const { path } of edges)
-    expect(path).toMatch(/^M[\d.]+ [\d.]+Q-?[\d.]+ -?[\d.]+ [\d.]+ [\d.]+$/)
+  for (const { path } of edges) expect(path).toMatch(/^M[\d. ]+([LQ][\d. ]+)+$/)
   for (const group of groups) expect(group.x + group.width).toBeLessThanOrEqual(width)
 })
 

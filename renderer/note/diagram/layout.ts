@@ -1,4 +1,5 @@
-/** Computes a layered layout for a diagram. All coordinates are in pixels. */
+/** Lays out a diagram with dagre. All coordinates are in pixels. */
+import { Graph as DagreGraph, layout, type Point } from '@dagrejs/dagre'
 import type { Graph, GraphEdge, GraphNode } from './parse.ts'
 
 /** A node with its center and size. */
@@ -9,96 +10,192 @@ export interface PlacedNode extends GraphNode {
   readonly height: number
   readonly lines: readonly string[]
 }
-/** An edge as a quadratic curve, with the position of its label. */
+/** An edge with its SVG path, and the center and lines of its label. */
 export interface PlacedEdge extends GraphEdge {
   readonly path: string
   readonly labelX: number
   readonly labelY: number
+  readonly lines: readonly string[]
+}
+/** A subgraph's frame with its top left corner and size. */
+export interface PlacedGroup {
+  readonly label: string
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
 }
 export interface PlacedGraph {
   readonly width: number
   readonly height: number
   readonly nodes: readonly PlacedNode[]
   readonly edges: readonly PlacedEdge[]
-  readonly groups: readonly {
-    readonly label: string
-    readonly x: number
-    readonly y: number
-    readonly width: number
-    readonly height: number
-  }[]
+  readonly groups: readonly PlacedGroup[]
 }
 
-const charPx = 6.7
-const linePx = 16
+export const nodeLinePx = 16
+export const edgeLinePx = 14
+/** The width of the lesson text in a small window. */
+export const columnPx = 396
+
+const nodeCharPx = 6.7
+const edgeCharPx = 6
 const padX = 12
 const padY = 8
-const gapAlong = 44
-const gapAcross = 22
-const margin = 16
-const groupPad = 14
-/** The maximum width of a horizontal layout. */
-const maxWidthPx = 620
+const margin = 8
+const arrowGap = 3
+const cornerPx = 16
+const loopPx = 16
 
-/** Lays out a diagram. A horizontal diagram that would be too wide is laid out vertically. */
+interface LayoutOptions {
+  readonly isHorizontal: boolean
+  /** The number of characters after which labels wrap. */
+  readonly nodeChars: number
+  readonly edgeChars: number
+}
+
+/** Vertical layouts in order of preference. Each one is narrower and taller than the last. */
+const verticalLayouts: readonly LayoutOptions[] = [
+  { isHorizontal: false, nodeChars: 22, edgeChars: 26 },
+  { isHorizontal: false, nodeChars: 22, edgeChars: 16 },
+  { isHorizontal: false, nodeChars: 14, edgeChars: 12 },
+]
+const horizontalLayout: LayoutOptions = { isHorizontal: true, nodeChars: 22, edgeChars: 16 }
+
+/** Returns the first layout that fits the lesson column, or the narrowest one if none fits. */
 export function placeGraph(graph: Graph): PlacedGraph {
-  const placed = layOut(graph, graph.across)
-  return graph.across && placed.width > maxWidthPx ? layOut(graph, false) : placed
-}
-
-function layOut(graph: Graph, across: boolean): PlacedGraph {
-  const layers = layersOf(graph)
-  const sized = new Map(graph.nodes.map((node) => [node.id, measureNode(node)]))
-  const along = (id: string) => (across ? sized.get(id)!.width : sized.get(id)!.height)
-  const aside = (id: string) => (across ? sized.get(id)!.height : sized.get(id)!.width)
-  const extent = (layer: readonly string[]) =>
-    layer.reduce((sum, id) => sum + aside(id) + gapAcross, -gapAcross)
-  const widest = Math.max(...layers.map(extent))
-  const centers = new Map<string, { along: number; aside: number }>()
-  let at = margin + groupPad
-  for (const [index, layer] of layers.entries()) {
-    const thickness = Math.max(...layer.map(along))
-    let side = margin + groupPad + (widest - extent(layer)) / 2
-    for (const id of layer) {
-      centers.set(id, { along: at + thickness / 2, aside: side + aside(id) / 2 })
-      side += aside(id) + gapAcross
-    }
-    at += thickness + gapAlong + getLabelSpace(graph, layer, layers[index + 1] ?? [], across)
+  let narrowest: PlacedGraph | undefined
+  for (const options of graph.across ? [horizontalLayout, ...verticalLayouts] : verticalLayouts) {
+    const placed = layOut(graph, options)
+    if (placed.width <= columnPx) return placed
+    if (narrowest === undefined || placed.width < narrowest.width) narrowest = placed
   }
-  const nodes = graph.nodes.map((node): PlacedNode => {
-    const center = centers.get(node.id)!
-    const [x, y] = across ? [center.along, center.aside] : [center.aside, center.along]
-    return { ...node, ...sized.get(node.id)!, x, y }
+  return narrowest!
+}
+
+// Dagre stores nodes in plain objects, so an ID such as `constructor` needs a prefix. The prefix
+// also separates a subgraph from a node that has the same ID.
+const nodeKey = (id: string) => `node:${id}`
+const groupKey = (id: string) => `group:${id}`
+
+function layOut(graph: Graph, { isHorizontal, nodeChars, edgeChars }: LayoutOptions): PlacedGraph {
+  const groups = graph.groups.filter(({ id }) => graph.nodes.some(({ group }) => group === id))
+  const model = new DagreGraph({ multigraph: true, compound: true })
+  model.setGraph({
+    rankdir: isHorizontal ? 'LR' : 'TB',
+    nodesep: 16,
+    edgesep: 14,
+    ranksep: isHorizontal && groups.length === 0 ? 36 : 44,
+    marginx: margin,
+    marginy: margin,
   })
-  return addEdgesAndGroups(graph, nodes, layers, across)
-}
+  for (const { id } of groups) model.setNode(groupKey(id), {})
+  for (const node of graph.nodes) {
+    model.setNode(nodeKey(node.id), measureNode(node, nodeChars))
+    if (node.group !== null) model.setParent(nodeKey(node.id), groupKey(node.group))
+  }
+  for (const [index, { from, to, label }] of graph.edges.entries()) {
+    const size = measureEdgeLabel(label, edgeChars, from === to ? 2 * loopPx : 0)
+    model.setEdge(nodeKey(from), nodeKey(to), { ...size, labelpos: 'c' }, String(index))
+  }
+  layout(model)
 
-/** Returns the extra space that edge labels need between two layers. */
-function getLabelSpace(
-  { edges }: Graph,
-  layer: readonly string[],
-  next: readonly string[],
-  across: boolean,
-): number {
-  const between = edges.filter(
-    ({ from, to }) =>
-      (layer.includes(from) && next.includes(to)) || (next.includes(from) && layer.includes(to)),
+  const { width, height } = model.graph()
+  const centers: Point[] = graph.nodes.map(({ id }) => model.node(nodeKey(id)))
+  const isMirrored = isAgainstSourceOrder(centers, isHorizontal)
+  const orient = ({ x, y }: Point): Point => {
+    if (!isMirrored) return { x, y }
+    return isHorizontal ? { x, y: height - y } : { x: width - x, y }
+  }
+  const nodes = graph.nodes.map(
+    (node, index): PlacedNode => ({
+      ...node,
+      ...measureNode(node, nodeChars),
+      ...orient(centers[index]!),
+    }),
   )
-  const longest = Math.max(0, ...between.map(({ label }) => label.length))
-  return across ? longest * charPx * 0.9 : longest > 0 ? linePx : 0
+  const nodeById = new Map(nodes.map((node) => [node.id, node]))
+  const edges = graph.edges.map((edge, index): PlacedEdge => {
+    const [from, to] = [nodeById.get(edge.from)!, nodeById.get(edge.to)!]
+    const routed = model.edge(nodeKey(from.id), nodeKey(to.id), String(index))
+    // Dagre positions only the labels that have a size.
+    const label = orient({ x: routed.x ?? 0, y: routed.y ?? 0 })
+    const bends: Point[] =
+      from === to ? createLoop(label, isHorizontal) : routed.points.slice(1, -1).map(orient)
+    const points = [findBorder(from, bends[0]!), ...bends, findBorder(to, bends.at(-1)!)]
+    const { lines } = routed
+    return { ...edge, path: createPath(points), labelX: label.x, labelY: label.y, lines }
+  })
+  const frames = groups.map(({ id, label }): PlacedGroup => {
+    const frame = model.node(groupKey(id))
+    const { x, y } = orient(frame)
+    const { width, height } = frame
+    // The frame moves up to make room for its title above the arrowheads.
+    return { label, x: x - width / 2, y: y - height / 2 - margin + 1, width, height }
+  })
+  // Dagre reserves no space for a subgraph's title, which can be wider than its frame.
+  const titleEnds = frames.map(({ x, label }) => x + label.length * edgeCharPx + 2 * margin)
+  return {
+    width: Math.ceil(Math.max(width, ...titleEnds)),
+    height: Math.ceil(height),
+    nodes,
+    edges,
+    groups: frames,
+  }
 }
 
-function measureNode({ label, shape }: GraphNode) {
+/**
+ * Returns true if most nodes that share a layer are in the reverse of their source order. Dagre
+ * treats a layout and its mirror image as equally good, but a reader expects shard 1 before shard 2.
+ */
+function isAgainstSourceOrder(centers: readonly Point[], isHorizontal: boolean): boolean {
+  const [layer, position] = isHorizontal ? (['x', 'y'] as const) : (['y', 'x'] as const)
+  let balance = 0
+  for (const [index, first] of centers.entries()) {
+    for (const second of centers.slice(index + 1)) {
+      if (first[layer] === second[layer]) balance += Math.sign(second[position] - first[position])
+    }
+  }
+  return balance < 0
+}
+
+/** Returns the bends of a self-loop. Dagre reserves space for the loop but does not route it. */
+function createLoop({ x, y }: Point, isHorizontal: boolean): Point[] {
+  return [-loopPx, loopPx].map((offset) =>
+    isHorizontal ? { x: x + offset, y } : { x, y: y + offset },
+  )
+}
+
+/** Returns the point at which the line from a node's center to `target` crosses its border. */
+function findBorder({ x, y, width, height, shape }: PlacedNode, target: Point): Point {
+  const [dx, dy] = [target.x - x, target.y - y]
+  const [horizontal, vertical] = [Math.abs(dx) / (width / 2), Math.abs(dy) / (height / 2)]
+  const scale = shape === 'choice' ? horizontal + vertical : Math.max(horizontal, vertical)
+  return { x: x + dx / scale, y: y + dy / scale }
+}
+
+function measureNode({ label, shape }: GraphNode, maxChars: number) {
   if (shape === 'point') return { width: 12, height: 12, lines: [] }
-  const lines = wrapLabel(label, 22)
-  const longest = Math.max(...lines.map((line) => line.length))
-  const extra = shape === 'choice' ? 24 : shape === 'store' ? 8 : 0
+  const lines = wrapLabel(label, maxChars)
+  // A diamond narrows toward its tips, so it needs more space for each line.
+  const extra = shape === 'choice' ? 18 * lines.length : shape === 'store' ? 8 : 0
   return {
-    width: Math.round(longest * charPx + 2 * padX + extra),
-    height: lines.length * linePx + 2 * padY + (shape === 'store' ? 8 : extra / 2),
+    width: Math.round(getMaxLength(lines) * nodeCharPx + 2 * padX + extra),
+    height: lines.length * nodeLinePx + 2 * padY + extra,
     lines,
   }
 }
+
+function measureEdgeLabel(label: string, maxChars: number, minSize: number) {
+  const lines = label === '' ? [] : wrapLabel(label, maxChars)
+  return {
+    width: Math.max(minSize, getMaxLength(lines) * edgeCharPx),
+    height: Math.max(minSize, lines.length * edgeLinePx),
+    lines,
+  }
+}
+
+const getMaxLength = (lines: readonly string[]) => Math.max(0, ...lines.map(({ length }) => length))
 
 function wrapLabel(text: string, maxLength: number): string[] {
   const lines: string[] = []
@@ -111,168 +208,21 @@ function wrapLabel(text: string, maxLength: number): string[] {
   return lines
 }
 
-/** Assigns nodes to layers by their longest path from a source, ignoring back edges. */
-export function layersOf({ nodes, edges }: Graph): string[][] {
-  const backEdges = findBackEdges(nodes, edges)
-  const forward = edges.filter((edge) => edge.from !== edge.to && !backEdges.has(edge))
-  const depth = new Map(nodes.map(({ id }) => [id, 0]))
-  for (let round = 0; round < nodes.length; round += 1) {
-    for (const { from, to } of forward) {
-      depth.set(to, Math.max(depth.get(to)!, depth.get(from)! + 1))
-    }
-  }
-  const layers: string[][] = []
-  for (const { id } of nodes) {
-    const at = depth.get(id)!
-    while (layers.length <= at) layers.push([])
-    layers[at]!.push(id)
-  }
-  return sortLayers(layers, forward, nodes)
-}
-
-/** Finds the edges that close a cycle in a depth-first search. */
-function findBackEdges(nodes: readonly GraphNode[], edges: readonly GraphEdge[]): Set<GraphEdge> {
-  const backEdges = new Set<GraphEdge>()
-  const state = new Map<string, 'open' | 'done'>()
-  const visit = (id: string) => {
-    state.set(id, 'open')
-    for (const edge of edges) {
-      if (edge.from !== id) continue
-      if (state.get(edge.to) === 'open') backEdges.add(edge)
-      else if (!state.has(edge.to)) visit(edge.to)
-    }
-    state.set(id, 'done')
-  }
-  for (const { id } of nodes) if (!state.has(id)) visit(id)
-  return backEdges
-}
-
-/** Sorts each layer by the mean position of each node's predecessors, and breaks ties by group. */
-function sortLayers(
-  layers: string[][],
-  edges: readonly GraphEdge[],
-  nodes: readonly GraphNode[],
-): string[][] {
-  const groupById = new Map(nodes.map(({ id, group }) => [id, group ?? '']))
-  for (const [index, layer] of layers.entries()) {
-    const before = layers[index - 1]
-    if (!before) continue
-    const weight = (id: string) => {
-      const positions = edges.flatMap(({ from, to }) =>
-        to === id && before.includes(from) ? [before.indexOf(from)] : [],
-      )
-      const sum = positions.reduce((a, b) => a + b, 0)
-      return positions.length === 0 ? layer.indexOf(id) : sum / positions.length
-    }
-    const weights = new Map(layer.map((id) => [id, weight(id)]))
-    layer.sort(
-      (a, b) =>
-        weights.get(a)! - weights.get(b)! || (groupById.get(a)! < groupById.get(b)! ? -1 : 1),
-    )
-  }
-  return layers
-}
-
-function addEdgesAndGroups(
-  graph: Graph,
-  nodes: readonly PlacedNode[],
-  layers: readonly (readonly string[])[],
-  across: boolean,
-): PlacedGraph {
-  const byId = new Map(nodes.map((node) => [node.id, node]))
-  const layerById = new Map(layers.flatMap((layer, at) => layer.map((id) => [id, at] as const)))
-  const edges = graph.edges.map((edge) => {
-    const span = layerById.get(edge.to)! - layerById.get(edge.from)!
-    const back = graph.edges.some((other) => other.from === edge.to && other.to === edge.from)
-    return createCurve(edge, byId.get(edge.from)!, byId.get(edge.to)!, getBend(span, back), across)
+/** Converts a polyline to an SVG path with rounded corners that stops just before its last point. */
+function createPath(points: readonly Point[]): string {
+  const corners = points.slice(1, -1).map((corner, index) => {
+    const start = moveToward(corner, points[index]!, cornerPx)
+    const end = moveToward(corner, points[index + 2]!, cornerPx)
+    return `L${formatPoint(start)}Q${formatPoint(corner)} ${formatPoint(end)}`
   })
-  const groups = graph.groups.flatMap(({ id, label }) => {
-    const inside = nodes.filter(({ group }) => group === id)
-    if (inside.length === 0) return []
-    const left = Math.min(...inside.map(({ x, width }) => x - width / 2)) - groupPad
-    const top = Math.min(...inside.map(({ y, height }) => y - height / 2)) - groupPad - linePx
-    const right = Math.max(...inside.map(({ x, width }) => x + width / 2)) + groupPad
-    const bottom = Math.max(...inside.map(({ y, height }) => y + height / 2)) + groupPad
-    return [{ label, x: left, y: top, width: right - left, height: bottom - top }]
-  })
-  return fitToBounds({ nodes, edges, groups })
+  const tip = moveToward(points.at(-1)!, points.at(-2)!, arrowGap)
+  return `M${formatPoint(points[0]!)}${corners.join('')}L${formatPoint(tip)}`
 }
 
-/** Back edges and edges that skip layers curve around the nodes between their ends. */
-function getBend(span: number, hasReverseEdge: boolean): number {
-  if (span === 1) return hasReverseEdge ? 16 : 0
-  return span > 1 ? 26 * span : 18 + 34 * Math.abs(span)
+/** Moves a point toward another by `distance`, but not past their midpoint. */
+function moveToward(from: Point, to: Point, distance: number): Point {
+  const share = Math.min(0.5, distance / Math.hypot(to.x - from.x, to.y - from.y))
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }
 }
 
-function createCurve(
-  edge: GraphEdge,
-  from: PlacedNode,
-  to: PlacedNode,
-  bend: number,
-  across: boolean,
-): PlacedEdge {
-  const [dx, dy] = [to.x - from.x, to.y - from.y]
-  const length = Math.hypot(dx, dy) || 1
-  // Curves bend to the left of their direction, which separates two opposite edges.
-  const [nx, ny] = from === to ? [across ? 0 : 1, across ? 1 : 0] : [dy / length, -dx / length]
-  const far = from === to ? 2 * (across ? from.height : from.width) : 2 * bend
-  const control = { x: (from.x + to.x) / 2 + nx * far, y: (from.y + to.y) / 2 + ny * far }
-  const start = intersectBorder(from, control.x, control.y, 0)
-  const end = intersectBorder(to, control.x, control.y, 3)
-  const mid = (a: number, b: number, c: number) => (a + 2 * b + c) / 4
-  return {
-    ...edge,
-    path: `M${start.x} ${start.y}Q${round(control.x)} ${round(control.y)} ${end.x} ${end.y}`,
-    labelX: round(mid(start.x, control.x, end.x)),
-    labelY: round(mid(start.y, control.y, end.y)),
-  }
-}
-
-/**
- * Returns where the line from a node's center toward a point crosses its border, plus `gap` pixels.
- */
-function intersectBorder(node: PlacedNode, x: number, y: number, gap: number) {
-  const [dx, dy] = [x - node.x, y - node.y]
-  const scale = Math.min(
-    (node.width / 2 + gap) / Math.max(Math.abs(dx), 1e-6),
-    (node.height / 2 + gap) / Math.max(Math.abs(dy), 1e-6),
-    1,
-  )
-  return { x: round(node.x + dx * scale), y: round(node.y + dy * scale) }
-}
-
-const round = (value: number) => Math.round(value * 10) / 10
-
-/** Translates the layout and computes bounds that contain all nodes, groups, and edge labels. */
-function fitToBounds(layout: Omit<PlacedGraph, 'width' | 'height'>): PlacedGraph {
-  const xs: number[] = []
-  const ys: number[] = []
-  for (const { x, y, width, height } of layout.nodes) {
-    xs.push(x - width / 2, x + width / 2)
-    ys.push(y - height / 2, y + height / 2)
-  }
-  for (const { labelX, labelY, label } of layout.edges) {
-    const half = Math.max(4, (label.length * charPx) / 2)
-    xs.push(labelX - half, labelX + half)
-    ys.push(labelY - linePx / 2, labelY + linePx / 2)
-  }
-  for (const { x, y, width, height } of layout.groups) {
-    xs.push(x, x + width)
-    ys.push(y, y + height)
-  }
-  const [left, top] = [Math.min(...xs) - margin, Math.min(...ys) - margin]
-  const move = (path: string) =>
-    path.replace(/(-?[\d.]+) (-?[\d.]+)/g, (_, x, y) => `${round(x - left)} ${round(y - top)}`)
-  return {
-    width: Math.ceil(Math.max(...xs) - left + margin),
-    height: Math.ceil(Math.max(...ys) - top + margin),
-    nodes: layout.nodes.map((node) => ({ ...node, x: node.x - left, y: node.y - top })),
-    edges: layout.edges.map((edge) => ({
-      ...edge,
-      path: move(edge.path),
-      labelX: round(edge.labelX - left),
-      labelY: round(edge.labelY - top),
-    })),
-    groups: layout.groups.map((group) => ({ ...group, x: group.x - left, y: group.y - top })),
-  }
-}
+const formatPoint = ({ x, y }: Point) => `${x.toFixed(1)} ${y.toFixed(1)}`
