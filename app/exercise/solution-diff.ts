@@ -1,4 +1,5 @@
 /** Computes the diff that displays an exercise's solution. */
+import { structuredPatch } from 'diff'
 import type { Edit } from '../sdk/orrery.d.ts'
 import { editedFiles } from './edits.ts'
 
@@ -28,80 +29,19 @@ export function changesOf(
   edits: readonly Edit[],
 ): Change[] {
   return Object.entries(editedFiles(services, edits)).flatMap(([file, text]) =>
-    groupIntoHunks(diffLines(services[file]!.split('\n'), text.split('\n'))).map((hunk) => {
-      return { file, ...hunk }
-    }),
+    diffTexts(services[file]!, text).map((hunk) => ({ file, ...hunk })),
   )
 }
 
 /** Returns the hunks in which two versions of a file differ. */
 export function diffTexts(before: string, after: string): Omit<Change, 'file'>[] {
-  return groupIntoHunks(diffLines(before.split('\n'), after.split('\n')))
-}
-
-/** Returns a line diff with the fewest possible additions and removals. */
-function diffLines(before: readonly string[], after: readonly string[]): DiffLine[] {
-  const shorter = Math.min(before.length, after.length)
-  let prefixLength = 0
-  while (prefixLength < shorter && before[prefixLength] === after[prefixLength]) prefixLength++
-  let suffixLength = 0
-  while (
-    suffixLength < shorter - prefixLength &&
-    before.at(-1 - suffixLength) === after.at(-1 - suffixLength)
-  )
-    suffixLength++
-  const same = (lines: readonly string[]) => lines.map((text) => ({ sign: ' ', text }) as const)
-  return [
-    ...same(before.slice(0, prefixLength)),
-    ...diffByCommonSubsequence(
-      before.slice(prefixLength, before.length - suffixLength),
-      after.slice(prefixLength, after.length - suffixLength),
-    ),
-    ...same(before.slice(before.length - suffixLength)),
-  ]
-}
-
-function diffByCommonSubsequence(before: readonly string[], after: readonly string[]): DiffLine[] {
-  // `shared[i][j]` is the length of the longest common subsequence of `before.slice(i)` and
-  // `after.slice(j)`.
-  const shared = Array.from({ length: before.length + 1 }, () => new Uint32Array(after.length + 1))
-  for (let i = before.length - 1; i >= 0; i--) {
-    for (let j = after.length - 1; j >= 0; j--) {
-      const [here, below] = [shared[i]!, shared[i + 1]!]
-      here[j] = before[i] === after[j] ? below[j + 1]! + 1 : Math.max(below[j]!, here[j + 1]!)
-    }
-  }
-  const lines: DiffLine[] = []
-  let i = 0
-  let j = 0
-  while (i < before.length || j < after.length) {
-    if (i < before.length && before[i] === after[j]) {
-      lines.push({ sign: ' ', text: before[i]! })
-      i++
-      j++
-    } else if (
-      j === after.length ||
-      (i < before.length && shared[i + 1]![j]! >= shared[i]![j + 1]!)
-    )
-      lines.push({ sign: '-', text: before[i++]! })
-    else lines.push({ sign: '+', text: after[j++]! })
-  }
-  return lines
-}
-
-/** Groups changed lines and their context into hunks. Adjacent hunks are merged. */
-function groupIntoHunks(lines: readonly DiffLine[]): Omit<Change, 'file'>[] {
-  const isNear = lines.map((_, at) =>
-    lines
-      .slice(Math.max(0, at - contextLines), at + contextLines + 1)
-      .some(({ sign }) => sign !== ' '),
-  )
-  const hunks: { line: number; lines: DiffLine[] }[] = []
-  let line = 1
-  lines.forEach((diffLine, at) => {
-    if (isNear[at] && !isNear[at - 1]) hunks.push({ line, lines: [] })
-    if (isNear[at]) hunks.at(-1)!.lines.push(diffLine)
-    if (diffLine.sign !== '+') line++
+  // With the extra newline, a change to a file's final newline appears as an empty line instead of
+  // the marker "\ No newline at end of file".
+  const { hunks } = structuredPatch('', '', `${before}\n`, `${after}\n`, '', '', {
+    context: contextLines,
   })
-  return hunks
+  return hunks.map(({ oldStart, lines }) => ({
+    line: oldStart,
+    lines: lines.map((line) => ({ sign: line[0] as DiffLine['sign'], text: line.slice(1) })),
+  }))
 }

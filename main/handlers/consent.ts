@@ -10,7 +10,7 @@ import { extractLabCode } from '../consent/sources.ts'
 import type { Catalogue } from '../labs/catalogue.ts'
 import { type Desk, mine } from '../labs/lab-service.ts'
 
-/** Aligning two files takes memory in proportion to the product of their line counts. */
+/** Aligning two files can take time in proportion to the product of their line counts. */
 const maxAlignedLinePairs = 4_000_000
 
 export function consentHandlers(

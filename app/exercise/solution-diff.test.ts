@@ -1,0 +1,30 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { diffTexts } from './solution-diff.ts'
+
+/** Applies the hunks to `before`, and verifies their context and removed lines. */
+function applyHunks(before: string, hunks: ReturnType<typeof diffTexts>): string {
+  const result = before.split('\n')
+  for (const { line, lines } of [...hunks].reverse()) {
+    const without = (sign: string) => lines.flatMap((one) => (one.sign === sign ? [] : [one.text]))
+    expect(result.splice(line - 1, without('+').length, ...without('-'))).toEqual(without('+'))
+  }
+  return result.join('\n')
+}
+
+// The consent view relies on this property: a change that the diff omits would run unreviewed.
+test('the hunks contain every change, including whitespace and line endings', () => {
+  const piece = fc.constantFrom('a', 'b\n', '\n', '\r\n', '\r', '\u2028', ' ', '\\', '+', '-')
+  const text = fc.array(piece, { maxLength: 20, size: 'max' }).map((pieces) => pieces.join(''))
+  fc.assert(
+    fc.property(text, text, text, text, (start, removed, added, end) => {
+      const [before, after] = [start + removed + end, start + added + end]
+      expect(applyHunks(before, diffTexts(before, after))).toBe(after)
+    }),
+    { seed: 1, numRuns: 1_000 },
+  )
+})
+
+test('identical texts have no hunks', () => {
+  expect(diffTexts('a\nb', 'a\nb')).toEqual([])
+})
