@@ -4,4 +4,9 @@ export interface Flag {
   readonly value?: string
   readonly short?: string
   readonly repeats?: boolean
+  /** The description in the usage text, or a separate description for each allowed value. */
+  readonly help: string | Readonly<Record<string, string>>
 }
+
+/** Flags by long name. */
+export type FlagTable = Readonly<Record<string, Flag>>

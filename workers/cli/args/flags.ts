@@ -1,45 +1,77 @@
+/** Defines the flags of each command. Both the parser and the usage text read these tables. */
 import { traceFormats } from '../../../app/formats/trace-files.ts'
-import type { Flag } from './flag-type.ts'
+import type { FlagTable } from './flag-type.ts'
 import type { Request } from './request.ts'
 import { sweepFlags } from './sweep.ts'
 
-const runFlags: Record<string, Flag> = {
-  variant: { value: 'NAME' },
-  scenario: { value: 'NAME' },
-  seed: { value: 'N' },
-  set: { value: 'name=value', repeats: true },
-  fault: { value: 'JSON', repeats: true },
-  'no-scenario-faults': {},
-  code: { value: 'DIR' },
-  host: { value: 'simulation|threads' },
+export type CommandName = Exclude<Request['command'], 'help'>
+
+/** The flags that select a run. */
+export const runFlags: FlagTable = {
+  variant: { value: 'NAME', help: 'Use this variant (default: pattern).' },
+  scenario: { value: 'NAME', help: 'Use this scenario.' },
+  seed: { value: 'N', help: 'Use this random seed.' },
+  set: { value: 'name=value', repeats: true, help: 'Set a parameter (repeatable).' },
+  fault: { value: 'JSON', repeats: true, help: 'Inject an additional fault (repeatable).' },
+  'no-scenario-faults': { help: "Omit the scenario's own faults." },
+  code: { value: 'DIR', help: "Use your service files instead of the lab's." },
+  host: {
+    value: 'simulation|threads',
+    help: 'With threads, run in real time on this machine (run and trace only).',
+  },
 }
-/** The flags of each command, by long name. */
-export const flags: Record<Exclude<Request['command'], 'help'>, Record<string, Flag>> = {
-  list: { json: {} },
+
+export const jsonFlag = { help: 'Print the result as JSON (all commands except trace).' }
+
+/** The flags of each command, in the order of the usage text. */
+export const flags: Readonly<Record<CommandName, FlagTable>> = {
+  list: { json: jsonFlag },
   run: {
     ...runFlags,
-    exercise: { value: 'ID' },
-    comparisons: {},
-    json: {},
-    watch: {},
-    csv: { value: 'DIR' },
-    save: { value: 'FILE' },
+    exercise: { value: 'ID', help: 'Also evaluate the check of an exercise.' },
+    comparisons: { help: "Also evaluate the lab's comparisons across several runs." },
+    json: jsonFlag,
+    watch: { help: 'Print every event while the lab runs.' },
+    csv: { value: 'DIR', help: 'Also write the metrics and tables as CSV files.' },
+    save: { value: 'FILE', help: 'Also save the run as a replay file (.orrery).' },
   },
-  sweep: { ...runFlags, ...sweepFlags, json: {} },
+  sweep: { ...runFlags, ...sweepFlags, json: jsonFlag },
   trace: {
     ...runFlags,
-    format: { value: traceFormats.join('|') },
-    output: { value: 'FILE', short: 'o' },
+    format: { value: traceFormats.join('|'), help: 'Use this format (required).' },
+    output: { value: 'FILE', short: 'o', help: 'Write to this file (required).' },
   },
   compare: {
     ...runFlags,
-    'with-variant': { value: 'NAME' },
-    'with-code': { value: 'DIR' },
-    'with-set': { value: 'name=value', repeats: true },
-    json: {},
+    'with-variant': { value: 'NAME', help: 'Use this variant in the second run.' },
+    'with-code': { value: 'DIR', help: 'Use these service files in the second run.' },
+    'with-set': {
+      value: 'name=value',
+      repeats: true,
+      help: 'Set a parameter in the second run (repeatable).',
+    },
+    json: jsonFlag,
   },
-  replay: { json: {} },
-  sql: { ...runFlags, service: { value: 'NAME' }, at: { value: 'EVENT|TIME' }, json: {}, csv: {} },
-  exercise: { code: { value: 'DIR' }, hint: {}, solution: {}, json: {} },
-  note: { write: {}, seeds: { value: 'N' }, json: {} },
+  replay: { json: jsonFlag },
+  sql: {
+    ...runFlags,
+    service: { value: 'NAME', help: 'Query only the tables of this service.' },
+    at: {
+      value: 'EVENT|TIME',
+      help: 'Query the tables as of an event (1204) or a virtual time (300ms).',
+    },
+    json: jsonFlag,
+    csv: { help: 'Print the result as CSV.' },
+  },
+  exercise: {
+    code: { value: 'DIR', help: 'Grade the service files in a folder.' },
+    hint: { help: 'Show the hint.' },
+    solution: { help: "Show the solution and the answer to the exercise's question." },
+    json: jsonFlag,
+  },
+  note: {
+    write: { help: 'Replace outdated numbers with the values from the runs.' },
+    seeds: { value: 'N', help: 'Also report links to events that are missing on seeds 1 to N.' },
+    json: jsonFlag,
+  },
 }

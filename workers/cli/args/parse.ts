@@ -3,9 +3,9 @@ import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import { twoFiles } from './compare.ts'
 import { exerciseWords } from './exercise.ts'
 import { readFault } from './fault.ts'
-import type { Flag } from './flag-type.ts'
 import { flags } from './flags.ts'
 import type { Request, RunWords } from './request.ts'
+import { splitArguments } from './split-arguments.ts'
 import { sweepWords } from './sweep.ts'
 import { target } from './trace.ts'
 import { UsageError, whole } from './usage-error.ts'
@@ -30,7 +30,7 @@ export function parseArguments(args: readonly string[]): Request {
     throw new UsageError(`Unknown command "${command}": ${suggestAlternatives(command, commands)}`)
   }
   const known = command as keyof typeof flags
-  const { plain: positionals, given: flagValues } = splitArguments(known, rest)
+  const { positionals, flagValues } = splitArguments(known, rest)
   const has = (name: string) => flagValues.has(name)
   if (known === 'list') {
     if (positionals.length > 0)
@@ -103,53 +103,6 @@ function parseSqlArgs(
     at: flagValues.get('at')?.[0] ?? null,
     output,
   }
-}
-
-/** Separates positional arguments from flags and their values. */
-function splitArguments(command: keyof typeof flags, args: readonly string[]) {
-  const valid = flags[command]
-  const positionals: string[] = []
-  const flagValues = new Map<string, string[]>()
-  for (let i = 0; i < args.length; i++) {
-    const arg = args[i]!
-    if (!arg.startsWith('-') || arg === '-') {
-      positionals.push(arg)
-      continue
-    }
-    const [written, inline] = arg.includes('=')
-      ? [arg.slice(0, arg.indexOf('=')), arg.slice(arg.indexOf('=') + 1)]
-      : [arg, undefined]
-    const name = findFlagName(valid, written)
-    if (name === undefined) {
-      const names = Object.keys(valid).map((flag) => `--${flag}`)
-      throw new UsageError(
-        `Unknown option ${written} for ${command}: ${suggestAlternatives(written, names)}`,
-      )
-    }
-    const flag = valid[name]!
-    if (flagValues.has(name) && flag.repeats !== true)
-      throw new UsageError(`--${name} can be specified only once.`)
-    let value = inline ?? ''
-    if (flag.value === undefined) {
-      if (inline !== undefined)
-        throw new UsageError(`--${name} does not take a value. Remove "=${inline}".`)
-    } else if (inline === undefined) {
-      const next = args[++i]
-      // An argument that starts with a dash is the next flag, unless it is a negative number.
-      if (next === undefined || /^-[^\d.]/.test(next)) {
-        throw new UsageError(`--${name} requires a value. Use --${name} ${flag.value}.`)
-      }
-      value = next
-    }
-    flagValues.set(name, [...(flagValues.get(name) ?? []), value])
-  }
-  return { plain: positionals, given: flagValues }
-}
-
-function findFlagName(valid: Record<string, Flag>, written: string): string | undefined {
-  const name = written.slice(2)
-  if (written.startsWith('--')) return Object.hasOwn(valid, name) ? name : undefined
-  return Object.keys(valid).find((long) => valid[long]!.short === written.slice(1))
 }
 
 function parseLabArg(command: string, [lab, extra]: readonly string[]): string {

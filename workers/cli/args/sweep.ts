@@ -1,6 +1,6 @@
 import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import type { CrashSet, SweepMode } from '../../../app/protocol/sweep.ts'
-import type { Flag } from './flag-type.ts'
+import type { FlagTable } from './flag-type.ts'
 import { type Given, UsageError, whole } from './usage-error.ts'
 
 /** The arguments that are specific to the `sweep` command. */
@@ -30,16 +30,42 @@ export const sweepModes: readonly SweepMode[] = [
 const crashSets: readonly CrashSet[] = ['all', 'calls']
 
 /** The flags of `sweep`, other than those that select the run. */
-export const sweepFlags: Record<string, Flag> = {
-  mode: { value: sweepModes.join('|') },
-  'crash-points': {},
-  crashes: { value: crashSets.join('|') },
-  seeds: { value: 'N' },
-  bound: { value: 'N' },
-  services: { value: 'a,b' },
-  max: { value: 'N' },
-  delay: { value: 'MS' },
-  output: { value: 'FILE', short: 'o' },
+export const sweepFlags: FlagTable = {
+  mode: {
+    value: sweepModes.join('|'),
+    help: {
+      seeds: 'Vary only the seed (default).',
+      'crash-points': 'Crash every instance, database, and the broker.',
+      messages: 'Drop, duplicate, and delay each message.',
+      orders: 'Change the order in which messages are delivered.',
+      mix: 'Inject random combinations of faults.',
+      comparisons: "Evaluate the lab's comparisons instead of searching.",
+    } satisfies Record<SweepMode, string>,
+  },
+  'crash-points': { help: 'Same as --mode crash-points.' },
+  crashes: {
+    value: crashSets.join('|'),
+    help: 'With calls, crash instances only at SDK calls (default: all).',
+  },
+  seeds: {
+    value: 'N',
+    help: 'Use N seeds from --seed on (default: 200 in seeds mode, otherwise 1).',
+  },
+  bound: {
+    value: 'N',
+    help: 'Inject at most N faults per run (default: 3 in mix mode, otherwise 1).',
+  },
+  services: { value: 'a,b', help: 'Inject only faults that involve these services.' },
+  max: {
+    value: 'N',
+    help: 'Run at most N schedules (default: 1,000 in messages, orders, and mix).',
+  },
+  delay: { value: 'MS', help: 'Delay or hold back a message for this long (default: 250).' },
+  output: {
+    value: 'FILE',
+    short: 'o',
+    help: 'Save the smallest failing schedule as a replay file (.orrery).',
+  },
 }
 
 const modesByFlag: Readonly<Record<string, readonly SweepMode[]>> = {

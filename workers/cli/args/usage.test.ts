@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest'
+import { flags } from './flags.ts'
+import { usage } from './usage.ts'
+
+test.each(Object.entries(flags))('the usage text lists every flag of %s', (command, table) => {
+  const own = usage.split(/\n\n|Commands:\n/).find((part) => part.startsWith(`  ${command} `))
+  const shared = usage.slice(usage.indexOf('Options that select'))
+  expect(own).toBeDefined()
+  const listed = [...`${own}\n${shared}`.matchAll(/^ {2,4}(?:-\w, )?--([\w-]+)/gm)]
+  expect(listed.map(([, name]) => name)).toEqual(expect.arrayContaining(Object.keys(table)))
+})
+
+test('the usage text fits in 100 columns', () => {
+  expect(usage.split('\n').filter((line) => line.length > 100)).toEqual([])
+})
