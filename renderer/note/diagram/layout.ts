@@ -87,7 +87,7 @@ function layOut(graph: Graph, { isHorizontal, nodeChars, edgeChars }: LayoutOpti
     edgesep: 14,
     ranksep: isHorizontal && groups.length === 0 ? 36 : 44,
     marginx: margin,
-    marginy: margin,
+    marginy: 2 * margin,
   })
   for (const { id } of groups) model.setNode(groupKey(id), {})
   for (const node of graph.nodes) {

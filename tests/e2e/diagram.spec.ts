@@ -1,0 +1,13 @@
+/** Tests that a lesson loads its diagram and describes it in the UI language. */
+import { expect, test } from './window.ts'
+
+test.use({ locale: 'de-DE', viewport: { width: 1440, height: 900 } })
+
+test('shows a diagram without scrolling and describes it in German', async ({ page, orrery }) => {
+  orrery.preferTourDone()
+  await page.goto(`${await orrery.start()}#circuit-breaker`)
+  const diagram = page.getByRole('img', { name: /^Von Start nach closed\. Von closed nach open: / })
+  await expect(diagram).toBeVisible()
+  const figure = page.getByRole('figure').filter({ has: diagram })
+  expect(await figure.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0)
+})
