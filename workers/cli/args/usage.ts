@@ -34,8 +34,8 @@ function formatRow(indent: number, syntax: string, description: string): string 
 
 function formatFlag(indent: number, name: string, { short, value, help }: Flag): string {
   const names = short === undefined ? `--${name}` : `-${short}, --${name}`
-  const rows = typeof help === 'string' ? [[value ?? '', help]] : Object.entries(help)
-  return rows
+  const rows = typeof help === 'string' ? { [value ?? '']: help } : help
+  return Object.entries(rows)
     .map(([argument, text]) => formatRow(indent, `${names} ${argument}`.trimEnd(), text))
     .join('\n')
 }
