@@ -146,7 +146,7 @@ function layOut(graph: Graph, { isHorizontal, nodeChars, edgeChars }: LayoutOpti
 
 /**
  * Returns true if most nodes that share a layer are in the reverse of their source order. Dagre
- * treats a layout and its mirror image as equally good, but a reader expects shard 1 before shard 2.
+ * treats a layout and its mirror image as equally good, but readers expect the source order.
  */
 function isAgainstSourceOrder(centers: readonly Point[], isHorizontal: boolean): boolean {
   const [layer, position] = isHorizontal ? (['x', 'y'] as const) : (['y', 'x'] as const)
@@ -208,7 +208,7 @@ function wrapLabel(text: string, maxLength: number): string[] {
   return lines
 }
 
-/** Converts a polyline to an SVG path with rounded corners that stops just before its last point. */
+/** Converts a polyline to a rounded SVG path that stops just before its last point. */
 function createPath(points: readonly Point[]): string {
   const corners = points.slice(1, -1).map((corner, index) => {
     const start = moveToward(corner, points[index]!, cornerPx)
