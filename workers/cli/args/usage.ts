@@ -14,7 +14,8 @@ const commandForms: Readonly<Record<CommandName, Readonly<Record<string, string>
   compare: {
     'compare A.orrery B.orrery': 'Compare two saved runs.',
     'compare <lab>':
-      'Show where two runs diverge and what each one costs. Without a --with\noption, the second run uses the pattern variant.',
+      'Show where two runs diverge and what each one costs. Without a --with\n' +
+      'option, the second run uses the pattern variant.',
   },
   sql: {
     'sql <lab> "select …"': 'Run a lab and query its tables, such as events, messages, and calls.',
