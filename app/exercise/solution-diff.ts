@@ -1,7 +1,7 @@
 /** Computes the diff that displays an exercise's solution. */
 import { structuredPatch } from 'diff'
 import type { Edit } from '../sdk/orrery.d.ts'
-import { editedFiles } from './edits.ts'
+import { applyExerciseEdits } from './edits.ts'
 
 /** An unchanged, removed, or added line. */
 export interface DiffLine {
@@ -10,7 +10,7 @@ export interface DiffLine {
 }
 
 /** A group of changed lines with their context. */
-export interface Change {
+export interface DiffHunk {
   readonly file: string
   /** The 1-based number of the hunk's first line in the original file. */
   readonly line: number
@@ -24,17 +24,17 @@ const contextLines = 2
  * Returns the hunks that `edits` produce in each file. Throws if an edit does not match exactly
  * once.
  */
-export function changesOf(
+export function diffExerciseEdits(
   services: Readonly<Record<string, string>>,
   edits: readonly Edit[],
-): Change[] {
-  return Object.entries(editedFiles(services, edits)).flatMap(([file, text]) =>
+): DiffHunk[] {
+  return Object.entries(applyExerciseEdits(services, edits)).flatMap(([file, text]) =>
     diffTexts(services[file]!, text).map((hunk) => ({ file, ...hunk })),
   )
 }
 
 /** Returns the hunks in which two versions of a file differ. */
-export function diffTexts(before: string, after: string): Omit<Change, 'file'>[] {
+export function diffTexts(before: string, after: string): Omit<DiffHunk, 'file'>[] {
   // With the extra newline, a change to a file's final newline appears as an empty line instead of
   // the marker "\ No newline at end of file".
   const { hunks } = structuredPatch('', '', `${before}\n`, `${after}\n`, '', '', {

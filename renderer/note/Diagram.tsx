@@ -1,16 +1,22 @@
 import { useId, useMemo } from 'react'
 import { t } from '../i18n/translate.ts'
-import { columnPx, edgeLinePx, nodeLinePx, type PlacedNode, placeGraph } from './diagram/layout.ts'
-import { parseGraph } from './diagram/parse.ts'
+import {
+  columnPx,
+  edgeLinePx,
+  layOutDiagram,
+  nodeLinePx,
+  type PositionedDiagramNode,
+} from './diagram/layout.ts'
+import { parseMermaidDiagram } from './diagram/parse.ts'
 
 /** At a smaller scale, the 11.5 px labels would be hard to read. */
 const minScale = 0.96
 
 /** Renders a static Mermaid flowchart or state diagram. Unsupported source is shown as code. */
-export function Drawing({ source }: { source: string }) {
+export function MermaidDiagram({ source }: { source: string }) {
   const graph = useMemo(() => {
-    const parsed = parseGraph(source)
-    return parsed && parsed.nodes.length > 0 ? placeGraph(parsed) : null
+    const parsed = parseMermaidDiagram(source)
+    return parsed && parsed.nodes.length > 0 ? layOutDiagram(parsed) : null
   }, [source])
   const id = useId()
   // A wide diagram scrolls, so it must be focusable.
@@ -103,7 +109,7 @@ function Label({ kind, lines, x, y }: LabelProps) {
   ))
 }
 
-function Node({ node }: { node: PlacedNode }) {
+function Node({ node }: { node: PositionedDiagramNode }) {
   const { x, y, width, height, lines } = node
   return (
     <g>
@@ -119,7 +125,7 @@ function Node({ node }: { node: PlacedNode }) {
   )
 }
 
-function NodeShape({ node: { x, y, width, height, shape } }: { node: PlacedNode }) {
+function NodeShape({ node: { x, y, width, height, shape } }: { node: PositionedDiagramNode }) {
   const [left, top, right, bottom] = [x - width / 2, y - height / 2, x + width / 2, y + height / 2]
   if (shape === 'point') return <circle cx={x} cy={y} r="5" fill="var(--ink2)" />
   if (shape === 'choice') {

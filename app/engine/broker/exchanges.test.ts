@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest'
-import { once, run, type Setup } from '../../../tests/engine/harness.ts'
-import { crash, restart } from '../../../tests/engine/lab-words.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestRunSetup,
+} from '../../../tests/engine/harness.ts'
+import { crash, restart } from '../../../tests/engine/lab-builders.ts'
 
 const sendAt = (startMs: number, payload: unknown) =>
-  once('shop', 'send', { startMs, payload: () => payload })
+  singleBurstLoad('shop', 'send', { startMs, payload: () => payload })
 
 test('copies a message only to queues with a matching binding', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links: [{ from: '*', to: 'broker', latencyMs: 1 }],
     services: {
       shop: async ({ exchange, handle, publish }) => {
@@ -24,24 +28,24 @@ test('copies a message only to queues with a matching binding', async () => {
   })
   expect(result.text()).toMatchInlineSnapshot(`
     "
-    0.000 000 s  shop     declare  · broker events exchange of type topic
-    0.000 000 s  books    declare  · broker events exchange of type topic
-    0.000 000 s  books    declare  · broker invoices queue
-    0.000 000 s  books    declare  · broker invoices gets 'order.*' from events
-    0.010 000 s  clients  arrive   → shop send { key: 'order.created' }
-    0.010 000 s  shop     publish  → broker events 'order.created'
-    0.011 000 s  broker   accept   ← shop events 'order.created', key order.created
-    0.011 000 s  broker   route    invoices gets a copy
-    0.012 000 s  books    deliver  ← broker invoices 'order.created'
-    0.012 000 s  books    log      order.created
-    0.012 000 s  books    ack      → broker invoices acknowledged
-    0.012 000 s  shop     confirm  ← broker events the broker has it
-    0.012 000 s  shop     reply    → clients send
-    0.020 000 s  clients  arrive   → shop send { key: 'order.created.eu' }
-    0.020 000 s  shop     publish  → broker events 'order.created.eu'
-    0.021 000 s  broker   accept   ← shop events 'order.created.eu', key order.created.eu
-    0.022 000 s  shop     confirm  ← broker events the broker has it
-    0.022 000 s  shop     reply    → clients send
+    0.000 ms  shop     declare  · broker events exchange of type topic
+    0.000 ms  books    declare  · broker events exchange of type topic
+    0.000 ms  books    declare  · broker invoices queue
+    0.000 ms  books    declare  · broker invoices receives 'order.*' from events
+    10.000 ms  clients  arrive   → shop send { key: 'order.created' }
+    10.000 ms  shop     publish  → broker events 'order.created'
+    11.000 ms  broker   accept   ← shop events 'order.created', key order.created
+    11.000 ms  broker   route    invoices routed to the queue
+    12.000 ms  books    deliver  ← broker invoices 'order.created'
+    12.000 ms  books    log      order.created
+    12.000 ms  books    ack      → broker invoices acknowledged
+    12.000 ms  shop     confirm  ← broker events confirmed by the broker
+    12.000 ms  shop     reply    → clients send
+    20.000 ms  clients  arrive   → shop send { key: 'order.created.eu' }
+    20.000 ms  shop     publish  → broker events 'order.created.eu'
+    21.000 ms  broker   accept   ← shop events 'order.created.eu', key order.created.eu
+    22.000 ms  shop     confirm  ← broker events confirmed by the broker
+    22.000 ms  shop     reply    → clients send
     "
   `)
 })
@@ -52,7 +56,7 @@ test('rejects conflicting declarations and unroutable mandatory messages', async
       () => log('done'),
       ({ code, message }) => log(`${code}: ${message}`),
     )
-  const { logged } = await run({
+  const { logged } = await runTestSimulation({
     services: {
       first: async ({ exchange, queue }) => {
         await exchange('events', { type: 'direct' })
@@ -79,7 +83,7 @@ test('rejects conflicting declarations and unroutable mandatory messages', async
 })
 
 test('keeps queues when an instance that never used the broker crashes', async () => {
-  const { logged } = await run({
+  const { logged } = await runTestSimulation({
     services: {
       shop: ({ handle, enqueue }) => handle('send', (text) => enqueue('jobs', text)),
       stranger: () => {},
@@ -92,7 +96,7 @@ test('keeps queues when an instance that never used the broker crashes', async (
 })
 
 test('deletes an auto-delete queue with its last consumer and an exclusive queue with its owner', async () => {
-  const { sim } = await run({
+  const { sim } = await runTestSimulation({
     services: {
       shop: ({ exchange }) => exchange('news', { type: 'fanout' }),
       reader: async ({ queue, bind, consume, self }) => {
@@ -111,7 +115,7 @@ test('deletes an auto-delete queue with its last consumer and an exclusive queue
 /**
  * Persistent and transient messages wait in durable and non-durable queues during a broker crash.
  */
-const brokerCrashSetup: Setup = {
+const brokerCrashSetup: TestRunSetup = {
   services: {
     shop: async ({ exchange, queue, bind, handle, publish, log }) => {
       await exchange('events', { type: 'fanout' })
@@ -138,7 +142,7 @@ const brokerCrashSetup: Setup = {
 }
 
 test('keeps durable state and repeats declarations after a broker crash', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     ...brokerCrashSetup,
     faults: [crash('broker').at(10, { restartAfterMs: 10 })],
   })
@@ -152,13 +156,13 @@ test('keeps durable state and repeats declarations after a broker crash', async 
   `)
   expect(result.text('crash', 'disconnect', 'restart', 'connect')).toMatchInlineSnapshot(`
     "
-    0.010 000 s  broker   crash    at 10 ms
-    0.010 000 s  shop     disconnect · broker the broker died
-    0.020 000 s  broker   restart  what is durable is there again
-    0.020 000 s  shop     connect  · broker connected
+    10.000 ms  broker   crash    at 10 ms
+    10.000 ms  shop     disconnect · broker the broker died
+    20.000 ms  broker   restart  what is durable is there again
+    20.000 ms  shop     connect  · broker connected
     "
   `)
-  const later = await run({
+  const later = await runTestSimulation({
     ...brokerCrashSetup,
     faults: [crash('broker').at(10), restart('broker').at(20)],
   })
@@ -166,7 +170,7 @@ test('keeps durable state and repeats declarations after a broker crash', async 
 })
 
 test('handles prefetched messages one at a time and does not retry after a Nack', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       jobs: {
         replicas: 2,
@@ -181,7 +185,7 @@ test('handles prefetched messages one at a time and does not retry after a Nack'
       dead: ({ consume, log }) => consume('jobs.dead', (n, { died }) => log(n, died)),
       shop: ({ handle, enqueue }) => handle('send', ({ n }) => enqueue('jobs', n)),
     },
-    loads: [once('shop', 'send', { size: 8 })],
+    loads: [singleBurstLoad('shop', 'send', { size: 8 })],
     faults: [crash('jobs#2').at(15)],
   })
   expect(result.logged).toMatchInlineSnapshot(`

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { once, run } from '../../../tests/engine/harness.ts'
-import { constant, crash, delay, pause, start } from '../../../tests/engine/lab-words.ts'
+import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
+import { constant, crash, delay, pause, start } from '../../../tests/engine/lab-builders.ts'
 
 test('runs the events that were due during a pause in order after it ends', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       store: ({ handle, sleep, setTimeout, log }) => {
         setTimeout(() => log('timer'), 15)
@@ -19,21 +19,21 @@ test('runs the events that were due during a pause in order after it ends', asyn
   })
   expect(result.text('pause', 'unpause', 'log')).toMatchInlineSnapshot(`
     "
-    0.010 000 s  store    log      1 in
-    0.012 000 s  store    pause
-    0.040 000 s  store    unpause
-    0.040 000 s  store    log      1 out
-    0.040 000 s  store    log      timer
-    0.040 000 s  store    log      2 in
-    0.040 000 s  store    log      3 in
-    0.044 000 s  store    log      2 out
-    0.044 000 s  store    log      3 out
+    10.000 ms  store    log      1 in
+    12.000 ms  store    pause
+    40.000 ms  store    unpause
+    40.000 ms  store    log      1 out
+    40.000 ms  store    log      timer
+    40.000 ms  store    log      2 in
+    40.000 ms  store    log      3 in
+    44.000 ms  store    log      2 out
+    44.000 ms  store    log      3 out
     "
   `)
 })
 
 test('ends overlapping pauses with the last one and does not pause a restarted instance', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: { store: { code: () => {}, restartAfterMs: 5 } },
     faults: [
       pause('store').from(10).until(30),
@@ -44,17 +44,17 @@ test('ends overlapping pauses with the last one and does not pause a restarted i
   })
   expect(result.text('pause', 'unpause', 'crash', 'restart')).toMatchInlineSnapshot(`
     "
-    0.010 000 s  store   pause
-    0.040 000 s  store   unpause
-    0.050 000 s  store   pause
-    0.055 000 s  store   crash    at 55 ms
-    0.060 000 s  store   restart  memory empty, database kept
+    10.000 ms  store   pause
+    40.000 ms  store   unpause
+    50.000 ms  store   pause
+    55.000 ms  store   crash    at 55 ms
+    60.000 ms  store   restart  memory empty, database kept
     "
   `)
 })
 
 test("adds a started replica to the service's round robin", async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 50,
     services: {
       web: ({ handle, call, log, instances }) => {
@@ -78,7 +78,7 @@ test("adds a started replica to the service's round robin", async () => {
 
 test('crashes all replicas for a service name and one replica for an instance name', async () => {
   const runCrash = async (target: string) => {
-    const result = await run({
+    const result = await runTestSimulation({
       services: { store: { replicas: 3, code: () => {} } },
       faults: [crash(target).at(5)],
     })
@@ -86,20 +86,20 @@ test('crashes all replicas for a service name and one replica for an instance na
   }
   expect(await runCrash('store')).toMatchInlineSnapshot(`
     "
-    0.005 000 s  store#1  crash    at 5 ms
-    0.005 000 s  store#2  crash    at 5 ms
-    0.005 000 s  store#3  crash    at 5 ms
+    5.000 ms  store#1  crash    at 5 ms
+    5.000 ms  store#2  crash    at 5 ms
+    5.000 ms  store#3  crash    at 5 ms
     "
   `)
   expect(await runCrash('store#2')).toMatchInlineSnapshot(`
     "
-    0.005 000 s  store#2  crash    at 5 ms
+    5.000 ms  store#2  crash    at 5 ms
     "
   `)
 })
 
 test('delivers a delayed message late', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       web: ({ handle, call, log }) => {
         handle('page', async () => log(await call('store', 'get')))
@@ -108,18 +108,21 @@ test('delivers a delayed message late', async () => {
         handle('get', () => 1)
       },
     },
-    loads: [once('web', 'page', { size: 2 })],
+    loads: [singleBurstLoad('web', 'page', { size: 2 })],
     faults: [delay('web', 'store', 1, 30)],
   })
   expect(result.logged).toEqual(['0 1', '30 1'])
   expect(result.text('delay')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  web      delay    → store get fault: delayed by 30 ms
+    0.000 ms  web      delay    → store get fault: delayed by 30 ms
     "
   `)
 })
 
 test('rejects a fault that targets an unknown service', async () => {
-  const result = run({ services: { store: () => {} }, faults: [crash('stroe').at(5)] })
+  const result = runTestSimulation({
+    services: { store: () => {} },
+    faults: [crash('stroe').at(5)],
+  })
   await expect(result).rejects.toThrow("There is no service 'stroe' in this lab (there are: store)")
 })

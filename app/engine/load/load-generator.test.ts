@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { run, type Setup } from '../../../tests/engine/harness.ts'
-import { burst, closedLoop, constant, poisson, ramp } from '../../../tests/engine/lab-words.ts'
+import { runTestSimulation, type TestRunSetup } from '../../../tests/engine/harness.ts'
+import { burst, closedLoop, constant, poisson, ramp } from '../../../tests/engine/lab-builders.ts'
 
-type Loads = NonNullable<Setup['loads']>
+type Loads = NonNullable<TestRunSetup['loads']>
 
 /** Returns the arrival times of requests in ms. The handler takes 3 ms. */
-async function runArrivals(loads: Loads, overrides: Partial<Setup> = {}) {
+async function runArrivals(loads: Loads, overrides: Partial<TestRunSetup> = {}) {
   const times: number[] = []
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 100,
     services: {
       store: ({ handle, sleep }) => {
@@ -93,7 +93,7 @@ test("numbers payloads from 1 and draws them from the load's own random stream",
         chance.chance(0.5),
       ],
     })
-    await run({
+    await runTestSimulation({
       endMs: 30,
       services: {
         store: ({ handle }) => {
@@ -116,7 +116,7 @@ test('ends a request at its timeout and counts the failure', async () => {
   expect(totals['clients.get']).toMatchObject({ count: 9, mean: 2 })
   expect(totals['clients.get.failed']).toMatchObject({ count: 9 })
   expect(result.text('reject').trim().split('\n')[0]).toBe(
-    '0.012 000 s  clients  reject   ← store get timeout: no answer to get from store within 2 ms',
+    '12.000 ms  clients  reject   ← store get timeout: no answer to get from store within 2 ms',
   )
 })
 

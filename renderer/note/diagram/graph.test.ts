@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { placeGraph } from './layout.ts'
-import { type Graph, parseGraph } from './parse.ts'
+import { layOutDiagram } from './layout.ts'
+import { type DiagramGraph, parseMermaidDiagram } from './parse.ts'
 
 const outbox = `flowchart LR
   shop -->|placeOrder| order
@@ -19,7 +19,7 @@ const breaker = `stateDiagram-v2
   half_open --> closed: trial succeeds
   half_open --> open: trial fails
 `
-const parse = (source: string) => parseGraph(source) as Graph
+const parse = (source: string) => parseMermaidDiagram(source) as DiagramGraph
 
 test('parses node shapes, groups, and labeled edges in a flowchart', () => {
   const { across, nodes, edges, groups } = parse(outbox)
@@ -65,12 +65,12 @@ test('parses states, the initial state, and transitions', () => {
 })
 
 test('returns null for an unsupported diagram type', () => {
-  expect(parseGraph('sequenceDiagram\n a->>b: hi')).toBeNull()
+  expect(parseMermaidDiagram('sequenceDiagram\n a->>b: hi')).toBeNull()
 })
 
 /** Returns the node IDs of a vertical layout, row by row and from left to right. */
 function listRows(source: string): string[] {
-  const nodes = [...placeGraph(parse(source)).nodes].sort((a, b) => a.y - b.y || a.x - b.x)
+  const nodes = [...layOutDiagram(parse(source)).nodes].sort((a, b) => a.y - b.y || a.x - b.x)
   return [...new Set(nodes.map(({ y }) => y))].map((y) =>
     nodes.flatMap((node) => (node.y === y ? [node.id] : [])).join(' '),
   )
@@ -83,7 +83,7 @@ test('assigns layers along edges and ignores back edges', () => {
 
 test('keeps sibling nodes in source order', () => {
   expect(listRows('graph TD\n  ring --> s1 & s2 & s3')).toEqual(['ring', 's1 s2 s3'])
-  const { nodes } = placeGraph(parse('graph LR\n  ring --> s1 & s2'))
+  const { nodes } = layOutDiagram(parse('graph LR\n  ring --> s1 & s2'))
   expect(nodes[1]!.y).toBeLessThan(nodes[2]!.y)
 })
 
@@ -92,7 +92,7 @@ test.each(['TD', 'LR'])('separates self-loops and parallel edges in direction %s
     constructor --> constructor
     constructor -->|one| b
     constructor -->|two| b`
-  const { edges, width, height } = placeGraph(parse(source))
+  const { edges, width, height } = layOutDiagram(parse(source))
   expect(new Set(edges.map(({ path }) => path)).size).toBe(3)
   for (const { path } of edges) {
     const points = path.split(/[MLQ]/).slice(1).join(' ').split(' ').map(Number)
@@ -105,7 +105,7 @@ test.each(['TD', 'LR'])('separates self-loops and parallel edges in direction %s
 })
 
 test.each([outbox, breaker])('places nodes within the bounds and without overlap', (source) => {
-  const { nodes, edges, groups, width, height } = placeGraph(parse(source))
+  const { nodes, edges, groups, width, height } = layOutDiagram(parse(source))
   for (const a of nodes) {
     expect(a.x - a.width / 2).toBeGreaterThanOrEqual(0)
     expect(a.x + a.width / 2).toBeLessThanOrEqual(width)
@@ -126,6 +126,6 @@ test('lays out a diagram vertically if it is too wide for the lesson', () => {
   const steps = [1, 2, 3, 4, 5, 6, 7, 8]
   const lines = steps.map((n) => `  step${n}[a longer label ${n}] --> step${n + 1}`)
   const long = `flowchart LR\n${lines.join('\n')}`
-  const { width, height } = placeGraph(parse(long))
+  const { width, height } = layOutDiagram(parse(long))
   expect(width).toBeLessThan(height)
 })

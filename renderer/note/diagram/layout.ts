@@ -1,9 +1,9 @@
 /** Lays out a diagram with dagre. All coordinates are in pixels. */
 import { Graph as DagreGraph, layout, type Point } from '@dagrejs/dagre'
-import type { Graph, GraphEdge, GraphNode } from './parse.ts'
+import type { DiagramEdge, DiagramGraph, DiagramNode } from './parse.ts'
 
 /** A node with its center and size. */
-export interface PlacedNode extends GraphNode {
+export interface PositionedDiagramNode extends DiagramNode {
   readonly x: number
   readonly y: number
   readonly width: number
@@ -11,26 +11,26 @@ export interface PlacedNode extends GraphNode {
   readonly lines: readonly string[]
 }
 /** An edge with its SVG path, and the center and lines of its label. */
-export interface PlacedEdge extends GraphEdge {
+export interface PositionedDiagramEdge extends DiagramEdge {
   readonly path: string
   readonly labelX: number
   readonly labelY: number
   readonly lines: readonly string[]
 }
 /** A subgraph's frame with its top left corner and size. */
-export interface PlacedGroup {
+export interface PositionedDiagramGroup {
   readonly label: string
   readonly x: number
   readonly y: number
   readonly width: number
   readonly height: number
 }
-export interface PlacedGraph {
+export interface DiagramLayout {
   readonly width: number
   readonly height: number
-  readonly nodes: readonly PlacedNode[]
-  readonly edges: readonly PlacedEdge[]
-  readonly groups: readonly PlacedGroup[]
+  readonly nodes: readonly PositionedDiagramNode[]
+  readonly edges: readonly PositionedDiagramEdge[]
+  readonly groups: readonly PositionedDiagramGroup[]
 }
 
 export const nodeLinePx = 16
@@ -63,8 +63,8 @@ const verticalLayouts: readonly LayoutOptions[] = [
 const horizontalLayout: LayoutOptions = { isHorizontal: true, nodeChars: 22, edgeChars: 16 }
 
 /** Returns the first layout that fits the lesson column, or the narrowest one if none fits. */
-export function placeGraph(graph: Graph): PlacedGraph {
-  let narrowest: PlacedGraph | undefined
+export function layOutDiagram(graph: DiagramGraph): DiagramLayout {
+  let narrowest: DiagramLayout | undefined
   for (const options of graph.across ? [horizontalLayout, ...verticalLayouts] : verticalLayouts) {
     const placed = layOut(graph, options)
     if (placed.width <= columnPx) return placed
@@ -78,7 +78,10 @@ export function placeGraph(graph: Graph): PlacedGraph {
 const nodeKey = (id: string) => `node:${id}`
 const groupKey = (id: string) => `group:${id}`
 
-function layOut(graph: Graph, { isHorizontal, nodeChars, edgeChars }: LayoutOptions): PlacedGraph {
+function layOut(
+  graph: DiagramGraph,
+  { isHorizontal, nodeChars, edgeChars }: LayoutOptions,
+): DiagramLayout {
   const groups = graph.groups.filter(({ id }) => graph.nodes.some(({ group }) => group === id))
   const model = new DagreGraph({ multigraph: true, compound: true })
   model.setGraph({
@@ -108,14 +111,14 @@ function layOut(graph: Graph, { isHorizontal, nodeChars, edgeChars }: LayoutOpti
     return isHorizontal ? { x, y: height - y } : { x: width - x, y }
   }
   const nodes = graph.nodes.map(
-    (node, index): PlacedNode => ({
+    (node, index): PositionedDiagramNode => ({
       ...node,
       ...measureNode(node, nodeChars),
       ...orient(centers[index]!),
     }),
   )
   const nodeById = new Map(nodes.map((node) => [node.id, node]))
-  const edges = graph.edges.map((edge, index): PlacedEdge => {
+  const edges = graph.edges.map((edge, index): PositionedDiagramEdge => {
     const [from, to] = [nodeById.get(edge.from)!, nodeById.get(edge.to)!]
     const routed = model.edge(nodeKey(from.id), nodeKey(to.id), String(index))
     // Dagre positions only the labels that have a size.
@@ -126,7 +129,7 @@ function layOut(graph: Graph, { isHorizontal, nodeChars, edgeChars }: LayoutOpti
     const { lines } = routed
     return { ...edge, path: createPath(points), labelX: label.x, labelY: label.y, lines }
   })
-  const frames = groups.map(({ id, label }): PlacedGroup => {
+  const frames = groups.map(({ id, label }): PositionedDiagramGroup => {
     const frame = model.node(groupKey(id))
     const { x, y } = orient(frame)
     const { width, height } = frame
@@ -167,14 +170,14 @@ function createLoop({ x, y }: Point, isHorizontal: boolean): Point[] {
 }
 
 /** Returns the point at which the line from a node's center to `target` crosses its border. */
-function findBorder({ x, y, width, height, shape }: PlacedNode, target: Point): Point {
+function findBorder({ x, y, width, height, shape }: PositionedDiagramNode, target: Point): Point {
   const [dx, dy] = [target.x - x, target.y - y]
   const [horizontal, vertical] = [Math.abs(dx) / (width / 2), Math.abs(dy) / (height / 2)]
   const scale = shape === 'choice' ? horizontal + vertical : Math.max(horizontal, vertical)
   return { x: x + dx / scale, y: y + dy / scale }
 }
 
-function measureNode({ label, shape }: GraphNode, maxChars: number) {
+function measureNode({ label, shape }: DiagramNode, maxChars: number) {
   if (shape === 'point') return { width: 12, height: 12, lines: [] }
   const lines = wrapLabel(label, maxChars)
   // A diamond narrows toward its tips, so it needs more space for each line.

@@ -1,5 +1,5 @@
 /** The definition of a command-line flag. */
-export interface Flag {
+export interface CliFlagDefinition {
   /** The placeholder for the flag's value in messages. Absent if the flag takes no value. */
   readonly value?: string
   readonly short?: string
@@ -9,4 +9,4 @@ export interface Flag {
 }
 
 /** Flags by long name. */
-export type FlagTable = Readonly<Record<string, Flag>>
+export type FlagTable = Readonly<Record<string, CliFlagDefinition>>

@@ -1,10 +1,10 @@
 /** Defines the flags of each command. Both the parser and the usage text read these tables. */
-import { traceFormats } from '../../../app/formats/trace-files.ts'
+import { traceExportFormats } from '../../../app/formats/trace-files.ts'
 import type { FlagTable } from './flag-type.ts'
-import type { Request } from './request.ts'
+import type { CliRequest } from './request.ts'
 import { sweepFlags } from './sweep.ts'
 
-export type CommandName = Exclude<Request['command'], 'help'>
+export type CommandName = Exclude<CliRequest['command'], 'help'>
 
 /** The flags that select a run. */
 export const runFlags: FlagTable = {
@@ -24,7 +24,7 @@ export const runFlags: FlagTable = {
 export const jsonFlag = { help: 'Print the result as JSON (all commands except trace).' }
 
 /** The flags of each command, in the order of the usage text. */
-export const flags: Readonly<Record<CommandName, FlagTable>> = {
+export const flagsByCommand: Readonly<Record<CommandName, FlagTable>> = {
   list: { json: jsonFlag },
   run: {
     ...runFlags,
@@ -38,7 +38,7 @@ export const flags: Readonly<Record<CommandName, FlagTable>> = {
   sweep: { ...runFlags, ...sweepFlags, json: jsonFlag },
   trace: {
     ...runFlags,
-    format: { value: traceFormats.join('|'), help: 'Use this format (required).' },
+    format: { value: traceExportFormats.join('|'), help: 'Use this format (required).' },
     output: { value: 'FILE', short: 'o', help: 'Write to this file (required).' },
   },
   compare: {

@@ -1,11 +1,11 @@
 import { parseArgs } from 'node:util'
 import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
-import { type CommandName, flags } from './flags.ts'
+import { type CommandName, flagsByCommand } from './flags.ts'
 import { UsageError } from './usage-error.ts'
 
 /** Separates positional arguments from flags and their values. Throws a {@link UsageError}. */
 export function splitArguments(command: CommandName, args: readonly string[]) {
-  const table = flags[command]
+  const table = flagsByCommand[command]
   const options = Object.fromEntries(
     Object.entries(table).map(([name, { value, short }]) => [
       name,

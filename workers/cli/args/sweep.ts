@@ -1,10 +1,10 @@
 import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import type { CrashSet, SweepMode } from '../../../app/protocol/sweep.ts'
 import type { FlagTable } from './flag-type.ts'
-import { type Given, UsageError, whole } from './usage-error.ts'
+import { type CliFlagValues, parseIntegerFlag, UsageError } from './usage-error.ts'
 
 /** The arguments that are specific to the `sweep` command. */
-export interface SweepWords {
+export interface SweepArgs {
   readonly mode: SweepMode
   readonly seeds: number
   /** The sweep supplies defaults for omitted values. */
@@ -37,7 +37,7 @@ export const sweepFlags: FlagTable = {
       seeds: 'Vary only the seed (default).',
       'crash-points': 'Crash every instance, database, and the broker.',
       messages: 'Drop, duplicate, and delay each message.',
-      orders: 'Change the order in which messages are delivered.',
+      orders: 'DiffHunk the order in which messages are delivered.',
       mix: 'Inject random combinations of faults.',
       comparisons: "Evaluate the lab's comparisons instead of searching.",
     } satisfies Record<SweepMode, string>,
@@ -82,7 +82,7 @@ const modesByFlag: Readonly<Record<string, readonly SweepMode[]>> = {
 const fixedInComparisons = ['scenario', 'set', 'fault', 'no-scenario-faults', 'max', 'output']
 
 /** Throws a {@link UsageError} for invalid or conflicting arguments. */
-export function sweepWords(flagValues: Given): SweepWords {
+export function parseSweepArgs(flagValues: CliFlagValues): SweepArgs {
   const mode = parseMode(flagValues)
   for (const [flag, modes] of Object.entries(modesByFlag)) {
     if (flagValues.has(flag) && !modes.includes(mode)) {
@@ -100,7 +100,7 @@ export function sweepWords(flagValues: Given): SweepWords {
   }
   const number = (flag: string, upperLimit: number): number | undefined => {
     const [text] = flagValues.get(flag) ?? []
-    return text === undefined ? undefined : whole(`--${flag}`, text, 1, upperLimit)
+    return text === undefined ? undefined : parseIntegerFlag(`--${flag}`, text, 1, upperLimit)
   }
   const bound = number('bound', 8)
   const max = number('max', 10_000_000)
@@ -125,14 +125,14 @@ export function sweepWords(flagValues: Given): SweepWords {
   }
 }
 
-function parseCrashSet(flagValues: Given): CrashSet | undefined {
+function parseCrashSet(flagValues: CliFlagValues): CrashSet | undefined {
   const [written] = flagValues.get('crashes') ?? []
   const crashes = crashSets.find((candidate) => candidate === written)
   if (written === undefined || crashes !== undefined) return crashes
   throw new UsageError(`--crashes must be "all" or "calls", but it is "${written}".`)
 }
 
-function parseMode(flagValues: Given): SweepMode {
+function parseMode(flagValues: CliFlagValues): SweepMode {
   const [written] = flagValues.get('mode') ?? []
   const isShort = flagValues.has('crash-points')
   if (written === undefined) return isShort ? 'crash-points' : 'seeds'

@@ -1,7 +1,7 @@
 /** Generates the usage text from the flag tables. */
-import { openApp, orrery } from '../program-name.ts'
-import type { Flag } from './flag-type.ts'
-import { type CommandName, flags, jsonFlag, runFlags } from './flags.ts'
+import { cliCommandPrefix, openAppCommand } from '../program-name.ts'
+import type { CliFlagDefinition } from './flag-type.ts'
+import { type CommandName, flagsByCommand, jsonFlag, runFlags } from './flags.ts'
 
 /** The syntax and description of each form of each command, in display order. */
 const commandForms: Readonly<Record<CommandName, Readonly<Record<string, string>>>> = {
@@ -33,7 +33,11 @@ function formatRow(indent: number, syntax: string, description: string): string 
   return start + description.replaceAll('\n', newLine)
 }
 
-function formatFlag(indent: number, name: string, { short, value, help }: Flag): string {
+function formatFlag(
+  indent: number,
+  name: string,
+  { short, value, help }: CliFlagDefinition,
+): string {
   const names = short === undefined ? `--${name}` : `-${short}, --${name}`
   const rows = typeof help === 'string' ? { [value ?? '']: help } : help
   return Object.entries(rows)
@@ -44,7 +48,7 @@ function formatFlag(indent: number, name: string, { short, value, help }: Flag):
 /** Formats a command with its own flags. The flags that commands share have separate sections. */
 function formatCommand(command: CommandName): string {
   const forms = Object.entries(commandForms[command])
-  const ownFlags = Object.entries(flags[command]).filter(
+  const ownFlags = Object.entries(flagsByCommand[command]).filter(
     ([name, flag]) => flag !== runFlags[name] && flag !== jsonFlag,
   )
   return [
@@ -56,9 +60,9 @@ function formatCommand(command: CommandName): string {
 const commands = Object.keys(commandForms) as CommandName[]
 const runFlagRows = Object.entries(runFlags).map(([name, flag]) => formatFlag(2, name, flag))
 
-export const usage = `Usage: ${orrery} <command> [options]
+export const cliHelpText = `Usage: ${cliCommandPrefix} <command> [options]
 
-To open the app: ${openApp} [--web] [--port N] [--data DIR] [--no-open]
+To open the app: ${openAppCommand} [--web] [--port N] [--data DIR] [--no-open]
 
 Commands:
 ${commands.map(formatCommand).join('\n\n')}

@@ -1,0 +1,102 @@
+import {
+  assertInternalSqlSucceeded,
+  createBackendTerminatedError,
+  explainParameterCount,
+} from '../sql/rejected-statements.ts'
+import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-values.ts'
+import { AmbiguousJsonParam, type EncodedParams } from '../wire/encode-params.ts'
+import { PgMessageWriter } from '../wire/message-writer.ts'
+import type { PostgresPort } from '../wire/port.ts'
+import {
+  createEmptyPgDescription,
+  PgResponseParser,
+  type PgStatementDescription,
+  PgTransactionStatus,
+} from '../wire/response-parser.ts'
+
+/**
+ * Exchanges wire protocol messages with the embedded backend. {@link answer} holds the latest
+ * response.
+ */
+export class EmbeddedChannel {
+  readonly answer: PgResponseParser
+  readonly wire: PgMessageWriter
+  /** The reason the backend terminated, or null while it is running. */
+  fatal: string | null = null
+
+  constructor(port: PostgresPort, dates: RealmDateConstructor) {
+    this.answer = new PgResponseParser(port, dates)
+    this.wire = new PgMessageWriter(port)
+  }
+
+  /** Resets the channel after the database has been restored. */
+  reset(): void {
+    this.wire.clear()
+    this.answer.status = PgTransactionStatus.idle
+    this.fatal = null
+  }
+
+  /**
+   * Executes the unnamed statement, as `pg` does. PostgreSQL parses and plans it on every call, so
+   * literals such as `'now'`, the search path, and the plan never come from an earlier call.
+   */
+  execute(sql: string, params: EncodedParams): void {
+    const { answer, wire } = this
+    const description = createEmptyPgDescription()
+    // The text of a date or an array depends on whether the parameter has a JSON type.
+    if (params.some((param) => param instanceof AmbiguousJsonParam)) {
+      wire.parse('', sql)
+      wire.describe('')
+      wire.sync()
+      this.send(description)
+      if (answer.error !== null) return
+    }
+    wire.parse('', sql)
+    wire.bind('', params, description.types)
+    wire.describePortal()
+    wire.execute()
+    wire.sync()
+    this.send(description)
+    answer.error = explainParameterCount(answer.error, params.length)
+  }
+
+  /** Executes an internal statement and returns its rows. Throws if the statement fails. */
+  command(sql: string, times?: TimestampConstructor): unknown[] {
+    this.wire.query(sql)
+    this.send(createEmptyPgDescription(), times)
+    assertInternalSqlSucceeded(this.answer.error)
+    return this.answer.rows
+  }
+
+  /**
+   * Like {@link command}, but returns no rows if the backend terminates, so that the service's next
+   * statement reports the failure.
+   */
+  commandUnlessTerminated(sql: string): unknown[] {
+    try {
+      return this.command(sql)
+    } catch (error) {
+      if (this.fatal === null) throw error
+      return []
+    }
+  }
+
+  /** Sends the messages in {@link wire} and reads the response into {@link answer}. */
+  send(
+    description: PgStatementDescription = createEmptyPgDescription(),
+    times?: TimestampConstructor,
+  ): void {
+    if (this.fatal === null) {
+      try {
+        this.answer.read(this.wire.send(), description, times)
+        return
+      } catch (thrown) {
+        // The port's error belongs to another realm, so only its message is retained.
+        this.fatal = String((thrown as { message?: unknown }).message ?? thrown)
+      }
+    }
+    this.wire.clear()
+    this.answer.setError(createBackendTerminatedError(this.fatal))
+    this.answer.status = PgTransactionStatus.idle
+  }
+}

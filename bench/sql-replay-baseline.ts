@@ -1,0 +1,31 @@
+/**
+ * The baseline for SQL benchmarks: the messages that a run sent to its databases, replayed in a
+ * plain loop.
+ */
+import type { PglitePort } from '../workers/postgres/embedded/port.ts'
+import type { PreparedRun, SimulationRunner } from '../workers/simulation/simulation-runner.ts'
+import { measureCpuMs } from './measure.ts'
+
+/**
+ * Records one run with seed 1. Returns a function that replays its messages and returns their CPU
+ * time in ms.
+ */
+export async function recordSqlReplayBaseline(
+  host: SimulationRunner,
+  { databases }: PreparedRun,
+  run: () => Promise<unknown>,
+): Promise<() => Promise<number>> {
+  const ports = databases.map(({ port }) => port as PglitePort)
+  const messages: { port: PglitePort; timeUs: number; bytes: Uint8Array }[] = []
+  for (const port of ports) {
+    port.watch = (timeUs, bytes) => messages.push({ port, timeUs, bytes: bytes.slice() })
+  }
+  await run()
+  for (const port of ports) port.watch = null
+  return async () => {
+    await host.pool.restore(databases, 1)
+    return measureCpuMs(async () => {
+      for (const { port, timeUs, bytes } of messages) port.repeat(timeUs, bytes)
+    })
+  }
+}

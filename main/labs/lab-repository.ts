@@ -1,0 +1,235 @@
+/** Loads labs from disk and caches the descriptions that lab processes compute. */
+import { createHash } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import path from 'node:path'
+import { type GlossaryTerm, parseGlossary } from '../../app/lab/glossary.ts'
+import { groupLabsByChapter, sortLabsInReadingOrder } from '../../app/lab/reading-order.ts'
+import type { LabDescribedReport, LabDescription } from '../../app/protocol/lab-description.ts'
+import type { LabFiles, RunProblem } from '../../app/protocol/run.ts'
+import { AtomicWriter } from '../storage/atomic-writer.ts'
+import type { CustomLabStore } from './custom-labs.ts'
+import { invalidLabsChapter, LabFolderReader, type LoadedLab } from './lab-folders.ts'
+
+/** All labs, in reading order. */
+export interface OrderedLabList {
+  readonly chapters: readonly { readonly title: string; readonly labs: readonly string[] }[]
+  readonly labs: readonly LoadedLab[]
+}
+
+/** The result of evaluating a lab's definition. */
+export type LabDescriptionResult =
+  | { readonly description: LabDescription; readonly problem: null }
+  | { readonly description: null; readonly problem: RunProblem }
+
+const customLabsChapter = 'Your labs'
+
+/** Increment this when {@link LabDescription} changes, to invalidate old cache files. */
+const cacheVersion = 3
+/** The cache is bounded because every edit to a lab adds an entry. */
+const maxCachedDescriptions = 300
+
+/** Reads labs and caches their descriptions by a hash of their code. */
+export class LabRepository {
+  readonly #folder: string
+  readonly #shippedLabs: LabFolderReader
+  readonly #customLabs: LabFolderReader | null
+  readonly #cacheFile: string
+  readonly #describe: (lab: LabFiles) => Promise<LabDescribedReport>
+  readonly #writer = new AtomicWriter()
+  /** Descriptions by content hash. Failures are not cached, because they may be transient. */
+  readonly #cache: Map<string, LabDescription>
+  /** The descriptions that the build precomputed, by content hash. */
+  #prebuilt: ReadonlyMap<string, LabDescription> = new Map()
+  readonly #inFlight = new Map<string, Promise<LabDescriptionResult>>()
+  /** The content hash of the last description of each custom lab. */
+  readonly #lastHashByLab = new Map<string, string>()
+
+  /**
+   * `cacheFile` is only an optimization and may be missing or damaged. `customLabs` holds the
+   * user's labs.
+   */
+  constructor(
+    folder: string,
+    cacheFile: string,
+    describe: (lab: LabFiles) => Promise<LabDescribedReport>,
+    customLabs: CustomLabStore | null = null,
+  ) {
+    this.#folder = folder
+    this.#shippedLabs = new LabFolderReader(folder, null)
+    this.#customLabs = customLabs && new LabFolderReader(customLabs.folder, customLabs)
+    this.#cacheFile = cacheFile
+    this.#describe = describe
+    this.#cache = readCache(cacheFile)
+  }
+
+  /** Loads another catalogue's cache file as a read-only source of descriptions. */
+  loadPrebuiltDescriptions(cacheFile: string): void {
+    this.#prebuilt = readCache(cacheFile)
+  }
+
+  /** Lists all current labs, including those with errors. */
+  async listLabs(): Promise<OrderedLabList> {
+    const customLabs = this.#listCustomLabs()
+    // Custom labs are left out of the ordering so that they do not affect the order of shipped
+    // labs.
+    const { chapters, labs } = orderLabs(this.#shippedLabs.readAll())
+    if (customLabs.length === 0) return { chapters, labs }
+    const customChapter = { title: customLabsChapter, labs: customLabs.map(({ id }) => id) }
+    return { chapters: [...chapters, customChapter], labs: [...labs, ...customLabs] }
+  }
+
+  #listCustomLabs(): readonly LoadedLab[] {
+    try {
+      // A folder with the ID of a shipped lab can never be opened, so it is not listed.
+      return (this.#customLabs?.readAll() ?? []).filter(({ id }) => this.shipped(id) === null)
+    } catch {
+      // The folder does not exist until the first custom lab is created.
+      return []
+    }
+  }
+
+  /** Preloads labs while the window opens, because its first request lists them all. */
+  preload(): void {
+    // A read error is reported later, when the lab is requested.
+    this.#shippedLabs.preload().catch(() => {})
+  }
+
+  /** Returns the lab's current contents, or null if it does not exist. */
+  async lab(id: string): Promise<LoadedLab | null> {
+    return this.#shippedLabs.read(id) ?? this.#customLabs?.read(id) ?? null
+  }
+
+  /** Returns the shipped lab with this ID, or null if there is none. */
+  shipped(id: string): LoadedLab | null {
+    return this.#shippedLabs.read(id)
+  }
+
+  allShipped(): LoadedLab[] {
+    return this.#shippedLabs.readAll()
+  }
+
+  /** Returns the shipped lab that a custom lab was copied from, judging by the copy's ID. */
+  findOriginal(id: string): LoadedLab | null {
+    const name = id.replace(/^my-+/, '')
+    return this.shipped(name) ?? this.shipped(name.replace(/-+\d+$/, ''))
+  }
+
+  /** Returns an empty list if the glossary cannot be read. */
+  async glossary(): Promise<readonly GlossaryTerm[]> {
+    const text = await readFile(path.join(this.#folder, 'glossary.md'), 'utf8').catch(() => '')
+    const terms = parseGlossary(text)
+    return terms.ok ? terms.value : []
+  }
+
+  /** Returns the Markdown page about what the simulation models. Rejects if it cannot be read. */
+  simulationPage(): Promise<string> {
+    return readFile(path.join(this.#folder, 'simulation.md'), 'utf8')
+  }
+
+  /** Returns the cached description, if there is one. */
+  getCachedDescription(lab: LoadedLab): LabDescription | null {
+    const hash = hashLabCode(lab.files)
+    return this.#prebuilt.get(hash) ?? this.#cache.get(hash) ?? null
+  }
+
+  /**
+   * Returns the cached description or requests one from a lab process. Concurrent requests are
+   * shared.
+   */
+  description(lab: LoadedLab): Promise<LabDescriptionResult> {
+    const known = this.getCachedDescription(lab)
+    if (known !== null) return Promise.resolve({ description: known, problem: null })
+    const hash = hashLabCode(lab.files)
+    const request =
+      this.#inFlight.get(hash) ??
+      this.#requestDescription(lab, hash).finally(() => this.#inFlight.delete(hash))
+    this.#inFlight.set(hash, request)
+    return request
+  }
+
+  async #requestDescription(lab: LoadedLab, hash: string): Promise<LabDescriptionResult> {
+    const { lab: description, error } = await this.#describe(lab.files)
+    if (description === null) {
+      const message = `The definition of ${lab.id} could not be loaded.`
+      return { description: null, problem: error ?? { code: 'lab', message } }
+    }
+    // A custom lab changes whenever the user pauses typing, so only its latest description is kept.
+    if (lab.own) this.#cache.delete(this.#lastHashByLab.get(lab.id) ?? '')
+    if (lab.own) this.#lastHashByLab.set(lab.id, hash)
+    this.#cache.set(hash, description)
+    const text = JSON.stringify({ cacheVersion, known: [...this.#cache] })
+    // A failed write only delays the next startup by about a second.
+    this.#writer.save(this.#cacheFile, text).catch(() => {})
+    return { description, problem: null }
+  }
+
+  /** Resolves when the cache is on disk. */
+  flush(): Promise<void> {
+    return this.#writer.flush()
+  }
+}
+
+/**
+ * Sorts labs in reading order. If that is impossible, keeps their order and adds the error to each
+ * lab.
+ */
+function orderLabs(labs: readonly LoadedLab[]): OrderedLabList {
+  const broken = labs.filter((lab) => lab.note.chapter === invalidLabsChapter)
+  const brokenIds = new Set(broken.map((lab) => lab.id))
+  const valid = labs.filter((lab) => !brokenIds.has(lab.id))
+  const ordered = sortLabsInReadingOrder(
+    valid.map((lab) => {
+      // An invalid lesson must not invalidate the labs that depend on it.
+      const after = lab.note.after.filter((id) => !brokenIds.has(id))
+      return { id: lab.id, chapter: lab.note.chapter, after, lab }
+    }),
+  )
+  if (ordered.ok) {
+    const chapters = [...groupLabsByChapter(ordered.value)]
+    if (broken.length > 0)
+      chapters.push({ title: invalidLabsChapter, labs: broken.map((lab) => lab.id) })
+    return { chapters, labs: [...ordered.value.map(({ lab }) => lab), ...broken] }
+  }
+  return {
+    chapters: [{ title: invalidLabsChapter, labs: labs.map((lab) => lab.id) }],
+    labs: labs.map((lab) => ({ ...lab, faults: [...lab.faults, ...ordered.problems] })),
+  }
+}
+
+/** Hashes only the code, because a description does not depend on prose. */
+function hashLabCode({ id, files }: LabFiles): string {
+  const hash = createHash('sha256').update(`${cacheVersion}\0${id}\0`)
+  for (const [name, text] of Object.entries(files)) {
+    if (name.endsWith('.ts')) hash.update(`${name}\0${text.length}\0${text}`)
+  }
+  return hash.digest('hex')
+}
+
+function readCache(file: string): Map<string, LabDescription> {
+  try {
+    const cache = JSON.parse(readFileSync(file, 'utf8')) as {
+      cacheVersion: number
+      known: [string, LabDescription][]
+    }
+    const known = cache.cacheVersion === cacheVersion ? cache.known : []
+    return new Map(known.filter(([, lab]) => isDescription(lab)).slice(-maxCachedDescriptions))
+  } catch {
+    return new Map()
+  }
+}
+
+const listFields = [
+  'variants',
+  'services',
+  'scenarios',
+  'knobs',
+  'checks',
+  'charts',
+  'exercises',
+] as const
+
+/** Checks enough of the shape that a corrupted cache entry cannot crash the UI. */
+function isDescription(lab: LabDescription | null): boolean {
+  return lab !== null && listFields.every((list) => Array.isArray(lab[list]))
+}

@@ -1,0 +1,38 @@
+import type { CostCounter } from '../../app/compare/costs.ts'
+import { isCheckViolated } from '../../app/protocol/run.ts'
+import { Icon } from '../controls/Icon.tsx'
+import { t } from '../i18n/translate.ts'
+import type { RunDiff } from './compute-comparison.ts'
+import { getComparedRunNames } from './run-labels.ts'
+
+/**
+ * The header above the lanes of a compared run. It shows the run's name, failed checks, and costs.
+ */
+export function ComparedRunHeader({ found: diff, of }: { found: RunDiff; of: 'a' | 'b' }) {
+  const { checks } = diff[of].result
+  const failed = checks.filter(isCheckViolated).map(({ name }) => name)
+  const { counts } = diff.costsOf[of]
+  const sum = (count: CostCounter) =>
+    [...(counts.get(count)?.values() ?? [])].reduce((a, b) => a + b, 0)
+  const costs = [
+    ['compare.statements', sum('statements')],
+    ['compare.messages', sum('publishes')],
+    ['compare.calls', sum('calls')],
+  ] as const
+  return (
+    <p className="run-head">
+      <b className="cut">{getComparedRunNames(diff)[of]}</b>
+      <span className={failed.length > 0 ? 'cut failed' : 'cut'}>
+        <Icon name={failed.length > 0 ? 'cross' : 'check'} size={12} />
+        {failed.length > 0 ? failed.join(', ') : t('compare.everyCheckHeld')}
+      </span>
+      <span className="grow" />
+      <span className="num">
+        {costs
+          .filter(([, count]) => count > 0)
+          .map(([key, count]) => t(key, { count }))
+          .join(', ')}
+      </span>
+    </p>
+  )
+}

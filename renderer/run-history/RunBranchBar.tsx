@@ -1,0 +1,95 @@
+import { useEffect, useRef } from 'react'
+import { isCheckViolated } from '../../app/protocol/run.ts'
+import { formatCount } from '../../app/trace/text/format-value.ts'
+import { formatShortcut } from '../commands/command-registry.ts'
+import { Button } from '../controls/Button.tsx'
+import { useStore } from '../create-store.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { t } from '../i18n/translate.ts'
+import { formatEarlyDivergence } from './branch.ts'
+import { finishedRuns, type RunRecord } from './finished-runs.ts'
+import { showCachedRun, showRootRun } from './select-run.ts'
+import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './tree.ts'
+import './runs.css'
+
+/**
+ * Shows the current run's branches, each with its branch point, its change, and its check results.
+ */
+export function RunBranchBar() {
+  const { runs, shown } = useStore(finishedRuns.store, (state) => state)
+  const list = useRef<HTMLOListElement>(null)
+  useEffect(() => {
+    const current = shown === null ? null : list.current?.querySelector('[aria-current]')
+    current?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  }, [shown])
+  const root = shown === null ? undefined : findRootRun(runs, shown)
+  const family = root && runs.filter((run) => findRootRun(runs, run.id) === root)
+  const isCovered = useRun(({ cover }) => cover !== null)
+  if (isCovered || root === undefined || family === undefined || family.length < 2) return null
+  return (
+    <nav className="branches" aria-label={t('runs.branchesOfThisRun')}>
+      <ol ref={list}>
+        {flattenRunTree(family).map(({ run, rails }) => (
+          <li key={run.id}>
+            {run !== root && <span className="twig">{'└'.padStart(rails.length, ' ')}</span>}
+            <BranchButton run={run} shown={run.id === shown} original={run === root} />
+          </li>
+        ))}
+      </ol>
+      <span className="grow" />
+      {shown !== root.id && (
+        <Button
+          weight="quiet"
+          icon="back"
+          keys={formatShortcut('original-run')}
+          onClick={showRootRun}
+        >
+          {t('runs.backToTheOriginal')}
+        </Button>
+      )}
+    </nav>
+  )
+}
+
+function BranchButton({
+  run,
+  shown,
+  original,
+}: {
+  run: RunRecord
+  shown: boolean
+  original: boolean
+}) {
+  const parent = finishedRuns.get(run.branch?.parent ?? null)
+  const { nowHeld, nowFailed } = diffCheckResults(
+    run.result.checks,
+    parent?.result.checks ?? run.result.checks,
+  )
+  const warning = formatEarlyDivergence(run)
+  const verdict = run.result.error ? t('runs.brokeOff') : formatCheckSummary(run.result.checks)
+  const failed = run.result.error !== null || run.result.checks.some(isCheckViolated)
+  const tooltipLines = [
+    run.title,
+    ...(run.branch ? [t('runs.fromTheEvent', { event: formatCount(run.branch.event) })] : []),
+    ...nowHeld.map((name) => t('runs.nowHeld', { name })),
+    ...nowFailed.map((name) => t('runs.nowFailed', { name })),
+    ...(warning === '' ? [] : [warning]),
+  ]
+  return (
+    <button
+      type="button"
+      className="twig-run"
+      aria-current={shown ? 'true' : undefined}
+      title={tooltipLines.join('\n')}
+      onClick={() => showCachedRun(run.id)}
+    >
+      <span className="cut">{original ? t('runs.original') : run.title}</span>
+      {run.branch && (
+        <small className="num">{t('runs.event', { event: formatCount(run.branch.event) })}</small>
+      )}
+      <small className={failed ? 'failed' : ''}>{verdict}</small>
+      {nowHeld.length > 0 && <small>{t('runs.countNowHeld', { count: nowHeld.length })}</small>}
+      {warning !== '' && <small className="failed">{t('runs.anotherBeginning')}</small>}
+    </button>
+  )
+}

@@ -1,0 +1,82 @@
+import { StepFilterFlag } from '../../../app/trace/indexes/sequence-steps.ts'
+import { formatShortcut, runCommand } from '../../commands/command-registry.ts'
+import { Button, IconButton } from '../../controls/Button.tsx'
+import { Menu, MenuCheckboxItem, MenuSeparator } from '../../controls/Menu.tsx'
+import { useStore } from '../../create-store.ts'
+import { RequestFilterChip } from '../../current-run/RequestChip.tsx'
+import { runStore } from '../../current-run/run-store.ts'
+import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
+import { panesStore } from '../../store/panes.ts'
+import { findOwningRequest } from './marks.ts'
+
+const getFilterOptions = () =>
+  [
+    { show: StepFilterFlag.messages, label: t('sequence.messages') },
+    { show: StepFilterFlag.statements, label: t('sequence.statements') },
+    { show: StepFilterFlag.logs, label: t('sequence.logLines') },
+    { show: StepFilterFlag.state, label: t('sequence.changesOfState') },
+    { show: StepFilterFlag.time, label: t('sequence.sleepWorkTimers') },
+    { show: StepFilterFlag.faults, label: t('sequence.faults') },
+  ] as const
+
+const openWhatIfMenu = () => runCommand('what-if')
+
+/** The sequence diagram's toolbar, which filters steps and toggles the event details. */
+export function SequenceToolbar() {
+  const store = useRunStore()
+  const filter = useRun((run) => run.filter)
+  const hasRows = useRun(({ rows }) => rows > 0)
+  const request = useRun((run) => findOwningRequest(run.reader, Math.min(run.cursorRow, run.rows)))
+  const detail = useStore(panesStore, (panes) => panes.detail)
+  return (
+    <>
+      <RequestFilterChip />
+      {store === runStore && hasRows && (
+        <Button
+          weight="quiet"
+          icon="branch"
+          aria-label={t('sequence.whatIf')}
+          keys={formatShortcut('what-if')}
+          tip={t('sequence.runOnFromThe')}
+          onClick={openWhatIfMenu}
+        >
+          <span className="what-if">{t('sequence.whatIf')}</span>
+        </Button>
+      )}
+      <Menu
+        align="end"
+        side="top"
+        trigger={<IconButton icon="filter" label={t('sequence.chooseWhatIsShown')} />}
+      >
+        {getFilterOptions().map(({ show, label }) => (
+          <MenuCheckboxItem
+            key={show}
+            checked={(filter.show & show) !== 0}
+            onChange={(checked) =>
+              store.setFilter({ show: checked ? filter.show | show : filter.show & ~show })
+            }
+          >
+            {label}
+          </MenuCheckboxItem>
+        ))}
+        <MenuSeparator />
+        <MenuCheckboxItem
+          checked={filter.request !== 0}
+          onChange={(checked) => store.setFilter({ request: checked ? request : 0 })}
+        >
+          {filter.request !== 0 || request === 0
+            ? t('sequence.onlyOneRequest')
+            : t('sequence.onlyRequestOfThe', { request })}
+        </MenuCheckboxItem>
+      </Menu>
+      <IconButton
+        icon="panel"
+        label={t('sequence.allAboutTheEvent')}
+        keys="↵"
+        aria-pressed={detail}
+        onClick={() => panesStore.set({ detail: !detail })}
+      />
+    </>
+  )
+}

@@ -1,0 +1,67 @@
+import { quoteSqlName, runSqlTables } from '../../../app/trace/sql-schema.ts'
+import { t } from '../../i18n/translate.ts'
+import { runTablesScope } from './query-store.ts'
+
+/** A service's tables at the start of the run. */
+export interface ServiceTables {
+  readonly service: string
+  readonly tables: readonly { readonly name: string; readonly columns: readonly string[] }[]
+}
+
+/** Lists the tables and columns that can be queried. */
+export function SqlSchemaReference(props: { scope: string; services: readonly ServiceTables[] }) {
+  const selected = props.services.find(({ service }) => service === props.scope)
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    <section className="sql-reference scroll" aria-label={t('tables.columns')} tabIndex={0}>
+      {props.scope === runTablesScope ? (
+        <>
+          {runSqlTables.map(({ name, says: description, columns }) => (
+            <TableEntry key={name} name={name} says={description}>
+              {columns.map((column) => (
+                <li key={column.name}>
+                  <b>{column.name}</b> <i>{column.type}</i> <span>{column.says}</span>
+                </li>
+              ))}
+            </TableEntry>
+          ))}
+          {props.services.map((entry) => (
+            <ServiceTableList
+              key={entry.service}
+              {...entry}
+              prefix={`${quoteSqlName(entry.service)}.`}
+            />
+          ))}
+        </>
+      ) : (
+        selected && <ServiceTableList {...selected} prefix="" />
+      )}
+    </section>
+  )
+}
+
+function ServiceTableList({ service, tables, prefix }: ServiceTables & { prefix: string }) {
+  return tables.map(({ name, columns }) => (
+    <TableEntry
+      key={name}
+      name={`${prefix}${quoteSqlName(name)}`}
+      says={prefix === '' ? '' : t('tables.aTableOfAs', { service })}
+    >
+      {columns.map((column) => (
+        <li key={column}>
+          <b>{quoteSqlName(column)}</b>
+        </li>
+      ))}
+    </TableEntry>
+  ))
+}
+
+function TableEntry(props: { name: string; says: string; children: React.ReactNode }) {
+  return (
+    <>
+      <h4>{props.name}</h4>
+      {props.says && <p>{props.says}</p>}
+      <ul>{props.children}</ul>
+    </>
+  )
+}

@@ -1,0 +1,328 @@
+/**
+ * The instrumentation pass, which makes code traceable and interruptible. It never adds a line
+ * break.
+ */
+import type {
+  AnyNode,
+  AwaitExpression,
+  CallExpression,
+  ForOfStatement,
+  Identifier,
+  LabeledStatement,
+  Statement,
+  YieldExpression,
+} from 'acorn'
+import {
+  consoleMethods,
+  lineTrackedDbMethods,
+  lineTrackedFunctionNames,
+  platformMethods,
+} from '../../app/protocol/compiled-module.ts'
+import { type FunctionNode, forEachAstChild, getStatementRange, isFunctionNode } from './ast.ts'
+import {
+  type CoroutineNodes,
+  findCoroutineHandlers,
+  rewriteArrowAsGenerator,
+} from './coroutines.ts'
+import { findWrittenObjectNodes } from './find-writes.ts'
+import type { ServiceSdkBindings } from './sdk-bindings.ts'
+import type { SourceFile } from './source-file.ts'
+
+/** The state of the function that is being visited. */
+interface FunctionState {
+  readonly async: boolean
+  /** Whether the function can suspend, in which case it must save its request context. */
+  waits: boolean
+  /** The offsets of the `catch` and `finally` blocks, where the context must be restored. */
+  readonly restores: number[]
+}
+
+const staticImportAdvice = "Use `import { … } from 'orrery'` at the top of the file"
+const lineTrackedFunctions: ReadonlySet<string> = new Set(lineTrackedFunctionNames)
+const globals: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate'])
+const consoleMethodNames: ReadonlySet<string> = new Set(consoleMethods)
+const platformMethodNames: ReadonlySet<string> = new Set(platformMethods)
+const methods: ReadonlySet<string> = new Set(lineTrackedDbMethods)
+
+/**
+ * Adds loop guards and marks write targets. For services, which have `bindings`, it also adds line
+ * numbers to SDK calls, preserves the request context across awaits, and counts awaits. Opening
+ * text is inserted before a node's children are visited and closing text afterward, so that
+ * insertions nest correctly.
+ */
+export function instrumentSourceFile(
+  sourceFile: SourceFile,
+  bindings: ServiceSdkBindings | null,
+): void {
+  const pass = new InstrumentationPass(sourceFile, bindings)
+  const { module } = pass
+  for (const statement of sourceFile.tree.body) pass.visit(statement, module)
+  const range = getStatementRange(sourceFile.tree)
+  if (range) pass.close(module, range.start)
+}
+
+class InstrumentationPass {
+  readonly #sourceFile: SourceFile
+  readonly #bindings: ServiceSdkBindings | null
+  readonly #free: ReadonlySet<AnyNode>
+  /** The objects whose properties are written to, which might be built-ins. */
+  readonly #written: Set<AnyNode>
+  readonly #coroutines: CoroutineNodes | null
+  /** The file's top level, which is an async function in a service. */
+  readonly module: FunctionState
+
+  constructor(sourceFile: SourceFile, bindings: ServiceSdkBindings | null) {
+    this.#sourceFile = sourceFile
+    this.#bindings = bindings
+    this.#written = findWrittenObjectNodes(sourceFile.tree)
+    this.#free = new Set(bindings?.names.free)
+    this.#coroutines = bindings && findCoroutineHandlers(sourceFile.tree, bindings)
+    this.module = createFunctionState(bindings !== null)
+  }
+
+  visit(node: AnyNode, enclosing: FunctionState): void {
+    if (this.#written.delete(node)) {
+      // The double parentheses prevent a comma expression from becoming several arguments.
+      this.#sourceFile.edits.appendRight(node.start, '$b((')
+      this.visit(node, enclosing)
+      this.#sourceFile.edits.appendLeft(node.end, '))')
+      return
+    }
+    if (isFunctionNode(node)) {
+      this.#function(node)
+      return
+    }
+    switch (node.type) {
+      case 'AwaitExpression':
+        this.#await(node, enclosing)
+        return
+      case 'YieldExpression':
+        this.#yield(node, enclosing)
+        return
+      case 'CallExpression':
+        this.#instrumentCall(node)
+        break
+      case 'ImportExpression':
+        this.#sourceFile.reportError(
+          node.start,
+          'import',
+          `\`import()\` is not available. ${staticImportAdvice}`,
+        )
+        break
+      case 'MetaProperty':
+        if (node.meta.name !== 'import') return
+        this.#sourceFile.reportError(
+          node.start,
+          'import',
+          '`import.meta` is not available. Remove it',
+        )
+        return
+      case 'CatchClause':
+        enclosing.restores.push(node.body.start + 1)
+        break
+      case 'TryStatement':
+        if (node.finalizer) enclosing.restores.push(node.finalizer.start + 1)
+        break
+      case 'LabeledStatement':
+        this.#labelled(node, enclosing)
+        return
+      case 'ForOfStatement':
+        if (node.await) {
+          this.#forAwait(node, node, enclosing)
+          return
+        }
+        this.#loop(node, enclosing)
+        return
+      case 'ForStatement':
+      case 'ForInStatement':
+      case 'WhileStatement':
+      case 'DoWhileStatement':
+        this.#loop(node, enclosing)
+        return
+      case 'StaticBlock':
+      case 'PropertyDefinition': {
+        // Static blocks and field initializers are separate synchronous functions.
+        const state = createFunctionState(false)
+        forEachAstChild(node, (child) => {
+          const key = node.type === 'PropertyDefinition' && child === node.key
+          this.visit(child, key ? enclosing : state)
+        })
+        return
+      }
+    }
+    this.#children(node, enclosing)
+  }
+
+  #children(node: AnyNode, enclosing: FunctionState): void {
+    forEachAstChild(node, (child) => this.visit(child, enclosing))
+  }
+
+  #function(node: FunctionNode): void {
+    const state = createFunctionState(this.#bindings !== null && node.async)
+    if (this.#coroutines?.handlers.has(node)) {
+      rewriteArrowAsGenerator(this.#sourceFile, node)
+      // A generator needs a block body, and setting `waits` creates one.
+      state.waits = true
+    }
+    this.#children(node, state)
+    if (node.body.type === 'BlockStatement') {
+      this.close(state, node.body.start + 1)
+      return
+    }
+    if (!state.waits) return
+    const head = this.#sourceFile.findTokenEnd('=>', node.params.at(-1)?.end ?? node.start)
+    this.#sourceFile.edits.prependRight(head, '{const $c=$g();return(')
+    this.#sourceFile.edits.appendLeft(node.end, ')}')
+  }
+
+  /** Saves and restores the request context in a block body, if the function can suspend. */
+  close(state: FunctionState, head: number): void {
+    if (!state.waits) return
+    for (const at of state.restores) this.#sourceFile.edits.prependRight(at, '$s($c);')
+    this.#sourceFile.edits.prependRight(head, 'const $c=$g();')
+  }
+
+  #await(node: AwaitExpression, enclosing: FunctionState): void {
+    if (!enclosing.async) {
+      this.#rejectTopLevelAwait(node, enclosing)
+      this.#children(node, enclosing)
+      return
+    }
+    enclosing.waits = true
+    const { edits, lines } = this.#sourceFile
+    edits.appendRight(node.start, '$r(')
+    if (this.#coroutines?.calls.has(node.argument)) {
+      // Unlike `await`, `yield` ends at a line break, so its operand needs parentheses.
+      edits.update(node.start, node.start + 'await'.length, 'yield(')
+      this.#children(node, enclosing)
+      edits.appendLeft(node.end, '),$c)')
+      return
+    }
+    // Insert directly after the keyword, because the tree does not include the operand's
+    // parentheses.
+    edits.appendRight(node.start + 'await'.length, ' $w(')
+    this.#children(node, enclosing)
+    edits.appendLeft(node.end, `,${lines.at(node.start)}),$c)`)
+  }
+
+  #rejectTopLevelAwait(node: AnyNode, enclosing: FunctionState): void {
+    if (enclosing !== this.module) return
+    const reason =
+      'top-level `await` is not allowed because this file is evaluated synchronously. Remove it, or move it into an async function'
+    this.#sourceFile.reportError(node.start, 'syntax', reason)
+  }
+
+  #yield(node: YieldExpression, enclosing: FunctionState): void {
+    if (enclosing.async) this.#sourceFile.edits.appendRight(node.start, '$r(')
+    this.#children(node, enclosing)
+    if (!enclosing.async) return
+    enclosing.waits = true
+    this.#sourceFile.edits.appendLeft(node.end, ',$c)')
+  }
+
+  #loop(node: Extract<AnyNode, { body: Statement }>, enclosing: FunctionState): void {
+    this.#body(node, enclosing, `$t(${this.#sourceFile.lines.at(node.start)});`)
+  }
+
+  /** Visits a loop and inserts `head` at the start of its body, adding braces if necessary. */
+  #body(node: Extract<AnyNode, { body: Statement }>, enclosing: FunctionState, head: string): void {
+    const { edits } = this.#sourceFile
+    const { body } = node
+    const block = body.type === 'BlockStatement'
+    forEachAstChild(node, (child) => {
+      if (child === body)
+        edits.appendRight(block ? body.start + 1 : body.start, block ? head : `{${head}`)
+      this.visit(child, enclosing)
+    })
+    if (!block) edits.appendLeft(body.end, '}')
+  }
+
+  #labelled(node: LabeledStatement, enclosing: FunctionState): void {
+    let target: Statement = node
+    while (target.type === 'LabeledStatement') target = target.body
+    if (target.type === 'ForOfStatement' && target.await) this.#forAwait(target, node, enclosing)
+    else this.#children(node, enclosing)
+  }
+
+  /**
+   * The implicit awaits of `for await` cannot be instrumented. The context is therefore restored in
+   * the body and in a `finally` block, which covers every exit from the loop. `outer` is the loop
+   * with its labels, which must remain directly before it.
+   */
+  #forAwait(loop: ForOfStatement, outer: Statement, enclosing: FunctionState): void {
+    const line = this.#sourceFile.lines.at(loop.start)
+    if (!enclosing.async) {
+      this.#rejectTopLevelAwait(loop, enclosing)
+      this.#loop(loop, enclosing)
+      return
+    }
+    enclosing.waits = true
+    const { edits } = this.#sourceFile
+    edits.appendRight(outer.start, 'try{')
+    // `$w` normally returns its argument. After a crash or an exhausted budget, it returns a
+    // promise that never settles, which the loop must await.
+    this.#body(loop, enclosing, `$s($c);if($w(0,${line})!==0)await $w(0,${line});$t(${line});`)
+    edits.appendLeft(outer.end, '}finally{$s($c)}')
+  }
+
+  /** Adds the line number to an SDK call, so that `call(a)` becomes `$call(7,a)`. */
+  #instrumentCall(node: CallExpression): void {
+    const { callee } = node
+    const { edits } = this.#sourceFile
+    if (callee.type === 'Identifier') {
+      const sdkName = this.#getTrackedFunctionName(callee)
+      if (sdkName === null) return
+      if (this.#coroutines?.returned.has(node)) edits.appendRight(node.start, 'yield ')
+      const mark = this.#coroutines?.calls.has(node) ? '$$' : '$'
+      if (sdkName === callee.name) edits.appendRight(callee.start, mark)
+      else edits.update(callee.start, callee.end, mark + sdkName)
+      this.#insertLineArgument(node, callee.start)
+      return
+    }
+    if (callee.type !== 'MemberExpression' || callee.computed) return
+    const { object, property } = callee
+    if (object.type !== 'Identifier' || property.type !== 'Identifier') return
+    const isConsole = object.name === 'console' && this.#free.has(object)
+    if (
+      isConsole
+        ? consoleMethodNames.has(property.name)
+        : this.#hasTrackedMethod(object, property.name)
+    ) {
+      edits.appendRight(property.start, '$')
+      this.#insertLineArgument(node, property.start)
+    }
+  }
+
+  /**
+   * Returns whether `name` always holds the platform or a connection that has a line-tracking
+   * `method`.
+   */
+  #hasTrackedMethod(name: Identifier, method: string): boolean {
+    const binding = this.#bindings?.names.bindingOf.get(name)
+    if (binding === undefined) return false
+    if (this.#bindings?.sdkNames.get(binding) === 'platform') return platformMethodNames.has(method)
+    if (!methods.has(method)) return false
+    // A transaction has only `query`, so other methods are rewritten only on the database itself.
+    const candidates = method === 'query' ? this.#bindings?.queryables : this.#bindings?.databases
+    return candidates?.has(binding) ?? false
+  }
+
+  #getTrackedFunctionName(name: Identifier): string | null {
+    if (this.#free.has(name)) return globals.has(name.name) ? name.name : null
+    const binding = this.#bindings?.names.bindingOf.get(name)
+    const sdkName = binding && this.#bindings?.sdkNames.get(binding)
+    return sdkName !== undefined && lineTrackedFunctions.has(sdkName) ? sdkName : null
+  }
+
+  #insertLineArgument(call: CallExpression, from: number): void {
+    const line = this.#sourceFile.lines.at(from)
+    const comma = call.arguments.length > 0 ? ',' : ''
+    // Only closing parentheses, `?.`, and comments can appear between the callee and the arguments.
+    const open = this.#sourceFile.findTokenEnd('(', call.callee.end)
+    this.#sourceFile.edits.appendLeft(open, `${line}${comma}`)
+  }
+}
+
+function createFunctionState(async: boolean): FunctionState {
+  return { async, waits: false, restores: [] }
+}

@@ -1,0 +1,78 @@
+/** Strips TypeScript types and parses the result. Every remaining character keeps its position. */
+import { createRequire } from 'node:module'
+import { type Program, parse } from 'acorn'
+import type { transformSync } from 'amaro'
+import type { RunProblem } from '../../app/protocol/run.ts'
+import { enableLazyWasmCompilation } from '../v8-flags.ts'
+import { findMarkdownFence, markdownFenceMessage } from './paste-errors.ts'
+import { createCompileProblem } from './source-file.ts'
+import {
+  convertJsParserError,
+  convertTypeStripperError,
+  createSyntaxProblem,
+} from './syntax-errors.ts'
+
+/** The JavaScript text and its syntax tree, or a compile error. */
+export type StripTypesResult =
+  | { ok: true; text: string; tree: Program }
+  | { ok: false; problem: RunProblem }
+
+const require = createRequire(import.meta.url)
+let transform = load()
+
+/**
+ * Loads the stripper with `require`, because an import would compile its WebAssembly before the V8
+ * flags are set.
+ */
+function load(): typeof transformSync {
+  enableLazyWasmCompilation()
+  return (require('amaro') as { transformSync: typeof transformSync }).transformSync
+}
+
+/** Strips the types of a module and parses it. `topLevelAwait` is for services. */
+export function stripTypesAndParse(
+  file: string,
+  source: string,
+  topLevelAwait: boolean,
+): StripTypesResult {
+  // A parser accepts a Markdown fence as a chain of tagged templates, so fences are detected first.
+  const fence = findMarkdownFence(source)
+  if (fence >= 0)
+    return { ok: false, problem: createSyntaxProblem(file, source, fence, markdownFenceMessage) }
+  let text: string
+  try {
+    text = transform(source, { mode: 'strip-only' }).code
+  } catch (error) {
+    const problem = convertTypeStripperError(file, source, error)
+    if (problem) return { ok: false, problem }
+    reload()
+    return { ok: false, problem: createNestingTooDeepProblem(file) }
+  }
+  try {
+    const tree = parse(text, {
+      // The newest syntax that the oldest supported Node.js version can run.
+      ecmaVersion: 2024,
+      sourceType: 'module',
+      allowAwaitOutsideFunction: topLevelAwait,
+    })
+    return { ok: true, text, tree }
+  } catch (error) {
+    const problem = convertJsParserError(file, text, error)
+    return { ok: false, problem: problem ?? createNestingTooDeepProblem(file) }
+  }
+}
+
+/** Creates the error for code that overflows the stack of a recursive parser. */
+export function createNestingTooDeepProblem(file: string): RunProblem {
+  const reason =
+    'brackets or operators are nested too deeply to parse. Split the expression into smaller parts'
+  return createCompileProblem(file, 'syntax', 1, reason)
+}
+
+/** Reloads the stripper, because a WebAssembly module is unusable after a stack overflow. */
+function reload(): void {
+  for (const id of Object.keys(require.cache)) {
+    if (/[\\/]amaro[\\/]/.test(id)) delete require.cache[id]
+  }
+  transform = load()
+}

@@ -1,0 +1,10 @@
+/** Detects service code that needs a new PostgreSQL server for each run. */
+import type { RunInputs } from '../../../app/runtime/run-inputs.ts'
+
+/** Transaction IDs keep increasing across runs on a server whose tables are only reloaded. */
+const transactionIdPattern =
+  /\btxid_|\bpg_(?:current_(?:xact|snapshot)|xact)|\b(?:xmin|xmax|cmin|cmax)\b/i
+
+/** Whether any service's code reads transaction IDs. */
+export const readsTransactionIds = ({ services }: RunInputs): boolean =>
+  Object.values(services).some(({ code }) => transactionIdPattern.test(code))

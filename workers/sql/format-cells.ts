@@ -1,0 +1,31 @@
+/** Converts cells from PostgreSQL's text format to JSON and CSV. */
+import { formatCsvRecord } from '../../app/formats/csv.ts'
+import { parseLosslessJson } from '../../app/formats/json.ts'
+
+const numericTypePattern = /^(smallint|integer|real|double precision)$/
+
+/**
+ * Converts a cell to a JSON value. Exactly representable numbers, booleans, and JSON are parsed;
+ * other cells remain strings.
+ */
+export function convertSqlCellToJson(cell: string | null, type: string): unknown {
+  if (cell === null) return null
+  if (numericTypePattern.test(type)) {
+    const value = Number(cell)
+    return Number.isFinite(value) ? value : cell
+  }
+  if (type === 'bigint') return Number.isSafeInteger(Number(cell)) ? Number(cell) : cell
+  if (type === 'boolean') return cell === 't'
+  if (type !== 'json' && type !== 'jsonb') return cell
+  try {
+    return parseLosslessJson(cell)
+  } catch {
+    // The cell was truncated, so it is not valid JSON.
+    return cell
+  }
+}
+
+/** Formats a CSV record without its line ending, in the same dialect as a run's exported files. */
+export function formatCsvLine(cells: readonly (string | null)[]): string {
+  return formatCsvRecord(cells).slice(0, -'\r\n'.length)
+}
