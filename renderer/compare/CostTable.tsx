@@ -1,4 +1,5 @@
 import { Fragment } from 'react'
+import { getCostDisplayName } from '../../app/compare/cost-labels.ts'
 import type { CostTableRow } from '../../app/compare/cost-table.ts'
 import {
   formatCostDifference,
@@ -46,7 +47,7 @@ export function CostComparisonTable({
             <Fragment key={group}>
               <tr className="cost-group">
                 <th scope="rowgroup" colSpan={5}>
-                  {group}
+                  {getCostDisplayName(group)}
                 </th>
               </tr>
               {lines
@@ -70,12 +71,13 @@ function CostRow({ line }: { line: CostTableRow }) {
       <th scope="row">
         {isPart ? (
           <>
-            <span className="hidden-text">{line.label} </span>
+            <span className="hidden-text">{getCostDisplayName(line.label)} </span>
             {line.of}
           </>
         ) : (
           <>
-            {line.label} {line.of !== '' && <span className="dim">{line.of}</span>}
+            {getCostDisplayName(line.label)}{' '}
+            {line.of !== '' && <span className="dim">{line.of}</span>}
           </>
         )}
         {line.unit !== '' && <span className="dim"> {line.unit}</span>}

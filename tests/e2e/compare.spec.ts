@@ -46,7 +46,7 @@ test('shows where edited code diverges from the pattern and compares the metrics
   // Run B, the pattern, has fewer statements.
   await expect(row('SQL statements').first()).toContainText('−')
   // The number of requests is unchanged.
-  await expect(row('Requests of loads')).toContainText('=')
+  await expect(row('Client requests')).toContainText('=')
   await view.getByRole('button', { name: 'Checks' }).click()
   await expect(row('every stored order is announced')).toContainText(/passed.*passed/)
 })

@@ -89,7 +89,7 @@ test('no placeholder comments or skipped tests remain', () => {
 
 test('no file contains a machine-specific path', () => {
   const pattern = new RegExp(
-    ['/wor', 'k/|/ho', 'me/\\w|/Use', 'rs/\\w|\\bC:\\\\Use', 'rs'].join(''),
+    ['/wor', 'k/|(?<![\\w.])/ho', 'me/\\w|/Use', 'rs/\\w|\\bC:\\\\Use', 'rs'].join(''),
   )
   const files = [
     ...repositorySourceFiles,

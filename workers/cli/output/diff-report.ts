@@ -1,5 +1,7 @@
 /** Formats the output of the `compare` command. */
+
 import { AlignmentMatch, type RunAlignment } from '../../../app/compare/alignment.ts'
+import { getCostDisplayName } from '../../../app/compare/cost-labels.ts'
 import type { CostTableRow } from '../../../app/compare/cost-table.ts'
 import type { RunDivergence } from '../../../app/compare/divergence.ts'
 import {
@@ -137,11 +139,11 @@ function formatCosts(terminal: Terminal, lines: readonly CostTableRow[]): string
   for (const line of lines) {
     if (line.group !== group) {
       heads.add(cells.length)
-      cells.push([`  ${line.group}`, '', '', '', ''])
+      cells.push([`  ${getCostDisplayName(line.group)}`, '', '', '', ''])
       group = line.group
     }
     const unit = line.unit === '' ? '' : `, ${line.unit}`
-    const label = line.of === '' ? `${line.label}${unit}` : `${formatCostLabel(line)}${unit}`
+    const label = `${line.of === '' ? getCostDisplayName(line.label) : formatCostLabel(line)}${unit}`
     cells.push([
       `    ${label}`,
       formatCostValue(line.a),
@@ -158,7 +160,7 @@ function formatCosts(terminal: Terminal, lines: readonly CostTableRow[]): string
  * A per-service cost is indented below its total. Other costs include their subject in the label.
  */
 function formatCostLabel({ group, label, of }: CostTableRow): string {
-  if (group === 'Seen by loads' || label === 'Sent') return `${label} ${of}`
+  if (group === 'Seen by loads' || label === 'Sent') return `${getCostDisplayName(label)} ${of}`
   return `  ${of}`
 }
 
