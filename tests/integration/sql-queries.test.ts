@@ -178,6 +178,13 @@ describe('query isolation', () => {
     expect({ problem: after.problem, rows: after.rows }).toEqual({ problem: null, rows: [['18']] })
   })
 
+  test('applies the query time limit to the trace tables too', async () => {
+    const { ask: runQuery } = await getOutboxRun()
+    const sql = 'select count(*) from events a, events b, events c, events d, events e'
+    const { problem } = await runQuery({ service: null, sql })
+    expect(problem?.message).toMatch(/^The query was stopped after the time limit of 5 s/)
+  })
+
   test('returns from pg_sleep immediately', async () => {
     const { ask: runQuery } = await getOutboxRun()
     const { problem, rows } = await runQuery({ service: 'order', sql: 'select pg_sleep(3600)' })

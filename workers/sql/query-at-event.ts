@@ -97,6 +97,8 @@ export class ArchivedRunQueryExecutor {
     for (const database of archived.databases) {
       if (!database.tables.some((table) => names.has(table))) continue
       if ('story' in database) {
+        const { cutAt } = database.story.log
+        if (row >= cutAt) return createFailedQueryOutcome(createLogLimitProblem(cutAt))
         tables.push(...this.#server.copyTablesAt(database, row, names))
         continue
       }
@@ -116,6 +118,7 @@ export class ArchivedRunQueryExecutor {
         at: at === null ? null : row,
         timeUs: getTimeUs(source, row),
         tables,
+        began: this.#onQueryStart,
       })
     } finally {
       if (!run.isReusable) {

@@ -1,7 +1,9 @@
 /**
  * Warns when the single connection made a run behave differently than it would on a real server.
  */
+
 import type { RunWarning } from '../../protocol/run.ts'
+import { getServiceOfInstance } from '../../trace/target-names.ts'
 import type { DatabaseJob, DbTransaction } from '../job.ts'
 
 /** Shorter waits are ordinary database latency and are not reported. */
@@ -50,7 +52,12 @@ export class EmbeddedWarningCollector {
   warnAboutListen({ session: { service }, line }: DatabaseJob): void {
     const advice = 'Use publish and subscribe, or poll for new rows'
     const message = `Orrery does not deliver notifications to a session that runs LISTEN. ${advice}.`
-    this.#listening.set(`${service} ${line}`, { message, file: `${service}.ts`, line, service })
+    this.#listening.set(`${service} ${line}`, {
+      message,
+      file: `${getServiceOfInstance(service)}.ts`,
+      line,
+      service,
+    })
   }
 
   /** Records a warning once for each line. */
@@ -83,7 +90,7 @@ function createWaitWarning({ service, line, count, longestUs }: WaitStats): RunW
   const subject = count === 1 ? 'A transaction' : `${count} transactions`
   const duration = `${count === 1 ? '' : 'up to '}${Math.round(longestUs / 1000)} ms`
   const message = `${subject} opened here waited ${duration} for other transactions, because the embedded database runs one transaction at a time. On a PostgreSQL server, they would run concurrently, which can cause lost updates.`
-  return { message, file: `${service}.ts`, line, service }
+  return { message, file: `${getServiceOfInstance(service)}.ts`, line, service }
 }
 
 /** Creates the warning for a transaction that was still open when the run ended. */
@@ -99,5 +106,5 @@ export function createOpenTransactionWarning(
       ? ''
       : ` It was blocking ${waiting} other ${waiting === 1 ? 'transaction' : 'transactions'}.`
   const message = `The transaction that ${instance} opened here had been open for ${seconds} s when the run ended.${others} Check its callback for an await that never finishes.`
-  return { message, file: `${service}.ts`, line, service }
+  return { message, file: `${getServiceOfInstance(service)}.ts`, line, service }
 }

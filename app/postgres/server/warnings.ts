@@ -4,6 +4,7 @@
  */
 
 import type { RunWarning } from '../../protocol/run.ts'
+import { getServiceOfInstance } from '../../trace/target-names.ts'
 import {
   createOpenTransactionWarning,
   EmbeddedWarningCollector as Heard,
@@ -75,5 +76,5 @@ export class ServerWarningCollector<J extends DatabaseJob> {
 }
 
 function createWarning(message: string, { session: { service }, line }: DatabaseJob): RunWarning {
-  return { message, file: `${service}.ts`, line, service }
+  return { message, file: `${getServiceOfInstance(service)}.ts`, line, service }
 }

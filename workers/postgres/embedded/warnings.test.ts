@@ -63,3 +63,9 @@ test('reports a transaction that never ends and the transactions that wait for i
     '7: The transaction that order opened here had been open for 4.9 s when the run ended. It was blocking 1 other transaction. Check its callback for an await that never finishes.',
   ])
 })
+
+test("locates a warning in the service's file if each instance has its own database", () => {
+  scheduler.transaction(new DbSession('order#2', 'order#2'), 7, [[100, 'begin']])
+  scheduler.run()
+  expect(scheduler.actor.remarks(5_000_000)).toMatchObject([{ file: 'order.ts', line: 7 }])
+})
