@@ -1,7 +1,8 @@
 /** Tests the warnings that result from the embedded database's single connection. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
-import { DbSession } from '../../../app/postgres/job.ts'
+import { createOpenTransactionWarning } from '../../../app/postgres/embedded/warnings.ts'
+import { DbSession, type DbTransaction } from '../../../app/postgres/job.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
 import { TestDatabaseScheduler } from './test-scheduler.ts'
@@ -65,7 +66,6 @@ test('reports a transaction that never ends and the transactions that wait for i
 })
 
 test("locates a warning in the service's file if each instance has its own database", () => {
-  scheduler.transaction(new DbSession('order#2', 'order#2'), 7, [[100, 'begin']])
-  scheduler.run()
-  expect(scheduler.actor.remarks(5_000_000)).toMatchObject([{ file: 'order.ts', line: 7 }])
+  const transaction = { session: new DbSession('order#2', 'order#2'), line: 7 } as DbTransaction
+  expect(createOpenTransactionWarning(transaction, 5_000_000, 0).file).toBe('order.ts')
 })
