@@ -1,5 +1,6 @@
 /** Schemas that validate input from callers: path-safe names, knobs, seeds, and faults. */
 import { z } from 'zod'
+import type { FaultKind, FaultOfKind } from '../sdk/fault-kinds.ts'
 import type { Fault, When } from '../sdk/orrery.d.ts'
 
 /** A lab's ID, which is the name of its folder. */
@@ -42,49 +43,66 @@ const when: z.ZodType<When, When> = z.union([
   z.strictObject({ side, point: name, nth }),
   z.strictObject({ side, call: nth }),
 ])
+const messageFault = z.strictObject({
+  kind: z.enum(['drop', 'duplicate', 'deliver']),
+  from: name,
+  to: name,
+  nth,
+})
+const faultSchemas = {
+  crash: z.strictObject({
+    kind: z.literal('crash'),
+    target: name,
+    when,
+    restartAfterMs: z.optional(ms),
+    losesDisk: z.optional(z.boolean()),
+  }),
+  restart: z.strictObject({ kind: z.literal('restart'), target: name, atMs: ms }),
+  start: z.strictObject({
+    kind: z.literal('start'),
+    service: name,
+    atMs: ms,
+    version: z.optional(name),
+    place: z.optional(name),
+  }),
+  stop: z.strictObject({
+    kind: z.literal('stop'),
+    target: name,
+    atMs: ms,
+    drainMs: z.optional(ms),
+  }),
+  pause: z.strictObject({ kind: z.literal('pause'), target: name, fromMs: ms, untilMs: ms }),
+  slow: z.strictObject({
+    kind: z.literal('slow'),
+    target: name,
+    factor: z.number().positive(),
+    fromMs: ms,
+    untilMs: ms,
+  }),
+  partition: z.strictObject({
+    kind: z.literal('partition'),
+    a: name,
+    b: name,
+    fromMs: ms,
+    untilMs: ms,
+  }),
+  drop: messageFault,
+  duplicate: messageFault,
+  deliver: messageFault,
+  delay: z.strictObject({ kind: z.literal('delay'), from: name, to: name, nth, byMs: ms }),
+  overtake: z.strictObject({
+    kind: z.literal('overtake'),
+    to: name,
+    nth,
+    by: nth,
+    withinMs: z.optional(ms),
+  }),
+} satisfies { [Kind in FaultKind]: z.ZodType<FaultOfKind<Kind>> }
+// A discriminated union rejects a schema that is listed twice.
+const [firstFaultSchema, ...otherFaultSchemas] = new Set(Object.values(faultSchemas))
 /** The schema of {@link Fault}. */
 export const fault: z.ZodType<Fault, Fault> = z
-  .discriminatedUnion('kind', [
-    z.strictObject({
-      kind: z.literal('crash'),
-      target: name,
-      when,
-      restartAfterMs: z.optional(ms),
-      losesDisk: z.optional(z.boolean()),
-    }),
-    z.strictObject({ kind: z.literal('restart'), target: name, atMs: ms }),
-    z.strictObject({
-      kind: z.literal('start'),
-      service: name,
-      atMs: ms,
-      version: z.optional(name),
-      place: z.optional(name),
-    }),
-    z.strictObject({
-      kind: z.literal('stop'),
-      target: name,
-      atMs: ms,
-      drainMs: z.optional(ms),
-    }),
-    z.strictObject({ kind: z.literal('pause'), target: name, fromMs: ms, untilMs: ms }),
-    z.strictObject({
-      kind: z.literal('slow'),
-      target: name,
-      factor: z.number().positive(),
-      fromMs: ms,
-      untilMs: ms,
-    }),
-    z.strictObject({ kind: z.literal('partition'), a: name, b: name, fromMs: ms, untilMs: ms }),
-    z.strictObject({ kind: z.enum(['drop', 'duplicate', 'deliver']), from: name, to: name, nth }),
-    z.strictObject({ kind: z.literal('delay'), from: name, to: name, nth, byMs: ms }),
-    z.strictObject({
-      kind: z.literal('overtake'),
-      to: name,
-      nth,
-      by: nth,
-      withinMs: z.optional(ms),
-    }),
-  ])
+  .discriminatedUnion('kind', [firstFaultSchema!, ...otherFaultSchemas])
   .meta({ title: 'Fault' })
 
 /** The fields that identify a run. They are shared by all requests that start a run or a sweep. */

@@ -76,7 +76,34 @@ export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
         `A crash cannot be triggered by an event number on real threads, because the order of events is not repeatable. ${advice}`,
       )
     }
-    if ('target' in fault) requireTarget(fault.target, `A ${fault.kind} fault`, faultTargets)
+    const subject = `A ${fault.kind} fault`
+    switch (fault.kind) {
+      case 'crash':
+      case 'restart':
+      case 'stop':
+      case 'pause':
+      case 'slow':
+        requireTarget(fault.target, subject, faultTargets)
+        break
+      case 'start':
+        requireTarget(fault.service, subject, serviceNames)
+        break
+      case 'partition':
+        for (const side of [fault.a, fault.b]) requireTarget(side, 'A partition')
+        break
+      case 'drop':
+      case 'duplicate':
+      case 'delay':
+      case 'deliver':
+        for (const side of [fault.from, fault.to]) requireTarget(side, subject)
+        break
+      case 'overtake':
+        // The part before the slash is `broker`, `database`, or an instance.
+        requireTarget(fault.to.split('/')[0]!, 'An overtake fault')
+        break
+      default:
+        fault satisfies never
+    }
     const losesDisk = fault.kind === 'crash' && fault.losesDisk
     const targetsDatabase = 'target' in fault && databaseNamed(fault.target) !== null
     if (onThreads && (losesDisk || targetsDatabase)) {
@@ -95,12 +122,6 @@ export function checkNames(lab: string, plan: Plan, onThreads: boolean): void {
         )
       }
     }
-    if ('service' in fault) requireTarget(fault.service, `A ${fault.kind} fault`, serviceNames)
-    if ('a' in fault) for (const side of [fault.a, fault.b]) requireTarget(side, 'A partition')
-    // The part before the slash is `broker`, `database`, or an instance.
-    if (fault.kind === 'overtake') requireTarget(fault.to.split('/')[0]!, 'An overtake fault')
-    if ('from' in fault)
-      for (const side of [fault.from, fault.to]) requireTarget(side, `A ${fault.kind} fault`)
     if (fault.kind !== 'start') continue
     try {
       checkWish(services.find(({ name }) => name === fault.service)!, fault)

@@ -1,17 +1,38 @@
 import type { Fault } from './orrery.d.ts'
 
+export type FaultKind = Fault['kind']
+
+/** The member of {@link Fault} that describes a kind. Kinds with the same fields share a member. */
+export type FaultOfKind<Kind extends FaultKind, Member = Fault> = Member extends {
+  kind: infer Kinds
+}
+  ? Kind extends Kinds
+    ? Member
+    : never
+  : never
+
+/**
+ * Returns the kinds that are marked `true`, in the order of the table. Unlike a list, the table
+ * does not compile until it has an entry for every kind.
+ */
+export function selectFaultKinds(
+  table: Readonly<Record<FaultKind, boolean>>,
+): readonly FaultKind[] {
+  return (Object.keys(table) as FaultKind[]).filter((kind) => table[kind])
+}
+
 /** All fault kinds. Each kind is also the name of the SDK function that creates the fault. */
-export const faultKinds: readonly Fault['kind'][] = [
-  'crash',
-  'restart',
-  'start',
-  'stop',
-  'pause',
-  'slow',
-  'partition',
-  'drop',
-  'duplicate',
-  'delay',
-  'deliver',
-  'overtake',
-]
+export const faultKinds = selectFaultKinds({
+  crash: true,
+  restart: true,
+  start: true,
+  stop: true,
+  pause: true,
+  slow: true,
+  partition: true,
+  drop: true,
+  duplicate: true,
+  delay: true,
+  deliver: true,
+  overtake: true,
+} satisfies Record<FaultKind, true>)

@@ -6,22 +6,27 @@ import type {
   SweepSpec,
   TargetCoverage,
 } from '../protocol/sweep.ts'
+import { selectFaultKinds } from '../sdk/fault-kinds.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { sweepRestartMs } from './crash-points.ts'
 import { type Schedule, type Scope, targetOf } from './schedule.ts'
 import { mostOf, sharesSeeds } from './schedule-sources.ts'
 
 /** The kinds of fault that some mode of a sweep injects. */
-const sweptKinds: readonly Fault['kind'][] = [
-  'crash',
-  'drop',
-  'duplicate',
-  'delay',
-  'overtake',
-  'pause',
-  'slow',
-  'partition',
-]
+const sweptKinds = selectFaultKinds({
+  crash: true,
+  drop: true,
+  duplicate: true,
+  delay: true,
+  overtake: true,
+  pause: true,
+  slow: true,
+  partition: true,
+  restart: false,
+  start: false,
+  stop: false,
+  deliver: false,
+})
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 

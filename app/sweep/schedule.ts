@@ -40,10 +40,25 @@ export interface Scope {
 
 /** Returns the name under which the coverage of a sweep counts a fault. */
 export function targetOf(fault: Fault): string {
-  if ('target' in fault) return fault.target
-  if ('from' in fault) return linkName(fault)
-  if ('to' in fault) return fault.to
-  return fault.kind === 'partition' ? linkName({ from: fault.a, to: fault.b }) : fault.service
+  switch (fault.kind) {
+    case 'crash':
+    case 'restart':
+    case 'stop':
+    case 'pause':
+    case 'slow':
+      return fault.target
+    case 'start':
+      return fault.service
+    case 'partition':
+      return linkName({ from: fault.a, to: fault.b })
+    case 'drop':
+    case 'duplicate':
+    case 'delay':
+    case 'deliver':
+      return linkName(fault)
+    case 'overtake':
+      return fault.to
+  }
 }
 
 /** Names one direction of a link. */

@@ -51,7 +51,10 @@ export function simplerFaults(fault: Fault): Fault[] {
         ...listEarlierPositions(fault.nth).map((nth) => ({ ...fault, nth })),
         ...listSmallerValues(fault.withinMs ?? 0, 1).map((withinMs) => ({ ...fault, withinMs })),
       ]
+    case 'deliver':
+      return []
     default:
+      fault satisfies never
       return []
   }
 }

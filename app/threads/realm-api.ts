@@ -5,7 +5,7 @@ import { enterRun, nativeThen } from '../runtime/globals/install-globals.ts'
 import { LabError } from '../runtime/lab-definition.ts'
 import type { RunInputs } from '../runtime/run-inputs.ts'
 import { RunSession } from '../runtime/run-session.ts'
-import type { Fault } from '../sdk/orrery.d.ts'
+import { selectFaultKinds } from '../sdk/fault-kinds.ts'
 import type { Lane } from '../trace/format.ts'
 import { allocateLevers, ControlFlags, type LeverMemory } from './control-flags.ts'
 import { type Hub, type LifeSpec, makeHub, type Threads } from './coordinator.ts'
@@ -34,18 +34,21 @@ export interface ThreadsRun {
   readonly endMs: number
 }
 
-const known: ReadonlySet<string> = new Set<Fault['kind']>([
-  'crash',
-  'restart',
-  'start',
-  'stop',
-  'pause',
-  'slow',
-  'partition',
-  'drop',
-  'duplicate',
-  'delay',
-])
+/** The kinds of fault that do not depend on a repeatable order of events. */
+const supportedFaultKinds = selectFaultKinds({
+  crash: true,
+  restart: true,
+  start: true,
+  stop: true,
+  pause: true,
+  slow: true,
+  partition: true,
+  drop: true,
+  duplicate: true,
+  delay: true,
+  deliver: false,
+  overtake: false,
+})
 
 /** Makes a run of real threads. Throws a {@link LabError} for what a real clock cannot do. */
 export function makeThreadsRun(parts: RunInputs, setUp: ThreadsSetUp): ThreadsRun {
@@ -80,7 +83,7 @@ export function makeThreadsRun(parts: RunInputs, setUp: ThreadsSetUp): ThreadsRu
 function refuse(id: string, { faults, services }: Plan): void {
   const file = `${id}/lab.ts`
   for (const { kind } of faults) {
-    if (known.has(kind)) continue
+    if (supportedFaultKinds.includes(kind)) continue
     const why = `The fault '${kind}' is bound to the order of events, which real threads do not repeat`
     throw new LabError(file, `${why}: run it in the simulation`)
   }

@@ -73,7 +73,17 @@ function findCausingFault({ trace, faults }: AskedRun, row: number): Fault | und
         return matchesLane(fault.target) && fault.fromMs === ms
       case 'partition':
         return fault.fromMs === ms && trace.payload(row) === `${fault.a} – ${fault.b}`
+      case 'restart':
+      case 'start':
+      case 'stop':
+      case 'drop':
+      case 'duplicate':
+      case 'delay':
+      case 'deliver':
+      case 'overtake':
+        return false
       default:
+        fault satisfies never
         return false
     }
   })

@@ -62,8 +62,8 @@ const readRestartOptions = (values: Values) => ({
   ...('losesDisk' in values ? { losesDisk: readText(values, 'losesDisk') === 'true' } : {}),
 })
 
-/** The forms in display order. */
-export const faultForms: readonly FaultForm[] = [
+/** A crash has one form for each trigger. */
+const crashForms: readonly FaultForm[] = [
   {
     id: 'crash-call',
     fields: [
@@ -130,8 +130,18 @@ export const faultForms: readonly FaultForm[] = [
       ...readRestartOptions(values),
     }),
   },
-  {
-    id: 'pause',
+]
+
+type SingleFormKind = Exclude<Fault['kind'], 'crash'>
+
+/** Every other kind of fault has one form, whose ID is the kind. */
+const formsByKind: {
+  readonly [Kind in SingleFormKind]: {
+    readonly fields: readonly Field[]
+    readonly build: (values: Values) => Fault & { kind: Kind }
+  }
+} = {
+  pause: {
     fields: [process, from, until],
     build: (values) => ({
       kind: 'pause',
@@ -139,8 +149,7 @@ export const faultForms: readonly FaultForm[] = [
       ...readInterval(values),
     }),
   },
-  {
-    id: 'slow',
+  slow: {
     fields: [process, { name: 'factor', word: 'times', kind: 'number', start: 5 }, from, until],
     build: (values) => ({
       kind: 'slow',
@@ -149,8 +158,7 @@ export const faultForms: readonly FaultForm[] = [
       ...readInterval(values),
     }),
   },
-  {
-    id: 'partition',
+  partition: {
     fields: [
       { ...sender, name: 'a', word: 'between' },
       { ...receiver, name: 'b', word: 'and' },
@@ -164,18 +172,15 @@ export const faultForms: readonly FaultForm[] = [
       ...readInterval(values),
     }),
   },
-  {
-    id: 'drop',
+  drop: {
     fields: [sender, receiver, nth],
     build: (values) => ({ kind: 'drop', ...readMessage(values) }),
   },
-  {
-    id: 'duplicate',
+  duplicate: {
     fields: [sender, receiver, nth],
     build: (values) => ({ kind: 'duplicate', ...readMessage(values) }),
   },
-  {
-    id: 'delay',
+  delay: {
     fields: [sender, receiver, nth, { name: 'byMs', word: 'by', kind: 'ms', start: 500 }],
     build: (values) => ({
       kind: 'delay',
@@ -183,13 +188,11 @@ export const faultForms: readonly FaultForm[] = [
       byMs: readNumber(values, 'byMs'),
     }),
   },
-  {
-    id: 'deliver',
+  deliver: {
     fields: [sender, receiver, nth],
     build: (values) => ({ kind: 'deliver', ...readMessage(values) }),
   },
-  {
-    id: 'overtake',
+  overtake: {
     fields: [
       receiver,
       nth,
@@ -204,8 +207,7 @@ export const faultForms: readonly FaultForm[] = [
       ...('withinMs' in values ? { withinMs: readNumber(values, 'withinMs') } : {}),
     }),
   },
-  {
-    id: 'start',
+  start: {
     fields: [{ name: 'service', word: 'service', kind: 'service', start: '' }, at],
     build: (values) => ({
       kind: 'start',
@@ -213,8 +215,7 @@ export const faultForms: readonly FaultForm[] = [
       atMs: readNumber(values, 'atMs'),
     }),
   },
-  {
-    id: 'stop',
+  stop: {
     fields: [target, at, { name: 'drainMs', word: 'timeToFinish', kind: 'ms', start: 1_000 }],
     build: (values) => ({
       kind: 'stop',
@@ -223,8 +224,7 @@ export const faultForms: readonly FaultForm[] = [
       drainMs: readNumber(values, 'drainMs'),
     }),
   },
-  {
-    id: 'restart',
+  restart: {
     fields: [process, at],
     build: (values) => ({
       kind: 'restart',
@@ -232,6 +232,13 @@ export const faultForms: readonly FaultForm[] = [
       atMs: readNumber(values, 'atMs'),
     }),
   },
+}
+
+/** The forms in display order. */
+export const faultForms: readonly FaultForm[] = [
+  ...crashForms,
+  // A type error here means that `faultForms` in `en.json` has no label for a kind.
+  ...(Object.keys(formsByKind) as SingleFormKind[]).map((id) => ({ id, ...formsByKind[id] })),
 ]
 
 /** Returns the form that edits a fault, with the fault's values. */

@@ -1,6 +1,7 @@
 /**
  * Schedules and applies faults, which act at a point in time, over an interval, or at an SDK call.
  */
+import { selectFaultKinds } from '../../sdk/fault-kinds.ts'
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind, type Lane } from '../../trace/format.ts'
 import { databaseNamed, matchesTarget } from '../../trace/target-names.ts'
@@ -44,7 +45,7 @@ export function partitionsIn(faults: readonly Fault[]): NamedCut[] {
   })
 }
 
-/** Registers faults with the scheduler or the crash triggers. The network handles link faults. */
+/** Registers faults with the scheduler or the crash triggers. */
 export function scheduleFaults(sim: FaultRun, faults: readonly Fault[]): void {
   for (const fault of faults) {
     if ('target' in fault && isBroker(sim, fault.target)) validateBrokerFault(fault)
@@ -78,12 +79,60 @@ export function scheduleFaults(sim: FaultRun, faults: readonly Fault[]): void {
         schedule(fault.fromMs, ActionCode.cut)
         schedule(fault.untilMs, ActionCode.heal)
         break
+      case 'drop':
+      case 'duplicate':
+      case 'delay':
+      case 'deliver':
+        // The network applies these faults when it sends a message.
+        break
+      case 'overtake':
+        // The delivery reorderer applies this fault when a message arrives.
+        break
+      default:
+        fault satisfies never
     }
   }
 }
 
+/** The kinds of fault that can target the broker. */
+const brokerFaultKinds = selectFaultKinds({
+  crash: true,
+  restart: true,
+  start: false,
+  stop: false,
+  pause: false,
+  slow: false,
+  partition: false,
+  drop: false,
+  duplicate: false,
+  delay: false,
+  deliver: false,
+  overtake: false,
+})
+
+/** The kinds of fault that can target a database. */
+const databaseFaultKinds = selectFaultKinds({
+  crash: true,
+  restart: true,
+  pause: true,
+  slow: true,
+  start: false,
+  stop: false,
+  partition: false,
+  drop: false,
+  duplicate: false,
+  delay: false,
+  deliver: false,
+  overtake: false,
+})
+
+/** Only an instance can crash at an SDK call or at an event. */
+function isUntimedCrash(fault: Fault): boolean {
+  return fault.kind === 'crash' && !('atMs' in fault.when)
+}
+
 function validateBrokerFault(fault: Fault): void {
-  if (fault.kind === 'restart' || (fault.kind === 'crash' && 'atMs' in fault.when)) return
+  if (brokerFaultKinds.includes(fault.kind) && !isUntimedCrash(fault)) return
   throw new TypeError(
     `This ${fault.kind} fault is not supported for the broker. ` +
       'Use a restart or a crash at a fixed time.',
@@ -91,8 +140,7 @@ function validateBrokerFault(fault: Fault): void {
 }
 
 function validateDatabaseFault(fault: Fault): void {
-  if (['restart', 'pause', 'slow'].includes(fault.kind)) return
-  if (fault.kind === 'crash' && 'atMs' in fault.when) return
+  if (databaseFaultKinds.includes(fault.kind) && !isUntimedCrash(fault)) return
   throw new TypeError(
     `This ${fault.kind} fault is not supported for a database. ` +
       'Use a restart, a pause, a slowdown, or a crash at a fixed time.',

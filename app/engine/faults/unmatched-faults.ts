@@ -1,4 +1,5 @@
 /** Finds the faults of a finished run that were never triggered. */
+import type { FaultKind } from '../../sdk/fault-kinds.ts'
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { msToUs } from '../instances/timers.ts'
 import type { DeliveryReorderer } from './reordering.ts'
@@ -17,14 +18,35 @@ export interface EndedRun extends FaultRun {
  */
 export function idleFaults(sim: EndedRun, faults: readonly Fault[]): Fault[] {
   if (faults.length === 0) return []
-  const triggered = [
-    ...sim.triggeredFaults,
-    ...sim.network.appliedFaults(),
-    ...(sim.orders?.appliedFaults() ?? []),
-    ...faults.filter((fault) => isOngoingPartition(sim, fault)),
-  ]
+  const kinds = new Set(faults.map(({ kind }) => kind))
+  const triggered = [...kinds].flatMap((kind) => listTriggeredFaults(sim, kind, faults))
   const keys = new Set(triggered.map(toKey))
   return faults.filter((fault) => !keys.has(toKey(fault)))
+}
+
+/** Returns a list that includes every triggered fault of one kind. */
+function listTriggeredFaults(sim: EndedRun, kind: FaultKind, faults: readonly Fault[]): object[] {
+  switch (kind) {
+    case 'crash':
+    case 'restart':
+    case 'start':
+    case 'stop':
+    case 'pause':
+    case 'slow':
+      return [...sim.triggeredFaults]
+    case 'partition':
+      return [...sim.triggeredFaults, ...faults.filter((fault) => isOngoingPartition(sim, fault))]
+    case 'drop':
+    case 'duplicate':
+    case 'delay':
+    case 'deliver':
+      return [...sim.network.appliedFaults()]
+    case 'overtake':
+      return [...(sim.orders?.appliedFaults() ?? [])]
+    default:
+      kind satisfies never
+      return []
+  }
 }
 
 /** A partition also isolates instances that start after it begins. */

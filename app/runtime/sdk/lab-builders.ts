@@ -5,15 +5,14 @@ import type {
   CheckTest,
   Comparison,
   Exercise,
-  Fault,
   LabSpec,
   Load,
   LoadBase,
   NamedComparison,
   ScenarioSpec,
   SqlQuery,
-  StartOptions,
 } from '../../sdk/orrery.d.ts'
+import { faultBuilders } from './fault-builders.ts'
 
 const same = <T>(value: T): T => value
 
@@ -78,56 +77,6 @@ function sql(text: TemplateStringsArray, ...values: (string | number)[]): SqlQue
   return { sql: String.raw({ raw: text }, ...literals) }
 }
 
-interface CrashOptions {
-  restartAfterMs?: number
-  losesDisk?: boolean
-}
-const crash = (target: string) => {
-  const atCrashPoint =
-    (side: 'before' | 'after') =>
-    (point: string, nth = 1, options: CrashOptions = {}): Fault => ({
-      kind: 'crash',
-      target,
-      when: { side, point, nth },
-      ...options,
-    })
-  const atCallNumber =
-    (side: 'before' | 'after') =>
-    (call: number, options: CrashOptions = {}): Fault => ({
-      kind: 'crash',
-      target,
-      when: { side, call },
-      ...options,
-    })
-  return {
-    at: (atMs: number, options: CrashOptions = {}): Fault => ({
-      kind: 'crash',
-      target,
-      when: { atMs },
-      ...options,
-    }),
-    before: atCrashPoint('before'),
-    after: atCrashPoint('after'),
-    beforeCall: atCallNumber('before'),
-    afterCall: atCallNumber('after'),
-    afterEvent: (event: number, options: CrashOptions = {}): Fault => ({
-      kind: 'crash',
-      target,
-      when: { event },
-      ...options,
-    }),
-  }
-}
-
-/** Creates the `.from(ms).until(ms)` builder for a fault that has a duration. */
-function during(rest: Record<string, unknown>) {
-  return {
-    from: (fromMs: number) => ({
-      until: (untilMs: number): Fault => ({ fromMs, untilMs, ...rest }) as Fault,
-    }),
-  }
-}
-
 /** Everything that a lab's own files can import from `orrery`. */
 export const labBuilders: Readonly<Record<string, unknown>> = Object.freeze({
   lab: same<LabSpec>,
@@ -138,41 +87,7 @@ export const labBuilders: Readonly<Record<string, unknown>> = Object.freeze({
   burst: createLoadBuilder('burst', ['size']),
   ramp: createLoadBuilder('ramp', ['fromRate', 'toRate']),
   closedLoop: createLoadBuilder('closed', ['users', 'thinkMs']),
-  crash,
-  restart: (target: string) => ({
-    at: (atMs: number): Fault => ({ kind: 'restart', target, atMs }),
-  }),
-  start: (service: string, options: StartOptions = {}) => ({
-    at: (atMs: number): Fault => ({ kind: 'start', service, atMs, ...options }),
-  }),
-  stop: (target: string, options: { drainMs?: number } = {}) => ({
-    at: (atMs: number): Fault => ({ kind: 'stop', target, atMs, ...options }),
-  }),
-  pause: (target: string) => during({ kind: 'pause', target }),
-  slow: (target: string, factor: number) => during({ kind: 'slow', target, factor }),
-  partition: (a: string, b: string) => during({ kind: 'partition', a, b }),
-  drop: (from: string, to: string, nth: number): Fault => ({ kind: 'drop', from, to, nth }),
-  duplicate: (from: string, to: string, nth: number): Fault => ({
-    kind: 'duplicate',
-    from,
-    to,
-    nth,
-  }),
-  delay: (from: string, to: string, nth: number, byMs: number): Fault => ({
-    kind: 'delay',
-    from,
-    to,
-    nth,
-    byMs,
-  }),
-  deliver: (from: string, to: string, nth: number): Fault => ({ kind: 'deliver', from, to, nth }),
-  overtake: (to: string, nth: number, by: number, withinMs?: number): Fault => ({
-    kind: 'overtake',
-    to,
-    nth,
-    by,
-    ...(withinMs === undefined ? {} : { withinMs }),
-  }),
+  ...faultBuilders,
   always: createCheckBuilder('always'),
   sometimes: createCheckBuilder('sometimes'),
   eventually: createCheckBuilder('eventually'),

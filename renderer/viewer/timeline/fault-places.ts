@@ -20,10 +20,38 @@ export interface FaultPlace {
 
 /** Locates a fault in time. Returns null if the displayed run has no matching message or call. */
 export function placeOf(fault: Fault, run: ShownRun): FaultPlace | null {
-  if ('fromMs' in fault) return { fromUs: fault.fromMs * 1_000, toUs: fault.untilMs * 1_000 }
-  const atMs = getFaultTimeMs(fault)
-  if (atMs !== null) return { fromUs: atMs * 1_000, toUs: atMs * 1_000 }
-  const row = findFaultRow(fault, run)
+  switch (fault.kind) {
+    case 'pause':
+    case 'slow':
+    case 'partition':
+      return { fromUs: fault.fromMs * 1_000, toUs: fault.untilMs * 1_000 }
+    case 'restart':
+    case 'start':
+    case 'stop':
+      return locateTime(fault.atMs)
+    case 'crash':
+      if ('atMs' in fault.when) return locateTime(fault.when.atMs)
+      return locateRow(findCrashRow(fault, run), run)
+    case 'drop':
+    case 'duplicate':
+    case 'delay':
+    case 'deliver': {
+      const sent = run.messages.onLink(fault.from, fault.to).find(({ nth }) => nth === fault.nth)
+      return locateRow(sent?.row ?? 0, run)
+    }
+    case 'overtake':
+      return null
+    default:
+      fault satisfies never
+      return null
+  }
+}
+
+function locateTime(ms: number): FaultPlace {
+  return { fromUs: ms * 1_000, toUs: ms * 1_000 }
+}
+
+function locateRow(row: number, run: ShownRun): FaultPlace | null {
   if (row === 0) return null
   const us = run.trace.time(row)
   return { fromUs: us, toUs: us }
@@ -34,19 +62,18 @@ function getFaultTimeMs(fault: Fault): number | null {
   return fault.kind === 'crash' && 'atMs' in fault.when ? fault.when.atMs : null
 }
 
-function findFaultRow(fault: Fault, { trace, messages, outages }: ShownRun): number {
-  if (fault.kind === 'crash') {
-    if ('event' in fault.when) return Math.min(fault.when.event, trace.count)
-    const reason = becauseOf(fault)
-    const outage = outages.all.find(({ kind, lane, from }) => {
-      const { name, service } = trace.lane(lane)
-      const isTarget = fault.target === name || fault.target === service
-      return kind === 'crash' && isTarget && trace.payload(from) === reason
-    })
-    return outage?.from ?? 0
-  }
-  if (!('from' in fault)) return 0
-  return messages.onLink(fault.from, fault.to).find(({ nth }) => nth === fault.nth)?.row ?? 0
+function findCrashRow(
+  fault: Extract<Fault, { kind: 'crash' }>,
+  { trace, outages }: ShownRun,
+): number {
+  if ('event' in fault.when) return Math.min(fault.when.event, trace.count)
+  const reason = becauseOf(fault)
+  const outage = outages.all.find(({ kind, lane, from }) => {
+    const { name, service } = trace.lane(lane)
+    const isTarget = fault.target === name || fault.target === service
+    return kind === 'crash' && isTarget && trace.payload(from) === reason
+  })
+  return outage?.from ?? 0
 }
 
 /**

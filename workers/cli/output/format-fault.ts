@@ -31,10 +31,15 @@ export function faultText(fault: Fault): string {
       const others = fault.by === 1 ? 'the next message' : `the next ${fault.by} messages`
       return `message ${fault.nth} to ${fault.to} is overtaken by ${others}`
     }
-    default: {
+    case 'drop':
+    case 'duplicate':
+    case 'deliver': {
       const what = { drop: 'is dropped', duplicate: 'is duplicated', deliver: 'is delivered' }
       return `message ${fault.nth} from ${fault.from} to ${fault.to} ${what[fault.kind]}`
     }
+    default:
+      // A lab is not type-checked when it runs, so it can contain a fault of an unknown kind.
+      return JSON.stringify(fault satisfies never)
   }
 }
 
