@@ -2,6 +2,7 @@
  * Defines the compiler's output and the names that it uses. The SDK implements the line-tracking
  * variants.
  */
+import { listSdkNames } from '../sdk/manifest.ts'
 import type { Problem } from './run.ts'
 
 /**
@@ -23,32 +24,13 @@ export type CompileResult = { ok: true; module: Compiled } | { ok: false; proble
  * argument. For example, `call(a)` becomes `$call(7, a)`, and `db.query(a)` becomes `db.$query(7,
  * a)`.
  */
-export const locatedWords = [
-  'handle',
-  'call',
-  'publish',
-  'enqueue',
-  'subscribe',
-  'consume',
-  'exchange',
-  'queue',
-  'bind',
-  'unbind',
-  'sleep',
-  'work',
-  'every',
-  'resumeTrace',
-  'log',
-  'setTimeout',
-  'setInterval',
-  'setImmediate',
-] as const
+export const locatedWords = listSdkNames({ tracksLine: true })
 /**
  * SDK functions that also have a `$$` coroutine variant. `$$handle` receives a handler that awaits
  * only the engine, compiled to a generator that yields wherever it calls one of the other
  * functions.
  */
-export const coroutineWords = ['handle', 'call', 'sleep', 'work'] as const
+export const coroutineWords = listSdkNames({ coroutine: true })
 /** The methods of the global `console`. Each has a line-tracking `$` variant. */
 export const consoleMethods = [
   ...(['log', 'info', 'warn', 'error', 'debug', 'trace', 'dir', 'dirxml', 'table'] as const),

@@ -1,19 +1,14 @@
 /** Turns a compiled service module into a function that takes its SDK bindings as arguments. */
 import type { Compiled, MakeFunction } from '../protocol/compiled-module.ts'
 import { coroutineWords, guardNames, locatedWords } from '../protocol/compiled-module.ts'
+import { listSdkNames } from '../sdk/manifest.ts'
 
 /** The names that are available to every service without an import. */
 export const ambient: readonly string[] = [
   ...locatedWords.map((name) => `$${name}`),
   ...coroutineWords.map((name) => `$$${name}`),
   ...guardNames,
-  'setTimeout',
-  'setInterval',
-  'setImmediate',
-  'clearTimeout',
-  'clearInterval',
-  'clearImmediate',
-  'console',
+  ...listSdkNames({ scope: 'global' }),
 ]
 
 /** A service module as a function, and the names of the SDK bindings to pass to it. */

@@ -30,11 +30,11 @@ import {
   checkHandle,
   type HandleSettings,
 } from '../runtime/sdk/validate-rpc-arguments.ts'
+import type { CoroutineBindings, GroupBindings, SdkGroup } from '../sdk/manifest.ts'
 import type { InstanceContext } from './instance-context.ts'
 import { toHub } from './messages.ts'
 import type { Processor } from './processor.ts'
 
-type Words = Record<string, unknown>
 type Task = (payload: unknown, about: unknown) => unknown
 
 /** All words of one life. */
@@ -43,7 +43,7 @@ export function stationWords(
   instance: Instance,
   knobs: Readonly<Record<string, unknown>>,
   work: Processor['ask'],
-): Words {
+): GroupBindings<SdkGroup> & CoroutineBindings {
   const calling = callWords(station, instance)
   const waiting = timeWords(station, instance, work)
   return {
@@ -91,7 +91,7 @@ function asked(
   return promise
 }
 
-function callWords(station: InstanceContext, instance: Instance): Words {
+function callWords(station: InstanceContext, instance: Instance): GroupBindings<'rpc'> {
   const $call = (
     line: number,
     target: string,

@@ -1,108 +1,11 @@
-/**
- * The exports of `orrery.d.ts`, grouped by the files that can import them. A test keeps the two in
- * sync.
- */
-import { faultKinds } from '../../app/sdk/fault-kinds.ts'
+/** The exports of `orrery.d.ts`, grouped by the files that can import them. */
+import { listSdkNames, sdkTypeNames } from '../../app/sdk/manifest.ts'
 
 /** The values that service files can import. */
-export const serviceWords: ReadonlySet<string> = new Set([
-  'self',
-  'knob',
-  'instances',
-  'state',
-  'handle',
-  'call',
-  'CallError',
-  'publish',
-  'enqueue',
-  'subscribe',
-  'consume',
-  'exchange',
-  'queue',
-  'bind',
-  'unbind',
-  'Nack',
-  'db',
-  'DatabaseError',
-  'sleep',
-  'work',
-  'every',
-  'random',
-  'traceContext',
-  'resumeTrace',
-  'log',
-  'metric',
-  'platform',
-])
+export const serviceWords: ReadonlySet<string> = new Set(listSdkNames({ scope: 'service' }))
 
 /** The values that `lab.ts`, `checks.ts`, and `exercises.ts` can import. */
-export const labWords: ReadonlySet<string> = new Set([
-  'lab',
-  'scenario',
-  'constant',
-  'poisson',
-  'burst',
-  'ramp',
-  'closedLoop',
-  ...faultKinds,
-  'always',
-  'eventually',
-  'sometimes',
-  'compare',
-  'sql',
-  'exercise',
-])
+export const labWords: ReadonlySet<string> = new Set(listSdkNames({ scope: 'lab' }))
 
 /** The types in `orrery.d.ts`. Importing one without the `type` keyword is allowed. */
-export const sdkTypes: ReadonlySet<string> = new Set([
-  'Plain',
-  'CheckTest',
-  'SqlQuery',
-  'ComparedRun',
-  'Comparison',
-  'NamedComparison',
-  'StartOptions',
-  'CrashOptions',
-  'HandleOptions',
-  'Request',
-  'CallOptions',
-  'PublishOptions',
-  'Headers',
-  'ExchangeOptions',
-  'QueueOptions',
-  'BindingOptions',
-  'Message',
-  'ConsumeOptions',
-  'SubscribeOptions',
-  'QueryResult',
-  'Queryable',
-  'ServiceSpec',
-  'TopicSpec',
-  'Target',
-  'LinkSpec',
-  'NumberKnob',
-  'ChoiceKnob',
-  'Knob',
-  'Knobs',
-  'LabSpec',
-  'ChartSpec',
-  'ScenarioSpec',
-  'LoadBase',
-  'Chance',
-  'Load',
-  'Fault',
-  'When',
-  'Witness',
-  'Check',
-  'CheckOptions',
-  'CallView',
-  'MessageView',
-  'MissingRow',
-  'EventView',
-  'MetricView',
-  'Run',
-  'Exercise',
-  'Edit',
-  'Trial',
-  'WrongAnswer',
-])
+export const sdkTypes: ReadonlySet<string> = new Set(sdkTypeNames)

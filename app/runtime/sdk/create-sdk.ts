@@ -10,6 +10,7 @@ import { sleep, work } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { guardNames } from '../../protocol/compiled-module.ts'
+import { type GroupBindings, listSdkNames, type SdkGroup } from '../../sdk/manifest.ts'
 import { databaseWords } from './database.ts'
 import { latest, promise } from './deferred.ts'
 import { CallError, DatabaseError, Nack } from './errors.ts'
@@ -27,38 +28,32 @@ import { checkArgument, rules } from './validate-arguments.ts'
 
 type SdkBindings = Record<string, unknown>
 
-type BindingFactory = (
+type BindingFactory<Bindings = SdkBindings> = (
   sim: Simulation,
   instance: Instance,
   knobs: Record<string, unknown>,
-) => SdkBindings
+) => Bindings
 
 const errors = { CallError, DatabaseError, Nack }
-const timers = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [
-  `set${kind}`,
-  `clear${kind}`,
-])
-/**
- * The groups of SDK names that are created together, and their factories. A factory also creates
- * the `$` variants.
- */
-const groups: readonly (readonly [words: readonly string[], make: BindingFactory])[] = [
+/** The factory for each group of the manifest. A factory also creates the `$` variants. */
+const factories: { readonly [Group in SdkGroup]: BindingFactory<GroupBindings<Group>> } = {
+  errors: () => errors,
+  rpc: callWords,
+  messaging: (sim, instance) => messageWords(sim, instance, createLocalBrokerClient(sim, instance)),
+  platform: (sim, instance) => platformWords(sim, instance, deskOf(sim, instance)),
+  time: (sim, instance) => timeWords(sim, instance, work),
+  timers: timerWords,
+  tracing: contextWords,
+  log: logWords,
+  metric: createMetricBindings,
+  console: consoleWords,
+  database: databaseWords,
+  identity: identityWords,
+}
+/** The names that are created together, and their factories. */
+const groups: readonly (readonly [names: readonly string[], create: BindingFactory])[] = [
   [guardNames, guards],
-  [['CallError', 'DatabaseError', 'Nack'], () => errors],
-  [['call', 'handle'], callWords],
-  [
-    ['publish', 'enqueue', 'subscribe', 'consume', 'exchange', 'queue', 'bind', 'unbind'],
-    (sim, instance) => messageWords(sim, instance, createLocalBrokerClient(sim, instance)),
-  ],
-  [['platform'], (sim, instance) => platformWords(sim, instance, deskOf(sim, instance))],
-  [['sleep', 'work'], (sim, instance) => timeWords(sim, instance, work)],
-  [['every', ...timers], timerWords],
-  [['traceContext', 'resumeTrace'], contextWords],
-  [['log'], logWords],
-  [['metric'], createMetricBindings],
-  [['console'], consoleWords],
-  [['db'], databaseWords],
-  [['self', 'state', 'random', 'knob', 'instances'], identityWords],
+  ...Object.entries(factories).map(([group, create]) => [listSdkNames({ group }), create] as const),
 ]
 /** Maps each SDK name and its variants to an index in {@link groups}. */
 const groupIndexByName = new Map(
@@ -114,7 +109,7 @@ export function identityWords(
   sim: Simulation,
   instance: Instance,
   knobs: Record<string, unknown>,
-): SdkBindings {
+): GroupBindings<'identity'> {
   const { service } = instance
   return {
     self: Object.freeze({
@@ -144,7 +139,7 @@ export function identityWords(
   }
 }
 
-function createMetricBindings(sim: Simulation, instance: Instance): SdkBindings {
+function createMetricBindings(sim: Simulation, instance: Instance): GroupBindings<'metric'> {
   const { metrics } = sim
   return { metric: metricWord(sim, instance, (kind, name, value) => metrics[kind](name, value)) }
 }

@@ -6,6 +6,7 @@ import type { Ask } from '../../postgres/pending-statement.ts'
 import type { SimulatedDatabases } from '../../postgres/simulated-databases.ts'
 import { encodeParams } from '../../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/response-parser.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { describeValue, warn } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
 import { pendingForever } from './source-line.ts'
@@ -20,7 +21,7 @@ interface Tx {
 const getCrashPointName = (control: Ask['control']) => (control === 'none' ? 'query' : control)
 
 /** Creates the `db` object for an instance. */
-export function databaseWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+export function databaseWords(sim: Simulation, instance: Instance): GroupBindings<'database'> {
   const databases = sim.databases as SimulatedDatabases | null
   const service = instance.service.name
 

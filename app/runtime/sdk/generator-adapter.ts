@@ -2,6 +2,7 @@
  * Uses promises to run handlers that were compiled to generators, for hosts in which the engine
  * does not resume them.
  */
+import type { CoroutineBindings } from '../../sdk/manifest.ts'
 
 type SdkFunction = (line: number, ...args: unknown[]) => unknown
 type Coroutine = (payload: unknown, request: unknown) => Generator
@@ -23,9 +24,7 @@ const toAsyncHandler = (run: Coroutine) => async (payload: unknown, request: unk
 }
 
 /** Creates the `$$` coroutine variants of SDK functions from their `$` variants. */
-export function promisedWords(
-  bindings: Readonly<Record<string, unknown>>,
-): Record<string, SdkFunction> {
+export function promisedWords(bindings: Readonly<Record<string, unknown>>): CoroutineBindings {
   const { $handle, $call, $sleep, $work } = bindings as Record<string, SdkFunction>
   const $$handle: SdkFunction = (line, method, run, options) =>
     $handle!(line, method, toAsyncHandler(run as Coroutine), options)

@@ -1,4 +1,5 @@
 /** The SDK functions for `lab.ts`, `checks.ts`, and `exercises.ts`. Each one returns plain data. */
+import type { SdkName } from '../../sdk/manifest.ts'
 import type {
   Check,
   CheckOptions,
@@ -93,4 +94,4 @@ export const labBuilders: Readonly<Record<string, unknown>> = Object.freeze({
   eventually: createCheckBuilder('eventually'),
   compare,
   sql,
-})
+} satisfies Record<SdkName<{ scope: 'lab' }>, unknown>)

@@ -1,6 +1,8 @@
 /** Implements `log`, `console`, and `metric` for services. */
+
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import type { CallSite } from './call-site.ts'
 import { consoleOf } from './console.ts'
@@ -15,8 +17,6 @@ import {
   rules,
   tryNumber,
 } from './validate-arguments.ts'
-
-type SdkBindings = Record<string, unknown>
 
 /** Creates the function that writes an instance's log lines to the trace. */
 function createLogger(sim: Simulation, instance: Instance) {
@@ -91,11 +91,11 @@ export function metricWord(sim: Simulation, instance: Instance, record: TakeNumb
   })
 }
 
-export function logWords(sim: Simulation, instance: Instance): SdkBindings {
+export function logWords(sim: Simulation, instance: Instance): GroupBindings<'log'> {
   const $log = createLogger(sim, instance)
   return { $log, log: withoutSourceLine($log) }
 }
 
-export const consoleWords = (sim: Simulation, instance: Instance): SdkBindings => ({
+export const consoleWords = (sim: Simulation, instance: Instance): GroupBindings<'console'> => ({
   console: consoleOf(createLogger(sim, instance), () => sim.now / 1000),
 })

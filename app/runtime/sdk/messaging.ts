@@ -11,6 +11,7 @@ import { msToUs } from '../../engine/instances/timers.ts'
 import { copy, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { type CallSite, describeValue, warn } from './call-site.ts'
 import {
   bindingOptions,
@@ -116,7 +117,7 @@ export function messageWords(
   sim: Simulation,
   instance: Instance,
   broker: Post,
-): Record<string, unknown> {
+): GroupBindings<'messaging'> {
   const createSite = (name: string, line: number): CallSite => ({ sim, instance, name, line })
   const createSender =
     (functionName: 'publish' | 'enqueue') =>

@@ -6,6 +6,7 @@ import { checkWish, launch, retire, type Wish } from '../../engine/instances/pla
 import { msToUs } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { CallError } from './errors.ts'
 import { startOptions, stopOptions } from './option-schemas.ts'
 import { pendingForever, withoutSourceLine } from './source-line.ts'
@@ -23,7 +24,11 @@ export interface PlatformDesk {
 }
 
 /** Creates the `platform` object of an instance on top of a platform client. */
-export function platformWords(sim: Simulation, instance: Instance, client: PlatformDesk) {
+export function platformWords(
+  sim: Simulation,
+  instance: Instance,
+  client: PlatformDesk,
+): GroupBindings<'platform'> {
   const withCrashPoint = (
     operation: string,
     target: string,

@@ -8,6 +8,7 @@ import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import { send } from '../../engine/rpc/send-request.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { CoroutineBindings, GroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import { latest, promise } from './deferred.ts'
 import { CallError } from './errors.ts'
@@ -101,7 +102,10 @@ export function yieldedCall(sim: Simulation): CallFunction {
 }
 
 /** Creates `call` and `handle` for an instance. */
-export function callWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+export function callWords(
+  sim: Simulation,
+  instance: Instance,
+): GroupBindings<'rpc'> & Pick<CoroutineBindings, '$$handle'> {
   const $call: CallFunction = (line, target, method, payload, options) => {
     const response = promise()
     sendCall(sim, instance, line, target, method, payload, options, latest.resolve, latest.reject)

@@ -4,6 +4,7 @@ import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Instance, Waiter } from '../../engine/instances/instance.ts'
 import { sleep } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { type CallSite, warn } from './call-site.ts'
 import { latest, promise } from './deferred.ts'
 import { withoutSourceLine } from './source-line.ts'
@@ -81,7 +82,7 @@ export function timeWords(
   sim: Simulation,
   instance: Instance,
   work: StartWait<Resolve>,
-): Record<string, unknown> {
+): GroupBindings<'time'> {
   const createAsyncWait =
     (kind: WaitKind, begin: StartWait<Resolve>) => (line: number, ms: number) => {
       const done = promise()

@@ -1,7 +1,9 @@
 /** Implements the SDK's `every` function and the Node.js timers. */
+
 import type { Instance } from '../../engine/instances/instance.ts'
 import { msToUs, startTimer, type Timer } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { type CallSite, createArgumentError, describeValue, warn } from './call-site.ts'
 import { withoutSourceLine } from './source-line.ts'
 import { toTimerDelay } from './timer-delay.ts'
@@ -92,7 +94,7 @@ function checkCallback(site: CallSite, callback: unknown): void {
 }
 
 /** Creates the timer functions for an instance. */
-export function timerWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+export function timerWords(sim: Simulation, instance: Instance): GroupBindings<'timers'> {
   Timeout.addDispose()
   const handlesById = new Map<string, Timeout>()
   const idsByHandle = new WeakMap<Timeout, number>()

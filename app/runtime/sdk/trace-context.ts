@@ -1,8 +1,10 @@
 /**
  * Implements `traceContext` and `resumeTrace`, which link deferred work to its original request.
  */
+
 import type { Instance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import { contextOf, contextText } from '../../trace/traceparent.ts'
 import { withoutSourceLine } from './source-line.ts'
@@ -15,7 +17,7 @@ const contextRule: Rule = {
   advise: () => 'The body runs without resuming a trace.',
 }
 
-export function contextWords(sim: Simulation, instance: Instance): Record<string, unknown> {
+export function contextWords(sim: Simulation, instance: Instance): GroupBindings<'tracing'> {
   const traceContext = () =>
     sim.request === 0 ? null : contextText({ request: sim.request, row: sim.span || sim.request })
   const $resumeTrace = (line: number, stored: unknown, body: () => unknown) => {

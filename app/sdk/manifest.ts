@@ -1,0 +1,168 @@
+/**
+ * Lists every name that the SDK provides. The compiler and both hosts derive their lists from this
+ * table, and the type checker requires one entry for each value that `orrery.d.ts` exports.
+ */
+import { type FaultKind, faultKinds } from './fault-kinds.ts'
+import type * as Sdk from './orrery.d.ts'
+
+/** A value that `lab.ts`, `checks.ts`, and `exercises.ts` can import. */
+interface LabEntry {
+  readonly scope: 'lab'
+}
+
+/** A value that a service imports (`service`) or can use without an import (`global`). */
+interface ServiceEntry {
+  readonly scope: 'service' | 'global'
+  /** One factory creates all the values of a group for an instance. */
+  readonly group: string
+  /** The function has a `$` variant, which takes the source line as its first argument. */
+  readonly tracksLine?: true
+  /** The function has a `$$` variant for handlers that are compiled to generators. */
+  readonly coroutine?: true
+}
+
+type ManifestEntry = LabEntry | ServiceEntry
+
+const labExport = { scope: 'lab' } as const
+const faultExports = Object.fromEntries(faultKinds.map((kind) => [kind, labExport])) as Record<
+  FaultKind,
+  LabEntry
+>
+
+const moduleExports = {
+  self: { scope: 'service', group: 'identity' },
+  knob: { scope: 'service', group: 'identity' },
+  instances: { scope: 'service', group: 'identity' },
+  state: { scope: 'service', group: 'identity' },
+  handle: { scope: 'service', group: 'rpc', tracksLine: true, coroutine: true },
+  call: { scope: 'service', group: 'rpc', tracksLine: true, coroutine: true },
+  CallError: { scope: 'service', group: 'errors' },
+  publish: { scope: 'service', group: 'messaging', tracksLine: true },
+  enqueue: { scope: 'service', group: 'messaging', tracksLine: true },
+  subscribe: { scope: 'service', group: 'messaging', tracksLine: true },
+  consume: { scope: 'service', group: 'messaging', tracksLine: true },
+  exchange: { scope: 'service', group: 'messaging', tracksLine: true },
+  queue: { scope: 'service', group: 'messaging', tracksLine: true },
+  bind: { scope: 'service', group: 'messaging', tracksLine: true },
+  unbind: { scope: 'service', group: 'messaging', tracksLine: true },
+  Nack: { scope: 'service', group: 'errors' },
+  db: { scope: 'service', group: 'database' },
+  DatabaseError: { scope: 'service', group: 'errors' },
+  sleep: { scope: 'service', group: 'time', tracksLine: true, coroutine: true },
+  work: { scope: 'service', group: 'time', tracksLine: true, coroutine: true },
+  every: { scope: 'service', group: 'timers', tracksLine: true },
+  random: { scope: 'service', group: 'identity' },
+  traceContext: { scope: 'service', group: 'tracing' },
+  resumeTrace: { scope: 'service', group: 'tracing', tracksLine: true },
+  log: { scope: 'service', group: 'log', tracksLine: true },
+  metric: { scope: 'service', group: 'metric' },
+  platform: { scope: 'service', group: 'platform' },
+  lab: labExport,
+  scenario: labExport,
+  constant: labExport,
+  poisson: labExport,
+  burst: labExport,
+  ramp: labExport,
+  closedLoop: labExport,
+  ...faultExports,
+  always: labExport,
+  eventually: labExport,
+  sometimes: labExport,
+  compare: labExport,
+  sql: labExport,
+  exercise: labExport,
+} as const satisfies Record<keyof typeof Sdk, ManifestEntry>
+
+/** The globals of `globals.d.ts` that belong to one instance. */
+const instanceGlobals = {
+  setTimeout: { scope: 'global', group: 'timers', tracksLine: true },
+  setInterval: { scope: 'global', group: 'timers', tracksLine: true },
+  setImmediate: { scope: 'global', group: 'timers', tracksLine: true },
+  clearTimeout: { scope: 'global', group: 'timers' },
+  clearInterval: { scope: 'global', group: 'timers' },
+  clearImmediate: { scope: 'global', group: 'timers' },
+  console: { scope: 'global', group: 'console' },
+} as const satisfies Record<string, ServiceEntry>
+
+const manifest = { ...moduleExports, ...instanceGlobals }
+type Manifest = typeof manifest
+
+/** The names whose entries have the given properties. */
+export type SdkName<Filter> = {
+  [Name in keyof Manifest]: Manifest[Name] extends Filter ? Name : never
+}[keyof Manifest]
+
+export type SdkGroup = Extract<Manifest[keyof Manifest], ServiceEntry>['group']
+
+/** The values that a host must create for a group, including the `$` variants. */
+export type GroupBindings<Group extends SdkGroup> = Record<
+  SdkName<{ group: Group }> | `$${SdkName<{ group: Group; tracksLine: true }>}`,
+  unknown
+>
+
+/** The `$$` variants, which each host creates in its own way. */
+export type CoroutineBindings = Record<`$$${SdkName<{ coroutine: true }>}`, unknown>
+
+/** Returns the names whose entries have the given properties, in the order of the table. */
+export function listSdkNames(filter: Partial<ServiceEntry> | LabEntry): readonly string[] {
+  const matches = (entry: Readonly<Record<string, unknown>>): boolean =>
+    Object.entries(filter).every(([property, value]) => entry[property] === value)
+  return Object.entries(manifest).flatMap(([name, entry]) => (matches({ ...entry }) ? [name] : []))
+}
+
+/**
+ * The types that `orrery.d.ts` exports. TypeScript cannot enumerate the types of a module, so
+ * `sdk-exports.test.ts` checks this list.
+ */
+export const sdkTypeNames: readonly string[] = [
+  'Plain',
+  'CheckTest',
+  'SqlQuery',
+  'ComparedRun',
+  'Comparison',
+  'NamedComparison',
+  'StartOptions',
+  'CrashOptions',
+  'HandleOptions',
+  'Request',
+  'CallOptions',
+  'PublishOptions',
+  'Headers',
+  'ExchangeOptions',
+  'QueueOptions',
+  'BindingOptions',
+  'Message',
+  'ConsumeOptions',
+  'SubscribeOptions',
+  'QueryResult',
+  'Queryable',
+  'ServiceSpec',
+  'TopicSpec',
+  'Target',
+  'LinkSpec',
+  'NumberKnob',
+  'ChoiceKnob',
+  'Knob',
+  'Knobs',
+  'LabSpec',
+  'ChartSpec',
+  'ScenarioSpec',
+  'LoadBase',
+  'Chance',
+  'Load',
+  'Fault',
+  'When',
+  'Witness',
+  'Check',
+  'CheckOptions',
+  'CallView',
+  'MessageView',
+  'MissingRow',
+  'EventView',
+  'MetricView',
+  'Run',
+  'Exercise',
+  'Edit',
+  'Trial',
+  'WrongAnswer',
+]
