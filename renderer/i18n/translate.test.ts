@@ -1,7 +1,8 @@
 import { afterEach, expect, test } from 'vitest'
+import german from './de.json' with { type: 'json' }
 import english from './en.json' with { type: 'json' }
 import { languageFor, languages, nameOf } from './languages.ts'
-import { completed, say, t } from './translate.ts'
+import { completed, say, t, type Words } from './translate.ts'
 
 afterEach(() => say('en', {}))
 
@@ -10,6 +11,12 @@ test('falls back to English for a missing translation', () => {
   expect(t('controls.close')).toBe('Schließen')
   expect(t('controls.tryAgain')).toBe('Try again')
   expect(completed({})).toEqual(english)
+})
+
+test('has a German translation for every string', () => {
+  // The annotation also makes a missing translation a type error.
+  const translation: Words = german
+  expect(completed(translation)).toEqual(german)
 })
 
 test('prefers the chosen language, then the system languages, then English', () => {

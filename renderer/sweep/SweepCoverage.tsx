@@ -1,5 +1,6 @@
 /** Shows what a sweep did and did not try. */
 import type { SkipReason, SweepCoverage, SweepMode, SweepResult } from '../../app/protocol/sweep.ts'
+import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { t } from '../i18n/translate.ts'
 
 /** A `select` in a message cannot have hyphens in its keys. */
@@ -55,8 +56,8 @@ export function Coverage({ mode, result }: { mode: SweepMode; result: SweepResul
   )
 }
 
-function listKinds(kinds: readonly string[]): string {
-  return kinds.map((kind) => t('search.coverageKind', { kind })).join(', ')
+function listKinds(kinds: readonly Fault['kind'][]): string {
+  return kinds.map((kind) => t(`faultKinds.${kind}`)).join(', ')
 }
 
 function describeTried(coverage: SweepCoverage): string[] {
