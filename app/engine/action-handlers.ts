@@ -29,80 +29,84 @@ interface ActionContext extends FaultRun {
 /** Handles an event. Returns true if service code may have run. */
 export type Action = (sim: ActionContext, event: ScheduledEvent) => boolean
 
+type ActionName = keyof typeof ActionCode
+
+const handlersByName: Readonly<Record<ActionName, Action>> = {
+  boot: onBoot,
+  arrival: onArrival,
+  receive: onReceive,
+  begin: onBegin,
+  dispatch: onDispatch,
+  settle: onSettle,
+  timeout: onTimeout,
+  wake: onWake,
+  fire: onFire,
+  worked: onWorked,
+  accept: (sim, event) => {
+    sim.messaging.accept(event)
+    return false
+  },
+  confirm: (sim, event) => sim.messaging.confirm(event),
+  publishTimeout: (sim, event) => sim.messaging.timedOut(event),
+  deliver: (sim, event) => sim.messaging.deliveries.arrive(event),
+  acknowledge: (sim, event) => {
+    const { core } = sim.messaging
+    const delivery = event.subject as Delivery
+    const thrown = event.value as PlainError | null
+    if (thrown === null) core.acknowledge(delivery)
+    else core.refuse(delivery, thrown.message, thrown.name === 'Nack')
+    return false
+  },
+  takeUp: (sim, event) => sim.messaging.deliveries.arrive(event),
+  forget: (sim, event) => {
+    sim.messaging.core.forget(event.subject as TopicLog, event.value as number, sim.now)
+    return false
+  },
+  expire: (sim, event) => {
+    sim.messaging.core.expire(event.subject as Delivery)
+    return false
+  },
+  retry: (sim, event) => {
+    sim.messaging.core.retry(event.subject as Delivery)
+    return false
+  },
+  closeSession: (sim, event) => {
+    sim.messaging.connections.close(event.subject as Connection | null)
+    return false
+  },
+  crash: onCrash,
+  restart: onRestart,
+  start: onStart,
+  stop: onStop,
+  launched: onLaunched,
+  leave: onLeave,
+  obeyed: onObeyed,
+  cut: onWindow,
+  heal: onWindow,
+  pause: onWindow,
+  unpause: onWindow,
+  slow: onWindow,
+  unslow: onWindow,
+  silence: onSilence,
+  lapse: onLapse,
+  giveUp: (sim, event) => {
+    sim.messaging.connections.giveUp(event.subject as Connection, event.span)
+    return false
+  },
+  unconfirmed: (sim, event) => sim.messaging.failed(event, event.value as CallFailure),
+  connect: (sim, event) => sim.messaging.connections.connect(event),
+  patience: (sim, event) => {
+    sim.orders!.giveUp(event)
+    return false
+  },
+  statement: (sim, event) => sim.databases!.onStatement(event),
+  finished: (sim, event) => sim.databases!.onFinished(event),
+  answer: (sim, event) => sim.databases!.onAnswer(event),
+  gone: (sim, event) => sim.databases!.onGone(event),
+}
+
 /** The handlers, indexed by action code. */
 export const actionHandlers: Action[] = []
-actionHandlers[ActionCode.boot] = onBoot
-actionHandlers[ActionCode.arrival] = onArrival
-actionHandlers[ActionCode.receive] = onReceive
-actionHandlers[ActionCode.begin] = onBegin
-actionHandlers[ActionCode.dispatch] = onDispatch
-actionHandlers[ActionCode.settle] = onSettle
-actionHandlers[ActionCode.timeout] = onTimeout
-actionHandlers[ActionCode.wake] = onWake
-actionHandlers[ActionCode.fire] = onFire
-actionHandlers[ActionCode.worked] = onWorked
-actionHandlers[ActionCode.accept] = (sim, event) => {
-  sim.messaging.accept(event)
-  return false
+for (const name of Object.keys(ActionCode) as ActionName[]) {
+  actionHandlers[ActionCode[name]] = handlersByName[name]
 }
-actionHandlers[ActionCode.confirm] = (sim, event) => sim.messaging.confirm(event)
-actionHandlers[ActionCode.publishTimeout] = (sim, event) => sim.messaging.timedOut(event)
-actionHandlers[ActionCode.deliver] = (sim, event) => sim.messaging.deliveries.arrive(event)
-actionHandlers[ActionCode.acknowledge] = (sim, event) => {
-  const { core } = sim.messaging
-  const delivery = event.subject as Delivery
-  const thrown = event.value as PlainError | null
-  if (thrown === null) core.acknowledge(delivery)
-  else core.refuse(delivery, thrown.message, thrown.name === 'Nack')
-  return false
-}
-actionHandlers[ActionCode.takeUp] = (sim, event) => sim.messaging.deliveries.arrive(event)
-actionHandlers[ActionCode.forget] = (sim, event) => {
-  sim.messaging.core.forget(event.subject as TopicLog, event.value as number, sim.now)
-  return false
-}
-actionHandlers[ActionCode.expire] = (sim, event) => {
-  sim.messaging.core.expire(event.subject as Delivery)
-  return false
-}
-actionHandlers[ActionCode.retry] = (sim, event) => {
-  sim.messaging.core.retry(event.subject as Delivery)
-  return false
-}
-actionHandlers[ActionCode.closeSession] = (sim, event) => {
-  sim.messaging.connections.close(event.subject as Connection | null)
-  return false
-}
-actionHandlers[ActionCode.crash] = onCrash
-actionHandlers[ActionCode.restart] = onRestart
-actionHandlers[ActionCode.start] = onStart
-actionHandlers[ActionCode.stop] = onStop
-actionHandlers[ActionCode.launched] = onLaunched
-actionHandlers[ActionCode.leave] = onLeave
-actionHandlers[ActionCode.obeyed] = onObeyed
-for (const code of [
-  ActionCode.cut,
-  ActionCode.heal,
-  ActionCode.pause,
-  ActionCode.unpause,
-  ActionCode.slow,
-  ActionCode.unslow,
-])
-  actionHandlers[code] = onWindow
-actionHandlers[ActionCode.silence] = onSilence
-actionHandlers[ActionCode.lapse] = onLapse
-actionHandlers[ActionCode.giveUp] = (sim, event) => {
-  sim.messaging.connections.giveUp(event.subject as Connection, event.span)
-  return false
-}
-actionHandlers[ActionCode.unconfirmed] = (sim, event) =>
-  sim.messaging.failed(event, event.value as CallFailure)
-actionHandlers[ActionCode.connect] = (sim, event) => sim.messaging.connections.connect(event)
-actionHandlers[ActionCode.patience] = (sim, event) => {
-  sim.orders!.giveUp(event)
-  return false
-}
-actionHandlers[ActionCode.statement] = (sim, event) => sim.databases!.onStatement(event)
-actionHandlers[ActionCode.finished] = (sim, event) => sim.databases!.onFinished(event)
-actionHandlers[ActionCode.answer] = (sim, event) => sim.databases!.onAnswer(event)
-actionHandlers[ActionCode.gone] = (sim, event) => sim.databases!.onGone(event)

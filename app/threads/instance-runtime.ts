@@ -218,7 +218,12 @@ export class Station extends WallSimulation implements InstanceContext {
 
   #boot(): void {
     const { module, evaluate, knobs } = this.#parts
-    const own = stationWords(this, this.instance, knobs, this.processor.ask)
+    const own: Record<string, unknown> = stationWords(
+      this,
+      this.instance,
+      knobs,
+      this.processor.ask,
+    )
     const names = [...module.imports.map((one) => one.as), ...ambient]
     const words = [...module.imports.map((one) => one.name), ...ambient]
     const ready = () => {
