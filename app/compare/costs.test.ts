@@ -19,7 +19,7 @@ const result = (events: number, p50: number) =>
   }) as unknown as RunResult
 
 const lanes = 'load shop · broker broker'
-// Asks once, in vain, and says so.
+// Makes one call, which times out, and reports the failure.
 const once = drawn(`
   ${lanes}
   100 shop  send    →order place #1 =1
@@ -28,7 +28,7 @@ const once = drawn(`
   900 order reject  →pay   charge <3 #1 =3 {"code":"timeout","message":"no answer"}
   900 order fail    →shop  place <4 #1 =1 {"name":"Error","message":"no"}
 `)
-// Asks twice more, writes what came of it in a transaction, and tells everybody.
+// Retries twice, stores the result in a transaction, and publishes an event.
 const thrice = drawn(`
   ${lanes}
   100 shop   send    →order place #1 =1
@@ -51,10 +51,10 @@ const thrice = drawn(`
   991 stock  crash   'at 0.991 ms'
 `)
 
-test('costs: what two runs sent, asked and suffered, side by side', () => {
+test('compares the messages, statements, and failures of two runs', () => {
   const lines = costTable(costsOf(once, result(5, 3)), costsOf(thrice, result(18, 4.5)))
   const rows = lines.map((line) => {
-    const name = [line.label, line.of, line.unit].filter((word) => word !== '').join(' ')
+    const name = [line.label, line.of, line.unit].filter((part) => part !== '').join(' ')
     const cells = [costText(line.a), costText(line.b), differenceText(line), shareText(line)]
     return `${name.padEnd(32)} ${cells.join(' | ')}`.trimEnd()
   })
@@ -77,13 +77,13 @@ test('costs: what two runs sent, asked and suffered, side by side', () => {
     Calls timed out                  1 | 1 | = |
     Calls refused, lost or failed    0 | 1 | +1 |
     Handlers that threw              1 | 1 | = |
-    Handlers that threw order        1 | 0 | −1 | −100 %
+    Handlers that threw order        1 | 0 | −1 | −100%
     Handlers that threw stock        0 | 1 | +1 |
     Crashes                          0 | 1 | +1 |
     Ended shop.place                 1 | 1 | = |
     Failed shop.place                1 | 1 | = |
     Throughput shop.place 1/s        1 | 1 | = |
-    P50 shop.place ms                3 | 4.5 | +1.5 | +50 %
+    P50 shop.place ms                3 | 4.5 | +1.5 | +50%
     P95 shop.place ms                9 | 9 | = |
     P99 shop.place ms                12 | 12 | = |
     Events                           5 | 18 | +13 | × 3.6
@@ -92,7 +92,7 @@ test('costs: what two runs sent, asked and suffered, side by side', () => {
   `)
 })
 
-test('costs: a call is made again only after a failure in the course of the same work', () => {
+test('counts a call as a retry only after a failure in the same handler', () => {
   const trace = drawn(`
     load shop
     100 shop  send    →order place #1 =1
@@ -113,13 +113,13 @@ test('costs: a call is made again only after a failure in the course of the same
 test.each([
   [0, 0, '=', ''],
   [0, 4, '+4', ''],
-  [4, 0, '−4', '−100 %'],
+  [4, 0, '−4', '−100%'],
   [4, 8, '+4', '× 2'],
-  [1_000, 1_001, '+1', '+0.1 %'],
+  [1_000, 1_001, '+1', '+0.1%'],
   [12.34, 12.31, '=', ''],
-  [3.1, 4.2, '+1.1', '+35 %'],
+  [3.1, 4.2, '+1.1', '+35%'],
   [null, 4, '', ''],
-])('costs: from %s to %s is %s, %s', (a, b, difference, share) => {
+])('formats the change from %s to %s as %s, %s', (a, b, difference, share) => {
   const line = { group: 'Run', label: '', unit: '', of: '', a, b } as const
   expect([differenceText(line), shareText(line)]).toEqual([difference, share])
 })

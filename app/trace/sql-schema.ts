@@ -1,98 +1,107 @@
 /**
- * A run's own tables as SQL sees them, written once: Postgres' definitions, the views of an
- * instant, the reference beside the query box and the one in the authors' guide come from here.
+ * Defines the SQL tables that describe a run. The PostgreSQL definitions, the point-in-time views,
+ * and the references in the query pane and the authors' guide are all generated from this file.
  */
 
-/** A column; `type` is Postgres' name for it. */
+/** A column. `type` is its PostgreSQL type, and `says` is its description. */
 export interface RunColumn {
   readonly name: string
   readonly type: 'integer' | 'numeric' | 'double precision' | 'text' | 'boolean' | 'jsonb'
   readonly says: string
   /**
-   * It is known once the event in this column has happened. At an instant before, it is null, or
-   * `meanwhile`.
+   * The column that holds the event at which this value becomes known. Before that event, the value
+   * is `meanwhile`, or null by default.
    */
   readonly since?: string
   readonly meanwhile?: string
 }
 
-/** A table. One without an `event` column is of the whole run. */
+/** A table. A table without an `event` column describes the whole run. */
 export interface RunTable {
   readonly name: string
   readonly says: string
   readonly columns: readonly RunColumn[]
 }
 
-type Row = readonly [name: string, type: RunColumn['type'], says: string]
+type ColumnSpec = readonly [name: string, type: RunColumn['type'], says: string]
 
-const plain = (rows: readonly Row[]): RunColumn[] =>
+const defineColumns = (rows: readonly ColumnSpec[]): RunColumn[] =>
   rows.map(([name, type, says]) => ({ name, type, says }))
-const since = (event: string, rows: readonly Row[]): RunColumn[] =>
-  plain(rows).map((column) => ({ ...column, since: event }))
+const defineLateColumns = (event: string, rows: readonly ColumnSpec[]): RunColumn[] =>
+  defineColumns(rows).map((column) => ({ ...column, since: event }))
 
-/** The tables. All times are virtual ms; `event` is the row of the trace. */
+/** The tables of a run. Times are in virtual milliseconds, and `event` is a trace row. */
 export const runTables: readonly RunTable[] = [
   {
     name: 'events',
-    says: 'Every row of the trace.',
-    columns: plain([
-      ['event', 'integer', 'its number, from 1'],
-      ['at_ms', 'numeric', 'when'],
+    says: 'Every event in the trace.',
+    columns: defineColumns([
+      ['event', 'integer', 'The event number, starting at 1'],
+      ['at_ms', 'numeric', 'The time of the event'],
       ['kind', 'text', 'send, receive, deliver, execute, crash, log, …'],
-      ['instance', 'text', 'who: order, server#2, broker'],
-      ['service', 'text', 'the service that is an instance of'],
-      ['peer', 'text', 'whom; null for nobody'],
-      ['name', 'text', 'method, topic, SQL, path in state'],
-      ['line', 'integer', "line in the service's file, where known"],
-      ['parent', 'integer', 'the event that woke this code'],
-      ['request', 'integer', 'the event of the request it is work for'],
-      ['value', 'double precision', 'rows, attempt, µs of work, the call an answer belongs to'],
-      ['payload', 'jsonb', 'what it carries'],
+      ['instance', 'text', 'The instance, such as order, server#2, or broker'],
+      ['service', 'text', 'The service of the instance'],
+      ['peer', 'text', 'The other participant, or null'],
+      ['name', 'text', 'The method, topic, SQL statement, or state path'],
+      ['line', 'integer', 'The source line in the service, if known'],
+      ['parent', 'integer', 'The event that caused this one'],
+      ['request', 'integer', 'The event that started the request'],
+      [
+        'value',
+        'double precision',
+        'The row count, attempt, CPU time in µs, or call event of a response',
+      ],
+      ['payload', 'jsonb', 'The data of the event'],
     ]),
   },
   {
     name: 'messages',
-    says: 'Whatever was sent from one to another: calls and their answers, events and deliveries.',
+    says: 'Every call, response, published message, and delivery.',
     columns: [
-      ...plain([
-        ['event', 'integer', 'where it left'],
-        ['sent_ms', 'numeric', 'when'],
+      ...defineColumns([
+        ['event', 'integer', 'The event that sent the message'],
+        ['sent_ms', 'numeric', 'The send time'],
         ['kind', 'text', 'call, reply, error, publish, delivery'],
-        ['name', 'text', 'method, topic or queue'],
-        ['sender', 'text', 'instance, load or broker'],
-        ['receiver', 'text', 'the same'],
-        ['service', 'text', 'the service it went to'],
-        ['request', 'integer', 'the event of the request it belongs to'],
-        ['payload', 'jsonb', 'what it carries'],
+        ['name', 'text', 'The method, topic, or queue'],
+        ['sender', 'text', 'The sending instance, load, or broker'],
+        ['receiver', 'text', 'The receiving instance, load, or broker'],
+        ['service', 'text', 'The receiving service'],
+        ['request', 'integer', 'The event that started the request'],
+        ['payload', 'jsonb', 'The message body'],
       ]),
       {
         name: 'end_event',
         type: 'integer',
-        says: 'where it arrived or was lost',
+        says: 'The event at which the message arrived or was lost',
         since: 'end_event',
       },
-      ...since('end_event', [
-        ['received_ms', 'numeric', 'when it arrived; null if it did not'],
-        ['lost', 'boolean', 'it was lost on its way'],
+      ...defineLateColumns('end_event', [
+        ['received_ms', 'numeric', 'The arrival time, or null if the message did not arrive'],
+        ['lost', 'boolean', 'Whether the message was lost'],
       ]),
     ],
   },
   {
     name: 'calls',
-    says: "One row a call, the load's requests included.",
+    says: 'Every call, including the requests of loads.',
     columns: [
-      ...plain([
-        ['event', 'integer', 'the call'],
-        ['sent_ms', 'numeric', 'when'],
-        ['caller', 'text', 'instance or load'],
-        ['callee', 'text', 'the instance that was chosen'],
-        ['service', 'text', 'its service'],
-        ['method', 'text', 'what was called'],
-        ['payload', 'jsonb', 'with what'],
-        ['request', 'integer', 'the event of the request it is part of'],
-        ['is_request', 'boolean', 'the load made it'],
+      ...defineColumns([
+        ['event', 'integer', 'The event that sent the call'],
+        ['sent_ms', 'numeric', 'The send time'],
+        ['caller', 'text', 'The calling instance or load'],
+        ['callee', 'text', 'The instance that the call was routed to'],
+        ['service', 'text', 'The service of the callee'],
+        ['method', 'text', 'The called method'],
+        ['payload', 'jsonb', 'The argument'],
+        ['request', 'integer', 'The event that started the request'],
+        ['is_request', 'boolean', 'Whether a load made the call'],
       ]),
-      { name: 'end_event', type: 'integer', says: 'its end', since: 'end_event' },
+      {
+        name: 'end_event',
+        type: 'integer',
+        says: 'The event that completed the call',
+        since: 'end_event',
+      },
       {
         name: 'outcome',
         type: 'text',
@@ -100,82 +109,95 @@ export const runTables: readonly RunTable[] = [
         since: 'end_event',
         meanwhile: "'pending'",
       },
-      ...since('end_event', [
-        ['end_ms', 'numeric', 'when'],
-        ['latency_ms', 'numeric', 'from call to end'],
-        ['result', 'jsonb', 'what it answered'],
-        ['error', 'text', 'why it failed'],
+      ...defineLateColumns('end_event', [
+        ['end_ms', 'numeric', 'The completion time'],
+        ['latency_ms', 'numeric', 'The time from sending to completion'],
+        ['result', 'jsonb', 'The return value'],
+        ['error', 'text', 'The reason for the failure'],
       ]),
     ],
   },
   {
     name: 'spans',
-    says: 'Stretches of work as the Trace pane draws them.',
+    says: 'The spans that the Trace pane shows.',
     columns: [
-      ...plain([
-        ['event', 'integer', 'where it began'],
-        ['from_ms', 'numeric', 'when'],
+      ...defineColumns([
+        ['event', 'integer', 'The event that started the span'],
+        ['from_ms', 'numeric', 'The start time'],
         [
           'kind',
           'text',
           'call, handler, delivery, queued, stored, publish, statement, sleep, work',
         ],
-        ['name', 'text', 'method, topic, SQL'],
-        ['instance', 'text', 'where'],
-        ['service', 'text', 'its service'],
-        ['above', 'integer', 'the event at which the span around it began'],
-        ['request', 'integer', 'the event of the request it is work for'],
+        ['name', 'text', 'The method, topic, or SQL statement'],
+        ['instance', 'text', 'The instance that did the work'],
+        ['service', 'text', 'The service of the instance'],
+        ['above', 'integer', 'The event that started the parent span'],
+        ['request', 'integer', 'The event that started the request'],
       ]),
-      { name: 'end_event', type: 'integer', says: 'where it ended', since: 'end_event' },
-      ...since('end_event', [
-        ['to_ms', 'numeric', 'when'],
-        ['duration_ms', 'numeric', 'from its beginning to its end'],
-        ['failed', 'boolean', 'it ended in an error, or died with its instance'],
+      {
+        name: 'end_event',
+        type: 'integer',
+        says: 'The event that ended the span',
+        since: 'end_event',
+      },
+      ...defineLateColumns('end_event', [
+        ['to_ms', 'numeric', 'The end time'],
+        ['duration_ms', 'numeric', 'The time from start to end'],
+        ['failed', 'boolean', 'Whether the span ended with an error or a crash'],
       ]),
     ],
   },
   {
     name: 'checks',
-    says: 'What the checks said of the whole run.',
-    columns: plain([
+    says: 'The check results for the whole run.',
+    columns: defineColumns([
       ['name', 'text', ''],
       ['kind', 'text', 'always, eventually, sometimes'],
-      ['held', 'boolean', 'of a sometimes: it was seen'],
-      ['event', 'integer', 'its witness'],
-      ['because', 'text', 'in words'],
-      ['witnesses', 'integer', 'how many'],
-      ['judged', 'boolean', 'false: nothing can be said, and because tells why'],
+      [
+        'held',
+        'boolean',
+        'Whether the check passed; for a sometimes check, whether it was observed',
+      ],
+      ['event', 'integer', 'The witness event'],
+      ['because', 'text', 'The explanation of the result'],
+      ['witnesses', 'integer', 'The number of witnesses'],
+      [
+        'judged',
+        'boolean',
+        'False if the check was not evaluated; the because column gives the reason',
+      ],
     ]),
   },
   {
     name: 'metrics',
-    says: 'Totals of every metric over the whole run; latencies in ms.',
-    columns: plain([
+    says: 'The totals of every metric for the whole run. Latencies are in ms.',
+    columns: defineColumns([
       ['name', 'text', 'order.placeOrder, clients.placeOrder, …'],
-      ['count', 'integer', 'samples'],
-      ['rate', 'double precision', 'per virtual second'],
+      ['count', 'integer', 'The number of samples'],
+      ['rate', 'double precision', 'The rate per virtual second'],
       ['mean', 'double precision', ''],
       ['p50', 'double precision', ''],
       ['p95', 'double precision', ''],
       ['p99', 'double precision', ''],
       ['p999', 'double precision', ''],
       ['max', 'double precision', ''],
-      ['value', 'double precision', 'last value, of a gauge'],
+      ['value', 'double precision', 'The last value of a gauge'],
     ]),
   },
 ]
 
-/** Tables of the whole run: at an instant they are what they are at the end. */
+/** The tables that always show the final result, regardless of the selected point in time. */
 export const wholeRunTables: readonly string[] = ['checks', 'metrics']
 
-/** A name as it must be written in SQL: in quotes where it is a reserved word. */
+/** Quotes an SQL identifier if it is a reserved word or contains special characters. */
 export function sqlName(name: string): string {
   return /^[a-z_][a-z0-9_]*$/.test(name) && !reserved.has(name)
     ? name
     : `"${name.replaceAll('"', '""')}"`
 }
 
-/** Reserved words of PostgreSQL that one might take for a service or a table. */
+/** The PostgreSQL reserved words that could plausibly be the name of a service or table. */
 const reserved = new Set(
   `all analyse analyze and any array as asc both case cast check collate column constraint create
   default desc distinct do else end except false fetch for foreign from grant group having in
