@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { run } from '../../tests/engine/harness.ts'
-import { ambient } from '../runtime/load-module.ts'
+import { runTestSimulation } from '../../tests/engine/harness.ts'
+import { ambientServiceNames } from '../runtime/load-module.ts'
 import { labBuilders } from '../runtime/sdk/lab-builders.ts'
 import { listSdkNames } from './manifest.ts'
 
 test('the simulation creates every name that a service can use', async () => {
-  const names = [...listSdkNames({ scope: 'service' }), ...ambient]
+  const names = [...listSdkNames({ scope: 'service' }), ...ambientServiceNames]
   let missing = names
-  await run({
+  await runTestSimulation({
     services: {
       shop: (sdk) => {
         missing = names.filter((name) => Reflect.get(sdk, name) === undefined)

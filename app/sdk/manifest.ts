@@ -114,7 +114,7 @@ export function listSdkNames(filter: Partial<ServiceEntry> | LabEntry): readonly
  * The types that `orrery.d.ts` exports. TypeScript cannot enumerate the types of a module, so
  * `sdk-exports.test.ts` checks this list.
  */
-export const sdkTypeNames: readonly string[] = [
+export const sdkTypeExports: readonly string[] = [
   'Plain',
   'CheckTest',
   'SqlQuery',

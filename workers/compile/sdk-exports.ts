@@ -1,11 +1,11 @@
 /** The exports of `orrery.d.ts`, grouped by the files that can import them. */
-import { listSdkNames, sdkTypeNames } from '../../app/sdk/manifest.ts'
+import { listSdkNames, sdkTypeExports } from '../../app/sdk/manifest.ts'
 
 /** The values that service files can import. */
-export const serviceWords: ReadonlySet<string> = new Set(listSdkNames({ scope: 'service' }))
+export const serviceSdkExports: ReadonlySet<string> = new Set(listSdkNames({ scope: 'service' }))
 
 /** The values that `lab.ts`, `checks.ts`, and `exercises.ts` can import. */
-export const labWords: ReadonlySet<string> = new Set(listSdkNames({ scope: 'lab' }))
+export const labSdkExports: ReadonlySet<string> = new Set(listSdkNames({ scope: 'lab' }))
 
 /** The types in `orrery.d.ts`. Importing one without the `type` keyword is allowed. */
-export const sdkTypes: ReadonlySet<string> = new Set(sdkTypeNames)
+export const sdkTypeNames: ReadonlySet<string> = new Set(sdkTypeExports)

@@ -3,10 +3,10 @@ import type { FaultKind } from '../../sdk/fault-kinds.ts'
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { msToUs } from '../instances/timers.ts'
 import type { DeliveryReorderer } from './reordering.ts'
-import type { FaultRun } from './schedule-faults.ts'
+import type { FaultContext } from './schedule-faults.ts'
 
 /** The fault state of a finished run. */
-export interface EndedRun extends FaultRun {
+export interface FinishedFaultContext extends FaultContext {
   readonly endUs: number
   readonly orders: DeliveryReorderer | null
 }
@@ -16,7 +16,10 @@ export interface EndedRun extends FaultRun {
  * Each fault is recorded when it acts, because its target may be gone by the end of the run.
  * Callers identify faults by value, so a fault is not listed if an equal one was triggered.
  */
-export function idleFaults(sim: EndedRun, faults: readonly Fault[]): Fault[] {
+export function findUntriggeredFaults(
+  sim: FinishedFaultContext,
+  faults: readonly Fault[],
+): Fault[] {
   if (faults.length === 0) return []
   const kinds = new Set(faults.map(({ kind }) => kind))
   const triggered = [...kinds].flatMap((kind) => listTriggeredFaults(sim, kind, faults))
@@ -25,7 +28,11 @@ export function idleFaults(sim: EndedRun, faults: readonly Fault[]): Fault[] {
 }
 
 /** Returns a list that includes every triggered fault of one kind. */
-function listTriggeredFaults(sim: EndedRun, kind: FaultKind, faults: readonly Fault[]): object[] {
+function listTriggeredFaults(
+  sim: FinishedFaultContext,
+  kind: FaultKind,
+  faults: readonly Fault[],
+): object[] {
   switch (kind) {
     case 'crash':
     case 'restart':
@@ -50,7 +57,7 @@ function listTriggeredFaults(sim: EndedRun, kind: FaultKind, faults: readonly Fa
 }
 
 /** A partition also isolates instances that start after it begins. */
-function isOngoingPartition({ endUs, network }: EndedRun, fault: Fault): boolean {
+function isOngoingPartition({ endUs, network }: FinishedFaultContext, fault: Fault): boolean {
   if (fault.kind !== 'partition') return false
   return msToUs(fault.fromMs) <= endUs && endUs < msToUs(fault.untilMs) && network.separates(fault)
 }

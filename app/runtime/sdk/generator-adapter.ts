@@ -24,7 +24,9 @@ const toAsyncHandler = (run: Coroutine) => async (payload: unknown, request: unk
 }
 
 /** Creates the `$$` coroutine variants of SDK functions from their `$` variants. */
-export function promisedWords(bindings: Readonly<Record<string, unknown>>): CoroutineBindings {
+export function createCoroutineAdapters(
+  bindings: Readonly<Record<string, unknown>>,
+): CoroutineBindings {
   const { $handle, $call, $sleep, $work } = bindings as Record<string, SdkFunction>
   const $$handle: SdkFunction = (line, method, run, options) =>
     $handle!(line, method, toAsyncHandler(run as Coroutine), options)

@@ -1,0 +1,23 @@
+/** The full-text search method. */
+import { z } from 'zod'
+import { labIdSchema, uncheckedSchema, variantIdSchema } from '../protocol/schemas.ts'
+import type { SearchHitLocation } from '../search/lab-documents.ts'
+import type { SearchHit } from '../search/search-index.ts'
+
+export const searchMethods = {
+  find: {
+    params: z.strictObject({
+      query: z.string().max(200),
+      /** The open lab, whose hits rank first. */
+      lab: labIdSchema.nullable(),
+      /** The visible file. Its lines rank above identical lines elsewhere. */
+      shown: z.strictObject({ variant: variantIdSchema, file: z.string().max(200) }).optional(),
+    }),
+    result: z.object({
+      hits: z.array(uncheckedSchema<SearchHit<SearchHitLocation>>('Hit')),
+      /** False while labs are still being indexed after startup. The caller should retry. */
+      isWhole: z.boolean(),
+    }),
+    says: 'Searches lessons, code, cards, glossary terms, and user content. An empty query refreshes the index.',
+  },
+}

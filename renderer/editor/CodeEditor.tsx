@@ -1,0 +1,79 @@
+import { useEffect, useRef, useState } from 'react'
+import { useCommandHandlers } from '../commands/command-registry.ts'
+import { useStore } from '../create-store.ts'
+import { editorPositionStore } from '../store/editor-position.ts'
+import { type CodeViewListener, type DisplayedFile, MonacoCodeView } from './code-view.ts'
+import { type FileRevision, getEditorModel, parseModelUri, switchModelsToLab } from './models.ts'
+import { monaco } from './monaco.ts'
+import { typeProblemStore } from './problems.ts'
+
+/** Edits one file. When `lab` changes, the models of the previous lab are disposed. */
+export function CodeEditor(props: {
+  lab: string
+  shown: DisplayedFile
+  /** All service files of the displayed variant. */
+  siblings: readonly FileRevision[]
+  onEdit: CodeViewListener['onEdit']
+  onFootnote: CodeViewListener['onFootnoteClick']
+}) {
+  const { lab, shown, siblings } = props
+  const element = useRef<HTMLDivElement>(null)
+  const latest = useRef(props)
+  latest.current = props
+  const [view, setView] = useState<MonacoCodeView | null>(null)
+  useEffect(() => {
+    const created = new MonacoCodeView(element.current!, {
+      onEdit: (...edit) => latest.current.onEdit(...edit),
+      onCursorMove: (line, column) => editorPositionStore.set({ line, column }),
+      onFocusChange: (focused) => editorPositionStore.set({ focused }),
+      onFootnoteClick: (line) => latest.current.onFootnote(line),
+    })
+    setView(created)
+    return () => created.dispose()
+  }, [])
+  useEffect(() => {
+    switchModelsToLab(lab)
+    // The view must be updated first. Otherwise, it would treat reloaded text in its model as user
+    // input.
+    view?.show(shown)
+    for (const sibling of siblings) getEditorModel(sibling)
+  }, [view, lab, shown, siblings])
+  useTypeProblems(shown.variant)
+  useRevealRequest(view, shown.file)
+  useCommandHandlers({
+    format: () => view?.format(),
+    'to-note': () => view && props.onFootnote(view.line),
+  })
+  return <div ref={element} className="code-view" />
+}
+
+/** Reveals the line that another pane requested, once its file is displayed. */
+function useRevealRequest(view: MonacoCodeView | null, file: string): void {
+  const wanted = useStore(editorPositionStore, (state) => state.wanted)
+  useEffect(() => {
+    if (view && wanted?.file === file) view.reveal(wanted.line, wanted.focus)
+  }, [view, wanted, file])
+}
+
+/** Publishes the type errors in a variant's files to `typeProblemStore`. */
+function useTypeProblems(variant: string): void {
+  useEffect(() => {
+    const publish = () => {
+      const markers = monaco.editor.getModelMarkers({ owner: 'typescript' })
+      const problems = markers.flatMap((marker) => {
+        const source = parseModelUri(marker.resource)
+        if (source?.variant !== variant || marker.severity !== monaco.MarkerSeverity.Error)
+          return []
+        const { startLineNumber: line, startColumn: column, message } = marker
+        return [{ file: source.file, line, column, message }]
+      })
+      typeProblemStore.set({ problems })
+    }
+    publish()
+    const listener = monaco.editor.onDidChangeMarkers(publish)
+    return () => {
+      listener.dispose()
+      typeProblemStore.set({ problems: [] })
+    }
+  }, [variant])
+}

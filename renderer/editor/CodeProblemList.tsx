@@ -1,0 +1,61 @@
+import { useState } from 'react'
+import { Icon } from '../controls/Icon.tsx'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { revealSourceLocation } from '../store/editor-position.ts'
+import type { LocatedProblem } from './decorations.ts'
+import { typeProblemStore, useRunProblems } from './problems.ts'
+
+const maxVisible = 50
+
+/** Removes the source location from a message, because the list shows it in a separate column. */
+const stripLocation = ({ file, line, message }: LocatedProblem) =>
+  message.replace(`${file}, line ${line}: `, '').replace(/^[a-z0-9-]+\/\w+\.ts: /, '')
+
+/** Lists problems below the code. Only the first is shown until the list is expanded. */
+export function CodeProblemList() {
+  const typeProblems = useStore(typeProblemStore, (state) => state.problems)
+  const runProblems = useRunProblems()
+  const [open, setOpen] = useState(false)
+  const all = [
+    ...runProblems.map((problem) => ({ ...problem, source: 'run' })),
+    ...typeProblems.map((problem) => ({ ...problem, source: 'types' })),
+  ]
+  if (all.length === 0) return null
+  return (
+    <section className="problems" aria-label={t('editor.problems')}>
+      <ul>
+        {all.slice(0, open ? maxVisible : 1).map((problem, index) => (
+          <li
+            key={`${problem.source} ${problem.file} ${problem.line} ${problem.message}`}
+            className="row"
+          >
+            <button type="button" onClick={() => revealSourceLocation(problem, true)}>
+              <Icon
+                name={problem.source === 'run' && !problem.isRemark ? 'cross' : 'warning'}
+                size={13}
+              />
+              <span className="where num">
+                {problem.file} {problem.line}
+              </span>
+              <span className={open ? '' : 'cut'}>{stripLocation(problem)}</span>
+            </button>
+            {index === 0 && all.length > 1 && (
+              <button
+                type="button"
+                className="count"
+                aria-expanded={open}
+                onClick={() => setOpen(!open)}
+              >
+                {open ? t('editor.fold') : t('editor.countProblems', { count: all.length })}
+              </button>
+            )}
+          </li>
+        ))}
+        {open && all.length > maxVisible && (
+          <li className="empty">{t('editor.andMore', { count: all.length - maxVisible })}</li>
+        )}
+      </ul>
+    </section>
+  )
+}

@@ -1,0 +1,207 @@
+import { Autocomplete } from '@base-ui/react/autocomplete'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import {
+  groupHitsByKind,
+  type SearchDocumentKind,
+  type SearchHit,
+  SearchIndex,
+} from '../../app/search/search-index.ts'
+import { getLabTitle } from '../catalogue/chapters.ts'
+import { commandHandlersStore, formatShortcut } from '../commands/command-registry.ts'
+import { Dialog } from '../controls/Dialog.tsx'
+import { useStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
+import { getRpcClient, showError } from '../store/client.ts'
+import { catalogueStore, labStore } from '../store/lab.ts'
+import {
+  getCommandPaletteEntries,
+  getLabPaletteEntries,
+  getLanguagePaletteEntries,
+  type PaletteTarget,
+} from './entries.ts'
+import { openPaletteTarget } from './navigate.ts'
+import './palette.css'
+
+type PaletteHit = SearchHit<PaletteTarget>
+
+/** Searches all content and commands, and navigates to the chosen result. */
+export function CommandPalette({ open, onClose }: { open: boolean; onClose: () => void }) {
+  return (
+    <Dialog open={open} onClose={onClose} title={t('palette.find')} bare className="palette">
+      <Search onDone={onClose} />
+    </Dialog>
+  )
+}
+
+function Search({ onDone }: { onDone: () => void }) {
+  const [query, setQuery] = useState('')
+  const { items, isCurrent } = useSearchResults(query)
+  const choose = ({ place, sentence }: PaletteHit) => {
+    onDone()
+    // The dialog restores the focus first, so that the destination can then take it.
+    requestAnimationFrame(() => void openPaletteTarget(place, sentence).catch(showError))
+  }
+  // If Enter is pressed before the results arrive, the first new result is chosen instead of a
+  // stale one.
+  const isChosen = useRef(false)
+  useEffect(() => {
+    if (!isCurrent || !isChosen.current) return
+    isChosen.current = false
+    if (items[0] !== undefined) choose(items[0])
+  })
+  return (
+    <Autocomplete.Root
+      open
+      inline
+      items={items}
+      filter={null}
+      value={query}
+      onValueChange={setQuery}
+      itemToStringValue={({ title }: PaletteHit) => title}
+      autoHighlight="always"
+      keepHighlight
+    >
+      <Autocomplete.Input
+        className="palette-input"
+        placeholder={t('palette.findInLessonsCode')}
+        aria-label={t('palette.find')}
+        onKeyDown={({ key }) => {
+          if (key === 'Enter' && !isCurrent) isChosen.current = true
+        }}
+      />
+      <Autocomplete.Empty>
+        {items.length === 0 && (
+          <p className="empty">
+            {isCurrent ? t('palette.nothingHasTheseWords') : t('palette.searching')}
+          </p>
+        )}
+      </Autocomplete.Empty>
+      <Autocomplete.List className="palette-list">
+        {(hit: PaletteHit) => (
+          <Autocomplete.Item
+            key={getHitKey(hit)}
+            value={hit}
+            className="menu-item"
+            onClick={() => isChosen.current || choose(hit)}
+          >
+            <HitContent hit={hit} />
+          </Autocomplete.Item>
+        )}
+      </Autocomplete.List>
+    </Autocomplete.Root>
+  )
+}
+
+const getHitKey = ({ kind, lab, title, sentence, place }: PaletteHit) =>
+  JSON.stringify([kind, lab, title, sentence, place])
+
+const getKindLabels = (): Readonly<Record<SearchDocumentKind, string>> => ({
+  lab: t('palette.lab'),
+  action: '',
+  setting: t('palette.setting'),
+  term: t('palette.term'),
+  lesson: t('palette.lesson'),
+  exercise: t('palette.exercise'),
+  card: t('palette.card'),
+  'own note': t('palette.yourNote'),
+  'own code': t('palette.yourCode'),
+  code: t('palette.code'),
+})
+/** For these kinds, the title is the main text. For the others, the matching sentence is. */
+const titledKinds: ReadonlySet<SearchDocumentKind> = new Set([
+  'lab',
+  'action',
+  'setting',
+  'term',
+  'exercise',
+  'card',
+])
+
+function HitContent({ hit }: { hit: PaletteHit }) {
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  const { kind, lab, title, place } = hit
+  const sentence = <HighlightedSentence hit={hit} />
+  const isNamed = titledKinds.has(kind)
+  const from = lab === null || kind === 'lab' ? '' : getLabTitle(catalogue, lab)
+  const where = isNamed ? from : [from, title].filter(Boolean).join(' · ')
+  return (
+    <>
+      {isNamed && <b className="cut">{title}</b>}
+      <span className={`sentence cut ${kind.endsWith('code') ? 'mono' : ''}`}>{sentence}</span>
+      <span className="grow" />
+      {place.kind === 'action' && <kbd>{formatShortcut(place.action)}</kbd>}
+      <span className="where cut">{where}</span>
+      <span className="group">{getKindLabels()[kind]}</span>
+    </>
+  )
+}
+
+function HighlightedSentence({ hit: { sentence, marks } }: { hit: PaletteHit }) {
+  let from = 0
+  const pieces = marks.flatMap(([begin, end]) => {
+    const piece = [
+      sentence.slice(from, begin),
+      <mark key={begin}>{sentence.slice(begin, end)}</mark>,
+    ]
+    from = end
+    return piece
+  })
+  return [...pieces, sentence.slice(from)]
+}
+
+/** Returns the results. Local and remote results update together when the main process responds. */
+function useSearchResults(query: string): { items: readonly PaletteHit[]; isCurrent: boolean } {
+  const { finder, all } = useLocalEntries()
+  const [found, setFound] = useState<{ query: string; items: readonly PaletteHit[] }>()
+  useEffect(() => {
+    let isActive = true
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const { id, variant, file } = labStore.get()
+    const request = { query, lab: id, shown: { variant, file } }
+    const search = () =>
+      getRpcClient()
+        .find(request)
+        .then(({ hits, isWhole }) => {
+          if (!isActive) return
+          const items = groupHitsByKind([...finder.find(query), ...hits])
+          // An empty result is final only after all labs have been indexed.
+          if (isWhole || items.length > 0) setFound({ query, items })
+          if (!isWhole) timer = setTimeout(search, pollMs)
+        }, showError)
+    void search()
+    return () => {
+      isActive = false
+      clearTimeout(timer)
+    }
+  }, [query, finder])
+  if (query.trim() === '') return { items: all, isCurrent: true }
+  return { items: found?.items ?? none, isCurrent: found?.query === query }
+}
+
+const none: readonly PaletteHit[] = []
+/** The polling interval while the main process is still indexing labs. */
+const pollMs = 400
+
+/** Returns a search index of local commands, and the list to show for an empty query. */
+function useLocalEntries(): { finder: SearchIndex<PaletteTarget>; all: readonly PaletteHit[] } {
+  const contents = useStore(labStore, (state) => state.contents)
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  const handlers = useStore(commandHandlersStore, (state) => state.doers)
+  return useMemo(() => {
+    const entries = [
+      ...getCommandPaletteEntries((id) => handlers.has(id)),
+      ...getLanguagePaletteEntries(),
+      ...(contents ? getLabPaletteEntries(contents) : []),
+    ]
+    const finder = new SearchIndex<PaletteTarget>()
+    finder.setDocuments('window', entries)
+    const labs = (catalogue?.labs ?? []).map(({ id, title, summary }) => {
+      const place = { kind: 'lab', lab: id } as const
+      return { kind: 'lab', lab: id, title, text: summary, place } as const
+    })
+    const all = [...entries, ...labs].map(({ text: sentence, ...entry }) => {
+      return { ...entry, sentence, marks: [], isExact: true }
+    })
+    return { finder, all }
+  }, [contents, catalogue, handlers])
+}

@@ -1,0 +1,83 @@
+import { formatReplayVerdict } from '../../app/replay/verdict.ts'
+import { formatCount } from '../../app/trace/text/format-value.ts'
+import { Button, IconButton } from '../controls/Button.tsx'
+import { Icon } from '../controls/Icon.tsx'
+import { useStore } from '../create-store.ts'
+import { formatShortFingerprint } from '../current-run/format-fingerprint.ts'
+import { runStore } from '../current-run/run-store.ts'
+import { t } from '../i18n/translate.ts'
+import { DivergenceView } from './DivergenceView.tsx'
+import { type ReplayStatus, replayStore } from './replay-store.ts'
+import './replay.css'
+
+/** Shows the status of a replay below the time bar. */
+export function ReplayStatusBar() {
+  const { replaying, sides } = useStore(replayStore, (state) => state)
+  if (replaying === null) return null
+  const { verdict, source, labChanged, reason } = replaying
+  const isDone = verdict !== null && typeof verdict !== 'string'
+  const divergence = isDone && verdict.kind === 'diverged' ? verdict : null
+  return (
+    <div className="replay-line">
+      <span role="status" className={divergence || typeof verdict === 'string' ? 'failed' : ''}>
+        <VerdictIcon verdict={verdict} />
+        {typeof verdict === 'string'
+          ? t('replay.notReplayed', { verdict })
+          : verdict === null
+            ? formatPendingStatus(replaying)
+            : formatReplayVerdict(verdict, formatCount)}
+      </span>
+      <span
+        className="dim cut"
+        title={t('replay.fingerprint', { source, fingerprint: replaying.fingerprint })}
+      >
+        {source} · <span className="num">{formatShortFingerprint(replaying.fingerprint)}</span>
+      </span>
+      {reason && (
+        <span className="cut" title={reason}>
+          {reason}
+        </span>
+      )}
+      {labChanged && (
+        <span className="cut" title={t('replay.itsServicesOrLab')}>
+          {t('replay.madeWithAnotherVersion')}
+        </span>
+      )}
+      <span className="grow" />
+      {divergence && (
+        <>
+          <Button weight="quiet" onClick={() => replayStore.set({ sides: true })}>
+            {t('replay.bothSides')}
+          </Button>
+          <Button weight="quiet" icon="jump" onClick={() => runStore.seek(divergence.event)}>
+            {t('replay.toEvent', { event: formatCount(divergence.event) })}
+          </Button>
+        </>
+      )}
+      <IconButton
+        icon="cross"
+        size={12}
+        label={t('replay.putTheReplayAway')}
+        onClick={() => replayStore.set({ replaying: null, sides: false })}
+      />
+      {divergence && sides && (
+        <DivergenceView
+          replaying={replaying}
+          parted={divergence}
+          onClose={() => replayStore.set({ sides: false })}
+        />
+      )}
+    </div>
+  )
+}
+
+function formatPendingStatus({ isViewOnly, expected }: ReplayStatus): string {
+  if (!isViewOnly) return t('replay.replaying')
+  return expected === null ? t('consent.noRecording') : t('consent.recording')
+}
+
+function VerdictIcon({ verdict }: { verdict: ReplayStatus['verdict'] }) {
+  if (verdict === null) return null
+  const isSame = typeof verdict !== 'string' && verdict.kind === 'identical'
+  return <Icon name={isSame ? 'check' : 'warning'} size={13} />
+}

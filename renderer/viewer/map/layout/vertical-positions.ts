@@ -1,0 +1,150 @@
+/** Assigns vertical positions that keep lines as straight as the order of each column allows. */
+import type { LayoutBandHeights, LayoutSlotBox, PlacedLayoutLayer } from './boxes.ts'
+import { mapDimensionsPx } from './constants.ts'
+import type { ColumnSlot } from './crossing-reduction.ts'
+
+/** Returns the gap below an item, which is larger if a line connects it to the next item. */
+export function getGapBelowSlot(items: readonly ColumnSlot[], i: number): number {
+  const [item, next] = [items[i], items[i + 1]]
+  if (item === undefined || next === undefined) return 0
+  const isJoined =
+    item.beside.some(({ to }) => to === next) || next.beside.some(({ to }) => to === item)
+  return isJoined ? mapDimensionsPx.beside : mapDimensionsPx.above
+}
+
+/** Returns the y coordinate at which lines attach to a box. */
+export const getEdgePortY = ({ y, h, lead }: LayoutSlotBox): number => y + lead + (h - lead) / 2
+
+type Boxes = ReadonlyMap<ColumnSlot, LayoutSlotBox>
+
+/** Sets the y coordinate of every box. */
+export function assignVerticalPositions(
+  layers: readonly PlacedLayoutLayer[],
+  boxes: Boxes,
+  bands: LayoutBandHeights,
+): void {
+  const tops = [
+    mapDimensionsPx.pad,
+    mapDimensionsPx.pad + bands.heights[0] + bands.between,
+  ] as const
+  const neighbors = findNeighbors(boxes)
+  for (const layer of layers) stackCentered(layer, boxes, tops, bands)
+  for (let sweep = 0; sweep < 8; sweep++) {
+    for (const layer of sweep % 2 === 1 ? [...layers].reverse() : layers) {
+      pullTowardNeighbors(layer, boxes, neighbors, tops, bands)
+    }
+  }
+  for (const layer of layers) straighten(layer, boxes, neighbors, tops, bands)
+  // The contents of each band are centered vertically.
+  for (const band of [0, 1] as const) {
+    const bandBoxes = [...boxes.values()].filter((box) => box.band === band)
+    if (bandBoxes.length === 0) continue
+    const top = Math.min(...bandBoxes.map(({ y }) => y))
+    const bottom = Math.max(...bandBoxes.map(({ y, h }) => y + h))
+    const shift = tops[band] + bands.heights[band] / 2 - (top + bottom) / 2
+    for (const box of bandBoxes) box.y += shift
+  }
+}
+
+/** Maps each item to the connected items in the same band. */
+function findNeighbors(boxes: Boxes): ReadonlyMap<ColumnSlot, readonly ColumnSlot[]> {
+  const neighbors = new Map([...boxes.keys()].map((item): [ColumnSlot, ColumnSlot[]] => [item, []]))
+  for (const item of boxes.keys()) {
+    for (const { to } of item.next) {
+      if (boxes.get(item)!.band !== boxes.get(to)!.band) continue
+      neighbors.get(item)!.push(to)
+      neighbors.get(to)!.push(item)
+    }
+  }
+  return neighbors
+}
+
+type Neighbors = ReadonlyMap<ColumnSlot, readonly ColumnSlot[]>
+type Tops = readonly [number, number]
+
+/** Stacks a column's items and centers them in the band. */
+function stackCentered(
+  { items, band }: PlacedLayoutLayer,
+  boxes: Boxes,
+  tops: Tops,
+  { heights }: LayoutBandHeights,
+): void {
+  const total = items.reduce(
+    (sum, item, i) => sum + boxes.get(item)!.h + getGapBelowSlot(items, i),
+    0,
+  )
+  const rest = Math.max(0, heights[band] - total)
+  const spread = items.length > 1 ? Math.min(26, rest / (items.length + 1)) : 0
+  let y = tops[band] + (heights[band] - total - spread * (items.length - 1)) / 2
+  items.forEach((item, i) => {
+    const box = boxes.get(item)!
+    box.y = y
+    y += box.h + getGapBelowSlot(items, i) + spread
+  })
+}
+
+/** Moves items toward their neighbors' positions. Items that would overlap move as a group. */
+function pullTowardNeighbors(
+  layer: PlacedLayoutLayer,
+  boxes: Boxes,
+  neighbors: Neighbors,
+  tops: Tops,
+  { heights }: LayoutBandHeights,
+): void {
+  const { items, band } = layer
+  const groups: { at: number; weight: number }[] = []
+  const offsets: number[] = []
+  let offset = 0
+  items.forEach((item, i) => {
+    const box = boxes.get(item)!
+    offsets.push(offset)
+    groups.push({ at: getPreferredY(box, neighbors.get(item)!, boxes) - offset, weight: 1 })
+    offset += box.h + getGapBelowSlot(items, i)
+    while (groups.length > 1 && groups.at(-2)!.at > groups.at(-1)!.at) {
+      const last = groups.pop()!
+      const before = groups.at(-1)!
+      const weight = before.weight + last.weight
+      before.at = (before.at * before.weight + last.at * last.weight) / weight
+      before.weight = weight
+    }
+  })
+  const lowest = tops[band] + heights[band] - offset
+  const starts = groups.flatMap(({ at, weight }) =>
+    Array.from({ length: weight }, () => Math.max(tops[band], Math.min(lowest, at))),
+  )
+  items.forEach((item, i) => {
+    boxes.get(item)!.y = starts[i]! + offsets[i]!
+  })
+}
+
+function getPreferredY(box: LayoutSlotBox, neighbors: readonly ColumnSlot[], boxes: Boxes): number {
+  if (neighbors.length === 0) return box.y
+  const middle =
+    neighbors.reduce((sum, item) => sum + getEdgePortY(boxes.get(item)!), 0) / neighbors.length
+  return middle - box.lead - (box.h - box.lead) / 2
+}
+
+/** Straightens nearly straight lines where there is room to move. */
+function straighten(
+  layer: PlacedLayoutLayer,
+  boxes: Boxes,
+  neighbors: Neighbors,
+  tops: Tops,
+  { heights }: LayoutBandHeights,
+): void {
+  const { items, band } = layer
+  items.forEach((item, i) => {
+    const box = boxes.get(item)!
+    const above = items[i - 1] && boxes.get(items[i - 1]!)
+    const below = items[i + 1] && boxes.get(items[i + 1]!)
+    const low = above ? above.y + above.h + getGapBelowSlot(items, i - 1) : tops[band]
+    const bottom = below ? below.y - getGapBelowSlot(items, i) : tops[band] + heights[band]
+    const shiftY = neighbors
+      .get(item)!
+      .map((other) => getEdgePortY(boxes.get(other)!) - getEdgePortY(box))
+      .filter((distance) => Math.abs(distance) < 16)
+      .sort((a, b) => Math.abs(a) - Math.abs(b))[0]
+    if (shiftY !== undefined && box.y + shiftY >= low && box.y + shiftY <= bottom - box.h)
+      box.y += shiftY
+  })
+}

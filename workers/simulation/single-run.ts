@@ -1,0 +1,218 @@
+/**
+ * Executes a single observed run: it records the trace in shared memory and reports progress and
+ * the result.
+ */
+
+import type { RecorderOptions } from '../../app/engine/recording/recorder-types.ts'
+import type { Simulation } from '../../app/engine/simulation.ts'
+import { defaultLimits, type RunLimits } from '../../app/protocol/limits.ts'
+import type {
+  RunActivity,
+  RunDoneReport,
+  RunProblem,
+  RunProgress,
+  RunResult,
+  RunSpec,
+} from '../../app/protocol/run.ts'
+import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
+import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
+import type { TableDefinition } from '../../app/trace/format.ts'
+import { isProblem } from './compile-lab.ts'
+import type { SimulationThreadMessage } from './messages.ts'
+import { createTraceHash, type SimulationRunner } from './simulation-runner.ts'
+
+/** The number of float64 fields in the header that is shared with the process. */
+const headerFieldCount = 8
+/** The interval between progress reports. */
+const progressMs = 100
+/** The minimum interval between metric reports, which is sufficient for charts. */
+const seriesMs = 400
+/**
+ * The interval grows by this much per data point, because a run with thousands of machines has half
+ * a million points.
+ */
+const pointMs = 0.2
+
+type PostMessage = (message: SimulationThreadMessage) => void
+
+/** Executes a run and reports it. Every failure produces a result that describes it. */
+export async function executeSingleRun(
+  runner: SimulationRunner,
+  run: number,
+  spec: RunSpec,
+  post: PostMessage,
+): Promise<void> {
+  const startMs = performance.now()
+  reportRunPhase(post, run, 'booting')
+  // The rehearsal has its own recording, because services can already hang when it starts them.
+  const loading = (doing?: RunActivity) => reportRunPhase(post, run, 'loading', { doing })
+  const prepared = await runner.prepare(spec, createSharedRecording(spec, run, post), loading)
+  if (isProblem(prepared))
+    return post(createDoneMessage(run, buildStartFailureReport(spec, prepared, startMs)))
+  const recording = createSharedRecording(spec, run, post)
+  const ready = await runner.begin(prepared, recording)
+  if (isProblem(ready))
+    return post(createDoneMessage(run, buildStartFailureReport(spec, ready, startMs)))
+  const { session, changes } = ready
+  const { recorder, metrics: runMetrics } = session.sim
+  // A request belongs to the row that is written after it has been executed.
+  const stopRecording = runner.pool.record(prepared.databases, spec.seed, () => recorder.count + 1)
+  reportRunPhase(post, run, 'running', { sim: session.sim })
+  let reportedAt = startMs
+  let seriesAt = Number.NEGATIVE_INFINITY
+  await runner.advance(session, () => {
+    const now = performance.now()
+    if (now - reportedAt < progressMs) return
+    reportedAt = now
+    const withSeries = now - seriesAt >= Math.max(seriesMs, runMetrics.points * pointMs)
+    if (withSeries) seriesAt = now
+    reportRunPhase(post, run, 'running', { sim: session.sim, withSeries })
+  })
+  if (runner.stopping) session.sim.end({ code: 'stopped', message: 'The run was stopped.' })
+  const checking = (doing: RunActivity) =>
+    reportRunPhase(post, run, 'checking', { sim: session.sim, doing })
+  checking({ what: 'the query that reads the final tables' })
+  const databases = stopRecording()
+  const { outcome, tables: finalTables } = await runner.finish(
+    prepared,
+    ready,
+    spec.exercise,
+    checking,
+  )
+  const fingerprint = session.sim.recorder.fingerprint()
+  const result = buildRunResult(spec, outcome, fingerprint, session.knobs, finalTables, startMs)
+  const { checks, metrics, virtualMs } = result
+  const archivedDatabases = databases.map((database) => {
+    const names = database.services.flatMap((service) => Object.keys(finalTables[service] ?? {}))
+    return { ...database, tables: names }
+  })
+  post({ type: 'seal', run, databases: archivedDatabases, result: { checks, metrics, virtualMs } })
+  const shapes = prepared.databases.flatMap(
+    (database): readonly TableDefinition[] => database.state.shapes,
+  )
+  const messages = session.sim.messageLog?.bytes() ?? new Uint8Array(0)
+  const replayData = { faults: session.faults, messages, batches: recorder.batches }
+  post(createDoneMessage(run, { result, series: outcome.series, shapes, changes, ...replayData }))
+}
+
+/** The optional details of a progress report. */
+interface ProgressDetails {
+  readonly sim?: Simulation
+  /** Whether to include the metrics so far. */
+  readonly withSeries?: boolean
+  /** The current activity, for phases that have no events. */
+  readonly doing?: RunActivity | undefined
+}
+
+/** Reports the progress of a run. */
+export function reportRunPhase(
+  post: PostMessage,
+  run: number,
+  phase: RunProgress['phase'],
+  { sim, withSeries = false, doing }: ProgressDetails = {},
+): void {
+  const virtualMs = sim === undefined ? 0 : sim.now / 1000
+  const endMs = sim === undefined ? 0 : sim.endUs / 1000
+  const events = sim?.recorder.count ?? 0
+  const series = sim !== undefined && withSeries ? { series: sim.metrics.series() } : {}
+  const details = doing === undefined ? series : { ...series, doing }
+  const progress = { type: 'progress', run, phase, virtualMs, endMs, events, ...details } as const
+  post({ type: 'report', report: progress })
+}
+
+/**
+ * Returns the trace size limits. Checks depend on them, so single runs and sweeps both use this
+ * function.
+ */
+export function getTraceLimits(limits: RunLimits): Omit<RecorderOptions, 'hash'> {
+  const { traceRows, payloadBytes, checkedRows, checkedBytes } = limits
+  return {
+    rows: Math.max(traceRows, checkedRows),
+    payloadBytes: Math.max(payloadBytes, checkedBytes),
+    shown: { rows: traceRows, payloadBytes },
+  }
+}
+
+/** Creates the shared-memory recording of a single-threaded run and announces it to the process. */
+export function createSharedRecording(
+  spec: RunSpec,
+  run: number,
+  post: PostMessage,
+): TraceRecordingSetup {
+  const header = new SharedArrayBuffer(headerFieldCount * 8)
+  post({ type: 'begin', run, header })
+  return {
+    options: { ...getTraceLimits({ ...defaultLimits, ...spec.limits }), hash: createTraceHash() },
+    ports: {
+      allocate: (kind, size) => {
+        const bytes = new SharedArrayBuffer(size)
+        post({ type: 'chunk', kind, bytes })
+        return bytes
+      },
+      named: (name) => post({ type: 'name', name }),
+      joined: (lane) => post({ type: 'lane', lane: { ...lane } }),
+    },
+    header: new Float64Array(header),
+    history: spec.history === true,
+  }
+}
+
+type RunCompletion = Omit<RunDoneReport, 'type' | 'run'>
+
+function createDoneMessage(run: number, completion: RunCompletion): SimulationThreadMessage {
+  return { type: 'report', report: { type: 'done', run, ...completion } }
+}
+
+/** Builds the result of a run whose checks have been evaluated. */
+export function buildRunResult(
+  spec: RunSpec,
+  outcome: FinishedRunOutcome,
+  fingerprint: string,
+  knobs: RunResult['knobs'],
+  tables: RunResult['tables'],
+  startMs: number,
+): RunResult {
+  const { events, virtualMs, checks, metrics, truncated, error, uncaught } = outcome
+  return {
+    lab: spec.lab.id,
+    variant: spec.variant,
+    scenario: spec.scenario,
+    seed: spec.seed,
+    host: spec.host ?? 'simulation',
+    knobs,
+    fingerprint,
+    virtualMs,
+    wallMs: Math.round((performance.now() - startMs) * 10) / 10,
+    events,
+    truncated,
+    checks,
+    metrics,
+    tables,
+    error,
+    uncaught,
+    idleFaults: outcome.idleFaults,
+    remarks: outcome.remarks,
+  }
+}
+
+/** Builds the report of a run that failed to start. */
+export function buildStartFailureReport(
+  spec: RunSpec,
+  error: RunProblem,
+  startMs: number,
+): RunCompletion {
+  const emptyOutcome: FinishedRunOutcome = {
+    events: 0,
+    virtualMs: 0,
+    checks: [],
+    metrics: {},
+    series: [],
+    truncated: false,
+    error,
+    uncaught: [],
+    idleFaults: [],
+    remarks: [],
+  }
+  const result = buildRunResult(spec, emptyOutcome, '', spec.knobs, {}, startMs)
+  return { result, series: [], shapes: [], changes: [] }
+}
