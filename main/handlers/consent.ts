@@ -10,7 +10,7 @@ import { extractLabCode } from '../consent/sources.ts'
 import type { LabRepository } from '../labs/lab-repository.ts'
 import { type LabService, userVariantId } from '../labs/lab-service.ts'
 
-/** Aligning two files takes memory in proportion to the product of their line counts. */
+/** Aligning two files can take time in proportion to the product of their line counts. */
 const maxAlignedLinePairs = 4_000_000
 
 export function createConsentHandlers(

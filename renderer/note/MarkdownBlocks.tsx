@@ -3,9 +3,14 @@ import type { MarkdownInline } from '../../app/note/inline-types.ts'
 import type { MarkdownBlock, ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import type { LiveMarkdownBlock } from '../../app/note/run-context.ts'
+import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { WithTooltip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'
-import { MermaidDiagram } from './Diagram.tsx'
+
+/** Diagrams load separately, because their layout library would add 50 kB to the first bundle. */
+export const LazyDiagram = createLazyComponent(
+  async () => (await import('./Diagram.tsx')).MermaidDiagram,
+)
 
 /** The lab-specific data and renderers that lesson text needs. */
 export interface LessonContext {
@@ -90,7 +95,7 @@ function renderBlock(block: MarkdownBlock, world: LessonContext): ReactNode {
       )
     case 'code':
       return block.language === 'mermaid' ? (
-        <MermaidDiagram source={block.text} />
+        <LazyDiagram source={block.text} />
       ) : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: long lines must be scrollable by keyboard
         <pre tabIndex={0}>
