@@ -35,80 +35,88 @@ interface ActionContext extends FaultContext {
 /** Handles an event. Returns true if service code may have run. */
 export type ActionHandler = (sim: ActionContext, event: ScheduledEvent) => boolean
 
+type ActionName = keyof typeof ActionCode
+
+const handlersByName: Readonly<Record<ActionName, ActionHandler>> = {
+  boot: onInstanceBoot,
+  arrival: onLoadArrival,
+  receive: onRequestReceived,
+  begin: onQueuedCallStart,
+  dispatch: onEarlyCallDispatch,
+  settle: onResponseReceived,
+  timeout: onCallTimeout,
+  wake: onSleepFinished,
+  fire: onTimerFired,
+  worked: onCpuWorkFinished,
+  accept: (sim, event) => {
+    sim.messaging.accept(event)
+    return false
+  },
+  confirm: (sim, event) => sim.messaging.confirm(event),
+  publishTimeout: (sim, event) => sim.messaging.timedOut(event),
+  deliver: (sim, event) => sim.messaging.deliveries.arrive(event),
+  acknowledge: (sim, event) => {
+    const { core } = sim.messaging
+    const delivery = event.subject as MessageDelivery
+    const thrown = event.value as PlainError | null
+    if (thrown === null) core.acknowledge(delivery)
+    else core.reject(delivery, thrown.message, thrown.name === 'Nack')
+    return false
+  },
+  takeUp: (sim, event) => sim.messaging.deliveries.arrive(event),
+  forget: (sim, event) => {
+    sim.messaging.core.deleteExpiredRecords(
+      event.subject as TopicLog,
+      event.value as number,
+      sim.now,
+    )
+    return false
+  },
+  expire: (sim, event) => {
+    sim.messaging.core.expire(event.subject as MessageDelivery)
+    return false
+  },
+  retry: (sim, event) => {
+    sim.messaging.core.retry(event.subject as MessageDelivery)
+    return false
+  },
+  closeSession: (sim, event) => {
+    sim.messaging.connections.close(event.subject as BrokerConnection | null)
+    return false
+  },
+  crash: onCrash,
+  restart: onRestart,
+  start: onStartFault,
+  stop: onStopFault,
+  launched: onReplicaLaunched,
+  leave: onDrainFinished,
+  obeyed: onPlatformResponse,
+  cut: onFaultIntervalBoundary,
+  heal: onFaultIntervalBoundary,
+  pause: onFaultIntervalBoundary,
+  unpause: onFaultIntervalBoundary,
+  slow: onFaultIntervalBoundary,
+  unslow: onFaultIntervalBoundary,
+  silence: onPartitionTimeout,
+  lapse: onMessageLost,
+  giveUp: (sim, event) => {
+    sim.messaging.connections.disconnect(event.subject as BrokerConnection, event.span)
+    return false
+  },
+  unconfirmed: (sim, event) => sim.messaging.failed(event, event.value as CallFailure),
+  connect: (sim, event) => sim.messaging.connections.connect(event),
+  patience: (sim, event) => {
+    sim.orders!.releaseOnTimeout(event)
+    return false
+  },
+  statement: (sim, event) => sim.databases!.onStatement(event),
+  finished: (sim, event) => sim.databases!.onFinished(event),
+  answer: (sim, event) => sim.databases!.onAnswer(event),
+  gone: (sim, event) => sim.databases!.onGone(event),
+}
+
 /** The handlers, indexed by action code. */
 export const actionHandlers: ActionHandler[] = []
-actionHandlers[ActionCode.boot] = onInstanceBoot
-actionHandlers[ActionCode.arrival] = onLoadArrival
-actionHandlers[ActionCode.receive] = onRequestReceived
-actionHandlers[ActionCode.begin] = onQueuedCallStart
-actionHandlers[ActionCode.dispatch] = onEarlyCallDispatch
-actionHandlers[ActionCode.settle] = onResponseReceived
-actionHandlers[ActionCode.timeout] = onCallTimeout
-actionHandlers[ActionCode.wake] = onSleepFinished
-actionHandlers[ActionCode.fire] = onTimerFired
-actionHandlers[ActionCode.worked] = onCpuWorkFinished
-actionHandlers[ActionCode.accept] = (sim, event) => {
-  sim.messaging.accept(event)
-  return false
+for (const name of Object.keys(ActionCode) as ActionName[]) {
+  actionHandlers[ActionCode[name]] = handlersByName[name]
 }
-actionHandlers[ActionCode.confirm] = (sim, event) => sim.messaging.confirm(event)
-actionHandlers[ActionCode.publishTimeout] = (sim, event) => sim.messaging.timedOut(event)
-actionHandlers[ActionCode.deliver] = (sim, event) => sim.messaging.deliveries.arrive(event)
-actionHandlers[ActionCode.acknowledge] = (sim, event) => {
-  const { core } = sim.messaging
-  const delivery = event.subject as MessageDelivery
-  const thrown = event.value as PlainError | null
-  if (thrown === null) core.acknowledge(delivery)
-  else core.reject(delivery, thrown.message, thrown.name === 'Nack')
-  return false
-}
-actionHandlers[ActionCode.takeUp] = (sim, event) => sim.messaging.deliveries.arrive(event)
-actionHandlers[ActionCode.forget] = (sim, event) => {
-  sim.messaging.core.deleteExpiredRecords(event.subject as TopicLog, event.value as number, sim.now)
-  return false
-}
-actionHandlers[ActionCode.expire] = (sim, event) => {
-  sim.messaging.core.expire(event.subject as MessageDelivery)
-  return false
-}
-actionHandlers[ActionCode.retry] = (sim, event) => {
-  sim.messaging.core.retry(event.subject as MessageDelivery)
-  return false
-}
-actionHandlers[ActionCode.closeSession] = (sim, event) => {
-  sim.messaging.connections.close(event.subject as BrokerConnection | null)
-  return false
-}
-actionHandlers[ActionCode.crash] = onCrash
-actionHandlers[ActionCode.restart] = onRestart
-actionHandlers[ActionCode.start] = onStartFault
-actionHandlers[ActionCode.stop] = onStopFault
-actionHandlers[ActionCode.launched] = onReplicaLaunched
-actionHandlers[ActionCode.leave] = onDrainFinished
-actionHandlers[ActionCode.obeyed] = onPlatformResponse
-for (const code of [
-  ActionCode.cut,
-  ActionCode.heal,
-  ActionCode.pause,
-  ActionCode.unpause,
-  ActionCode.slow,
-  ActionCode.unslow,
-])
-  actionHandlers[code] = onFaultIntervalBoundary
-actionHandlers[ActionCode.silence] = onPartitionTimeout
-actionHandlers[ActionCode.lapse] = onMessageLost
-actionHandlers[ActionCode.giveUp] = (sim, event) => {
-  sim.messaging.connections.disconnect(event.subject as BrokerConnection, event.span)
-  return false
-}
-actionHandlers[ActionCode.unconfirmed] = (sim, event) =>
-  sim.messaging.failed(event, event.value as CallFailure)
-actionHandlers[ActionCode.connect] = (sim, event) => sim.messaging.connections.connect(event)
-actionHandlers[ActionCode.patience] = (sim, event) => {
-  sim.orders!.releaseOnTimeout(event)
-  return false
-}
-actionHandlers[ActionCode.statement] = (sim, event) => sim.databases!.onStatement(event)
-actionHandlers[ActionCode.finished] = (sim, event) => sim.databases!.onFinished(event)
-actionHandlers[ActionCode.answer] = (sim, event) => sim.databases!.onAnswer(event)
-actionHandlers[ActionCode.gone] = (sim, event) => sim.databases!.onGone(event)

@@ -5,19 +5,14 @@ import {
   guardNames,
   lineTrackedFunctionNames,
 } from '../protocol/compiled-module.ts'
+import { listSdkNames } from '../sdk/manifest.ts'
 
 /** The names that are available to every service without an import. */
 export const ambientServiceNames: readonly string[] = [
   ...lineTrackedFunctionNames.map((name) => `$${name}`),
   ...coroutineFunctionNames.map((name) => `$$${name}`),
   ...guardNames,
-  'setTimeout',
-  'setInterval',
-  'setImmediate',
-  'clearTimeout',
-  'clearInterval',
-  'clearImmediate',
-  'console',
+  ...listSdkNames({ scope: 'global' }),
 ]
 
 /** A service module as a function, and the names of the SDK bindings to pass to it. */

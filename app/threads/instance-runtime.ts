@@ -242,7 +242,12 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
 
   #boot(): void {
     const { module, evaluate, knobs } = this.#options
-    const sdk = createThreadSdk(this, this.instance, knobs, this.processor.enqueue)
+    const sdk: Record<string, unknown> = createThreadSdk(
+      this,
+      this.instance,
+      knobs,
+      this.processor.enqueue,
+    )
     const names = [...module.imports.map((entry) => entry.as), ...ambientServiceNames]
     const sdkNames = [...module.imports.map((entry) => entry.name), ...ambientServiceNames]
     const ready = () => {

@@ -33,11 +33,11 @@ import {
   checkHandleArguments,
   type HandleSettings,
 } from '../runtime/sdk/validate-rpc-arguments.ts'
+import type { CoroutineBindings, GroupBindings, SdkGroup } from '../sdk/manifest.ts'
 import type { InstanceContext } from './instance-context.ts'
 import { coordinatorMessageKinds } from './messages.ts'
 import type { ThreadCpuWorker } from './processor.ts'
 
-type SdkFunctions = Record<string, unknown>
 type Task = (payload: unknown, metadata: unknown) => unknown
 
 /** Returns all SDK functions for one incarnation of an instance. */
@@ -46,7 +46,7 @@ export function createThreadSdk(
   instance: ServiceInstance,
   knobs: Readonly<Record<string, unknown>>,
   work: ThreadCpuWorker['enqueue'],
-): SdkFunctions {
+): GroupBindings<SdkGroup> & CoroutineBindings {
   const callSdk = createCallSdk(context, instance)
   const timeSdk = createSleepAndWorkBindings(context, instance, work)
   return {
@@ -97,7 +97,7 @@ function sendRequest(
   return promise
 }
 
-function createCallSdk(context: InstanceContext, instance: ServiceInstance): SdkFunctions {
+function createCallSdk(context: InstanceContext, instance: ServiceInstance): GroupBindings<'rpc'> {
   const $call = (
     line: number,
     target: string,

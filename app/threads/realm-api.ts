@@ -8,7 +8,7 @@ import { nativePromiseThen, setActiveSimulation } from '../runtime/globals/insta
 import { LabError } from '../runtime/lab-definition.ts'
 import type { RunInputs } from '../runtime/run-inputs.ts'
 import { RunSession } from '../runtime/run-session.ts'
-import type { Fault } from '../sdk/orrery.d.ts'
+import { selectFaultKinds } from '../sdk/fault-kinds.ts'
 import type { TraceLane } from '../trace/format.ts'
 import { allocateControlFlags, type ControlFlagMemory, ControlFlags } from './control-flags.ts'
 import {
@@ -44,18 +44,21 @@ export interface ThreadsRun {
   readonly endMs: number
 }
 
-const supportedFaults: ReadonlySet<string> = new Set<Fault['kind']>([
-  'crash',
-  'restart',
-  'start',
-  'stop',
-  'pause',
-  'slow',
-  'partition',
-  'drop',
-  'duplicate',
-  'delay',
-])
+/** The kinds of fault that do not depend on a repeatable order of events. */
+const supportedFaultKinds = selectFaultKinds({
+  crash: true,
+  restart: true,
+  start: true,
+  stop: true,
+  pause: true,
+  slow: true,
+  partition: true,
+  drop: true,
+  duplicate: true,
+  delay: true,
+  deliver: false,
+  overtake: false,
+})
 
 /**
  * Creates a run on real threads. Throws a {@link LabError} if the lab needs a simulation-only
@@ -99,7 +102,7 @@ export function createThreadsRun(parts: RunInputs, options: ThreadsRunOptions): 
 function assertSupported(id: string, { faults, services }: SimulationConfig): void {
   const file = `${id}/lab.ts`
   for (const { kind } of faults) {
-    if (supportedFaults.has(kind)) continue
+    if (supportedFaultKinds.includes(kind)) continue
     const reason = `The '${kind}' fault requires a deterministic event order and is not supported on real threads`
     throw new LabError(file, `${reason}. Run the lab in the simulation instead.`)
   }

@@ -5,6 +5,7 @@ import type {
   SweepResult,
   SweepSkipReason,
 } from '../../app/protocol/sweep.ts'
+import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { t } from '../i18n/translate.ts'
 
 /** A `select` in a message cannot have hyphens in its keys. */
@@ -60,8 +61,8 @@ export function SweepCoverageReport({ mode, result }: { mode: SweepMode; result:
   )
 }
 
-function listKinds(kinds: readonly string[]): string {
-  return kinds.map((kind) => t('search.coverageKind', { kind })).join(', ')
+function listKinds(kinds: readonly Fault['kind'][]): string {
+  return kinds.map((kind) => t(`faultKinds.${kind}`)).join(', ')
 }
 
 function describeTried(coverage: SweepCoverage): string[] {

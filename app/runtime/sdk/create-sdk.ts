@@ -10,6 +10,7 @@ import { scheduleCpuWork, scheduleSleep } from '../../engine/instances/timers.ts
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { guardNames } from '../../protocol/compiled-module.ts'
+import { type GroupBindings, listSdkNames, type SdkGroup } from '../../sdk/manifest.ts'
 import { createDatabaseBindings } from './database.ts'
 import { createDeferredPromise, latestResolvers } from './deferred.ts'
 import { CallError, DatabaseError, Nack } from './errors.ts'
@@ -27,46 +28,34 @@ import { checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 type SdkBindings = Record<string, unknown>
 
-type BindingFactory = (
+type BindingFactory<Bindings = SdkBindings> = (
   sim: Simulation,
   instance: ServiceInstance,
   knobs: Record<string, unknown>,
-) => SdkBindings
+) => Bindings
 
 const errors = { CallError, DatabaseError, Nack }
-const timers = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [
-  `set${kind}`,
-  `clear${kind}`,
-])
-/**
- * The groups of SDK names that are created together, and their factories. A factory also creates
- * the `$` variants.
- */
-const groups: readonly (readonly [words: readonly string[], make: BindingFactory])[] = [
+/** The factory for each group of the manifest. A factory also creates the `$` variants. */
+const factories: { readonly [Group in SdkGroup]: BindingFactory<GroupBindings<Group>> } = {
+  errors: () => errors,
+  rpc: createRpcBindings,
+  messaging: (sim, instance) =>
+    createMessagingBindings(sim, instance, createLocalBrokerClient(sim, instance)),
+  platform: (sim, instance) =>
+    createPlatformBindings(sim, instance, createLocalPlatformClient(sim, instance)),
+  time: (sim, instance) => createSleepAndWorkBindings(sim, instance, scheduleCpuWork),
+  timers: createTimerBindings,
+  tracing: createTraceContextBindings,
+  log: createLogBindings,
+  metric: createMetricBindings,
+  console: createConsoleBindings,
+  database: createDatabaseBindings,
+  identity: createInstanceInfoBindings,
+}
+/** The names that are created together, and their factories. */
+const groups: readonly (readonly [names: readonly string[], create: BindingFactory])[] = [
   [guardNames, createInstanceGuards],
-  [['CallError', 'DatabaseError', 'Nack'], () => errors],
-  [['call', 'handle'], createRpcBindings],
-  [
-    ['publish', 'enqueue', 'subscribe', 'consume', 'exchange', 'queue', 'bind', 'unbind'],
-    (sim, instance) =>
-      createMessagingBindings(sim, instance, createLocalBrokerClient(sim, instance)),
-  ],
-  [
-    ['platform'],
-    (sim, instance) =>
-      createPlatformBindings(sim, instance, createLocalPlatformClient(sim, instance)),
-  ],
-  [
-    ['sleep', 'work'],
-    (sim, instance) => createSleepAndWorkBindings(sim, instance, scheduleCpuWork),
-  ],
-  [['every', ...timers], createTimerBindings],
-  [['traceContext', 'resumeTrace'], createTraceContextBindings],
-  [['log'], createLogBindings],
-  [['metric'], createMetricBindings],
-  [['console'], createConsoleBindings],
-  [['db'], createDatabaseBindings],
-  [['self', 'state', 'random', 'knob', 'instances'], createInstanceInfoBindings],
+  ...Object.entries(factories).map(([group, create]) => [listSdkNames({ group }), create] as const),
 ]
 /** Maps each SDK name and its variants to an index in {@link groups}. */
 const groupIndexByName = new Map(
@@ -125,7 +114,7 @@ export function createInstanceInfoBindings(
   sim: Simulation,
   instance: ServiceInstance,
   knobs: Record<string, unknown>,
-): SdkBindings {
+): GroupBindings<'identity'> {
   const { service } = instance
   return {
     self: Object.freeze({
@@ -160,7 +149,7 @@ export function createInstanceInfoBindings(
   }
 }
 
-function createMetricBindings(sim: Simulation, instance: ServiceInstance): SdkBindings {
+function createMetricBindings(sim: Simulation, instance: ServiceInstance): GroupBindings<'metric'> {
   const { metrics } = sim
   return {
     metric: createMetricApi(sim, instance, (kind, name, value) => metrics[kind](name, value)),

@@ -6,6 +6,7 @@ import type { StatementRequest } from '../../postgres/pending-statement.ts'
 import type { SimulatedDatabases } from '../../postgres/simulated-databases.ts'
 import { encodeParams } from '../../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/response-parser.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { describeValue, warnAtCallSite } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
 import { pendingForever } from './source-line.ts'
@@ -24,7 +25,7 @@ const getCrashPointName = (control: StatementRequest['control']) =>
 export function createDatabaseBindings(
   sim: Simulation,
   instance: ServiceInstance,
-): Record<string, unknown> {
+): GroupBindings<'database'> {
   const databases = sim.databases as SimulatedDatabases | null
   const service = instance.service.name
 

@@ -1,6 +1,8 @@
 /** Implements `log`, `console`, and `metric` for services. */
+
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import type { SdkCallSite } from './call-site.ts'
 import { createServiceConsole } from './console.ts'
@@ -15,8 +17,6 @@ import {
   numberRule,
   tryNumber,
 } from './validate-arguments.ts'
-
-type SdkBindings = Record<string, unknown>
 
 /** Creates the function that writes an instance's log lines to the trace. */
 function createLogger(sim: Simulation, instance: ServiceInstance) {
@@ -99,11 +99,17 @@ export function createMetricApi(
   })
 }
 
-export function createLogBindings(sim: Simulation, instance: ServiceInstance): SdkBindings {
+export function createLogBindings(
+  sim: Simulation,
+  instance: ServiceInstance,
+): GroupBindings<'log'> {
   const $log = createLogger(sim, instance)
   return { $log, log: withoutSourceLine($log) }
 }
 
-export const createConsoleBindings = (sim: Simulation, instance: ServiceInstance): SdkBindings => ({
+export const createConsoleBindings = (
+  sim: Simulation,
+  instance: ServiceInstance,
+): GroupBindings<'console'> => ({
   console: createServiceConsole(createLogger(sim, instance), () => sim.now / 1000),
 })

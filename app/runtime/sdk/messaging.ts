@@ -11,6 +11,7 @@ import { msToUs } from '../../engine/instances/timers.ts'
 import { clonePayload, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { describeValue, type SdkCallSite, warnAtCallSite } from './call-site.ts'
 import {
   bindingOptionRules,
@@ -116,7 +117,7 @@ export function createMessagingBindings(
   sim: Simulation,
   instance: ServiceInstance,
   broker: BrokerClient,
-): Record<string, unknown> {
+): GroupBindings<'messaging'> {
   const createSite = (name: string, line: number): SdkCallSite => ({ sim, instance, name, line })
   const createSender =
     (functionName: 'publish' | 'enqueue') =>

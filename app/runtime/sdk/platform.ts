@@ -11,6 +11,7 @@ import {
 import { msToUs } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { CallError } from './errors.ts'
 import { platformStartOptionRules, platformStopOptionRules } from './option-schemas.ts'
 import { pendingForever, withoutSourceLine } from './source-line.ts'
@@ -40,7 +41,7 @@ export function createPlatformBindings(
   sim: Simulation,
   instance: ServiceInstance,
   client: PlatformClient,
-) {
+): GroupBindings<'platform'> {
   const withCrashPoint = (
     operation: string,
     target: string,

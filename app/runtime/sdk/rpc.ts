@@ -13,6 +13,7 @@ import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import { sendRpcRequest } from '../../engine/rpc/send-request.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { CoroutineBindings, GroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import { createDeferredPromise, latestResolvers } from './deferred.ts'
 import { CallError } from './errors.ts'
@@ -115,7 +116,7 @@ export function createCoroutineCall(sim: Simulation): CallFunction {
 export function createRpcBindings(
   sim: Simulation,
   instance: ServiceInstance,
-): Record<string, unknown> {
+): GroupBindings<'rpc'> & Pick<CoroutineBindings, '$$handle'> {
   const $call: CallFunction = (line, target, method, payload, options) => {
     const response = createDeferredPromise()
     sendCall(

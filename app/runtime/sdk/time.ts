@@ -4,6 +4,7 @@ import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Continuation, ServiceInstance } from '../../engine/instances/instance.ts'
 import { scheduleSleep } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { type SdkCallSite, warnAtCallSite } from './call-site.ts'
 import { createDeferredPromise, latestResolvers } from './deferred.ts'
 import { withoutSourceLine } from './source-line.ts'
@@ -86,7 +87,7 @@ export function createSleepAndWorkBindings(
   sim: Simulation,
   instance: ServiceInstance,
   work: StartWait<Resolve>,
-): Record<string, unknown> {
+): GroupBindings<'time'> {
   const createAsyncWait =
     (kind: WaitKind, begin: StartWait<Resolve>) => (line: number, ms: number) => {
       const done = createDeferredPromise()

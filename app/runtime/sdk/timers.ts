@@ -1,7 +1,9 @@
 /** Implements the SDK's `every` function and the Node.js timers. */
+
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { msToUs, type SimulatedTimer, startTimer } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import {
   createArgumentError,
   describeValue,
@@ -100,7 +102,7 @@ function checkCallback(site: SdkCallSite, callback: unknown): void {
 export function createTimerBindings(
   sim: Simulation,
   instance: ServiceInstance,
-): Record<string, unknown> {
+): GroupBindings<'timers'> {
   Timeout.addDispose()
   const handlesById = new Map<string, Timeout>()
   const idsByHandle = new WeakMap<Timeout, number>()

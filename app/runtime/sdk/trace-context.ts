@@ -1,8 +1,10 @@
 /**
  * Implements `traceContext` and `resumeTrace`, which link deferred work to its original request.
  */
+
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import type { GroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import { formatTraceparent, parseTraceparent } from '../../trace/traceparent.ts'
 import { withoutSourceLine } from './source-line.ts'
@@ -18,7 +20,7 @@ const contextRule: ArgumentRule = {
 export function createTraceContextBindings(
   sim: Simulation,
   instance: ServiceInstance,
-): Record<string, unknown> {
+): GroupBindings<'tracing'> {
   const traceContext = () =>
     sim.request === 0
       ? null
