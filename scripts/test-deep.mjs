@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url'
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const vitest = path.join(root, 'node_modules', 'vitest', 'vitest.mjs')
 const labs = process.argv.slice(2)
-const files = ['patterns', 'exercises', 'knobs'].map((name) => `tests/${name}.test.ts`)
+const files = ['patterns', 'exercises', 'knobs'].map((name) => `tests/labs/${name}.test.ts`)
 if (labs.length === 0) files.push('tests/reference-model/reference.test.ts')
 const only = labs.length === 0 ? [] : ['-t', `^(${labs.join('|')})[ :]`]
 // One file after another: each keeps all cores busy.
