@@ -1,7 +1,7 @@
-# Installers: npm run package
+# Configures the installers that `npm run package` builds.
 appId: app.orrery.desktop
 productName: Orrery
-copyright: MIT licence
+copyright: MIT License
 directories:
   output: dist
   buildResources: resources
@@ -11,8 +11,8 @@ files:
   - '!out/.*'
   - '!out/types'
 asar: true
-# Lab processes, their threads and what they import are ordinary files: threads can't be started
-# from an archive everywhere, and without package.json Node takes them for CommonJS.
+# Lab processes, worker threads, and their imports are unpacked, because some platforms cannot start
+# a thread from an archive. Without package.json, Node.js would load these files as CommonJS.
 asarUnpack:
   - package.json
   - out/workers/**
@@ -27,7 +27,7 @@ extraResources:
       - '!**/*.mjs'
 electronFuses:
   runAsNode: false
-  # There are no cookies, and their encryption asks for the keychain.
+  # Orrery uses no cookies, and cookie encryption would prompt the user for keychain access.
   enableCookieEncryption: false
   enableNodeOptionsEnvironmentVariable: false
   enableNodeCliInspectArguments: false
@@ -39,7 +39,7 @@ electronFuses:
 fileAssociations:
   - ext: orrery
     name: Orrery run
-    description: A run of an Orrery lab, to be made again
+    description: Replay of an Orrery lab run
     mimeType: application/x-orrery
     role: Viewer
 linux:

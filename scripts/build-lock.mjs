@@ -1,22 +1,27 @@
-/** Builders take turns: a folder that only one of them can make, holding its maker's pid. */
+/** Serializes builds. The lock is a directory that contains the process ID of its owner. */
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { getErrorCode } from './error-code.mjs'
 
 const retryMs = 50
-/** A builder may die between making the folder and writing its pid: a second is enough for that. */
-const namelessMs = 1_000
+/** A lock that has no process ID for this long belongs to a build that crashed while creating it. */
+const ownerTimeoutMs = 1_000
 
+/** @param {number} pid */
 function isAlive(pid) {
   try {
     process.kill(pid, 0)
     return true
   } catch (error) {
-    return error.code === 'EPERM'
+    return getErrorCode(error) === 'EPERM'
   }
 }
 
-/** The pid in a lock, 0 while its owner has not written it yet. */
-function ownerOf(folder) {
+/**
+ * Returns the process ID of the lock's owner, or 0 if the owner has not written it yet.
+ * @param {string} folder
+ */
+function readOwner(folder) {
   try {
     return Number(readFileSync(path.join(folder, 'pid'), 'utf8')) || 0
   } catch {
@@ -24,44 +29,54 @@ function ownerOf(folder) {
   }
 }
 
-/** Makes the lock; false if somebody else has it. */
-function take(folder) {
+/**
+ * Creates the lock. Returns false if another process holds it.
+ * @param {string} folder
+ */
+function tryLock(folder) {
   try {
     mkdirSync(folder)
   } catch (error) {
-    if (error.code === 'EEXIST') return false
+    if (getErrorCode(error) === 'EEXIST') return false
     throw error
   }
   writeFileSync(path.join(folder, 'pid'), String(process.pid))
   return true
 }
 
-/** Renaming first makes one of several waiters the one that clears a dead builder's lock away. */
-function clearAway(folder, owner) {
+/**
+ * Removes the lock of a crashed build. The rename is atomic, so only one waiting process succeeds.
+ * @param {string} folder
+ * @param {number} owner
+ */
+function removeStaleLock(folder, owner) {
   const stale = `${folder}-${process.pid}-${Date.now()}`
   try {
     renameSync(folder, stale)
-    // Somebody else cleared it away and took a new one in the meantime: that one goes back.
-    if (ownerOf(stale) !== owner) renameSync(stale, folder)
+    // If another process has already replaced the stale lock with its own, restore that lock.
+    if (readOwner(stale) !== owner) renameSync(stale, folder)
     else rmSync(stale, { recursive: true, force: true })
   } catch (error) {
-    if (error.code !== 'ENOENT') throw error
+    if (getErrorCode(error) !== 'ENOENT') throw error
   }
 }
 
-/** Waits for the lock of an output folder and answers what gives it back. */
-export async function lock(out) {
+/**
+ * Waits for the lock on an output folder and returns a function that releases it.
+ * @param {string} out
+ */
+export async function acquireLock(out) {
   const folder = path.join(out, '.lock')
   mkdirSync(out, { recursive: true })
   let waitedMs = 0
-  while (!take(folder)) {
-    const owner = ownerOf(folder)
+  while (!tryLock(folder)) {
+    const owner = readOwner(folder)
     waitedMs = owner === 0 ? waitedMs + retryMs : 0
-    if (owner === 0 ? waitedMs > namelessMs : !isAlive(owner)) clearAway(folder, owner)
+    if (owner === 0 ? waitedMs > ownerTimeoutMs : !isAlive(owner)) removeStaleLock(folder, owner)
     else await new Promise((resolve) => setTimeout(resolve, retryMs))
   }
   const unlock = () => {
-    if (ownerOf(folder) === process.pid) rmSync(folder, { recursive: true, force: true })
+    if (readOwner(folder) === process.pid) rmSync(folder, { recursive: true, force: true })
   }
   process.once('exit', unlock)
   return unlock

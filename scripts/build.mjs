@@ -1,10 +1,10 @@
 /**
- * Builds what runs outside the window: `node scripts/build.mjs [--quiet] [workers|app|all]`.
+ * Builds the workers and the app: `node scripts/build.mjs [--quiet] [workers|app|all]`.
  *
- * Every target is skipped while its sources are what they were; the sources' hash is kept in
- * `out/.stamps.json`. Two builds at once take turns (a lock directory holding the builder's pid),
- * and files are renamed into place, so a process that is starting never reads half a file.
- * Everything is said on stderr: stdout belongs to the command that follows.
+ * A target is skipped if the hash of its sources matches its stamp in `out/.stamps.json`. A lock
+ * serializes concurrent builds. The workers and the Postgres image are renamed into place, so a
+ * starting process never reads a partial file. All output goes to stderr, because stdout belongs to
+ * the command that runs after the build.
  */
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -19,38 +19,57 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { lock } from './build-lock.mjs'
-import { completeLicences } from './licences.mjs'
+import { acquireLock } from './build-lock.mjs'
+import { getErrorCode } from './error-code.mjs'
+import { appendLicences } from './licences.mjs'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out')
 const stampsFile = path.join(out, '.stamps.json')
 const progressAfterMs = 300
 
-// ---- what there is to build ----------------------------------------------------------------
+/**
+ * @typedef {object} Target
+ * @property {'workers' | 'app'} name The command-line argument that selects the target.
+ * @property {string} title The name in progress messages and the key in the stamps file.
+ * @property {() => string} stamp Computes the hash of the target's inputs.
+ * @property {() => boolean} hasOutput
+ * @property {() => Promise<void>} build
+ */
 
-/** Node programs: a process, a thread or a command line, each built into one file of its name. */
+/**
+ * Matches the entry point of a process, a worker thread, or a command-line program.
+ * @param {string} name
+ */
 const isProgram = (name) => /(^cli|\.cli|\.process|\.worker)\.ts$/.test(name)
-/** Classic scripts for a realm of their own, with nothing imported at run time. */
+/**
+ * Matches a classic script that runs in its own VM context and cannot import modules at run time.
+ * @param {string} name
+ */
 const isRealm = (name) => name.endsWith('.entry.ts')
 
-const outName = (file) =>
+/** @param {string} file */
+const getOutputName = (file) =>
   path
     .basename(file, '.ts')
     .replace(/\.entry$/, '')
     .concat('.js')
 
-/** Source files under a folder of the repository, tests left out, in a fixed order. */
-function sourcesIn(folder) {
-  const top = path.join(root, folder)
-  if (!existsSync(top)) return []
-  const found = readdirSync(top, { recursive: true, withFileTypes: true })
+/**
+ * Returns the sorted paths of all files in a repository folder, except for tests.
+ * @param {string} folder
+ */
+function listSources(folder) {
+  const directory = path.join(root, folder)
+  if (!existsSync(directory)) return []
+  const files = readdirSync(directory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && !entry.name.endsWith('.test.ts'))
     .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)))
-  return found.sort()
+  return files.sort()
 }
 
-function hashOf(files) {
+/** @param {readonly string[]} files */
+function hashFiles(files) {
   const hash = createHash('sha256')
   for (const file of files) {
     const bytes = readFileSync(path.join(root, file))
@@ -59,32 +78,37 @@ function hashOf(files) {
   return hash.digest('hex')
 }
 
-const shared = ['scripts/build.mjs', 'scripts/licences.mjs', 'package.json', 'package-lock.json']
-const workersStamp = () => hashOf([...shared, ...sourcesIn('app'), ...sourcesIn('workers')])
+const buildInputs = [
+  'scripts/build.mjs',
+  'scripts/licences.mjs',
+  'package.json',
+  'package-lock.json',
+]
+const hashWorkerInputs = () =>
+  hashFiles([...buildInputs, ...listSources('app'), ...listSources('workers')])
 
-/** The image depends on the Postgres it comes from and on the program that makes it. */
-function imageStamp() {
+/** The image depends on the PGlite version and on the program that creates the image. */
+function hashImageInputs() {
   const pglite = path.join('node_modules', '@electric-sql', 'pglite', 'package.json')
-  return hashOf([pglite, path.join('out', 'workers', 'image.cli.js')])
+  return hashFiles([pglite, path.join('out', 'workers', 'image.cli.js')])
 }
 
-function appStamp() {
+function hashAppInputs() {
   const folders = ['app', 'workers', 'main', 'renderer', 'resources', 'patterns']
-  return hashOf([...shared, 'electron.vite.config.ts', ...folders.flatMap(sourcesIn)])
+  return hashFiles([...buildInputs, 'electron.vite.config.ts', ...folders.flatMap(listSources)])
 }
-
-// ---- building ------------------------------------------------------------------------------
 
 async function buildWorkers() {
   const { build } = await import('vite')
   const temporary = path.join(out, `.workers-${process.pid}`)
+  /** @type {import('vite').InlineConfig} */
   const base = {
     configFile: false,
     root,
     logLevel: 'warn',
     publicDir: false,
     mode: 'production',
-    // The window's too, which is bundled: an installer does not hold it a second time.
+    // The renderer also bundles `marked`, so it is a development dependency and is not installed.
     ssr: { noExternal: ['marked'] },
   }
   const common = {
@@ -93,12 +117,13 @@ async function buildWorkers() {
     minify: false,
     reportCompressedSize: false,
   }
-  const files = sourcesIn('workers')
+  const files = listSources('workers')
   rmSync(temporary, { recursive: true, force: true })
   try {
     for (const file of files.filter((name) => isProgram(path.basename(name)))) {
-      // One file each: `import.meta.url` is then the program's own, wherever it is asked for.
-      const output = { format: 'es', entryFileNames: outName(file), codeSplitting: false }
+      // Each program is a single file, so `import.meta.url` refers to that file in every module.
+      /** @type {import('vite').Rolldown.OutputOptions} */
+      const output = { format: 'es', entryFileNames: getOutputName(file), codeSplitting: false }
       await build({
         ...base,
         build: {
@@ -110,13 +135,14 @@ async function buildWorkers() {
       })
     }
     for (const file of files.filter((name) => isRealm(path.basename(name)))) {
+      /** @type {import('vite').LibraryOptions} */
       const lib = {
         entry: path.join(root, file),
         formats: ['iife'],
         name: 'orreryRealm',
-        fileName: () => outName(file),
+        fileName: () => getOutputName(file),
       }
-      // A module's code expects strict mode, a classic script has to ask for it.
+      // The sources are modules and expect strict mode, which a classic script must enable.
       const rolldownOptions = { output: { banner: "'use strict'" } }
       await build({ ...base, build: { ...common, target: 'es2023', lib, rolldownOptions } })
     }
@@ -126,7 +152,11 @@ async function buildWorkers() {
   }
 }
 
-/** Renames every file of one folder over its namesake in another. */
+/**
+ * Moves every file to another folder and atomically replaces any file with the same name.
+ * @param {string} from
+ * @param {string} to
+ */
 function moveInto(from, to) {
   mkdirSync(to, { recursive: true })
   for (const name of readdirSync(from)) renameSync(path.join(from, name), path.join(to, name))
@@ -146,60 +176,70 @@ async function buildImage() {
 
 async function buildApp() {
   await run([path.join(root, 'node_modules', 'electron-vite', 'bin', 'electron-vite.js'), 'build'])
-  completeLicences(root, path.join(out, 'renderer', 'licences.md'))
+  appendLicences(root, path.join(out, 'renderer', 'licences.md'))
   await run([path.join(out, 'main', 'describe.js')])
 }
 
-/** Runs a Node program; what it prints is shown only when it fails. */
-function run(parameters) {
+/**
+ * Runs a Node.js program. Its output is shown only if it fails.
+ * @param {readonly string[]} args
+ * @returns {Promise<void>}
+ */
+function run(args) {
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, parameters, { cwd: root, stdio: 'pipe' })
-    const said = []
-    child.stdout.on('data', (bytes) => said.push(bytes))
-    child.stderr.on('data', (bytes) => said.push(bytes))
+    const child = spawn(process.execPath, args, { cwd: root, stdio: 'pipe' })
+    /** @type {Buffer[]} */
+    const output = []
+    child.stdout.on('data', (bytes) => output.push(bytes))
+    child.stderr.on('data', (bytes) => output.push(bytes))
     child.on('error', reject)
     child.on('close', (code) => {
       if (code === 0) return resolve()
-      const command = parameters.map((part) => path.relative(root, part) || part).join(' ')
-      reject(new Error(`node ${command} ended with ${code}:\n${Buffer.concat(said)}`))
+      const command = args.map((part) => path.relative(root, part) || part).join(' ')
+      reject(new Error(`node ${command} exited with code ${code}:\n${Buffer.concat(output)}`))
     })
   })
 }
 
-/** In the order they need one another. */
+/**
+ * Each target depends on the targets before it.
+ * @type {readonly Target[]}
+ */
 const targets = [
   {
     name: 'workers',
     title: 'the workers',
-    stamp: workersStamp,
-    made: () => existsSync(path.join(out, 'workers', 'cli.js')),
+    stamp: hashWorkerInputs,
+    hasOutput: () => existsSync(path.join(out, 'workers', 'cli.js')),
     build: buildWorkers,
   },
   {
     name: 'workers',
     title: 'the Postgres image',
-    stamp: imageStamp,
-    made: () => existsSync(path.join(out, 'postgres', 'image.bin')),
+    stamp: hashImageInputs,
+    hasOutput: () => existsSync(path.join(out, 'postgres', 'image.bin')),
     build: buildImage,
   },
   {
     name: 'app',
     title: 'the app',
-    stamp: appStamp,
-    made: () => existsSync(path.join(out, 'main')) && existsSync(path.join(out, 'renderer')),
+    stamp: hashAppInputs,
+    hasOutput: () => existsSync(path.join(out, 'main')) && existsSync(path.join(out, 'renderer')),
     build: buildApp,
   },
 ]
 
-// ---- telling -------------------------------------------------------------------------------
-
-/** One line on stderr once something takes long; on a terminal it is rewritten and wiped. */
-function progress(title) {
+/**
+ * Prints a progress line after a short delay. The returned function cancels the line, or erases it
+ * if stderr is a terminal.
+ * @param {string} title
+ */
+function showProgress(title) {
   const isTerminal = process.stderr.isTTY === true
   let shown = false
   const timer = setTimeout(() => {
     shown = true
-    process.stderr.write(isTerminal ? `building ${title} …` : `building ${title} …\n`)
+    process.stderr.write(isTerminal ? `Building ${title} …` : `Building ${title} …\n`)
   }, progressAfterMs)
   return () => {
     clearTimeout(timer)
@@ -207,6 +247,7 @@ function progress(title) {
   }
 }
 
+/** @returns {Record<string, string | null>} */
 function readStamps() {
   try {
     return JSON.parse(readFileSync(stampsFile, 'utf8'))
@@ -215,51 +256,57 @@ function readStamps() {
   }
 }
 
+/** @param {Record<string, string | null>} stamps */
 function writeStamps(stamps) {
   const temporary = `${stampsFile}-${process.pid}`
   writeFileSync(temporary, `${JSON.stringify(stamps, null, 2)}\n`)
   renameSync(temporary, stampsFile)
 }
 
-/** A stamp of what does not exist yet is that of something stale. */
-function stampOf(target) {
+/**
+ * Returns null if an input does not exist yet, which marks the target as stale.
+ * @param {Target} target
+ */
+function computeStamp(target) {
   try {
     return target.stamp()
   } catch (error) {
-    if (error.code === 'ENOENT') return null
+    if (getErrorCode(error) === 'ENOENT') return null
     throw error
   }
 }
 
+/** @param {Target} target */
 const isFresh = (target) => {
-  const stamp = stampOf(target)
-  return stamp !== null && target.made() && readStamps()[target.title] === stamp
+  const stamp = computeStamp(target)
+  return stamp !== null && target.hasOutput() && readStamps()[target.title] === stamp
 }
 
-async function main(parameters) {
-  const quiet = parameters.includes('--quiet')
-  const [wanted = 'all', ...more] = parameters.filter((word) => word !== '--quiet')
-  if (more.length > 0 || !['workers', 'app', 'all'].includes(wanted)) {
+/** @param {readonly string[]} args */
+async function main(args) {
+  const quiet = args.includes('--quiet')
+  const [requested = 'all', ...extraArgs] = args.filter((arg) => arg !== '--quiet')
+  if (extraArgs.length > 0 || !['workers', 'app', 'all'].includes(requested)) {
     process.stderr.write('Usage: node scripts/build.mjs [--quiet] [workers|app|all]\n')
     return 2
   }
-  // The app's labs are described by the workers.
-  const chosen = targets.filter((target) => wanted !== 'workers' || target.name === wanted)
-  if (chosen.every(isFresh)) return 0
-  unlock = await lock(out)
-  for (const target of chosen) {
+  // The app also needs the workers, because they generate the lab descriptions.
+  const selected = targets.filter((target) => requested !== 'workers' || target.name === requested)
+  if (selected.every(isFresh)) return 0
+  unlock = await acquireLock(out)
+  for (const target of selected) {
     if (isFresh(target)) continue
     const startedMs = Date.now()
-    const done = progress(target.title)
-    // Taken before building: a source edited meanwhile makes the next build run again.
-    const before = stampOf(target)
+    const hideProgress = showProgress(target.title)
+    // The stamp is computed first, so a file that changes during the build triggers another build.
+    const stamp = computeStamp(target)
     try {
       await target.build()
     } finally {
-      done()
+      hideProgress()
     }
-    writeStamps({ ...readStamps(), [target.title]: before ?? stampOf(target) })
-    if (!quiet) process.stderr.write(`built ${target.title} in ${Date.now() - startedMs} ms\n`)
+    writeStamps({ ...readStamps(), [target.title]: stamp ?? computeStamp(target) })
+    if (!quiet) process.stderr.write(`Built ${target.title} in ${Date.now() - startedMs} ms\n`)
   }
   return 0
 }
@@ -268,7 +315,7 @@ let unlock = () => {}
 try {
   process.exitCode = await main(process.argv.slice(2))
 } catch (error) {
-  process.stderr.write(`The build failed: ${error.message ?? error}\n`)
+  process.stderr.write(`The build failed: ${error instanceof Error ? error.message : error}\n`)
   process.exitCode = 1
 } finally {
   unlock()

@@ -1,20 +1,28 @@
-/** The licences of what an installed Orrery holds, beside those the window's build lists itself. */
+/** Completes the list of third-party licenses that the renderer build generates. */
 import { appendFileSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 
-/** Reaches the window as files, which its build has no list of. */
+/**
+ * Fonts are copied as assets, so the renderer build does not list their licenses.
+ * @param {string} name
+ */
 const isFont = (name) => name.startsWith('@fontsource')
 
-/** Appends packages that lie beside the program, and fonts, to the list of the window's build. */
-export function completeLicences(root, list) {
+/**
+ * Appends the licenses of the runtime dependencies and the fonts.
+ * @param {string} root The repository folder.
+ * @param {string} listFile The Markdown file that the renderer build wrote.
+ */
+export function appendLicences(root, listFile) {
+  /** @param {string[]} parts */
   const read = (...parts) => readFileSync(path.join(root, ...parts), 'utf8')
   const { dependencies, devDependencies } = JSON.parse(read('package.json'))
   const names = [...Object.keys(dependencies), ...Object.keys(devDependencies).filter(isFont)]
   for (const name of names) {
     const folder = path.join('node_modules', name)
     const { version, license } = JSON.parse(read(folder, 'package.json'))
-    const file = readdirSync(path.join(root, folder)).find((one) => /^licen[cs]e/i.test(one))
-    if (file === undefined) throw new Error(`${name} comes without its licence`)
-    appendFileSync(list, `\n## ${name} - ${version} (${license})\n\n${read(folder, file)}`)
+    const file = readdirSync(path.join(root, folder)).find((entry) => /^licen[cs]e/i.test(entry))
+    if (file === undefined) throw new Error(`The package ${name} has no license file.`)
+    appendFileSync(listFile, `\n## ${name} - ${version} (${license})\n\n${read(folder, file)}`)
   }
 }

@@ -1,8 +1,7 @@
 /**
- * `npm run package [-- --linux|--mac|--win …]`: what is given to others, into `dist/`: the npm
- * package, this system's installers, and a release page with their checksums. Installers hold
- * Electron's program, which is fetched; without it there is the npm package, and a line that says
- * so.
+ * `npm run package [-- --linux|--mac|--win …]` writes the npm package, the installers for this
+ * system, and a release page with their checksums to `dist/`. Building an installer downloads
+ * Electron. If that fails, the script reports an error and keeps the npm package.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
@@ -14,17 +13,23 @@ const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const dist = path.join(root, 'dist')
 const isWindows = process.platform === 'win32'
 
-const run = (...words) =>
-  spawnSync(words[0], words.slice(1), { cwd: root, stdio: 'inherit', shell: isWindows }).status
+/**
+ * @param {string} command
+ * @param {string[]} args
+ */
+const run = (command, ...args) =>
+  spawnSync(command, args, { cwd: root, stdio: 'inherit', shell: isWindows }).status
 
 mkdirSync(dist, { recursive: true })
-// Packing builds what is stale.
+// `npm pack` runs the `prepare` script, which rebuilds stale output.
 if (run('npm', 'pack', '--pack-destination', 'dist') !== 0) process.exit(1)
-const builder = ['npx', '--yes', 'electron-builder@26.18.1', '--publish', 'never']
-const made = run(...builder, ...process.argv.slice(2)) === 0
+const builderArgs = ['--yes', 'electron-builder@26.18.1', '--publish', 'never']
+const hasInstallers = run('npx', ...builderArgs, ...process.argv.slice(2)) === 0
 
 process.stdout.write(`\ndist/\n${writeRelease(dist)}`)
-if (!made) {
-  process.stderr.write('The installers could not be made: see above. The npm package is there.\n')
+if (!hasInstallers) {
+  process.stderr.write(
+    'Could not build the installers; see the errors above. The npm package is in dist/.\n',
+  )
   process.exitCode = 1
 }

@@ -1,6 +1,6 @@
 /**
- * The release page: what there is to download, for which system, with its checksum.
- * `node scripts/release.mjs [FOLDER]` writes `release.md` and `SHA256SUMS` of all that lies there.
+ * `node scripts/release.mjs [FOLDER]` writes `release.md` and `SHA256SUMS`, which list the
+ * downloads in the folder with their platforms and checksums.
  */
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -9,46 +9,57 @@ import { fileURLToPath } from 'node:url'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 
-/** By how a file's name ends. */
-const kinds = [
-  ['.AppImage', 'Linux, one file that runs: `chmod +x` it first'],
-  ['.tar.gz', 'Linux, a folder to unpack'],
+/**
+ * The platform description for each file extension.
+ * @type {readonly (readonly [extension: string, platform: string])[]}
+ */
+const platforms = [
+  ['.AppImage', 'Linux, single executable (run `chmod +x` on it first)'],
+  ['.tar.gz', 'Linux, archive'],
   ['.dmg', 'macOS'],
   ['.exe', 'Windows'],
-  ['.tgz', 'any system with Node 20.19 or newer: `npm install FILE`, then `npx orrery`'],
+  ['.tgz', 'Any system with Node.js 20.19 or later: run `npm install FILE`, then `npx orrery`'],
 ]
 
-/** What is given to others of a folder: each file's name, kind, size and checksum. */
-function filesIn(folder) {
+/**
+ * Returns the name, platform, size, and checksum of each download in a folder.
+ * @param {string} folder
+ */
+function listDownloads(folder) {
   return readdirSync(folder)
     .sort()
     .flatMap((name) => {
-      const [, use] = kinds.find(([ending]) => name.endsWith(ending)) ?? []
-      if (use === undefined) return []
+      const [, platform] = platforms.find(([extension]) => name.endsWith(extension)) ?? []
+      if (platform === undefined) return []
       const bytes = readFileSync(path.join(folder, name))
       const sum = createHash('sha256').update(bytes).digest('hex')
-      return [{ name, use, sizeMb: Math.max(1, Math.round(bytes.length / 1_000_000)), sum }]
+      return [{ name, platform, sizeMb: Math.max(1, Math.round(bytes.length / 1_000_000)), sum }]
     })
 }
 
-/** Writes both files, and answers the checksums as `sha256sum` reads them. */
+/**
+ * Writes both files and returns the checksums in the format of `sha256sum`.
+ * @param {string} folder
+ */
 export function writeRelease(folder) {
   const { version, description } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'))
-  const files = filesIn(folder)
+  const files = listDownloads(folder)
   const sums = files.map(({ name, sum }) => `${sum}  ${name}\n`).join('')
-  const rows = files.map(({ name, use, sizeMb }) => `| \`${name}\` | ${use} | ${sizeMb} MB |\n`)
+  const rows = files.map(
+    ({ name, platform, sizeMb }) => `| \`${name}\` | ${platform} | ${sizeMb} MB |\n`,
+  )
   const page = `# Orrery ${version}
 
 ${description}
 
-| file | for | size |
+| File | Platform | Size |
 |---|---|---|
 ${rows.join('')}
-It needs no account and no network once it is there. The installers are not signed: your system asks
-whether you trust them.
+After installation, Orrery needs no account or network connection. The installers are not signed, so
+your system asks you to confirm that you trust them.
 
-What you downloaded is whole if \`sha256sum --check --ignore-missing SHA256SUMS\` says so (on macOS
-\`shasum -a 256\`, on Windows \`Get-FileHash\`):
+To verify a download, run \`sha256sum --check --ignore-missing SHA256SUMS\`. On macOS or Windows,
+compare the output of \`shasum -a 256\` or \`Get-FileHash\` with these checksums:
 
 \`\`\`
 ${sums}\`\`\`

@@ -1,6 +1,6 @@
 /**
- * `npm run test:durability [-- CYCLES]`: kills Orrery's writing a thousand times, in the middle of
- * every kind of file a reader has, and reads all of it back. `npm test` does it twenty times.
+ * `npm run test:durability [-- CYCLES]` kills Orrery 1,000 times while it writes every kind of user
+ * data, and then verifies the files. `npm test` runs 20 cycles.
  */
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
@@ -9,9 +9,10 @@ import { fileURLToPath } from 'node:url'
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const vitest = path.join(root, 'node_modules', 'vitest', 'vitest.mjs')
 const env = { ...process.env, ORRERY_KILLS: process.argv[2] ?? '1000' }
-const parameters = [vitest, 'run', 'tests/integration/durability.test.ts']
-process.exitCode = spawnSync(process.execPath, parameters, {
-  cwd: root,
-  stdio: 'inherit',
-  env,
-}).status
+const args = [vitest, 'run', 'tests/integration/durability.test.ts']
+process.exitCode =
+  spawnSync(process.execPath, args, {
+    cwd: root,
+    stdio: 'inherit',
+    env,
+  }).status ?? 1

@@ -1,7 +1,7 @@
 /**
- * `npm test`: lint, types, build, unit tests and, where there are any, tests in a browser. Every
- * step runs, whatever an earlier one said. The last line is `N passed, N failed`: lint, types and
- * build count as one test each.
+ * `npm test` runs the static checks, the build, the Vitest tests, and the browser tests. A failed
+ * step does not stop later steps, except that the browser tests need a successful build. The last
+ * line is `N passed, N failed`, where each static check and each build counts as one test.
  */
 import { spawn } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -9,83 +9,118 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
+/**
+ * @typedef {{ passed: number, failed: number }} Counts
+ * @typedef {import('vitest/reporters').JsonTestResults} VitestReport
+ * @typedef {import('@playwright/test/reporter').JSONReport} PlaywrightReport
+ */
+
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
-const bin = (...parts) => path.join(root, 'node_modules', ...parts)
+/** @param {string[]} parts */
+const resolveModule = (...parts) => path.join(root, 'node_modules', ...parts)
 const reports = mkdtempSync(path.join(tmpdir(), 'orrery-test-'))
 const total = { passed: 0, failed: 0 }
-const broken = []
+/** @type {string[]} */
+const failedSteps = []
 
-/** Runs a Node program with its output shown as it comes; answers its exit code. */
-function node(parameters, environment = {}) {
+/**
+ * Runs a Node.js program, streams its output, and returns its exit code.
+ * @param {readonly string[]} args
+ * @param {Record<string, string>} environment
+ * @returns {Promise<number>}
+ */
+function runNode(args, environment = {}) {
   return new Promise((resolve, reject) => {
     const env = { ...process.env, ...environment }
-    const child = spawn(process.execPath, parameters, { cwd: root, stdio: 'inherit', env })
+    const child = spawn(process.execPath, args, { cwd: root, stdio: 'inherit', env })
     child.on('error', reject)
     child.on('close', (code) => resolve(code ?? 1))
   })
 }
 
-function count(title, passed, failed) {
+/**
+ * @param {string} title
+ * @param {number} passed
+ * @param {number} failed
+ */
+function recordResults(title, passed, failed) {
   total.passed += passed
   total.failed += failed
-  if (failed > 0) broken.push(title)
+  if (failed > 0) failedSteps.push(title)
 }
 
-async function step(title, parameters) {
+/**
+ * Runs a program that counts as one test, and returns whether it succeeded.
+ * @param {string} title
+ * @param {readonly string[]} args
+ */
+async function runStep(title, args) {
   process.stdout.write(`\n── ${title}\n`)
-  const code = await node(parameters)
-  count(title, code === 0 ? 1 : 0, code === 0 ? 0 : 1)
+  const code = await runNode(args)
+  recordResults(title, code === 0 ? 1 : 0, code === 0 ? 0 : 1)
   return code === 0
 }
 
-/** A runner that died before its report counts as one failed test. */
-function readReport(file, exitCode, read) {
+/**
+ * Reads a JSON report. A test runner that fails without reporting a failure counts as one failure.
+ * @template Report
+ * @param {string} file
+ * @param {number} exitCode
+ * @param {(report: Report) => Counts} countTests
+ * @returns {Counts}
+ */
+function readReport(file, exitCode, countTests) {
   if (!existsSync(file)) return { passed: 0, failed: 1 }
-  const counted = read(JSON.parse(readFileSync(file, 'utf8')))
-  return exitCode !== 0 && counted.failed === 0 ? { ...counted, failed: 1 } : counted
+  const counts = countTests(JSON.parse(readFileSync(file, 'utf8')))
+  return exitCode !== 0 && counts.failed === 0 ? { ...counts, failed: 1 } : counts
 }
 
-async function unitTests() {
-  process.stdout.write('\n── unit and whole-program tests\n')
+async function runUnitTests() {
+  process.stdout.write('\n── unit and integration tests\n')
   const file = path.join(reports, 'vitest.json')
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`]
-  const code = await node([bin('vitest', 'vitest.mjs'), 'run', ...reporters])
-  const { passed, failed } = readReport(file, code, (report) => ({
+  const code = await runNode([resolveModule('vitest', 'vitest.mjs'), 'run', ...reporters])
+  const { passed, failed } = readReport(file, code, (/** @type {VitestReport} */ report) => ({
     passed: report.numPassedTests,
-    // A file that can't be loaded has no tests that could fail.
+    // A file that fails to load reports no tests, so it counts as one failure.
     failed:
       report.numFailedTests +
-      report.testResults.filter((it) => it.status === 'failed' && it.assertionResults.length === 0)
-        .length,
+      report.testResults.filter(
+        (result) => result.status === 'failed' && result.assertionResults.length === 0,
+      ).length,
   }))
-  count('tests', passed, failed)
+  recordResults('unit and integration tests', passed, failed)
 }
 
-async function browserTests() {
-  process.stdout.write('\n── tests in a browser\n')
+async function runBrowserTests() {
+  process.stdout.write('\n── browser tests\n')
   const file = path.join(reports, 'playwright.json')
-  const cli = bin('@playwright', 'test', 'cli.js')
+  const cli = resolveModule('@playwright', 'test', 'cli.js')
   const environment = { PLAYWRIGHT_JSON_OUTPUT_NAME: file }
-  const code = await node([cli, 'test', '--reporter=list,json'], environment)
-  const { passed, failed } = readReport(file, code, ({ stats }) => ({
-    passed: stats.expected,
-    // A test that passes only when repeated has failed once.
-    failed: stats.unexpected + stats.flaky,
-  }))
-  count('tests in a browser', passed, failed)
+  const code = await runNode([cli, 'test', '--reporter=list,json'], environment)
+  const { passed, failed } = readReport(
+    file,
+    code,
+    (/** @type {PlaywrightReport} */ { stats }) => ({
+      passed: stats.expected,
+      // A test that passes only on a retry counts as a failure.
+      failed: stats.unexpected + stats.flaky,
+    }),
+  )
+  recordResults('browser tests', passed, failed)
 }
 
 try {
-  await step('lint', [bin('@biomejs', 'biome', 'bin', 'biome'), 'ci', '.'])
-  await step('types', ['scripts/typecheck.mjs'])
-  await step('build of the workers', ['scripts/build.mjs', 'workers'])
-  await unitTests()
+  await runStep('lint', [resolveModule('@biomejs', 'biome', 'resolveModule', 'biome'), 'ci', '.'])
+  await runStep('type check', ['scripts/typecheck.mjs'])
+  await runStep('worker build', ['scripts/build.mjs', 'workers'])
+  await runUnitTests()
   if (existsSync(path.join(root, 'tests', 'e2e'))) {
-    if (await step('build of the app', ['scripts/build.mjs', 'app'])) await browserTests()
+    if (await runStep('app build', ['scripts/build.mjs', 'app'])) await runBrowserTests()
   }
 } finally {
   rmSync(reports, { recursive: true, force: true })
 }
-if (broken.length > 0) process.stdout.write(`\nFailed: ${broken.join(', ')}.\n`)
+if (failedSteps.length > 0) process.stdout.write(`\nFailed: ${failedSteps.join(', ')}.\n`)
 process.stdout.write(`\n${total.passed} passed, ${total.failed} failed\n`)
 process.exitCode = total.failed === 0 ? 0 : 1

@@ -1,6 +1,6 @@
 /**
- * Type-checks every folder by its own rules: `npm run typecheck`. Two at a time; what was found out
- * about files that have not changed is kept in `out/`.
+ * `npm run typecheck` checks every top-level folder that has a `tsconfig.json`, two at a time. The
+ * incremental build information is cached in `out/types`.
  */
 import { spawn } from 'node:child_process'
 import { existsSync, readdirSync } from 'node:fs'
@@ -15,12 +15,16 @@ const folders = readdirSync(root, { withFileTypes: true })
   .map((entry) => entry.name)
   .filter((name) => existsSync(path.join(root, name, 'tsconfig.json')))
 
+/**
+ * @param {string} folder
+ * @returns {Promise<boolean>} Whether the folder has no type errors.
+ */
 function check(folder) {
   return new Promise((resolve, reject) => {
     const project = path.join(folder, 'tsconfig.json')
-    const known = path.join('out', 'types', `${folder}.json`)
-    const kept = ['--incremental', '--tsBuildInfoFile', known]
-    const child = spawn(process.execPath, [compiler, '-p', project, ...kept], {
+    const cacheFile = path.join('out', 'types', `${folder}.json`)
+    const cacheArgs = ['--incremental', '--tsBuildInfoFile', cacheFile]
+    const child = spawn(process.execPath, [compiler, '-p', project, ...cacheArgs], {
       cwd: root,
       stdio: 'inherit',
     })
@@ -29,15 +33,16 @@ function check(folder) {
   })
 }
 
-const waiting = [...folders]
+const queue = [...folders]
+/** @type {string[]} */
 const failed = []
-async function work() {
-  for (let folder = waiting.shift(); folder !== undefined; folder = waiting.shift()) {
+async function drainQueue() {
+  for (let folder = queue.shift(); folder !== undefined; folder = queue.shift()) {
     if (!(await check(folder))) failed.push(folder)
   }
 }
-await Promise.all([work(), work()])
+await Promise.all([drainQueue(), drainQueue()])
 if (failed.length > 0) {
-  process.stderr.write(`Type errors in ${failed.sort().join(', ')}.\n`)
+  process.stderr.write(`Found type errors in ${failed.sort().join(', ')}.\n`)
   process.exitCode = 1
 }

@@ -1,4 +1,4 @@
-# Makes the installers and tries the shell on a real Electron, on each system they are for.
+# Tests the desktop shell on Electron and builds the installers on each supported operating system.
 name: installers
 on:
   workflow_dispatch:
@@ -22,7 +22,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npx install-electron
-      - name: The shell on Electron
+      - name: Test the desktop shell on Electron
         shell: bash
         run: |
           ORRERY_ELECTRON="$(node -p "require('electron')")"
@@ -43,7 +43,7 @@ jobs:
             dist/*.AppImage
             dist/*.dmg
             dist/*.exe
-  # One page for all of them, as a draft that somebody reads before it is given out.
+  # Creates one draft release with all installers, which a maintainer checks before publishing it.
   release:
     if: github.ref_type == 'tag'
     needs: installers

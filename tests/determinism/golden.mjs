@@ -1,7 +1,9 @@
 /**
- * The golden file: what the shipped labs' runs are known by. `--write [lab …]` takes the present
- * runs of these labs (or all) as the right ones; `--ways` (`npm run test:determinism`) makes all of
- * them in every way that must not matter, of which `npm test` makes a few runs each.
+ * Maintains `golden.json`, which contains the expected fingerprints of the shipped labs.
+ *
+ * `--write [lab …]` records the current fingerprints of the given labs, or of all labs.
+ * `--ways` (`npm run test:determinism`) repeats every golden run in each configuration that must
+ * not affect the result. `npm test` covers only a sample of these combinations.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -9,45 +11,51 @@ import { buildProgram, fingerprints } from './program.mjs'
 import { places, ways } from './ways.mjs'
 
 const file = fileURLToPath(new URL('golden.json', import.meta.url))
-const before = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {}
+/** @type {import('./runs.ts').Prints} */
+const expected = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {}
 const [mode, ...labs] = process.argv.slice(2)
-const modes = { '--write': write, '--ways': everyWay }
-if (!(mode in modes)) {
+if (mode !== '--write' && mode !== '--ways') {
   process.stderr.write('Usage: node tests/determinism/golden.mjs --write [lab …] | --ways\n')
   process.exit(2)
 }
 await buildProgram()
-await modes[mode]()
+await (mode === '--write' ? writeGoldenFile() : verifyConfigurations())
 
-async function write() {
-  const isThere = (lab) => existsSync(new URL(`../../patterns/${lab}/lab.ts`, import.meta.url))
-  const unknown = labs.find((lab) => !isThere(lab) && !(lab in before))
+async function writeGoldenFile() {
+  /** @param {string} lab */
+  const labExists = (lab) => existsSync(new URL(`../../patterns/${lab}/lab.ts`, import.meta.url))
+  const unknown = labs.find((lab) => !labExists(lab) && !(lab in expected))
   if (unknown !== undefined) {
-    const known = Object.keys(before).join(', ')
-    process.stderr.write(`There is no lab '${unknown}'; there are ${known}.\n`)
+    const known = Object.keys(expected).join(', ')
+    process.stderr.write(`Unknown lab '${unknown}'. The available labs are: ${known}.\n`)
     process.exit(2)
   }
-  const found = await fingerprints(labs.length === 0 ? {} : { labs: labs.filter(isThere) })
-  const golden = labs.length === 0 ? found : { ...before }
+  const actual = await fingerprints(labs.length === 0 ? {} : { labs: labs.filter(labExists) })
+  const golden = { ...(labs.length === 0 ? actual : expected) }
   for (const lab of labs) {
-    if (lab in found) golden[lab] = found[lab]
+    const entry = actual[lab]
+    if (entry !== undefined) golden[lab] = entry
     else delete golden[lab]
   }
   const sorted = Object.fromEntries(Object.entries(golden).sort(([a], [b]) => (a < b ? -1 : 1)))
   writeFileSync(file, `${JSON.stringify(sorted, null, 2)}\n`)
   const runs = Object.values(sorted).reduce((sum, lab) => sum + Object.keys(lab.runs).length, 0)
-  process.stdout.write(`${runs} runs of ${Object.keys(sorted).length} labs are golden.\n`)
+  process.stdout.write(
+    `The golden file now contains ${runs} runs of ${Object.keys(sorted).length} labs.\n`,
+  )
 }
 
-async function everyWay() {
+async function verifyConfigurations() {
   for (const { name, request, how } of [...ways, ...places]) {
-    const found = await fingerprints(request, how)
-    const all = Object.entries(found).flatMap(([lab, { runs }]) =>
-      Object.entries(runs).map(([key, print]) => ({ lab, key, print })),
+    const actual = await fingerprints(request, how)
+    const results = Object.entries(actual).flatMap(([lab, { runs }]) =>
+      Object.entries(runs).map(([key, fingerprint]) => ({ lab, key, fingerprint })),
     )
-    const wrong = all.filter(({ lab, key, print }) => before[lab]?.runs[key] !== print)
-    process.stdout.write(`${name}: ${all.length} runs, ${wrong.length} differ\n`)
-    for (const { lab, key } of wrong) process.stdout.write(`  ${lab} ${key}\n`)
-    if (wrong.length > 0) process.exitCode = 1
+    const mismatches = results.filter(
+      ({ lab, key, fingerprint }) => expected[lab]?.runs[key] !== fingerprint,
+    )
+    process.stdout.write(`${name}: ${results.length} runs, ${mismatches.length} differ\n`)
+    for (const { lab, key } of mismatches) process.stdout.write(`  ${lab} ${key}\n`)
+    if (mismatches.length > 0) process.exitCode = 1
   }
 }

@@ -1,4 +1,4 @@
-/** Builds and runs the program that makes fingerprints, on any Node with any flags. */
+/** Builds the program that computes fingerprints, and runs it with any Node.js version and flags. */
 import { execFile, execFileSync } from 'node:child_process'
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -7,15 +7,24 @@ import { promisify } from 'node:util'
 import { transformSync } from 'amaro'
 import { build } from 'vite'
 
+/**
+ * @typedef {object} LaunchOptions
+ * @property {string} [node] The Node.js executable. The default is the current one.
+ * @property {readonly string[]} [flags]
+ * @property {Readonly<Record<string, string>>} [env]
+ */
+
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
 const folder = path.join(root, 'out', 'determinism')
 const file = path.join(folder, 'fingerprints.mjs')
 
-/** Builds the workers and the program. */
+/** Builds the workers and the fingerprint program. */
 export async function buildProgram() {
-  const options = { cwd: root, stdio: 'inherit' }
-  execFileSync(process.execPath, ['scripts/build.mjs', '--quiet', 'workers'], options)
-  // Renamed into place: another test run may be starting the program that is there.
+  execFileSync(process.execPath, ['scripts/build.mjs', '--quiet', 'workers'], {
+    cwd: root,
+    stdio: 'inherit',
+  })
+  // The output is renamed into place, because another test may be starting the existing program.
   const temporary = path.join(root, 'out', `.determinism-${process.pid}`)
   await build({
     configFile: false,
@@ -38,28 +47,41 @@ export async function buildProgram() {
   rmSync(temporary, { recursive: true, force: true })
 }
 
-/** Keeps all labs' files without their types, for a Node that cannot strip them. */
-function keepStripped() {
+/** Strips the types from all lab files in advance and returns the path of the resulting file. */
+function writeStrippedSources() {
   const patterns = path.join(root, 'patterns')
-  const names = readdirSync(patterns, { recursive: true }).filter((name) => /\/.*\.ts$/.test(name))
+  const names = readdirSync(patterns, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    /\/.*\.ts$/.test(name),
+  )
   const texts = names.map((name) => readFileSync(path.join(patterns, name), 'utf8'))
   const pairs = texts.map((text) => [text, transformSync(text, { mode: 'strip-only' }).code])
-  const kept = path.join(folder, 'stripped.json')
-  writeFileSync(`${kept}-${process.pid}`, JSON.stringify(pairs))
-  renameSync(`${kept}-${process.pid}`, kept)
-  return kept
+  const outputFile = path.join(folder, 'stripped.json')
+  writeFileSync(`${outputFile}-${process.pid}`, JSON.stringify(pairs))
+  renameSync(`${outputFile}-${process.pid}`, outputFile)
+  return outputFile
 }
 
-/** How to start a Node in which there is no compiled code at all, and so no WebAssembly. */
+/**
+ * Returns the options that disable the JIT compiler, which also disables WebAssembly.
+ * @returns {LaunchOptions}
+ */
 export function jitless() {
   const stripped = path.join(root, 'tests', 'determinism', 'stripped.mjs')
-  return { flags: ['--jitless', '--import', stripped], env: { ORRERY_STRIPPED: keepStripped() } }
+  return {
+    flags: ['--jitless', '--import', stripped],
+    env: { ORRERY_STRIPPED: writeStrippedSources() },
+  }
 }
 
-/** Lab → its fingerprints, from a process with these flags and this environment. */
+/**
+ * Computes the fingerprints of the requested labs in a new process.
+ * @param {import('./fingerprints.ts').Request} request
+ * @param {LaunchOptions} launchOptions
+ * @returns {Promise<import('./runs.ts').Prints>}
+ */
 export async function fingerprints(request = {}, { node, flags = [], env = {} } = {}) {
-  const words = [...flags, file, JSON.stringify(request)]
+  const args = [...flags, file, JSON.stringify(request)]
   const options = { cwd: root, maxBuffer: 64 << 20, env: { ...process.env, ...env } }
-  const { stdout } = await promisify(execFile)(node ?? process.execPath, words, options)
+  const { stdout } = await promisify(execFile)(node ?? process.execPath, args, options)
   return JSON.parse(stdout)
 }

@@ -1,47 +1,59 @@
-/** Parts of the world; `npm test` makes all golden runs in each. */
+/**
+ * A configuration that must not affect the fingerprint of a run.
+ * @typedef {object} Configuration
+ * @property {string} name
+ * @property {boolean} [isSlow] Whether only `npm run test:determinism` uses this configuration.
+ * @property {import('./fingerprints.ts').Request} request
+ * @property {import('./program.mjs').LaunchOptions} how
+ */
+
+/**
+ * Time zones and locales. `npm test` repeats all golden runs in each of them.
+ * @type {readonly [Configuration, Configuration]}
+ */
 export const places = [
   {
-    name: 'in Kolkata, in Turkish',
+    name: 'Kolkata time zone, Turkish locale',
     request: {},
     how: { env: { TZ: 'Asia/Kolkata', LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' } },
   },
   {
-    name: 'in Newfoundland, in Arabic',
+    name: 'Newfoundland time zone, Arabic locale',
     request: {},
     how: { env: { TZ: 'America/St_Johns', LANG: 'ar_EG.UTF-8', LC_ALL: '' } },
   },
 ]
 
 /**
- * Other ways to make a run that must not matter: what the program is asked, and how it is started.
- * Slow ones are left to `npm run test:determinism`.
+ * Garbage collector and compiler settings.
+ * @type {readonly Configuration[]}
  */
 export const ways = [
   {
-    name: 'garbage collected between slices and all the time (labs without a Postgres)',
+    name: 'frequent and forced garbage collection (labs without a database)',
     request: { collecting: true, withoutDatabases: true },
     how: { flags: ['--expose-gc', '--gc-interval=5000', '--max-semi-space-size=1'] },
   },
   {
-    name: 'garbage collected between slices of a run, in a small young generation',
+    name: 'forced garbage collection between slices, with a small young generation',
     isSlow: true,
     request: { collecting: true },
     how: { flags: ['--expose-gc', '--max-semi-space-size=1', '--min-semi-space-size=1'] },
   },
   {
-    name: 'garbage collected every 20,000 allocations',
+    name: 'garbage collection every 20,000 allocations',
     isSlow: true,
     request: {},
     how: { flags: ['--gc-interval=20000'] },
   },
   {
-    name: 'JavaScript interpreted, WebAssembly as it is',
+    name: 'interpreted JavaScript, with default WebAssembly settings',
     isSlow: true,
     request: {},
     how: { flags: ['--no-opt', '--no-sparkplug'] },
   },
   {
-    name: 'WebAssembly from one compiler only, other hash seeds',
+    name: 'no WebAssembly tier-up, with different hash and random seeds',
     isSlow: true,
     request: {},
     how: { flags: ['--no-wasm-tier-up', '--hash-seed=7', '--random-seed=9'] },

@@ -21,7 +21,7 @@ const run = (...ids: string[]) =>
 
 test("copies the template and sets the new lab's ID and title", () => {
   const { status, stdout } = run('message-queue')
-  expect(stdout).toContain('Made patterns/message-queue.')
+  expect(stdout).toContain('Created patterns/message-queue.')
   expect(status).toBe(0)
   const note = parseNote(readFileSync(join(folder, 'message-queue/note.md'), 'utf8'))
   expect(note.ok && note.value.title).toBe('Message queue')
@@ -35,11 +35,11 @@ test('rejects an invalid, existing, or missing ID with an error message', () => 
   const results = [['Taken'], ['two--dashes'], ['../out'], ['taken'], []].map((ids) => run(...ids))
   expect(results.map(({ status }) => status)).toEqual([2, 2, 2, 2, 2])
   expect(results.map(({ stderr }) => stderr.trim())).toEqual([
-    '"Taken" cannot be an id: use lower-case words with single dashes, as in message-queue.',
-    '"two--dashes" cannot be an id: use lower-case words with single dashes, as in message-queue.',
-    '"../out" cannot be an id: use lower-case words with single dashes, as in message-queue.',
-    'There is a lab called taken already; choose another id, or edit patterns/taken.',
-    'Which lab? Give its id: npm run pattern:new message-queue',
+    '"Taken" is not a valid lab ID. Use lowercase words separated by single hyphens, such as message-queue.',
+    '"two--dashes" is not a valid lab ID. Use lowercase words separated by single hyphens, such as message-queue.',
+    '"../out" is not a valid lab ID. Use lowercase words separated by single hyphens, such as message-queue.',
+    'The lab "taken" already exists. Choose another ID, or edit patterns/taken.',
+    'The lab ID is missing. Example: npm run pattern:new message-queue',
   ])
   expect(existsSync(join(folder, '../out'))).toBe(false)
 })
