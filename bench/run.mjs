@@ -38,7 +38,11 @@ await build({
 })
 mkdirSync(out, { recursive: true })
 
-/** Runs one suite, which writes its results to stdout as JSON. */
+/**
+ * Runs one suite, which writes its results to stdout as JSON.
+ * @param {string} suite
+ * @returns {Promise<import('./measure.ts').Figure[]>}
+ */
 function measure(suite) {
   return new Promise((resolve, reject) => {
     const args = [path.join(out, 'main.mjs'), suite]
@@ -58,6 +62,7 @@ function measure(suite) {
   })
 }
 
+/** @param {import('./measure.ts').Figure} figure */
 function formatRow({ what, value, baseline, ratio, budget, met }) {
   const times = `${Number(ratio.toPrecision(3))}×`
   const row = [what.padEnd(58), value.padStart(24), times.padStart(9), budget.padStart(10)]

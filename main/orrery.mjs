@@ -9,7 +9,7 @@ import { start } from './launcher/start.mjs'
 const program = new URL('../out/workers/cli.js', import.meta.url).href
 const args = process.argv.slice(2)
 const opensApp = args.every((arg, i) => {
-  const isValue = i > 0 && /^--(port|data)$/.test(args[i - 1])
+  const isValue = /^--(port|data)$/.test(args[i - 1] ?? '')
   return isValue || /^[^-].*\.orrery$/i.test(arg) || /^--(web|port|data|no-open)(=|$)/.test(arg)
 })
 if (opensApp) process.exitCode = await start(args)

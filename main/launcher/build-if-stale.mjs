@@ -6,7 +6,10 @@ import { run } from './run-child.mjs'
 
 const builder = fileURLToPath(new URL('../../scripts/build.mjs', import.meta.url))
 
-/** Builds `workers` or `all` and returns the build's exit code. */
+/**
+ * Builds `workers` or `all` and returns the build's exit code.
+ * @param {'workers' | 'all'} target
+ */
 export async function build(target) {
   if (!existsSync(builder)) return 0
   const { code } = await run(process.execPath, [builder, '--quiet', target], {

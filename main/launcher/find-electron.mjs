@@ -9,6 +9,7 @@ import path from 'node:path'
  */
 const downloadWaitMs = 20_000
 
+/** @type {Partial<Record<NodeJS.Platform, string>>} */
 const programs = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' }
 const programName = programs[process.platform] ?? 'electron'
 
@@ -21,7 +22,10 @@ function findPackageFolder() {
   }
 }
 
-/** Returns the binary's path or null. Requiring the package would download it as a side effect. */
+/**
+ * Returns the binary's path or null. Requiring the package would download it as a side effect.
+ * @param {string} folder
+ */
 function findBinary(folder) {
   const overridePath = process.env.ELECTRON_OVERRIDE_DIST_PATH
   // The installer writes `path.txt` after it has unpacked everything.
@@ -30,16 +34,20 @@ function findBinary(folder) {
   return existsSync(file) ? file : null
 }
 
+/** @param {number} pid */
 function isAlive(pid) {
   try {
     process.kill(pid, 0)
     return true
   } catch (error) {
-    return error.code === 'EPERM'
+    return /** @type {NodeJS.ErrnoException} */ (error).code === 'EPERM'
   }
 }
 
-/** Returns whether a download was attempted before and whether it is still running. */
+/**
+ * Returns whether a download was attempted before and whether it is still running.
+ * @param {string} stateFolder
+ */
 function readDownloadState(stateFolder) {
   try {
     return {
@@ -54,6 +62,10 @@ function readDownloadState(stateFolder) {
 /**
  * Downloads Electron in a detached process, so that a slow download is ready for a later launch.
  * Resolves when the download ends or the timeout expires.
+ * @param {string} folder
+ * @param {string} stateFolder
+ * @param {number} timeoutMs
+ * @returns {Promise<void>}
  */
 function downloadElectron(folder, stateFolder, timeoutMs) {
   const child = spawn(process.execPath, [path.join(folder, 'install.js')], {
@@ -77,6 +89,7 @@ function downloadElectron(folder, stateFolder, timeoutMs) {
 /**
  * Finds Electron or starts downloading it. Returns the binary in `program`, or the reason for using
  * the browser in `why`. `stateFolder` records download attempts between launches.
+ * @param {string} stateFolder
  */
 export async function findElectron(stateFolder) {
   const folder = findPackageFolder()

@@ -8,6 +8,10 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP']
  * Runs a program until it exits. It gets its own process group so that it receives Ctrl-C exactly
  * once, because Electron exits without saving on a second one. Returns the exit code and whether
  * the program was asked to stop.
+ * @param {string} program
+ * @param {readonly string[]} args
+ * @param {import('node:child_process').SpawnOptions} options
+ * @returns {Promise<{ code: number, wasAsked: boolean }>}
  */
 export function run(program, args, options = {}) {
   return new Promise((resolve) => {
@@ -16,12 +20,14 @@ export function run(program, args, options = {}) {
     const isWindows = process.platform === 'win32'
     const child = spawn(program, args, { stdio: 'inherit', detached: !isWindows, ...options })
     let lastSignalMs = 0
+    /** @param {NodeJS.Signals} signal */
     const forwardSignal = (signal) => {
       const isDuplicate = Date.now() - lastSignalMs < duplicateSignalMs
       lastSignalMs = Date.now()
       if (!isDuplicate && !isWindows) child.kill(signal)
     }
     for (const signal of signals) process.on(signal, forwardSignal)
+    /** @param {number} code */
     const end = (code) => {
       for (const signal of signals) process.off(signal, forwardSignal)
       resolve({ code, wasAsked: lastSignalMs > 0 })

@@ -15,7 +15,10 @@ const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
  */
 const startupFailureMs = 10_000
 
-/** Opens the desktop window and returns its exit code, or the reason for failure in `why`. */
+/**
+ * Opens the desktop window and returns its exit code, or the reason for failure in `why`.
+ * @param {readonly string[]} args
+ */
 async function openWindow(args) {
   const { DISPLAY, WAYLAND_DISPLAY } = process.env
   if (process.platform === 'linux' && !DISPLAY && !WAYLAND_DISPLAY) {
@@ -29,7 +32,10 @@ async function openWindow(args) {
   return hasFailed ? { why: 'Electron could not open a window' } : { code }
 }
 
-/** Opens the app and returns its exit code when it closes. */
+/**
+ * Opens the app and returns its exit code when it closes.
+ * @param {readonly string[]} args
+ */
 export async function start(args) {
   const buildExitCode = await build('all')
   if (buildExitCode !== 0) return buildExitCode
