@@ -23,6 +23,7 @@ const expressions: readonly string[] = [
   "[URL.canParse('a:b'), URL.canParse('b'), URL.canParse('b', 'https://a')]",
   "[['pathname', 'x/y'], ['port', 'none'], ['search', 'q=1'], ['hash', ''], ['protocol', 'ftp'], ['href', 'a:b']].map(([part, value]) => { const url = new URL('https://a.example/p?q#h'); url[part] = value; return url.href })",
   "(() => { const url = new URL('https://a/?b=1&a=2&b=3'); const { searchParams } = url; searchParams.append('c', 'ä &'); searchParams.delete('a'); const one = url.href; url.search = '?z=9'; return [one, searchParams.get('z'), searchParams === url.searchParams] })()",
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: the string is source code to evaluate
   "Object.prototype.toString.call(new URL('a:b')) && `${new URL('a:b')}`",
   // URLSearchParams
   "[...new URLSearchParams('?a=1&a=2&b&=c&&d=%zz+%C3%A4%ff')]",

@@ -67,10 +67,10 @@ export function Charts({ SaveMenu }: { SaveMenu: ComponentType<{ title: string }
     )
   }
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
     <section
       ref={containerRef}
       className="scroll charts"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: allows scrolling by keyboard
       tabIndex={0}
       aria-label={t('charts.charts')}
     >
