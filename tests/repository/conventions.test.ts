@@ -1,4 +1,4 @@
-/** Enforces the coding conventions that can be checked automatically. */
+/** Enforces the coding conventions that the rules in `biome.json` do not cover. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import {
@@ -9,10 +9,6 @@ import {
   sourceFiles,
   textOf,
 } from '../support/source-files.ts'
-
-const isTest = (file: string) => /\.test\.tsx?$/.test(file)
-const programs = sourceFiles.filter((file) => !isTest(file))
-const typed = programs.filter((file) => /\.tsx?$/.test(file))
 
 /** Applies a rule to the files and returns its findings as `file:line description`. */
 function collectFindings(
@@ -56,20 +52,6 @@ function findUnbreakableLines(file: string, text: string): ReadonlySet<number> {
   return unbreakable
 }
 
-test('default exports appear only where a tool or a lab needs them', () => {
-  const allowed =
-    /(^|\/)(\w+\.)*config\.ts$|^(patterns|tests\/fixtures)\/[^/]+\/(lab|checks|exercises)\.ts$/
-  const files = programs.filter((file) => !allowed.test(file))
-  const violations = collectFindings(files, function* (file, text) {
-    for (const { entries, start } of parsed(file, text).module.staticExports) {
-      if (entries.some((entry) => entry.exportName.kind === 'Default')) {
-        yield [lineAt(text, start), 'a default export']
-      }
-    }
-  })
-  expect(violations).toEqual([])
-})
-
 test('no placeholder comments or skipped tests remain', () => {
   // The markers are split so that this file does not match them.
   const markers = [
@@ -79,7 +61,7 @@ test('no placeholder comments or skipped tests remain', () => {
     ['coming ', 'soon'],
     ['not ', 'implemented'],
   ].map((pieces) => pieces.join(''))
-  const calls = ['only', 'skip', 'todo', 'fails'].map(
+  const calls = ['skip', 'todo', 'fails'].map(
     (modifier) => `\\b(test|it|describe)\\.${modifier}\\(`,
   )
   const pattern = new RegExp([...markers.map((marker) => `\\b${marker}`), ...calls].join('|'))
@@ -99,28 +81,6 @@ test('no file or folder has a generic name', () => {
   const genericName = /^(index|utils?|helpers?|common|misc|shared|stuff)$/
   const violations = sourceFiles.filter((file) => {
     return file.split('/').some((part) => genericName.test(path.basename(part, path.extname(part))))
-  })
-  expect(violations).toEqual([])
-})
-
-test('relative imports include the file extension', () => {
-  const violations = collectFindings(typed, function* (file, text) {
-    for (const { moduleRequest, start } of parsed(file, text).module.staticImports) {
-      const { value } = moduleRequest
-      if (value.startsWith('.') && !/\.(ts|tsx|mjs|json|css)(\?\w+)?$/.test(value)) {
-        yield [lineAt(text, start), `imports '${value}' without its ending`]
-      }
-    }
-  })
-  expect(violations).toEqual([])
-})
-
-test('`any` appears only in the SDK declarations', () => {
-  const files = typed.filter((file) => !/^app\/sdk\/\w+\.d\.ts$/.test(file))
-  const violations = collectFindings(files, function* (file, text) {
-    for (const node of nodesOf(parsed(file, text).program)) {
-      if (node.type === 'TSAnyKeyword') yield [lineAt(text, node.start), 'any']
-    }
   })
   expect(violations).toEqual([])
 })
