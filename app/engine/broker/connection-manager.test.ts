@@ -3,13 +3,17 @@
  * messages, and a long one breaks connections.
  */
 import { expect, test } from 'vitest'
-import { once, run, type Words } from '../../../tests/engine/harness.ts'
-import { constant, crash, partition } from '../../../tests/engine/lab-words.ts'
+import {
+  runTestSimulation,
+  singleBurstLoad,
+  type TestServiceSdk,
+} from '../../../tests/engine/harness.ts'
+import { constant, crash, partition } from '../../../tests/engine/lab-builders.ts'
 
 const links = [{ from: '*', to: '*', latencyMs: 1 }]
 
 /** Enqueues numbered jobs and logs the outcome of each. */
-const sender = ({ handle, enqueue, log }: Words) =>
+const sender = ({ handle, enqueue, log }: TestServiceSdk) =>
   handle('send', ({ n }) =>
     enqueue('jobs', n, { timeoutMs: 10_000 }).then(
       () => log(`${n} sent`),
@@ -19,14 +23,14 @@ const sender = ({ handle, enqueue, log }: Words) =>
 /** Consumes jobs with the given concurrency and processing time. */
 const worker =
   (concurrency: number, ms: number) =>
-  ({ consume, sleep, log, self }: Words) =>
+  ({ consume, sleep, log, self }: TestServiceSdk) =>
     consume('jobs', { concurrency }, async (n, { attempt }) => {
       log(`${self.instance} ${n} (${attempt})`)
       await sleep(ms)
     })
 
 test('delays but delivers all 20 messages across a 0.5 s partition from the broker', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 5_000,
     services: { sender, worker: worker(1, 1) },
@@ -45,32 +49,32 @@ test('delays but delivers all 20 messages across a 0.5 s partition from the brok
 test("requeues a consumer's messages as soon as a long partition breaks its connection", async () => {
   // The partition starts at 100 ms and breaks the connection at 3,100 ms, well before the 30 s
   // acknowledgement timeout.
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 8_000,
     services: { sender, worker: { replicas: 2, code: worker(1, 4_000) } },
-    loads: [once('sender', 'send', { startMs: 10 })],
+    loads: [singleBurstLoad('sender', 'send', { startMs: 10 })],
     faults: [partition('worker#1', 'broker').from(100).until(5_000)],
   })
   expect(
     result.text('partition', 'heal', 'disconnect', 'connect', 'requeue', 'deliver', 'ack'),
   ).toMatchInlineSnapshot(`
     "
-    0.013 000 s  worker#1  deliver  ← broker jobs 1
-    0.100 000 s  worker#1  partition → broker worker#1 – broker
-    3.100 000 s  worker#1  disconnect · broker nothing got through for 3 s
-    3.100 000 s  broker    requeue  · worker#1 jobs taken back: its connection broke
-    3.101 000 s  worker#2  deliver  ← broker jobs attempt 2, 1
-    4.013 000 s  worker#1  ack      → broker jobs too late: the broker has taken it back
-    5.000 000 s  worker#1  heal     → broker worker#1 – broker
-    5.000 000 s  worker#1  connect  · broker connected
-    7.101 000 s  worker#2  ack      → broker jobs acknowledged
+    13.000 ms  worker#1  deliver  ← broker jobs 1
+    100.000 ms  worker#1  partition → broker worker#1 – broker
+    3100.000 ms  worker#1  disconnect · broker nothing got through for 3 s
+    3100.000 ms  broker    requeue  · worker#1 jobs requeued: its connection broke
+    3101.000 ms  worker#2  deliver  ← broker jobs attempt 2, 1
+    4013.000 ms  worker#1  ack      → broker jobs too late: the broker has taken it back
+    5000.000 ms  worker#1  heal     → broker worker#1 – broker
+    5000.000 ms  worker#1  connect  · broker connected
+    7101.000 ms  worker#2  ack      → broker jobs acknowledged
     "
   `)
 })
 
 test('fails unconfirmed publishes when the connection breaks and publishes again after reconnecting', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 8_000,
     services: { sender, worker: worker(1, 1) },
@@ -94,8 +98,11 @@ test('fails unconfirmed publishes when the connection breaks and publishes again
  * Returns the log of a call from `web` to `store` under faults. Without faults, the call is sent at
  * 2 ms and processed until 102 ms.
  */
-async function runCall(faults: Parameters<typeof run>[0]['faults'], timeoutMs?: number) {
-  const result = await run({
+async function runCall(
+  faults: Parameters<typeof runTestSimulation>[0]['faults'],
+  timeoutMs?: number,
+) {
+  const result = await runTestSimulation({
     links,
     endMs: 20_000,
     services: {
@@ -115,7 +122,7 @@ async function runCall(faults: Parameters<typeof run>[0]['faults'], timeoutMs?: 
         })
       },
     },
-    loads: [once('web', 'page', { startMs: 1 })],
+    loads: [singleBurstLoad('web', 'page', { startMs: 1 })],
     faults: faults!,
   })
   return result.logged
@@ -158,7 +165,7 @@ test('delays a call during a partition and fails it after 3 s', async () => {
 test('records a drop event for each message lost with a broken connection', async () => {
   // The partitions block the response to the first page request, the second job, and the request
   // for the second page.
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 6_000,
     services: {
@@ -167,8 +174,8 @@ test('records a drop event for each message lost with a broken connection', asyn
       store: ({ handle, sleep }) => handle('get', () => sleep(10)),
     },
     loads: [
-      once('web', 'page', { startMs: 1 }),
-      once('web', 'page', { startMs: 3_100 }),
+      singleBurstLoad('web', 'page', { startMs: 1 }),
+      singleBurstLoad('web', 'page', { startMs: 3_100 }),
       constant({ to: 'sender', method: 'send', rate: 100, count: 2 }),
     ],
     faults: [
@@ -179,10 +186,10 @@ test('records a drop event for each message lost with a broken connection', asyn
   })
   expect(result.text('drop', 'accept')).toMatchInlineSnapshot(`
     "
-    0.012 000 s  broker   accept   ← sender jobs 1
-    3.005 000 s  store    drop     → web get its connection broke
-    3.015 000 s  sender   drop     → broker jobs its connection broke
-    3.200 000 s  web      drop     → store get its sender died before it got through
+    12.000 ms  broker   accept   ← sender jobs 1
+    3005.000 ms  store    drop     → web get its connection broke
+    3015.000 ms  sender   drop     → broker jobs its connection broke
+    3200.000 ms  web      drop     → store get its sender died before it got through
     "
   `)
 })
@@ -202,11 +209,11 @@ test('delays a crash notification during a partition like any other message', as
 })
 
 test('connects an instance that starts during a partition when the partition heals', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 8_000,
     services: { sender, worker: { restartAfterMs: 50, code: worker(1, 1) } },
-    loads: [once('sender', 'send', { startMs: 200 })],
+    loads: [singleBurstLoad('sender', 'send', { startMs: 200 })],
     faults: [crash('worker').at(100), partition('worker', 'broker').from(110).until(1_000)],
   })
   expect(result.logged).toMatchInlineSnapshot(`
@@ -218,7 +225,7 @@ test('connects an instance that starts during a partition when the partition hea
 })
 
 test("requeues all of a channel's deliveries when one acknowledgement times out", async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     endMs: 1_000,
     services: {
@@ -233,16 +240,16 @@ test("requeues all of a channel's deliveries when one acknowledgement times out"
   })
   expect(result.text('deliver', 'requeue', 'ack')).toMatchInlineSnapshot(`
     "
-    0.053 000 s  worker   deliver  ← broker jobs 1
-    0.103 000 s  worker   deliver  ← broker jobs 2
-    0.152 000 s  broker   requeue  · worker jobs taken back: it was not acknowledged in time
-    0.152 000 s  broker   requeue  · worker jobs taken back: its channel was closed: another was not acknowledged in time
-    0.153 000 s  worker   deliver  ← broker jobs attempt 2, 1
-    0.153 000 s  worker   deliver  ← broker jobs attempt 2, 2
-    0.163 000 s  worker   ack      → broker jobs acknowledged
-    0.163 000 s  worker   ack      → broker jobs acknowledged
-    0.203 000 s  worker   ack      → broker jobs too late: the broker has taken it back
-    0.253 000 s  worker   ack      → broker jobs too late: the broker has taken it back
+    53.000 ms  worker   deliver  ← broker jobs 1
+    103.000 ms  worker   deliver  ← broker jobs 2
+    152.000 ms  broker   requeue  · worker jobs requeued: it was not acknowledged in time
+    152.000 ms  broker   requeue  · worker jobs requeued: its channel was closed: another was not acknowledged in time
+    153.000 ms  worker   deliver  ← broker jobs attempt 2, 1
+    153.000 ms  worker   deliver  ← broker jobs attempt 2, 2
+    163.000 ms  worker   ack      → broker jobs acknowledged
+    163.000 ms  worker   ack      → broker jobs acknowledged
+    203.000 ms  worker   ack      → broker jobs too late: the broker has taken it back
+    253.000 ms  worker   ack      → broker jobs too late: the broker has taken it back
     "
   `)
 })

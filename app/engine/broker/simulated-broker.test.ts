@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { once, run } from '../../../tests/engine/harness.ts'
-import { crash, drop, duplicate } from '../../../tests/engine/lab-words.ts'
+import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
+import { crash, drop, duplicate } from '../../../tests/engine/lab-builders.ts'
 
 const links = [{ from: '*', to: 'broker', latencyMs: 1 }]
 
 test('resolves publish when the broker accepts the message and acknowledges after the handler', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       shop: ({ handle, publish, log }) => {
@@ -21,21 +21,21 @@ test('resolves publish when the broker accepts the message and acknowledges afte
         })
       },
     },
-    loads: [once('shop', 'buy', { startMs: 10 })],
+    loads: [singleBurstLoad('shop', 'buy', { startMs: 10 })],
   })
   expect(result.text()).toMatchInlineSnapshot(`
     "
-    0.010 000 s  clients  arrive   → shop buy { n: 1 }
-    0.010 000 s  shop     publish  → broker bought { id: 1 }
-    0.011 000 s  broker   accept   ← shop bought { id: 1 }, key k
-    0.012 000 s  mail     deliver  ← broker bought { id: 1 }
-    0.012 000 s  mail     sleep    3 ms
-    0.012 000 s  shop     confirm  ← broker bought the broker has it
-    0.012 000 s  shop     log      told
-    0.012 000 s  shop     reply    → clients buy
-    0.015 000 s  mail     wake
-    0.015 000 s  mail     log      [1,"m-1","k",1,11]
-    0.015 000 s  mail     ack      → broker bought acknowledged
+    10.000 ms  clients  arrive   → shop buy { n: 1 }
+    10.000 ms  shop     publish  → broker bought { id: 1 }
+    11.000 ms  broker   accept   ← shop bought { id: 1 }, key k
+    12.000 ms  mail     deliver  ← broker bought { id: 1 }
+    12.000 ms  mail     sleep    3 ms
+    12.000 ms  shop     confirm  ← broker bought confirmed by the broker
+    12.000 ms  shop     log      told
+    12.000 ms  shop     reply    → clients buy
+    15.000 ms  mail     wake
+    15.000 ms  mail     log      [1,"m-1","k",1,11]
+    15.000 ms  mail     ack      → broker bought acknowledged
     "
   `)
   expect(result.logged).toMatchInlineSnapshot(`
@@ -49,7 +49,7 @@ test('resolves publish when the broker accepts the message and acknowledges afte
 test('redelivers a message to the restarted instance when its consumer crashes', async () => {
   // The message is delivered at 2 ms, and the consumer crashes at 5 ms. The broker notices at 6 ms.
   // The consumer restarts at 25 ms and receives the message again at 26 ms.
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       shop: ({ handle, enqueue }) => {
@@ -65,24 +65,24 @@ test('redelivers a message to the restarted instance when its consumer crashes',
         },
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
     faults: [crash('stock').at(5)],
   })
   expect(result.text('deliver', 'crash', 'requeue', 'restart', 'ack')).toMatchInlineSnapshot(`
     "
-    0.002 000 s  stock    deliver  ← broker orders 7
-    0.005 000 s  stock    crash    at 5 ms
-    0.006 000 s  broker   requeue  · stock orders taken back: its consumer died
-    0.025 000 s  stock    restart  memory empty, database kept
-    0.026 000 s  stock    deliver  ← broker orders attempt 2, 7
-    0.036 000 s  stock    ack      → broker orders acknowledged
+    2.000 ms  stock    deliver  ← broker orders 7
+    5.000 ms  stock    crash    at 5 ms
+    6.000 ms  broker   requeue  · stock orders requeued: its consumer died
+    25.000 ms  stock    restart  memory empty, database kept
+    26.000 ms  stock    deliver  ← broker orders attempt 2, 7
+    36.000 ms  stock    ack      → broker orders acknowledged
     "
   `)
   expect(result.logged).toEqual(['36 7 packed at attempt 2'])
 })
 
 test('preserves queue order when a handler throws', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     services: {
       shop: ({ handle, enqueue }) => {
         handle('buy', async () => {
@@ -98,7 +98,7 @@ test('preserves queue order when a handler throws', async () => {
         consume('orders.dead', (n) => log(`${n} is dead`))
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
   })
   expect(result.logged).toMatchInlineSnapshot(`
     [
@@ -114,13 +114,13 @@ test('preserves queue order when a handler throws', async () => {
   `)
   expect(result.text('deadLetter')).toMatchInlineSnapshot(`
     "
-    0.200 000 s  broker   deadLetter · stock orders put aside: delivered 3 times: never
+    200.000 ms  broker   deadLetter · stock orders dead-lettered: delivered 3 times: never
     "
   `)
 })
 
 test('times out a publish after 5 s when the message is lost', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 10_000,
     links,
     services: {
@@ -130,7 +130,7 @@ test('times out a publish after 5 s when the message is lost', async () => {
         )
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
     faults: [drop('shop', 'broker', 1)],
   })
   expect(result.logged).toEqual([
@@ -139,7 +139,7 @@ test('times out a publish after 5 s when the message is lost', async () => {
 })
 
 test('redelivers a message after the ack timeout when its acknowledgement is lost', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       shop: ({ handle, enqueue }) => {
@@ -149,14 +149,14 @@ test('redelivers a message after the ack timeout when its acknowledgement is los
         consume('orders', { ackTimeoutMs: 30 }, (n, { attempt }) => log(`${n} (${attempt})`))
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
     faults: [drop('stock', 'broker', 1)],
   })
   expect(result.logged).toEqual(['2 1 (1)', '32 1 (2)'])
 })
 
 test('delivers two messages with the same ID when the network duplicates a publish', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     links,
     services: {
       shop: ({ handle, publish }) => {
@@ -166,7 +166,7 @@ test('delivers two messages with the same ID when the network duplicates a publi
         subscribe('bought', (_n, { id, attempt }) => log(`${id} (${attempt})`))
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
     faults: [duplicate('shop', 'broker', 1)],
   })
   expect(result.logged).toEqual(['2 order-1 (1)', '4 order-1 (1)'])

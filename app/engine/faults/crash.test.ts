@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { once, run } from '../../../tests/engine/harness.ts'
-import { crash, restart } from '../../../tests/engine/lab-words.ts'
+import { runTestSimulation, singleBurstLoad } from '../../../tests/engine/harness.ts'
+import { crash, restart } from '../../../tests/engine/lab-builders.ts'
 
 test('runs no continuation, catch block, finally block, or timer after a crash', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 200,
     services: {
       store: ({ handle, sleep, every, setTimeout, setInterval, log }) => {
@@ -27,21 +27,21 @@ test('runs no continuation, catch block, finally block, or timer after a crash',
         )
       },
     },
-    loads: [once('store', 'get'), once('store', 'chain')],
+    loads: [singleBurstLoad('store', 'get'), singleBurstLoad('store', 'chain')],
     faults: [crash('store').at(19)],
   })
   expect(result.logged).toEqual(['15 every', '15 interval'])
   expect(result.text('crash', 'wake', 'reject')).toMatchInlineSnapshot(`
     "
-    0.019 000 s  store    crash    at 19 ms
-    0.019 000 s  clients  reject   ← store get lost: store crashed: connection lost after 19 ms
-    0.019 000 s  clients  reject   ← store chain lost: store crashed: connection lost after 19 ms
+    19.000 ms  store    crash    at 19 ms
+    19.000 ms  clients  reject   ← store get lost: store crashed: connection lost after 19 ms
+    19.000 ms  clients  reject   ← store chain lost: store crashed: connection lost after 19 ms
     "
   `)
 })
 
 test('restarts a crashed instance with fresh memory', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 100,
     services: {
       store: {
@@ -58,7 +58,7 @@ test('restarts a crashed instance with fresh memory', async () => {
         },
       },
     },
-    loads: [once('store', 'hit', { everyMs: 20, startMs: 1 })],
+    loads: [singleBurstLoad('store', 'hit', { everyMs: 20, startMs: 1 })],
     faults: [crash('store').at(30)],
   })
   expect(result.logged).toMatchInlineSnapshot(`
@@ -83,7 +83,7 @@ test('restarts a crashed instance with fresh memory', async () => {
 })
 
 test('ignores a crash while the instance is down and supports restart faults', async () => {
-  const result = await run({
+  const result = await runTestSimulation({
     endMs: 100,
     services: { store: ({ log }) => log('born') },
     faults: [
@@ -96,20 +96,20 @@ test('ignores a crash while the instance is down and supports restart faults', a
   })
   expect(result.text('crash', 'restart', 'log')).toMatchInlineSnapshot(`
     "
-    0.000 000 s  store   log      born
-    0.010 000 s  store   crash    at 10 ms
-    0.030 000 s  store   restart  memory empty, database kept
-    0.030 000 s  store   log      born
-    0.050 000 s  store   crash    at 50 ms
-    0.055 000 s  store   restart  memory empty, database kept
-    0.055 000 s  store   log      born
+    0.000 ms  store   log      born
+    10.000 ms  store   crash    at 10 ms
+    30.000 ms  store   restart  memory empty, database kept
+    30.000 ms  store   log      born
+    50.000 ms  store   crash    at 50 ms
+    55.000 ms  store   restart  memory empty, database kept
+    55.000 ms  store   log      born
     "
   `)
 })
 
 /** Runs a service that calls, sleeps, publishes, and calls again, logging each completed step. */
 const runShop = (fault: ReturnType<ReturnType<typeof crash>['at']>) =>
-  run({
+  runTestSimulation({
     endMs: 50,
     services: {
       shop: ({ handle, call, publish, sleep, log }) => {
@@ -127,7 +127,7 @@ const runShop = (fault: ReturnType<ReturnType<typeof crash>['at']>) =>
         for (const method of ['hold', 'take']) handle(method, () => log(method))
       },
     },
-    loads: [once('shop', 'buy')],
+    loads: [singleBurstLoad('shop', 'buy')],
     faults: [fault],
   })
 
@@ -160,13 +160,16 @@ test('skips a call when it crashes before the call and sends it when it crashes 
   `)
 })
 
-function findFirstRow({ trace }: Awaited<ReturnType<typeof run>>, kind: string): number {
+function findFirstRow(
+  { trace }: Awaited<ReturnType<typeof runTestSimulation>>,
+  kind: string,
+): number {
   for (let row = 1; row <= trace.count; row++) if (trace.kindName(row) === kind) return row
   return 0
 }
 
 test('counts SDK calls across restarts', async () => {
-  const { sim } = await run({
+  const { sim } = await runTestSimulation({
     endMs: 100,
     services: {
       store: { restartAfterMs: 10, code: ({ every, sleep }) => void every(20, () => sleep(1)) },
@@ -179,10 +182,10 @@ test('counts SDK calls across restarts', async () => {
 
 test('ends the run if the first startup throws and crashes the instance if a later one throws', async () => {
   const broken = { services: { store: () => Promise.reject(new TypeError('no config')) } }
-  const first = await run(broken)
+  const first = await runTestSimulation(broken)
   expect(first.sim.problem).toMatchObject({ code: 'boot', message: 'TypeError: no config' })
   let bootCount = 0
-  const later = await run({
+  const later = await runTestSimulation({
     services: {
       store: {
         restartAfterMs: 10,
@@ -197,11 +200,11 @@ test('ends the run if the first startup throws and crashes the instance if a lat
   expect(bootCount).toBe(3)
   expect(later.text('crash', 'restart', 'uncaught')).toMatchInlineSnapshot(`
     "
-    0.005 000 s  store   crash    at 5 ms
-    0.015 000 s  store   restart  memory empty, database kept
-    0.015 000 s  store   uncaught Error: disk full
-    0.015 000 s  store   crash    its start failed: Error: disk full
-    0.025 000 s  store   restart  memory empty, database kept
+    5.000 ms  store   crash    at 5 ms
+    15.000 ms  store   restart  memory empty, database kept
+    15.000 ms  store   uncaught Error: disk full
+    15.000 ms  store   crash    its start failed: Error: disk full
+    25.000 ms  store   restart  memory empty, database kept
     "
   `)
 })

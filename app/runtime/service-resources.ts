@@ -1,0 +1,41 @@
+/** Resolves the database and the number of CPU cores of a service. */
+import type { Knobs, ServiceSpec } from '../sdk/orrery.d.ts'
+
+const resolveDatabaseSetting = ({ database = false }: ServiceSpec, knobs: Knobs): unknown =>
+  typeof database === 'function' ? database(knobs) : database
+
+/** Returns whether each instance of a service has its own database. */
+export const hasPerInstanceDatabase = (spec: ServiceSpec, knobs: Knobs): boolean =>
+  (resolveDatabaseSetting(spec, knobs) as { each?: unknown } | null)?.each === 'instance'
+
+/**
+ * Returns the name of a service's database, or null if it has none. Throws a TypeError for an
+ * invalid setting.
+ */
+export function resolveServiceDatabase(
+  service: string,
+  spec: ServiceSpec,
+  knobs: Knobs,
+): string | null {
+  const setting = resolveDatabaseSetting(spec, knobs)
+  if (setting === false) return null
+  if (setting === true || hasPerInstanceDatabase(spec, knobs)) return service
+  if (typeof setting === 'string' && setting !== '') return setting
+  const received = setting === '' ? 'an empty string' : String(setting)
+  throw new TypeError(
+    `The database of service '${service}' must be true, false, a name, or { each: 'instance' }, but is ${received}.`,
+  )
+}
+
+/** Returns the number of CPU cores of each instance of a service. */
+export function resolveServiceCores(
+  service: string,
+  { cores = 1 }: ServiceSpec,
+  knobs: Knobs,
+): number {
+  const count = typeof cores === 'function' ? cores(knobs) : cores
+  if (Number.isInteger(count) && count >= 1) return count
+  throw new TypeError(
+    `The number of cores of service '${service}' must be a positive integer, but is ${count}.`,
+  )
+}

@@ -1,0 +1,29 @@
+import type { LabContents } from '../../app/contract/api.ts'
+import { Button } from '../controls/Button.tsx'
+import { Icon } from '../controls/Icon.tsx'
+import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
+import { t } from '../i18n/translate.ts'
+import { showVariant } from '../store/lab.ts'
+import { listLabVariants, userVariant } from '../store/variant-files.ts'
+
+/** Selects a built-in variant or the user's variant. */
+export function VariantSelector({ contents, variant }: { contents: LabContents; variant: string }) {
+  const options = listLabVariants(contents).map((name) => ({
+    value: name,
+    label: name,
+    ...(name === userVariant ? { about: t('editor.yourOwnCodeOver') } : {}),
+  }))
+  return (
+    <Menu
+      align="end"
+      trigger={
+        <Button weight="quiet" aria-label={t('editor.variant', { variant })}>
+          {variant}
+          <Icon name="down" size={12} />
+        </Button>
+      }
+    >
+      <MenuRadioGroup value={variant} options={options} onChange={showVariant} />
+    </Menu>
+  )
+}

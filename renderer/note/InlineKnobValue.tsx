@@ -1,0 +1,63 @@
+import { useState } from 'react'
+import type { ResolvedRun } from '../../app/note/resolve-run.ts'
+import { Button } from '../controls/Button.tsx'
+import { Popover } from '../controls/Popover.tsx'
+import { t } from '../i18n/translate.ts'
+import { startPresetRun } from '../run-settings/actions.ts'
+import { KnobControl } from '../run-settings/Knob.tsx'
+import type { KnobDescription } from '../store/settings.ts'
+
+/**
+ * Renders a link such as `[1 s](=openMs)`, which shows a knob's value and opens a control to change
+ * it.
+ */
+export function InlineKnobValue(props: {
+  knob: KnobDescription
+  meant: ResolvedRun
+  /** The value in the current run, or else in the run that the lesson refers to. */
+  value: number | string
+  /** The value that the lesson's run uses. */
+  usual: number | string
+  children: string
+}) {
+  const { knob, meant: target, value, usual: defaultValue, children } = props
+  const [open, setOpen] = useState(false)
+  const [chosen, setChosen] = useState(value)
+  const run = () => {
+    setOpen(false)
+    const { [knob.id]: _, ...others } = target.knobs
+    startPresetRun({
+      ...target,
+      knobs: chosen === defaultValue ? others : { ...others, [knob.id]: chosen },
+    })
+  }
+  return (
+    <Popover
+      title={t('note.whatIfItWere')}
+      open={open}
+      onOpenChange={(isOpening) => {
+        if (isOpening) setChosen(value)
+        setOpen(isOpening)
+      }}
+      trigger={
+        <button
+          type="button"
+          className={value === defaultValue ? 'run-number knob' : 'run-number knob own'}
+          aria-label={t('note.changeIt', { value: children, about: knob.about })}
+        >
+          {children}
+        </button>
+      }
+    >
+      <KnobControl
+        knob={knob}
+        value={chosen}
+        turned={chosen !== defaultValue}
+        onChange={(next) => setChosen(next ?? defaultValue)}
+      />
+      <Button icon="play" onClick={run}>
+        {t('note.runWithIt')}
+      </Button>
+    </Popover>
+  )
+}

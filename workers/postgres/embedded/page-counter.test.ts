@@ -1,0 +1,145 @@
+/** Tests the cost of statements by the number of pages that they access. */
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
+import { DbSession } from '../../../app/postgres/job.ts'
+import { bootPostgres, type EmbeddedDatabase } from './database.ts'
+import { loadTestPostgresImage } from './test-fixtures.ts'
+import { TestDatabaseScheduler } from './test-scheduler.ts'
+
+const costs = { statementUs: 0, rowUs: 0, commitUs: 0, pageUs: 1_000 }
+const tables = `
+  create table orders (id integer primary key, amount integer not null, address text not null);
+  insert into orders select n, n % 100, repeat('x', 100) from generate_series(1, 5000) n;
+  create table small (id integer primary key)`
+
+let database: EmbeddedDatabase
+let state: DatabaseActorState
+let order: DbSession
+
+/** Schedulers with row history (as in a displayed run) and without it (as in a sweep). */
+const schedulers = new Map<boolean, TestDatabaseScheduler>()
+
+beforeAll(async () => {
+  database = await bootPostgres(await loadTestPostgresImage())
+  for (const history of [false, true]) {
+    schedulers.set(history, new TestDatabaseScheduler(database, { history, costs }))
+  }
+  state = schedulers.get(false)!.prepare(database, { order: tables })
+})
+beforeEach(() => {
+  order = new DbSession('order', 'order')
+})
+afterAll(() => database.close())
+
+function startRun(history = false): TestDatabaseScheduler {
+  const scheduler = schedulers.get(history)!
+  scheduler.restart(database, state)
+  return scheduler
+}
+
+const countPages = (scheduler: TestDatabaseScheduler, sql: string): number => {
+  const job = scheduler.send(scheduler.nowUs() / 1000, order, sql)
+  scheduler.run()
+  expect(job.error).toBe(null)
+  expect(job.costUs).toBe(1_000 * job.pages!)
+  return job.pages!
+}
+
+test('charges every page for each full scan and only a few pages for a key lookup', () => {
+  const scheduler = startRun()
+  const [{ size }] = scheduler.query(
+    order,
+    "select (pg_relation_size('orders') / 8192)::integer as size",
+  ) as { size: number }[] as [{ size: number }]
+  expect(size).toBeGreaterThan(50)
+  expect(countPages(scheduler, 'select sum(amount) from orders')).toBe(size)
+  expect(countPages(scheduler, 'select sum(amount) from orders')).toBe(size)
+  expect(countPages(scheduler, 'select amount from orders where id = 7')).toBeLessThan(5)
+  expect(countPages(scheduler, 'select 1 as one')).toBe(0)
+  // The count matches the buffer counts of EXPLAIN.
+  const [plan] = scheduler.query(
+    order,
+    'explain (analyze, buffers, timing off, format json) select sum(amount) from orders',
+  ) as [{ 'QUERY PLAN': { Plan: Record<string, number> }[] }]
+  const buffers = plan['QUERY PLAN'][0]!.Plan
+  expect(buffers['Shared Hit Blocks']! + buffers['Shared Read Blocks']!).toBe(size)
+})
+
+const statements = [
+  'select count(*) from orders where amount = 7',
+  'select amount from orders where id = 7',
+  "insert into orders values (9001, 1, 'here')",
+  "insert into orders values (9002, 1, 'here')",
+  'insert into small values (1)',
+  'update orders set amount = 5 where id between 10 and 40',
+  'delete from orders where id = 12',
+  'insert into small select id from orders where id > 4000',
+  'select max(id) from small',
+  'create table more as select * from orders',
+  'select count(*) from more',
+  'drop table more',
+  'select amount from orders where id = 8',
+]
+
+test('counts the same pages with and without history, in every run', () => {
+  const run = (history: boolean) => {
+    const scheduler = startRun(history)
+    return statements.map((sql) => countPages(scheduler, sql))
+  }
+  const first = run(false)
+  expect(first[0]).toBeGreaterThan(50)
+  for (const history of [true, false, true]) expect(run(history)).toEqual(first)
+})
+
+test('allows SET TRANSACTION before the first query and charges each statement', () => {
+  const scheduler = startRun()
+  const { jobs } = scheduler.transaction(order, 3, [
+    [1, 'begin'],
+    [2, 'set transaction isolation level serializable'],
+    [3, 'select sum(amount) from orders'],
+    [4, 'select 1/0'],
+    [5, 'select sum(amount) from orders'],
+    [6, 'commit'],
+  ])
+  scheduler.run()
+  expect(jobs.map(({ error }) => error?.code ?? 'ok')).toEqual([
+    'ok',
+    'ok',
+    'ok',
+    '22012',
+    '25P02',
+    '25P02',
+  ])
+  expect(jobs[2]!.pages).toBeGreaterThan(50)
+  expect(jobs.map(({ pages = 0 }) => pages).filter((pages) => pages > 0)).toHaveLength(1)
+  expect(countPages(scheduler, 'select 1 as one')).toBe(0)
+})
+
+test('delays a statement that is queued behind a long scan', () => {
+  const scheduler = startRun()
+  const otherSession = new DbSession('order', 'order#2')
+  scheduler.send(1, order, 'select sum(amount) from orders')
+  const queued = scheduler.send(2, otherSession, 'select amount from orders where id = 7')
+  scheduler.run()
+  expect(queued.executedMs).toBeGreaterThan(50)
+})
+
+test('charges a bulk write for distinct pages and not for every row', () => {
+  const scheduler = startRun()
+  const size = (...names: string[]) => {
+    const sum = names.map((name) => `pg_relation_size('${name}')`).join(' + ')
+    return (scheduler.query(order, `select ((${sum}) / 8192)::int as n`) as [{ n: number }])[0].n
+  }
+  const filled = countPages(scheduler, 'insert into small select generate_series(1, 2000)')
+  expect(filled).toBe(size('small', 'small_pkey'))
+
+  const before = size('orders')
+  const appended = countPages(
+    scheduler,
+    "insert into orders select n, 1, '' from generate_series(6001, 7000) n",
+  )
+  expect(appended).toBeGreaterThan(size('orders') - before)
+  expect(appended).toBeLessThan(size('orders_pkey') + 5 * (size('orders') - before + 1))
+
+  expect(countPages(scheduler, 'update orders set amount = 0')).toBe(size('orders', 'orders_pkey'))
+})
