@@ -43,7 +43,7 @@ mkdirSync(out, { recursive: true })
 /**
  * Runs one suite, which writes its results to stdout as JSON.
  * @param {string} suite
- * @returns {Promise<import('./measure.ts').Figure[]>}
+ * @returns {Promise<import('./measure.ts').BenchmarkResult[]>}
  */
 function measure(suite) {
   return new Promise((resolve, reject) => {
@@ -64,7 +64,7 @@ function measure(suite) {
   })
 }
 
-/** @param {import('./measure.ts').Figure} figure */
+/** @param {import('./measure.ts').BenchmarkResult} figure */
 function formatRow({ what, value, baseline, ratio, budget, met }) {
   const times = `${Number(ratio.toPrecision(3))}×`
   const row = [what.padEnd(58), value.padStart(24), times.padStart(9), budget.padStart(10)]

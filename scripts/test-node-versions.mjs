@@ -11,14 +11,14 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { buildProgram, fingerprints } from '../tests/determinism/program.mjs'
 
-/** @import { Prints } from '../tests/determinism/runs.ts' */
+/** @import { FingerprintsByLab } from '../tests/determinism/runs.ts' */
 
 const execute = promisify(execFile)
 const root = fileURLToPath(new URL('..', import.meta.url))
 const majors = [20, 22, 24, 26]
 /** An empty list selects all labs. */
 const labIds = process.argv.slice(2)
-/** @type {Prints} */
+/** @type {FingerprintsByLab} */
 const golden = JSON.parse(
   readFileSync(new URL('../tests/determinism/golden.json', import.meta.url), 'utf8'),
 )
@@ -53,7 +53,7 @@ function hasExpectedGlobals(node) {
 
 /**
  * Returns the runs that differ from the golden file, each as `lab scenario variant seed`.
- * @param {Prints} actual
+ * @param {FingerprintsByLab} actual
  */
 function findMismatches(actual) {
   return Object.entries(actual).flatMap(([lab, { runs }]) =>

@@ -11,7 +11,7 @@ import { buildProgram, fingerprints } from './program.mjs'
 import { places, ways } from './ways.mjs'
 
 const file = fileURLToPath(new URL('golden.json', import.meta.url))
-/** @type {import('./runs.ts').Prints} */
+/** @type {import('./runs.ts').FingerprintsByLab} */
 const expected = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {}
 const [mode, ...labs] = process.argv.slice(2)
 if (mode !== '--write' && mode !== '--ways') {

@@ -75,9 +75,9 @@ export function jitless() {
 
 /**
  * Computes the fingerprints of the requested labs in a new process.
- * @param {import('./fingerprints.ts').Request} request
+ * @param {import('./fingerprints.ts').FingerprintRequest} request
  * @param {LaunchOptions} launchOptions
- * @returns {Promise<import('./runs.ts').Prints>}
+ * @returns {Promise<import('./runs.ts').FingerprintsByLab>}
  */
 export async function fingerprints(request = {}, { node, flags = [], env = {} } = {}) {
   const args = [...flags, file, JSON.stringify(request)]

@@ -3,7 +3,7 @@
  * @typedef {object} Configuration
  * @property {string} name
  * @property {boolean} [isSlow] Whether only `npm run test:determinism` uses this configuration.
- * @property {import('./fingerprints.ts').Request} request
+ * @property {import('./fingerprints.ts').FingerprintRequest} request
  * @property {import('./program.mjs').LaunchOptions} how
  */
 
