@@ -17,7 +17,7 @@ const machines = 2_000
 const workMs = 0.5
 
 /** Creates a lab with a chain of six services and the given total number of requests. */
-export function createLargeBenchmarkLab(requests: number): LabFiles {
+function createLargeBenchmarkLab(requests: number): LabFiles {
   const services = hops.map((name, hop) => {
     const replicas = Math.floor((machines + hop) / hops.length)
     return `${name}: { replicas: ${replicas} }`

@@ -42,7 +42,7 @@ export function readLabFiles(folder: string, id: string): LabFiles {
 }
 
 /** Reads every file below a folder. The keys are sorted relative paths with `/` separators. */
-export function readTextFolder(folder: string): Readonly<Record<string, string>> {
+function readTextFolder(folder: string): Readonly<Record<string, string>> {
   const found: [string, string][] = []
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const file = path.join(entry.parentPath, entry.name)

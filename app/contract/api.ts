@@ -39,7 +39,6 @@ import { lessonAnswersSchema, studyMethods } from './study.ts'
 import { sweepEvents, sweepMethods } from './sweeps.ts'
 
 export type { LabProgress } from '../protocol/schemas.ts'
-export type { Preferences } from './preferences.ts'
 
 const files = z.record(z.string(), z.string())
 

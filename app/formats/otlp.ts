@@ -30,7 +30,7 @@ export function toOtlpKeyValues(attributes: OtlpAttributes) {
 }
 
 /** Converts a value to an OTLP `AnyValue`. */
-export function toOtlpAnyValue(value: OtlpAttributeValue) {
+function toOtlpAnyValue(value: OtlpAttributeValue) {
   if (typeof value === 'string') return { stringValue: value }
   if (typeof value === 'boolean') return { boolValue: value }
   return Number.isSafeInteger(value) ? { intValue: String(value) } : { doubleValue: value }

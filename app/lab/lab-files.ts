@@ -8,13 +8,7 @@ export type LabFileMap = Readonly<Record<string, string>>
 /** The variant that implements the pattern. Other variants are named after their folders. */
 export const patternVariant = 'pattern'
 /** The files that every lab has in addition to its services and variants. */
-export const requiredLabFiles = [
-  'note.md',
-  'lab.ts',
-  'checks.ts',
-  'exercises.ts',
-  'cards.md',
-] as const
+const requiredLabFiles = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'cards.md'] as const
 
 const getTopFolder = (path: string) => (path.includes('/') ? path.slice(0, path.indexOf('/')) : '')
 const stripTopFolder = (path: string) => path.slice(path.indexOf('/') + 1)

@@ -4,7 +4,7 @@ import { createParseResult, type ParseResult } from './parse-result.ts'
 import { suggestAlternatives } from './suggestions.ts'
 
 /** The chapters, in reading order. */
-export const chapterTitles = [
+const chapterTitles = [
   'Measuring a system',
   'Scaling and styles',
   'Traffic',

@@ -14,7 +14,7 @@ export function renderBlocksAsHtml(blocks: readonly MarkdownBlock[]): string {
 }
 
 /** Escapes text for use in element content or a quoted attribute. */
-export function escapeHtmlText(text: string): string {
+function escapeHtmlText(text: string): string {
   return text
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')

@@ -8,7 +8,7 @@ import type { TraceReader } from '../trace/reader.ts'
 import type { Replay } from './replay.ts'
 
 /** The number of rows that each entry of `Replay.batches` covers. */
-export const fingerprintBatchRows = 1024
+const fingerprintBatchRows = 1024
 
 export type ReplayVerdict =
   | { readonly kind: 'identical' }

@@ -12,13 +12,6 @@ export interface CardReview {
   readonly at: string
 }
 
-export interface ScheduledCard<Card> {
-  readonly card: Card
-  /** Null before the first review. */
-  readonly dueMs: number | null
-  readonly reviews: number
-}
-
 // Fuzzing is disabled so that the same reviews always produce the same schedule.
 const scheduler = fsrs({ enable_fuzz: false })
 const dayMs = 86_400_000
@@ -69,7 +62,7 @@ export function computeReviewIntervals(
 }
 
 /** Returns the start of the user's study day. */
-export function getStudyDayStart(nowMs: number): number {
+function getStudyDayStart(nowMs: number): number {
   const day = new Date(nowMs)
   // A study day starts at 4:00 local time.
   if (day.getHours() < 4) day.setTime(nowMs - dayMs)

@@ -18,18 +18,18 @@ export const watchdogTickMs = 100
  * A process that sends nothing for this long is stuck, because its main thread runs no lab code.
  * This timeout uses wall-clock time, because a stuck process cannot report its CPU time.
  */
-export const heartbeatTimeoutMs = 30_000
+const heartbeatTimeoutMs = 30_000
 /** The heartbeat timeout after a stop request. */
 const stoppingHeartbeatTimeoutMs = 2_000
 /** The CPU time that a stopping job may use without progress. `maxStopMs` limits its total. */
-export const stopGraceMs = 300
+const stopGraceMs = 300
 const maxStopMs = 5_000
 /** The memory that a lab's databases and compiled code may use before the service code starts. */
-export const loadingMemoryAllowanceMb = 600
+const loadingMemoryAllowanceMb = 600
 /** The time within which a process must report `ready`. */
-export const processStartTimeoutMs = 60_000
+const processStartTimeoutMs = 60_000
 /** The CPU time allowed for loading a lab's definition files, which normally takes milliseconds. */
-export const describeTimeoutMs = 5_000
+const describeTimeoutMs = 5_000
 /** An idle process is charged this fraction of the elapsed time. */
 const idleShare = 1 / 8
 /**

@@ -24,9 +24,9 @@ import {
 } from './schedule.ts'
 
 /** The default delay of a message in virtual time. */
-export const defaultMessageDelayMs = 250
+const defaultMessageDelayMs = 250
 /** The default limit on schedules in modes that have no other limit. */
-export const defaultMaxSchedules = 1_000
+const defaultMaxSchedules = 1_000
 
 /** A run without injected faults. Its deliveries are logged if the mode needs them. */
 export interface SweepBaselineRun {

@@ -27,7 +27,7 @@ const maxNames = 60_000
 const reservationSearchRows = 100_000
 const maxNameChars = 4 << 20
 /** The number of fields in a thread's header. See `headerFields`. */
-export const threadHeaderLength = 8
+const threadHeaderLength = 8
 /** The index of the header field that holds the line of the thread's last await. */
 export const awaitLineHeaderIndex = 7
 

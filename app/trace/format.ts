@@ -202,7 +202,7 @@ export const traceColumns = [
 ] as const
 
 /** The size of one row across all columns. */
-export const traceRowBytes = 39
+const traceRowBytes = 39
 export const traceChunkBytes = traceRowBytes * traceChunkRows
 
 /** Typed views of one chunk's columns. */

@@ -173,7 +173,7 @@ export class PayloadWriter {
  * The placeholder that {@link readPayload} returns for a value that was too deep or too large to
  * store.
  */
-export const truncatedPayloadMarker = '… (too large to keep)'
+const truncatedPayloadMarker = '… (too large to keep)'
 
 /** Decodes the value that starts at `at`. Throws on an invalid tag. */
 export function readPayload(bytes: Uint8Array, at: number): unknown {

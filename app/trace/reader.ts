@@ -17,7 +17,7 @@ const chunkBits = Math.log2(traceChunkRows)
 const chunkMask = traceChunkRows - 1
 
 /** The placeholder for lane 0. */
-export const emptyLane: TraceLane = { name: '', service: '', kind: 'service' }
+const emptyLane: TraceLane = { name: '', service: '', kind: 'service' }
 
 /**
  * Provides random access to a trace. Rows are numbered from 1 to {@link count}, and each accessor

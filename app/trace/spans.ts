@@ -71,7 +71,7 @@ export function buildRequestSpans(
 }
 
 /** Returns all rows of a request, starting with the request's own row. */
-export function findRowsOfRequest(trace: TraceReader, request: number): number[] {
+function findRowsOfRequest(trace: TraceReader, request: number): number[] {
   const rows: number[] = []
   for (let row = request; row <= trace.count; row++) {
     if (row === request || trace.request(row) === request) rows.push(row)

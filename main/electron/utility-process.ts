@@ -29,7 +29,7 @@ const environment = {
  * Decodes an exit status. On POSIX, a process that was killed by a signal reports the signal
  * number, plus 128 if it dumped core. Lab processes never use these values as exit codes.
  */
-export function decodeExitStatus(status: number): Pick<LabProcessExit, 'code' | 'signal'> {
+function decodeExitStatus(status: number): Pick<LabProcessExit, 'code' | 'signal'> {
   const number = status & 127
   const signal = Object.entries(os.constants.signals).find(([, value]) => value === number)
   const isSignal = process.platform !== 'win32' && fatalSignals.has(signal?.[0] ?? '')

@@ -15,7 +15,7 @@ export function getComparedRunNames({ a, b }: Pick<RunDiff, 'a' | 'b'>): Compare
 }
 
 /** Returns a run's title in the list of finished runs, or derives one from its request. */
-export function getFinishedRunTitle(run: ComparableRun): string {
+function getFinishedRunTitle(run: ComparableRun): string {
   const isSameRun = (record: RunRecord) => record.result === run.result
   return finishedRuns.state.runs.find(isSameRun)?.title ?? formatRunTitle(run.spec)
 }

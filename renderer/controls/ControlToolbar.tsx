@@ -9,7 +9,3 @@ export function ControlToolbar(props: { label: string; className?: string; child
     </Toolbar.Root>
   )
 }
-
-export function ToolbarSeparator() {
-  return <Toolbar.Separator className="bar-line" />
-}

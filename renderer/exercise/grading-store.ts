@@ -111,7 +111,7 @@ export function cancelGrading({ lab, exercise, run }: GradingAttempt): void {
 }
 
 /** Returns the request that reproduces the failed run, or null if no run failed. */
-export function getFailedRunRequest({
+function getFailedRunRequest({
   lab,
   exercise,
   code,

@@ -59,8 +59,3 @@ export function findFootnoteLocation(
   }
   return undefined
 }
-
-/** Returns the element ID of the first `[n]` in the lesson. */
-export function getFootnoteAnchorId(number: number): string {
-  return `footnote-${number}`
-}

@@ -61,7 +61,7 @@ export function resumeLessonAt(lab: string, moment: number): void {
 let coveredQuestion: LessonMoment | null = null
 
 /** Sets the current moment. In follow mode, the view seeks to it. */
-export function setCurrentMoment(at: number): void {
+function setCurrentMoment(at: number): void {
   const { at: before } = readingPositionStore.get()
   readingPositionStore.set({ at, chosen: null })
   if (at !== before && followModeStore.get().isLeading) showMoment(at)

@@ -104,7 +104,7 @@ export function seekToMoment(
 }
 
 /** Returns the last row that the links refer to. Rows up to it need not be hidden. */
-export function findLastLinkedRow(
+function findLastLinkedRow(
   links: readonly EventLink[],
   run: QueryableRun,
   lab: LabDescription,

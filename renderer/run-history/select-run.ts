@@ -48,7 +48,7 @@ function chooseCursorRow(to: RunRecord): number {
 type Linked = Pick<RunRecord, 'id' | 'branch'>
 
 /** Returns the last row that two runs of one tree share, or undefined if they are unrelated. */
-export function findLastSharedRow<Run extends Linked>(
+function findLastSharedRow<Run extends Linked>(
   runs: readonly Run[],
   a: Run,
   b: Run,

@@ -159,7 +159,7 @@ function FaultList(props: {
 }
 
 /** Edits a fault. Changes apply immediately. */
-export function FaultEditForm(props: { at: number; form: FaultForm; values: FaultFormValues }) {
+function FaultEditForm(props: { at: number; form: FaultForm; values: FaultFormValues }) {
   const { at, form, values } = props
   return (
     <div className="fault-edit">

@@ -55,7 +55,7 @@ export function startPresetRun(preset: RunPreset): void {
 }
 
 /** Shows the preset's variant and replaces all settings with those of the preset. */
-export function applyRunPreset({ scenario, variant, seed, knobs }: RunPreset): void {
+function applyRunPreset({ scenario, variant, seed, knobs }: RunPreset): void {
   const { contents } = labStore.get()
   if (!contents) return
   if (listLabVariants(contents).includes(variant)) showVariant(variant)

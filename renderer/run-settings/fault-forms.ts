@@ -260,7 +260,7 @@ function getFormId(fault: Fault): string {
 }
 
 /** The steps at which a crash can occur. `call` can be followed by `:` and a method name. */
-export const crashPoints = ['commit', 'publish', 'query', 'call', 'sleep', 'work'] as const
+const crashPoints = ['commit', 'publish', 'query', 'call', 'sleep', 'work'] as const
 
 /** The names in a lab that faults can target. */
 export interface FaultTargetNames {

@@ -33,7 +33,7 @@ function getCurrentPlan(): FaultPlan {
  * Returns the scenario's faults from the current run if its settings match, and otherwise those for
  * the default knob values.
  */
-export function getScenarioFaults(): readonly Fault[] {
+function getScenarioFaults(): readonly Fault[] {
   const { scenario, knobs } = runSettingsStore.get()
   const { spec, faults, result } = runStore.state
   const description = labStore.get().contents?.summary.description

@@ -14,7 +14,7 @@ export interface WindowLayout {
 }
 
 /** Below this width, the simulation view is placed above the lesson. */
-export const minSideBySideWidthPx = 1_240
+const minSideBySideWidthPx = 1_240
 /** Below this width or height, multiple panes would be too small to use. */
 const minMultiPaneWidthPx = 760
 const minMultiPaneHeightPx = 580

@@ -181,7 +181,7 @@ export function updateCachedUserNote(lab: string, ownNote: string): void {
 }
 
 /** Advances the progress of the open lab. */
-export function markLabProgress(progress: 'opened' | 'run' | 'passed'): void {
+function markLabProgress(progress: 'opened' | 'run' | 'passed'): void {
   const { id } = labStore.get()
   if (id !== null) getRpcClient().markProgress({ lab: id, progress }).catch(showError)
 }

@@ -15,7 +15,7 @@ export const replayCodeStore = createStore<{
 /**
  * Returns the lab with `code` as its replay variant, or without that variant if `code` is empty.
  */
-export function withReplayVariant(
+function withReplayVariant(
   contents: LabContents,
   base: string,
   code: FileTextsByName,

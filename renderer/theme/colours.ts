@@ -2,7 +2,7 @@
 import type { TraceLane } from '../../app/trace/format.ts'
 
 /** The size of the service palette. A ninth service reuses the first color. */
-export const serviceColorCount = 8
+const serviceColorCount = 8
 
 /** Returns the CSS color for a zero-based service index, or gray for -1. */
 export function getServiceColorByIndex(index: number): string {

@@ -19,7 +19,7 @@ type Handler = (payload: unknown) => unknown
 type Task = { atMs: number; request: number; run: () => void }
 
 /** Thrown by {@link CompiledServiceHarness.start} if the source does not compile. */
-export class HarnessCompileError extends Error {
+class HarnessCompileError extends Error {
   readonly problem: RunProblem
   constructor(problem: RunProblem) {
     super(problem.message)

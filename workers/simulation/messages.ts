@@ -1,4 +1,4 @@
-import type { LabProcessCommand, LabProcessReport } from '../../app/protocol/messages.ts'
+import type { LabProcessReport } from '../../app/protocol/messages.ts'
 import type { SharedTraceMemory } from '../../app/threads/trace-memory.ts'
 import type { TraceLane } from '../../app/trace/format.ts'
 import type { ServerPoolOptions } from '../postgres/server/server-pool.ts'
@@ -25,8 +25,6 @@ export type SimulationThreadMessage =
     }
   | { readonly type: 'report'; readonly report: LabProcessReport }
 
-/** A command from the process to its simulation thread. */
-export type SimulationThreadCommand = LabProcessCommand
 /** The startup data of the simulation thread. */
 export interface SimulationThreadData {
   readonly realm: string

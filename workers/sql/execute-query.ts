@@ -113,7 +113,7 @@ const explanations: Readonly<Record<string, string>> = {
  * Converts a PostgreSQL error into a problem with a position, and explains the restrictions of the
  * SQL pane.
  */
-export function toSqlProblem(error: DatabaseErrorFields, sql: string): SqlProblem {
+function toSqlProblem(error: DatabaseErrorFields, sql: string): SqlProblem {
   const { code, message, hint, position } = error
   const isSeveral = /cannot insert multiple commands/.test(message)
   const explanation = explanations[isSeveral ? '42601 several' : code]

@@ -38,7 +38,7 @@ interface PointFault {
 }
 
 /** Returns the delay from a crash to its restart in µs, or −1 if the fault specifies no restart. */
-export const getRestartDelayUs = ({ restartAfterMs }: CrashFault): number =>
+const getRestartDelayUs = ({ restartAfterMs }: CrashFault): number =>
   restartAfterMs === undefined ? -1 : msToUs(restartAfterMs)
 
 /** The source location of an SDK call. */

@@ -16,7 +16,7 @@ type PauseOrSlowFault = Extract<Fault, { kind: 'pause' | 'slow' }>
  * Returns the state of the database that a fault targets, or undefined if the target is not a
  * database. Creates the database's lane on first use.
  */
-export function resolveDatabaseTarget(
+function resolveDatabaseTarget(
   sim: DatabaseOutageContext,
   target: string,
 ): DatabaseFaultState | undefined {

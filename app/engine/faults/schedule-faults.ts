@@ -26,7 +26,7 @@ export interface FaultContext extends CrashContext {
 }
 
 /** Returns the faults that apply to a specific message on a link. */
-export function extractLinkFaults(faults: readonly Fault[]): NamedLinkFault[] {
+function extractLinkFaults(faults: readonly Fault[]): NamedLinkFault[] {
   const result: NamedLinkFault[] = []
   for (const fault of faults) {
     if (fault.kind === 'delay') result.push({ byUs: msToUs(fault.byMs), ...fault })
@@ -36,7 +36,7 @@ export function extractLinkFaults(faults: readonly Fault[]): NamedLinkFault[] {
 }
 
 /** Returns the network partitions, which the network needs to know in advance. */
-export function extractPartitions(faults: readonly Fault[]): NamedPartition[] {
+function extractPartitions(faults: readonly Fault[]): NamedPartition[] {
   return faults.flatMap((fault) => {
     if (fault.kind !== 'partition') return []
     const { a, b, fromMs, untilMs } = fault

@@ -44,7 +44,7 @@ const noPartition: PartitionInterval = {
 }
 
 /** Whether the partition lasts long enough to break existing connections. */
-export const breaksConnections = ({ from, until }: PartitionInterval): boolean =>
+const breaksConnections = ({ from, until }: PartitionInterval): boolean =>
   until - from > connectionTimeoutUs
 
 /** Sorts partitions and merges those that touch or overlap. */

@@ -8,7 +8,7 @@ import { type CachedSchema, type CatalogTable, listCatalogTables } from './schem
 /**
  * The maximum number of rows per table in a run's result. Longer tables are truncated and reported.
  */
-export const finalRowsLimit = 10_000
+const finalRowsLimit = 10_000
 
 /**
  * Initial rows are held in memory so that playback can seek. A million rows would take about 1 GB,

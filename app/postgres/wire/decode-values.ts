@@ -11,7 +11,7 @@ export type RealmDateConstructor = new (ms: number) => unknown
 export type TimestampConstructor = RealmDateConstructor | null
 
 /** The decoder to use for a column. */
-export const PgColumnDecoder = {
+const PgColumnDecoder = {
   text: 0,
   integer: 1,
   bigint: 2,

@@ -126,7 +126,7 @@ const roundDecimals = (because: unknown): string =>
   })
 
 /** Creates the result of a check that could not be evaluated. */
-export function createUnevaluatedResult(
+function createUnevaluatedResult(
   { name, kind }: Check,
   { lastEvent }: Pick<CheckEvaluationContext, 'lastEvent'>,
   because: string,

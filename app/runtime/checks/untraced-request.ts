@@ -13,7 +13,7 @@ export interface TruncatedTraceRemainder {
 /**
  * A request whose timing and outcome are known, but whose payload and response were not recorded.
  */
-export class UntracedRequestView implements CallView {
+class UntracedRequestView implements CallView {
   readonly #reader: TraceReader
   readonly #remainder: TruncatedTraceRemainder
   readonly #index: number

@@ -197,7 +197,7 @@ function assignDashes(lines: readonly ChartLine[]): ChartLine[] {
  * Returns the service or load that owns a series: `server` for `server#2.work`. Broker series have
  * no owning service.
  */
-export function getMetricOwner(name: string): string {
+function getMetricOwner(name: string): string {
   return name.split('.')[0]!.split('#')[0]!
 }
 

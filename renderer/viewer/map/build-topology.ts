@@ -22,7 +22,7 @@ export type LanesByMapNode = ReadonlyMap<string, readonly number[]>
 /**
  * Returns the node ID of a service or load. If the lab has regions, each region has its own node.
  */
-export const getLaneNodeId = ({ kind, service, place = '' }: TraceLane): string =>
+const getLaneNodeId = ({ kind, service, place = '' }: TraceLane): string =>
   `${kind}:${service}${place === '' ? '' : ` ${place}`}`
 /** Returns the node ID of a topic or queue. */
 export const getQueueNodeId = (name: string): string => `queue:${name}`

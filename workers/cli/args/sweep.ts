@@ -18,7 +18,7 @@ export interface SweepArgs {
 }
 
 /** The modes in display order. */
-export const sweepModes: readonly SweepMode[] = [
+const sweepModes: readonly SweepMode[] = [
   'seeds',
   'crash-points',
   'messages',

@@ -33,7 +33,7 @@ const nameColumn = 30
 const maxLatencyRows = 16
 
 /** Returns a location such as `services/order.ts:12:5`, or an empty string. */
-export function formatProblemLocation(problem: RunProblem): string {
+function formatProblemLocation(problem: RunProblem): string {
   if (problem.file === undefined) return ''
   const { file, line, column } = problem
   return [file, line, column].filter((part) => part !== undefined).join(':')

@@ -6,7 +6,6 @@ import type { EmscriptenFileNode, EmscriptenSystemCalls, PostgresModule } from '
 
 /** Files are tracked, saved, and restored in 8 KB pages. */
 export const filePageBits = 13
-export const filePageBytes = 1 << filePageBits
 
 /** Calls `touch` with the byte range of a file that is about to be written. */
 export function watchFileWrites(

@@ -12,7 +12,7 @@ import type { PostgresModule } from './pglite-types.ts'
  * The backend terminated, for the reason in `message`. It must be restored from a snapshot or
  * started again.
  */
-export class BackendEnded extends Error {}
+class BackendEnded extends Error {}
 
 /**
  * The status of the exception that PGlite's build throws to leave its main loop and handle an

@@ -41,7 +41,7 @@ alter function ${internalSchemaName}.count_change() set search_path = ${trustedS
 revoke execute on function pg_terminate_backend, pg_cancel_backend from public;`
 
 /** Lets a role log in. The password is empty where the server does not ask for one. */
-export function allowLoginSql(role: string, password: string): string {
+function allowLoginSql(role: string, password: string): string {
   const clause = password === '' ? '' : ` password '${password.replaceAll("'", "''")}'`
   return `alter role ${role} login${clause}`
 }

@@ -79,7 +79,7 @@ const tokenPattern = new RegExp(
 )
 
 /** Rewrites the time keywords of a statement into calls to Orrery's functions. */
-export const rewriteTimeKeywords = (sql: string): string =>
+const rewriteTimeKeywords = (sql: string): string =>
   sql.replaceAll(tokenPattern, (all, before?: string, keyword?: string, bracket?: string) => {
     if (keyword === undefined || before !== undefined) return all
     return bracket === undefined

@@ -92,7 +92,7 @@ export const canWrapVertically = (layers: LayoutLayers, columns: number): boolea
  * Assigns layers to columns and bands. Layers after the wrap are placed below in reverse order, so
  * that their lines nest.
  */
-export function assignLayersToBands(layers: LayoutLayers, columns: number): PlacedLayoutLayer[] {
+function assignLayersToBands(layers: LayoutLayers, columns: number): PlacedLayoutLayer[] {
   return layers.map((layer, n) =>
     n < columns
       ? { column: n, band: 0, items: layer }
