@@ -111,7 +111,7 @@ export class SimulationRunner {
   }
 
   /** Starts the services once without load to collect their migrations. */
-  async startMigrationDiscovery(
+  async rehearse(
     parts: RunInputs,
     recording?: TraceRecordingSetup,
   ): Promise<ServiceMigration[] | RunProblem> {
