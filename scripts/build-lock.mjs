@@ -4,7 +4,7 @@ import path from 'node:path'
 import { getErrorCode } from './error-code.mjs'
 
 const retryMs = 50
-/** A lock that has no process ID for this long belongs to a build that crashed while creating it. */
+/** If a lock has no process ID for this long, its owner crashed while creating it. */
 const ownerTimeoutMs = 1_000
 
 /** @param {number} pid */

@@ -1,4 +1,4 @@
-/** Builds the program that computes fingerprints, and runs it with any Node.js version and flags. */
+/** Builds the fingerprint program and runs it with any Node.js version and flags. */
 import { execFile, execFileSync } from 'node:child_process'
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
