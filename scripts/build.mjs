@@ -108,8 +108,8 @@ async function buildWorkers() {
     logLevel: 'warn',
     publicDir: false,
     mode: 'production',
-    // The renderer also bundles `marked`, so it is a development dependency and is not installed.
-    ssr: { noExternal: ['marked'] },
+    // These development dependencies are bundled, because an installed app does not include them.
+    ssr: { noExternal: ['diff', 'marked'] },
   }
   const common = {
     outDir: temporary,

@@ -8,8 +8,11 @@ import path from 'node:path'
  */
 const isFont = (name) => name.startsWith('@fontsource')
 
+/** These packages are bundled only outside the renderer, so its build does not list them. */
+const bundledOutsideRenderer = ['diff']
+
 /**
- * Appends the licenses of the runtime dependencies and the fonts.
+ * Appends the licenses of the runtime dependencies, the fonts, and the packages above.
  * @param {string} root The repository folder.
  * @param {string} listFile The Markdown file that the renderer build wrote.
  */
@@ -17,7 +20,11 @@ export function appendLicences(root, listFile) {
   /** @param {string[]} parts */
   const read = (...parts) => readFileSync(path.join(root, ...parts), 'utf8')
   const { dependencies, devDependencies } = JSON.parse(read('package.json'))
-  const names = [...Object.keys(dependencies), ...Object.keys(devDependencies).filter(isFont)]
+  const names = [
+    ...Object.keys(dependencies),
+    ...Object.keys(devDependencies).filter(isFont),
+    ...bundledOutsideRenderer,
+  ]
   for (const name of names) {
     const folder = path.join('node_modules', name)
     const { version, license } = JSON.parse(read(folder, 'package.json'))

@@ -12,6 +12,7 @@ import { CustomLabDialog } from '../custom-labs/CustomLabDialog.tsx'
 import { useCustomLabCommands } from '../custom-labs/custom-lab-commands.ts'
 import { HomePage } from '../home/HomePage.tsx'
 import { t } from '../i18n/translate.ts'
+import { LazyDiagram } from '../note/MarkdownBlocks.tsx'
 import { SimulationModelDialog } from '../note/SimulationModelDialog.tsx'
 import { SavedReplaysDialog } from '../replay/SavedReplays.tsx'
 import { labStore } from '../store/lab.ts'
@@ -47,8 +48,11 @@ const Palette = createLazyComponent(
 
 const topPx = 40
 
-/** Starts loading the simulation view before the first render. */
-export const preloadSimulationView = Stage.fetch
+/** Starts loading the simulation view and the lesson's diagrams before the first render. */
+export function preloadSimulationView(): void {
+  Stage.fetch()
+  LazyDiagram.fetch()
+}
 
 /** The root component. */
 export function AppWindow() {

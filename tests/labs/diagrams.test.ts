@@ -3,6 +3,7 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
 import { getQuestionText } from '../../app/note/questions.ts'
+import { columnPx, layOutDiagram } from '../../renderer/note/diagram/layout.ts'
 import { parseMermaidDiagram } from '../../renderer/note/diagram/parse.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { repositoryRoot } from '../support/source-files.ts'
@@ -11,11 +12,16 @@ const folder = path.join(repositoryRoot, 'patterns')
 
 const readNote = (id: string) => readLabFiles(folder, id).files['note.md'] ?? ''
 
+const readDiagrams = (id: string) =>
+  [...readNote(id).matchAll(/```mermaid\n(.*?)```/gs)].map(([, source = '']) => source)
+
 test.each(listLabIds(folder))('%s: every diagram is a flowchart or a state diagram', (id) => {
-  const diagrams = [...readNote(id).matchAll(/```mermaid\n(.*?)```/gs)].map(
-    ([, source = '']) => source,
-  )
-  expect(diagrams.filter((source) => parseMermaidDiagram(source) === null)).toEqual([])
+  expect(readDiagrams(id).filter((source) => parseMermaidDiagram(source) === null)).toEqual([])
+})
+
+test.each(listLabIds(folder))('%s: every diagram fits the lesson column', (id) => {
+  const isTooWide = (source: string) => layOutDiagram(parseMermaidDiagram(source)!).width > columnPx
+  expect(readDiagrams(id).filter(isTooWide)).toEqual([])
 })
 
 test.each(listLabIds(folder))('%s: every question has distinct text', (id) => {
