@@ -43,7 +43,7 @@ export default defineConfig({
         input: {
           electron: fromRoot('main/electron/electron.ts'),
           node: fromRoot('main/web/node.ts'),
-          describe: fromRoot('main/labs/describe-labs.ts'),
+          describe: fromRoot('main/labs/precompute-lab-descriptions.ts'),
         },
       },
     },

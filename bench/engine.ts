@@ -1,6 +1,7 @@
 /** Engine benchmarks: the same queue modeled in simjs and as services that use the SDK. */
-import { defaultLimits } from '../app/protocol/limits.ts'
+
 import type { LabFiles } from '../app/protocol/run.ts'
+import { defaultLimits } from '../app/protocol/run-limits.ts'
 import { createTraceHash } from '../workers/simulation/simulation-runner.ts'
 import {
   type BenchmarkResult,

@@ -1,5 +1,5 @@
 /** Ends runs that would exhaust memory, and samples the engine's gauges for charts. */
-import type { RunLimits } from '../protocol/limits.ts'
+import type { RunLimits } from '../protocol/run-limits.ts'
 import { EventKind } from '../trace/format.ts'
 import { formatCount } from '../trace/text/format-value.ts'
 import { countWaitingMessages } from './broker/routing.ts'

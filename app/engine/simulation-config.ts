@@ -1,4 +1,4 @@
-import type { RunLimits } from '../protocol/limits.ts'
+import type { RunLimits } from '../protocol/run-limits.ts'
 import type { Fault, LinkSpec, Load } from '../sdk/orrery.d.ts'
 import type { LogTopicConfig } from './broker/partitioned-log.ts'
 import type { DatabasePort } from './database-port.ts'

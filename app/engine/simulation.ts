@@ -2,8 +2,9 @@
  * A discrete-event simulation in virtual time. The driver calls `step`, which never blocks, and
  * drains all microtasks between steps, so code that one event wakes runs before the next event.
  */
-import type { RunLimits } from '../protocol/limits.ts'
+
 import type { RunProblem } from '../protocol/run.ts'
+import type { RunLimits } from '../protocol/run-limits.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { actionHandlers } from './action-handlers.ts'
 import { SimulatedBroker } from './broker/simulated-broker.ts'

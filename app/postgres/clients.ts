@@ -2,8 +2,8 @@ import { getInstanceDatabaseName, getTableOwnerName } from '../engine/database-p
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
 import type { DatabaseHealth } from './health.ts'
-import { DbSession } from './job.ts'
 import type { AnyDatabaseActor, PendingStatement, StatementRequest } from './pending-statement.ts'
+import { DbSession } from './session-types.ts'
 
 /** A database of the run, together with its fault state. */
 export interface DatabaseEntry {

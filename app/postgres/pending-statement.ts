@@ -1,8 +1,8 @@
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { DatabaseActor } from './embedded/actor.ts'
 import type { DatabaseHealth } from './health.ts'
-import type { DatabaseJob, DatabaseJobKind, DbTransaction } from './job.ts'
 import type { ServerDatabaseActor } from './server/actor.ts'
+import type { DatabaseJob, DatabaseJobKind, DbTransaction } from './session-types.ts'
 import type { EncodedParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 

@@ -14,6 +14,9 @@ import {
   DatabaseHealth,
   databaseDownError,
 } from './health.ts'
+import type { PendingStatement, StatementRequest } from './pending-statement.ts'
+import type { PreparedDatabase } from './prepared-database.ts'
+import { ServerDatabaseActor } from './server/actor.ts'
 import {
   abandonDatabaseJob,
   type CommittedRowChange,
@@ -21,10 +24,7 @@ import {
   type DatabaseCostsUs,
   type DatabaseTimeoutHost,
   DbTransaction,
-} from './job.ts'
-import type { PendingStatement, StatementRequest } from './pending-statement.ts'
-import type { PreparedDatabase } from './prepared-database.ts'
-import { ServerDatabaseActor } from './server/actor.ts'
+} from './session-types.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
 export interface SimulatedDatabasesOptions {

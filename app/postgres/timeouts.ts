@@ -5,7 +5,7 @@
  */
 
 import type { SqlStatementInfo } from './embedded/statement-info.ts'
-import type { DatabaseJob } from './job.ts'
+import type { DatabaseJob } from './session-types.ts'
 import { createPgError, type DatabaseErrorFields } from './wire/response-parser.ts'
 
 export const pgTimeoutSettingNames = [

@@ -1,7 +1,7 @@
 /** The request and result types of exercise grading. */
 import type { Edit, Fault } from '../sdk/orrery.d.ts'
-import type { RunLimits } from './limits.ts'
 import type { LabFiles, RunProblem } from './run.ts'
+import type { RunLimits } from './run-limits.ts'
 
 /** The service files that a user submits for an exercise. */
 export interface ExerciseSubmission {

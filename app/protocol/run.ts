@@ -6,7 +6,7 @@ import type {
   TableDefinition,
   TableRowChange,
 } from '../trace/format.ts'
-import type { RunLimits } from './limits.ts'
+import type { RunLimits } from './run-limits.ts'
 
 /** A lab's files, as stored in its folder or as edited by the user. */
 export interface LabFiles {

@@ -6,10 +6,14 @@
 import { DatabaseActor } from '../postgres/embedded/actor.ts'
 import { findExtensionBundles } from '../postgres/embedded/extensions.ts'
 import type { LazyTableRows, RowsByServiceTable } from '../postgres/embedded/read-tables.ts'
-import { DbSession as Connection, type DatabaseCostsUs, type DatabaseJob } from '../postgres/job.ts'
 import type { PreparedDatabase, ServiceMigration } from '../postgres/prepared-database.ts'
 import { migrateServer } from '../postgres/server/migrations.ts'
 import type { PostgresServerPort } from '../postgres/server/port.ts'
+import {
+  DbSession as Connection,
+  type DatabaseCostsUs,
+  type DatabaseJob,
+} from '../postgres/session-types.ts'
 import { SimulatedDatabases } from '../postgres/simulated-databases.ts'
 import { allowExtensionsSql } from '../postgres/sql/roles.ts'
 import { mentionsCurrvalOrLastval } from '../postgres/sql/session-effects.ts'

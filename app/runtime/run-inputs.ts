@@ -1,6 +1,6 @@
 import type { RecorderOptions, RecorderPorts } from '../engine/recording/recorder-types.ts'
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
-import type { RunLimits } from '../protocol/limits.ts'
+import type { RunLimits } from '../protocol/run-limits.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { LabDefinition } from './lab-definition.ts'
 

@@ -5,8 +5,8 @@
 
 import type { ExerciseSubmission, GradingDoneReport } from '../protocol/exercise.ts'
 import type { LabDescribedReport } from '../protocol/lab-description.ts'
-import type { RunLimits } from '../protocol/limits.ts'
 import type { RunDoneReport, RunPosition, RunProblem, RunSpec } from '../protocol/run.ts'
+import type { RunLimits } from '../protocol/run-limits.ts'
 import type { SweepDoneReport, SweepSpec } from '../protocol/sweep.ts'
 import type { LabProcessExit } from './ports.ts'
 import type { JobKind, JobWatchdog, WatchdogVerdict } from './watchdog.ts'

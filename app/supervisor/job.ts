@@ -1,8 +1,8 @@
 import type { ExerciseSubmission, GradingDoneReport } from '../protocol/exercise.ts'
 import type { LabDescribedReport } from '../protocol/lab-description.ts'
-import { defaultLimits, type RunLimits } from '../protocol/limits.ts'
 import type { LabProcessCommand, LabProcessReport } from '../protocol/messages.ts'
 import type { LabFiles, RunDoneReport, RunProblem, RunSpec } from '../protocol/run.ts'
+import { defaultLimits, type RunLimits } from '../protocol/run-limits.ts'
 import type { SweepDoneReport, SweepSpec } from '../protocol/sweep.ts'
 import {
   createAbortedDescribeReport,

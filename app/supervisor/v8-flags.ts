@@ -1,5 +1,5 @@
 /** The V8 flags that every lab process starts with, under Node.js and under Electron. */
-import { defaultLimits } from '../protocol/limits.ts'
+import { defaultLimits } from '../protocol/run-limits.ts'
 
 /**
  * Disables `eval` and the `Function` constructors in every context and thread of a process. Without

@@ -1,8 +1,8 @@
 /** The database client of an instance thread. It exchanges messages with the database thread. */
 
 import type { ServiceInstance } from '../engine/instances/instance.ts'
-import { DbSession, DbTransaction } from '../postgres/job.ts'
 import type { StatementRequest } from '../postgres/pending-statement.ts'
+import { DbSession, DbTransaction } from '../postgres/session-types.ts'
 import { AmbiguousJsonParam, type EncodedParams } from '../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../postgres/wire/response-parser.ts'
 import { EventKind } from '../trace/format.ts'

@@ -3,6 +3,7 @@
  * time, and the simulation's modeled costs are not added.
  */
 import { DatabaseActor, type DatabaseActorOptions } from '../postgres/embedded/actor.ts'
+import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import {
   type CommittedRowChange,
   type DatabaseActorHost,
@@ -10,8 +11,7 @@ import {
   type DatabaseTimeoutHost,
   DbSession,
   DbTransaction,
-} from '../postgres/job.ts'
-import type { PreparedDatabase } from '../postgres/prepared-database.ts'
+} from '../postgres/session-types.ts'
 import type { RunWarning } from '../protocol/run.ts'
 import { EventKind, type TableDefinition, type TableRowChange } from '../trace/format.ts'
 import type { ControlFlags } from './control-flags.ts'

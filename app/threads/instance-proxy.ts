@@ -4,7 +4,7 @@
  */
 
 import type { BrokerDeclaration } from '../engine/broker/declarations.ts'
-import type { PublishRequest } from '../engine/broker/outgoing-message.ts'
+import type { PublishRequest } from '../engine/broker/publish-types.ts'
 import type { MessageInfo } from '../engine/broker/subscriber.ts'
 import { crashInstance } from '../engine/faults/crash.ts'
 import type { PlatformRequest, ServiceInstance } from '../engine/instances/instance.ts'

@@ -6,7 +6,7 @@ import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import type { ReplayStatus } from './replay-store.ts'
+import type { ReplayStatus } from './replay-verification-store.ts'
 
 /** The number of rows to list before and after the first difference. */
 const rowsBefore = 5

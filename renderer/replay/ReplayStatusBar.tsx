@@ -7,7 +7,7 @@ import { formatShortFingerprint } from '../current-run/format-fingerprint.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { DivergenceView } from './DivergenceView.tsx'
-import { type ReplayStatus, replayStore } from './replay-store.ts'
+import { type ReplayStatus, replayStore } from './replay-verification-store.ts'
 import './replay.css'
 
 /** Shows the status of a replay below the time bar. */

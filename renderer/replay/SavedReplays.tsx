@@ -8,7 +8,7 @@ import { formatShortFingerprint } from '../current-run/format-fingerprint.ts'
 import { t } from '../i18n/translate.ts'
 import { getRpcClient, showError, showNotice } from '../store/client.ts'
 import { catalogueStore } from '../store/lab.ts'
-import { openReplay, openReplayFile } from './replay-store.ts'
+import { openReplay, openReplayFile } from './replay-verification-store.ts'
 import { chooseReplayFile, downloadReplay, saveReplayToDataFolder } from './save-replay.ts'
 
 type SavedReplayList = ApiResult<'keptReplays'>

@@ -1,6 +1,6 @@
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/client.ts'
-import { openReplayFile } from './replay-store.ts'
+import { openReplayFile } from './replay-verification-store.ts'
 
 const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
 

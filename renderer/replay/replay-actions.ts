@@ -1,6 +1,6 @@
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { windowViewStore } from '../store/view.ts'
-import { openReplayFile, verifyRunIsRepeatable } from './replay-store.ts'
+import { openReplayFile, verifyRunIsRepeatable } from './replay-verification-store.ts'
 import { chooseReplayFile, downloadReplay, saveReplayToDataFolder } from './save-replay.ts'
 
 /** Registers the commands that verify, save, and open replays. */

@@ -2,7 +2,7 @@
 import type { PastRun } from '../../app/contract/history.ts'
 import { isCheckViolated } from '../../app/protocol/run.ts'
 import { t } from '../i18n/translate.ts'
-import { openReplay } from '../replay/replay-store.ts'
+import { openReplay } from '../replay/replay-verification-store.ts'
 import { getRpcClient, showError } from '../store/client.ts'
 import type { RunRecord } from './finished-runs.ts'
 import { formatCheckSummary } from './tree.ts'

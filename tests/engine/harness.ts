@@ -11,7 +11,7 @@ import type { IncrementalHash } from '../../app/engine/recording/recorder-types.
 import { Simulation } from '../../app/engine/simulation.ts'
 import type { SimulationConfig } from '../../app/engine/simulation-config.ts'
 import type { SimulationContext } from '../../app/engine/simulation-context.ts'
-import { defaultLimits, type RunLimits } from '../../app/protocol/limits.ts'
+import { defaultLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
 import { allSdkBindingNames, createSdkBindings } from '../../app/runtime/sdk/create-sdk.ts'
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
 import { EventKind, type EventKindName } from '../../app/trace/format.ts'

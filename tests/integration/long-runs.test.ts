@@ -1,6 +1,6 @@
 /** Verifies that checks can read every load request even if the trace is truncated. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { RunLimits } from '../../app/protocol/limits.ts'
+import type { RunLimits } from '../../app/protocol/run-limits.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 

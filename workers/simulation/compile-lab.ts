@@ -4,8 +4,8 @@
  */
 import { listVariantNames, resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
-import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run.ts'
+import { defaultLimits } from '../../app/protocol/run-limits.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import { compileLab, compileService } from '../compile.ts'

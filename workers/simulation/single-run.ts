@@ -5,7 +5,6 @@
 
 import type { RecorderOptions } from '../../app/engine/recording/recorder-types.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
-import { defaultLimits, type RunLimits } from '../../app/protocol/limits.ts'
 import type {
   RunActivity,
   RunDoneReport,
@@ -14,6 +13,7 @@ import type {
   RunResult,
   RunSpec,
 } from '../../app/protocol/run.ts'
+import { defaultLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
 import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { TableDefinition } from '../../app/trace/format.ts'

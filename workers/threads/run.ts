@@ -1,7 +1,7 @@
 /** Executes one run on real threads, from the lab's files to the result. */
 
-import { defaultLimits } from '../../app/protocol/limits.ts'
 import type { RunDoneReport, RunProblem, RunSpec } from '../../app/protocol/run.ts'
+import { defaultLimits } from '../../app/protocol/run-limits.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import { ControlFlags } from '../../app/threads/control-flags.ts'
 import type { InstanceThreadHost } from '../../app/threads/coordinator.ts'

@@ -12,8 +12,8 @@ import { BrokerCore } from './broker-core.ts'
 import { BrokerError } from './broker-error.ts'
 import { BrokerConnectionManager } from './connection-manager.ts'
 import { BrokerDeliveries } from './deliveries.ts'
-import type { OutgoingBrokerMessage, PublishRequest } from './outgoing-message.ts'
 import type { LogTopicConfig } from './partitioned-log.ts'
+import type { OutgoingBrokerMessage, PublishRequest } from './publish-types.ts'
 import type { QueuedMessage } from './queue-types.ts'
 
 /** The default time that a publisher waits for the broker's confirmation. */

@@ -12,7 +12,7 @@ import {
   type DatabaseActorHost,
   type DatabaseJob,
   type DbTransaction,
-} from '../job.ts'
+} from '../session-types.ts'
 import { sessionNoticeCodes } from '../sql/session-sql.ts'
 import { findSqlWarnings, sqlWarningMessages } from '../sql/sql-warnings.ts'
 import { FifoQueue } from '../statement-queue.ts'

@@ -6,7 +6,7 @@
  * so those changes are still reported.
  */
 
-import type { CommittedRowChange } from '../job.ts'
+import type { CommittedRowChange } from '../session-types.ts'
 import { infoNoticeCodes } from '../sql/bootstrap-sql.ts'
 import { parsePgRowText } from '../wire/decode-values.ts'
 import type { RowChangeNotice } from '../wire/response-parser.ts'

@@ -3,7 +3,7 @@
  * the actor determines when they happen in virtual time.
  */
 
-import type { DbSession } from '../job.ts'
+import type { DbSession } from '../session-types.ts'
 import { installHistorySql, removeHistoryTriggersFromPlan } from '../sql/bootstrap-sql.ts'
 import {
   assertInternalSqlSucceeded,

@@ -4,7 +4,7 @@ import type {
   DatabaseJob,
   DbSession,
   DbTransaction,
-} from '../job.ts'
+} from '../session-types.ts'
 import { addPgErrorHint } from '../sql/error-hints.ts'
 import { sessionNoticeCodes } from '../sql/session-sql.ts'
 import { sqlWarningMessages } from '../sql/sql-warnings.ts'

@@ -1,4 +1,4 @@
-import type { DatabaseJob, DbSession } from '../job.ts'
+import type { DatabaseJob, DbSession } from '../session-types.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 
 /** Tracks the jobs that are waiting for another session's advisory lock while other jobs run. */

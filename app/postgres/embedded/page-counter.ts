@@ -1,4 +1,4 @@
-import type { DbSession } from '../job.ts'
+import type { DbSession } from '../session-types.ts'
 import { PgTransactionStatus } from '../wire/response-parser.ts'
 import type { EmbeddedConnection } from './connection.ts'
 

@@ -1,6 +1,6 @@
 /** The timeout settings of the sessions that share the embedded database's one connection. */
 
-import type { DatabaseJob, DbSession } from '../job.ts'
+import type { DatabaseJob, DbSession } from '../session-types.ts'
 import {
   ConnectionTimeouts,
   parseShowTimeoutUs,

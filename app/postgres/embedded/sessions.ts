@@ -4,7 +4,7 @@
  * restored before its own next statement. Nothing is saved until some session has such state.
  */
 
-import type { DbSession } from '../job.ts'
+import type { DbSession } from '../session-types.ts'
 import { buildHistorySettingSql } from '../sql/bootstrap-sql.ts'
 import { buildSetRoleSql, getQuotedServiceRole, getServiceSearchPath } from '../sql/roles.ts'
 import type { SessionStateKind, SqlSessionEffects } from '../sql/session-effects.ts'

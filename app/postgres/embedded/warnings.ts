@@ -4,7 +4,7 @@
 
 import type { RunWarning } from '../../protocol/run.ts'
 import { getServiceOfInstance } from '../../trace/target-names.ts'
-import type { DatabaseJob, DbTransaction } from '../job.ts'
+import type { DatabaseJob, DbTransaction } from '../session-types.ts'
 
 /** Shorter waits are ordinary database latency and are not reported. */
 const longWaitUs = 10_000

@@ -1,5 +1,5 @@
 import type { RowChangeLog } from '../embedded/change-log.ts'
-import type { CommittedRowChange, DatabaseJob } from '../job.ts'
+import type { CommittedRowChange, DatabaseJob } from '../session-types.ts'
 import { FifoQueue } from '../statement-queue.ts'
 import type { SqlTimeoutDeadline } from '../timeouts.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'

@@ -16,7 +16,7 @@ import {
   type DatabaseActorHost,
   type DatabaseJob,
   type DbSession,
-} from '../job.ts'
+} from '../session-types.ts'
 import { FifoQueue } from '../statement-queue.ts'
 import { isConnectionClosingTimeout } from '../timeouts.ts'
 import type { PostgresPort } from '../wire/port.ts'

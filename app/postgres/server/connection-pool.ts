@@ -1,7 +1,7 @@
 /** The connection pool of one instance, and the warning for a pool that is exhausted. */
 
 import type { RunWarning } from '../../protocol/run.ts'
-import type { DatabaseJob, DbSession } from '../job.ts'
+import type { DatabaseJob, DbSession } from '../session-types.ts'
 import type { FifoQueue } from '../statement-queue.ts'
 import type { ActiveConnection } from './active-connection.ts'
 

@@ -1,5 +1,5 @@
 import { classifyStatement, type SqlStatementInfo } from '../embedded/statement-info.ts'
-import type { DbTransaction } from '../job.ts'
+import type { DbTransaction } from '../session-types.ts'
 import { installHistorySql, removeHistoryTriggersFromPlan } from '../sql/bootstrap-sql.ts'
 import {
   assertInternalSqlSucceeded,

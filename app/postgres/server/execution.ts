@@ -7,7 +7,7 @@ import {
   transactionMisuseErrors,
 } from '../embedded/execution.ts'
 import { classifyStatement, type SqlStatementInfo } from '../embedded/statement-info.ts'
-import type { CommittedRowChange, DatabaseJob, DbTransaction } from '../job.ts'
+import type { CommittedRowChange, DatabaseJob, DbTransaction } from '../session-types.ts'
 import { addPgErrorHint } from '../sql/error-hints.ts'
 import { sqlWarningMessages } from '../sql/sql-warnings.ts'
 import {

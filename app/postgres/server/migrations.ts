@@ -2,8 +2,8 @@
 
 import { DatabaseActor, type DatabaseActorState } from '../embedded/actor.ts'
 import { getMigrationKey } from '../embedded/execution.ts'
-import { type DatabaseJob, type DatabaseJobKind, DbSession } from '../job.ts'
 import type { ServiceMigration } from '../prepared-database.ts'
+import { type DatabaseJob, type DatabaseJobKind, DbSession } from '../session-types.ts'
 import { buildSessionSetupSql } from '../sql/roles.ts'
 import { migrationTimeUs, type PostgresPort } from '../wire/port.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'

@@ -9,7 +9,12 @@ import {
   type TableLocation,
   type TableTextSnapshot,
 } from '../embedded/read-tables.ts'
-import type { CommittedRowChange, DatabaseActorHost, DatabaseJob, DbSession } from '../job.ts'
+import type {
+  CommittedRowChange,
+  DatabaseActorHost,
+  DatabaseJob,
+  DbSession,
+} from '../session-types.ts'
 import { buildHistorySettingSql } from '../sql/bootstrap-sql.ts'
 import { createBackendTerminatedError } from '../sql/rejected-statements.ts'
 import { buildSessionSetupSql } from '../sql/roles.ts'

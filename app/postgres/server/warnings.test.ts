@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type DatabaseJob, DbSession } from '../job.ts'
+import { type DatabaseJob, DbSession } from '../session-types.ts'
 import { ServerWarningCollector } from './warnings.ts'
 
 const job: DatabaseJob = {

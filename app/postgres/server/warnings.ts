@@ -9,7 +9,7 @@ import {
   createOpenTransactionWarning,
   EmbeddedWarningCollector as Heard,
 } from '../embedded/warnings.ts'
-import type { DatabaseJob } from '../job.ts'
+import type { DatabaseJob } from '../session-types.ts'
 import { findSqlWarnings } from '../sql/sql-warnings.ts'
 import type { ActiveConnection } from './active-connection.ts'
 

@@ -1,5 +1,5 @@
 /** Warnings about SQL that the simulation cannot treat as a production PostgreSQL server does. */
-import type { DatabaseJob } from '../job.ts'
+import type { DatabaseJob } from '../session-types.ts'
 import { parseTimeoutMs, pgTimeoutSettingNames } from '../timeouts.ts'
 import { tokenizeSqlStatements } from './tokenizer.ts'
 

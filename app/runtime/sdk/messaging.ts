@@ -4,7 +4,7 @@
 
 import type { BindingSpec, BrokerDeclaration, QueueSpec } from '../../engine/broker/declarations.ts'
 import type { ExchangeSpec } from '../../engine/broker/exchanges.ts'
-import type { PublishRequest } from '../../engine/broker/outgoing-message.ts'
+import type { PublishRequest } from '../../engine/broker/publish-types.ts'
 import type { BrokerSubscriber, MessageInfo } from '../../engine/broker/subscriber.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { msToUs } from '../../engine/instances/timers.ts'

@@ -6,7 +6,7 @@ import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { getServiceColorByName } from '../../theme/colours.ts'
 import { mapDimensionsPx } from './layout/constants.ts'
-import { countExtraPreviewLines, distributePreviewLines } from './table-preview-lines.ts'
+import { countExtraPreviewLines, distributePreviewLines } from './table-preview-line-counts.ts'
 import {
   buildTablePreview,
   type TablePreviewData,

@@ -9,7 +9,7 @@ import {
 } from './database-nodes.ts'
 import type { MapEndpoint } from './layout/message-path.ts'
 import type { MapNode, MapNodeLink, SystemTopology } from './layout/topology.ts'
-import type { RunTableData } from './table-preview-lines.ts'
+import type { RunTableData } from './table-preview-line-counts.ts'
 
 /** The maximum number of state values on a card, in addition to the executing line. */
 const maxValues = 4

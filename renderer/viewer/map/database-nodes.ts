@@ -4,7 +4,7 @@
  */
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { MapNode, MapNodeLink } from './layout/topology.ts'
-import { countExtraPreviewLines, type RunTableData } from './table-preview-lines.ts'
+import { countExtraPreviewLines, type RunTableData } from './table-preview-line-counts.ts'
 
 const maxRows = 6
 /** With more replicas than this, the replicas share one card and the database appears below it. */

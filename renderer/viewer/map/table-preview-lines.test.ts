@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { TableDefinition, TableRowChange } from '../../../app/trace/format.ts'
 import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
-import { countExtraPreviewLines, distributePreviewLines } from './table-preview-lines.ts'
+import { countExtraPreviewLines, distributePreviewLines } from './table-preview-line-counts.ts'
 import { buildTablePreview, type TablePreviewContext } from './table-previews.ts'
 
 const createShape = (table: string): TableDefinition => ({

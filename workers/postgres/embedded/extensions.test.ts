@@ -9,7 +9,7 @@ import {
   extensionBundles,
   findExtensionBundles,
 } from '../../../app/postgres/embedded/extensions.ts'
-import { DbSession } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/session-types.ts'
 import { allowExtensionsSql } from '../../../app/postgres/sql/roles.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { hashDatabaseState, loadTestPostgresImage } from './test-fixtures.ts'

@@ -3,10 +3,10 @@
  * API.
  */
 import type { PostgresPort } from '../../../app/postgres/wire/port.ts'
-import { WireBuffers } from './buffers.ts'
 import type { DeterministicEnv } from './deterministic-env.ts'
 import { readCatalogInvalidationCount, readNextTransactionId } from './memory-layout.ts'
 import type { PostgresModule } from './pglite-types.ts'
+import { WireBuffers } from './wire-buffers.ts'
 
 /**
  * The backend terminated, for the reason in `message`. It must be restored from a snapshot or

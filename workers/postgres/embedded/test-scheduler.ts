@@ -11,7 +11,7 @@ import {
   type DatabaseTimeoutHost,
   DbSession,
   DbTransaction,
-} from '../../../app/postgres/job.ts'
+} from '../../../app/postgres/session-types.ts'
 import { encodeParams } from '../../../app/postgres/wire/encode-params.ts'
 import type { EmbeddedDatabase } from './database.ts'
 

@@ -1,7 +1,7 @@
 /** PostgreSQL's timeouts on the embedded database, in virtual time. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
-import { DbSession } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/session-types.ts'
 import { sqlWarningMessages } from '../../../app/postgres/sql/sql-warnings.ts'
 import { formatTimeout, parseTimeoutMs } from '../../../app/postgres/timeouts.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
-import { DbSession } from '../../../app/postgres/job.ts'
+import { DbSession } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
 import { TestDatabaseScheduler } from './test-scheduler.ts'

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import { createOpenTransactionWarning } from '../../../app/postgres/embedded/warnings.ts'
-import { DbSession, type DbTransaction } from '../../../app/postgres/job.ts'
+import { DbSession, type DbTransaction } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
 import { TestDatabaseScheduler } from './test-scheduler.ts'

@@ -1,5 +1,5 @@
 import type { ConnectionPort } from '../../../app/postgres/server/port.ts'
-import { WireBuffers } from '../embedded/buffers.ts'
+import { WireBuffers } from '../embedded/wire-buffers.ts'
 
 const initialBufferBytes = 1 << 14
 
