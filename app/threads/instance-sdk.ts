@@ -11,7 +11,7 @@ import type { CallFailure } from '../engine/rpc/call-types.ts'
 import { createInstanceInfoBindings } from '../runtime/sdk/create-sdk.ts'
 import { createDatabaseBindings } from '../runtime/sdk/database.ts'
 import { CallError, DatabaseError, Nack } from '../runtime/sdk/errors.ts'
-import { createCoroutineAdapters } from '../runtime/sdk/generator-adapter.ts'
+import { createSdkCoroutineVariants } from '../runtime/sdk/generator-adapter.ts'
 import { createInstanceGuards, createRequestContextGuards } from '../runtime/sdk/guards.ts'
 import {
   createConsoleBindings,
@@ -53,7 +53,7 @@ export function createThreadSdk(
     ...callSdk,
     ...createMessagingBindings(context, instance, createBrokerPort(context)),
     ...timeSdk,
-    ...createCoroutineAdapters({ ...callSdk, ...timeSdk }),
+    ...createSdkCoroutineVariants({ ...callSdk, ...timeSdk }),
     ...createTimerBindings(context, instance),
     ...createTraceContextBindings(context, instance),
     ...createLogBindings(context, instance),

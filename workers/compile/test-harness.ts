@@ -6,7 +6,7 @@ import {
   lineTrackedFunctionNames,
 } from '../../app/protocol/compiled-module.ts'
 import type { RunProblem } from '../../app/protocol/run.ts'
-import { createCoroutineAdapters } from '../../app/runtime/sdk/generator-adapter.ts'
+import { createSdkCoroutineVariants } from '../../app/runtime/sdk/generator-adapter.ts'
 import { compileService } from '../compile.ts'
 
 /** A recorded call to the line-tracking variant of an SDK function. */
@@ -54,7 +54,7 @@ export class CompiledServiceHarness {
     const bindings = new Map<string, unknown>(Object.entries(this.#guards()))
     for (const word of lineTrackedFunctionNames)
       bindings.set(`$${word}`, this.#createTrackedFunction(word))
-    const adapters = createCoroutineAdapters(Object.fromEntries(bindings))
+    const adapters = createSdkCoroutineVariants(Object.fromEntries(bindings))
     for (const [name, word] of Object.entries(adapters)) bindings.set(name, word)
     bindings.set('console', this.#console())
     for (const { name, as } of imports)

@@ -4,7 +4,7 @@ import { FifoQueue } from '../statement-queue.ts'
 import type { SqlTimeoutDeadline } from '../timeouts.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import { ServerConnection, type ServerExchange } from './connection.ts'
-import { type ServerExecutionContext, ServerJobExecutor } from './execution.ts'
+import { ServerJobExecutor, type SharedServerDatabaseState } from './execution.ts'
 import type { ConnectionPort, PostgresServerPort } from './port.ts'
 
 /** A pooled connection of an instance, with its current job, lock wait, and queued statements. */
@@ -42,7 +42,7 @@ export class ActiveConnection<J extends DatabaseJob> {
     instance: string,
     server: PostgresServerPort,
     history: RowChangeLog | null,
-    context: ServerExecutionContext,
+    context: SharedServerDatabaseState,
   ) {
     this.port = line
     this.instance = instance

@@ -27,7 +27,7 @@ const deadlockUs = 1_000_000
 export const deadlockSqlState = '40P01'
 
 /** The state that all connections to one database share. */
-export interface ServerExecutionContext extends SqlExecutionOptions, DatabaseJobContext {
+export interface SharedServerDatabaseState extends SqlExecutionOptions, DatabaseJobContext {
   readonly usedTimeouts: ReferencedTimeoutSettings
   /** The applied migrations, identified by `getMigrationKey`. */
   readonly applied: Set<string>
@@ -39,7 +39,7 @@ export interface ServerExecutionContext extends SqlExecutionOptions, DatabaseJob
 export class ServerJobExecutor {
   readonly #connection: ServerConnection
   readonly #history: RowChangeLog | null
-  readonly #context: ServerExecutionContext
+  readonly #context: SharedServerDatabaseState
   /** Whether the last statement wrote. */
   #hasWritten = false
   /** The deadline of the current job, until the job has been checked against it. */
@@ -48,7 +48,7 @@ export class ServerJobExecutor {
   constructor(
     connection: ServerConnection,
     history: RowChangeLog | null,
-    context: ServerExecutionContext,
+    context: SharedServerDatabaseState,
   ) {
     this.#connection = connection
     this.#history = history

@@ -21,7 +21,7 @@ import { buildSessionSetupSql } from '../sql/roles.ts'
 import { ReferencedTimeoutSettings } from '../timeouts.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import { ActiveConnection } from './active-connection.ts'
-import { deadlockSqlState, type ServerExecutionContext } from './execution.ts'
+import { deadlockSqlState, type SharedServerDatabaseState } from './execution.ts'
 import type { ConnectionPort, PostgresServerPort } from './port.ts'
 import type { ServerWarningCollector } from './warnings.ts'
 
@@ -34,7 +34,7 @@ export class ServerConnectionStepper<J extends DatabaseJob> {
   readonly #options: DatabaseActorOptions
   readonly #warnings: ServerWarningCollector<J>
   readonly #committed: CommittedRows = new Map()
-  readonly #context: ServerExecutionContext
+  readonly #context: SharedServerDatabaseState
   readonly #connections = new Map<ConnectionPort, ActiveConnection<J>>()
 
   constructor(

@@ -24,7 +24,7 @@ const toAsyncHandler = (run: Coroutine) => async (payload: unknown, request: unk
 }
 
 /** Creates the `$$` coroutine variants of SDK functions from their `$` variants. */
-export function createCoroutineAdapters(
+export function createSdkCoroutineVariants(
   bindings: Readonly<Record<string, unknown>>,
 ): CoroutineBindings {
   const { $handle, $call, $sleep, $work } = bindings as Record<string, SdkFunction>

@@ -149,7 +149,7 @@ export const platformStartOptionRules = defineOptions({
   place: commonArgumentRules.string,
 })
 
-export const platformStopOptionRules = defineOptions({ drainMs: commonArgumentRules.duration })
+export const platformStopCallOptionRules = defineOptions({ drainMs: commonArgumentRules.duration })
 
 export const metricCountOptionRules = defineOptions({
   atMs: { expected: 'a number of milliseconds since the run began', accepts: Number.isFinite },

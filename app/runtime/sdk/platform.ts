@@ -13,7 +13,7 @@ import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import type { GroupBindings } from '../../sdk/manifest.ts'
 import { CallError } from './errors.ts'
-import { platformStartOptionRules, platformStopOptionRules } from './option-schemas.ts'
+import { platformStartOptionRules, platformStopCallOptionRules } from './option-schemas.ts'
 import { pendingForever, withoutSourceLine } from './source-line.ts'
 import {
   type ArgumentRule,
@@ -71,7 +71,7 @@ export function createPlatformBindings(
     checkArgument(site, 'instance', instanceRule, name)
     const replica = sim.deployment.replica(name)
     if (replica === undefined) throw new TypeError(`There is no instance '${name}' to stop`)
-    const drainUs = msToUs(checkOptions(site, platformStopOptionRules, options)?.drainMs ?? 0)
+    const drainUs = msToUs(checkOptions(site, platformStopCallOptionRules, options)?.drainMs ?? 0)
     await withCrashPoint('stop', name, line, () => client.stop(replica, drainUs, line))
   }
   return {

@@ -187,7 +187,7 @@ const toShortId = (value: string | number): string => {
 }
 
 /** A message that an instance was about to send when it crashed. */
-export interface UnsentMessage {
+export interface MessageUnsentAtCrash {
   /** The request's ID, if it has one. */
   readonly id: string
   /** The destination topic, queue, or service, as written in the source line. */
@@ -204,7 +204,7 @@ export function findUnsentMessage(
   readings: IndexedTrace,
   { executing }: InstanceActivity,
   line: string,
-): UnsentMessage | undefined {
+): MessageUnsentAtCrash | undefined {
   const { trace } = readings
   if (executing === null || trace.kind(executing.row) !== EventKind.crash) return undefined
   const reason = trace.payload(executing.row)

@@ -1,6 +1,6 @@
 /** Intermediate geometry and penalty types for the map layout. */
 import type { layoutPenalties } from './constants.ts'
-import type { ColumnSlot } from './crossing-reduction.ts'
+import type { LayoutColumnEntry } from './crossing-reduction.ts'
 
 /** The position and size of a column slot. */
 export interface LayoutSlotBox {
@@ -25,7 +25,7 @@ export interface LayoutSlotBox {
 export interface PlacedLayoutLayer {
   readonly column: number
   readonly band: 0 | 1
-  readonly items: readonly ColumnSlot[]
+  readonly items: readonly LayoutColumnEntry[]
 }
 
 /** The number of occurrences of each penalized feature. */

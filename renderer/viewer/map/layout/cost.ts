@@ -1,5 +1,5 @@
 import type { LayoutPenaltyCounts, LayoutSlotBox } from './boxes.ts'
-import type { ColumnSlot, LayoutLayers } from './crossing-reduction.ts'
+import type { LayoutColumnEntry, LayoutLayers } from './crossing-reduction.ts'
 import type { LayoutNode, MapLayoutGraph } from './graph.ts'
 import { getEdgePortY } from './vertical-positions.ts'
 
@@ -7,10 +7,10 @@ import { getEdgePortY } from './vertical-positions.ts'
 export function addPositionPenalties(
   graph: MapLayoutGraph,
   layers: LayoutLayers,
-  boxes: ReadonlyMap<ColumnSlot, LayoutSlotBox>,
+  boxes: ReadonlyMap<LayoutColumnEntry, LayoutSlotBox>,
   penalties: LayoutPenaltyCounts,
 ): void {
-  const getBox = (item: ColumnSlot) => boxes.get(item)!
+  const getBox = (item: LayoutColumnEntry) => boxes.get(item)!
   const items = layers.flat()
   for (const item of items) {
     if (item.node === null) penalties.slot++
@@ -55,10 +55,10 @@ export function addPositionPenalties(
 
 /** Counts the cards that are inside the frame of another region. */
 function countMisplacedCards(
-  items: readonly ColumnSlot[],
-  getBox: (item: ColumnSlot) => LayoutSlotBox,
+  items: readonly LayoutColumnEntry[],
+  getBox: (item: LayoutColumnEntry) => LayoutSlotBox,
 ): number {
-  const getRegion = ({ node }: ColumnSlot) => node?.party.place
+  const getRegion = ({ node }: LayoutColumnEntry) => node?.party.place
   const cards = items.filter(({ node }) => node !== null)
   let misplaced = 0
   for (const place of new Set(cards.map(getRegion))) {

@@ -5,7 +5,7 @@
 import type { LayoutEdge, LayoutNode, MapLayoutGraph } from './graph.ts'
 
 /** An entry in a column: a node, or a placeholder for an edge that passes through. */
-export interface ColumnSlot {
+export interface LayoutColumnEntry {
   readonly node: LayoutNode | null
   /** Edges to the next column. */
   readonly next: LayoutEdgeSegment[]
@@ -14,22 +14,22 @@ export interface ColumnSlot {
 }
 /** An edge, or the segment of it between two adjacent columns. */
 export interface LayoutEdgeSegment {
-  readonly to: ColumnSlot
+  readonly to: LayoutColumnEntry
   readonly edge: LayoutEdge
 }
 
 /** Columns from left to right, each ordered from top to bottom. */
-export type LayoutLayers = readonly (readonly ColumnSlot[])[]
+export type LayoutLayers = readonly (readonly LayoutColumnEntry[])[]
 
 /** Assigns nodes to columns, and inserts placeholders for edges that span several columns. */
 export function buildLayoutLayers(
   { nodes, edges }: MapLayoutGraph,
   getRank: (node: LayoutNode) => number,
 ): LayoutLayers {
-  const layers: ColumnSlot[][] = []
-  const slotByNode = new Map<LayoutNode, ColumnSlot>()
-  const addSlot = (rank: number, node: LayoutNode | null): ColumnSlot => {
-    const item: ColumnSlot = { node, next: [], beside: [] }
+  const layers: LayoutColumnEntry[][] = []
+  const slotByNode = new Map<LayoutNode, LayoutColumnEntry>()
+  const addSlot = (rank: number, node: LayoutNode | null): LayoutColumnEntry => {
+    const item: LayoutColumnEntry = { node, next: [], beside: [] }
     while (layers.length <= rank) layers.push([])
     layers[rank]!.push(item)
     return item
@@ -75,7 +75,7 @@ export function scoreLayerOrder(layers: LayoutLayers): LayerOrderScore {
 function scoreLayer(layers: LayoutLayers, n: number): LayerOrderScore {
   const layer = layers[n]
   if (layer === undefined) return { crossings: 0, apart: 0 }
-  const positions = new Map<ColumnSlot, number>()
+  const positions = new Map<LayoutColumnEntry, number>()
   layers[n + 1]?.forEach((item, i) => {
     positions.set(item, i)
   })
@@ -95,7 +95,7 @@ function scoreLayer(layers: LayoutLayers, n: number): LayerOrderScore {
   return { crossings, apart: scoreSeparation(layer) }
 }
 
-function scoreSeparation(layer: readonly ColumnSlot[]): number {
+function scoreSeparation(layer: readonly LayoutColumnEntry[]): number {
   let apart = 0
   const seen = new Set<string>()
   layer.forEach(({ node, beside }, i) => {
@@ -118,7 +118,8 @@ function scoreSeparation(layer: readonly ColumnSlot[]): number {
 }
 
 const getTotalScore = ({ crossings, apart }: LayerOrderScore): number => crossings + apart
-const cloneLayers = (layers: LayoutLayers): ColumnSlot[][] => layers.map((layer) => [...layer])
+const cloneLayers = (layers: LayoutLayers): LayoutColumnEntry[][] =>
+  layers.map((layer) => [...layer])
 
 /** Returns the columns reordered to reduce crossings. */
 export function reduceEdgeCrossings(layers: LayoutLayers): LayoutLayers {
@@ -137,7 +138,7 @@ export function reduceEdgeCrossings(layers: LayoutLayers): LayoutLayers {
 /**
  * Sorts each column by the mean position of each item's neighbors, sweeping forward or backward.
  */
-function sortByBarycenter(layers: ColumnSlot[][], isForwards: boolean): void {
+function sortByBarycenter(layers: LayoutColumnEntry[][], isForwards: boolean): void {
   for (let step = 1; step < layers.length; step++) {
     const n = isForwards ? step : layers.length - 1 - step
     const fixed = layers[isForwards ? n - 1 : n + 1]!
@@ -160,7 +161,7 @@ function sortByBarycenter(layers: ColumnSlot[][], isForwards: boolean): void {
 }
 
 /** Swaps pairs of items for as long as that improves the score. */
-function improveBySwapping(layers: ColumnSlot[][]): void {
+function improveBySwapping(layers: LayoutColumnEntry[][]): void {
   const scoreAround = (n: number) =>
     getTotalScore(scoreLayer(layers, n - 1)) + getTotalScore(scoreLayer(layers, n))
   for (let improved = true, rounds = 0; improved && rounds < 8; rounds++) {
@@ -179,6 +180,6 @@ function improveBySwapping(layers: ColumnSlot[][]): void {
   }
 }
 
-function swap(layer: ColumnSlot[], i: number, j: number): void {
+function swap(layer: LayoutColumnEntry[], i: number, j: number): void {
   ;[layer[i], layer[j]] = [layer[j]!, layer[i]!]
 }

@@ -1,7 +1,7 @@
 /** Determines which columns each edge passes through and which side of a card it attaches to. */
 
 import { countInnerReplicaEdges, getLayoutNodeRanks } from './cost.ts'
-import type { ColumnSlot } from './crossing-reduction.ts'
+import type { LayoutColumnEntry } from './crossing-reduction.ts'
 import type { LayoutEdge, LayoutNode } from './graph.ts'
 import type { MapLayoutCandidate } from './positions.ts'
 import { getEdgePortY } from './vertical-positions.ts'
@@ -12,21 +12,23 @@ export type EdgeAttachmentSide = 'left' | 'right' | 'turn' | 'beside'
 /** An edge and the slots that it passes through, from caller to callee. */
 export interface LayoutEdgeRoute {
   readonly edge: LayoutEdge
-  readonly items: readonly ColumnSlot[]
+  readonly items: readonly LayoutColumnEntry[]
 }
 
 /** The routes of all edges in a layout. */
 export class LayoutEdgeRoutes {
   readonly all: readonly LayoutEdgeRoute[]
   readonly #plan: MapLayoutCandidate
-  readonly #layerBySlot: ReadonlyMap<ColumnSlot, number>
+  readonly #layerBySlot: ReadonlyMap<LayoutColumnEntry, number>
   /** The edges that attach to each side of each node. */
   readonly #edgesBySide = new Map<string, LayoutEdge[]>()
 
   constructor(plan: MapLayoutCandidate) {
     this.#plan = plan
     this.#layerBySlot = new Map(
-      plan.layers.flatMap((layer, n) => layer.map((item): [ColumnSlot, number] => [item, n])),
+      plan.layers.flatMap((layer, n) =>
+        layer.map((item): [LayoutColumnEntry, number] => [item, n]),
+      ),
     )
     const slotByNode = new Map(plan.layers.flat().map((item) => [item.node, item]))
     this.all = plan.graph.edges.map((edge) => ({
@@ -50,7 +52,7 @@ export class LayoutEdgeRoutes {
   }
 
   /** Returns the side of `item` that faces `other`, its neighbor on the route. */
-  side(item: ColumnSlot, other: ColumnSlot): EdgeAttachmentSide {
+  side(item: LayoutColumnEntry, other: LayoutColumnEntry): EdgeAttachmentSide {
     const { columns } = this.#plan
     const [a, b] = [this.#layerBySlot.get(item)!, this.#layerBySlot.get(other)!]
     if (a === b) return 'beside'
@@ -108,15 +110,19 @@ export class LayoutEdgeRoutes {
  * Segments are stored from left to right regardless of the call direction, so both directions are
  * tried.
  */
-function findRouteSlots(edge: LayoutEdge, from: ColumnSlot, to: ColumnSlot): ColumnSlot[] {
+function findRouteSlots(
+  edge: LayoutEdge,
+  from: LayoutColumnEntry,
+  to: LayoutColumnEntry,
+): LayoutColumnEntry[] {
   return followSegments(edge, from, to) ?? followSegments(edge, to, from)?.reverse() ?? [from, to]
 }
 
 function followSegments(
   edge: LayoutEdge,
-  from: ColumnSlot,
-  to: ColumnSlot,
-): ColumnSlot[] | undefined {
+  from: LayoutColumnEntry,
+  to: LayoutColumnEntry,
+): LayoutColumnEntry[] | undefined {
   const items = [from]
   while (items.at(-1) !== to) {
     const segment = items.at(-1)!.next.find((next) => next.edge === edge)

@@ -8,7 +8,7 @@ import type {
 } from './boxes.ts'
 import { countReplicaChipsPerRow, layoutPenalties, mapDimensionsPx } from './constants.ts'
 import { addPositionPenalties } from './cost.ts'
-import { type ColumnSlot, type LayoutLayers, scoreLayerOrder } from './crossing-reduction.ts'
+import { type LayoutColumnEntry, type LayoutLayers, scoreLayerOrder } from './crossing-reduction.ts'
 import type { LayoutNode, MapLayoutGraph } from './graph.ts'
 import type { MapViewportSize } from './topology.ts'
 import { assignVerticalPositions, getGapBelowSlot } from './vertical-positions.ts'
@@ -19,7 +19,7 @@ export interface MapLayoutCandidate {
   readonly layers: LayoutLayers
   /** The number of columns in the first band. */
   readonly columns: number
-  readonly boxes: ReadonlyMap<ColumnSlot, LayoutSlotBox>
+  readonly boxes: ReadonlyMap<LayoutColumnEntry, LayoutSlotBox>
   /** The number of occurrences of each penalty. */
   readonly penalties: Readonly<LayoutPenaltyCounts>
   readonly cost: number
@@ -35,7 +35,7 @@ export const getAttachedLoadsWidth = ({ attachedLoads: loads }: LayoutNode): num
   loads.reduce((sum, load) => sum + getLoadCardWidth(load) + 8, -8)
 
 /** Returns the minimum and maximum widths. */
-function getWidthRange({ node }: ColumnSlot): readonly [number, number] {
+function getWidthRange({ node }: LayoutColumnEntry): readonly [number, number] {
   if (node === null) return [0, 0]
   const { party } = node
   if (party.kind === 'load') return [getLoadCardWidth(node), 130]
@@ -56,7 +56,7 @@ function getWidthRange({ node }: ColumnSlot): readonly [number, number] {
 }
 
 /** Returns the height without any optional lines. */
-function getMinHeight({ node }: ColumnSlot, width: number): number {
+function getMinHeight({ node }: LayoutColumnEntry, width: number): number {
   if (node === null) return mapDimensionsPx.slot
   const { party, attachedLoads: loads, chips, stacked } = node
   if (party.kind === 'load') return mapDimensionsPx.load
@@ -72,7 +72,7 @@ function getMinHeight({ node }: ColumnSlot, width: number): number {
 }
 
 /** Returns the optional detail lines and database rows that a card can use. */
-function getPreferredRows({ node }: ColumnSlot): CardExtraRows {
+function getPreferredRows({ node }: LayoutColumnEntry): CardExtraRows {
   if (node === null) return { lines: 0, disk: 0 }
   const { topics, kind, lines = 0, disk = 0 } = node.party
   if (topics !== undefined) return { lines: topics.length - 3, disk: 0 }
@@ -193,7 +193,7 @@ function layOutColumns(
   return { lefts, widths }
 }
 
-function getSlotWidth(item: ColumnSlot, { widths }: ColumnLayout, column: number): number {
+function getSlotWidth(item: LayoutColumnEntry, { widths }: ColumnLayout, column: number): number {
   const [minWidth, maxWidth] = getWidthRange(item)
   const columnWidth = widths[column]!
   return item.node === null ? columnWidth : Math.min(maxWidth, Math.max(minWidth, columnWidth))
@@ -243,8 +243,8 @@ function createBoxes(
   { heights }: LayoutBandHeights,
   penalties: LayoutPenaltyCounts,
   maxSpareRows: number,
-): Map<ColumnSlot, LayoutSlotBox> {
-  const boxes = new Map<ColumnSlot, LayoutSlotBox>()
+): Map<LayoutColumnEntry, LayoutSlotBox> {
+  const boxes = new Map<LayoutColumnEntry, LayoutSlotBox>()
   for (const placed of placedLayers) {
     const { column, band, items } = placed
     const gains = distributeRows(
@@ -285,12 +285,12 @@ function createBoxes(
 
 /** Distributes the remaining height round-robin, one line or row at a time. */
 function distributeRows(
-  items: readonly ColumnSlot[],
+  items: readonly LayoutColumnEntry[],
   room: number,
   maxSpareRows: number,
-): Map<ColumnSlot, CardExtraRows> {
+): Map<LayoutColumnEntry, CardExtraRows> {
   const gains = new Map(
-    items.map((item): [ColumnSlot, CardExtraRows] => [item, { lines: 0, disk: 0 }]),
+    items.map((item): [LayoutColumnEntry, CardExtraRows] => [item, { lines: 0, disk: 0 }]),
   )
   let rest = room
   for (let round = 0; round < 12; round++) {

@@ -1,10 +1,10 @@
 /** Assigns vertical positions that keep lines as straight as the order of each column allows. */
 import type { LayoutBandHeights, LayoutSlotBox, PlacedLayoutLayer } from './boxes.ts'
 import { mapDimensionsPx } from './constants.ts'
-import type { ColumnSlot } from './crossing-reduction.ts'
+import type { LayoutColumnEntry } from './crossing-reduction.ts'
 
 /** Returns the gap below an item, which is larger if a line connects it to the next item. */
-export function getGapBelowSlot(items: readonly ColumnSlot[], i: number): number {
+export function getGapBelowSlot(items: readonly LayoutColumnEntry[], i: number): number {
   const [item, next] = [items[i], items[i + 1]]
   if (item === undefined || next === undefined) return 0
   const isJoined =
@@ -15,7 +15,7 @@ export function getGapBelowSlot(items: readonly ColumnSlot[], i: number): number
 /** Returns the y coordinate at which lines attach to a box. */
 export const getEdgePortY = ({ y, h, lead }: LayoutSlotBox): number => y + lead + (h - lead) / 2
 
-type Boxes = ReadonlyMap<ColumnSlot, LayoutSlotBox>
+type Boxes = ReadonlyMap<LayoutColumnEntry, LayoutSlotBox>
 
 /** Sets the y coordinate of every box. */
 export function assignVerticalPositions(
@@ -47,8 +47,10 @@ export function assignVerticalPositions(
 }
 
 /** Maps each item to the connected items in the same band. */
-function findNeighbors(boxes: Boxes): ReadonlyMap<ColumnSlot, readonly ColumnSlot[]> {
-  const neighbors = new Map([...boxes.keys()].map((item): [ColumnSlot, ColumnSlot[]] => [item, []]))
+function findNeighbors(boxes: Boxes): ReadonlyMap<LayoutColumnEntry, readonly LayoutColumnEntry[]> {
+  const neighbors = new Map(
+    [...boxes.keys()].map((item): [LayoutColumnEntry, LayoutColumnEntry[]] => [item, []]),
+  )
   for (const item of boxes.keys()) {
     for (const { to } of item.next) {
       if (boxes.get(item)!.band !== boxes.get(to)!.band) continue
@@ -59,7 +61,7 @@ function findNeighbors(boxes: Boxes): ReadonlyMap<ColumnSlot, readonly ColumnSlo
   return neighbors
 }
 
-type Neighbors = ReadonlyMap<ColumnSlot, readonly ColumnSlot[]>
+type Neighbors = ReadonlyMap<LayoutColumnEntry, readonly LayoutColumnEntry[]>
 type Tops = readonly [number, number]
 
 /** Stacks a column's items and centers them in the band. */
@@ -117,7 +119,11 @@ function pullTowardNeighbors(
   })
 }
 
-function getPreferredY(box: LayoutSlotBox, neighbors: readonly ColumnSlot[], boxes: Boxes): number {
+function getPreferredY(
+  box: LayoutSlotBox,
+  neighbors: readonly LayoutColumnEntry[],
+  boxes: Boxes,
+): number {
   if (neighbors.length === 0) return box.y
   const middle =
     neighbors.reduce((sum, item) => sum + getEdgePortY(boxes.get(item)!), 0) / neighbors.length
