@@ -23,7 +23,7 @@ export function LabGrid(props: { onChoose?: () => void; bright?: ReadonlySet<str
     )
   }
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: this only handles clicks that bubble up from links
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the clicks bubble up from links
     <nav className="lab-grid" aria-label={t('catalogue.labs')} data-pane="labs" onClick={onChoose}>
       {catalogue &&
         listChaptersWithLabs(catalogue).map((chapter) => (

@@ -13,7 +13,7 @@ export function KeyboardShortcutsDialog({ open, onClose }: { open: boolean; onCl
   const singleKeys = usePreference('singleKeys')
   return (
     <Dialog open={open} onClose={onClose} title={t('keys.keys')} className="key-sheet">
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <section className="key-groups" tabIndex={0} aria-label={t('keys.actionsAndTheirKeys')}>
         {groups.map((group) => (
           <section key={group}>

@@ -24,7 +24,7 @@ export function CheckComparisonTable(props: {
   })
   rows.sort((x, y) => Number(y.differs) - Number(x.differs))
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll" tabIndex={0} aria-label={t('compare.checksOfBothRuns')}>
       <table className="costs compare-checks">
         <thead>

@@ -23,7 +23,7 @@ export function CostComparisonTable({
   const isMeasured = a.result.host === 'threads' || b.result.host === 'threads'
   const groups = [...new Set(lines.map(({ group }) => group))]
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll" tabIndex={0} aria-label={t('compare.costs')}>
       {isTruncated && <p className="compare-parting dim">{t('compare.aLimitCutOne')}</p>}
       <table className="costs">

@@ -50,7 +50,7 @@ function Diff({ change, variant }: { change: Change; variant: string }) {
           {location}
         </button>
       </figcaption>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long lines must be scrollable by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <pre tabIndex={0}>
         {lines.map(({ sign, text }, index) => (
           <code key={index} className={classNames[sign]}>

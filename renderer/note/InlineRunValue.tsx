@@ -56,7 +56,7 @@ export function InlineRunValue({ part, contents }: { part: NumberLink; contents:
   const label = describeVariation(part.text, shown, run, target)
   return (
     <WithTooltip label={label}>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the tooltip that identifies the run also opens on focus */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: focus opens a tooltip */}
       <span className="run-number own" tabIndex={0}>
         {shown ?? part.text}
         <span className="hidden-text"> ({label})</span>

@@ -35,7 +35,7 @@ export function LessonEventLink(props: {
     })
     return (
       <WithTooltip label={label}>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the tooltip that explains the missing event opens on focus */}
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: focus opens a tooltip */}
         <span className="instant missing" tabIndex={0}>
           {children}
           <span className="hidden-text"> ({label})</span>

@@ -97,7 +97,7 @@ function renderBlock(block: MarkdownBlock, world: LessonContext): ReactNode {
       return block.language === 'mermaid' ? (
         <LazyDiagram source={block.text} />
       ) : (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: long lines must be scrollable by keyboard
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
         <pre tabIndex={0}>
           <code>{block.text}</code>
         </pre>
@@ -141,7 +141,7 @@ function Table({
       </Cell>
     ))
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: wide tables must be scrollable by keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="prose-table" tabIndex={0} aria-label={t('note.table')}>
       <table>
         <thead>
@@ -210,7 +210,7 @@ function renderInline(part: MarkdownInline, world: LessonContext): ReactNode {
     case 'term':
       return (
         <WithTooltip label={world.meanings.get(part.term) ?? part.term}>
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the definition also opens on focus */}
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: focus opens a tooltip */}
           <dfn tabIndex={0}>{part.text}</dfn>
         </WithTooltip>
       )

@@ -20,7 +20,7 @@ export function SimulationModelDialog({ open, onClose }: { open: boolean; onClos
   const heading = title.exec(markdown)?.[1] ?? t('note.whatARunModels')
   return (
     <Dialog open={open} onClose={onClose} title={heading} className="page">
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long text must be scrollable by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div className="prose" tabIndex={0}>
         <MarkdownBlocks blocks={blocks} world={plainLessonContext} />
       </div>

@@ -155,7 +155,7 @@ function NameField({ run, onEnd }: { run: RunRecord; onEnd: () => void }) {
     <input
       className="field grow"
       aria-label={t('runs.nameOf', { title: run.title })}
-      // biome-ignore lint/a11y/noAutofocus: the field appears only when the user asks to rename the run
+      // biome-ignore lint/a11y/noAutofocus: the user opened this field to rename the run
       autoFocus
       value={name}
       maxLength={120}

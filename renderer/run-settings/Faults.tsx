@@ -235,7 +235,7 @@ function FaultCode({ planned }: { planned: readonly PlannedFault[] }) {
   return (
     <details className="fault-code">
       <summary>{t('run.forLabTs')}</summary>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the code must be scrollable by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <pre tabIndex={0}>{code}</pre>
       <Button onClick={() => void copy()}>{t('run.copy')}</Button>
     </details>

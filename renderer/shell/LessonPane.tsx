@@ -170,7 +170,7 @@ function Lesson(props: {
   return (
     <div className="railed">
       {summary.description && <LessonProgressRail blocks={blocks} lab={summary.description} />}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the lesson must be scrollable by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <article ref={area} className="scroll lesson" tabIndex={0} aria-label={t('note.lesson')}>
         <div className="prose" lang="en">
           <Eyebrow contents={contents} />

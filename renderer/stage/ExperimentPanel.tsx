@@ -53,7 +53,7 @@ export function ExperimentPanel() {
   return (
     <section ref={box} className="tool col" aria-label={t('stage.experiment')}>
       <ToolPanelHeader title={t('stage.experiment')} about={t('stage.yourNextRun')} />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the panel must be scrollable by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div className="rest scroll experiment" tabIndex={0}>
         <Section part="scenario" title={t('stage.whatHappens')}>
           <Scenarios scenarios={scenarios} chosen={scenario.id} />

@@ -22,7 +22,7 @@ export function RunHistoryPanel() {
   return (
     <section className="tool col" aria-label={t('stage.history')}>
       <ToolPanelHeader title={t('stage.history')} about={t('stage.theRunsOfThis')} />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list must be scrollable by keyboard */}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div ref={list} className="rest scroll" tabIndex={0}>
         {isCovered ? (
           <SpoilerPlaceholder />

@@ -80,7 +80,7 @@ interface WorkerFixtures {
 /** Gives each test its own monitored app, which is stopped and removed afterward. */
 export const test = base.extend<TestFixtures, WorkerFixtures>({
   deadEnd: [
-    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads fixture dependencies from here.
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads dependencies here.
     async ({}, use) => {
       const deadEnd = new BlockingProxy()
       await use({ url: await deadEnd.open(), asked: deadEnd.asked })
@@ -113,7 +113,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     },
     { auto: true },
   ],
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads fixture dependencies from here.
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads dependencies here.
   orrery: async ({}, use) => {
     const orrery = new OrreryTestApp()
     await use(orrery)

@@ -16,7 +16,7 @@ export function ChartDataTable({ chart }: { chart: MetricChart }) {
     ...(other ? [{ label: `${label}, B`, points: other }] : []),
   ])
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll chart-table" tabIndex={0} aria-label={chart.title}>
       <table>
         <thead>

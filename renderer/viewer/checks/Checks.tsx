@@ -36,7 +36,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
   const failed = result.checks.filter(isCheckViolated)
   const others = result.checks.filter((check) => !isCheckViolated(check))
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll" tabIndex={0} aria-label={t('checks.checks')}>
       {problem && <p className="run-problem">{problem.message}</p>}
       {failed.length > 0 && result.host === 'threads' && (

@@ -32,7 +32,7 @@ export function EventDetailPanel() {
   const request = findOwningRequest(trace, row)
   const location = formatSourceLocation(trace, row)
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll detail" tabIndex={0} aria-label={t('sequence.theEventAtThe')}>
       <h3>
         <b>{trace.kindName(row)}</b>

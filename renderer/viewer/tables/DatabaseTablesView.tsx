@@ -43,7 +43,7 @@ export function DatabaseTablesView(props: { service?: string; table?: string }) 
   }
   const nowUs = cursorRow === 0 ? 0 : reader.time(cursorRow)
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll tables" tabIndex={0} aria-label={t('tables.tables')}>
       {shown.map((table) => (
         <TableView

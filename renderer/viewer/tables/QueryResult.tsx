@@ -64,7 +64,7 @@ const ResultTable = memo(function ResultTable({
   }
   const plan = extractPlan(result)
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll sql-answer" tabIndex={0} aria-label={t('tables.answer')}>
       {notes.map((note) => (
         <p key={note} className="sql-note">

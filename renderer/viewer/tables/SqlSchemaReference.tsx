@@ -12,7 +12,7 @@ export interface ServiceTables {
 export function SqlSchemaReference(props: { scope: string; services: readonly ServiceTables[] }) {
   const selected = props.services.find(({ service }) => service === props.scope)
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be keyboard accessible
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="sql-reference scroll" aria-label={t('tables.columns')} tabIndex={0}>
       {props.scope === runTablesScope ? (
         <>
