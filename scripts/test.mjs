@@ -111,7 +111,7 @@ async function runBrowserTests() {
 }
 
 try {
-  await runStep('lint', [resolveModule('@biomejs', 'biome', 'resolveModule', 'biome'), 'ci', '.'])
+  await runStep('lint', [resolveModule('@biomejs', 'biome', 'bin', 'biome'), 'ci', '.'])
   await runStep('unused code', [resolveModule('knip', 'bin', 'knip.js'), '--no-progress'])
   await runStep('type check', ['scripts/typecheck.mjs'])
   await runStep('worker build', ['scripts/build.mjs', 'workers'])

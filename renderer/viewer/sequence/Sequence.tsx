@@ -120,7 +120,7 @@ function LaneHeaders({
   const names = lanes.map(({ lane }) => lane.name)
   return (
     <div className="seq-head" aria-hidden="true">
-      <span className="seq-th">s</span>
+      <span className="seq-th">{t('sequence.at')}</span>
       {lanes.map(({ number, lane, colour }, laneIndex) => (
         <span
           key={number}
