@@ -102,7 +102,7 @@ test('offers to undo the effect of each fault', async () => {
       "crash: Without this crash, 3 faults",
       "pause: Without this pause, 3 faults",
       "partition: Without this partition, 3 faults",
-      "delay: Deliver it once, in time, 5 faults",
+      "delay: Deliver it once and on time, 5 faults",
       "drop: Deliver this message, 5 faults",
     ]
   `)
@@ -120,14 +120,14 @@ test('offers message and instance faults at a message event', async () => {
   }
   expect(labels(listWhatIfOptions(context, findRow('reply', 'bank')))).toMatchInlineSnapshot(`
     [
-      "Lose this message",
+      "Drop this message",
       "Deliver this message twice",
       "Delay this message by 50 ms",
       "Delay this message by 500 ms",
       "Delay this message by 5 s",
-      "Crash bank right here",
+      "Crash bank at this event",
       "Pause bank from here for 500 ms",
-      "Slow bank down 5-fold from here for 1 s",
+      "Slow down bank 5× from here for 1 s",
     ]
   `)
   const [lose] = listWhatIfOptions(context, findRow('deliver', 'shop'))
