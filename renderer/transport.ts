@@ -35,9 +35,9 @@ interface PendingCall {
 }
 
 /**
- * A {@link ApiTransport} over a WebSocket that reconnects automatically. An in-flight call fails with
- * `lost`, although it may have taken effect. Calls made while disconnected are queued, and also
- * fail with `lost` if reconnecting fails.
+ * An {@link ApiTransport} over a WebSocket that reconnects automatically. An in-flight call fails
+ * with `lost`, although it may have taken effect. Calls made while disconnected are queued, and
+ * also fail with `lost` if reconnecting fails.
  */
 export function createSocketTransport(
   open: () => WebSocket,

@@ -36,5 +36,5 @@ test("reports the exit code, limits the heap, and does not pass on the parent's 
     const heap = require('node:v8').getHeapStatistics().heap_size_limit >> 20
     const words = [heap < 1_000, process.env.ORRERY_SECRET].join(' ')
     process.stderr.write(words, () => process.exit(70))`)
-  expect(exit).toEqual({ code: 70, signal: null, said: 'true ' })
+  expect(exit).toEqual({ code: 70, signal: null, stderr: 'true ' })
 })
