@@ -21,9 +21,12 @@ export function createSdkRandom(sim: Simulation, instance: ServiceInstance): obj
   const generator = createChance(instance.random)
   const createSite = (name: string): SdkCallSite => ({ sim, instance, name, line: 0 })
   return Object.freeze({
+    // Queue models call this once per request, so a valid mean must not allocate a call site.
     exponential: (mean: number) =>
       generator.exponential(
-        checkArgument(createSite('random.exponential'), 'mean', meanRule, mean),
+        meanRule.accepts(mean)
+          ? mean
+          : checkArgument(createSite('random.exponential'), 'mean', meanRule, mean),
       ),
     integer: (givenLow: number, givenHigh: number) => {
       const site = createSite('random.integer')
