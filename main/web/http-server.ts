@@ -11,7 +11,7 @@
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import type { AddressInfo, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import type { ApiServer } from '../../app/contract/dispatcher.ts'
 import { findStaticAsset, type StaticAsset, securityHeaders } from '../assets.ts'
@@ -59,7 +59,13 @@ export async function startLoopbackServer(options: LoopbackServerOptions): Promi
   const guard = new RequestGuard(options)
   const sockets = createApiSocketServer(options.host)
   http.on('request', (request, response) => guard.answer(request, response))
-  http.on('clientError', (_, socket) => rejectSocket(socket, 400))
+  http.on('clientError', (error: NodeJS.ErrnoException, socket) => {
+    // Browsers open connections in advance. They would take a 400 on such an idle connection as the
+    // response to their next request, whereas they retry after a 408 or a closed connection.
+    if (error.code !== 'ERR_HTTP_REQUEST_TIMEOUT') rejectSocket(socket, 400)
+    else if ((socket as Socket).bytesRead === 0) socket.destroy()
+    else rejectSocket(socket, 408)
+  })
   http.on('upgrade', (request, socket, head) => {
     const status = guard.statusOfUpgrade(request)
     if (status === 101) sockets.upgrade(request, socket, head)

@@ -276,6 +276,20 @@ describe('HTTP requests', () => {
     await Promise.all(slow)
     expect(performance.now() - startedMs).toBeLessThan(5_000)
   })
+
+  test('times out a connection in a way that makes a browser retry', async () => {
+    const readUntilClosed = (sent: string) =>
+      new Promise<string>((resolve) => {
+        let received = ''
+        const socket = net.connect(port, '127.0.0.1', () => socket.write(sent))
+        socket.on('data', (bytes) => (received += bytes))
+        socket.on('error', () => {})
+        socket.on('close', () => resolve(received))
+      })
+    const [unused, incomplete] = await Promise.all(['', 'GET / HT'].map(readUntilClosed))
+    expect(unused).toBe('')
+    expect(incomplete).toMatch(/^HTTP\/1.1 408 /)
+  })
 })
 
 describe('WebSockets', () => {
