@@ -1,0 +1,49 @@
+/** Lists the npm packages that services can import. The build bundles them into `out/libraries`. */
+
+export interface BundledPackage {
+  readonly name: string
+  /** The entry points in addition to the main one. For example, `cookie` is `hono/cookie`. */
+  readonly subpaths?: readonly string[]
+}
+
+export const bundledPackages: readonly BundledPackage[] = [
+  { name: 'cockatiel' },
+  { name: 'dataloader' },
+  { name: 'drizzle-orm', subpaths: ['node-postgres', 'pg-core'] },
+  { name: 'graphql' },
+  {
+    name: 'hono',
+    subpaths: [
+      ...['basic-auth', 'bearer-auth', 'combine', 'context-storage', 'cookie', 'cors', 'factory'],
+      ...['http-exception', 'jwt', 'logger', 'request-id', 'timeout', 'validator'],
+    ],
+  },
+  { name: 'jose', subpaths: ['errors'] },
+  { name: 'kysely', subpaths: ['helpers/postgres'] },
+  { name: 'lru-cache' },
+  { name: 'nanoid' },
+  { name: 'opossum' },
+  { name: 'p-limit' },
+  { name: 'p-queue' },
+  { name: 'p-retry' },
+  { name: 'pg-boss' },
+  { name: 'rate-limiter-flexible' },
+  { name: 'uuid' },
+  { name: 'zod' },
+]
+
+/** Packages that implement Node.js modules or parts of the `pg` client. They are not advertised. */
+export const supportPackages: readonly BundledPackage[] = [
+  { name: 'buffer' },
+  { name: 'events' },
+  { name: 'pg-pool' },
+  { name: 'pg-types' },
+]
+
+/** The packages that Orrery implements itself, on the simulated network and database. */
+export const simulatedPackages = ['@hono/node-server', 'pg'] as const
+
+/** Returns the import specifiers of a package, starting with the main one. */
+export function listPackageSpecifiers({ name, subpaths = [] }: BundledPackage): readonly string[] {
+  return [name, ...subpaths.map((subpath) => `${name}/${subpath}`)]
+}
