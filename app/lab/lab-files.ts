@@ -17,6 +17,16 @@ const isService = (path: string) =>
   /^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*(?:@[a-z0-9-]+)?\.ts$/.test(path)
 
 /**
+ * Matches a module, given its path within `services/` or a variant's folder. A module is a file in
+ * a subfolder, such as `lib/retry.ts`, that services can import.
+ */
+export const isModuleFile = (name: string): boolean =>
+  /^(?:[a-z][a-z0-9-]*\/)+[a-z][a-z0-9-]*\.ts$/.test(name)
+/** Matches a service file or a module, given its path within the lab folder. */
+const isServiceCode = (path: string) =>
+  isService(path) || (getTopFolder(path) !== '' && isModuleFile(stripTopFolder(path)))
+
+/**
  * Expands a shared file name, so that `cart,coupon@v2.ts` becomes `cart@v2.ts` and `coupon@v2.ts`.
  * The path can start with one folder. Any other path is returned unchanged.
  */
@@ -54,22 +64,22 @@ export function listServiceVersions(
 
 /** Lists `pattern` first and the other variants alphabetically. */
 export function listVariantNames(files: LabFileMap): readonly string[] {
-  const folders = new Set(Object.keys(files).filter(isService).map(getTopFolder))
+  const folders = new Set(Object.keys(files).filter(isServiceCode).map(getTopFolder))
   folders.delete('services')
   return [patternVariant, ...[...folders].sort()]
 }
 
-/** Returns the service files in one folder, sorted by name. */
+/** Returns the service files and modules in one folder, sorted by name. */
 function folder(files: LabFileMap, name: string): Record<string, string> {
   const entries = Object.entries(files).filter(
-    ([path]) => isService(path) && getTopFolder(path) === name,
+    ([path]) => isServiceCode(path) && getTopFolder(path) === name,
   )
   entries.sort(([a], [b]) => (a < b ? -1 : 1))
   return Object.fromEntries(entries.map(([path, text]) => [stripTopFolder(path), text]))
 }
 
 /**
- * Returns all service files of a variant. The variant's files override the pattern's, and edited
+ * Returns all service files and modules of a variant. The variant's files override the pattern's, and edited
  * files override both. Returns null for an unknown variant.
  */
 export function resolveVariantFiles(
