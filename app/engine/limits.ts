@@ -30,17 +30,18 @@ export function enforceRunLimits(sim: LimitContext, steps: number, limits: RunLi
 /** Returns a message that describes the exceeded limit, or '' if no limit is exceeded. */
 function describeExceededLimit(sim: LimitContext, { events, queueLength }: RunLimits): string {
   if (sim.recorder.count >= events) {
-    return `The run was ended after ${formatCount(events)} events, at ${sim.now / 1000} ms of virtual time.`
+    return `The run reached the event limit and was stopped after ${formatCount(events)} events, at ${sim.now / 1000} ms of virtual time.`
   }
   const formatMessage = (subject: string) =>
-    `The run was ended: more than ${formatCount(queueLength)} ${subject}.`
+    `The run was stopped because more than ${formatCount(queueLength)} ${subject}.`
   if (sim.agenda.size > queueLength) return formatMessage('messages and timers were waiting')
   if (sim.calls.open > queueLength) {
     for (const { instance } of sim.deployment.replicas.values())
-      if (instance.callCount > queueLength) return formatMessage(`calls waited at ${instance.name}`)
+      if (instance.callCount > queueLength)
+        return formatMessage(`calls were queued at ${instance.name}`)
   }
   for (const { name, waiting } of sim.messaging.core.queues.values()) {
-    if (waiting.length > queueLength) return formatMessage(`messages waited in ${name}`)
+    if (waiting.length > queueLength) return formatMessage(`messages were queued in ${name}`)
   }
   return ''
 }

@@ -172,7 +172,7 @@ function* generateCounters({ trace, spans, processes }: ExportContext): Generato
       const place = { pid: processes.get(broker)!, tid: 0 }
       yield {
         ph: 'C',
-        name: queue || 'a queue without a name',
+        name: queue || 'unnamed queue',
         ...place,
         ts: trace.time(row),
         args: { waiting },

@@ -141,7 +141,7 @@ test('reports cycles and unknown names in the reading order', () => {
     ok: false,
     problems: [
       expect.stringMatching(/^outbox: unknown chapter "Dato": .* Did you mean Data\?$/),
-      'outbox: unknown prerequisite "outbix": there is outbox. Did you mean outbox?',
+      'outbox: unknown prerequisite "outbix": the only valid value is outbox. Did you mean outbox?',
     ],
   })
 })
@@ -153,7 +153,7 @@ test('suggests a similar name but not an unrelated one', () => {
   )
   expect(findClosestName('zzzz', ['pattern', 'naive'])).toBeUndefined()
   expect(formatList(['a', 'b', 'c'])).toBe('a, b and c')
-  expect(suggestAlternatives('x', [])).toBe('there are none.')
+  expect(suggestAlternatives('x', [])).toBe('there are no valid values.')
 })
 
 test('starts a chapter with the lab that the most labs depend on', () => {

@@ -74,12 +74,12 @@ test('reports every error in a lesson', () => {
   expect(read).toEqual({
     ok: false,
     problems: [
-      'unknown key "sumary": there are title, summary, chapter, after, sources, models, ' +
+      'unknown key "sumary": the valid values are title, summary, chapter, after, sources, models, ' +
         'doesNotModel and figures. Did you mean summary?',
       `line 20: expected a block setting of the form name="value", found "???".`,
-      'line 20: {run} has no setting "sohw": there are scenario, variant, show, seed and knobs. ' +
+      'line 20: {run} has no setting "sohw": the valid values are scenario, variant, show, seed and knobs. ' +
         'Did you mean show?',
-      'line 26: unknown block "topolgy": there are run, topology, sequence and table. ' +
+      'line 26: unknown block "topolgy": the valid values are run, topology, sequence and table. ' +
         'Did you mean topology?',
       '"summary" is missing from the front matter, or is not one line of text.',
     ],

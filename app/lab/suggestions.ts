@@ -45,10 +45,11 @@ function editDistance(a: string, b: string): number {
   return previous[b.length]!
 }
 
-/** Returns a clause such as `there are a and b. Did you mean a?` for an unknown name. */
+/** Returns a clause such as `the valid values are a and b. Did you mean a?`. */
 export function suggestAlternatives(word: string, words: readonly string[]): string {
   const closest = findClosestName(word, words)
   const suggestion = closest === undefined ? '' : ` Did you mean ${closest}?`
-  if (words.length === 0) return 'there are none.'
-  return `there ${words.length === 1 ? 'is' : 'are'} ${formatList(words)}.${suggestion}`
+  if (words.length === 0) return 'there are no valid values.'
+  const subject = words.length === 1 ? 'the only valid value is' : 'the valid values are'
+  return `${subject} ${formatList(words)}.${suggestion}`
 }

@@ -159,7 +159,7 @@ test('reports an event that does not occur and still resolves later links', () =
     [
       13,
       "\`call:reserve\` occurs only before the previous link, \`crash:order\`. Reorder the links, or select an occurrence by number (\`call:reserve,1\`).",
-      "Unknown event selector "crashed": there are crash, restart, start, launch, drain, stop, pause, unpause, slow, unslow, partition, heal, drop, duplicate, delay, call, answer, timeout, refused, lost, fail, publish, deliver, dead, copy, assign, select, insert, update, delete, commit, check and end. Did you mean crash? To select a value in \`state\`, write name=value.",
+      "Unknown event selector "crashed": the valid values are crash, restart, start, launch, drain, stop, pause, unpause, slow, unslow, partition, heal, drop, duplicate, delay, call, answer, timeout, refused, lost, fail, publish, deliver, dead, copy, assign, select, insert, update, delete, commit, check and end. Did you mean crash? To select a value in \`state\`, write name=value.",
       17,
     ]
   `)
@@ -176,8 +176,8 @@ test('reports an event that does not occur and still resolves later links', () =
   ).toMatchInlineSnapshot(`
     [
       "\`breaker=opened\` does not occur: \`breaker\` was open.",
-      "\`braker=open\` does not occur: in \`state\` there is breaker. Did you mean breaker?",
-      "\`call:resrve\` does not occur: there are buy, order.buy, reserve, seats.reserve, release, seats.release, charge and payments.charge. Did you mean reserve?",
+      "\`braker=open\` does not occur: in \`state\`, the only valid value is breaker. Did you mean breaker?",
+      "\`call:resrve\` does not occur: the valid values are buy, order.buy, reserve, seats.reserve, release, seats.release, charge and payments.charge. Did you mean reserve?",
       "\`call:reserve,20\` does not occur: the number of matching events is 2.",
       "\`pause:order\` does not occur, and the run has no events of this kind.",
       ""All is well" passed, so there is no failure to link to.",
@@ -258,7 +258,7 @@ test('requires an event link to have a run and a valid pane title', async () => 
   ).toEqual([
     '6: The first event link must name a run, as in `@scenario/variant/…`.',
     '8: 7',
-    '8: Unknown pane "Wait": there are latency, errors, throughput, sequence, tables, checks and Waits. Did you mean Waits?',
+    '8: Unknown pane "Wait": the valid values are latency, errors, throughput, sequence, tables, checks and Waits. Did you mean Waits?',
     '8: 21',
   ])
 })

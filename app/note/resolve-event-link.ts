@@ -235,7 +235,7 @@ function describeNoMatch(
   if (selectorText.includes('=') && !selectorText.includes(':')) {
     if (seen.size > 0) return `${never}: \`${state}\` was ${formatList([...seen])}.`
     const names = new Set(getRowsByKind(trace, selector.kinds).map((row) => trace.name(row)))
-    return `${never}: in \`state\` ${suggestAlternatives(state!, [...names])}`
+    return `${never}: in \`state\`, ${suggestAlternatives(state!, [...names])}`
   }
   if (target === null || seen.size === 0) return `${never}, and the run has no events of this kind.`
   return `${never}: ${suggestAlternatives(target, [...seen])}`

@@ -55,7 +55,9 @@ function readMetric(name: string, statistic: string, { metrics }: Pick<RunResult
     const names = Object.keys(metrics)
     const closest = findClosestName(name, names)
     const others =
-      closest === undefined ? `there are ${formatList(names)}.` : `did you mean ${closest}?`
+      closest === undefined
+        ? `the available metrics are ${formatList(names)}.`
+        : `did you mean ${closest}?`
     return createProblem(`This run has no metric "${name}": ${others}`)
   }
   const available = statistics.filter((word) => total[word] !== undefined)

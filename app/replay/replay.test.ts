@@ -76,7 +76,7 @@ test('reports a lab, variant, or file that does not match', () => {
     'This replay belongs to the lab retry, not to outbox.',
   )
   expect(replayToRunSpec({ ...makeReplay(), variant: 'naives' }, lab)).toBe(
-    'outbox has no variant naives: there are pattern and naive. Did you mean naive?',
+    'outbox has no variant naives: the valid values are pattern and naive. Did you mean naive?',
   )
   expect(replayToRunSpec({ ...makeReplay(), code: { 'email.ts': '' } }, lab)).toBe(
     'outbox has no service file email.ts. Its service files are order.ts and stock.ts.',

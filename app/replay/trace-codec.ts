@@ -38,7 +38,7 @@ export function packTrace(trace: TraceReader): Uint8Array {
   const tables = new PayloadWriter(new Uint8Array(8 * payloadChunkBytes))
   const lanes = trace.lanes.map(({ name, service, kind }) => [name, service, kind])
   const end = tables.put([trace.names, lanes], 0)
-  if (end < 0) throw new Error('replay: names and lanes take more than 8 MB')
+  if (end < 0) throw new Error('replay: the names and lanes exceed 8 MB')
   output.bytes(tables.bytes, 0, end)
   for (const { name, from } of columns) {
     let previous = 0

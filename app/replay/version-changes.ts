@@ -51,14 +51,17 @@ const corrections: readonly Correction[] = [
     divergesAt: statementKinds,
     before:
       'the database reused parsed statements, ignored some timeouts, shared session state between instances, and charged different costs for some writes',
-    now: 'it follows PostgreSQL more closely, which can change the result or the duration of a statement',
+    now: 'it follows PostgreSQL more closely, which can change the result, duration, or error message of a statement',
   },
 ]
 
 /** What each version corrected, for a difference that no single correction accounts for. */
 const versionSummaries: ReadonlyMap<number, string> = new Map([
   [2, 'network partitions and requeued messages'],
-  [3, 'timers, SDK errors, SQL results and costs, and consumer groups'],
+  [
+    3,
+    'timers, SDK errors, SQL results and costs, and consumer groups. It also reworded the error messages for programming mistakes and exceeded limits',
+  ],
 ])
 
 /**

@@ -12,6 +12,6 @@ test('resets the budget for each evaluation and reports the line of an infinite 
   }
   iterate(40_000_000)
   expect(() => iterate(1)).toThrow(
-    'An endless loop at line 7, or too much of one: 100 million turns for one answer',
+    'Possible infinite loop at line 7: the code exceeded 100 million iterations.',
   )
 })

@@ -21,7 +21,7 @@ export function resetLabLoopBudget(): void {
 /** The `$t` loop guard for a lab's own files. Throws when the budget is exhausted. */
 export function countLabLoopIteration(line: number): void {
   if (++iterations > maxIterations) {
-    const took = `${maxIterations / 1_000_000} million turns for one answer`
-    throw new RangeError(`An endless loop at line ${line}, or too much of one: ${took}`)
+    const limit = `${maxIterations / 1_000_000} million iterations`
+    throw new RangeError(`Possible infinite loop at line ${line}: the code exceeded ${limit}.`)
   }
 }

@@ -28,7 +28,7 @@ export class ThreadMessageBatcher {
   assertWithinLimit(): void {
     if (this.#length > maxTurnBytes)
       throw new RangeError(
-        `More than ${maxTurnBytes >> 20} MB were sent in one go: send less, or await`,
+        `More than ${maxTurnBytes >> 20} MB was sent without yielding. Send less data, or await between sends.`,
       )
   }
 
@@ -39,7 +39,7 @@ export class ThreadMessageBatcher {
     let end = this.#writer.put(message, this.#length)
     while (end < 0) {
       if (this.#bytes.length >= 8 * maxTurnBytes)
-        throw new RangeError(`More than ${maxTurnBytes >> 18} MB were sent as one message`)
+        throw new RangeError(`A message exceeds the size limit of ${maxTurnBytes >> 18} MB.`)
       const larger = new Uint8Array(this.#bytes.length * 2)
       larger.set(this.#bytes.subarray(0, this.#length))
       this.#bytes = larger

@@ -197,7 +197,7 @@ export class UserFiles {
     const isAffected = (name: string) =>
       expandSharedFileName(name).some((service) => names.includes(service))
     const obsolete = Object.keys(stored).filter(isAffected)
-    // A shared file's other services get files of their own before that file is removed.
+    // The other services that use a shared file get separate files before it is removed.
     const kept = obsolete.flatMap(expandSharedFileName).filter((name) => !names.includes(name))
     await Promise.all(kept.map((name) => this.saveEdit(lab, name, edits[name]!)))
     const folder = this.#labFolder(lab)

@@ -114,7 +114,8 @@ test('covers every parameter and option that orrery.d.ts declares', () => {
 })
 
 /** These errors list the valid names, which is more useful than the name of the argument. */
-const unknownName = /^(There is no|This lab has no knob|spare has no place|db\.query: parameter)/
+const unknownName =
+  /^(There is no|The parameter '.*' does not exist|The file .* does not exist|spare has no place|db\.query: parameter)/
 
 test.each(argumentTestValues.map((value, index) => [value, index] as const))(
   'accepts %s where it is valid and reports it everywhere else',

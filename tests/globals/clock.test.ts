@@ -23,7 +23,9 @@ test.each(waits)('reports the busy-wait %j and suggests a fix', async (wait) => 
   const busy = `import { handle } from 'orrery'\nhandle('go', () => {\n  ${wait}\n})\n`
   const { error } = await runServicesAndCollectLogs(supervisor, busy)
   expect(error).toMatchObject({ file: 'first.ts', line: 4 })
-  expect(error?.message).toMatch(/^RangeError: Time stands still .* `await work\(50\)` uses/)
+  expect(error?.message).toMatch(
+    /^RangeError: Virtual time does not advance .* `await work\(50\)` to/,
+  )
 })
 
 test('allows a loop to read the clock a million times', async () => {

@@ -215,27 +215,27 @@ describe('a usage error exits with 2 and prints one line to stderr', () => {
   const empty = () => folderWith('empty', { 'notes.txt': '' })
   const foreign = () => folderWith('foreign', { 'chekout.ts': '' })
   test.each<[string, () => string[], RegExp]>([
-    ['no command', () => [], /^Missing command: there are list, run, .*and \w+\.$/],
+    ['no command', () => [], /^Missing command: the valid values are list, run, .*and \w+\.$/],
     [
       'an unknown lab',
       () => ['run', 'load-balancr'],
-      /^Unknown lab "load-balancr": there are .*load-balancer.* Did you mean load-balancer\?$/,
+      /^Unknown lab "load-balancr": the valid values are .*load-balancer.* Did you mean load-balancer\?$/,
     ],
     ['a path as a lab', () => ['run', '../patterns/load-balancer'], /^Unknown lab/],
     [
       'an unknown variant',
       () => ['run', 'load-balancer', '--variant', 'naiv'],
-      /^Unknown variant "naiv": there are pattern and naive\. Did you mean naive\?$/,
+      /^Unknown variant "naiv": the valid values are pattern and naive\. Did you mean naive\?$/,
     ],
     [
       'an unknown scenario',
       () => ['run', 'load-balancer', '--scenario', 'server-dead'],
-      /^Unknown scenario "server-dead": there are server-dies, .* Did you mean server-dies\?$/,
+      /^Unknown scenario "server-dead": the valid values are server-dies, .* Did you mean server-dies\?$/,
     ],
     [
       'an unknown parameter',
       () => ['run', 'load-balancer', '--set', 'rat=5'],
-      /^Unknown parameter "rat": there are algorithm, .* Did you mean rate\?$/,
+      /^Unknown parameter "rat": the valid values are algorithm, .* Did you mean rate\?$/,
     ],
     [
       'a value out of range',
@@ -467,7 +467,9 @@ describe('sql', () => {
       'ordr',
     )
     expect(service).toMatchObject({ code: 2 })
-    expect(service.error).toContain('Unknown service "ordr": there are order and shipping')
+    expect(service.error).toContain(
+      'Unknown service "ordr": the valid values are order and shipping',
+    )
     const at = await runOrreryCli('sql', 'transactional-outbox', 'select 1', '--at', 'noon')
     expect(at).toMatchObject({ code: 2 })
     expect(at.error).toContain(

@@ -85,7 +85,7 @@ test('reports a source location instead of a verdict for code that does not run'
   expect(boot.failed).toMatchObject({ scenario: 'crash-between', seed: 1, check: null })
   expect(boot.error?.message).toMatch(/^order never became ready/)
   expect((await grade({ exercise: 'gone' })).error?.message).toMatch(
-    /has no exercise 'gone' \(it has: tidy/,
+    /has no exercise 'gone'\. Available exercises: tidy/,
   )
 })
 
@@ -95,7 +95,7 @@ test('reports a submission that hangs or is stopped', async () => {
       'order.ts': "import { handle } from 'orrery'\nhandle('placeOrder', () => { for (;;) {} })",
     },
   })
-  expect(hung.error?.message).toMatch(/^An endless loop at line 2/)
+  expect(hung.error?.message).toMatch(/^Possible infinite loop at line 2/)
   const work = supervisor.judge({ lab, exercise, code })
   work.stop()
   expect((await work.done).verdict.error?.code).toBe('stopped')

@@ -169,5 +169,5 @@ test.each([
 
 test('does not start an additional instance that would need its own disk', async () => {
   const { done } = await run(lab(each), [{ kind: 'start', service: 'store', atMs: 1 }])
-  expect(done.result.error?.message).toContain('a disk of its own')
+  expect(done.result.error?.message).toContain('a dedicated disk')
 })

@@ -54,7 +54,7 @@ await db.transaction(async (tx) => {
 })
 `,
     problem: 'boot',
-    says: /waits for the transaction opened at line 2 of target\.ts, its own/,
+    says: /waits for the transaction opened at line 2 of target\.ts, which belongs to the same instance/,
     line: 3,
   },
 
@@ -63,7 +63,7 @@ await db.transaction(async (tx) => {
     name: 'while (true)',
     code: createServiceWithHandler('  while (true) payload.n++'),
     problem: uncaughtProblemCode,
-    says: /endless loop/,
+    says: /infinite loop/,
     line: 5,
   },
   {
@@ -79,7 +79,7 @@ await db.transaction(async (tx) => {
       '  const again = (): Promise<void> => Promise.resolve().then(again)\n  await again()',
     ),
     problem: uncaughtProblemCode,
-    says: /endless chain of promises/,
+    says: /infinite promise chain/,
     line: 6,
   },
   {
@@ -174,28 +174,28 @@ await db.transaction(async (tx) => {
       '  const ring: unknown[] = []\n  ring.push(ring)\n  return ring',
     ),
     problem: uncaughtProblemCode,
-    says: /cannot contain itself/,
+    says: /cannot contain a circular reference/,
     line: 4,
   },
   {
     name: 'a method handled twice',
     code: "import { handle } from 'orrery'\n\nhandle('hit', () => 1)\nhandle('hit', () => 2)\n",
     problem: uncaughtProblemCode,
-    says: /'hit' is handled twice: the handler of line 4 takes the place of that of line 3/,
+    says: /'hit' has two handlers\. The handler at line 4 replaces the handler at line 3/,
     line: 4,
   },
   {
     name: 'infinite CPU work',
     code: "import { handle, work } from 'orrery'\n\nhandle('hit', () => work(Infinity))\n",
     problem: uncaughtProblemCode,
-    says: /work\(Infinity\) never ends/,
+    says: /work\(Infinity\) never finishes/,
     line: 3,
   },
   {
     name: 'a message that cannot be copied',
     code: createServiceWithHandler("  await publish('topic', { at: () => 1 })"),
     problem: uncaughtProblemCode,
-    says: /A message cannot carry a function \(at 'at'\)/,
+    says: /A message cannot contain a function \(at 'at'\)/,
     line: 5,
   },
   {
@@ -204,7 +204,7 @@ await db.transaction(async (tx) => {
       "  const ring: unknown[] = []\n  ring.push(ring)\n  await db.query('select $1::jsonb', [ring])",
     ),
     problem: uncaughtProblemCode,
-    says: /parameter \$1 refers to itself/,
+    says: /parameter \$1 contains a circular reference/,
     line: 7,
   },
 
@@ -227,7 +227,7 @@ await db.transaction(async (tx) => {
     name: 'COPY FROM STDIN',
     code: createServiceWithHandler("  await db.query('copy hits from stdin')"),
     problem: uncaughtProblemCode,
-    says: /COPY … FROM STDIN cannot be used here/,
+    says: /COPY … FROM STDIN is not supported/,
     line: 5,
   },
   {
@@ -236,7 +236,7 @@ await db.transaction(async (tx) => {
       "  await db.transaction(async () => {\n    await db.query('select 1')\n  })",
     ),
     problem: uncaughtProblemCode,
-    says: /waits for the transaction opened at line 5 of target\.ts, its own/,
+    says: /waits for the transaction opened at line 5 of target\.ts, which belongs to the same instance/,
     line: 6,
   },
   {

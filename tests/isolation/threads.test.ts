@@ -137,7 +137,7 @@ const threadCases: readonly ThreadCase[] = [
     name: 'a call to an unknown service',
     code: createServiceWithHandler("  await call('nobody', 'hit')"),
     problem: 'uncaught',
-    says: /There is no service 'nobody' in this lab \(there are: target, other\)/,
+    says: /There is no service 'nobody' in this lab\. Available services: target, other\./,
     line: 5,
   },
   reuseCase('invalid SQL'),

@@ -452,18 +452,20 @@ function inspectAfterRestart(broker: BrokerTestHarness) {
  * The documented limitations, as worded in `patterns/simulation.md`, and the cases that they cover.
  */
 const limitations = new Map<string, readonly number[]>([
-  ['acknowledgements of several messages, from elsewhere, or of none', [3, 4, 5]],
-  ['queues without a dead letter queue', [11, 31]],
-  ['routing keys of dead letters', [30]],
-  ['deleted queues', [22]],
+  ['acknowledgments on another channel', [3]],
+  ['batch acknowledgments', [4]],
+  ['automatic acknowledgment mode', [5]],
+  ['queues that discard rejected messages because they have no dead-letter exchange', [11, 31]],
+  ['dead-letter routing keys', [30]],
+  ['queue deletion', [22]],
   ['time-to-live', [28, 32, 33, 34, 35, 36, 37, 38]],
   ['length limits', [29, 39, 40, 41, 42, 43]],
-  ['exclusive consumers, and exchanges that go with their last binding', [46, 49]],
-  ['settings that quorum queues do not have', [65]],
-  ['the confirmation that follows a message returned for want of a queue', [52]],
+  ['exclusive consumers, and auto-delete exchanges', [46, 49]],
+  ['the rejection of options that quorum queues do not support', [65]],
+  ['the publisher confirm that follows the return of an unroutable message', [52]],
   ['priorities', [55, 56, 57]],
   ['single active consumers', [58, 59]],
-  ['the other order in which quorum queues take refused messages back', [62, 63, 68]],
+  ['the order in which quorum queues redeliver rejected messages', [62, 63, 68]],
 ])
 
 test.each(observed.cases.filter(({ id }) => replays.has(id)))(

@@ -97,9 +97,9 @@ test('rejects a redeclaration with a different type and an unknown type', () => 
   exchanges.declare('x', { type: 'topic' })
   exchanges.declare('x', { type: 'topic', internal: false })
   expect(() => exchanges.declare('x', { type: 'fanout' })).toThrow(
-    "406 PRECONDITION_FAILED: exchange 'x' is there with type 'topic', not 'fanout'",
+    "406 PRECONDITION_FAILED: exchange 'x' already exists with type 'topic', not 'fanout'",
   )
   expect(() => exchanges.declare('y', { type: 'magic' as 'topic' })).toThrow(
-    "exchange 'y': its type is one of direct, topic, fanout, headers, not 'magic'",
+    "Exchange 'y' has the unknown type 'magic'. Valid types: direct, topic, fanout, headers.",
   )
 })

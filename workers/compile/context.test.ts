@@ -120,7 +120,7 @@ handle('go', async (n) => {
   const mine = steps(n)
   await mine.next()
   await other
-  // Asked for by a timer of nobody's request.
+  // The caller is a timer that belongs to no request.
   later.push(() => mine.next())
   later.push(() => mine.next())
 })

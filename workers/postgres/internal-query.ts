@@ -13,7 +13,7 @@ export function executeInternalSql(port: PglitePort, sql: string): void {
   for (let at = 0; at < length; at += 1 + answer.readInt32BE(at + 1)) {
     if (answer[at] !== pgMessageTypes.error) continue
     const { message: text, code } = parsePgErrorAt(port, at + 5)
-    throw new Error(`Postgres refused "${sql.slice(0, 200)}": ${text} (${code})`)
+    throw new Error(`PostgreSQL rejected "${sql.slice(0, 200)}": ${text} (${code})`)
   }
 }
 

@@ -85,7 +85,7 @@ export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs
   const files = resolveVariantFiles(lab.files, variant, spec.code ?? {})
   if (files === null) {
     const names = listVariantNames(lab.files).join(', ')
-    const message = `The lab '${lab.id}' has no variant '${variant}' (it has: ${names}).`
+    const message = `The lab '${lab.id}' has no variant '${variant}'. Available variants: ${names}.`
     return { code: 'lab', message }
   }
   const services: Record<string, CompiledModule> = {}

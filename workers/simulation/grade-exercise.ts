@@ -66,7 +66,7 @@ function createUnknownExerciseProblem(
   { exercise }: ExerciseSubmission,
 ): RunProblem {
   const names = exercises.map((candidate) => candidate.id).join(', ') || 'none'
-  const message = `The lab '${id}' has no exercise '${exercise}' (it has: ${names}).`
+  const message = `The lab '${id}' has no exercise '${exercise}'. Available exercises: ${names}.`
   return { code: 'lab', message }
 }
 

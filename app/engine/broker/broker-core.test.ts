@@ -22,7 +22,7 @@ function createBroker() {
     reopen: ({ queue, consumer }) =>
       core.consume(queue, { ...consumer, inFlight: 0, closed: false }),
     requeued: ({ message }, why) => calls.push(`took back ${message.payload}: ${why}`),
-    deadLettered: ({ message }, why) => calls.push(`put aside ${message.payload}: ${why}`),
+    deadLettered: ({ message }, why) => calls.push(`dead-lettered ${message.payload}: ${why}`),
   })
   const takeCalls = () => calls.splice(0)
   const findLastDelivery = (payload: unknown) =>
@@ -164,7 +164,7 @@ test('moves a message to a consumable dead-letter queue after the last attempt',
   expect(takeCalls().slice(2)).toEqual([
     'took back poison: its handler threw',
     'jobs → worker: poison (2)',
-    'put aside poison: bad',
+    'dead-lettered poison: bad',
     'jobs → worker: good (1)',
     'jobs.dead → doctor: poison (1)',
   ])
@@ -177,7 +177,7 @@ test('dead-letters a message whose last attempt times out', () => {
   core.expire(findLastDelivery('a'))
   expect(takeCalls()).toEqual([
     'jobs → worker: a (1)',
-    'put aside a: it was not acknowledged in time',
+    'dead-lettered a: it was not acknowledged in time',
   ])
   expect(core.queue('jobs.dead').waiting.length).toBe(1)
 })
@@ -195,7 +195,7 @@ test('dead-letters a message that crashes its consumers and records the reason',
     'jobs → one: deadly (1)',
     'took back deadly: its consumer died',
     'jobs → two: deadly (2)',
-    'put aside deadly: its consumer died',
+    'dead-lettered deadly: its consumer died',
   ])
   consume(core, core.queue('jobs.dead'), 'doctor')
   const died = { queue: 'jobs', attempts: 2, because: 'its consumer died' }

@@ -73,7 +73,7 @@ test('rejects conflicting declarations and unroutable mandatory messages', async
   })
   expect(logged).toMatchInlineSnapshot(`
     [
-      "0 refused: 406 PRECONDITION_FAILED: exchange 'events' is there with type 'direct', not 'fanout'",
+      "0 refused: 406 PRECONDITION_FAILED: exchange 'events' already exists with type 'direct', not 'fanout'",
       "0 refused: 405 RESOURCE_LOCKED: queue 'mine' is exclusive to another connection",
       "0 refused: 404 NOT_FOUND: no queue 'nobody'",
       "0 done",
@@ -158,7 +158,7 @@ test('keeps durable state and repeats declarations after a broker crash', async 
     "
     10.000 ms  broker   crash    at 10 ms
     10.000 ms  shop     disconnect · broker the broker died
-    20.000 ms  broker   restart  what is durable is there again
+    20.000 ms  broker   restart  durable state recovered
     20.000 ms  shop     connect  · broker connected
     "
   `)

@@ -77,7 +77,9 @@ export class ExchangeRegistry {
     if (name === '') throw createDefaultExchangeError()
     if (!exchangeTypes.includes(spec.type)) {
       const types = exchangeTypes.join(', ')
-      throw new TypeError(`exchange '${name}': its type is one of ${types}, not '${spec.type}'`)
+      throw new TypeError(
+        `Exchange '${name}' has the unknown type '${spec.type}'. Valid types: ${types}.`,
+      )
     }
     const { type, alternate, internal = false, durable = true } = spec
     const existing = this.#exchanges.get(name)
@@ -93,7 +95,7 @@ export class ExchangeRegistry {
       ['durable', existing.durable, durable],
     ]) {
       if (current === requested) continue
-      const reason = `exchange '${name}' is there with ${setting} '${current}', not '${requested}'`
+      const reason = `exchange '${name}' already exists with ${setting} '${current}', not '${requested}'`
       throw new BrokerError(406, reason)
     }
   }

@@ -57,7 +57,8 @@ export class BrokerRouter {
       isDurable !== properties.isDurable ||
       isAutoDeleted !== properties.isAutoDeleted ||
       owner !== properties.owner
-    if (differs) throw new BrokerError(406, `queue '${name}' is there with other settings`)
+    if (differs)
+      throw new BrokerError(406, `queue '${name}' already exists with different settings`)
   }
 
   /** Throws if the queue is exclusive to another connection. */

@@ -131,9 +131,9 @@ test('crashes an instance that starts at the row and ignores one that is already
     "
     0.000 ms  store   log      born
     5.000 ms  store   crash    at 5 ms
-    15.000 ms  store   restart  memory empty, database kept
+    15.000 ms  store   restart  memory cleared, database preserved
     15.000 ms  store   crash    right after event 4
-    25.000 ms  store   restart  memory empty, database kept
+    25.000 ms  store   restart  memory cleared, database preserved
     25.000 ms  store   log      born
     "
   `)

@@ -34,7 +34,7 @@ export class EventCrashTriggers {
   }
 
   add(fault: CrashFault): void {
-    if (!('event' in fault.when)) throw new Error('a crash bound to no row')
+    if (!('event' in fault.when)) throw new Error('The crash fault has no event number.')
     // Validates the target, so that an unknown name is reported before the run starts.
     this.#sim.deployment.resolveTarget(fault.target)
     this.#waiting.push({ fault, row: fault.when.event })

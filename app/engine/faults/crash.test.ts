@@ -98,10 +98,10 @@ test('ignores a crash while the instance is down and supports restart faults', a
     "
     0.000 ms  store   log      born
     10.000 ms  store   crash    at 10 ms
-    30.000 ms  store   restart  memory empty, database kept
+    30.000 ms  store   restart  memory cleared, database preserved
     30.000 ms  store   log      born
     50.000 ms  store   crash    at 50 ms
-    55.000 ms  store   restart  memory empty, database kept
+    55.000 ms  store   restart  memory cleared, database preserved
     55.000 ms  store   log      born
     "
   `)
@@ -201,10 +201,10 @@ test('ends the run if the first startup throws and crashes the instance if a lat
   expect(later.text('crash', 'restart', 'uncaught')).toMatchInlineSnapshot(`
     "
     5.000 ms  store   crash    at 5 ms
-    15.000 ms  store   restart  memory empty, database kept
+    15.000 ms  store   restart  memory cleared, database preserved
     15.000 ms  store   uncaught Error: disk full
     15.000 ms  store   crash    its start failed: Error: disk full
-    25.000 ms  store   restart  memory empty, database kept
+    25.000 ms  store   restart  memory cleared, database preserved
     "
   `)
 })

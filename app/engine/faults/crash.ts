@@ -65,7 +65,7 @@ export class SdkCallCrashTriggers {
 
   add(fault: CrashFault): void {
     const { target, when } = fault
-    if (!('side' in when)) throw new Error('a crash bound to time or to a row is no crash point')
+    if (!('side' in when)) throw new Error('A crash point must be bound to an SDK call.')
     const { side } = when
     const rest = { fault, target, side }
     if ('call' in when) {

@@ -48,7 +48,7 @@ test('ends overlapping pauses with the last one and does not pause a restarted i
     40.000 ms  store   unpause
     50.000 ms  store   pause
     55.000 ms  store   crash    at 55 ms
-    60.000 ms  store   restart  memory empty, database kept
+    60.000 ms  store   restart  memory cleared, database preserved
     "
   `)
 })
@@ -124,5 +124,7 @@ test('rejects a fault that targets an unknown service', async () => {
     services: { store: () => {} },
     faults: [crash('stroe').at(5)],
   })
-  await expect(result).rejects.toThrow("There is no service 'stroe' in this lab (there are: store)")
+  await expect(result).rejects.toThrow(
+    "There is no service 'stroe' in this lab. Available services: store.",
+  )
 })

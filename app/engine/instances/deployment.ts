@@ -11,7 +11,7 @@ export class Deployment {
     const service = this.services.get(name)
     if (service !== undefined) return service
     const known = [...this.services.keys()].join(', ')
-    throw new TypeError(`There is no service '${name}' in this lab (there are: ${known})`)
+    throw new TypeError(`There is no service '${name}' in this lab. Available services: ${known}.`)
   }
 
   /**

@@ -37,12 +37,12 @@ test('starts an instance, routes calls to it, and drains it before stopping it',
   `)
   expect(result.text('launch', 'restart', 'drain', 'stop', 'obeyed')).toMatchInlineSnapshot(`
     "
-    0.000 ms  scaler    launch   · server#2 takes 50 ms
-    50.000 ms  server#2  restart  joins
+    0.000 ms  scaler    launch   · server#2 starts in 50 ms
+    50.000 ms  server#2  restart  new instance
     50.000 ms  scaler    obeyed   · server#2 is ready
     60.000 ms  scaler    drain    · server#2 has 100 ms to finish
     80.000 ms  server#2  stop     it had finished
-    80.000 ms  scaler    obeyed   · server#2 is gone
+    80.000 ms  scaler    obeyed   · server#2 has stopped
     "
   `)
 })
@@ -122,8 +122,8 @@ test('uses the requested version and region, or else the first version and the e
       "0 shop#5 v2 us",
       "0 shop#6 v1 eu",
       "0 ["shop#1","shop#4","shop#6"]",
-      "0 TypeError: There is no shop@v3.ts: shop has the versions v1, v2",
-      "0 TypeError: shop has no place 'mars' (it has: eu, us, asia)",
+      "0 TypeError: The file shop@v3.ts does not exist. Available versions: v1, v2.",
+      "0 TypeError: shop has no place 'mars'. Available places: eu, us, asia.",
       "0 TypeError: There is no instance 'client#7' to stop",
     ]
   `)

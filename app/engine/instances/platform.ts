@@ -24,16 +24,18 @@ export function validateLaunchOptions(
 ): void {
   const { name, versions, places, hasOwnDisks } = service
   if (hasOwnDisks) {
-    const reason = `each instance of ${name} has a disk of its own, and there is none for another`
+    const reason = `each instance has a dedicated disk, and no disk is available for a new instance.`
     throw new TypeError(`The platform cannot start ${name}: ${reason}`)
   }
   if (version !== undefined && !versions.includes(version)) {
     const known = versions.join(', ')
-    throw new TypeError(`There is no ${name}@${version}.ts: ${name} has the versions ${known}`)
+    throw new TypeError(
+      `The file ${name}@${version}.ts does not exist. Available versions: ${known}.`,
+    )
   }
   if (place !== undefined && !places.includes(place)) {
     const known = places.join(', ') || 'none'
-    throw new TypeError(`${name} has no place '${place}' (it has: ${known})`)
+    throw new TypeError(`${name} has no place '${place}'. Available places: ${known}.`)
   }
 }
 

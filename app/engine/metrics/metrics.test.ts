@@ -46,7 +46,7 @@ test('reports increments for counters, levels for gauges, and percentiles for la
 
 test('rejects a sample that is not a number', () => {
   expect(() => new MetricsCollector(10).observe('size', Number.NaN)).toThrow(
-    "metric.observe('size'): not a number",
+    "metric.observe('size'): value must be a finite number.",
   )
 })
 
@@ -103,8 +103,12 @@ test('ends a run with a message when it has too many events or a queue is too lo
     services: { store: ({ every, sleep }) => void every(0.001, () => sleep(0)) },
   })
   expect(endless.sim.problem).toMatchObject({ code: 'limit' })
-  expect(endless.sim.problem!.message).toMatch(/^The run was ended after 5,000 events, at/)
-  expect(endless.text('limit').trim()).toContain('The run was ended after 5,000 events')
+  expect(endless.sim.problem!.message).toMatch(
+    /^The run reached the event limit and was stopped after 5,000 events, at/,
+  )
+  expect(endless.text('limit').trim()).toContain(
+    'The run reached the event limit and was stopped after 5,000 events',
+  )
   // The `limit` event is recorded in addition to the 5,000 events.
   expect(endless.sim.recorder.count).toBe(5_001)
   const crowded = await runTestSimulation({
@@ -115,7 +119,7 @@ test('ends a run with a message when it has too many events or a queue is too lo
     loads: [singleBurstLoad('store', 'get', { size: 1, everyMs: 0.1 })],
   })
   expect(crowded.sim.problem!.message).toBe(
-    'The run was ended: more than 2,000 calls waited at store.',
+    'The run was stopped because more than 2,000 calls were queued at store.',
   )
   const piled = await runTestSimulation({
     endMs: 60_000,
@@ -123,6 +127,6 @@ test('ends a run with a message when it has too many events or a queue is too lo
     services: { store: ({ every, enqueue }) => void every(5, () => void enqueue('jobs')) },
   })
   expect(piled.sim.problem!.message).toBe(
-    'The run was ended: more than 2,000 messages waited in jobs.',
+    'The run was stopped because more than 2,000 messages were queued in jobs.',
   )
 })

@@ -75,7 +75,8 @@ export class MetricsCollector {
 
   observe(name: string, value: number): void {
     const scaled = Math.max(0, Math.round(value * 1000))
-    if (!Number.isFinite(scaled)) throw new TypeError(`metric.observe('${name}'): not a number`)
+    if (!Number.isFinite(scaled))
+      throw new TypeError(`metric.observe('${name}'): value must be a finite number.`)
     this.distribution(name, 'observe').step.record(scaled)
   }
 

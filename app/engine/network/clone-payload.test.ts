@@ -66,7 +66,7 @@ test('rejects a value that is not plain data and reports its path', () => {
     ([name, value]) => `${name}: ${getCloneError(value)}`,
   )
   expect(
-    messages.map((line) => line.replace(/(A message cannot carry|: send plain.*)/g, '')),
+    messages.map((line) => line.replace(/(A message cannot contain|\. Send only plain.*)/g, '')),
   ).toEqual([
     'function:  a function',
     "method:  a function (at 'send')",
@@ -81,13 +81,13 @@ test('rejects a value that is not plain data and reports its path', () => {
 test('rejects a circular or too deeply nested value', () => {
   const order: { self?: unknown } = {}
   order.self = order
-  expect(getCloneError(order)).toBe('A message cannot contain itself (it is circular)')
+  expect(getCloneError(order)).toBe('A message cannot contain a circular reference.')
   const list: unknown[] = []
   list.push([list])
   expect(getCloneError(list)).toMatch(/circular/)
   let deep: unknown = 1
   for (let i = 0; i < 1e5; i++) deep = [deep]
-  expect(getCloneError(deep)).toBe('A message cannot be nested more than 100 deep')
+  expect(getCloneError(deep)).toBe('A message cannot be nested more than 100 levels deep.')
 })
 
 test('ignores a __proto__ key instead of changing a prototype', () => {

@@ -82,13 +82,13 @@ function createCloneError(value: unknown): TypeError {
   if (found === null || found.what === '')
     return new NotPlainDataError(
       containsItself(value)
-        ? 'A message cannot contain itself (it is circular)'
-        : `A message cannot be nested more than ${maxDepth} deep`,
+        ? 'A message cannot contain a circular reference.'
+        : `A message cannot be nested more than ${maxDepth} levels deep.`,
     )
   const { what, at: path } = found
   const location = path === '' ? '' : ` (at '${path}')`
   return new NotPlainDataError(
-    `A message cannot carry ${what}${location}: send plain data (numbers, texts, arrays, objects)`,
+    `A message cannot contain ${what}${location}. Send only plain data, such as numbers, strings, arrays, and objects.`,
   )
 }
 
@@ -106,7 +106,7 @@ function findInvalidValue(
   if (value === null || typeof value !== 'object' || value instanceof Date) return null
   if (depth > maxDepth) return { what: '', at: path }
   if (!Array.isArray(value) && !isRecord(value)) {
-    const kind = value.constructor?.name ?? 'special object'
+    const kind = value.constructor?.name ?? 'non-plain object'
     return { what: `${/^[AEIO]/.test(kind) ? 'an' : 'a'} ${kind}`, at: path }
   }
   for (const [key, part] of Object.entries(value)) {

@@ -220,7 +220,7 @@ test('fails a call to an unknown method or with a response that cannot be copied
     "6 store.get failed: store has no handler 'get' (it has: odd)",
   ])
   expect(await failing('odd')).toEqual([
-    "6 store.odd failed: A message cannot carry a function (at 'lines[0]'): send plain data (numbers, texts, arrays, objects)",
+    "6 store.odd failed: A message cannot contain a function (at 'lines[0]'). Send only plain data, such as numbers, strings, arrays, and objects.",
   ])
 })
 

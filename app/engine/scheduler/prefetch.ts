@@ -1,7 +1,7 @@
 /**
  * With thousands of instances, a run is limited by memory latency: each event points to a call, an
  * instance, and a handler, and none of them is in the CPU cache. Reading these objects for many
- * upcoming events at once lets the cache misses overlap. Prefetching affects only speed, never
+ * upcoming events together lets the cache misses overlap. Prefetching affects only speed, never
  * results.
  */
 

@@ -152,7 +152,7 @@ export class DatabaseActor<J extends DatabaseJob> {
   finished(job: J): void {
     // The job may have run before a fault wiped the disk.
     if (job !== this.#running && !job.session.isOpen) return
-    if (job !== this.#running) throw new Error('a job finished that was not running')
+    if (job !== this.#running) throw new Error('A job finished although it was not running.')
     this.#running = null
     if (job.control !== 'gone') this.#host.answer(job)
     if (this.#execution.timeouts.isInUse) this.#applyTimeouts(job)
@@ -251,8 +251,8 @@ export class DatabaseActor<J extends DatabaseJob> {
     const { instance, file } = holder.session
     const where = `waits for the transaction opened at line ${holder.line} of ${file}`
     if (holder.session !== job.session) return `${where}, which ${instance} has not ended`
-    const hint = job.control === 'begin' ? 'without a second db.transaction' : 'with tx.query'
-    return `${where}, its own: inside that body, work ${hint}`
+    const hint = job.control === 'begin' ? 'do not nest db.transaction calls' : 'use tx.query'
+    return `${where}, which belongs to the same instance (inside a transaction, ${hint})`
   }
 
   /**
@@ -261,7 +261,7 @@ export class DatabaseActor<J extends DatabaseJob> {
    */
   failWaitingJob(job: J, code = '55P03'): void {
     const reason = this.waitingFor(job)
-    if (reason === null) throw new Error('a job was given up that does not wait')
+    if (reason === null) throw new Error('Cannot fail a job that is not waiting.')
     this.#queue.replace(this.#queue.list().filter((waiting) => waiting !== job))
     abandonDatabaseJob(job)
     job.error = createPgError(code, `the statement ${reason}`)
@@ -326,10 +326,10 @@ export class DatabaseActor<J extends DatabaseJob> {
   assertNotStuck(): void {
     const holder = this.#execution.holder
     if (holder !== null && !holder.session.isOpen && this.#running === null) {
-      throw new Error(`the dead ${holder.session.instance} holds the database`)
+      throw new Error(`${holder.session.instance} has exited but still holds the database.`)
     }
     if (holder === null && this.#running === null && this.#queue.length > 0) {
-      throw new Error('jobs wait for an idle database')
+      throw new Error('Jobs are queued although the database is idle.')
     }
   }
 

@@ -43,17 +43,23 @@ export interface DatabaseJobContext {
 export const transactionMisuseErrors = {
   over: createPgError(
     '25P01',
-    'this transaction has ended: its statements must be awaited inside its body',
+    'the transaction has already ended: await every statement inside the db.transaction callback',
   ),
   rolledBack: createPgError(
     '25P02',
-    'a statement of this transaction had failed, so commit rolled it back',
+    'the transaction was rolled back instead of committed because one of its statements failed',
   ),
-  endedInside: createPgError('2D000', 'the transaction was ended by a statement inside its body'),
-  begunAlone: createPgError('0A000', 'a transaction was begun by a statement: use db.transaction'),
+  endedInside: createPgError(
+    '2D000',
+    'the transaction was ended by a SQL statement inside the db.transaction callback',
+  ),
+  begunAlone: createPgError(
+    '0A000',
+    'a SQL statement started a transaction: use db.transaction instead',
+  ),
   leftOpen: createPgError(
     '0A000',
-    'db.migrate left a transaction open: leave out begin and commit',
+    'db.migrate left a transaction open: remove BEGIN and COMMIT from the migration',
   ),
 } as const
 const writeTagPattern = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/

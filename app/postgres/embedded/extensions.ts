@@ -38,7 +38,7 @@ export function getExtensionHint(message: string): string | null {
   const [, name] = unavailablePattern.exec(message) ?? []
   if (name === undefined) return null
   if (extensionBundles.has(name)) {
-    return "it is made ready before the run where it is named in the service's code: write out `create extension` with its name"
+    return "extensions are loaded before the run, so write `create extension` and the name literally in the service's code"
   }
-  return "only Postgres' own extensions are here, such as pgcrypto, citext, hstore and pg_trgm"
+  return 'only extensions that ship with PostgreSQL are supported, such as pgcrypto, citext, hstore, and pg_trgm'
 }

@@ -17,8 +17,9 @@ export class AdvisoryLockWaiters<J extends DatabaseJob> {
    */
   add(job: J, holder: DbSession | null): DatabaseErrorFields | null {
     if (job.transaction !== null || holder === null) {
-      const advice = 'take it before db.transaction, since nobody else is served until that ends'
-      const holderName = holder?.instance ?? 'an instance that has just ended'
+      const advice =
+        'acquire the lock before db.transaction, because the embedded database runs one transaction at a time'
+      const holderName = holder?.instance ?? 'an instance that has just exited'
       const text = `the transaction would wait for an advisory lock that ${holderName} holds`
       return createPgError('55P03', `${text}: ${advice}`)
     }

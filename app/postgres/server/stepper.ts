@@ -203,7 +203,7 @@ export class ServerConnectionStepper<J extends DatabaseJob> {
     } catch (thrown) {
       const { message, isServerEnd } = thrown as { message?: string; isServerEnd?: boolean }
       if (isServerEnd !== true) throw thrown
-      this.fatal = message ?? 'it did not say why'
+      this.fatal = message ?? 'no reason was reported'
       return undefined
     }
   }

@@ -34,11 +34,12 @@ test.each([
 
 test('explains that db.query accepts only one statement', () => {
   const several = 'cannot insert multiple commands into a prepared statement'
-  expect(getMessage('42601', several)).toContain('db.query takes one statement')
+  expect(getMessage('42601', several)).toContain('db.query accepts only one statement')
 })
 
 test('identifies an invisible character in a statement', () => {
-  const advice = 'in there is the invisible character U+00A0: write a space, or delete it'
+  const advice =
+    'the statement contains the invisible character U+00A0; delete it or replace it with a space'
   const message = 'syntax error at or near "select\u00A01"'
   expect(getMessage('42601', message)).toBe(`${message}: ${advice}`)
   expect(getMessage('23514', 'new row violates "\u00A0"')).not.toContain('invisible')

@@ -16,7 +16,8 @@ export function addPgErrorHint(
   owners: ReadonlyMap<string, string>,
 ): DatabaseErrorFields {
   if (error.message === severalStatements) {
-    const message = 'db.query takes one statement: send several one by one, or use db.migrate'
+    const message =
+      'db.query accepts only one statement: send each statement separately, or use db.migrate'
     return { ...error, message }
   }
   const hint =
@@ -39,19 +40,20 @@ export function addPgErrorHint(
  */
 const getCursorHint = (message: string): string | null =>
   /^cursor ".*" does not exist$/.test(message)
-    ? 'one declared WITH HOLD ends here when another instance uses the database'
+    ? 'Orrery closes a WITH HOLD cursor when another instance uses the database'
     : null
 
 const getVacuumHint = (message: string): string | null =>
   message === 'VACUUM cannot run inside a transaction block'
-    ? 'send it by itself with db.query, outside db.transaction and db.migrate'
+    ? 'run it as a separate db.query call, outside db.transaction and db.migrate'
     : null
 
 /** PostgreSQL treats a no-break space as a letter. Errors about data values are ignored. */
 function getInvisibleCharacterHint({ code, message }: DatabaseErrorFields): string | null {
   const codePoint = code.startsWith('42') ? findInvisibleCharacter(message) : null
   return (
-    codePoint && `in there is the invisible character ${codePoint}: write a space, or delete it`
+    codePoint &&
+    `the statement contains the invisible character ${codePoint}; delete it or replace it with a space`
   )
 }
 

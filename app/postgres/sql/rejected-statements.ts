@@ -5,19 +5,19 @@
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import { getSqlStatementKind, type SqlStatementKind } from './tokenizer.ts'
 
-const nulCharacterError = createPgError('22021', 'a statement cannot contain a zero character')
+const nulCharacterError = createPgError('22021', 'a statement cannot contain a NUL character')
 /** The statement would wait for data forever and terminate the backend. */
 const copyInError = createPgError(
   '0A000',
-  'COPY … FROM STDIN cannot be used here',
-  'Insert the rows: insert into t select * from unnest($1::int[], $2::text[]).',
+  'COPY … FROM STDIN is not supported',
+  'Use INSERT instead, for example: insert into t select * from unnest($1::int[], $2::text[]).',
 )
 
 /** The embedded PostgreSQL would accept any locale but still sort by English rules. */
 const collationError = createPgError(
   '0A000',
-  'this Postgres has the order of English alone',
-  "Sort in the service, which knows other languages: a.name.localeCompare(b.name, 'sv').",
+  'only English collations are supported',
+  "For other languages, sort in the service, for example with a.name.localeCompare(b.name, 'sv').",
 )
 const nonEnglishCollationPattern =
   /\bcreate\s+collation\b[^;]*\b(?:locale|lc_collate)\s*=\s*'(?!(?:und|root|en|c|posix)\b)/i
@@ -25,7 +25,7 @@ const nonEnglishCollationPattern =
 /** All sessions share one temporary schema, which DISCARD would empty. */
 export const discardTempTablesError = createPgError(
   '0A000',
-  'DISCARD would take other instances’ temporary tables too: drop yours by their names',
+  'DISCARD would also drop the temporary tables of other instances: drop each table by name instead',
 )
 
 /** Whether statements of this kind are always rejected. */
@@ -47,11 +47,11 @@ export function getStatementRejection(
   return isIdle
     ? createPgError(
         '0A000',
-        'a transaction is not begun or ended by a statement: use db.transaction',
+        'transaction control statements are not supported: use db.transaction instead',
       )
     : createPgError(
         '2D000',
-        'a transaction ends with its body: return from it, or throw to roll back',
+        'transaction control statements are not allowed in db.transaction: return from the callback to commit, or throw to roll back',
       )
 }
 
@@ -83,9 +83,10 @@ export function explainParameterCount(
 
 /** Creates the error that every statement receives after the backend has terminated. */
 export const createBackendTerminatedError = (reason: string | null): DatabaseErrorFields =>
-  createPgError('57P02', `the database has ended: ${reason}`)
+  createPgError('57P02', `the database has terminated: ${reason}`)
 
 /** Asserts that an internal statement succeeded. */
 export function assertInternalSqlSucceeded(error: DatabaseErrorFields | null): void {
-  if (error !== null) throw new Error(`a statement of ours failed: ${error.code} ${error.message}`)
+  if (error !== null)
+    throw new Error(`An internal statement failed: ${error.code} ${error.message}`)
 }

@@ -79,16 +79,16 @@ test('identifies an invalid parameter by its number', () => {
   })
   expect(messages).toMatchInlineSnapshot(`
     [
-      "parameter $2 is a function (later), which no column can hold",
-      "parameter $1 is a symbol, which no column can hold",
-      "parameter $1 refers to itself, so it cannot be sent",
+      "parameter $2 is a function (later), which cannot be converted to a SQL value",
+      "parameter $1 is a symbol, which cannot be converted to a SQL value",
+      "parameter $1 contains a circular reference",
       "parameter $1 is an invalid date",
-      "parameter $1 is a function (without a name), which no column can hold",
-      "parameter $1 cannot be turned into JSON: not today",
-      "parameter $1 becomes nothing as JSON",
-      "parameters are given as an array, not as an object",
-      "parameters are given as an array, not as a string",
-      "65536 parameters are too many: at most 65535",
+      "parameter $1 is a function (anonymous), which cannot be converted to a SQL value",
+      "parameter $1 cannot be converted to JSON: not today",
+      "parameter $1 has no JSON representation",
+      "parameters must be an array, but received an object",
+      "parameters must be an array, but received a string",
+      "a statement can have at most 65535 parameters, but received 65536",
     ]
   `)
 })

@@ -44,11 +44,14 @@ export function encodeParams(values: unknown): ParamEncodingResult {
   if (!Array.isArray(values)) {
     return {
       ok: false,
-      message: `parameters are given as an array, not as ${describeValue(values)}`,
+      message: `parameters must be an array, but received ${describeValue(values)}`,
     }
   }
   if (values.length > maxParams) {
-    return { ok: false, message: `${values.length} parameters are too many: at most ${maxParams}` }
+    return {
+      ok: false,
+      message: `a statement can have at most ${maxParams} parameters, but received ${values.length}`,
+    }
   }
   const params: (string | AmbiguousJsonParam | null)[] = []
   for (let i = 0; i < values.length; i++) {
@@ -73,7 +76,7 @@ class InvalidValue {
 function getReason(error: unknown): string {
   if (error instanceof InvalidValue) return error.reason
   const message = error instanceof Error ? error.message : String(error)
-  return `cannot be turned into JSON: ${message}`
+  return `cannot be converted to JSON: ${message}`
 }
 
 function encodeValue(value: unknown): string | AmbiguousJsonParam | null {
@@ -89,7 +92,7 @@ function encodeValue(value: unknown): string | AmbiguousJsonParam | null {
     case 'object':
       return value === null ? null : encodeObject(value)
     default:
-      throw new InvalidValue(`is ${describeValue(value)}, which no column can hold`)
+      throw new InvalidValue(`is ${describeValue(value)}, which cannot be converted to a SQL value`)
   }
 }
 
@@ -128,7 +131,7 @@ function formatJson(value: object): string {
     // The slow path handles a bigint, a circular reference, and a `toJSON` that throws.
     text = stringifySlow(value, [])
   }
-  if (text === undefined) throw new InvalidValue('becomes nothing as JSON')
+  if (text === undefined) throw new InvalidValue('has no JSON representation')
   return text
 }
 
@@ -141,7 +144,7 @@ function stringifySlow(input: unknown, ancestors: readonly object[]): string | u
   const value: unknown = typeof toJSON === 'function' ? toJSON.call(input) : input
   if (typeof value === 'bigint') return String(value)
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
-  if (ancestors.includes(value)) throw new InvalidValue('refers to itself, so it cannot be sent')
+  if (ancestors.includes(value)) throw new InvalidValue('contains a circular reference')
   const path = [...ancestors, value]
   if (Array.isArray(value)) {
     return `[${value.map((item) => stringifySlow(item, path) ?? 'null').join(',')}]`
@@ -176,7 +179,7 @@ function formatArray(values: readonly unknown[]): string {
 const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`
 
 function describeValue(value: unknown): string {
-  if (typeof value === 'function') return `a function (${value.name || 'without a name'})`
+  if (typeof value === 'function') return `a function (${value.name || 'anonymous'})`
   if (typeof value === 'object') return 'an object'
   return `a ${typeof value}`
 }

@@ -105,7 +105,7 @@ test('reports a check that throws as not evaluated, with the cause', () => {
     return verdict?.witness?.because
   }
   expect(because((run) => void run.table('shop', 'outbox'))).toBe(
-    "Service 'shop' has no table 'outbox' (it has: orders)",
+    "Service 'shop' has no table 'outbox'. Available tables: orders.",
   )
   const missing = because(
     (run) => void run.table<{ to: { city: string } }>('shop', 'orders')[0]!.to.city,

@@ -214,7 +214,9 @@ test('returns the state at a given time, at the end, and after a crash', async (
   expect(view.state('web', 5)).toEqual({ carts: { 'o.1': { paid: false }, o2: {} }, seen: [1, 2] })
   expect(view.state('web')).toEqual({ carts: { 'o.1': { paid: true } }, seen: [1] })
   expect([view.state('store', 19), view.state('store')]).toEqual([{ stock: 3 }, {}])
-  expect(() => view.state('shop')).toThrow("There is no instance 'shop' (there are: web, store)")
+  expect(() => view.state('shop')).toThrow(
+    "There is no instance 'shop'. Available instances: web, store.",
+  )
 })
 
 test('returns metric series and totals', async () => {
@@ -240,10 +242,10 @@ test('returns events and tables, and reports unknown names', async () => {
   const services = { web: ({ log }: { log: (text: string) => void }) => log('born') }
   const view = await runAndView({ services }, { web: { orders: [{ id: 1 }] } })
   expect(view.events('log')).toMatchObject([{ kind: 'log', instance: 'web', payload: 'born' }])
-  expect(() => view.events('logg')).toThrow("There is no kind of event 'logg'")
+  expect(() => view.events('logg')).toThrow("Unknown event kind 'logg'.")
   expect(view.table('web', 'orders')).toEqual([{ id: 1 }])
   expect(() => view.table('web', 'order')).toThrow(
-    "Service 'web' has no table 'order' (it has: orders)",
+    "Service 'web' has no table 'order'. Available tables: orders.",
   )
 })
 

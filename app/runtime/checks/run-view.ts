@@ -109,7 +109,7 @@ function createQueries(reader: TraceReader, rest: TruncatedTraceRemainder | null
     },
     events: memoize((kind) => {
       const code = eventKindNames.indexOf(kind)
-      if (code < 0) throw new TypeError(`There is no kind of event '${kind}'`)
+      if (code < 0) throw new TypeError(`Unknown event kind '${kind}'.`)
       return findRowsOfKind(reader, code).map((row) => new EventRecord(reader, row))
     }),
   }
@@ -136,7 +136,9 @@ function createStateReader(reader: TraceReader): Run['state'] {
     const found = own.find(({ name }) => names.includes(name))
     if (found !== undefined) return reader.lanes.indexOf(found)
     const known = own.map(({ name }) => name).filter((name) => name !== '')
-    throw createMissingError(`There is no instance '${instance}' (there are: ${known.join(', ')})`)
+    throw createMissingError(
+      `There is no instance '${instance}'. Available instances: ${known.join(', ')}.`,
+    )
   }
   const rowsOfLane = memoize((lane) => findStateChangeRows(reader, Number(lane)))
   return (instance, atMs) => {
@@ -174,7 +176,7 @@ export function createRunView(input: RunViewInput): Run {
       )
       throw createMissingError(
         instanceName === undefined
-          ? `Service '${service}' has no table '${table}' (it has: ${known})`
+          ? `Service '${service}' has no table '${table}'. Available tables: ${known}.`
           : `Each instance of '${service}' has its own tables. Use run.table('${instanceName}', '${table}')`,
       )
     },

@@ -5,7 +5,7 @@ import { assertUint32Argument, createNodeArgumentTypeError } from './node-errors
 /** Runs a task after a delay in virtual milliseconds. */
 export type VirtualTimeoutScheduler = (ms: number, task: () => void) => void
 
-const constructorKey = Symbol('made by a controller')
+const constructorKey = Symbol('AbortSignal constructor key')
 let abort: (signal: AbortSignal, reason: unknown) => void
 let schedule: VirtualTimeoutScheduler = () => {}
 

@@ -12,8 +12,8 @@ const maxBusyWaits = 5
 
 /** The error message for code that busy-waits. */
 const busyWaitMessage =
-  'Time stands still while code runs, so waiting for Date.now() to go on never ends: `await work(50)` ' +
-  'uses the processor for 50 ms, `await sleep(50)` waits without it'
+  'Virtual time does not advance while code runs, so a busy-wait on Date.now() never ends. ' +
+  'Use `await work(50)` to occupy the CPU for 50 ms, or `await sleep(50)` to wait.'
 
 /** The number of clock reads in the current event at the current time. */
 const clockReads = { event: -1, nowUs: -1, count: 0 }
@@ -40,7 +40,7 @@ function reportBusyWait(sim: Simulation): RangeError {
   busyWaitCounts.set(sim, count)
   const error = new RangeError(busyWaitMessage)
   if (count === maxBusyWaits) {
-    const message = `${busyWaitMessage}. It came back in ${count} requests, so the run was ended.`
+    const message = `${busyWaitMessage} The run was stopped after this error occurred ${count} times.`
     const { current, recorder } = sim
     const service = current === null ? {} : { service: current.service.name }
     sim.end({

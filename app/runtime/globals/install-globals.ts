@@ -155,7 +155,7 @@ function installDate(realm: Record<string, unknown>): void {
 function abortPromiseChain(sim: Simulation): Promise<never> {
   const { awaits } = sim.budgets
   if (sim.awaits === awaits + 1) {
-    const message = `An endless chain of promises: ${awaits} callbacks without time going on`
+    const message = `Possible infinite promise chain: more than ${awaits} callbacks ran while handling one event.`
     const { current } = sim
     const error = new RangeError(message)
     // The callback's stack has no frame in learner code, so the line of the last await is used.

@@ -63,6 +63,6 @@ function replaceMethods(prototype: object, methods: object): void {
 
 function refuse(): never {
   throw new TypeError(
-    'Texts of toLocaleString differ between machines; use toFixed, padStart or toISOString',
+    'The output of toLocaleString differs between machines. Use toFixed, padStart, or toISOString instead.',
   )
 }

@@ -72,7 +72,8 @@ function btoa(text: unknown): string {
   for (let i = 0; i < bytes.length; i += 3) {
     const [a, b, c] = [0, 1, 2].map((at) => bytes.charCodeAt(i + at))
     if (a! > 255 || b! > 255 || c! > 255) {
-      const advice = 'btoa takes characters up to U+00FF: encode others with TextEncoder first'
+      const advice =
+        'btoa accepts only characters up to U+00FF. Encode the string with TextEncoder first.'
       throw new RangeError(advice)
     }
     const bits = (a! << 16) | (b! << 8) | c!
@@ -93,7 +94,9 @@ function atob(text: unknown): string {
   const compact = String(text).replace(/[\t\n\f\r ]/g, '')
   const unpadded = compact.length % 4 === 0 ? compact.replace(/==?$/, '') : compact
   if (/[^A-Za-z\d+/]/.test(unpadded) || unpadded.length % 4 === 1) {
-    throw new RangeError('atob takes base64: the text has other characters or a part is missing')
+    throw new RangeError(
+      'atob requires valid Base64, but the string is truncated or has invalid characters.',
+    )
   }
   let bytes = ''
   let bits = 0

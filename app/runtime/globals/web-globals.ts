@@ -67,7 +67,7 @@ function createCrypto(platform: HostFunctions, chance: () => SeededRandom): obje
         const digest = new Uint8Array(maxDigestBytes)
         const size = platform.digest(name, toUint8Array(data), digest)
         if (size > 0) return digest.buffer.slice(0, size)
-        const message = `Unrecognized algorithm name ${name}: there are SHA-1, -256, -384 and -512`
+        const message = `Unrecognized algorithm name ${name}. Use SHA-1, SHA-256, SHA-384, or SHA-512.`
         throw new DOMException(message, 'NotSupportedError')
       },
     }),

@@ -22,7 +22,7 @@ export function createServiceConsole(
   }
   const passed: Write = (line, label = 'default', ...parts) => {
     const sinceMs = started.get(String(label))
-    const elapsed = sinceMs === undefined ? 'was not begun' : `${nowMs() - sinceMs} ms`
+    const elapsed = sinceMs === undefined ? 'no such timer' : `${nowMs() - sinceMs} ms`
     write(line, formatLogArgs([`${label}:`, elapsed, ...parts]))
   }
   const methods: Methods = {

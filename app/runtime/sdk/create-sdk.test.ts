@@ -48,9 +48,9 @@ test('lists the valid names for an unknown parameter or service', async () => {
     { knobs: { rate: 7, size: 1 } },
   )
   expect(lines).toEqual([
-    "This lab has no knob 'rat' (it has: rate, size)",
-    "There is no service 'shpo' in this lab (there are: shop)",
-    "There is no service 'shpo' in this lab (there are: shop)",
+    "The parameter 'rat' does not exist. Available parameters: rate, size.",
+    "There is no service 'shpo' in this lab. Available services: shop.",
+    "There is no service 'shpo' in this lab. Available services: shop.",
   ])
 })
 
@@ -81,7 +81,7 @@ test('throws when a service without a database runs a query', async () => {
       }
     })
   })
-  expect(lines).toEqual(["Service 'shop' has no database: give it one in lab.ts"])
+  expect(lines).toEqual(["Service 'shop' has no database. Set database: true for it in lab.ts."])
 })
 
 test('generates the same random numbers for the same seed', async () => {
@@ -144,7 +144,7 @@ test('copies values into state and rejects values that are not plain data', asyn
   })
   expect(lines).toEqual([
     '{"id":1}',
-    "state.order must be plain data. A message cannot carry a function (at 'send'): send plain data (numbers, texts, arrays, objects)",
+    "state.order must be plain data. A message cannot contain a function (at 'send'). Send only plain data, such as numbers, strings, arrays, and objects.",
   ])
 })
 

@@ -135,7 +135,7 @@ export function createInstanceInfoBindings(
       )
       if (id in knobs) return knobs[id]
       const known = Object.keys(knobs).join(', ') || 'none'
-      throw new TypeError(`This lab has no knob '${id}' (it has: ${known})`)
+      throw new TypeError(`The parameter '${id}' does not exist. Available parameters: ${known}.`)
     },
     instances: (name: string, place?: string) => {
       const site = { sim, instance, name: 'instances', line: 0 }

@@ -38,7 +38,9 @@ export function createDatabaseBindings(
   ): Promise<unknown> => {
     if (!instance.alive) return pendingForever()
     if (databases === null || instance.service.database === null) {
-      throw new TypeError(`Service '${service}' has no database: give it one in lab.ts`)
+      throw new TypeError(
+        `Service '${service}' has no database. Set database: true for it in lab.ts.`,
+      )
     }
     const site = { sim, instance, name: control === 'migrate' ? 'db.migrate' : 'db.query', line }
     checkArgument(site, 'sql', commonArgumentRules.string, sql)
@@ -74,7 +76,9 @@ export function createDatabaseBindings(
       )
     }
     if (databases === null || instance.service.database === null) {
-      throw new TypeError(`Service '${service}' has no database: give it one in lab.ts`)
+      throw new TypeError(
+        `Service '${service}' has no database. Set database: true for it in lab.ts.`,
+      )
     }
     const { request } = sim
     const transaction = databases.begin(instance, line)

@@ -14,11 +14,11 @@ test('allows a long loop and stops an infinite loop with its line number', () =>
   const { sim, turn } = createLoopGuard(30_000_000)
   for (let turns = 0; turns < 30_000_000; turns++) turn(7)
   expect(() => turn(7)).toThrow(
-    'An endless loop at line 7, or too much for one event: 30,000,000 turns',
+    'Possible infinite loop at line 7: more than 30,000,000 iterations ran while handling one event.',
   )
   // The next event starts a new count, but its budget is lower after an infinite loop in the run.
   sim.turns = 0
   for (let turns = 0; turns < 10_000_000; turns++) turn(7)
-  expect(() => turn(7)).toThrow(/: 10,000,000 turns$/)
+  expect(() => turn(7)).toThrow(/more than 10,000,000 iterations/)
   expect(sim.problem).toBeNull()
 })

@@ -45,12 +45,12 @@ export function createInstanceGuards(
 ): Record<string, unknown> {
   const file = `${instance.service.name}.ts`
   let loops = 0
-  const reportInfiniteLoop = (kind: string, line: number, usage: string): RangeError => {
-    const message = `An endless ${kind} at line ${line}, or too much for one event: ${usage}`
+  const reportInfiniteLoop = (line: number, usage: string): RangeError => {
+    const message = `Possible infinite loop at line ${line}: more than ${usage} ran while handling one event.`
     sim.budgets = reducedBudgets
     if (++loops === maxInfiniteLoops) {
       const service = instance.service.name
-      const ended = `${message}. It came back in ${loops} requests, so the run was ended.`
+      const ended = `${message} The run was stopped after this error occurred ${loops} times.`
       sim.end({ code: 'hang', message: ended, file, line, service, event: sim.recorder.count })
     }
     return Object.assign(new RangeError(message), { file, line })
@@ -64,10 +64,7 @@ export function createInstanceGuards(
       if (sim.awaits === awaits + 1) {
         // Report the loop only once per event.
         sim.awaits = Number.POSITIVE_INFINITY
-        sim.uncaught(
-          reportInfiniteLoop('loop of awaits', line, `${groupDigits(awaits)} awaits`),
-          instance,
-        )
+        sim.uncaught(reportInfiniteLoop(line, `${groupDigits(awaits)} awaits`), instance)
       }
       return new Promise(noop)
     },
@@ -77,7 +74,7 @@ export function createInstanceGuards(
         if ((sim.turns & (iterationsPerReport - 1)) === 0) sim.loops(line)
         return
       }
-      throw reportInfiniteLoop('loop', line, `${groupDigits(turns)} turns`)
+      throw reportInfiniteLoop(line, `${groupDigits(turns)} iterations`)
     },
     $b: trackBuiltinWrite,
   }

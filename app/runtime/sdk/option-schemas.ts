@@ -109,7 +109,7 @@ const consumerRules = {
     'a positive number of milliseconds',
     (ms) => ms > 0,
     (ms) =>
-      Number(ms) > 0 ? '' : 'Every delivery times out at once, so the message is redelivered.',
+      Number(ms) > 0 ? '' : 'Every delivery times out immediately, so the message is redelivered.',
   ),
   maxAttempts: commonArgumentRules.limit,
   retryDelayMs: commonArgumentRules.duration,

@@ -180,6 +180,6 @@ export function reportDuplicateHandler(
 ): void {
   if (first === undefined || instance.ready) return
   const { program } = instance
-  const message = `'${first.method}' is handled twice: the handler of line ${line} takes the place of that of line ${first.line}, which is never called`
+  const message = `'${first.method}' has two handlers. The handler at line ${line} replaces the handler at line ${first.line}, which is never called.`
   sim.uncaught(withSourceLocation(new TypeError(message), program, line), instance)
 }

@@ -69,7 +69,7 @@ function checkWait(site: SdkCallSite, ms: number): number {
 
 /** Reports `work(Infinity)`, which occupies a core of the instance permanently. */
 function reportInfiniteWork(sim: Simulation, instance: ServiceInstance, line: number): void {
-  const message = `work(Infinity) never ends: ${instance.name} works on nothing else from here on`
+  const message = `work(Infinity) never finishes, so it permanently occupies a core of ${instance.name}. Pass a finite duration.`
   sim.uncaught(withSourceLocation(new RangeError(message), instance.program, line), instance)
 }
 

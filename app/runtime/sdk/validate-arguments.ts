@@ -180,7 +180,7 @@ export const commonArgumentRules = {
     recover: (value) => (typeof value === 'symbol' ? unusable : safeToString(value)),
     advise: (value) => `It is treated as ${describeValue(safeToString(value))}.`,
   },
-  /** A string that is only compared or passed on, so that any value can stand in for it. */
+  /** A string that is only compared or forwarded, so a value of any type also works. */
   label: {
     expected: 'a string',
     accepts: isString,

@@ -203,12 +203,12 @@ function describeFault(trace: TraceReader, row: number, maxLength: number): stri
       return describeLaunch(trace, row)
     case EventKind.drain: {
       const us = trace.value(row)
-      return us > 0 ? `has ${formatDuration(us)} to finish` : 'at once'
+      return us > 0 ? `has ${formatDuration(us)} to finish` : 'stops immediately'
     }
     case EventKind.obeyed: {
       const commandRow = trace.value(row)
       const isStart = commandRow > 0 && trace.kind(commandRow) === EventKind.launch
-      return formatReason(trace, row, isStart ? 'is ready' : 'is gone')
+      return formatReason(trace, row, isStart ? 'is ready' : 'has stopped')
     }
     default: {
       const value = trace.value(row)
@@ -219,17 +219,17 @@ function describeFault(trace: TraceReader, row: number, maxLength: number): stri
 
 function describeRestart(trace: TraceReader, row: number): string {
   const { kind } = trace.lane(trace.instance(row))
-  if (kind === 'broker') return 'what is durable is there again'
-  if (kind === 'database') return 'takes statements again'
-  return isNewReplica(trace, row) ? 'joins' : 'memory empty, database kept'
+  if (kind === 'broker') return 'durable state recovered'
+  if (kind === 'database') return 'accepting statements again'
+  return isNewReplica(trace, row) ? 'new instance' : 'memory cleared, database preserved'
 }
 
-/** Describes a launch with the details that were specified, such as `v2 in eu, takes 500 ms`. */
+/** Describes a launch with the details that were specified, such as `v2 in eu, starts in 500 ms`. */
 function describeLaunch(trace: TraceReader, row: number): string {
   const { version = '', place } = (trace.payload(row) ?? {}) as { version?: string; place?: string }
   const us = trace.value(row)
   const which = [version, place === undefined ? '' : `in ${place}`].filter((part) => part !== '')
-  return [which.join(' '), us > 0 ? `takes ${formatDuration(us)}` : '']
+  return [which.join(' '), us > 0 ? `starts in ${formatDuration(us)}` : '']
     .filter((part) => part !== '')
     .join(', ')
 }

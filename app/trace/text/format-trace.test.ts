@@ -39,7 +39,7 @@ test('formats an order that is committed but never published', () => {
          10.118 ms  order     crash    after commit, before publish #118
          15.000 ms  shop      send     → order placeOrder { id: 'o-119' }
          15.000 ms  shop      drop     → order placeOrder connection refused
-         30.118 ms  order     restart  memory empty, database kept
+         30.118 ms  order     restart  memory cleared, database preserved
          31.000 ms  shop      reject   ← order placeOrder lost: it broke after 23 ms
     "
   `)

@@ -21,7 +21,7 @@ function formatLiteral(value: unknown, maxLength: number): string {
       if (Array.isArray(value))
         return formatMembers(value, '[', ']', maxLength, (item) => formatLiteral(item, maxLength))
       if (value instanceof Date)
-        return Number.isNaN(value.getTime()) ? 'no date' : formatDate(value)
+        return Number.isNaN(value.getTime()) ? 'Invalid Date' : formatDate(value)
       return formatMembers(
         Object.entries(value),
         '{ ',

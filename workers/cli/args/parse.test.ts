@@ -133,7 +133,8 @@ test('recognizes a request for help in any position', () => {
 })
 
 describe('usage errors', () => {
-  const commands = 'there are list, run, sweep, trace, compare, replay, sql, exercise and note.'
+  const commands =
+    'the valid values are list, run, sweep, trace, compare, replay, sql, exercise and note.'
   const flags =
     '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --code, --host, --exercise, --comparisons, --json, --watch, --csv and --save'
   test.each([
@@ -141,14 +142,20 @@ describe('usage errors', () => {
     ['rnu outbox', `Unknown command "rnu": ${commands} Did you mean run?`],
     ['rehearse f', `Unknown command "rehearse": ${commands}`],
     ['toString a', `Unknown command "toString": ${commands}`],
-    ['run a --toString', `Unknown option --toString for run: there are ${flags}.`],
+    ['run a --toString', `Unknown option --toString for run: the valid values are ${flags}.`],
     ['run a --set rate=1 --set rate=2', '--set rate can be specified only once.'],
     ['list outbox', 'Unexpected argument "outbox". list takes no arguments.'],
     ['run', 'Missing lab name. Use run <lab>, or use list to see the labs.'],
     ['run a b', 'Unexpected argument "b". run takes one lab.'],
-    ['run a --sede 3', `Unknown option --sede for run: there are ${flags}. Did you mean --seed?`],
-    ['run a -s x', `Unknown option -s for run: there are ${flags}.`],
-    ['run a --seeds 3', `Unknown option --seeds for run: there are ${flags}. Did you mean --seed?`],
+    [
+      'run a --sede 3',
+      `Unknown option --sede for run: the valid values are ${flags}. Did you mean --seed?`,
+    ],
+    ['run a -s x', `Unknown option -s for run: the valid values are ${flags}.`],
+    [
+      'run a --seeds 3',
+      `Unknown option --seeds for run: the valid values are ${flags}. Did you mean --seed?`,
+    ],
     ['run a --seed', '--seed requires a value. Use --seed N.'],
     ['run a --seed --json', '--seed requires a value. Use --seed N.'],
     ['run a --seed 1 --seed 2', '--seed can be specified only once.'],
@@ -170,7 +177,7 @@ describe('usage errors', () => {
     ['run a --json=yes', '--json does not take a value. Remove "=yes".'],
     [
       'run a --host thread',
-      'Unknown host "thread": there are simulation and threads. Did you mean threads?',
+      'Unknown host "thread": the valid values are simulation and threads. Did you mean threads?',
     ],
     [
       'sweep a --host threads',
@@ -179,7 +186,7 @@ describe('usage errors', () => {
     ['sweep a --seeds 0', '--seeds must be an integer from 1 to 1000000, but it is "0".'],
     [
       'sweep a --mode order',
-      'Unknown mode "order": there are seeds, crash-points, messages, orders, mix and comparisons. Did you mean orders?',
+      'Unknown mode "order": the valid values are seeds, crash-points, messages, orders, mix and comparisons. Did you mean orders?',
     ],
     [
       'sweep a --mode orders --crash-points',
@@ -205,10 +212,13 @@ describe('usage errors', () => {
     ['exercise a b c', 'Unexpected argument "c". exercise takes one lab and one exercise.'],
     ['exercise a --hint', 'Missing exercise ID. Use exercise a <id> --hint.'],
     ['exercise a b --hint --solution', '--hint and --solution cannot be used together.'],
-    ['trace a', 'Missing --format: there are otlp, otlp-metrics, otlp-logs, chrome, json and csv.'],
+    [
+      'trace a',
+      'Missing --format: the valid values are otlp, otlp-metrics, otlp-logs, chrome, json and csv.',
+    ],
     [
       'trace a --format jsn',
-      'Unknown format "jsn": there are otlp, otlp-metrics, otlp-logs, chrome, json and csv. Did you mean json?',
+      'Unknown format "jsn": the valid values are otlp, otlp-metrics, otlp-logs, chrome, json and csv. Did you mean json?',
     ],
     ['trace a --format json', 'Missing output file. Use -o FILE.'],
     [
@@ -217,7 +227,7 @@ describe('usage errors', () => {
     ],
     [
       'run a --fault {"kind":"crush"}',
-      'The fault has no valid "kind": there are crash, restart, start, stop, pause, slow, partition, ' +
+      'The fault has no valid "kind": the valid values are crash, restart, start, stop, pause, slow, partition, ' +
         'drop, duplicate, delay, deliver and overtake. Did you mean crash?',
     ],
     [

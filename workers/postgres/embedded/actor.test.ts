@@ -143,10 +143,10 @@ test('explains that a statement is waiting for its own transaction', () => {
   expect(actor.waiting()).toEqual([outsideTransaction, second.jobs[0], other])
   expect(actor.blockedBy(outsideTransaction)?.line).toBe(12)
   expect(actor.waitingFor(outsideTransaction)).toBe(
-    `${where}, its own: inside that body, work with tx.query`,
+    `${where}, which belongs to the same instance (inside a transaction, use tx.query)`,
   )
   expect(actor.waitingFor(second.jobs[0]!)).toBe(
-    `${where}, its own: inside that body, work without a second db.transaction`,
+    `${where}, which belongs to the same instance (inside a transaction, do not nest db.transaction calls)`,
   )
   expect(actor.waitingFor(other)).toBe(`${where}, which order#1 has not ended`)
   actor.failWaitingJob(outsideTransaction)
@@ -219,7 +219,7 @@ test('reports an error for a commit after a failed statement', () => {
     '25P02',
     '25P02',
   ])
-  expect(jobs[4]!.error?.message).toContain('rolled it back')
+  expect(jobs[4]!.error?.message).toContain('rolled back instead of committed')
   expect(scheduler.query(sessionA, count)).toEqual([{ n: 0 }])
 })
 

@@ -130,7 +130,7 @@ export class EmbeddedDatabase {
 
   /** Takes the snapshot that {@link restore} returns to. Call this once, between statements. */
   snapshot(): void {
-    if (this.#snapshot !== null) throw new Error('a database has one snapshot')
+    if (this.#snapshot !== null) throw new Error('The database already has a snapshot.')
     this.port.watch = null
     this.#snapshot = this.#takeSeeded()
   }
@@ -264,6 +264,7 @@ export class EmbeddedDatabase {
     const answer = new PgResponseParser(this.port, Date)
     wire.query(sql)
     answer.read(wire.send(), { columns: [], cells: [], types: [] })
-    if (answer.error !== null) throw new Error(`Postgres refused "${sql}": ${answer.error.message}`)
+    if (answer.error !== null)
+      throw new Error(`PostgreSQL rejected "${sql}": ${answer.error.message}`)
   }
 }

@@ -126,9 +126,9 @@ test('shares extensions between services that share a database', async () => {
 test('explains why an extension is not available', () => {
   scheduler.restart(database, state)
   expect(scheduler.query(orderSession, 'create extension postgis')).toBe(
-    `0A000 extension "postgis" is not available: only Postgres' own extensions are here, such as pgcrypto, citext, hstore and pg_trgm`,
+    `0A000 extension "postgis" is not available: only extensions that ship with PostgreSQL are supported, such as pgcrypto, citext, hstore, and pg_trgm`,
   )
   expect(scheduler.query(orderSession, 'create extension hstore')).toContain(
-    'write out `create extension`',
+    'write `create extension`',
   )
 })

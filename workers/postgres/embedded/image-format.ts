@@ -183,7 +183,8 @@ function openStreams(
       else FS.open(file, shared.flags)
     }
     const stream = FS.streams[fd]
-    if (stream?.node.id !== node) throw new Error(`the frozen Postgres has other files: ${file}`)
+    if (stream?.node.id !== node)
+      throw new Error(`The PostgreSQL image does not match the expected files: ${file}`)
     Object.assign(stream.shared, shared)
   }
   FS.nextInode = nextInode

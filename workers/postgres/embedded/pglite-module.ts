@@ -200,7 +200,7 @@ async function create(
   // PGlite would wait forever if instantiation failed.
   const pg = await Promise.race([creating, failed])
   if (exports === null || calls === null) {
-    throw new Error('PGlite started without asking for its imports')
+    throw new Error('PGlite started without requesting its imports')
   }
   const { emscripten_get_sbrk_ptr } = exports as WasmInstance['exports']
   const module = pg.Module as unknown as PostgresModule

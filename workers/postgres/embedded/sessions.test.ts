@@ -186,7 +186,9 @@ describe('advisory locks', () => {
     ])
     scheduler.run()
     expect(jobs.map(({ error }) => error?.code)).toEqual([undefined, undefined, '55P03', undefined])
-    expect(jobs[2]!.error!.message).toContain('order#1 holds: take it before db.transaction')
+    expect(jobs[2]!.error!.message).toContain(
+      'order#1 holds: acquire the lock before db.transaction',
+    )
   })
 })
 
@@ -270,7 +272,7 @@ test("rejects a DISCARD that would drop another session's temporary tables", () 
   expect(scheduler.query(sessionA, 'discard temp')).toEqual([])
   expect(scheduler.query(sessionA, 'select * from mine')).toMatch(/^42P01/)
   scheduler.query(sessionA, 'create table pg_temp.mine (id int)')
-  expect(scheduler.query(sessionB, 'discard all')).toMatch(/^0A000 .*drop yours by their names/)
+  expect(scheduler.query(sessionB, 'discard all')).toMatch(/^0A000 .*drop each table by name/)
   expect(scheduler.query(sessionA, 'select * from mine')).toEqual([])
 })
 

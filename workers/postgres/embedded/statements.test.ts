@@ -150,7 +150,7 @@ test('fails every job after the backend terminates, and recovers after a rebuild
   // In this build, an encoding conversion calls a missing function. It also loads a library that no
   // snapshot contains, so a restore is not enough.
   expect(scheduler.query(sessionA, "select convert_to('é', 'LATIN1')")).toMatch(/^57P02/)
-  expect(scheduler.query(sessionA, 'select 1')).toMatch(/^57P02 the database has ended/)
+  expect(scheduler.query(sessionA, 'select 1')).toMatch(/^57P02 the database has terminated/)
   expect(database.restore()).toBe(false)
   await database.rebuild()
   scheduler.restart(database, state)
@@ -177,7 +177,7 @@ test('adds hints to common errors', () => {
       'call one of its methods instead',
   )
   expect(scheduler.query(sessionA, 'select 1; select 2')).toMatch(
-    /^42601 db\.query takes one statement/,
+    /^42601 db\.query accepts only one statement/,
   )
   expect(scheduler.query(sessionA, insert, [])).toBe(
     '08P01 the statement has 1 parameters, but 0 values were given',

@@ -172,7 +172,7 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   }
 
   answer(job: TestDatabaseJob): void {
-    if (job.isAnswered) throw new Error('a job was answered twice')
+    if (job.isAnswered) throw new Error('a job was completed twice')
     job.isAnswered = true
   }
 

@@ -158,9 +158,7 @@ test('sorts by English rules on request and by code point otherwise', () => {
   expect(sortWith('collate "en_US"')).toEqual([{ t: 'aäbCz' }])
   expect(sortWith('collate "en_US.utf8"')).toEqual([{ t: 'aäbCz' }])
   const swedish = "create collation swedish (provider = icu, locale = 'sv-SE')"
-  expect(scheduler.query(session, swedish)).toBe(
-    '0A000 this Postgres has the order of English alone',
-  )
+  expect(scheduler.query(session, swedish)).toBe('0A000 only English collations are supported')
   const plain = "create collation plain (provider = icu, locale = 'und')"
   expect(scheduler.query(session, plain)).toEqual([])
 })

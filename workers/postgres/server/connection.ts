@@ -79,11 +79,11 @@ export class SocketConnection {
     settings: PgLoginSettings = [],
   ): Promise<SocketConnection> {
     // A zero character would end the name early and could select another account.
-    if (user.includes('\0')) throw new Error('a role name cannot contain a zero character')
+    if (user.includes('\0')) throw new Error('a role name cannot contain a NUL character')
     const connection = new SocketConnection(address, user, settings)
     await connection.waitUntilSettled()
     if (connection.state === 'gone')
-      throw new Error(findErrorMessage(connection.answer) || 'nobody answers')
+      throw new Error(findErrorMessage(connection.answer) || 'the server did not respond')
     return connection
   }
 
@@ -118,7 +118,7 @@ export class SocketConnection {
   /** Waits for a statement that cannot block, and throws on a timeout. */
   async waitForResponse(): Promise<void> {
     if (!(await this.waitUntilSettled(responseTimeoutMs)))
-      throw new Error('the server does not answer')
+      throw new Error('the server is not responding')
   }
 
   /** Runs internal statements and returns the first column of every row. */

@@ -140,7 +140,7 @@ export class LockstepConnections {
   /** Waits until a connection has responded or is blocked. */
   async #settle(line: SocketConnection, settled: ConnectionResponse[]): Promise<void> {
     for (let polls = 1; !(await line.waitUntilSettled(pollIntervalMs)); polls++) {
-      if (polls > maxPolls) throw new Error('a statement did not come to its end in 60 s')
+      if (polls > maxPolls) throw new Error('a statement did not finish within 60 s')
       // Locks are not checked earlier, because the deadlock check may not have run until the notice
       // arrives.
       const waits =

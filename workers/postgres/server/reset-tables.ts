@@ -14,7 +14,7 @@ const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }
 /** Runs an internal query and returns its rows as text. */
 export function queryTextRows(port: PostgresPort, sql: string): (string | null)[][] {
   const { rows, error } = executeSqlAsText(port, new PgMessageWriter(port), sql, limits)
-  if (error !== null) throw new Error(`PostgreSQL refused “${sql}”: ${error.message}`)
+  if (error !== null) throw new Error(`PostgreSQL rejected “${sql}”: ${error.message}`)
   return rows
 }
 
@@ -30,7 +30,7 @@ export function tryExecuteSqlScript(port: PostgresPort, sql: string): string | n
 /** Runs several statements as one transaction, and throws if one fails. */
 export function executeSqlScript(port: PostgresPort, sql: string): void {
   const failure = tryExecuteSqlScript(port, sql)
-  if (failure !== null) throw new Error(`PostgreSQL refused “${sql}”: ${failure}`)
+  if (failure !== null) throw new Error(`PostgreSQL rejected “${sql}”: ${failure}`)
 }
 
 const buildUserSchemaFilter = (schema: string) =>
