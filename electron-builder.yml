@@ -16,6 +16,7 @@ asar: true
 asarUnpack:
   - package.json
   - out/workers/**
+  - out/libraries/**
   - out/postgres/**
   - node_modules/**
 extraResources:

@@ -78,6 +78,7 @@ function hashFiles(files) {
   return hash.digest('hex')
 }
 
+const libraryBundler = 'scripts/bundle-libraries.ts'
 const buildInputs = [
   'scripts/build.mjs',
   'scripts/licences.mjs',
@@ -91,6 +92,13 @@ const hashWorkerInputs = () =>
 function hashImageInputs() {
   const pglite = path.join('node_modules', '@electric-sql', 'pglite', 'package.json')
   return hashFiles([pglite, path.join('out', 'workers', 'image.cli.js')])
+}
+
+function hashLibraryInputs() {
+  const shared = ['sdk/libraries', 'sdk/manifest', 'protocol/builtin-modules'].map(
+    (name) => `app/${name}.ts`,
+  )
+  return hashFiles([...buildInputs, libraryBundler, ...shared, ...listSources('workers/compile')])
 }
 
 function hashAppInputs() {
@@ -162,6 +170,20 @@ function moveInto(from, to) {
   for (const name of readdirSync(from)) renameSync(path.join(from, name), path.join(to, name))
 }
 
+async function buildLibraries() {
+  const { runnerImport } = await import('vite')
+  /** @type {{ module: typeof import('./bundle-libraries.ts') }} */
+  const { module } = await runnerImport(path.join(root, libraryBundler), { root })
+  const temporary = path.join(out, `.libraries-${process.pid}`)
+  mkdirSync(temporary, { recursive: true })
+  try {
+    await module.bundleLibraries(root, temporary)
+    moveInto(temporary, path.join(out, 'libraries'))
+  } finally {
+    rmSync(temporary, { recursive: true, force: true })
+  }
+}
+
 async function buildImage() {
   const folder = path.join(out, 'postgres')
   const temporary = path.join(folder, `image-${process.pid}.bin`)
@@ -219,6 +241,13 @@ const targets = [
     stamp: hashImageInputs,
     hasOutput: () => existsSync(path.join(out, 'postgres', 'image.bin')),
     build: buildImage,
+  },
+  {
+    name: 'workers',
+    title: 'the libraries',
+    stamp: hashLibraryInputs,
+    hasOutput: () => existsSync(path.join(out, 'libraries')),
+    build: buildLibraries,
   },
   {
     name: 'app',

@@ -1,12 +1,19 @@
 /** Compiles learner TypeScript to JavaScript that a host can run, trace, and interrupt. */
 import type { CompiledModule, CompileResult } from '../app/protocol/compiled-module.ts'
+import { type ModuleLineRange, maxEncodedLine, moduleLineBase } from '../app/trace/source-lines.ts'
 import { getStatementRange } from './compile/ast.ts'
 import { checkIdentifiers } from './compile/check-names.ts'
 import { instrumentSourceFile } from './compile/instrument.ts'
-import { collectLabExports, extractSdkImports, stripServiceExports } from './compile/modules.ts'
+import { extractModuleLinks } from './compile/links.ts'
+import {
+  collectExports,
+  extractSdkImports,
+  rejectReassignedExports,
+  stripServiceExports,
+} from './compile/modules.ts'
 import { analyzeScopes } from './compile/scopes.ts'
 import { resolveSdkBindings } from './compile/sdk-bindings.ts'
-import { type CompiledFileKind, SourceFile } from './compile/source-file.ts'
+import { type CompiledFileKind, createCompileProblem, SourceFile } from './compile/source-file.ts'
 import { createNestingTooDeepProblem, stripTypesAndParse } from './compile/strip-types.ts'
 
 /**
@@ -20,6 +27,20 @@ export function compileService(file: string, source: string): CompileResult {
 }
 
 /**
+ * Compiles a module that services import, in the same way as a service. The function resolves to an
+ * array that contains the module's exports.
+ */
+export function compileImportedModule(
+  file: string,
+  source: string,
+  { offset, lineCount }: ModuleLineRange,
+): CompileResult {
+  if (offset + lineCount <= maxEncodedLine) return compile(file, source, 'service', offset)
+  const reason = `the modules of a lab can have at most ${maxEncodedLine - moduleLineBase} lines in total. Remove the modules that you do not need`
+  return { ok: false, problem: createCompileProblem(file, 'import', 1, reason) }
+}
+
+/**
  * Compiles `lab.ts`, `checks.ts`, or `exercises.ts` to the body of a synchronous function and
  * preserves its line numbers. The function takes the file's imports and the guards, and returns the
  * file's exports as `{ default, … }`.
@@ -28,12 +49,18 @@ export function compileLab(file: string, source: string): CompileResult {
   return compile(file, source, 'lab')
 }
 
-function compile(file: string, source: string, kind: CompiledFileKind): CompileResult {
+/** `lineOffset` is 0 except in a module. */
+function compile(
+  file: string,
+  source: string,
+  kind: CompiledFileKind,
+  lineOffset = 0,
+): CompileResult {
   const stripped = stripTypesAndParse(file, source, kind === 'service')
   if (!stripped.ok) return stripped
   const sourceFile = new SourceFile(file, kind, stripped.text, stripped.tree)
   try {
-    const module = emit(sourceFile)
+    const module = emit(sourceFile, lineOffset)
     const problem = sourceFile.firstProblem()
     return problem ? { ok: false, problem } : { ok: true, module }
   } catch (error) {
@@ -45,15 +72,22 @@ function compile(file: string, source: string, kind: CompiledFileKind): CompileR
   }
 }
 
-function emit(sourceFile: SourceFile): CompiledModule {
+function emit(sourceFile: SourceFile, lineOffset: number): CompiledModule {
   const { file, kind, tree, edits, text } = sourceFile
   const names = analyzeScopes(tree)
-  checkIdentifiers(sourceFile, names)
+  const isModule = lineOffset > 0
+  const fileLinks = kind === 'service' ? extractModuleLinks(sourceFile, names, lineOffset) : null
+  const linked = fileLinks !== null && (isModule || fileLinks.links.length > 0) ? fileLinks : null
+  checkIdentifiers(sourceFile, names, linked?.globals)
   const imports = extractSdkImports(sourceFile)
   let end = ''
-  if (kind === 'lab') end = collectLabExports(sourceFile)
-  else stripServiceExports(sourceFile)
-  instrumentSourceFile(sourceFile, kind === 'service' ? resolveSdkBindings(imports, names) : null)
+  if (kind === 'lab') end = `;return${collectExports(sourceFile)}`
+  else if (isModule) {
+    rejectReassignedExports(sourceFile, names)
+    end = `;return[${collectExports(sourceFile, linked!.reexports)}]`
+  } else stripServiceExports(sourceFile)
+  const bindings = kind === 'service' ? resolveSdkBindings(imports, names) : null
+  instrumentSourceFile(sourceFile, bindings, linked && { kind: 'learner', lineOffset })
   if (text.startsWith('#!')) edits.update(0, 2, '//')
   // The enclosing block lets a file declare names that are also parameters of its function, such as
   // `Date`.
@@ -62,5 +96,5 @@ function emit(sourceFile: SourceFile): CompiledModule {
     edits.prependRight(range.start, '{')
     edits.appendLeft(range.end, `${end}}`)
   }
-  return { file, code: edits.toString(), imports }
+  return { file, code: edits.toString(), imports, ...(linked && { links: linked.links }) }
 }

@@ -7,6 +7,7 @@ import type { RunProblem } from '../protocol/run.ts'
 import type { RunLimits } from '../protocol/run-limits.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { actionHandlers } from './action-handlers.ts'
+import { setAsyncContext } from './async-context.ts'
 import { SimulatedBroker } from './broker/simulated-broker.ts'
 import type { DatabasePort } from './database-port.ts'
 import { SdkCallCrashTriggers } from './faults/crash.ts'
@@ -139,6 +140,7 @@ export class Simulation implements SimulationContext {
       this.current = owner
       this.span = event.span
       this.request = event.request
+      setAsyncContext(0, null)
       mayHaveRunCode = this.#execute(event)
       if (this.crashRows.isDue) this.crashRows.applyCrashes()
     } else if (owner.alive) {
@@ -164,6 +166,7 @@ export class Simulation implements SimulationContext {
     this.current = instance
     this.span = span
     this.request = request
+    setAsyncContext(0, null)
     this.#header[progressHeaderFields.lane] = instance.lane
   }
 

@@ -14,8 +14,57 @@ export interface CompiledModule {
   readonly file: string
   readonly code: string
   /** The names imported from `orrery` and their local aliases. The host must pass them in. */
-  readonly imports: readonly { readonly name: string; readonly as: string }[]
+  readonly imports: readonly ImportedBinding[]
+  /**
+   * The imports from other files and from libraries. Their bindings are the last parameters. This
+   * is absent in a service that imports only the SDK.
+   */
+  readonly links?: readonly ModuleLink[]
+  /** Everything that a service with links imports, directly or indirectly. */
+  readonly program?: LinkedProgram
 }
+/** An exported name, which can be `default` or `*`, and its local alias. */
+export interface ImportedBinding {
+  readonly name: string
+  readonly as: string
+}
+/** One import statement. */
+export interface ModuleLink {
+  /** A package specifier, or a relative one, which is replaced by the module's path in a program. */
+  readonly from: string
+  readonly bindings: readonly ImportedBinding[]
+  /** The line of the statement, or 0 for a global such as `Buffer`. */
+  readonly line: number
+  /** The same line as the trace stores it. */
+  readonly encodedLine: number
+}
+export interface LinkedProgram {
+  /** The learner's modules, in the order of evaluation. */
+  readonly modules: readonly CompiledModule[]
+  readonly libraries: readonly CompiledLibrary[]
+}
+/** An npm package with all of its entry points, as the build stores it. */
+export interface CompiledLibrary {
+  readonly name: string
+  readonly version: string
+  /** A hash of the instrumented code. */
+  readonly hash: string
+  /** The import specifiers that the library provides. */
+  readonly specifiers: readonly string[]
+  /** The specifiers that the library loads, some of which may be optional. */
+  readonly requires: readonly string[]
+  readonly module: CompiledModule
+}
+
+/** Returns the code of a service and its modules, in which to search for SQL. */
+export function getLearnerCode({
+  code,
+  program,
+}: Pick<CompiledModule, 'code' | 'program'>): string {
+  if (program === undefined) return code
+  return [code, ...program.modules.map((module) => module.code)].join('\n')
+}
+
 /** A compiled module, or the problem that prevented compilation. */
 export type CompileResult =
   | { ok: true; module: CompiledModule }
@@ -55,6 +104,15 @@ export const lineTrackedDbMethods = ['query', 'migrate', 'transaction'] as const
  * - `$b(target)` records the target of a write, which may be a built-in object, and returns it.
  */
 export const guardNames = ['$g', '$r', '$s', '$w', '$t', '$b'] as const
+
+/**
+ * The additional guards of modules, libraries, and the services that import them.
+ * - `$l(line, value)` sets the line to which SDK calls inside a library are attributed.
+ * - `$k(value)` binds a lazy thenable, such as a query builder, to the current context.
+ * - `$a(values)` does the same for the argument of `Promise.all` and similar methods.
+ * - `$f(callback)` binds a function literal to the current request.
+ */
+export const linkedGuardNames = ['$l', '$k', '$a', '$f'] as const
 
 /**
  * Creates a function from a module's code, with `names` as its parameters. The host caches the

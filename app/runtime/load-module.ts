@@ -4,6 +4,7 @@ import {
   coroutineFunctionNames,
   guardNames,
   lineTrackedFunctionNames,
+  linkedGuardNames,
 } from '../protocol/compiled-module.ts'
 import { listSdkNames } from '../sdk/manifest.ts'
 
@@ -15,7 +16,10 @@ export const ambientServiceNames: readonly string[] = [
   ...listSdkNames({ scope: 'global' }),
 ]
 
-/** A service module as a function, and the names of the SDK bindings to pass to it. */
+/**
+ * A service module as a function, and the names of the SDK bindings to pass to it. The bindings of
+ * the module's links follow those.
+ */
 export interface LoadedServiceModule {
   readonly run: (...words: unknown[]) => unknown
   readonly words: readonly string[]
@@ -32,12 +36,17 @@ export function loadServiceModule(
 ): LoadedServiceModule {
   let cached = cache.get(module)
   if (cached === undefined) {
-    const { imports, code } = module
+    const { imports, code, links } = module
     // A Unicode escape in an identifier could hide a use of the name.
     const isMentioned = (name: string) => code.includes(name) || code.includes('\\u')
-    const usedAmbient = ambientServiceNames.filter(isMentioned)
+    const linkedAliases = (links ?? []).flatMap(({ bindings }) => bindings.map(({ as }) => as))
+    const aliases = imports.map((binding) => binding.as)
+    // An import can shadow a global, as in `import { setTimeout } from 'node:timers/promises'`.
+    const usedAmbient = [...ambientServiceNames, ...(links ? linkedGuardNames : [])].filter(
+      (name) => isMentioned(name) && !linkedAliases.includes(name) && !aliases.includes(name),
+    )
     const words = [...imports.map((binding) => binding.name), ...usedAmbient]
-    const run = makeFunction(module, [...imports.map((binding) => binding.as), ...usedAmbient])
+    const run = makeFunction(module, [...aliases, ...usedAmbient, ...linkedAliases])
     cached = { run, words }
     cache.set(module, cached)
   }

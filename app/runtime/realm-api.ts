@@ -19,7 +19,11 @@ import { allowExtensionsSql } from '../postgres/sql/roles.ts'
 import { mentionsCurrvalOrLastval } from '../postgres/sql/session-effects.ts'
 import { migrationTimeUs, type PostgresPort } from '../postgres/wire/port.ts'
 import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
-import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
+import {
+  type CompiledModule,
+  getLearnerCode,
+  type ModuleFunctionFactory,
+} from '../protocol/compiled-module.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { RunActivity, RunProblem } from '../protocol/run.ts'
 import type { LabSpec } from '../sdk/orrery.d.ts'
@@ -140,7 +144,7 @@ export interface DatabasePlan {
 /** Lists the databases that a lab declares, with the features that its services need. */
 export function databasesOf(
   spec: LabSpec,
-  code: Readonly<Record<string, Pick<CompiledModule, 'code'>>> = {},
+  code: Readonly<Record<string, Pick<CompiledModule, 'code' | 'program'>>> = {},
   knobs: Readonly<Record<string, number | string>> = {},
 ): DatabasePlan[] {
   const plans = new Map<string, string[]>()
@@ -158,7 +162,7 @@ export function databasesOf(
     const files = services.map(getServiceOfInstance)
     const usesDatabase = (program: string) => files.includes(program.replace(/@.*/, ''))
     const programs = Object.entries(code).filter(([program]) => usesDatabase(program))
-    const text = programs.map(([, entry]) => entry.code).join('\n')
+    const text = programs.map(([, entry]) => getLearnerCode(entry)).join('\n')
     const extensions = findExtensionBundles(text)
     const sessions = spec.database?.sessions
     // If parameters select a service's database, its tables must have the same names in every case.

@@ -38,12 +38,13 @@ import {
   LabError,
   resolveScenarioKnobs,
 } from './lab-definition.ts'
+import { runLinkedProgram } from './link-program.ts'
 import { loadServiceModule } from './load-module.ts'
 import { findErrorSourceLocation } from './locate-error.ts'
 import { resetLabLoopBudget } from './loop-budget.ts'
 import type { RunInputs } from './run-inputs.ts'
 import type { FinishedRunOutcome, RunEvaluationOptions } from './run-outcome.ts'
-import { createSdkBindings } from './sdk/create-sdk.ts'
+import { createSdkBindingLookup } from './sdk/create-sdk.ts'
 import {
   hasPerInstanceDatabase,
   resolveServiceCores,
@@ -155,8 +156,13 @@ export class RunSession {
         places,
         versions: listServiceVersions(Object.keys(services), name),
         boot: (instance: ServiceInstance) => {
-          const { run, words } = loadServiceModule(services[instance.program]!, makeFunction)
-          return run(...createSdkBindings(this.sim, instance, this.knobs, words))
+          const module = services[instance.program]!
+          const getBinding = createSdkBindingLookup(this.sim, instance, this.knobs)
+          if (module.program !== undefined) {
+            return runLinkedProgram(this.sim, instance, module, makeFunction, getBinding)
+          }
+          const { run, words } = loadServiceModule(module, makeFunction)
+          return run(...words.map(getBinding))
         },
       }
     })

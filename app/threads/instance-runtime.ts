@@ -4,10 +4,11 @@ import { withSourceLocation } from '../engine/error-location.ts'
 import { type Replica, ServiceInstance } from '../engine/instances/instance.ts'
 import { clonePayload } from '../engine/network/clone-payload.ts'
 import { progressHeaderFields, type SimulationPorts } from '../engine/simulation-config.ts'
-import type { CompiledModule } from '../protocol/compiled-module.ts'
+import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
 import type { RunProblem } from '../protocol/run.ts'
 import { defaultLimits } from '../protocol/run-limits.ts'
-import { ambientServiceNames } from '../runtime/load-module.ts'
+import { runLinkedProgram } from '../runtime/link-program.ts'
+import { loadServiceModule } from '../runtime/load-module.ts'
 import { findErrorSourceLocation } from '../runtime/locate-error.ts'
 import { perEventBudgets } from '../runtime/run-session.ts'
 import type { ControlFlags } from './control-flags.ts'
@@ -51,8 +52,7 @@ export interface InstanceRuntimeOptions {
   readonly askDatabase: PostToThread | null
   /** Signals the start or the end of a turn of service code. */
   readonly turn: () => void
-  /** Compiles the service into a function that takes the named SDK functions as arguments. */
-  readonly evaluate: (names: readonly string[]) => (...words: unknown[]) => unknown
+  readonly makeFunction: ModuleFunctionFactory
 }
 
 const emptyPlan = { services: [], topics: [], links: [], loads: [], faults: [] }
@@ -241,15 +241,21 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
   }
 
   #boot(): void {
-    const { module, evaluate, knobs } = this.#options
+    const { module, makeFunction, knobs } = this.#options
     const sdk: Record<string, unknown> = createThreadSdk(
       this,
       this.instance,
       knobs,
       this.processor.enqueue,
     )
-    const names = [...module.imports.map((entry) => entry.as), ...ambientServiceNames]
-    const sdkNames = [...module.imports.map((entry) => entry.name), ...ambientServiceNames]
+    const getBinding = (name: string): unknown => sdk[name]
+    const start = (): unknown => {
+      if (module.program !== undefined) {
+        return runLinkedProgram(this, this.instance, module, makeFunction, getBinding)
+      }
+      const { run, words } = loadServiceModule(module, makeFunction)
+      return run(...words.map(getBinding))
+    }
     const ready = () => {
       this.instance.ready = true
       this.outbox.push([coordinatorMessageKinds.ready])
@@ -262,7 +268,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
       ])
     this.begins(0, 0)
     try {
-      const booting = evaluate(names)(...sdkNames.map((name) => sdk[name]))
+      const booting = start()
       if (booting instanceof Promise) this.nativeThen.call(booting, ready, failed)
       else ready()
     } catch (error) {

@@ -136,7 +136,7 @@ export interface InstanceThreadOptions {
 
 /** Creates the runtime of one instance. Service code starts when the coordinator requests it. */
 export function createInstanceRuntime(options: InstanceThreadOptions): InstanceThreadRuntime {
-  const { life, memory, clock, module, makeFunction } = options
+  const { life, memory, clock } = options
   const { lane } = life
   const trace = new SharedTrace(memory, lane)
   const runtime = new InstanceThreadRuntime({
@@ -147,7 +147,6 @@ export function createInstanceRuntime(options: InstanceThreadOptions): InstanceT
     header: trace.header(lane),
     nativeThen: nativePromiseThen,
     turn: () => trace.turn(lane),
-    evaluate: (names) => makeFunction(module, names),
   })
   setActiveSimulation(runtime)
   return runtime

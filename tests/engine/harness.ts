@@ -12,7 +12,7 @@ import { Simulation } from '../../app/engine/simulation.ts'
 import type { SimulationConfig } from '../../app/engine/simulation-config.ts'
 import type { SimulationContext } from '../../app/engine/simulation-context.ts'
 import { defaultLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
-import { allSdkBindingNames, createSdkBindings } from '../../app/runtime/sdk/create-sdk.ts'
+import { allSdkBindingNames, createSdkBindingLookup } from '../../app/runtime/sdk/create-sdk.ts'
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
 import { EventKind, type EventKindName } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
@@ -89,10 +89,10 @@ export function createTestSimulation(setup: TestRunSetup): Simulation {
       database = null,
     } = typeof service === 'function' ? { code: service } : service
     const boot = (instance: ServiceInstance) => {
-      const values = createSdkBindings(sim, instance, { ...setup.knobs }, allSdkBindingNames)
+      const getBinding = createSdkBindingLookup(sim, instance, { ...setup.knobs })
       return code(
         Object.fromEntries(
-          allSdkBindingNames.map((name, i) => [name, values[i]]),
+          allSdkBindingNames.map((name) => [name, getBinding(name)]),
         ) as TestServiceSdk,
       )
     }

@@ -170,7 +170,7 @@ test('every file imports only what its layer allows', () => {
 
 test('the rules reject forbidden imports', () => {
   const check = (file: string, imported: string) => findViolation(file, imported) ?? 'allowed'
-  expect(check('app/engine/x.ts', '../sdk/words.ts')).toBe('allowed')
+  expect(check('app/engine/x.ts', '../sdk/manifest.ts')).toBe('allowed')
   expect(check('app/contract/x.ts', 'nanoevents')).toBe('allowed')
   expect(check('app/contract/x.ts', 'node:fs')).toBe(
     'app/contract/x.ts imports node:fs, but app/contract/ may import only nanoevents, zod.',

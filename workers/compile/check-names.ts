@@ -5,6 +5,7 @@ import {
   guardNames,
   lineTrackedDbMethods,
   lineTrackedFunctionNames,
+  linkedGuardNames,
 } from '../../app/protocol/compiled-module.ts'
 import { forEachAstChild } from './ast.ts'
 import { explainPastedCharacter } from './paste-errors.ts'
@@ -28,8 +29,18 @@ export const compilerReservedNames: ReadonlySet<string> = new Set([
   ...coroutineFunctionNames.map((word) => `$$${word}`),
 ])
 
-/** Reports every identifier that is reserved, unavailable, or used incorrectly. */
-export function checkIdentifiers(sourceFile: SourceFile, names: ScopeAnalysis): void {
+/** The names that are reserved only in modules, libraries, and the services that import them. */
+export const linkedReservedNames: ReadonlySet<string> = new Set(linkedGuardNames)
+
+/**
+ * Reports every identifier that is reserved, unavailable, or used incorrectly. `linkedGlobals` is
+ * present in a file that is part of a linked program.
+ */
+export function checkIdentifiers(
+  sourceFile: SourceFile,
+  names: ScopeAnalysis,
+  linkedGlobals?: ReadonlySet<string>,
+): void {
   const checkReserved = (name: Identifier) => {
     const joiner = name.name.search(/[\u200C\u200D]/)
     // Zero-width joiners are valid in identifiers, so a pasted one can make two different names
@@ -41,7 +52,8 @@ export function checkIdentifiers(sourceFile: SourceFile, names: ScopeAnalysis): 
         explainPastedCharacter(sourceFile.text, name.start + joiner)!,
       )
     }
-    if (!compilerReservedNames.has(name.name)) return
+    const isLinkedGuard = linkedGlobals !== undefined && linkedReservedNames.has(name.name)
+    if (!compilerReservedNames.has(name.name) && !isLinkedGuard) return
     const reason = `\`${name.name}\` is reserved by Orrery. Use a different name`
     sourceFile.reportError(name.start, 'syntax', reason)
   }
@@ -53,7 +65,11 @@ export function checkIdentifiers(sourceFile: SourceFile, names: ScopeAnalysis): 
     checkReserved(name)
     // Allow feature detection, such as `typeof window === 'undefined'`.
     if (asked.has(name.name) && !alwaysRejected.has(name.name)) continue
-    const reason = explainUndeclaredName(sourceFile, name.name, members.get(name))
+    const member = members.get(name)
+    if (linkedGlobals?.has(name.name) && !unavailableMemberAdvice.has(`${name.name}.${member}`)) {
+      continue
+    }
+    const reason = explainUndeclaredName(sourceFile, name.name, member)
     if (reason)
       sourceFile.reportError(name.start, name.name === 'arguments' ? 'syntax' : 'import', reason)
   }
@@ -89,6 +105,10 @@ function collectUses(tree: AnyNode, free: ReadonlySet<AnyNode>) {
   visit(tree)
   return { asked, members }
 }
+
+/** Returns the names that a file tests with `typeof`. */
+export const findTypeofOperands = (tree: AnyNode): ReadonlySet<string> =>
+  collectUses(tree, new Set()).asked
 
 /** Returns the error for an undeclared name, or null if the name is an ordinary global. */
 function explainUndeclaredName(sourceFile: SourceFile, name: string, member = ''): string | null {

@@ -9,6 +9,7 @@ import type {
   ForOfStatement,
   Identifier,
   LabeledStatement,
+  NewExpression,
   Statement,
   YieldExpression,
 } from 'acorn'
@@ -37,7 +38,16 @@ interface FunctionState {
   readonly restores: number[]
 }
 
-const staticImportAdvice = "Use `import { … } from 'orrery'` at the top of the file"
+/**
+ * The role of a file in a linked program. A library has no lines of its own, so its SDK calls are
+ * attributed to the learner's line that called it.
+ */
+export type LinkedRole =
+  | { readonly kind: 'learner'; readonly lineOffset: number }
+  | { readonly kind: 'library' }
+
+const staticImportAdvice = 'Use an `import` statement at the top of the file'
+const promiseCombinators: ReadonlySet<string> = new Set(['all', 'allSettled', 'any', 'race'])
 const lineTrackedFunctions: ReadonlySet<string> = new Set(lineTrackedFunctionNames)
 const globals: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate'])
 const consoleMethodNames: ReadonlySet<string> = new Set(consoleMethods)
@@ -53,8 +63,9 @@ const methods: ReadonlySet<string> = new Set(lineTrackedDbMethods)
 export function instrumentSourceFile(
   sourceFile: SourceFile,
   bindings: ServiceSdkBindings | null,
+  role: LinkedRole | null,
 ): void {
-  const pass = new InstrumentationPass(sourceFile, bindings)
+  const pass = new InstrumentationPass(sourceFile, bindings, role)
   const { module } = pass
   for (const statement of sourceFile.tree.body) pass.visit(statement, module)
   const range = getStatementRange(sourceFile.tree)
@@ -64,6 +75,8 @@ export function instrumentSourceFile(
 class InstrumentationPass {
   readonly #sourceFile: SourceFile
   readonly #bindings: ServiceSdkBindings | null
+  /** Null unless the file is part of a linked program. */
+  readonly #role: LinkedRole | null
   readonly #free: ReadonlySet<AnyNode>
   /** The objects whose properties are written to, which might be built-ins. */
   readonly #written: Set<AnyNode>
@@ -71,19 +84,26 @@ class InstrumentationPass {
   /** The file's top level, which is an async function in a service. */
   readonly module: FunctionState
 
-  constructor(sourceFile: SourceFile, bindings: ServiceSdkBindings | null) {
+  constructor(
+    sourceFile: SourceFile,
+    bindings: ServiceSdkBindings | null,
+    role: LinkedRole | null,
+  ) {
+    this.#role = role
     this.#sourceFile = sourceFile
     this.#bindings = bindings
     this.#written = findWrittenObjectNodes(sourceFile.tree)
     this.#free = new Set(bindings?.names.free)
-    this.#coroutines = bindings && findCoroutineHandlers(sourceFile.tree, bindings)
+    // A coroutine restores only the request, so a linked program does not use coroutines.
+    this.#coroutines = bindings && !role ? findCoroutineHandlers(sourceFile.tree, bindings) : null
     this.module = createFunctionState(bindings !== null)
   }
 
   visit(node: AnyNode, enclosing: FunctionState): void {
     if (this.#written.delete(node)) {
       // The double parentheses prevent a comma expression from becoming several arguments.
-      this.#sourceFile.edits.appendRight(node.start, '$b((')
+      // In a minified library, a keyword can directly precede the node.
+      this.#sourceFile.edits.appendRight(node.start, this.#role ? ' $b((' : '$b((')
       this.visit(node, enclosing)
       this.#sourceFile.edits.appendLeft(node.end, '))')
       return
@@ -100,8 +120,17 @@ class InstrumentationPass {
         this.#yield(node, enclosing)
         return
       case 'CallExpression':
-        this.#instrumentCall(node)
-        break
+      case 'NewExpression': {
+        const isLibrary = this.#role?.kind === 'library'
+        const isSdkCall = !isLibrary && node.type === 'CallExpression' && this.#instrumentCall(node)
+        if (isSdkCall || this.#role === null) break
+        this.#linkedCall(node, enclosing)
+        return
+      }
+      case 'ReturnStatement':
+        if (this.#role === null || !enclosing.async || !node.argument) break
+        this.#asyncResult(node.argument, enclosing)
+        return
       case 'ImportExpression':
         this.#sourceFile.reportError(
           node.start,
@@ -153,6 +182,54 @@ class InstrumentationPass {
     this.#children(node, enclosing)
   }
 
+  /** Returns the line of an offset as the trace stores it, or 0 in a library. */
+  #encodeLine(offset: number): number {
+    if (this.#role?.kind === 'library') return 0
+    return this.#sourceFile.lines.at(offset) + (this.#role?.lineOffset ?? 0)
+  }
+
+  /**
+   * Sets the current line after a call's arguments are evaluated, so that `f(a, b)` becomes `f(a,
+   * $l(7, b))`, and binds callbacks and lazy thenables among the arguments to their context.
+   */
+  #linkedCall(node: CallExpression | NewExpression, enclosing: FunctionState): void {
+    const { edits } = this.#sourceFile
+    const { callee } = node
+    const isMethod = callee.type === 'MemberExpression'
+    const line = this.#encodeLine(isMethod ? callee.property.start : node.start)
+    const isCombinator = this.#isPromiseCombinator(callee)
+    this.visit(callee, enclosing)
+    for (const argument of node.arguments) {
+      const isSpread = argument.type === 'SpreadElement'
+      const value = isSpread ? argument.argument : argument
+      const wrappers: string[] = []
+      if (line !== 0 && argument === node.arguments.at(-1)) wrappers.push(`$l(${line},(`)
+      if (line !== 0 && isFunctionNode(value)) wrappers.push('$f((')
+      if (isCombinator && !isSpread) wrappers.push('$a((')
+      if (wrappers.length > 0) edits.appendRight(value.start, wrappers.join(''))
+      this.visit(value, enclosing)
+      if (wrappers.length > 0) edits.appendLeft(value.end, '))'.repeat(wrappers.length))
+    }
+    if (line === 0 || node.arguments.length > 0) return
+    // `new Thing` has no parentheses.
+    const hasParentheses = this.#sourceFile.findTokenEnd('(', callee.end) < node.end
+    if (hasParentheses) edits.appendLeft(node.end - 1, `...$l(${line},[])`)
+  }
+
+  #isPromiseCombinator(callee: AnyNode): boolean {
+    if (callee.type !== 'MemberExpression' || callee.computed) return false
+    const { object, property } = callee
+    const isPromise = object.type === 'Identifier' && object.name === 'Promise'
+    return isPromise && property.type === 'Identifier' && promiseCombinators.has(property.name)
+  }
+
+  /** The result of an async function can be a lazy thenable. */
+  #asyncResult(value: AnyNode, enclosing: FunctionState): void {
+    this.#sourceFile.edits.appendRight(value.start, ' $k((')
+    this.visit(value, enclosing)
+    this.#sourceFile.edits.appendLeft(value.end, '))')
+  }
+
   #children(node: AnyNode, enclosing: FunctionState): void {
     forEachAstChild(node, (child) => this.visit(child, enclosing))
   }
@@ -164,7 +241,11 @@ class InstrumentationPass {
       // A generator needs a block body, and setting `waits` creates one.
       state.waits = true
     }
-    this.#children(node, state)
+    const bindsResult = this.#role !== null && state.async && node.body.type !== 'BlockStatement'
+    forEachAstChild(node, (child) => {
+      if (bindsResult && child === node.body) this.#asyncResult(child, state)
+      else this.visit(child, state)
+    })
     if (node.body.type === 'BlockStatement') {
       this.close(state, node.body.start + 1)
       return
@@ -189,7 +270,7 @@ class InstrumentationPass {
       return
     }
     enclosing.waits = true
-    const { edits, lines } = this.#sourceFile
+    const { edits } = this.#sourceFile
     edits.appendRight(node.start, '$r(')
     if (this.#coroutines?.calls.has(node.argument)) {
       // Unlike `await`, `yield` ends at a line break, so its operand needs parentheses.
@@ -202,7 +283,7 @@ class InstrumentationPass {
     // parentheses.
     edits.appendRight(node.start + 'await'.length, ' $w(')
     this.#children(node, enclosing)
-    edits.appendLeft(node.end, `,${lines.at(node.start)}),$c)`)
+    edits.appendLeft(node.end, `,${this.#encodeLine(node.start)}${this.#role ? ',$c' : ''}),$c)`)
   }
 
   #rejectTopLevelAwait(node: AnyNode, enclosing: FunctionState): void {
@@ -221,7 +302,7 @@ class InstrumentationPass {
   }
 
   #loop(node: Extract<AnyNode, { body: Statement }>, enclosing: FunctionState): void {
-    this.#body(node, enclosing, `$t(${this.#sourceFile.lines.at(node.start)});`)
+    this.#body(node, enclosing, `$t(${this.#encodeLine(node.start)});`)
   }
 
   /** Visits a loop and inserts `head` at the start of its body, adding braces if necessary. */
@@ -250,7 +331,7 @@ class InstrumentationPass {
    * with its labels, which must remain directly before it.
    */
   #forAwait(loop: ForOfStatement, outer: Statement, enclosing: FunctionState): void {
-    const line = this.#sourceFile.lines.at(loop.start)
+    const line = this.#encodeLine(loop.start)
     if (!enclosing.async) {
       this.#rejectTopLevelAwait(loop, enclosing)
       this.#loop(loop, enclosing)
@@ -265,23 +346,26 @@ class InstrumentationPass {
     edits.appendLeft(outer.end, '}finally{$s($c)}')
   }
 
-  /** Adds the line number to an SDK call, so that `call(a)` becomes `$call(7,a)`. */
-  #instrumentCall(node: CallExpression): void {
+  /**
+   * Adds the line number to an SDK call, so that `call(a)` becomes `$call(7,a)`. Returns false for
+   * any other call.
+   */
+  #instrumentCall(node: CallExpression): boolean {
     const { callee } = node
     const { edits } = this.#sourceFile
     if (callee.type === 'Identifier') {
       const sdkName = this.#getTrackedFunctionName(callee)
-      if (sdkName === null) return
+      if (sdkName === null) return false
       if (this.#coroutines?.returned.has(node)) edits.appendRight(node.start, 'yield ')
       const mark = this.#coroutines?.calls.has(node) ? '$$' : '$'
       if (sdkName === callee.name) edits.appendRight(callee.start, mark)
       else edits.update(callee.start, callee.end, mark + sdkName)
       this.#insertLineArgument(node, callee.start)
-      return
+      return true
     }
-    if (callee.type !== 'MemberExpression' || callee.computed) return
+    if (callee.type !== 'MemberExpression' || callee.computed) return false
     const { object, property } = callee
-    if (object.type !== 'Identifier' || property.type !== 'Identifier') return
+    if (object.type !== 'Identifier' || property.type !== 'Identifier') return false
     const isConsole = object.name === 'console' && this.#free.has(object)
     if (
       isConsole
@@ -290,7 +374,9 @@ class InstrumentationPass {
     ) {
       edits.appendRight(property.start, '$')
       this.#insertLineArgument(node, property.start)
+      return true
     }
+    return false
   }
 
   /**
@@ -315,7 +401,7 @@ class InstrumentationPass {
   }
 
   #insertLineArgument(call: CallExpression, from: number): void {
-    const line = this.#sourceFile.lines.at(from)
+    const line = this.#encodeLine(from)
     const comma = call.arguments.length > 0 ? ',' : ''
     // Only closing parentheses, `?.`, and comments can appear between the callee and the arguments.
     const open = this.#sourceFile.findTokenEnd('(', call.callee.end)

@@ -3,6 +3,7 @@
  */
 import type {
   AnyNode,
+  ExportAllDeclaration,
   ExportDefaultDeclaration,
   ExportNamedDeclaration,
   Identifier,
@@ -12,9 +13,9 @@ import type {
   Pattern,
 } from 'acorn'
 import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
+import type { ScopeAnalysis } from './scopes.ts'
 import { labSdkExports, sdkTypeNames, serviceSdkExports } from './sdk-exports.ts'
 import type { SourceFile } from './source-file.ts'
-import { unavailableModuleAdvice } from './unavailable-globals.ts'
 
 type Imports = { name: string; as: string }[]
 
@@ -34,15 +35,17 @@ const virtualGlobals: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Removes the import statements and returns the imported names. Reports any import that is not from
- * the SDK.
+ * Removes the imports from the SDK and returns the imported names. Reports any other import in a lab
+ * file. `extractModuleLinks` handles the other imports of a service.
  */
 export function extractSdkImports(sourceFile: SourceFile): CompiledModule['imports'] {
   const imports: Imports = []
   for (const statement of sourceFile.tree.body) {
     if (statement.type !== 'ImportDeclaration') continue
+    const isSdk = statement.source.value === 'orrery'
+    if (!isSdk && sourceFile.kind === 'service') continue
     sourceFile.blank(statement.start, statement.end)
-    if (statement.source.value === 'orrery') collectSdkImports(sourceFile, statement, imports)
+    if (isSdk) collectSdkImports(sourceFile, statement, imports)
     else rejectModule(sourceFile, statement)
   }
   return imports
@@ -52,17 +55,21 @@ function listImportableNames(sourceFile: SourceFile): string {
   return [...(sourceFile.kind === 'service' ? serviceSdkExports : labSdkExports)].join(', ')
 }
 
+/** Whether a statement has only empty braces left, as in `import { type A } from './a.ts'`. */
+export function isEmptyImport(
+  sourceFile: SourceFile,
+  statement: ImportDeclaration | ExportNamedDeclaration | ExportAllDeclaration,
+): boolean {
+  if (statement.type === 'ExportAllDeclaration' || statement.specifiers.length > 0) return false
+  return sourceFile.text.slice(statement.start, statement.source!.start).includes('{')
+}
+
 function rejectModule(sourceFile: SourceFile, statement: ImportDeclaration): void {
-  // `import { type A } from './a.ts'` imports nothing at run time, so any module is allowed.
-  const source = sourceFile.text.slice(statement.start, statement.source.start)
-  if (statement.specifiers.length === 0 && source.includes('{')) return
+  if (isEmptyImport(sourceFile, statement)) return
   const name = String(statement.source.value)
-  const bare = name.replace(/^node:/, '')
   const advice = name.startsWith('.')
-    ? sourceFile.kind === 'service'
-      ? 'a service cannot import another file. Copy the code into this file, or call the other service'
-      : 'a lab file cannot import another file. Copy the code into this file'
-    : `the module '${name}' is not available. ${unavailableModuleAdvice.get(bare) ?? 'Implement what you need in this file'}`
+    ? 'a lab file cannot import another file. Copy the code into this file'
+    : `the module '${name}' is not available in a lab file`
   const allowed = `Only 'orrery' can be imported (${listImportableNames(sourceFile)})`
   sourceFile.reportError(statement.start, 'import', `${advice}. ${allowed}`)
 }
@@ -84,7 +91,7 @@ function collectSdkImports(
       )
       continue
     }
-    const name = getName(specifier.imported)
+    const name = getModuleExportName(specifier.imported)
     const as = specifier.local.name
     if (sdkTypeNames.has(name)) continue
     if (others.has(name)) {
@@ -106,7 +113,7 @@ function rejectAlias(sourceFile: SourceFile, specifier: ImportSpecifier, as: str
   sourceFile.reportError(specifier.start, 'import', reason)
 }
 
-function getName(node: Identifier | Literal): string {
+export function getModuleExportName(node: Identifier | Literal): string {
   return node.type === 'Identifier' ? node.name : String(node.value)
 }
 
@@ -122,10 +129,11 @@ export function stripServiceExports(sourceFile: SourceFile): void {
 }
 
 /**
- * Removes a lab file's exports and returns a `return` statement that provides them as an object.
+ * Removes the exports of a lab file or a module and returns an object literal that contains them.
+ * `reexports` are further properties of that literal.
  */
-export function collectLabExports(sourceFile: SourceFile): string {
-  const entries: string[] = []
+export function collectExports(sourceFile: SourceFile, reexports: readonly string[] = []): string {
+  const entries = [...reexports]
   for (const statement of sourceFile.tree.body) {
     if (statement.type === 'ExportDefaultDeclaration') {
       entries.push(`default:${bindDefaultExport(sourceFile, statement)}`)
@@ -135,18 +143,43 @@ export function collectLabExports(sourceFile: SourceFile): string {
       entries.push(`${exported}:${local}`)
     }
   }
-  return `;return{${entries.join(',')}}`
+  return `{${entries.join(',')}}`
+}
+
+/** Importers receive a copy of each exported value, so they would not see a later assignment. */
+export function rejectReassignedExports(sourceFile: SourceFile, names: ScopeAnalysis): void {
+  const exported: string[] = []
+  const topLevel = new Set<AnyNode>()
+  for (const statement of sourceFile.tree.body) {
+    const isExport = statement.type === 'ExportNamedDeclaration' && !statement.source
+    if (isExport) exported.push(...listExportSpecifiers(statement).map(([, local]) => local))
+    const declaration = isExport ? statement.declaration : statement
+    if (declaration?.type !== 'VariableDeclaration') continue
+    for (const { id, init } of declaration.declarations) {
+      // A namespace compiles to a `var` without an initializer.
+      if (declaration.kind === 'var' && !init) continue
+      if (isExport) collectDeclaredNames(id, exported)
+      topLevel.add(id)
+    }
+  }
+  const isTopLevel = ({ start }: Identifier): boolean =>
+    [...topLevel].some((id) => id.start <= start && start < id.end)
+  for (const [id, { name, reassigned }] of names.declarationOf) {
+    if (reassigned === null || !exported.includes(name) || !isTopLevel(id)) continue
+    const reason = `\`${name}\` is exported and reassigned, but importers would not see the new value. Export an object or a function instead`
+    sourceFile.reportError(reassigned.start, 'import', reason)
+  }
 }
 
 /** Removes `export` from one statement and returns its pairs of exported and local names. */
 function dropExport(sourceFile: SourceFile, statement: AnyNode): [string, string][] {
-  if (statement.type === 'ExportAllDeclaration') {
-    rejectReexport(sourceFile, statement.start)
+  if (statement.type !== 'ExportAllDeclaration' && statement.type !== 'ExportNamedDeclaration') {
     return []
   }
-  if (statement.type !== 'ExportNamedDeclaration') return []
-  if (statement.source) {
-    rejectReexport(sourceFile, statement.start)
+  if (statement.type === 'ExportAllDeclaration' || statement.source) {
+    // `extractModuleLinks` handles the other re-exports of services and modules.
+    const isLink = sourceFile.kind === 'service' && statement.source!.value !== 'orrery'
+    if (!isLink) rejectReexport(sourceFile, statement.start)
     return []
   }
   const { declaration } = statement
@@ -167,7 +200,7 @@ function dropExport(sourceFile: SourceFile, statement: AnyNode): [string, string
 function listExportSpecifiers(statement: ExportNamedDeclaration): [string, string][] {
   return statement.specifiers.map(({ exported, local }) => {
     const name = exported.type === 'Identifier' ? exported.name : JSON.stringify(exported.value)
-    return [name, getName(local)]
+    return [name, getModuleExportName(local)]
   })
 }
 
@@ -175,7 +208,9 @@ function rejectReexport(sourceFile: SourceFile, offset: number): void {
   sourceFile.reportError(
     offset,
     'import',
-    're-exporting from another module is not supported. Declare the value in this file',
+    sourceFile.kind === 'service'
+      ? "re-exporting from 'orrery' is not supported. Import from it in each file"
+      : 're-exporting from another module is not supported. Declare the value in this file',
   )
 }
 

@@ -1,10 +1,14 @@
-/** Strips TypeScript types and parses the result. Every remaining character keeps its position. */
+/**
+ * Strips TypeScript types and parses the result. Every remaining character keeps its position. A
+ * file with enums, namespaces, or parameter properties is compiled instead and keeps only its lines.
+ */
 import { createRequire } from 'node:module'
 import { type Program, parse } from 'acorn'
 import type { transformSync } from 'amaro'
 import type { RunProblem } from '../../app/protocol/run.ts'
 import { enableLazyWasmCompilation } from '../v8-flags.ts'
 import { findMarkdownFence, markdownFenceMessage } from './paste-errors.ts'
+import { createSourceLineFinder, retainSourceLines } from './retain-lines.ts'
 import { createCompileProblem } from './source-file.ts'
 import {
   convertJsParserError,
@@ -41,7 +45,9 @@ export function stripTypesAndParse(
     return { ok: false, problem: createSyntaxProblem(file, source, fence, markdownFenceMessage) }
   let text: string
   try {
-    text = transform(source, { mode: 'strip-only' }).code
+    const converted = convertToJavaScript(file, source)
+    if (typeof converted !== 'string') return { ok: false, problem: converted }
+    text = converted
   } catch (error) {
     const problem = convertTypeStripperError(file, source, error)
     if (problem) return { ok: false, problem }
@@ -59,6 +65,30 @@ export function stripTypesAndParse(
   } catch (error) {
     const problem = convertJsParserError(file, text, error)
     return { ok: false, problem: problem ?? createNestingTooDeepProblem(file) }
+  }
+}
+
+const syntaxThatGeneratesCode = /enum|namespace declaration|parameter property/
+
+/** Throws the errors of the type stripper. */
+function convertToJavaScript(file: string, source: string): string | RunProblem {
+  try {
+    return transform(source, { mode: 'strip-only' }).code
+  } catch (error) {
+    const { code, message } = error as { code?: string; message?: string }
+    if (code !== 'UnsupportedSyntax' || !syntaxThatGeneratesCode.test(message ?? '')) throw error
+  }
+  const { code, map } = transform(source, { mode: 'transform', sourceMap: true })
+  const findSourceLine = createSourceLineFinder(map!)
+  try {
+    return retainSourceLines(code, findSourceLine)
+  } catch (error) {
+    const problem = convertJsParserError(file, code, error)
+    if (problem === null) return createNestingTooDeepProblem(file)
+    // The problem refers to the generated code, in which a decorator's `@` has no mapping.
+    const line = findSourceLine(problem.line!, problem.column!) ?? 1
+    const message = problem.message.replace(/, line \d+:/, `, line ${line}:`)
+    return { code: problem.code, message, file, line }
   }
 }
 

@@ -7,21 +7,9 @@ import type { RunProblem } from '../../app/protocol/run.ts'
 import { explainPastedCharacter, findMarkdownFence, markdownFenceMessage } from './paste-errors.ts'
 import { createCompileProblem, SourceLineIndex } from './source-file.ts'
 
-/**
- * TypeScript syntax that cannot be erased because it generates code, and the message for each case.
- */
+/** TypeScript syntax that is neither erased nor compiled, and the message for each case. */
 const notErasable: readonly (readonly [RegExp, string])[] = [
-  [
-    /enum/,
-    "`enum` is not supported. Use `const Status = { open: 'open', done: 'done' } as const` " +
-      'and `type Status = keyof typeof Status` instead',
-  ],
-  [/namespace|`module`/, 'namespaces are not supported. Use plain constants and functions instead'],
-  [
-    /parameter property/,
-    'parameter properties are not supported. Declare the field in the class and assign ' +
-      'it in the constructor (`this.name = name`)',
-  ],
+  [/`module`/, '`module` declarations are not supported. Use `namespace` instead'],
   [/import equals/, "`import … = …` is not supported. Use `import { … } from 'orrery'` instead"],
   [/export assignment/, '`export = …` is not supported. Remove the export'],
   [
@@ -152,7 +140,7 @@ export function convertTypeStripperError(
   if (code === 'UnsupportedSyntax') {
     const known = notErasable.find(([pattern]) => pattern.test(message))
     const reason =
-      known?.[1] ?? `only erasable TypeScript syntax is supported: ${formatParserMessage(message)}`
+      known?.[1] ?? `this TypeScript syntax is not supported: ${formatParserMessage(message)}`
     return createSyntaxProblem(file, lines, offset, reason)
   }
   return diagnoseSyntaxError(file, source, message, offset)

@@ -42,7 +42,7 @@ export const unavailableGlobalAdvice = createAdviceTable([
   ['window document alert confirm prompt location history', noPage],
   ['addEventListener removeEventListener dispatchEvent postMessage', noBroker],
   ['global globalThis', noGlobal],
-  ['nextTick', 'Use `queueMicrotask(task)`'],
+  ['nextTick', 'Use `process.nextTick(task)`'],
   ['requestAnimationFrame requestIdleCallback', 'Use `setTimeout` or `every`'],
   ['Buffer', 'Use `TextEncoder`, `btoa`, or a `Uint8Array`'],
   ['Temporal', 'Use `Date`, which reads the virtual clock'],
@@ -68,8 +68,6 @@ export const unavailableGlobalAdvice = createAdviceTable([
  * Specific advice for members of unavailable globals, which overrides the advice for the global.
  */
 export const unavailableMemberAdvice = createAdviceTable([
-  ['process.hrtime process.uptime', 'Use `performance.now()`'],
-  ['process.nextTick', 'Use `queueMicrotask(task)`'],
   [
     'process.exit process.abort process.kill',
     'Throw an `Error` to report a failure, or inject a crash fault to terminate the instance',
@@ -113,28 +111,27 @@ export const serviceOnlyMemberAdvice = createAdviceTable([
 
 /** Modules that learners commonly try to import, without the `node:` prefix. */
 export const unavailableModuleAdvice = createAdviceTable([
-  ['fs fs/promises path pg postgres mysql2 better-sqlite3 sqlite @electric-sql/pglite', noFiles],
-  ['@prisma/client drizzle-orm knex typeorm sequelize mongodb mongoose', noFiles],
+  ['fs fs/promises path better-sqlite3 sqlite', noFiles],
+  ['postgres mysql2 @electric-sql/pglite', "Use 'pg', or `db` from 'orrery'"],
+  ['@prisma/client knex typeorm sequelize mongodb mongoose', "Use 'kysely' or 'drizzle-orm'"],
   ['redis ioredis', 'Use a `Map`, or a separate service that stores one'],
-  ['http https http2 net dgram undici axios node-fetch got ky', noNet],
-  ['express fastify koa hono', "Handle requests with `handle` from 'orrery'"],
-  ['events', "Use the global `EventTarget`, or `publish` and `subscribe` from 'orrery'"],
+  [
+    'http https http2 net dgram undici axios node-fetch got ky',
+    "Use the global `fetch`, or `call` from 'orrery'",
+  ],
+  ['express fastify koa', "Use 'hono', or `handle` from 'orrery'"],
   ['amqplib nats bullmq', "Use `publish`, `subscribe`, `enqueue`, and `consume` from 'orrery'"],
   ['kafkajs', "Use `publish` with a `key` and `subscribe` from 'orrery'"],
   ['timers', "Use `sleep` and `every` from 'orrery', or the global `setTimeout`"],
-  ['timers/promises', "Use `sleep` from 'orrery'"],
   ['perf_hooks', 'Use the global `performance.now()`'],
-  ['crypto', 'Use the global `crypto`: `randomUUID()`, `getRandomValues()`, `subtle.digest()`'],
-  ['uuid nanoid', 'Use the global `crypto.randomUUID()`'],
+  ['jsonwebtoken', "Use 'jose'"],
   ['url querystring', 'Use the globals `URL` and `URLSearchParams`'],
-  ['buffer string_decoder', 'Use the globals `TextEncoder`, `TextDecoder`, and `btoa`'],
+  ['string_decoder', 'Use the globals `TextEncoder`, `TextDecoder`, and `btoa`'],
   ['stream stream/promises zlib', noStreams],
-  ['process os', noProcess],
+  ['os', noProcess],
   ['dotenv', 'Use `knob` for settings'],
   ['child_process worker_threads', noThreads],
   ['cluster', 'Increase the `replicas` of the service in lab.ts'],
-  ['async_hooks', "Read the request ID from the handler's second parameter"],
   ['util winston pino', 'Use `log`, which prints any value'],
-  ['assert assert/strict', 'Throw an `Error`, or write a check in checks.ts'],
   ['node:test test vitest jest', 'Write a check in checks.ts'],
 ])

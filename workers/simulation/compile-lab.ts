@@ -2,13 +2,20 @@
  * Compiles a lab's files into a definition and service modules. Errors in the lab are returned as
  * problems.
  */
-import { listVariantNames, resolveVariantFiles } from '../../app/lab/lab-files.ts'
+import {
+  isModuleFile,
+  type LabFileMap,
+  listVariantNames,
+  resolveVariantFiles,
+} from '../../app/lab/lab-files.ts'
 import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run.ts'
 import { defaultLimits } from '../../app/protocol/run-limits.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
-import { compileLab, compileService } from '../compile.ts'
+import { assignModuleLines } from '../../app/trace/source-lines.ts'
+import { buildLinkedProgram } from '../compile/build-program.ts'
+import { compileImportedModule, compileLab, compileService } from '../compile.ts'
 import type { SimulationRealm } from './realm.ts'
 
 /** Compiled files and definitions are cached by their source text. */
@@ -30,6 +37,28 @@ function compileCached(
     moduleCache.set(key, module)
   }
   return module
+}
+
+/** Compiles a service together with the modules and libraries that it imports. */
+function compileProgram(
+  realm: SimulationRealm,
+  file: string,
+  files: LabFileMap,
+): CompiledModule | RunProblem {
+  const service = compileCached(file, files[file]!, compileService)
+  if (isProblem(service) || service.links === undefined) return service
+  const modules = Object.fromEntries(Object.entries(files).filter(([name]) => isModuleFile(name)))
+  // The line range of a module depends on the other modules, so all of them are part of the key.
+  const key = JSON.stringify([files[file], Object.keys(files), modules])
+  return compileCached(`program:${file}`, key, () => {
+    const ranges = assignModuleLines(modules)
+    return buildLinkedProgram(service, {
+      files: Object.keys(files),
+      compileModule: (name) =>
+        compileImportedModule(name, modules[name]!, ranges.find((range) => range.file === name)!),
+      findLibrary: realm.findLibrary,
+    })
+  })
 }
 
 /** Distinguishes a problem from a successful result. */
@@ -89,10 +118,10 @@ export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs
     return { code: 'lab', message }
   }
   const services: Record<string, CompiledModule> = {}
-  for (const [file, text] of Object.entries(files)) {
+  for (const file of Object.keys(files)) {
     const name = file.replace(/\.ts$/, '')
     if (definition.spec.services[name.replace(/@.*/, '')] === undefined) continue
-    const module = compileCached(file, text, compileService)
+    const module = compileProgram(realm, file, files)
     if (isProblem(module)) return module
     services[name] = module
   }

@@ -22,6 +22,7 @@ function attempt<T>(operation: () => T): T | null {
 }
 
 export const nodeWebPlatform: HostFunctions = {
+  nextTick: (task) => process.nextTick(task),
   url: (text, base, changed) =>
     attempt(() => {
       const url = new URL(text, base)

@@ -2,12 +2,14 @@
  * Creates the realm: a separate VM context that contains the engine, the SDK, and the user's code.
  */
 import { readFileSync } from 'node:fs'
+import path from 'node:path'
 import vm from 'node:vm'
 import type { CompiledModule, ModuleFunctionFactory } from '../../app/protocol/compiled-module.ts'
 import { moduleWrapperFunctionName } from '../../app/runtime/globals/stack.ts'
 import type * as api from '../../app/runtime/realm-api.ts'
 import type * as threads from '../../app/threads/realm-api.ts'
 import { nodeWebPlatform } from './host-functions.ts'
+import { createLibraryFinder, type LibraryFinder } from './read-libraries.ts'
 
 /** Functions are cached by their code, so that a sweep compiles each one once. */
 const maxCachedFunctions = 200
@@ -16,6 +18,7 @@ const maxCachedFunctions = 200
 export interface SimulationRealm {
   readonly api: typeof api & typeof threads
   readonly makeFunction: ModuleFunctionFactory
+  readonly findLibrary: LibraryFinder
 }
 
 /** Evaluates the realm's script in a new context. `file` is the built `realm.js`. */
@@ -42,16 +45,17 @@ export function createSimulationRealm(file: string): SimulationRealm {
     }
     return compiled
   }
-  return { api: realm, makeFunction }
+  const findLibrary = createLibraryFinder(path.join(path.dirname(file), '..', 'libraries'))
+  return { api: realm, makeFunction, findLibrary }
 }
 
 /**
- * Wraps a module without changing its line numbers. A service may use top-level await, and a lab
- * file returns its exports.
+ * Wraps a module without changing its line numbers. Services and their modules may use top-level
+ * await, whereas lab files and libraries are evaluated synchronously.
  */
 function wrapModule({ file, code }: CompiledModule, names: readonly string[]): string {
   const isLab = /^(lab|checks|exercises)\.ts$/.test(file)
-  const asynchronous = isLab ? '' : 'async '
+  const asynchronous = isLab || file.endsWith('.js') ? '' : 'async '
   // A strict function makes `this` undefined, as in a module, instead of the realm's global object.
   const head = `function ${moduleWrapperFunctionName}(${names.join(', ')}) { "use strict"`
   return `(${head}; return (${asynchronous}() => {${code}\n})() })`

@@ -17,6 +17,8 @@ export interface HostFunctions {
    * 0 for an unknown algorithm.
    */
   digest(name: string, bytes: Uint8Array, into: Uint8Array): number
+  /** Adds a task that never throws to the tick queue, which is drained after each event. */
+  nextTick(task: () => void): void
 }
 export interface HostTextDecoderOptions {
   readonly fatal?: boolean

@@ -1,5 +1,6 @@
 /** Replaces the realm's clock, randomness, and locale with deterministic versions. */
 
+import { asyncContext, setAsyncContext } from '../../engine/async-context.ts'
 import { msToUs, startTimer } from '../../engine/instances/timers.ts'
 import { SeededRandom } from '../../engine/random.ts'
 import type { Simulation } from '../../engine/simulation.ts'
@@ -25,6 +26,10 @@ let running: Simulation | null = null
 let lab: object | null = null
 /** The random number generator for code that runs outside an instance. */
 let fallbackRandom = new SeededRandom(0, 0)
+let hostFunctions: HostFunctions
+
+/** Returns the guarded host functions, for the built-in modules. */
+export const getHostFunctions = (): HostFunctions => hostFunctions
 
 /**
  * Switches to the context of the lab's own files, to define the lab, plan a run, or evaluate
@@ -39,6 +44,7 @@ export function enterLabContext(definition: object): void {
 export function setActiveSimulation(sim: Simulation | null): void {
   leaveLabCode()
   running = sim
+  setAsyncContext(0, null)
   fallbackRandom = new SeededRandom(sim?.seed ?? 0, 0)
   // Reset the last match, which `RegExp` stores globally.
   ;/^/.test('')
@@ -111,6 +117,7 @@ export function installDeterministicGlobals(
   sharedObjects: readonly unknown[],
 ): void {
   const realm = globalThis as unknown as Record<string, unknown>
+  hostFunctions = platform
   installPolyfills(realm)
   installFixedLocale()
   removeUnlistedBuiltins(realm)
@@ -178,6 +185,7 @@ function installThen(): void {
     const sim = running
     if (sim === null) return nativePromiseThen.call(this, onValue, onError)
     const { request, current } = sim
+    const { line, store } = asyncContext
     if (++sim.awaits > sim.budgets.awaits) return abortPromiseChain(sim)
     const bindContext = (callback: Callback) =>
       typeof callback !== 'function'
@@ -185,6 +193,7 @@ function installThen(): void {
         : (value: unknown) => {
             if (current !== null && !current.alive) return new Promise(() => {})
             sim.request = request
+            setAsyncContext(line, store)
             return callback(value)
           }
     return nativePromiseThen.call(this, bindContext(onValue), bindContext(onError))

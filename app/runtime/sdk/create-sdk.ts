@@ -66,7 +66,7 @@ const groupIndexByName = new Map(
   ),
 )
 
-/** All names that {@link createSdkBindings} can create. */
+/** All names that {@link createSdkBindingLookup} can create. */
 export const allSdkBindingNames: readonly string[] = [...groupIndexByName.keys()]
 
 let shared: { readonly sim: Simulation; readonly words: SdkBindings } | null = null
@@ -90,23 +90,22 @@ function getSharedBindings(sim: Simulation): SdkBindings {
 }
 
 /**
- * Creates the named SDK bindings for an instance, in order. `knobs` contains the run's parameter
- * values.
+ * Returns a function that looks up an SDK binding of an instance and creates its group on first
+ * use. `knobs` contains the run's parameter values.
  */
-export function createSdkBindings(
+export function createSdkBindingLookup(
   sim: Simulation,
   instance: ServiceInstance,
   knobs: Record<string, unknown>,
-  names: readonly string[],
-): unknown[] {
+): (name: string) => unknown {
   const createdGroups: SdkBindings[] = []
   const sharedBindings = getSharedBindings(sim)
-  return names.map((name) => {
+  return (name) => {
     if (Object.hasOwn(sharedBindings, name)) return sharedBindings[name]
     const group = groupIndexByName.get(name)!
     createdGroups[group] ??= groups[group]![1](sim, instance, knobs)
     return createdGroups[group][name]
-  })
+  }
 }
 
 /** Creates `self`, `state`, `random`, `knob`, and `instances` for an instance. */

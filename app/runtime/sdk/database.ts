@@ -1,3 +1,4 @@
+import { asyncContext } from '../../engine/async-context.ts'
 import { withSourceLocation } from '../../engine/error-location.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
@@ -9,7 +10,7 @@ import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/respo
 import type { GroupBindings } from '../../sdk/manifest.ts'
 import { describeValue, warnAtCallSite } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
-import { pendingForever } from './source-line.ts'
+import { pendingForever, withoutSourceLine } from './source-line.ts'
 import { checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 interface Tx {
@@ -77,14 +78,16 @@ export function createDatabaseBindings(
       throw new TypeError(`Service '${service}' has no database: give it one in lab.ts`)
     }
     const { request } = sim
+    const { store } = asyncContext
     const transaction = databases.begin(instance, line)
     const inside = (queryLine: number, sql: string, params?: unknown) =>
       execute('none', queryLine, sql, params, transaction)
     await execute('begin', line, '', undefined, transaction)
     sim.request = request
+    asyncContext.store = store
     let result: unknown
     try {
-      result = await body({ query: (sql, params) => inside(0, sql, params), $query: inside })
+      result = await body({ query: withoutSourceLine(inside), $query: inside })
     } catch (error) {
       sim.request = request
       if (transaction.state !== 'over') await execute('rollback', line, '', undefined, transaction)
@@ -98,11 +101,11 @@ export function createDatabaseBindings(
   }
   const db = Object.freeze({
     $query,
-    query: (sql: string, params?: unknown) => $query(0, sql, params),
+    query: withoutSourceLine($query),
     $migrate,
-    migrate: (sql: string) => $migrate(0, sql),
+    migrate: withoutSourceLine($migrate),
     $transaction,
-    transaction: (body: (tx: Tx) => unknown) => $transaction(0, body),
+    transaction: withoutSourceLine($transaction),
   })
   return { db }
 }

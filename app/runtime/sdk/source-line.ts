@@ -1,4 +1,5 @@
 /** Helpers that SDK functions share for source line tracking and for suspending crashed code. */
+import { asyncContext } from '../../engine/async-context.ts'
 
 const noop = () => {}
 
@@ -8,9 +9,12 @@ const noop = () => {}
  */
 export const pendingForever = () => new Promise<never>(noop)
 
-/** Wraps a line-tracking SDK function for callers for which the compiler did not supply a line. */
+/**
+ * Wraps a line-tracking SDK function for callers for which the compiler did not supply a line. A
+ * call from a library gets the learner's line that led to it.
+ */
 export function withoutSourceLine<Args extends unknown[], Result>(
   withLine: (line: number, ...args: Args) => Result,
 ) {
-  return (...args: Args) => withLine(0, ...args)
+  return (...args: Args) => withLine(asyncContext.line, ...args)
 }

@@ -1,4 +1,5 @@
 /** Detects service code that needs a new PostgreSQL server for each run. */
+import { getLearnerCode } from '../../../app/protocol/compiled-module.ts'
 import type { RunInputs } from '../../../app/runtime/run-inputs.ts'
 
 /** Transaction IDs keep increasing across runs on a server whose tables are only reloaded. */
@@ -7,4 +8,4 @@ const transactionIdPattern =
 
 /** Whether any service's code reads transaction IDs. */
 export const readsTransactionIds = ({ services }: RunInputs): boolean =>
-  Object.values(services).some(({ code }) => transactionIdPattern.test(code))
+  Object.values(services).some((module) => transactionIdPattern.test(getLearnerCode(module)))

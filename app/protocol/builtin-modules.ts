@@ -1,0 +1,39 @@
+/** Lists the modules that the realm implements, which the compiler needs to resolve imports. */
+
+export interface BuiltinModuleInfo {
+  /** The bundled packages and other built-in modules that the implementation loads. */
+  readonly requires: readonly string[]
+  /** Only libraries can load an internal module. */
+  readonly isInternal?: true
+}
+
+/** The keys are import specifiers without the `node:` prefix. */
+export const builtinModules = {
+  async_hooks: { requires: [] },
+  process: { requires: [] },
+  'orrery:global': { requires: ['process'], isInternal: true },
+} as const satisfies Record<string, BuiltinModuleInfo>
+
+export type BuiltinModuleName = keyof typeof builtinModules
+
+export function findBuiltinModule(name: string): BuiltinModuleInfo | undefined {
+  return Object.hasOwn(builtinModules, name) ? builtinModules[name as BuiltinModuleName] : undefined
+}
+
+/** A global that is an export of a module, so that each instance has its own. */
+export interface LinkedGlobal {
+  readonly from: string
+  readonly name: string
+}
+
+/** The linked globals that services and their modules can use. */
+export const serviceLinkedGlobals: ReadonlyMap<string, LinkedGlobal> = new Map([
+  ['Buffer', { from: 'buffer', name: 'Buffer' }],
+  ['process', { from: 'process', name: 'default' }],
+])
+
+export const libraryLinkedGlobals: ReadonlyMap<string, LinkedGlobal> = new Map([
+  ...serviceLinkedGlobals,
+  ['globalThis', { from: 'orrery:global', name: 'default' }],
+  ['global', { from: 'orrery:global', name: 'default' }],
+])

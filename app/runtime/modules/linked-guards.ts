@@ -1,0 +1,98 @@
+/**
+ * Implements the guards of `app/protocol/compiled-module.ts` for linked programs. In addition to
+ * the request, they propagate the learner's line and the `AsyncLocalStorage` values.
+ */
+import { asyncContext, setAsyncContext } from '../../engine/async-context.ts'
+import type { Simulation } from '../../engine/simulation.ts'
+import {
+  bindContext,
+  type CapturedContext,
+  captureContext,
+  restoreContext,
+} from './bind-context.ts'
+
+type Task = (...args: unknown[]) => unknown
+type Bindings = Record<string, unknown>
+
+/** Returns the bindings that a linked program uses in place of those from `getBinding`. */
+export function createLinkedBindings(
+  sim: Simulation,
+  getBinding: (name: string) => unknown,
+): Bindings {
+  const countAwait = getBinding('$w') as (value: unknown, line: number) => unknown
+  const countIteration = getBinding('$t') as (line: number) => void
+
+  /** A lazy query starts in its `then` method, which runs in a later microtask. */
+  const bindThenable = (value: unknown): unknown => {
+    if (typeof value !== 'object' || value === null || value instanceof Promise) return value
+    const { then } = value as { then?: unknown }
+    if (typeof then !== 'function') return value
+    const start = bindContext(sim, (...callbacks) => Reflect.apply(then, value, callbacks))
+    // biome-ignore lint/suspicious/noThenProperty: The object replaces a thenable.
+    return { then: start }
+  }
+
+  return {
+    $g: () => captureContext(sim),
+    $s: (context: CapturedContext) => restoreContext(sim, context),
+    $r: (value: unknown, context: CapturedContext) => {
+      restoreContext(sim, context)
+      return value
+    },
+    $w: (awaited: unknown, line: number, context?: CapturedContext) => {
+      if (line !== 0) asyncContext.line = line
+      // `enterWith` may have changed the store since the function started.
+      if (context !== undefined) context.store = asyncContext.store
+      return countAwait(bindThenable(awaited), asyncContext.line)
+    },
+    $t: (line: number) => countIteration(line || asyncContext.line),
+    $l: (line: number, value: unknown) => {
+      asyncContext.line = line
+      return value
+    },
+    $k: bindThenable,
+    $a: (values: unknown) => (Array.isArray(values) ? values.map(bindThenable) : values),
+    $f: (task: Task) => bindRequest(sim, task),
+    ...createContextTimers(getBinding),
+  }
+}
+
+/**
+ * Attributes a callback to the request that created it. A queue would otherwise attribute each task
+ * to the request that finished before it. The proxy preserves the function's name and length.
+ */
+function bindRequest(sim: Simulation, task: Task): Task {
+  const { request } = sim
+  if (request === 0) return task
+  return new Proxy(task, {
+    apply(target, self, args) {
+      const outer = sim.request
+      sim.request = request
+      try {
+        return Reflect.apply(target, self, args)
+      } finally {
+        sim.request = outer
+      }
+    },
+  })
+}
+
+/** Wraps the timers so that their callbacks inherit the context. The engine sets the request. */
+function createContextTimers(getBinding: (name: string) => unknown): Bindings {
+  const inheritContext = (task: unknown, line: number): unknown => {
+    if (typeof task !== 'function') return task
+    const { store } = asyncContext
+    return function (this: unknown, ...args: unknown[]): unknown {
+      setAsyncContext(line, store)
+      return Reflect.apply(task, this, args)
+    }
+  }
+  const timers: Bindings = {}
+  for (const name of ['setTimeout', 'setInterval', 'setImmediate']) {
+    const start = (line: number, task: unknown, ...rest: unknown[]): unknown =>
+      (getBinding(`$${name}`) as Task)(line, inheritContext(task, line), ...rest)
+    timers[`$${name}`] = start
+    timers[name] = (task: unknown, ...rest: unknown[]) => start(asyncContext.line, task, ...rest)
+  }
+  return timers
+}

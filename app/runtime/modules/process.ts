@@ -1,0 +1,57 @@
+/** Implements `process` for one instance. No value comes from the machine. */
+import { asyncContext } from '../../engine/async-context.ts'
+import { readVirtualClockUs } from '../globals/clock.ts'
+import { getHostFunctions } from '../globals/install-globals.ts'
+import { assertCallbackArgument } from '../globals/node-errors.ts'
+import { bindContext } from './bind-context.ts'
+import type { BuiltinModuleContext } from './module-context.ts'
+
+const nanosecondsPerSecond = 1_000_000_000n
+
+export function createProcessModule({ sim, instance, getBinding }: BuiltinModuleContext): object {
+  const startedUs = readVirtualClockUs(sim)
+  const readNanoseconds = (): bigint => BigInt(Math.round(readVirtualClockUs(sim))) * 1000n
+  const hrtime = ([seconds, nanoseconds]: readonly [number, number] = [0, 0]): number[] => {
+    const since = BigInt(seconds) * nanosecondsPerSecond + BigInt(nanoseconds)
+    const elapsed = readNanoseconds() - since
+    return [Number(elapsed / nanosecondsPerSecond), Number(elapsed % nanosecondsPerSecond)]
+  }
+  const countAwait = getBinding('$w') as (value: unknown, line: number) => unknown
+
+  /** Uses the host's tick queue, because libraries such as DataLoader depend on its exact order. */
+  const nextTick = (task: (...args: unknown[]) => unknown, ...args: unknown[]): void => {
+    assertCallbackArgument(task)
+    const run = bindContext(sim, () => {
+      // A tick counts as an await, so that the budget ends an infinite chain of ticks.
+      if (countAwait(0, asyncContext.line) === 0) task(...args)
+    })
+    getHostFunctions().nextTick(() => {
+      try {
+        run()
+      } catch (error) {
+        sim.uncaught(error, instance, true)
+      }
+    })
+  }
+
+  // An instance is killed without a signal, so listeners are never called.
+  const ignoreListener = (): object => process
+  const process: object = {
+    env: { NODE_ENV: 'production', HOSTNAME: instance.name },
+    platform: 'linux',
+    version: 'v20.19.0',
+    versions: { node: '20.19.0' },
+    pid: 1,
+    argv: [],
+    hrtime: Object.assign(hrtime, { bigint: readNanoseconds }),
+    uptime: (): number => (readVirtualClockUs(sim) - startedUs) / 1_000_000,
+    nextTick,
+    emitWarning: (warning: unknown): void =>
+      (getBinding('console') as { warn(text: string): void }).warn(String(warning)),
+    on: ignoreListener,
+    once: ignoreListener,
+    off: ignoreListener,
+    removeListener: ignoreListener,
+  }
+  return process
+}

@@ -1,0 +1,75 @@
+/** Bundles and instruments the packages that services can import, as one JSON file each. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { isBuiltin } from 'node:module'
+import path from 'node:path'
+import { type Plugin, rolldown } from 'rolldown'
+import { findBuiltinModule } from '../app/protocol/builtin-modules.ts'
+import type { CompiledLibrary } from '../app/protocol/compiled-module.ts'
+import {
+  type BundledPackage,
+  bundledPackages,
+  listPackageSpecifiers,
+  supportPackages,
+} from '../app/sdk/libraries.ts'
+import { compileLibrary } from '../workers/compile/compile-library.ts'
+
+const allPackages = [...bundledPackages, ...supportPackages]
+const allSpecifiers = new Set(allPackages.flatMap(listPackageSpecifiers))
+
+/** All entry points of a package share one bundle, so that they also share their classes. */
+async function bundlePackage(root: string, entry: BundledPackage): Promise<CompiledLibrary> {
+  const specifiers = listPackageSpecifiers(entry)
+  const entryId = path.join(root, 'library-entry.cjs')
+  const requires = new Set<string>()
+  const plugin: Plugin = {
+    name: 'library',
+    resolveId(specifier, importer) {
+      if (specifier === entryId) return entryId
+      const id = specifier.replace(/^node:/, '')
+      if (importer === entryId) {
+        // The trailing slash selects the npm package instead of the Node.js module.
+        const request = isBuiltin(id) ? `${id}/` : id
+        return this.resolve(request, entryId, { kind: 'import-statement' })
+      }
+      const isShared = allSpecifiers.has(id) && !specifiers.includes(id)
+      if (!isShared && !isBuiltin(specifier) && findBuiltinModule(id) === undefined) return null
+      requires.add(id)
+      return { id, external: true }
+    },
+    load(id) {
+      if (id !== entryId) return null
+      const loaders = specifiers.map((specifier) => `'${specifier}': () => require('${specifier}')`)
+      return `module.exports = { ${loaders.join(', ')} }`
+    },
+  }
+  const bundle = await rolldown({
+    input: entryId,
+    cwd: root,
+    platform: 'node',
+    tsconfig: false,
+    logLevel: 'silent',
+    plugins: [plugin],
+    resolve: { mainFields: ['module', 'main'] },
+    transform: { target: 'es2023', define: { 'process.env.NODE_ENV': '"production"' } },
+  })
+  const { output } = await bundle.generate({
+    format: 'cjs',
+    codeSplitting: false,
+    dynamicImportInCjs: false,
+    comments: false,
+    // Names are kept, because they appear in error messages.
+    minify: { compress: false, mangle: false, codegen: { removeWhitespace: true } },
+  })
+  await bundle.close()
+  const manifest = path.join(root, 'node_modules', entry.name, 'package.json')
+  const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string }
+  const description = { name: entry.name, version, specifiers, requires: [...requires] }
+  return compileLibrary(description, output[0].code)
+}
+
+export async function bundleLibraries(root: string, folder: string): Promise<void> {
+  for (const entry of allPackages) {
+    const library = await bundlePackage(root, entry)
+    writeFileSync(path.join(folder, `${entry.name}.json`), JSON.stringify(library))
+  }
+}

@@ -1,0 +1,60 @@
+/** Runs a small lab whose service `app` is called three times, and returns what it logged. */
+import type { LabFiles, RunResult, RunSpec } from '../../app/protocol/run.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { EventKind } from '../../app/trace/format.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
+
+export interface LoggedLine {
+  readonly text: string
+  readonly instance: string
+  /** The encoded source line. */
+  readonly line: number
+  readonly request: number
+}
+
+/** `files` are relative to `services/`. `go` is called with 1, 2, and 3, every 100 ms from 100 ms. */
+export function createProgramSpec(
+  files: Record<string, string>,
+  services = '{ app: {} }',
+): RunSpec {
+  const lab: LabFiles = {
+    id: 'program',
+    files: {
+      'lab.ts': `import { constant, lab, scenario } from 'orrery'
+export default lab({
+  services: ${services},
+  scenarios: {
+    calls: scenario({
+      title: 'Three calls',
+      about: 'The client calls the app three times.',
+      endMs: 1_500,
+      load: [constant({ to: 'app', method: 'go', rate: 10, count: 3, startMs: 100, payload: (n) => n })],
+    }),
+  },
+})`,
+      'checks.ts': 'export default []\n',
+      ...Object.fromEntries(
+        Object.entries(files).map(([name, text]) => [`services/${name}`, text]),
+      ),
+    },
+  }
+  return { lab, variant: 'pattern', scenario: 'calls', seed: 1, knobs: {} }
+}
+
+export async function runProgram(
+  supervisor: Supervisor,
+  spec: RunSpec,
+): Promise<{ result: RunResult; trace: TraceReader; logs: LoggedLine[]; texts: string[] }> {
+  const trace = new TraceReader()
+  const { result } = await supervisor.run(spec, (report) => {
+    if (report.type === 'trace') trace.append(report)
+  }).done
+  const logs: LoggedLine[] = []
+  for (let row = 1; row <= trace.count; row++) {
+    if (trace.kind(row) !== EventKind.log) continue
+    const instance = trace.lane(trace.instance(row)).name
+    const text = String(trace.payload(row))
+    logs.push({ text, instance, line: trace.line(row), request: trace.request(row) })
+  }
+  return { result, trace, logs, texts: logs.map(({ text }) => text) }
+}

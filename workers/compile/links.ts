@@ -1,0 +1,139 @@
+/** Finds what a service or a module imports from other files and from libraries. */
+import type {
+  ExportAllDeclaration,
+  ExportNamedDeclaration,
+  ImportDeclaration,
+  Program,
+} from 'acorn'
+import { findBuiltinModule, serviceLinkedGlobals } from '../../app/protocol/builtin-modules.ts'
+import type { ImportedBinding, ModuleLink } from '../../app/protocol/compiled-module.ts'
+import {
+  bundledPackages,
+  listPackageSpecifiers,
+  simulatedPackages,
+} from '../../app/sdk/libraries.ts'
+import { findTypeofOperands } from './check-names.ts'
+import { getModuleExportName, isEmptyImport } from './modules.ts'
+import type { ScopeAnalysis } from './scopes.ts'
+import type { SourceFile } from './source-file.ts'
+import { unavailableModuleAdvice } from './unavailable-globals.ts'
+
+export interface FileLinks {
+  readonly links: readonly ModuleLink[]
+  /** The properties that re-exports add to the object of the module's exports. */
+  readonly reexports: readonly string[]
+  /** The globals that are supplied by a link, such as `Buffer`. */
+  readonly globals: ReadonlySet<string>
+}
+
+const importableSpecifiers: ReadonlySet<string> = new Set([
+  ...bundledPackages.flatMap(listPackageSpecifiers),
+  'buffer',
+  'events',
+])
+const packageNames = [...bundledPackages.map(({ name }) => name), ...simulatedPackages].sort()
+
+function isImportable(specifier: string): boolean {
+  const builtin = findBuiltinModule(specifier)
+  return builtin === undefined ? importableSpecifiers.has(specifier) : !builtin.isInternal
+}
+
+function describeUnavailableModule(specifier: string): string {
+  const start = `the module '${specifier}' is not available`
+  const parent = bundledPackages.find(({ name }) => specifier.startsWith(`${name}/`))
+  if (parent !== undefined) {
+    return `${start}. This package provides: ${listPackageSpecifiers(parent).join(', ')}`
+  }
+  const advice = unavailableModuleAdvice.get(specifier.replace(/^node:/, ''))
+  const available = `A service can import 'orrery', its own modules, and these packages: ${packageNames.join(', ')}`
+  return [start, ...(advice === undefined ? [] : [advice]), available].join('. ')
+}
+
+/**
+ * Removes all imports and re-exports except for imports from the SDK, and returns them as links.
+ * Relative specifiers are resolved later, when the program is built.
+ */
+export function extractModuleLinks(
+  sourceFile: SourceFile,
+  names: ScopeAnalysis,
+  lineOffset: number,
+): FileLinks {
+  const links: ModuleLink[] = []
+  const reexports: string[] = []
+  const exportedLocals = listExportedLocals(sourceFile.tree)
+  let temporaries = 0
+  const bindTemporary = (name: string): ImportedBinding => ({ name, as: `$m${temporaries++}$` })
+
+  /** As in TypeScript, an import is removed if it is used only as a type. */
+  const listUsedBindings = ({ specifiers }: ImportDeclaration): ImportedBinding[] =>
+    specifiers.flatMap((specifier) => {
+      const { local } = specifier
+      const isUsed = names.declarationOf.get(local)!.uses.length > 0
+      if (!isUsed && !exportedLocals.has(local.name)) return []
+      if (specifier.type === 'ImportSpecifier') {
+        return [{ name: getModuleExportName(specifier.imported), as: local.name }]
+      }
+      const name = specifier.type === 'ImportDefaultSpecifier' ? 'default' : '*'
+      return [{ name, as: local.name }]
+    })
+
+  const bindReexports = (
+    statement: ExportAllDeclaration | ExportNamedDeclaration,
+  ): ImportedBinding[] => {
+    if (statement.type === 'ExportNamedDeclaration') {
+      return statement.specifiers.map(({ exported, local }) => {
+        const binding = bindTemporary(getModuleExportName(local))
+        reexports.push(`${JSON.stringify(getModuleExportName(exported))}:${binding.as}`)
+        return binding
+      })
+    }
+    const binding = bindTemporary('*')
+    if (statement.exported) {
+      reexports.push(`${JSON.stringify(getModuleExportName(statement.exported))}:${binding.as}`)
+    } else reexports.unshift(`...(({default:_,...rest})=>rest)(${binding.as})`)
+    return [binding]
+  }
+
+  for (const statement of sourceFile.tree.body) {
+    if (!('source' in statement) || !statement.source) continue
+    const specifier = String(statement.source.value)
+    // `extractSdkImports` and the export pass handle the SDK.
+    if (specifier === 'orrery') continue
+    sourceFile.blank(statement.start, statement.end)
+    if (isEmptyImport(sourceFile, statement)) continue
+    const from = specifier.replace(/^node:/, '')
+    if (!specifier.startsWith('.') && !isImportable(from)) {
+      sourceFile.reportError(statement.start, 'import', describeUnavailableModule(specifier))
+      continue
+    }
+    const isImport = statement.type === 'ImportDeclaration'
+    const bindings = isImport ? listUsedBindings(statement) : bindReexports(statement)
+    if (isImport && statement.specifiers.length > 0 && bindings.length === 0) continue
+    const line = sourceFile.lines.at(statement.start)
+    links.push({ from, bindings, line, encodedLine: lineOffset + line })
+  }
+
+  const globals = new Set<string>()
+  // A single file that tests `typeof process` finds it undefined, as it does in a browser.
+  const isSingleFile = links.length === 0 && lineOffset === 0
+  const tested = isSingleFile ? findTypeofOperands(sourceFile.tree) : new Set()
+  for (const { name: as } of names.free) {
+    const global = serviceLinkedGlobals.get(as)
+    if (global === undefined || globals.has(as) || tested.has(as)) continue
+    globals.add(as)
+    links.push({
+      from: global.from,
+      bindings: [{ name: global.name, as }],
+      line: 0,
+      encodedLine: 0,
+    })
+  }
+  return { links, reexports, globals }
+}
+
+function listExportedLocals(tree: Program): ReadonlySet<string> {
+  const specifiers = tree.body.flatMap((statement) =>
+    statement.type === 'ExportNamedDeclaration' && !statement.source ? statement.specifiers : [],
+  )
+  return new Set(specifiers.map(({ local }) => getModuleExportName(local)))
+}
