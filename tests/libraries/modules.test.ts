@@ -58,13 +58,12 @@ describe('modules', () => {
   })
 
   const stateful = {
-    'app.ts': `${sdk} import { cache, count } from './lib/state.ts'
-      handle('go', () => { cache.set(cache.size, 1); process.env.N += 'x'; log(count(), cache.size, process.env.N) })`,
-    'lib/state.ts': `import { LRUCache } from 'lru-cache'
+    'app.ts': `${sdk} import { count, EventEmitter } from './lib/state.ts'
+      handle('go', () => { process.env.N += 'x'; log(count(), ++EventEmitter.defaultMaxListeners - 10, process.env.N) })`,
+    'lib/state.ts': `export { EventEmitter } from 'node:events'
       let calls = 0
       process.env.N ??= ''
-      export const count = () => ++calls
-      export const cache = new LRUCache({ max: 10 })`,
+      export const count = () => ++calls`,
   }
 
   test('have separate state in each instance', async () => {
@@ -73,7 +72,7 @@ describe('modules', () => {
   })
 
   test('lose their state in a crash', async () => {
-    const faults = [{ kind: 'crash', target: 'app', atMs: 250, restartAfterMs: 10 } as const]
+    const faults = [{ kind: 'crash', target: 'app', when: { atMs: 250 }, restartAfterMs: 10 } as const]
     expect(await collectLogs(stateful, { faults })).toEqual(['1 1 x', '2 2 xx', '1 1 x'])
   })
 

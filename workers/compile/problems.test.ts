@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { serviceLinkedGlobals } from '../../app/protocol/builtin-modules.ts'
 import type { CompileResult } from '../../app/protocol/compiled-module.ts'
 import type { RunProblem } from '../../app/protocol/run.ts'
 import { compileLab, compileService } from '../compile.ts'
@@ -52,10 +53,6 @@ super.x()
 with (a) {}
 a ?? b || c
 throw\\n1
-enum A { x }
-const enum A { x }
-namespace A { export const x = 1 }
-class A { constructor(private x: number) {} }
 import fs = require('fs')
 export = 1
 const a = <string>b
@@ -63,7 +60,7 @@ const a = <string>b
 using a = b()
 class A { accessor x = 1 }
 import { call } from 'orrery' with { type: 'x' }
-const é = 'ü'; enum A {}`
+const é = 'ü'; export = é`
     .split('\n')
     .map((source) => source.replaceAll('\\n', '\n')),
 )('syntax: %s', (source) => {
@@ -106,11 +103,8 @@ test.each([
   "import orrery from 'orrery'",
   "import * as orrery from 'orrery'",
   "import { call as Date } from 'orrery'",
-  "import './payment.ts'",
-  "import { a } from './payment.ts'",
   "import lodash from 'lodash'",
-  "export * from './payment.ts'",
-  "export { a } from './payment.ts'",
+  "export * from 'orrery'",
   'export default 1',
   "const a = await import('./a.ts')",
   'String(import.meta.url)',
@@ -130,7 +124,7 @@ test('reports the first of several errors', () => {
   )
 })
 
-test.each([...unavailableGlobalAdvice])(
+test.each([...unavailableGlobalAdvice].filter(([name]) => !serviceLinkedGlobals.has(name)))(
   'rejects the global %s and suggests an alternative',
   (name, advice) => {
     for (const use of [`${name}()`, `const a = { ${name} }`, `new ${name}.x()`]) {
@@ -179,7 +173,7 @@ test.each([...unavailableModuleAdvice])(
       const { code, message } = problem(compileService('order.ts', `import x from '${from}'`))
       expect(code).toBe('import')
       expect(message).toContain(advice)
-      expect(message).toContain("Only 'orrery' can be imported (self, knob")
+      expect(message).toContain("A service can import 'orrery', its own modules, and these")
     }
   },
 )
