@@ -10,7 +10,7 @@ const stallThresholdMs = 3_000
  */
 export function formatStallMessage(position: RunPosition | null, stillMs: number): string {
   if (position === null || position.instance === '' || stillMs < stallThresholdMs) return ''
-  const file = `${position.instance.split('#')[0]}.ts`
+  const file = position.module ?? `${position.instance.split('#')[0]}.ts`
   const location = position.line > 0 ? `${file}:${position.line}` : file
   return `${location} has been processing one event for ${Math.floor(stillMs / 1_000)} s`
 }

@@ -1,7 +1,9 @@
 /** Converts errors from service code to plain data, locates them, and counts them. */
+
 import type { RunProblem } from '../protocol/run.ts'
 import { EventKind } from '../trace/format.ts'
 import { safeToString } from '../trace/text/safe-to-string.ts'
+import { encodeLine } from './error-location.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { SimulationPorts } from './simulation-config.ts'
 import type { PlainError, SimulationContext } from './simulation-context.ts'
@@ -45,7 +47,7 @@ export class ServiceErrorCollector {
     const problem = this.#createProblem(error, instance, '')
     if (instance !== null && sim.crashRows.isCrashPending(instance)) return problem
     const lane = instance?.lane ?? 0
-    const line = problem.line ?? 0
+    const line = encodeLine(problem.file, problem.line ?? 0)
     sim.record(EventKind.uncaught, lane, 0, 0, line, sim.span, sim.request, 0)
     sim.payload({ message: problem.message })
     const reported = exitsNode ? { ...problem, message: problem.message + nodeExitNote } : problem

@@ -111,7 +111,13 @@ function* generateSlices(context: ExportContext): Generator<TraceEvent> {
       ...getSpanThread(context, row),
       ts: startUs,
       dur: endUs - startUs,
-      args: { row, request, line: trace.line(row), ...(failure === '' ? {} : { failure }) },
+      args: {
+        row,
+        request,
+        line: trace.line(row),
+        module: trace.module(row),
+        ...(failure === '' ? {} : { failure }),
+      },
     }
   }
 }

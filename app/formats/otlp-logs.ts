@@ -84,6 +84,7 @@ function buildLogRecord(
     attributes: toOtlpKeyValues({
       'orrery.row': row,
       'orrery.kind': trace.kindName(row),
+      'code.file.path': trace.module(row),
       'code.line.number': trace.line(row) || undefined,
     }),
     ...(span === undefined

@@ -75,6 +75,7 @@ function buildSpan(context: ExportContext, span: ExportSpan) {
       'orrery.row': span.row,
       'orrery.kind': trace.kindName(span.row),
       'orrery.request': span.request,
+      'code.file.path': trace.module(span.row),
       'code.line.number': trace.line(span.row) || undefined,
       ...buildSemanticAttributes(trace, span),
     }),

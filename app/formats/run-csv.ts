@@ -14,8 +14,11 @@ export interface CsvFile {
 /** Writes every row of the trace, with payloads as JSON. */
 export function writeTraceCsv(trace: TraceReader): Iterable<string> {
   const header = ['row', 'at_ms', 'kind', 'instance', 'peer', 'name', 'parent', 'request', 'line']
-  return writeCsvChunks([...header, 'value', 'payload'], traceRecords(trace))
+  const last = hasModules(trace) ? ['module'] : []
+  return writeCsvChunks([...header, 'value', 'payload', ...last], traceRecords(trace))
 }
+
+const hasModules = (trace: TraceReader): boolean => trace.lane(0).modules !== undefined
 
 function* traceRecords(trace: TraceReader): Generator<CsvCell[]> {
   for (let row = 1; row <= trace.count; row++) {
@@ -32,6 +35,7 @@ function* traceRecords(trace: TraceReader): Generator<CsvCell[]> {
       trace.line(row) || null,
       trace.value(row),
       payload === undefined ? null : stringifyLosslessJson(payload),
+      ...(hasModules(trace) ? [trace.module(row) ?? null] : []),
     ]
   }
 }

@@ -29,6 +29,7 @@ function buildRowObject(trace: TraceReader, row: number) {
     parent: trace.parent(row),
     request: trace.request(row),
     line: trace.line(row),
+    ...(trace.module(row) !== undefined && { module: trace.module(row) }),
     value: trace.value(row),
     payload: trace.payload(row),
   }

@@ -21,4 +21,6 @@ export interface ServiceMigration {
   readonly service: string
   readonly sql: string
   readonly line: number
+  /** The module that contains the call. If absent, it is in the service's own file. */
+  readonly module?: string
 }

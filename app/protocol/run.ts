@@ -215,4 +215,6 @@ export interface RunPosition {
   readonly instance: string
   readonly handler: string
   readonly line: number
+  /** The module that contains the line. If absent, the line is in the service's own file. */
+  readonly module?: string
 }

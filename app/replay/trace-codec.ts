@@ -2,6 +2,7 @@
  * Serializes a trace to bytes that compress well: first the names and lanes, then each
  * delta-encoded column, and then the payloads. Decoding treats every byte as untrusted.
  */
+
 import {
   createTraceChunkViews,
   eventKindNames,
@@ -12,6 +13,7 @@ import {
 } from '../trace/format.ts'
 import { findPayloadEnd, PayloadWriter, readPayload } from '../trace/payload.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { createEmptyLane, type ModuleLineRange } from '../trace/source-lines.ts'
 import { maxReplayRows } from './replay.ts'
 import { VarintReader, VarintWriter } from './varint.ts'
 
@@ -37,7 +39,10 @@ export function packTrace(trace: TraceReader): Uint8Array {
   output.number(trace.count)
   const tables = new PayloadWriter(new Uint8Array(8 * payloadChunkBytes))
   const lanes = trace.lanes.map(({ name, service, kind }) => [name, service, kind])
-  const end = tables.put([trace.names, lanes], 0)
+  const modules = trace
+    .lane(0)
+    .modules?.map(({ file, offset, lineCount }) => [file, offset, lineCount])
+  const end = tables.put(modules ? [trace.names, lanes, modules] : [trace.names, lanes], 0)
   if (end < 0) throw new Error('replay: names and lanes take more than 8 MB')
   output.bytes(tables.bytes, 0, end)
   for (const { name, from } of columns) {
@@ -126,8 +131,10 @@ function isValidCell(
 }
 
 function readTables(tables: unknown, into: TraceReader): void {
-  assertValid(Array.isArray(tables) && tables.length === 2 && tables.every(Array.isArray))
-  const [names, lanes] = tables as [unknown[], unknown[]]
+  assertValid(
+    Array.isArray(tables) && [2, 3].includes(tables.length) && tables.every(Array.isArray),
+  )
+  const [names, lanes, modules] = tables as [unknown[], unknown[], unknown[]?]
   for (const name of names) {
     assertValid(typeof name === 'string')
     into.names.push(name as string)
@@ -139,6 +146,14 @@ function readTables(tables: unknown, into: TraceReader): void {
     assertValid(['service', 'load', 'broker', 'database'].includes(kind as string))
     into.lanes.push({ name, service, kind } as TraceLane)
   }
+  if (modules !== undefined) into.lanes[0] = createEmptyLane(modules.map(readModuleRange))
+}
+
+function readModuleRange(range: unknown): ModuleLineRange {
+  assertValid(Array.isArray(range) && range.length === 3)
+  const [file, offset, lineCount] = range as [string, number, number]
+  assertValid(typeof file === 'string' && Number.isInteger(offset) && Number.isInteger(lineCount))
+  return { file, offset, lineCount }
 }
 
 function readPayloads(input: VarintReader, count: number, into: TraceReader): void {

@@ -3,6 +3,7 @@ import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { RecorderPorts } from '../engine/recording/recorder-types.ts'
 import type { ScheduledEvent } from '../engine/scheduler/event.ts'
 import type { ServiceMigration } from '../postgres/prepared-database.ts'
+import { decodePositionLine } from '../trace/source-lines.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
 import { RunSession } from './run-session.ts'
 
@@ -29,7 +30,8 @@ export function startMigrationDiscovery(
     ports: { ...noopPorts, ...recording?.ports, allocate: noopPorts.allocate },
     header: recording?.header ?? new Float64Array(8),
     bootOnly: true,
-    databases: () => new MigrationCollector(migrations) as unknown as DatabasePort,
+    databases: () =>
+      new MigrationCollector(migrations, parts.moduleLines) as unknown as DatabasePort,
   })
   return { session, migrations }
 }
@@ -37,8 +39,10 @@ export function startMigrationDiscovery(
 /** A stand-in for the databases that records migrations and executes nothing. */
 class MigrationCollector {
   readonly #migrations: ServiceMigration[]
+  readonly #moduleLines: RunInputs['moduleLines']
 
-  constructor(migrations: ServiceMigration[]) {
+  constructor(migrations: ServiceMigration[], moduleLines: RunInputs['moduleLines']) {
+    this.#moduleLines = moduleLines
     this.#migrations = migrations
   }
   ask(
@@ -52,7 +56,8 @@ class MigrationCollector {
     const isDuplicate = this.#migrations.some(
       (migration) => migration.service === service && migration.sql === sql,
     )
-    if (!isDuplicate) this.#migrations.push({ service, sql, line })
+    if (!isDuplicate)
+      this.#migrations.push({ service, sql, ...decodePositionLine(this.#moduleLines, line) })
     resolve({ rows: [], rowCount: 0 })
   }
   begin(): object {

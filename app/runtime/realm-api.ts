@@ -219,7 +219,7 @@ export function prepareDatabase(
     const { service, sql, line } = migration
     const session = sessions.get(service)
     if (session === undefined) continue
-    const { file } = session
+    const file = migration.module ?? session.file
     doing?.({ what: `the migration at ${file}:${line}`, file, line })
     const job: DatabaseJob = {
       session,
@@ -257,7 +257,7 @@ function createMigrationProblem({
 }): RunProblem {
   const { line } = migration
   const service = getServiceOfInstance(migration.service)
-  const file = `${service}.ts`
+  const file = migration.module ?? `${service}.ts`
   const message = `The migration at ${file}:${line} failed: ${fields.message} (${fields.code})`
   return { code: 'database', message, file, line, service }
 }

@@ -2,6 +2,7 @@ import type { RecorderOptions, RecorderPorts } from '../engine/recording/recorde
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
 import type { RunLimits } from '../protocol/run-limits.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
+import type { ModuleLineRange } from '../trace/source-lines.ts'
 import type { LabDefinition } from './lab-definition.ts'
 
 /** Everything that the realm needs to create a run, except for its databases. */
@@ -9,6 +10,8 @@ export interface RunInputs {
   readonly definition: LabDefinition
   /** Compiled service files by service name. */
   readonly services: Readonly<Record<string, CompiledModule>>
+  /** The line ranges of the modules that services can import. */
+  readonly moduleLines?: readonly ModuleLineRange[]
   readonly scenario: string
   readonly knobs: Readonly<Record<string, number | string>>
   readonly seed: number

@@ -1,4 +1,5 @@
 import type { DatabasePort } from '../engine/database-port.ts'
+import { locateLine, resolveModuleLocation, setModuleLines } from '../engine/error-location.ts'
 import { enableDeliveryOrderLog } from '../engine/faults/reordering.ts'
 import { findUntriggeredFaults } from '../engine/faults/unmatched-faults.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
@@ -89,6 +90,7 @@ export class RunSession {
     this.#input = input
     const { definition, seed, limits } = input
     setActiveSimulation(null)
+    setModuleLines(input.moduleLines)
     enterLabContext(definition)
     const scenario = getScenarioSpec(definition, input.scenario)
     this.knobs = resolveScenarioKnobs(definition, scenario, input.knobs)
@@ -122,9 +124,10 @@ export class RunSession {
       databases,
       locate: findErrorSourceLocation,
     }
+    const recording = { ...input.recording, moduleLines: input.moduleLines }
     this.sim =
       input.make?.(plan, ports) ??
-      new Simulation(plan, { recorder: new TraceRecorder(input.recording, input.ports), ...ports })
+      new Simulation(plan, { recorder: new TraceRecorder(recording, input.ports), ...ports })
     this.lanes = this.sim.recorder.lanes
     setActiveSimulation(this.sim)
   }
@@ -179,8 +182,7 @@ export class RunSession {
   #findStartupProblem(): RunProblem | null {
     for (const { instance, name, service } of this.sim.deployment.replicas.values()) {
       if (instance.ready || !instance.alive) continue
-      const file = `${instance.program}.ts`
-      const { line } = instance
+      const { file, line } = locateLine(instance.program, instance.line)
       // On the threads host, a restarted instance may not have had time to start.
       if (line === 0 && instance.replica.lives > 1) continue
       if (this.sim.databases?.isStandby(instance)) continue
@@ -308,7 +310,7 @@ export class RunSession {
         ...sim.warnings.list(),
         ...sim.messaging.connections.groupWarnings.list(),
         ...(sim.databases?.listWarnings(endUs) ?? []),
-      ],
+      ].map(resolveModuleLocation),
       ...this.#measureTargets(exercise, judged.view),
     }
   }

@@ -18,7 +18,7 @@ const formatMs = (value: number) => String(Math.round(value * 1_000) / 1_000)
 function describeCode(at: RunPosition | null): string {
   if (at === null || at.instance === '') return ''
   const handler = at.handler === '' ? 'the top level' : `handler "${at.handler}"`
-  const line = at.line > 0 ? ` (${getServiceName(at)}.ts:${at.line})` : ''
+  const line = at.line > 0 ? ` (${getFileName(at)}:${at.line})` : ''
   return ` in ${handler} of ${at.instance}${line}`
 }
 
@@ -28,6 +28,7 @@ function describeTime(at: RunPosition | null): string {
 }
 
 const getServiceName = (at: RunPosition) => at.instance.split('#')[0]!
+const getFileName = (at: RunPosition) => at.module ?? `${getServiceName(at)}.ts`
 
 /** Creates a problem with the fields that identify where it occurred. */
 function createLocatedProblem(
@@ -41,7 +42,7 @@ function createLocatedProblem(
   }
   if (at === null || at.instance === '') return { code, message }
   const service = getServiceName(at)
-  const line = at.line > 0 ? { file: `${service}.ts`, line: at.line } : {}
+  const line = at.line > 0 ? { file: getFileName(at), line: at.line } : {}
   return { code, message, ...line, service, handler: at.handler, event: at.row }
 }
 

@@ -2,6 +2,7 @@
  * The functions that the lab's realm exposes to the threads host, which create the coordinator and
  * the instance runtimes.
  */
+import { setModuleLines } from '../engine/error-location.ts'
 import type { SimulationConfig } from '../engine/simulation-config.ts'
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
 import { nativePromiseThen, setActiveSimulation } from '../runtime/globals/install-globals.ts'
@@ -10,6 +11,7 @@ import type { RunInputs } from '../runtime/run-inputs.ts'
 import { RunSession } from '../runtime/run-session.ts'
 import { selectFaultKinds } from '../sdk/fault-kinds.ts'
 import type { TraceLane } from '../trace/format.ts'
+import { createEmptyLane } from '../trace/source-lines.ts'
 import { allocateControlFlags, type ControlFlagMemory, ControlFlags } from './control-flags.ts'
 import {
   createThreadCoordinator,
@@ -83,7 +85,7 @@ export function createThreadsRun(parts: RunInputs, options: ThreadsRunOptions): 
       const trace = new SharedTrace(memory, 0)
       trace.nameOf('')
       const recorder = new SharedTraceRecorder(trace, 0, [], joined)
-      recorder.lane({ name: '', service: '', kind: 'service' })
+      recorder.lane(createEmptyLane(parts.moduleLines))
       const agenda = new RealTimeScheduler(clock)
       const controlFlags = new ControlFlags(flagMemory)
       coordinator = createThreadCoordinator(plan, ports, {
@@ -138,6 +140,7 @@ export interface InstanceThreadOptions {
 export function createInstanceRuntime(options: InstanceThreadOptions): InstanceThreadRuntime {
   const { life, memory, clock } = options
   const { lane } = life
+  setModuleLines(life.lanes[0]?.modules)
   const trace = new SharedTrace(memory, lane)
   const runtime = new InstanceThreadRuntime({
     ...options,

@@ -2,7 +2,9 @@
  * The in-memory trace format. Rows are stored by column in fixed-size chunks, and only the recorder
  * appends to them. Each row is an event, and its number is its position in the run.
  */
+
 import type { Fault } from '../sdk/orrery.d.ts'
+import type { ModuleLineRange } from './source-lines.ts'
 
 /**
  * The kinds of trace events. The numbers are part of the fingerprint, so add new kinds without
@@ -196,7 +198,7 @@ export const traceColumns = [
   /** An index into the lane table, or 0 for none. */
   { name: 'instance', bytes: 2 },
   { name: 'peer', bytes: 2 },
-  /** The line in the service's source file, or 0 if unknown. */
+  /** The source line as `source-lines.ts` encodes it, or 0 if unknown. */
   { name: 'line', bytes: 2 },
   { name: 'kind', bytes: 1 },
 ] as const
@@ -255,6 +257,8 @@ export interface TraceLane {
   readonly place?: string
   /** The database that the lane uses, if any. Several lanes can share one. */
   readonly database?: string
+  /** The line ranges of the run's modules. Only lane 0 has them, and only if there are modules. */
+  readonly modules?: readonly ModuleLineRange[]
 }
 
 /** A committed change to a table row. Changes are recorded only for runs that will be inspected. */

@@ -1,4 +1,5 @@
 /** Reads the rows of a trace that is in shared memory or arrives in parts. */
+
 import type { TracePart } from './format.ts'
 import {
   createTraceChunkViews,
@@ -12,12 +13,13 @@ import {
   traceColumns,
 } from './format.ts'
 import { findPayloadEnd, readPayload } from './payload.ts'
+import { createEmptyLane, findModuleRange } from './source-lines.ts'
 
 const chunkBits = Math.log2(traceChunkRows)
 const chunkMask = traceChunkRows - 1
 
 /** The placeholder for lane 0. */
-const emptyLane: TraceLane = { name: '', service: '', kind: 'service' }
+const emptyLane: TraceLane = createEmptyLane()
 
 /**
  * Provides random access to a trace. Rows are numbered from 1 to {@link count}, and each accessor
@@ -60,7 +62,16 @@ export class TraceReader {
   nameIndex(row: number): number {
     return this.#chunk(row).name[(row - 1) & chunkMask]!
   }
+  /** Returns the line within {@link module} or the service's own file, or 0 if it is unknown. */
   line(row: number): number {
+    const line = this.encodedLine(row)
+    return line - (findModuleRange(this.lanes[0]?.modules, line)?.offset ?? 0)
+  }
+  /** Returns the module that contains a row's line, such as `lib/retry.ts`, if there is one. */
+  module(row: number): string | undefined {
+    return findModuleRange(this.lanes[0]?.modules, this.encodedLine(row))?.file
+  }
+  encodedLine(row: number): number {
     return this.#chunk(row).line[(row - 1) & chunkMask]!
   }
   name(row: number): string {

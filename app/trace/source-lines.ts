@@ -37,13 +37,49 @@ export function assignModuleLines(
     })
 }
 
+/** Returns lane 0 of a trace, which stands for no participant and holds the module ranges. */
+export function createEmptyLane(modules: readonly ModuleLineRange[] = []): {
+  name: string
+  service: string
+  kind: 'service'
+  modules?: readonly ModuleLineRange[]
+} {
+  return { name: '', service: '', kind: 'service', ...(modules.length > 0 && { modules }) }
+}
+
+/** Returns the range of the module that an encoded line belongs to, if any. */
+export function findModuleRange(
+  ranges: readonly ModuleLineRange[] | undefined,
+  line: number,
+): ModuleLineRange | undefined {
+  if (line <= moduleLineBase) return undefined
+  return ranges?.find(({ offset, lineCount }) => line > offset && line <= offset + lineCount)
+}
+
+export function encodeSourceLine(
+  ranges: readonly ModuleLineRange[],
+  file: string | undefined,
+  line: number,
+): number {
+  return line + (ranges.find((range) => range.file === file)?.offset ?? 0)
+}
+
+/** Decodes a line into the fields of a run's position. */
+export function decodePositionLine(
+  ranges: readonly ModuleLineRange[] | undefined,
+  line: number,
+): { line: number; module?: string } {
+  const range = findModuleRange(ranges, line)
+  return range === undefined ? { line } : { line: line - range.offset, module: range.file }
+}
+
 /** Decodes a line that was recorded by `program`, such as `shop` or `shop@v2`. */
 export function decodeSourceLine(
-  ranges: readonly ModuleLineRange[],
+  ranges: readonly ModuleLineRange[] | undefined,
   program: string,
   line: number,
 ): SourceLocation {
-  const range = ranges.find(({ offset, lineCount }) => line > offset && line <= offset + lineCount)
+  const range = findModuleRange(ranges, line)
   if (range === undefined) return { file: `${program}.ts`, line }
   return { file: range.file, line: line - range.offset }
 }

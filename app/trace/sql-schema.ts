@@ -43,7 +43,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
       ['service', 'text', 'The service of the instance'],
       ['peer', 'text', 'The other participant, or null'],
       ['name', 'text', 'The method, topic, SQL statement, or state path'],
-      ['line', 'integer', 'The source line in the service, if known'],
+      ['line', 'integer', 'The source line, if known'],
       ['parent', 'integer', 'The event that caused this one'],
       ['request', 'integer', 'The event that started the request'],
       [
@@ -52,6 +52,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
         'The row count, attempt, CPU time in µs, or call event of a response',
       ],
       ['payload', 'jsonb', 'The data of the event'],
+      ['module', 'text', 'The module that contains the line, or null for the service’s own file'],
     ]),
   },
   {

@@ -44,6 +44,7 @@ export function findExecutionPosition(
   const causes = findCausalChain(trace, position.row)
   const ran = causes
     .filter((cause) => trace.instance(cause) === position.lane)
+    .filter((cause) => trace.module(cause) === (file.includes('/') ? file : undefined))
     .map((cause) => trace.line(cause))
   const hasCrashed = trace.kind(position.row) === EventKind.crash
   return {

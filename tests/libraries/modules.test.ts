@@ -3,7 +3,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
-import { moduleLineBase } from '../../app/trace/source-lines.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
 
@@ -72,7 +71,9 @@ describe('modules', () => {
   })
 
   test('lose their state in a crash', async () => {
-    const faults = [{ kind: 'crash', target: 'app', when: { atMs: 250 }, restartAfterMs: 10 } as const]
+    const faults = [
+      { kind: 'crash', target: 'app', when: { atMs: 250 }, restartAfterMs: 10 } as const,
+    ]
     expect(await collectLogs(stateful, { faults })).toEqual(['1 1 x', '2 2 xx', '1 1 x'])
   })
 
@@ -93,7 +94,7 @@ describe('modules', () => {
         "import { log } from 'orrery'\n\nexport const report = () => log(new Error('x').stack)",
     })
     expect(logs[0]!.text).toBe('Error: x\n    at report (lib/a.ts:3)\n    at app.ts:2')
-    expect(logs[0]!.line).toBe(moduleLineBase + 3)
+    expect(logs[0]).toMatchObject({ module: 'lib/a.ts', line: 3 })
   })
 
   const module = { 'lib/a.ts': 'export const a = 1' }

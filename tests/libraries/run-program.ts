@@ -7,7 +7,7 @@ import { TraceReader } from '../../app/trace/reader.ts'
 export interface LoggedLine {
   readonly text: string
   readonly instance: string
-  /** The encoded source line. */
+  readonly module: string | undefined
   readonly line: number
   readonly request: number
 }
@@ -54,7 +54,8 @@ export async function runProgram(
     if (trace.kind(row) !== EventKind.log) continue
     const instance = trace.lane(trace.instance(row)).name
     const text = String(trace.payload(row))
-    logs.push({ text, instance, line: trace.line(row), request: trace.request(row) })
+    const location = { module: trace.module(row), line: trace.line(row) }
+    logs.push({ text, instance, ...location, request: trace.request(row) })
   }
   return { result, trace, logs, texts: logs.map(({ text }) => text) }
 }

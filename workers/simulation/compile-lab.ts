@@ -39,6 +39,9 @@ function compileCached(
   return module
 }
 
+const selectModules = (files: LabFileMap): LabFileMap =>
+  Object.fromEntries(Object.entries(files).filter(([name]) => isModuleFile(name)))
+
 /** Compiles a service together with the modules and libraries that it imports. */
 function compileProgram(
   realm: SimulationRealm,
@@ -47,7 +50,7 @@ function compileProgram(
 ): CompiledModule | RunProblem {
   const service = compileCached(file, files[file]!, compileService)
   if (isProblem(service) || service.links === undefined) return service
-  const modules = Object.fromEntries(Object.entries(files).filter(([name]) => isModuleFile(name)))
+  const modules = selectModules(files)
   // The line range of a module depends on the other modules, so all of them are part of the key.
   const key = JSON.stringify([files[file], Object.keys(files), modules])
   return compileCached(`program:${file}`, key, () => {
@@ -135,5 +138,6 @@ export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs
     return realm.api.labProblem(error, `${lab.id}/lab.ts`)
   }
   const settings = { scenario, knobs, seed, faults, withoutScenarioFaults, limits }
-  return { definition, services, ...settings, makeFunction }
+  const moduleLines = assignModuleLines(selectModules(files))
+  return { definition, services, moduleLines, ...settings, makeFunction }
 }

@@ -4,7 +4,7 @@ import { HandlerIndex } from '../../app/trace/indexes/handlers.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 
 /**
- * The name of a handler and the last line that it is known to have reached, or 0 if none is known.
+ * The name of a handler and the last encoded line that it is known to have reached, or 0.
  */
 export interface StallLocation {
   readonly handler: string
@@ -51,10 +51,10 @@ function findLastLine(
 ): number {
   const first = Math.max(1, handler)
   for (let row = last; row >= first; row--) {
-    if (handlers.of(row) === handler && trace.line(row) > 0) return trace.line(row)
+    if (handlers.of(row) === handler && trace.line(row) > 0) return trace.encodedLine(row)
   }
   // A timer's task starts at the line that set the timer.
   return handler > 0 && trace.kind(handler) === EventKind.fire
-    ? trace.line(trace.parent(handler))
+    ? trace.encodedLine(trace.parent(handler))
     : 0
 }

@@ -9,6 +9,7 @@ import {
   traceChunkRows,
 } from '../../app/trace/format.ts'
 import { findResolvableRowsEnd, packTraceRows, TraceReader } from '../../app/trace/reader.ts'
+import { decodePositionLine } from '../../app/trace/source-lines.ts'
 import type { ArchivedTrace } from '../sql/archived-run.ts'
 import { locateStalledHandler, type StallLocation } from './locate-stall.ts'
 import type { SimulationThreadMessage } from './messages.ts'
@@ -179,6 +180,8 @@ export class TraceForwarder {
     const lane = this.#lanes[header[progressHeaderFields.lane]!]
     const hasNoInstance = lane === undefined || lane.name === ''
     const stall = this.#detectStall(events, hasNoInstance ? null : lane)
+    const line =
+      header[progressHeaderFields.loop] || stall?.line || header[progressHeaderFields.line]!
     return {
       run: this.#run,
       events,
@@ -188,9 +191,7 @@ export class TraceForwarder {
       handler: hasNoInstance
         ? ''
         : (stall?.handler ?? this.#names[header[progressHeaderFields.name]!] ?? ''),
-      line: hasNoInstance
-        ? 0
-        : header[progressHeaderFields.loop] || stall?.line || header[progressHeaderFields.line]!,
+      ...decodePositionLine(this.#lanes[0]?.modules, hasNoInstance ? 0 : line),
     }
   }
 

@@ -1,6 +1,8 @@
 /** Drives the coordinator in real time and watches for threads that hang. */
+
 import type { ThreadCoordinator } from '../../app/threads/coordinator.ts'
 import type { SharedTrace } from '../../app/threads/trace-memory.ts'
+import { decodeSourceLine } from '../../app/trace/source-lines.ts'
 import type { SimulationRunner } from '../simulation/simulation-runner.ts'
 import type { ThreadManager } from './thread-manager.ts'
 
@@ -112,11 +114,12 @@ class TurnWatchdog {
     const elapsedMs = Math.min(now - this.#lastCheckMs, 2 * checkIntervalMs, cpuMs - this.#cpuMs)
     this.#cpuMs = cpuMs
     this.#lastCheckMs = now
+    const modules = this.#coordinator.recorder.lanes[0]?.modules
     for (const { lane, instance, service } of this.#threadManager.runningInstances()) {
       if (!this.#isStuck(lane, elapsedMs)) continue
-      const { name, line } = this.#readPosition(lane)
+      const { name, line: encodedLine } = this.#readPosition(lane)
       const handler = name === '' ? 'the top level' : `handler "${name}"`
-      const file = `${service}.ts`
+      const { file, line } = decodeSourceLine(modules, service, encodedLine)
       const suffix = line > 0 ? ` (${file}:${line})` : ''
       const message = `${instance} hung in ${handler}${suffix}. ${this.#describeLimit()} Check for an infinite loop.`
       const location = line > 0 ? { file, line } : {}
@@ -125,9 +128,9 @@ class TurnWatchdog {
     }
     for (const { thread, name } of this.#threadManager.databases()) {
       if (!this.#isStuck(thread, elapsedMs)) continue
-      const { lane, line } = this.#readPosition(thread)
+      const { lane, line: encodedLine } = this.#readPosition(thread)
       const service = this.#coordinator.recorder.lanes[lane]?.service ?? name
-      const file = `${service}.ts`
+      const { file, line } = decodeSourceLine(modules, service, encodedLine)
       const message = `The database of ${service} hung in the statement at ${file}:${line}. ${this.#describeLimit()} Check for a query that does not terminate.`
       this.#coordinator.end({ code: 'hang', message, file, line, service })
       return

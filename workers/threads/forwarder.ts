@@ -11,6 +11,7 @@ import {
 import type { TracePart } from '../../app/trace/format.ts'
 import { payloadChunkBytes, type TraceLane, traceChunkRows } from '../../app/trace/format.ts'
 import { findResolvableRowsEnd, packTraceRows } from '../../app/trace/reader.ts'
+import { decodePositionLine } from '../../app/trace/source-lines.ts'
 
 /** Forwards the trace of one run from the main thread of the lab process. */
 export class SharedTraceForwarder {
@@ -111,7 +112,10 @@ export class SharedTraceForwarder {
       virtualMs: timeUs / 1000,
       instance: busy === 0 ? '' : (this.#lanes[busy]?.name ?? ''),
       handler: trace.names[header[progressHeaderFields.name]!] ?? '',
-      line: header[progressHeaderFields.line] || header[awaitLineHeaderIndex]!,
+      ...decodePositionLine(
+        this.#lanes[0]?.modules,
+        header[progressHeaderFields.line] || header[awaitLineHeaderIndex]!,
+      ),
     }
   }
 }

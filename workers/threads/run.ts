@@ -164,6 +164,7 @@ function createThreadManager({
     levers: new ControlFlags(flagMemory),
     files: host.files,
     modules: parts.services,
+    moduleLines: parts.moduleLines,
     seed: parts.seed,
     endMs,
     knobs: session.knobs,

@@ -7,6 +7,7 @@ import type { ControlFlags } from '../../app/threads/control-flags.ts'
 import type { InstanceThreadHost, InstanceThreadSpec } from '../../app/threads/coordinator.ts'
 import type { InstanceThreadProxy } from '../../app/threads/instance-proxy.ts'
 import { maxRunThreads, type SharedTrace } from '../../app/threads/trace-memory.ts'
+import { decodeSourceLine, type ModuleLineRange } from '../../app/trace/source-lines.ts'
 import { getServiceFileStem, getServiceOfInstance } from '../../app/trace/target-names.ts'
 import type {
   DatabaseWorkerCommand,
@@ -41,6 +42,7 @@ export interface ThreadManagerOptions {
   readonly levers: ControlFlags
   readonly files: { readonly realm: string; readonly image: string }
   readonly modules: Readonly<Record<string, CompiledModule>>
+  readonly moduleLines: readonly ModuleLineRange[] | undefined
   readonly seed: number
   readonly endMs: number
   readonly knobs: Readonly<Record<string, number | string>>
@@ -124,9 +126,9 @@ export class ThreadManager implements InstanceThreadHost {
         onWorkerError(message.problem)
         isReady()
       } else {
-        const { line, message: reason } = message
+        const { message: reason } = message
         const service = getServiceOfInstance(message.service)
-        const file = `${service}.ts`
+        const { file, line } = decodeSourceLine(this.#options.moduleLines, service, message.line)
         const text = `The database of ${message.service} terminated while executing the statement at ${file}:${line}: ${reason}.`
         onWorkerError({ code: 'database', message: text, file, line, service })
       }

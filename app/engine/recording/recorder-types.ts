@@ -1,4 +1,5 @@
 import type { TraceLane } from '../../trace/format.ts'
+import type { ModuleLineRange } from '../../trace/source-lines.ts'
 
 /** An incremental hash. */
 export interface IncrementalHash {
@@ -20,6 +21,7 @@ export interface RecorderPorts {
 }
 /** Controls how much of the trace is stored and whether it is hashed. */
 export interface RecorderOptions {
+  readonly moduleLines?: readonly ModuleLineRange[] | undefined
   /** The maximum number of rows to store. Use 0 for runs that are only counted or fingerprinted. */
   rows: number
   payloadBytes: number

@@ -6,6 +6,7 @@ import {
   traceChunkRows,
 } from '../../trace/format.ts'
 import { PayloadWriter } from '../../trace/payload.ts'
+import { createEmptyLane } from '../../trace/source-lines.ts'
 import { hashRows } from './fingerprint.ts'
 import { PayloadStore } from './payload-store.ts'
 import type { RecorderOptions, RecorderPorts } from './recorder-types.ts'
@@ -54,7 +55,7 @@ export class TraceRecorder {
       (bytes) => ports.allocate('payloads', bytes),
     )
     this.nameOf('')
-    this.lane({ name: '', service: '', kind: 'service' })
+    this.lane(createEmptyLane(options.moduleLines))
   }
 
   #newChunk(): TraceChunk {

@@ -1,4 +1,5 @@
 /** Explains why a call made by a service's top-level code did not get a response. */
+import { formatFileAndLine } from '../error-location.ts'
 import type { Deployment } from '../instances/deployment.ts'
 import type { ServiceInstance } from '../instances/instance.ts'
 
@@ -28,7 +29,8 @@ export function explainStartupFailure(
 export function explainQueuedCall(deployment: Deployment, caller: ServiceInstance): string {
   const callee = findUnreadyCallee(deployment, caller)
   if (callee === undefined) return ''
-  const location = callee.line > 0 ? ` (it is waiting at ${callee.program}.ts:${callee.line})` : ''
+  const location =
+    callee.line > 0 ? ` (it is waiting at ${formatFileAndLine(callee.program, callee.line)})` : ''
   const cause = `${callee.name} handles calls only after its top-level code has finished${location}.`
   const visited = new Set<ServiceInstance>()
   let next: ServiceInstance | undefined = callee

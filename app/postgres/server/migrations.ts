@@ -79,7 +79,7 @@ export function migrateServer(
     const { service, sql, line } = migration
     const session = sessions.get(service)
     if (session === undefined) continue
-    onMigration(migration, session.file)
+    onMigration(migration, migration.module ?? session.file)
     // A dump empties the search path, which must not affect the next migration.
     execute(session, 'none', buildSessionSetupSql(service, isShared), line)
     const job = execute(session, 'migrate', sql, line)

@@ -130,6 +130,7 @@ function* events(reader: TraceReader): Generator<readonly Cell[]> {
       orNull(reader.request(row)),
       reader.value(row),
       reader.hasPayload(row) ? new Json(reader.payload(row)) : null,
+      reader.module(row) ?? null,
     ]
   }
 }

@@ -1,6 +1,6 @@
 /** Errors and warnings about one call of an SDK function, located at the line of service code. */
 
-import { withSourceLocation } from '../../engine/error-location.ts'
+import { encodeLine, locateLine, withSourceLocation } from '../../engine/error-location.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { findErrorSourceLocation } from '../locate-error.ts'
@@ -28,8 +28,9 @@ export function createArgumentError(site: SdkCallSite, problem: string): TypeErr
 export function warnAtCallSite(site: SdkCallSite, subject: string, explain: () => string): void {
   const { sim, instance, name } = site
   if (!instance.alive) return
-  const line = site.line || (findErrorSourceLocation(new Error()).line ?? 0)
-  const file = `${instance.program}.ts`
+  const frame = site.line === 0 ? findErrorSourceLocation(new Error()) : {}
+  const encodedLine = site.line || encodeLine(frame.file, frame.line ?? 0)
+  const { file, line } = locateLine(instance.program, encodedLine)
   sim.warnings.add(`${file}:${line}:${name}:${subject}`, () => ({
     message: `${name}(): ${explain()}`,
     file,

@@ -8,7 +8,7 @@ import { Uint32List } from '../uint32-list.ts'
 export interface ExecutingLocation {
   readonly lane: number
   readonly service: string
-  /** For example, `order.ts`, or `order@v2.ts` for another version. */
+  /** For example, `order.ts`, `order@v2.ts` for another version, or the module `lib/retry.ts`. */
   readonly file: string
   readonly line: number
   /** The row that recorded this location. */
@@ -70,12 +70,13 @@ export class ExecutingLineIndex {
     const { service } = trace.lane(lane)
     const crash = this.#crashes[lane]?.lastUpTo(row) ?? 0
     const sourceRow = crash > located ? crash : located
+    // A crash that is bound to a call has a line, but a timed crash does not.
+    const lineRow = trace.line(sourceRow) === 0 ? located : sourceRow
     return {
       lane,
       service,
-      file: `${getServiceFileStem(service, this.versionAt(lane, row))}.ts`,
-      // A crash that is bound to a call has a line, but a timed crash does not.
-      line: trace.line(sourceRow) || trace.line(located),
+      file: trace.module(lineRow) ?? `${getServiceFileStem(service, this.versionAt(lane, row))}.ts`,
+      line: trace.line(lineRow),
       row: sourceRow,
       now: sourceRow === row,
     }
@@ -92,9 +93,10 @@ export class ExecutingLineIndex {
       if (current?.file === file) return current
     }
     const service = file.replace(/(@.*)?\.ts$/, '')
+    const isModule = file.includes('/')
     let latest: ExecutingLocation | null = null
     for (const [lane, { service: owner, kind }] of trace.lanes.entries()) {
-      if (owner !== service || kind !== 'service') continue
+      if ((owner !== service && !isModule) || kind !== 'service') continue
       const executing = this.at(lane, row)
       if (executing?.file === file && executing.row > (latest?.row ?? 0)) latest = executing
     }

@@ -96,7 +96,8 @@ export function EventDetailPanel() {
 /** Returns the source location, such as `order.ts:12`, or '' if the row has none. */
 function formatSourceLocation(trace: TraceReader, row: number): string {
   const line = trace.line(row)
-  return line === 0 ? '' : `${trace.lane(trace.instance(row)).service}.ts:${line}`
+  const file = trace.module(row) ?? `${trace.lane(trace.instance(row)).service}.ts`
+  return line === 0 ? '' : `${file}:${line}`
 }
 
 function Payload({ trace, row }: { trace: TraceReader; row: number }) {
