@@ -1,4 +1,5 @@
 import type { DatabasePort } from '../engine/database-port.ts'
+import { locateLine, resolveModuleLocation, setModuleLines } from '../engine/error-location.ts'
 import { enableDeliveryOrderLog } from '../engine/faults/reordering.ts'
 import { findUntriggeredFaults } from '../engine/faults/unmatched-faults.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
@@ -38,12 +39,13 @@ import {
   LabError,
   resolveScenarioKnobs,
 } from './lab-definition.ts'
+import { runLinkedProgram } from './link-program.ts'
 import { loadServiceModule } from './load-module.ts'
 import { findErrorSourceLocation } from './locate-error.ts'
 import { resetLabLoopBudget } from './loop-budget.ts'
 import type { RunInputs } from './run-inputs.ts'
 import type { FinishedRunOutcome, RunEvaluationOptions } from './run-outcome.ts'
-import { createSdkBindings } from './sdk/create-sdk.ts'
+import { createSdkBindingLookup } from './sdk/create-sdk.ts'
 import {
   hasPerInstanceDatabase,
   resolveServiceCores,
@@ -88,6 +90,7 @@ export class RunSession {
     this.#input = input
     const { definition, seed, limits } = input
     setActiveSimulation(null)
+    setModuleLines(input.moduleLines)
     enterLabContext(definition)
     const scenario = getScenarioSpec(definition, input.scenario)
     this.knobs = resolveScenarioKnobs(definition, scenario, input.knobs)
@@ -121,9 +124,10 @@ export class RunSession {
       databases,
       locate: findErrorSourceLocation,
     }
+    const recording = { ...input.recording, moduleLines: input.moduleLines }
     this.sim =
       input.make?.(plan, ports) ??
-      new Simulation(plan, { recorder: new TraceRecorder(input.recording, input.ports), ...ports })
+      new Simulation(plan, { recorder: new TraceRecorder(recording, input.ports), ...ports })
     this.lanes = this.sim.recorder.lanes
     setActiveSimulation(this.sim)
   }
@@ -155,8 +159,13 @@ export class RunSession {
         places,
         versions: listServiceVersions(Object.keys(services), name),
         boot: (instance: ServiceInstance) => {
-          const { run, words } = loadServiceModule(services[instance.program]!, makeFunction)
-          return run(...createSdkBindings(this.sim, instance, this.knobs, words))
+          const module = services[instance.program]!
+          const getBinding = createSdkBindingLookup(this.sim, instance, this.knobs)
+          if (module.program !== undefined) {
+            return runLinkedProgram(this.sim, instance, module, makeFunction, getBinding)
+          }
+          const { run, words } = loadServiceModule(module, makeFunction)
+          return run(...words.map(getBinding))
         },
       }
     })
@@ -173,8 +182,7 @@ export class RunSession {
   #findStartupProblem(): RunProblem | null {
     for (const { instance, name, service } of this.sim.deployment.replicas.values()) {
       if (instance.ready || !instance.alive) continue
-      const file = `${instance.program}.ts`
-      const { line } = instance
+      const { file, line } = locateLine(instance.program, instance.line)
       // On the threads host, a restarted instance may not have had time to start.
       if (line === 0 && instance.replica.lives > 1) continue
       if (this.sim.databases?.isStandby(instance)) continue
@@ -302,7 +310,7 @@ export class RunSession {
         ...sim.warnings.list(),
         ...sim.messaging.connections.groupWarnings.list(),
         ...(sim.databases?.listWarnings(endUs) ?? []),
-      ],
+      ].map(resolveModuleLocation),
       ...this.#measureTargets(exercise, judged.view),
     }
   }
