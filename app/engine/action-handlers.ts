@@ -21,7 +21,7 @@ import { onLoadArrival } from './load/load-generator.ts'
 import { onMessageLost } from './network/message-log.ts'
 import type { CallFailure } from './rpc/call-types.ts'
 import { onEarlyCallDispatch, onQueuedCallStart, onRequestReceived } from './rpc/handle-request.ts'
-import { onCallTimeout, onResponseReceived } from './rpc/send-response.ts'
+import { onCallAborted, onCallTimeout, onResponseReceived } from './rpc/send-response.ts'
 import { ActionCode } from './scheduler/action-codes.ts'
 import type { ScheduledEvent } from './scheduler/event.ts'
 import type { PlainError } from './simulation-context.ts'
@@ -45,6 +45,7 @@ const handlersByName: Readonly<Record<ActionName, ActionHandler>> = {
   dispatch: onEarlyCallDispatch,
   settle: onResponseReceived,
   timeout: onCallTimeout,
+  abort: onCallAborted,
   wake: onSleepFinished,
   fire: onTimerFired,
   worked: onCpuWorkFinished,

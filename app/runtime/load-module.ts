@@ -15,6 +15,10 @@ export const ambientServiceNames: readonly string[] = [
   ...listSdkNames({ scope: 'global' }),
 ]
 
+/** Returns the ambient names that no import hides, as `import { call as fetch }` does. */
+export const listAmbientNames = ({ imports }: CompiledModule): readonly string[] =>
+  ambientServiceNames.filter((name) => !imports.some(({ as }) => as === name))
+
 /** A service module as a function, and the names of the SDK bindings to pass to it. */
 export interface LoadedServiceModule {
   readonly run: (...words: unknown[]) => unknown
@@ -35,7 +39,7 @@ export function loadServiceModule(
     const { imports, code } = module
     // A Unicode escape in an identifier could hide a use of the name.
     const isMentioned = (name: string) => code.includes(name) || code.includes('\\u')
-    const usedAmbient = ambientServiceNames.filter(isMentioned)
+    const usedAmbient = listAmbientNames(module).filter(isMentioned)
     const words = [...imports.map((binding) => binding.name), ...usedAmbient]
     const run = makeFunction(module, [...imports.map((binding) => binding.as), ...usedAmbient])
     cached = { run, words }

@@ -76,7 +76,59 @@ declare const crypto: {
       name: string | { name: string },
       data: ArrayBuffer | ArrayBufferView,
     ): Promise<ArrayBuffer>
+    /** Imports an HMAC key. Rejects with a `NotSupportedError` for other algorithms. */
+    importKey(
+      format: 'raw' | 'jwk',
+      data: BufferSource | JsonWebKey,
+      algorithm: HmacImportParams,
+      extractable: boolean,
+      usages: readonly KeyUsage[],
+    ): Promise<CryptoKey>
+    /** Generates an HMAC key from the run's seed. */
+    generateKey(
+      algorithm: HmacImportParams,
+      extractable: boolean,
+      usages: readonly KeyUsage[],
+    ): Promise<CryptoKey>
+    exportKey(format: 'raw', key: CryptoKey): Promise<ArrayBuffer>
+    exportKey(format: 'jwk', key: CryptoKey): Promise<JsonWebKey>
+    /** Computes the HMAC of `data`. The algorithm must be `HMAC`. */
+    sign(algorithm: AlgorithmIdentifier, key: CryptoKey, data: BufferSource): Promise<ArrayBuffer>
+    /** Returns whether `signature` is the HMAC of `data`. */
+    verify(
+      algorithm: AlgorithmIdentifier,
+      key: CryptoKey,
+      signature: BufferSource,
+      data: BufferSource,
+    ): Promise<boolean>
   }
+}
+type BufferSource = ArrayBuffer | ArrayBufferView
+type AlgorithmIdentifier = string | { name: string }
+type KeyUsage = 'sign' | 'verify'
+interface HmacImportParams {
+  /** Must be `HMAC`. */
+  name: string
+  /** SHA-1, SHA-256, SHA-384, or SHA-512. */
+  hash: AlgorithmIdentifier
+  /** The length of a generated key in bits. Defaults to the block size of the hash function. */
+  length?: number
+}
+interface JsonWebKey {
+  kty?: string
+  /** The secret, encoded as Base64url. */
+  k?: string
+  alg?: string
+  ext?: boolean
+  key_ops?: string[]
+}
+/** An HMAC key from `crypto.subtle.importKey` or `crypto.subtle.generateKey`. */
+declare class CryptoKey {
+  private constructor()
+  readonly type: 'secret'
+  readonly extractable: boolean
+  readonly algorithm: { name: string; hash: { name: string }; length: number }
+  readonly usages: KeyUsage[]
 }
 
 /** Writes to the run's log. */
@@ -170,6 +222,110 @@ declare class URLSearchParams {
   values(): IterableIterator<string>
   [Symbol.iterator](): IterableIterator<[string, string]>
   toString(): string
+}
+
+/**
+ * Sends an HTTP request over the simulated network. The host is a service, as in
+ * `http://stock/items/7`, or one instance, as in `http://stock-2/items/7`. The port is ignored.
+ *
+ * Resolves for every status, so check `response.ok`. If no response arrives, rejects with a
+ * `TypeError` whose `cause.code` is `ECONNREFUSED`, `ECONNRESET`, or `ENOTFOUND`. There is no
+ * default timeout. To set one, pass `signal: AbortSignal.timeout(ms)`.
+ */
+declare function fetch(input: RequestInfo | URL, init?: RequestInit): Promise<Response>
+
+type RequestInfo = Request | string
+type HeadersInit = Headers | Iterable<readonly string[]> | Readonly<Record<string, string>>
+type BodyInit = string | BufferSource | URLSearchParams | ReadableStream
+/**
+ * The body of a request or a response. You can pass it to another request or response, or read it
+ * as a single chunk. Other streams are not available.
+ */
+interface ReadableStream<Chunk = Uint8Array> extends AsyncIterable<Chunk> {
+  readonly locked: boolean
+  cancel(): Promise<void>
+  getReader(): {
+    read(): Promise<{ done: false; value: Chunk } | { done: true; value: undefined }>
+    cancel(): Promise<void>
+    releaseLock(): void
+  }
+}
+/** A body can be read only once. To read it again, call `clone` first. */
+interface HttpBody {
+  readonly headers: Headers
+  readonly body: ReadableStream | null
+  readonly bodyUsed: boolean
+  text(): Promise<string>
+  json(): Promise<any>
+  bytes(): Promise<Uint8Array<ArrayBuffer>>
+  arrayBuffer(): Promise<ArrayBuffer>
+  /** Parses a URL-encoded form. Multipart forms are not supported. */
+  formData(): Promise<URLSearchParams>
+}
+interface RequestInit {
+  /** Defaults to `GET`. */
+  method?: string
+  headers?: HeadersInit
+  body?: BodyInit | null
+  /** Aborts the request. `fetch` then rejects with the signal's `reason`. */
+  signal?: AbortSignal | null
+  /** Whether `fetch` follows a redirect (the default), returns it, or rejects. */
+  redirect?: 'follow' | 'manual' | 'error'
+  /** As in Node.js, this is required if `body` is the body of another request or response. */
+  duplex?: 'half'
+}
+interface ResponseInit {
+  /** Defaults to 200. */
+  status?: number
+  statusText?: string
+  headers?: HeadersInit
+}
+/** HTTP headers. Names are case-insensitive. */
+declare class Headers {
+  constructor(init?: HeadersInit)
+  append(name: string, value: string): void
+  delete(name: string): void
+  /** Returns all values of a header, separated by commas. */
+  get(name: string): string | null
+  /** Returns each `Set-Cookie` header separately. */
+  getSetCookie(): string[]
+  has(name: string): boolean
+  set(name: string, value: string): void
+  forEach(task: (value: string, name: string, all: Headers) => void, self?: unknown): void
+  entries(): IterableIterator<[string, string]>
+  keys(): IterableIterator<string>
+  values(): IterableIterator<string>
+  [Symbol.iterator](): IterableIterator<[string, string]>
+}
+interface Request extends HttpBody {}
+/** An HTTP request. */
+declare class Request {
+  constructor(input: RequestInfo | URL, init?: RequestInit)
+  readonly method: string
+  readonly url: string
+  readonly redirect: 'follow' | 'manual' | 'error'
+  /** In a server, this signal is not aborted when the client stops waiting. */
+  readonly signal: AbortSignal
+  clone(): Request
+}
+interface Response extends HttpBody {}
+/** An HTTP response. The headers of a response from `fetch` are read-only. */
+declare class Response {
+  constructor(body?: BodyInit | null, init?: ResponseInit)
+  /** Creates a response with a JSON body and the corresponding content type. */
+  static json(value: unknown, init?: ResponseInit): Response
+  /** Creates a redirect to an absolute URL. The status defaults to 302. */
+  static redirect(url: string | URL, status?: number): Response
+  static error(): Response
+  readonly status: number
+  readonly statusText: string
+  /** Whether the status is between 200 and 299. */
+  readonly ok: boolean
+  readonly type: 'default' | 'basic' | 'error'
+  /** The URL that responded, after any redirects. */
+  readonly url: string
+  readonly redirected: boolean
+  clone(): Response
 }
 
 declare class Event {

@@ -26,5 +26,6 @@ test('selects the names that match every property of the filter', () => {
     'setTimeout',
     'setInterval',
     'setImmediate',
+    'fetch',
   ])
 })

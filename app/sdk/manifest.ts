@@ -36,6 +36,7 @@ const moduleExports = {
   state: { scope: 'service', group: 'identity' },
   handle: { scope: 'service', group: 'rpc', tracksLine: true, coroutine: true },
   call: { scope: 'service', group: 'rpc', tracksLine: true, coroutine: true },
+  serve: { scope: 'service', group: 'http', tracksLine: true },
   CallError: { scope: 'service', group: 'errors' },
   publish: { scope: 'service', group: 'messaging', tracksLine: true },
   enqueue: { scope: 'service', group: 'messaging', tracksLine: true },
@@ -81,6 +82,7 @@ const instanceGlobals = {
   clearTimeout: { scope: 'global', group: 'timers' },
   clearInterval: { scope: 'global', group: 'timers' },
   clearImmediate: { scope: 'global', group: 'timers' },
+  fetch: { scope: 'global', group: 'http', tracksLine: true },
   console: { scope: 'global', group: 'console' },
 } as const satisfies Record<string, ServiceEntry>
 
@@ -126,6 +128,7 @@ export const sdkTypeExports: readonly string[] = [
   'HandleOptions',
   'Request',
   'CallOptions',
+  'FetchHandler',
   'PublishOptions',
   'Headers',
   'ExchangeOptions',
@@ -148,6 +151,7 @@ export const sdkTypeExports: readonly string[] = [
   'ChartSpec',
   'ScenarioSpec',
   'LoadBase',
+  'HttpLoadRequest',
   'Chance',
   'Load',
   'Fault',

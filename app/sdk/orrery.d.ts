@@ -138,6 +138,11 @@ export interface CallOptions {
    * target, the target still processes it.
    */
   timeoutMs?: number
+  /**
+   * Stops waiting when the signal is aborted, and rejects with the signal's `reason`. If the signal
+   * is already aborted, nothing is sent. Otherwise, the target may still process the call.
+   */
+  signal?: AbortSignal | null
 }
 /**
  * Calls a method and resolves with the response. `target` is either a service, whose running
@@ -165,6 +170,23 @@ export class CallError extends Error {
   /** For the code `failed`, the name, message, and own properties of the handler's error. */
   readonly cause: { name: string; message: string; [field: string]: unknown } | undefined
 }
+
+// ---- HTTP ----------------------------------------------------------------------------------
+
+/** Responds to an HTTP request. `caller` identifies the sender and the end-to-end request. */
+export type FetchHandler = (
+  request: globalThis.Request,
+  caller: Request,
+) => Response | Promise<Response>
+
+/**
+ * Starts the HTTP server of this instance. `app` is a handler, or an object with a `fetch` method,
+ * such as a Hono app. Other services reach it with `fetch('http://<service>/path')`, on any port.
+ *
+ * If the handler throws, the response has the status 500. A 5xx response counts as a failed call in
+ * charts and checks. `concurrency` limits the requests of all routes together.
+ */
+export function serve(app: FetchHandler | { fetch: FetchHandler }, options?: HandleOptions): void
 
 // ---- Messaging -----------------------------------------------------------------------------
 
@@ -443,6 +465,20 @@ export function work(ms: number): Promise<void>
  * Call `stop()` on the result to cancel the timer.
  */
 export function every(ms: number, task: () => unknown): { stop(): void }
+/** The details of an HTTP request from a load. */
+export interface HttpLoadRequest {
+  /** The values of the route's parameters, such as `{ id: 7 }` for `/orders/:id`. */
+  params?: Readonly<Record<string, string | number>>
+  /** The path to request. Defaults to the route, with `params` filled in. */
+  path?: string
+  /** The parameters of the query string. */
+  query?: Readonly<Record<string, string | number>>
+  headers?: Readonly<Record<string, string>>
+  /** A value to send as JSON, with the content type `application/json`. */
+  json?: unknown
+  /** The body, if it is not JSON. */
+  body?: string | Uint8Array
+}
 /** A random number generator that is derived from the seed. Each instance has its own sequence. */
 export const random: {
   /** Returns an exponentially distributed number, such as the time between independent arrivals. */
@@ -712,12 +748,17 @@ export interface LoadBase {
   place?: string
   /** The service or instance to call. */
   to: string
-  /** The method to call. */
+  /** The method to call. With `http`, the HTTP method and the route, as in `GET /orders/:id`. */
   method: string
   /**
    * Returns the payload of the nth request, where `n` starts at 1. The default payload is `{ n }`.
    */
   payload?: (n: number, chance: Chance) => unknown
+  /**
+   * Sends HTTP requests to the target's `serve` handler. Pass the details of every request, which
+   * can be `{}`, or a function that returns those of the nth request. Redirects are not followed.
+   */
+  http?: HttpLoadRequest | ((n: number, chance: Chance) => HttpLoadRequest)
   /** How long a client waits for a response, in milliseconds. */
   timeoutMs?: number
   /** The earliest time at which a request is sent, in milliseconds. Defaults to 0. */
@@ -1042,8 +1083,12 @@ export interface CallView {
   readonly startedMs: number | undefined
   /** The time at which the call ended, or undefined if it is pending. */
   readonly endMs: number | undefined
-  /** `ok`, the code of the {@link CallError}, or `pending` if the run ended first. */
-  readonly outcome: 'ok' | 'refused' | 'failed' | 'timeout' | 'lost' | 'pending'
+  /**
+   * `ok`, the code of the {@link CallError}, or `pending` if the run ended first. An HTTP call is
+   * `failed` if its status is 5xx, and `ok` for any other status. A call whose signal was aborted
+   * is `timeout` if the reason is a `TimeoutError`, and `aborted` otherwise.
+   */
+  readonly outcome: 'ok' | 'refused' | 'failed' | 'timeout' | 'lost' | 'aborted' | 'pending'
   /** The response, or undefined unless the outcome is `ok`. */
   readonly result: any
   /** The message of the handler's error, or the reason why no response arrived. */

@@ -14,6 +14,8 @@ export interface ThreadServiceHandler {
 export interface PendingCoordinatorRequest {
   readonly resolve: (value: unknown) => void
   readonly reject: (failure: unknown) => void
+  /** Rejects with the reason of an `AbortSignal`, which is not converted to a `CallError`. */
+  readonly abort?: (reason: unknown) => void
 }
 
 /** The engine state of one instance, which reaches other instances through messages. */

@@ -7,8 +7,9 @@ import type { BrokerDeclaration } from '../engine/broker/declarations.ts'
 import type { PublishRequest } from '../engine/broker/publish-types.ts'
 import type { MessageInfo } from '../engine/broker/subscriber.ts'
 import { crashInstance } from '../engine/faults/crash.ts'
-import type { PlatformRequest, ServiceInstance } from '../engine/instances/instance.ts'
+import type { PlatformRequest, RpcCall, ServiceInstance } from '../engine/instances/instance.ts'
 import { drainReplica, type LaunchOptions, launchReplica } from '../engine/instances/platform.ts'
+import { abortCall } from '../engine/rpc/abort-call.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
 import { sendRpcRequest } from '../engine/rpc/send-request.ts'
 import { Deque } from '../engine/scheduler/deque.ts'
@@ -54,6 +55,8 @@ messageHandlers[coordinatorMessageKinds.handle] = (proxy, [, method, concurrency
 messageHandlers[coordinatorMessageKinds.take] = (proxy, [, spec, key]) =>
   proxy.take(spec as ConsumerRegistration, key as number)
 messageHandlers[coordinatorMessageKinds.call] = (proxy, message) => proxy.call(message)
+messageHandlers[coordinatorMessageKinds.abort] = (proxy, [, id, isTimeout]) =>
+  proxy.abort(id, isTimeout as boolean)
 messageHandlers[coordinatorMessageKinds.send] = (proxy, [, id, spec, span, request, row, time]) => {
   proxy.enter(span, request)
   proxy.coordinator.rows.useReservedRow(row as number, time as number)
@@ -126,6 +129,8 @@ export class InstanceThreadProxy {
   post: PostToThread = () => {}
   readonly #outbox = new ThreadMessageBatcher((bytes) => this.post(bytes))
   readonly #invoked = new Map<number, Resolvers & { request: number }>()
+  /** The unsettled calls that have an `AbortSignal`, by ID. */
+  readonly #abortable = new Map<unknown, RpcCall>()
   #invocations = 0
 
   constructor(coordinator: CoordinatorContext, instance: ServiceInstance) {
@@ -248,7 +253,8 @@ export class InstanceThreadProxy {
   }
 
   call(message: readonly unknown[]): void {
-    const [, id, target, method, payload, line, timeoutUs, span, request, row, time] = message
+    const [, id, target, method, payload, line, timeoutUs, span, request, row, time, hasSignal] =
+      message
     const { coordinator, instance } = this
     this.enter(span, request)
     const to = coordinator.deployment.selectCallee(target as string)
@@ -279,7 +285,16 @@ export class InstanceThreadProxy {
     const bytes = coordinator.payload(payload)
     call.resolve = (value) => this.#sendResult(id, value)
     call.reject = (failure) => this.#sendFailure(id, failure)
+    if (hasSignal) {
+      this.#abortable.set(id, call)
+      call.onSettled = () => this.#abortable.delete(id)
+    }
     sendRpcRequest(coordinator, call, target as string, bytes, timeoutUs as number)
+  }
+
+  abort(id: unknown, isTimeout: boolean): void {
+    const call = this.#abortable.get(id)
+    if (call !== undefined) abortCall(this.coordinator, call, isTimeout)
   }
 
   send(id: number, spec: PublishRequest): void {

@@ -7,7 +7,7 @@ import { progressHeaderFields, type SimulationPorts } from '../engine/simulation
 import type { CompiledModule } from '../protocol/compiled-module.ts'
 import type { RunProblem } from '../protocol/run.ts'
 import { defaultLimits } from '../protocol/run-limits.ts'
-import { ambientServiceNames } from '../runtime/load-module.ts'
+import { listAmbientNames } from '../runtime/load-module.ts'
 import { findErrorSourceLocation } from '../runtime/locate-error.ts'
 import { perEventBudgets } from '../runtime/run-session.ts'
 import type { ControlFlags } from './control-flags.ts'
@@ -248,8 +248,9 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
       knobs,
       this.processor.enqueue,
     )
-    const names = [...module.imports.map((entry) => entry.as), ...ambientServiceNames]
-    const sdkNames = [...module.imports.map((entry) => entry.name), ...ambientServiceNames]
+    const ambient = listAmbientNames(module)
+    const names = [...module.imports.map((entry) => entry.as), ...ambient]
+    const sdkNames = [...module.imports.map((entry) => entry.name), ...ambient]
     const ready = () => {
       this.instance.ready = true
       this.outbox.push([coordinatorMessageKinds.ready])

@@ -8,11 +8,13 @@ import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import { clonePayload } from '../engine/network/clone-payload.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
+import { type AbortSignal, isTimeoutSignal } from '../runtime/globals/abort.ts'
 import { createInstanceInfoBindings } from '../runtime/sdk/create-sdk.ts'
 import { createDatabaseBindings } from '../runtime/sdk/database.ts'
 import { CallError, DatabaseError, Nack } from '../runtime/sdk/errors.ts'
 import { createSdkCoroutineVariants } from '../runtime/sdk/generator-adapter.ts'
 import { createInstanceGuards, createRequestContextGuards } from '../runtime/sdk/guards.ts'
+import { createHttpBindings } from '../runtime/sdk/http.ts'
 import {
   createConsoleBindings,
   createLogBindings,
@@ -51,6 +53,7 @@ export function createThreadSdk(
   const timeSdk = createSleepAndWorkBindings(context, instance, work)
   return {
     ...callSdk,
+    ...createHttpBindings(context, instance, callSdk),
     ...createMessagingBindings(context, instance, createBrokerPort(context)),
     ...timeSdk,
     ...createSdkCoroutineVariants({ ...callSdk, ...timeSdk }),
@@ -91,10 +94,27 @@ function sendRequest(
       reject(
         withSourceLocation(new CallError(failure as CallFailure), context.instance.program, line),
       )
-    context.waiting.set(id, { resolve, reject: rejectWithLocation })
+    context.waiting.set(id, { resolve, reject: rejectWithLocation, abort: reject })
   })
   submit(id)
   return promise
+}
+
+/**
+ * Asks the coordinator to abort a call when its signal is aborted. The response can already be on
+ * its way to this thread, so any outcome after that is replaced with the signal's reason.
+ */
+function followSignal(context: InstanceContext, id: number, signal: AbortSignal): void {
+  const { resolve, reject, abort } = context.waiting.get(id)!
+  const onAbort = () =>
+    context.outbox.push([coordinatorMessageKinds.abort, id, isTimeoutSignal(signal)])
+  const settleWith = (settle: (value: unknown) => void) => (value: unknown) => {
+    signal.removeEventListener('abort', onAbort)
+    if (signal.aborted) abort!(signal.reason)
+    else settle(value)
+  }
+  signal.addEventListener('abort', onAbort)
+  context.waiting.set(id, { resolve: settleWith(resolve), reject: settleWith(reject) })
 }
 
 function createCallSdk(context: InstanceContext, instance: ServiceInstance): GroupBindings<'rpc'> {
@@ -108,18 +128,22 @@ function createCallSdk(context: InstanceContext, instance: ServiceInstance): Gro
     if (!instance.alive) return pendingForever()
     const site = { sim: context, instance, name: 'call', line }
     const { method, options } = checkCallArguments(site, target, name, settings)
+    const signal = options?.signal
+    if (signal?.aborted) return Promise.reject(signal.reason)
     const side = context.crashPoints.countCall(instance, 'call', method, line)
     if (side === 1) return pendingForever()
     const { deployment, span, request, outbox } = context
     if (deployment.replica(target) === undefined) deployment.service(target)
     const sent = copyArgument(site, 'payload', payload)
     const timeoutUs = options?.timeoutMs === undefined ? -1 : msToUs(options.timeoutMs)
-    const promise = sendRequest(context, line, (id) =>
+    const promise = sendRequest(context, line, (id) => {
       outbox.push([
         ...[coordinatorMessageKinds.call, id, target, method, sent, line, timeoutUs, span, request],
         ...reserveRow(context),
-      ]),
-    )
+        Boolean(signal),
+      ])
+      if (signal) followSignal(context, id, signal)
+    })
     if (side === 2) context.crashPoints.crashAfterCall(instance)
     return promise
   }

@@ -16,7 +16,7 @@ export const coordinatorMessageKinds = {
   take: 4,
   /**
    * Makes a call. Fields: ID, target, method, payload, line, timeout in µs (-1 for none), span,
-   * request, row, time.
+   * request, row, time, whether it can be aborted.
    */
   call: 5,
   /** Sends to the broker. Fields: ID, message, span, request, row, time. */
@@ -41,6 +41,8 @@ export const coordinatorMessageKinds = {
   stop: 15,
   /** Reports a warning about service code. Fields: key, warning. */
   warning: 16,
+  /** Aborts a call. Fields: ID, whether the reason is a timeout. */
+  abort: 17,
 } as const
 
 /** Messages from the coordinator to an instance. */

@@ -41,6 +41,7 @@ export const validValuesByArgumentKind = {
   params: ['null', '[]', '[1n]'],
   context: ['null', ...strings],
   headers: ['{}', 'Object.create(null)', '{ toString: 1 }'],
+  signal: ['null'],
   options: ['null', '{}', 'Object.create(null)'],
 } satisfies Record<string, readonly string[]>
 
@@ -157,7 +158,11 @@ export const sdkArgumentCases: readonly SdkArgumentCase[] = [
     ['target', 'existing', "call(value, 'echo')"],
     ['method', 'string', "call('other', value)"],
     ['payload', 'data', "call('other', 'echo', value)"],
-    ...options("call('other', 'echo', 1, $)", { timeoutMs: 'duration' }),
+    ...options("call('other', 'echo', 1, $)", { timeoutMs: 'duration', signal: 'signal' }),
+  ]),
+  ...createRows('serve', [
+    ['app', 'function', 'serve(value)'],
+    ...options('serve(() => new Response(), $)', { concurrency: 'limit' }),
   ]),
   ...createRows('publish', [
     ['topic', 'string', 'publish(value)'],

@@ -175,7 +175,7 @@ handle('go', async () => {
 })`
   const plain = await runService(program('', '', '', ''))
   const { result } = await runService(
-    program("from: 'earliest'", 'timeout: 5', 'signal: new AbortController().signal', 'ttl: 5'),
+    program("from: 'earliest'", 'timeout: 5', 'signal: new AbortController()', 'ttl: 5'),
   )
   expect(plain.result.remarks).toEqual([])
   expect(result.error).toBeNull()
@@ -183,7 +183,7 @@ handle('go', async () => {
   expect(result.remarks.map(({ file, line, message }) => `${file}:${line} ${message}`)).toEqual([
     "subject.ts:2 subscribe(): options.from must be 'start' or 'end', but received 'earliest'. It is treated as 'end'. Did you mean 'start'?",
     "subject.ts:4 call(): the option 'timeout' is unknown and has no effect. Did you mean 'timeoutMs'?",
-    "subject.ts:5 call(): the option 'signal' is unknown and has no effect. An AbortSignal does not cancel this operation. Use 'timeoutMs' instead.",
+    'subject.ts:5 call(): options.signal must be an AbortSignal, but received an object. It is ignored.',
     "subject.ts:6 publish(): the option 'ttl' is unknown and has no effect. The options are 'key', 'headers', 'mandatory', 'persistent', 'id' and 'timeoutMs'.",
   ])
 })

@@ -43,11 +43,19 @@ test('provides the declared members of global objects', () => {
 })
 
 test('provides the declared members of global classes', () => {
-  const samples: Record<string, readonly unknown[]> = { URL: ['https://a.b'], TextDecoder: [] }
+  const samples: Record<string, readonly unknown[]> = {
+    URL: ['https://a.b'],
+    Request: ['https://a.b'],
+    Headers: [],
+    TextDecoder: [],
+  }
   for (const [name, text] of declarations) {
     const Class = realm[name] as { new (...provided: unknown[]): object; abort(): object }
     if (!new RegExp(`^declare class ${name}\\b`, 'm').test(declared)) continue
-    const sample = name === 'AbortSignal' ? Class.abort() : new Class(...(samples[name] ?? ['']))
+    const create = () =>
+      name === 'AbortSignal' ? Class.abort() : new Class(...(samples[name] ?? ['']))
+    // A key can only be created asynchronously, and all of its members are on the prototype.
+    const sample = name === 'CryptoKey' ? {} : create()
     const own = new Set([
       ...Object.getOwnPropertyNames(sample),
       ...Object.getOwnPropertyNames(Class.prototype),

@@ -35,7 +35,8 @@ test('provides every required built-in on this Node.js version', () => {
 test('provides each Node.js global or rejects it at compile time with an alternative', () => {
   const timers = /^(set|clear)(Timeout|Interval|Immediate)$/
   const names = Object.getOwnPropertyNames(globalThis).filter(
-    (name) => !(name in realm) && !timers.test(name) && !/^(__vitest|__vite|console$)/.test(name),
+    (name) =>
+      !(name in realm) && !timers.test(name) && !/^(__vitest|__vite|console$|fetch$)/.test(name),
   )
   // The Vitest worker adds its own globals.
   expect(names.filter((name) => !unavailableGlobalAdvice.has(name))).toEqual([])

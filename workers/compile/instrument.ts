@@ -39,7 +39,7 @@ interface FunctionState {
 
 const staticImportAdvice = "Use `import { … } from 'orrery'` at the top of the file"
 const lineTrackedFunctions: ReadonlySet<string> = new Set(lineTrackedFunctionNames)
-const globals: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate'])
+const globals: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate', 'fetch'])
 const consoleMethodNames: ReadonlySet<string> = new Set(consoleMethods)
 const platformMethodNames: ReadonlySet<string> = new Set(platformMethods)
 const methods: ReadonlySet<string> = new Set(lineTrackedDbMethods)

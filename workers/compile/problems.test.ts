@@ -125,8 +125,8 @@ test.each([
 })
 
 test('reports the first of several errors', () => {
-  expect(formatCompileError('const ok = 1\nfetch(ok)\nprocess.exit()')).toMatch(
-    /^2:1 import `fetch`/,
+  expect(formatCompileError('const ok = 1\nalert(ok)\nprocess.exit()')).toMatch(
+    /^2:1 import `alert`/,
   )
 })
 
@@ -160,8 +160,8 @@ test('rejects a call to an unsupported member and lists the supported members', 
   expect(formatCompileError("const a = crypto\n  .createHash('md5')")).toMatchInlineSnapshot(
     `"1:11 import \`crypto.createHash\` is not available. \`crypto\` supports only randomUUID, getRandomValues, subtle"`,
   )
-  expect(formatCompileError('await crypto.subtle.sign(1)')).toMatchInlineSnapshot(
-    `"1:7 import \`crypto.subtle.sign\` is not available. \`crypto.subtle\` supports only digest"`,
+  expect(formatCompileError('await crypto.subtle.encrypt(1)')).toMatchInlineSnapshot(
+    `"1:7 import \`crypto.subtle.encrypt\` is not available. \`crypto.subtle\` supports only digest, importKey, generateKey, exportKey, sign, verify"`,
   )
   expect(formatCompileError('console.profile()')).toMatchInlineSnapshot(
     `"1:1 import \`console.profile\` is not available. \`console\` supports only log, info, warn, error, debug, trace, dir, dirxml, table, assert, count, countReset, time, timeLog, timeEnd, group, groupCollapsed, groupEnd, clear"`,

@@ -13,7 +13,7 @@ const createAdviceTable = (rows: Rows): ReadonlyMap<string, string> =>
   )
 
 const noFiles = "Store data in the database with `db` from 'orrery'"
-const noNet = "Call another service with `call` from 'orrery'"
+const noNet = "Use the global `fetch`, or `call` and `serve` from 'orrery'"
 const noBroker = "Use `publish` and `subscribe` from 'orrery'"
 const noThreads = 'Move the work to a separate service and use `call`'
 const noPage = 'Services do not run in a browser. Use `log` or `metric` for output'
@@ -30,7 +30,8 @@ const noTimes = 'Only services can use it. In a lab file, schedule events with l
 
 /** Globals that would expose real time, randomness, scheduling, or the machine. */
 export const unavailableGlobalAdvice = createAdviceTable([
-  ['fetch XMLHttpRequest Headers Request Response FormData', noNet],
+  ['XMLHttpRequest', 'Use `fetch`'],
+  ['FormData', 'Send JSON or `URLSearchParams` as the body'],
   ['WebSocket EventSource BroadcastChannel MessageEvent CloseEvent ErrorEvent', noBroker],
   ['MessageChannel MessagePort Worker SharedWorker SharedArrayBuffer Atomics', noThreads],
   ['WebAssembly', 'Implement the code in TypeScript'],
@@ -56,7 +57,7 @@ export const unavailableGlobalAdvice = createAdviceTable([
   ['TransformStreamDefaultController TextEncoderStream TextDecoderStream', noStreams],
   ['ByteLengthQueuingStrategy CountQueuingStrategy', noStreams],
   ['CompressionStream DecompressionStream', noStreams],
-  ['Crypto CryptoKey SubtleCrypto', 'Use the global `crypto` object'],
+  ['Crypto SubtleCrypto', 'Use the global `crypto` object'],
   ['URLPattern', 'Match `url.pathname` with a regular expression'],
   ['QuotaExceededError', 'Use `DOMException`'],
   ['Performance PerformanceEntry PerformanceMark PerformanceMeasure', 'Use `performance.now()`'],
@@ -88,7 +89,7 @@ export const unavailableMemberAdvice = createAdviceTable([
 /** The supported members of partially supported globals. */
 export const partiallySupportedGlobals = new Map<string, readonly string[]>([
   ['crypto', ['randomUUID', 'getRandomValues', 'subtle']],
-  ['crypto.subtle', ['digest']],
+  ['crypto.subtle', ['digest', 'importKey', 'generateKey', 'exportKey', 'sign', 'verify']],
   ['performance', ['now', 'timeOrigin']],
   ['console', consoleMethods],
 ])
@@ -97,6 +98,10 @@ export const partiallySupportedGlobals = new Map<string, readonly string[]>([
 export const serviceOnlyGlobalAdvice = createAdviceTable([
   ['setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate', noTimes],
   ['queueMicrotask AbortSignal AbortController', noTimes],
+  [
+    'fetch',
+    'Only services can use it. In a lab file, send requests with the `http` option of a load',
+  ],
   ['console', 'Lab files cannot write to the log. Use `log` in a service'],
   ['performance', "Lab files have no clock. Use the timestamps of the run's events"],
   ['crypto', 'In a lab file, derive IDs from the request number `n`'],

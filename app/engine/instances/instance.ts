@@ -190,6 +190,8 @@ export class RpcCall implements DeadlineHolder {
   reject: Continuation | null = null
   /** Creates the error that the caller catches. */
   createError: (call: RpcCall, failure: CallFailure) => unknown = returnFailure
+  /** Removes the listener from the caller's `AbortSignal`, if the call has one. */
+  onSettled: (() => void) | null = null
   /** The outcome that is in transit to the caller. */
   failure: CallFailure | null = null
   result: unknown = undefined

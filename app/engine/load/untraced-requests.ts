@@ -7,7 +7,7 @@ import type { RpcCall } from '../instances/instance.ts'
 import type { FailureCode } from '../rpc/call-types.ts'
 
 /** An outcome is stored as its index in this list. */
-const outcomes = ['pending', 'ok', 'refused', 'failed', 'timeout', 'lost'] as const
+const outcomes = ['pending', 'ok', 'refused', 'failed', 'timeout', 'lost', 'aborted'] as const
 type Outcome = (typeof outcomes)[number]
 
 /**

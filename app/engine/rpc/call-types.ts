@@ -1,7 +1,10 @@
 /** RPC types that do not depend on instances or load generators. */
 
-/** Indicates whether a failed call may have had an effect. See `CallError` in the SDK. */
-export type FailureCode = 'refused' | 'failed' | 'timeout' | 'lost'
+/**
+ * Indicates whether a failed call may have had an effect. See `CallError` in the SDK. Service code
+ * never sees `aborted`, because an aborted call rejects with the reason of its signal.
+ */
+export type FailureCode = 'refused' | 'failed' | 'timeout' | 'lost' | 'aborted'
 /** The reason that a call failed, before the SDK converts it to a `CallError`. */
 export interface CallFailure {
   readonly code: FailureCode

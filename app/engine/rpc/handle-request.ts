@@ -1,5 +1,6 @@
 /** Receives RPC requests at an instance, queues them if necessary, and runs their handlers. */
 import { EventKind } from '../../trace/format.ts'
+import { httpHandlerMethod, isHttpRequest } from '../../trace/http.ts'
 import { withSourceLocation } from '../error-location.ts'
 import type { MethodHandler, RpcCall, ServiceInstance } from '../instances/instance.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
@@ -54,13 +55,27 @@ export function onEarlyCallDispatch(sim: RpcContext, event: ScheduledEvent): boo
   return dispatch(sim, event.subject as RpcCall, event.owner as ServiceInstance)
 }
 
+function findHandler({ handlers }: ServiceInstance, call: RpcCall): MethodHandler | undefined {
+  const handler = handlers.get(call.method)
+  return handler ?? (isHttpRequest(call.payload) ? handlers.get(httpHandlerMethod) : undefined)
+}
+
+function explainMissingHandler({ handlers, service }: ServiceInstance, call: RpcCall): string {
+  if (isHttpRequest(call.payload)) {
+    return `${service.name} has no HTTP server for ${call.method}. Start one with serve().`
+  }
+  const known = [...handlers.keys()].join(', ') || 'none'
+  const problem = `${service.name} has no handler '${call.method}' (it has: ${known})`
+  if (!handlers.has(httpHandlerMethod)) return problem
+  return `${problem}. To send an HTTP request, use fetch() in a service or the http option of a load.`
+}
+
 /** Finds and runs the handler for a call at a ready instance. */
 function dispatch(sim: RpcContext, call: RpcCall, instance: ServiceInstance): boolean {
   const last = instance.lastHandler
-  const handler = last?.method === call.method ? last : instance.handlers.get(call.method)
+  const handler = last?.method === call.method ? last : findHandler(instance, call)
   if (handler === undefined) {
-    const known = [...instance.handlers.keys()].join(', ') || 'none'
-    const message = `${instance.service.name} has no handler '${call.method}' (it has: ${known})`
+    const message = explainMissingHandler(instance, call)
     const { from, line } = call
     failCall(
       sim,

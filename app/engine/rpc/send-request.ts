@@ -68,6 +68,9 @@ export function scheduleCallTimeout(sim: RpcContext, call: RpcCall, timeoutUs: n
 export function markCallSettled(sim: RpcContext, call: RpcCall): void {
   call.settled = true
   if (sim.agenda.cancelDeadline(call)) call.pending--
+  if (call.onSettled === null) return
+  call.onSettled()
+  call.onSettled = null
 }
 
 /** Creates a duplicate of a request. Its response is discarded. */

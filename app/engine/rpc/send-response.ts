@@ -1,5 +1,13 @@
 /** Sends a handler's result or exception back to the caller. */
 import { EventKind } from '../../trace/format.ts'
+import {
+  formatHttpStatus,
+  type HttpResponseMessage,
+  httpHandlerMethod,
+  httpProtocol,
+  isHttpRequest,
+  isHttpResponse,
+} from '../../trace/http.ts'
 import { withSourceLocation } from '../error-location.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import { stopIfDrained } from '../instances/shutdown.ts'
@@ -7,8 +15,10 @@ import { clonePayload } from '../network/clone-payload.ts'
 import { connectionBrokenReason } from '../network/message-log.ts'
 import { ActionCode } from '../scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/event.ts'
+import type { PlainError } from '../simulation-context.ts'
 import { detachCallFromInstance } from './call-pool.ts'
 import type { CallFailure, HandlerCallbacks } from './call-types.ts'
+import { recordHttpResponse } from './http-metrics.ts'
 import { abandonPendingRequest } from './pending-requests.ts'
 import { failCallAsLost, markCallSettled, type RpcContext } from './send-request.ts'
 import { wakeContinuation } from './wake.ts'
@@ -34,6 +44,14 @@ export function finishCall(sim: RpcContext, call: RpcCall, value: unknown): void
     )
     return
   }
+  if (call.handler!.method === httpHandlerMethod && isHttpResponse(result)) {
+    if (result.status >= 500) {
+      const error = { name: 'HttpError', message: formatHttpStatus(result.status) }
+      sendServerError(sim, call, instance, error, result)
+      return
+    }
+    recordHttpResponse(sim, call, instance, result.status)
+  }
   const { fromLane, name, request, sentRow } = call
   const { lane } = instance
   const row = sim.record(EventKind.reply, lane, fromLane, name, 0, sim.span, request, sentRow)
@@ -47,6 +65,35 @@ export function failCall(sim: RpcContext, call: RpcCall, error: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.answered) return
   const cause = sim.thrown(error, instance, call.method)
+  if (call.handler?.method === httpHandlerMethod && isHttpRequest(call.payload)) {
+    sendServerError(sim, call, instance, cause, {
+      protocol: httpProtocol,
+      status: 500,
+      headers: {},
+    })
+  } else sendFailure(sim, call, instance, cause)
+}
+
+/** Sends a 5xx response as a failure, so that every view and check counts it as an error. */
+function sendServerError(
+  sim: RpcContext,
+  call: RpcCall,
+  instance: ServiceInstance,
+  error: PlainError,
+  response: HttpResponseMessage,
+): void {
+  recordHttpResponse(sim, call, instance, response.status)
+  call.handler!.latency.step.record(sim.now - call.receivedAt)
+  const cause = { ...error, response }
+  sendFailure(sim, call, instance, cause)
+}
+
+function sendFailure(
+  sim: RpcContext,
+  call: RpcCall,
+  instance: ServiceInstance,
+  cause: PlainError,
+): void {
   const { fromLane, name, request, sentRow } = call
   const { lane } = instance
   const row = sim.record(EventKind.fail, lane, fromLane, name, 0, sim.span, request, sentRow)
@@ -135,6 +182,14 @@ export function onCallTimeout(sim: RpcContext, event: ScheduledEvent): boolean {
   const calleeName = call.to?.name ?? 'anyone'
   const message = `no answer to ${call.method} from ${calleeName} within ${waitedMs} ms`
   return settle(sim, call, { code: 'timeout', message }, undefined, event.span)
+}
+
+/** Notifies the caller of a call that `abortCall` has already marked as settled. */
+export function onCallAborted(sim: RpcContext, event: ScheduledEvent): boolean {
+  const call = event.subject as RpcCall
+  call.pending--
+  abandonPendingRequest(sim, call, 'given up before it got through')
+  return settle(sim, call, event.value as CallFailure, undefined, event.span)
 }
 
 /** Passes the outcome to the caller. Returns true if the caller is service code. */

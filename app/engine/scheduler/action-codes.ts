@@ -55,4 +55,6 @@ export const ActionCode = {
   obeyed: 42,
   /** A `stop` fault takes effect. */
   stop: 43,
+  /** A caller learns that its call was aborted. */
+  abort: 44,
 } as const

@@ -99,3 +99,13 @@ export class AbortController {
     abort(this.signal, reason)
   }
 }
+
+/** As in Node.js, any event target with an `aborted` property is accepted as a signal. */
+export function isAbortSignal(value: unknown): value is AbortSignal {
+  const signal = value as Partial<AbortSignal> | null | undefined
+  return typeof signal?.aborted === 'boolean' && typeof signal.addEventListener === 'function'
+}
+
+/** Whether a signal was aborted by `AbortSignal.timeout` or with a similar reason. */
+export const isTimeoutSignal = (signal: AbortSignal): boolean =>
+  (signal.reason as Error | null | undefined)?.name === 'TimeoutError'

@@ -9,9 +9,13 @@ import {
   type VirtualTimeoutScheduler,
 } from './abort.ts'
 import { CustomEvent, DOMException, Event, EventTarget } from './events.ts'
+import { Headers } from './headers.ts'
 import type { HostFunctions } from './host-functions.ts'
 import { assertCallbackArgument } from './node-errors.ts'
+import { Request } from './request.ts'
+import { Response } from './response.ts'
 import { structuredClone } from './structured-clone.ts'
+import { CryptoKey, createSubtleCrypto } from './subtle-crypto.ts'
 import { createEncodingGlobals, toUint8Array } from './text-encoding.ts'
 import { createUrlClass } from './url.ts'
 import { URLSearchParams } from './url-search-params.ts'
@@ -33,6 +37,7 @@ export function installWebGlobals(
   const globals = {
     ...{ URL: createUrlClass(platform), URLSearchParams, ...createEncodingGlobals(platform) },
     ...{ Event, CustomEvent, EventTarget, AbortController, AbortSignal, DOMException },
+    ...{ Headers, Request, Response, CryptoKey },
     structuredClone,
     queueMicrotask: (task: () => unknown) => {
       assertCallbackArgument(task)
@@ -47,9 +52,6 @@ export function installWebGlobals(
   }
 }
 
-/** The size of the largest digest, in bytes. */
-const maxDigestBytes = 64
-
 function createCrypto(platform: HostFunctions, chance: () => SeededRandom): object {
   const fill = (bytes: Uint8Array) => {
     const random = chance()
@@ -61,16 +63,7 @@ function createCrypto(platform: HostFunctions, chance: () => SeededRandom): obje
       fill(toUint8Array(into))
       return into
     },
-    subtle: Object.freeze({
-      async digest(how: string | { name: string }, data: ArrayBuffer | ArrayBufferView) {
-        const name = typeof how === 'string' ? how : how.name
-        const digest = new Uint8Array(maxDigestBytes)
-        const size = platform.digest(name, toUint8Array(data), digest)
-        if (size > 0) return digest.buffer.slice(0, size)
-        const message = `Unrecognized algorithm name ${name}: there are SHA-1, -256, -384 and -512`
-        throw new DOMException(message, 'NotSupportedError')
-      },
-    }),
+    subtle: createSubtleCrypto(platform, fill),
   })
 }
 

@@ -15,6 +15,7 @@ import { createDatabaseBindings } from './database.ts'
 import { createDeferredPromise, latestResolvers } from './deferred.ts'
 import { CallError, DatabaseError, Nack } from './errors.ts'
 import { createInstanceGuards, createRequestContextGuards } from './guards.ts'
+import { createHttpBindings } from './http.ts'
 import { createConsoleBindings, createLogBindings, createMetricApi } from './log-and-metrics.ts'
 import { type BrokerClient, createMessagingBindings, registerLocalConsumer } from './messaging.ts'
 import { createLocalPlatformClient, createPlatformBindings } from './platform.ts'
@@ -39,6 +40,7 @@ const errors = { CallError, DatabaseError, Nack }
 const factories: { readonly [Group in SdkGroup]: BindingFactory<GroupBindings<Group>> } = {
   errors: () => errors,
   rpc: createRpcBindings,
+  http: (sim, instance) => createHttpBindings(sim, instance, createRpcBindings(sim, instance)),
   messaging: (sim, instance) =>
     createMessagingBindings(sim, instance, createLocalBrokerClient(sim, instance)),
   platform: (sim, instance) =>

@@ -14,6 +14,7 @@ import type {
   SqlQuery,
 } from '../../sdk/orrery.d.ts'
 import { faultBuilders } from './fault-builders.ts'
+import { createHttpLoadPayload } from './http-load.ts'
 
 const same = <T>(value: T): T => value
 
@@ -32,7 +33,10 @@ function createLoadBuilder(shape: Load['shape'], requiredOptions: readonly strin
         `The ${shape} load for '${spec.method}' is invalid: rate must be greater than 0.`,
       )
     }
-    return { shape, ...spec }
+    if (spec.http === undefined) return { shape, ...spec }
+    const createError = (problem: string) =>
+      new TypeError(`The ${shape} load for '${spec.method}' is invalid: ${problem}`)
+    return { shape, ...spec, payload: createHttpLoadPayload(spec, createError) }
   }
 }
 

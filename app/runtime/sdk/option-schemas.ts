@@ -2,6 +2,7 @@
 import { exchangeTypes } from '../../engine/broker/exchanges.ts'
 import { clonePayload } from '../../engine/network/clone-payload.ts'
 import { safeToString } from '../../trace/text/safe-to-string.ts'
+import { isAbortSignal } from '../globals/abort.ts'
 import {
   type ArgumentRule,
   choiceRule,
@@ -53,12 +54,22 @@ function recoverBindingHeaders(value: unknown): unknown {
   )
 }
 
-export const callOptionRules = defineOptions(
-  { timeoutMs: commonArgumentRules.duration },
-  { signal: signalAdvice },
-)
+export const callOptionRules = defineOptions({
+  timeoutMs: commonArgumentRules.duration,
+  signal: {
+    expected: 'an AbortSignal',
+    accepts: (value) => value === null || isAbortSignal(value),
+    recover: () => undefined,
+    advise: () => 'It is ignored.',
+  },
+})
 
 export const handleOptionRules = defineOptions({ concurrency: commonArgumentRules.limit })
+
+export const serveOptionRules = defineOptions(
+  { concurrency: commonArgumentRules.limit },
+  { port: 'A service receives HTTP requests on every port.' },
+)
 
 export const publishOptionRules = defineOptions(
   {

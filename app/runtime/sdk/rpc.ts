@@ -9,12 +9,14 @@ import type {
 } from '../../engine/instances/instance.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import { clonePayload } from '../../engine/network/clone-payload.ts'
+import { abortCall } from '../../engine/rpc/abort-call.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import { sendRpcRequest } from '../../engine/rpc/send-request.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import type { CoroutineBindings, GroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
+import { type AbortSignal, isTimeoutSignal } from '../globals/abort.ts'
 import { createDeferredPromise, latestResolvers } from './deferred.ts'
 import { CallError } from './errors.ts'
 import { withoutSourceLine } from './source-line.ts'
@@ -34,6 +36,16 @@ const unlimited = 1_000_000_000
 const createCallError = ({ from, line }: RpcCall, failure: CallFailure) =>
   withSourceLocation(new CallError(failure), from!.program, line)
 
+/** Aborts a call when its signal is aborted. The listener is removed when the call is settled. */
+function followSignal(sim: Simulation, call: RpcCall, signal: AbortSignal): void {
+  const onAbort = () => {
+    call.createError = () => signal.reason
+    abortCall(sim, call, isTimeoutSignal(signal))
+  }
+  signal.addEventListener('abort', onAbort)
+  call.onSettled = () => signal.removeEventListener('abort', onAbort)
+}
+
 /** Sends a call. The result is delivered to `resolve` or `reject`. */
 function sendCall(
   sim: Simulation,
@@ -47,6 +59,7 @@ function sendCall(
   reject: Continuation,
 ): void {
   if (!instance.alive) return
+  let signal: CallSettings['signal']
   if (!hasValidCallArguments(target, method, options)) {
     ;({ method, options } = checkCallArguments(
       { sim, instance, name: 'call', line },
@@ -54,6 +67,13 @@ function sendCall(
       method,
       options,
     ))
+    signal = options?.signal
+    if (signal?.aborted) {
+      // A coroutine is about to await the call, so an exception is equivalent to a rejection.
+      if (typeof reject !== 'function') throw signal.reason
+      reject(signal.reason)
+      return
+    }
   }
   const side = sim.crashPoints.countCall(instance, 'call', method, line)
   if (side === 1) return
@@ -86,6 +106,7 @@ function sendCall(
   call.reject = reject
   call.createError = createCallError
   call.line = line
+  if (signal) followSignal(sim, call, signal)
   sendRpcRequest(
     sim,
     call,
@@ -96,7 +117,7 @@ function sendCall(
   if (side === 2) sim.crashPoints.crashAfterCall(instance)
 }
 
-type CallFunction = (
+export type CallFunction = (
   line: number,
   target: string,
   method: string,

@@ -1,5 +1,6 @@
 /** Validation of the arguments of `call` and `handle`, which both hosts share. */
 
+import type { AbortSignal } from '../globals/abort.ts'
 import type { SdkCallSite } from './call-site.ts'
 import { callOptionRules, handleOptionRules } from './option-schemas.ts'
 import {
@@ -12,6 +13,7 @@ import {
 /** The options of `call`. */
 export interface CallSettings {
   timeoutMs?: number
+  signal?: AbortSignal | null
 }
 /** The options of `handle`. */
 export interface HandleSettings {

@@ -1,0 +1,44 @@
+/**
+ * Names HTTP calls after their method and route, such as `GET /orders/:id`. The number of names
+ * must be bounded, because each one takes an entry in the trace's name table and has its own
+ * metrics.
+ */
+
+/** The number of distinct names for one service, after which new routes are shortened. */
+const maxRoutes = 50
+const maxSegments = 8
+const maxSegmentLength = 32
+const commonMethods = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)$/
+
+/** Any segment with a digit is an ID, except for versions such as `v2` and a few common words. */
+function isIdentifier(segment: string): boolean {
+  if (segment.length > maxSegmentLength || /[%@]/.test(segment)) return true
+  return /\d/.test(segment) && !/^(v\d{1,2}(\.\d)?|oauth2|2fa|s3)$/.test(segment)
+}
+
+/** Replaces the segments of a path that look like IDs with `:id`. */
+function deriveRoute(pathname: string): string {
+  const segments = pathname.slice(1).split('/')
+  const kept = segments.slice(0, maxSegments).map((part) => (isIdentifier(part) ? ':id' : part))
+  return `/${kept.join('/')}${segments.length > maxSegments ? '/*' : ''}`
+}
+
+/** Assigns the names of the HTTP calls to one service. */
+export class RouteNamer {
+  readonly #names = new Set<string>()
+
+  /** Falls back to `GET /first-segment/*` when there are too many routes, and then to `GET /*`. */
+  getName(method: string, pathname: string): string {
+    const route = deriveRoute(pathname)
+    const name = `${method} ${route}`
+    if (this.#admit(name, maxRoutes)) return name
+    const prefix = `${method} /${route.split('/')[1]}/*`
+    if (route.lastIndexOf('/') > 0 && this.#admit(prefix, 2 * maxRoutes)) return prefix
+    return `${commonMethods.test(method) ? method : 'OTHER'} /*`
+  }
+
+  #admit(name: string, limit: number): boolean {
+    if (this.#names.size < limit) this.#names.add(name)
+    return this.#names.has(name)
+  }
+}

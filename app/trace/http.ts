@@ -1,0 +1,112 @@
+/**
+ * The HTTP messages that calls carry. An HTTP request is a call that is named after its method and
+ * route, such as `GET /orders/:id`. A response with a status below 500 is the payload of a `reply`
+ * row. Any other response is the `response` field in the payload of a `fail` row.
+ */
+
+/** Marks a payload as an HTTP message. */
+export const httpProtocol = 'HTTP/1.1'
+
+/** The method under which `serve` registers its handler, which receives every HTTP request. */
+export const httpHandlerMethod = 'HTTP'
+
+/** Header names are lowercase. As in Node.js, only `set-cookie` has an array as its value. */
+export type HttpHeaderRecord = Record<string, string | string[]>
+
+export interface HttpMessage {
+  readonly protocol: typeof httpProtocol
+  readonly headers: HttpHeaderRecord
+  /** The body, if it is valid UTF-8. */
+  readonly body?: string
+  /** The body, if it is not valid UTF-8. */
+  readonly bodyBase64?: string
+}
+
+export interface HttpRequestMessage extends HttpMessage {
+  readonly method: string
+  /** The path and the query string. */
+  readonly path: string
+}
+
+export interface HttpResponseMessage extends HttpMessage {
+  readonly status: number
+}
+
+function isHttpMessage(value: unknown): value is HttpMessage {
+  const { protocol, headers } = (value ?? {}) as Partial<HttpMessage>
+  return protocol === httpProtocol && typeof headers === 'object' && headers !== null
+}
+
+export function isHttpRequest(value: unknown): value is HttpRequestMessage {
+  if (!isHttpMessage(value)) return false
+  const { method, path } = value as HttpRequestMessage
+  return typeof method === 'string' && typeof path === 'string'
+}
+
+export function isHttpResponse(value: unknown): value is HttpResponseMessage {
+  return isHttpMessage(value) && typeof (value as HttpResponseMessage).status === 'number'
+}
+
+/** Returns the response in the payload of a `reply` or `fail` row, or null if there is none. */
+export function findHttpResponse(payload: unknown): HttpResponseMessage | null {
+  if (isHttpResponse(payload)) return payload
+  const response = (payload as { response?: unknown } | null | undefined)?.response
+  return isHttpResponse(response) ? response : null
+}
+
+const reasonPhrases: ReadonlyMap<number, string> = new Map([
+  [200, 'OK'],
+  [201, 'Created'],
+  [202, 'Accepted'],
+  [203, 'Non-Authoritative Information'],
+  [204, 'No Content'],
+  [205, 'Reset Content'],
+  [206, 'Partial Content'],
+  [207, 'Multi-Status'],
+  [300, 'Multiple Choices'],
+  [301, 'Moved Permanently'],
+  [302, 'Found'],
+  [303, 'See Other'],
+  [304, 'Not Modified'],
+  [307, 'Temporary Redirect'],
+  [308, 'Permanent Redirect'],
+  [400, 'Bad Request'],
+  [401, 'Unauthorized'],
+  [402, 'Payment Required'],
+  [403, 'Forbidden'],
+  [404, 'Not Found'],
+  [405, 'Method Not Allowed'],
+  [406, 'Not Acceptable'],
+  [408, 'Request Timeout'],
+  [409, 'Conflict'],
+  [410, 'Gone'],
+  [411, 'Length Required'],
+  [412, 'Precondition Failed'],
+  [413, 'Payload Too Large'],
+  [414, 'URI Too Long'],
+  [415, 'Unsupported Media Type'],
+  [416, 'Range Not Satisfiable'],
+  [421, 'Misdirected Request'],
+  [422, 'Unprocessable Entity'],
+  [423, 'Locked'],
+  [424, 'Failed Dependency'],
+  [425, 'Too Early'],
+  [428, 'Precondition Required'],
+  [429, 'Too Many Requests'],
+  [431, 'Request Header Fields Too Large'],
+  [451, 'Unavailable For Legal Reasons'],
+  [500, 'Internal Server Error'],
+  [501, 'Not Implemented'],
+  [502, 'Bad Gateway'],
+  [503, 'Service Unavailable'],
+  [504, 'Gateway Timeout'],
+  [507, 'Insufficient Storage'],
+  [508, 'Loop Detected'],
+])
+
+/** Returns the standard reason phrase of a status, or an empty string if it has none. */
+export const getReasonPhrase = (status: number): string => reasonPhrases.get(status) ?? ''
+
+/** Formats a status, such as `404 Not Found`. */
+export const formatHttpStatus = (status: number): string =>
+  `${status} ${getReasonPhrase(status)}`.trimEnd()
