@@ -4,6 +4,7 @@ import {
   coroutineFunctionNames,
   guardNames,
   lineTrackedFunctionNames,
+  linkedGuardNames,
 } from '../protocol/compiled-module.ts'
 import { listSdkNames } from '../sdk/manifest.ts'
 
@@ -15,11 +16,10 @@ export const ambientServiceNames: readonly string[] = [
   ...listSdkNames({ scope: 'global' }),
 ]
 
-/** Returns the ambient names that no import hides, as `import { call as fetch }` does. */
-export const listAmbientNames = ({ imports }: CompiledModule): readonly string[] =>
-  ambientServiceNames.filter((name) => !imports.some(({ as }) => as === name))
-
-/** A service module as a function, and the names of the SDK bindings to pass to it. */
+/**
+ * A service module as a function, and the names of the SDK bindings to pass to it. The bindings of
+ * the module's links follow those.
+ */
 export interface LoadedServiceModule {
   readonly run: (...words: unknown[]) => unknown
   readonly words: readonly string[]
@@ -36,12 +36,17 @@ export function loadServiceModule(
 ): LoadedServiceModule {
   let cached = cache.get(module)
   if (cached === undefined) {
-    const { imports, code } = module
+    const { imports, code, links } = module
     // A Unicode escape in an identifier could hide a use of the name.
     const isMentioned = (name: string) => code.includes(name) || code.includes('\\u')
-    const usedAmbient = listAmbientNames(module).filter(isMentioned)
+    const linkedAliases = (links ?? []).flatMap(({ bindings }) => bindings.map(({ as }) => as))
+    const aliases = imports.map((binding) => binding.as)
+    // An import can shadow a global, as in `import { setTimeout } from 'node:timers/promises'`.
+    const usedAmbient = [...ambientServiceNames, ...(links ? linkedGuardNames : [])].filter(
+      (name) => isMentioned(name) && !linkedAliases.includes(name) && !aliases.includes(name),
+    )
     const words = [...imports.map((binding) => binding.name), ...usedAmbient]
-    const run = makeFunction(module, [...imports.map((binding) => binding.as), ...usedAmbient])
+    const run = makeFunction(module, [...aliases, ...usedAmbient, ...linkedAliases])
     cached = { run, words }
     cache.set(module, cached)
   }
