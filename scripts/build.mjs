@@ -98,6 +98,7 @@ function hashLibraryInputs() {
   const shared = ['sdk/libraries', 'sdk/manifest', 'protocol/builtin-modules'].map(
     (name) => `app/${name}.ts`,
   )
+  shared.push('scripts/patch-buffer.ts')
   return hashFiles([...buildInputs, libraryBundler, ...shared, ...listSources('workers/compile')])
 }
 

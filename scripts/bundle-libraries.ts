@@ -12,6 +12,7 @@ import {
   supportPackages,
 } from '../app/sdk/libraries.ts'
 import { compileLibrary } from '../workers/compile/compile-library.ts'
+import { addBase64UrlEncoding } from './patch-buffer.ts'
 
 const allPackages = [...bundledPackages, ...supportPackages]
 const allSpecifiers = new Set(allPackages.flatMap(listPackageSpecifiers))
@@ -41,6 +42,8 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Compi
       const loaders = specifiers.map((specifier) => `'${specifier}': () => require('${specifier}')`)
       return `module.exports = { ${loaders.join(', ')} }`
     },
+    transform: (code, id) =>
+      /node_modules[\\/]buffer[\\/]index\.js$/.test(id) ? addBase64UrlEncoding(code) : null,
   }
   const bundle = await rolldown({
     input: entryId,

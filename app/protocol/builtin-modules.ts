@@ -9,7 +9,13 @@ export interface BuiltinModuleInfo {
 
 /** The keys are import specifiers without the `node:` prefix. */
 export const builtinModules = {
+  assert: { requires: [] },
+  'assert/strict': { requires: ['assert'] },
   async_hooks: { requires: [] },
+  cluster: { requires: [], isInternal: true },
+  crypto: { requires: ['buffer', 'process'] },
+  diagnostics_channel: { requires: [], isInternal: true },
+  'timers/promises': { requires: [] },
   process: { requires: [] },
   'orrery:global': { requires: ['process'], isInternal: true },
 } as const satisfies Record<string, BuiltinModuleInfo>

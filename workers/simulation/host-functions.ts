@@ -4,7 +4,7 @@ import { types } from 'node:util'
 import { type HostFunctions, urlPartNames } from '../../app/runtime/globals/host-functions.ts'
 
 const encoder = new TextEncoder()
-const hashNamePattern = /^SHA-(1|256|384|512)$/i
+const hashNamePattern = /^(MD5|SHA-(1|256|384|512))$/i
 
 /**
  * Lab code can pass its own objects as byte arrays. Node.js would inspect such an object to build

@@ -13,8 +13,8 @@ export interface HostFunctions {
   /** Creates a streaming decoder. Returns null for an unknown encoding. */
   decoder(encoding: string, options: HostTextDecoderOptions): HostTextDecoder | null
   /**
-   * Writes a SHA-1, SHA-256, SHA-384, or SHA-512 digest into `into`. Returns its size in bytes, or
-   * 0 for an unknown algorithm.
+   * Writes an MD5, SHA-1, SHA-256, SHA-384, or SHA-512 digest into `into`. Returns its size in
+   * bytes, or 0 for an unknown algorithm.
    */
   digest(name: string, bytes: Uint8Array, into: Uint8Array): number
   /** Adds a task that never throws to the tick queue, which is drained after each event. */

@@ -1,11 +1,21 @@
 import type { BuiltinModuleName } from '../../protocol/builtin-modules.ts'
+import { createAssertModule, createStrictAssertModule } from './assert.ts'
 import { createAsyncHooksModule } from './async-hooks.ts'
+import { createCryptoModule } from './crypto.ts'
 import { createGlobalObject } from './global-object.ts'
+import { createClusterModule, createDiagnosticsChannelModule } from './load-time-stubs.ts'
 import type { BuiltinModuleFactory } from './module-context.ts'
 import { createProcessModule } from './process.ts'
+import { createTimerPromisesModule } from './timer-promises.ts'
 
 export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinModuleFactory>> = {
+  assert: createAssertModule,
+  'assert/strict': createStrictAssertModule,
   async_hooks: createAsyncHooksModule,
+  cluster: createClusterModule,
+  crypto: createCryptoModule,
+  diagnostics_channel: createDiagnosticsChannelModule,
+  'timers/promises': createTimerPromisesModule,
   process: createProcessModule,
   'orrery:global': createGlobalObject,
 }

@@ -1,0 +1,60 @@
+/** Implements `node:timers/promises` on the timers of the instance. */
+import { createNodeArgumentTypeError } from '../globals/node-errors.ts'
+import type { BuiltinModuleContext } from './module-context.ts'
+import { createUnsupportedExports } from './unsupported.ts'
+
+interface Signal {
+  readonly aborted: boolean
+  readonly reason: unknown
+  addEventListener(type: 'abort', listener: () => void): void
+  removeEventListener(type: 'abort', listener: () => void): void
+}
+interface TimerOptions {
+  readonly signal?: Signal
+}
+type StartTimer = (task: () => void, ms?: number) => { close(): unknown }
+
+function createAbortError({ reason }: Signal): Error {
+  const error = new Error('The operation was aborted', { cause: reason })
+  return Object.assign(error, { code: 'ABORT_ERR', name: 'AbortError' })
+}
+
+export function createTimerPromisesModule({ getBinding }: BuiltinModuleContext): object {
+  const wait = (name: string, delay: [ms?: number], value: unknown, options: TimerOptions = {}) =>
+    new Promise((resolve, reject) => {
+      if (typeof options !== 'object' || options === null) {
+        throw createNodeArgumentTypeError('options', 'of type object', options)
+      }
+      const { signal } = options
+      if (signal !== undefined && typeof signal?.aborted !== 'boolean') {
+        throw createNodeArgumentTypeError('options.signal', 'an instance of AbortSignal', signal)
+      }
+      if (signal?.aborted) throw createAbortError(signal)
+      const abort = (): void => {
+        timer.close()
+        signal!.removeEventListener('abort', abort)
+        reject(createAbortError(signal!))
+      }
+      const finish = (): void => {
+        signal?.removeEventListener('abort', abort)
+        resolve(value)
+      }
+      const timer = (getBinding(name) as StartTimer)(finish, ...delay)
+      signal?.addEventListener('abort', abort)
+    })
+
+  const setTimeout = (ms?: number, value?: unknown, options?: TimerOptions): Promise<unknown> =>
+    wait('setTimeout', [ms], value, options)
+  const setImmediate = (value?: unknown, options?: TimerOptions): Promise<unknown> =>
+    wait('setImmediate', [], value, options)
+  const advice = "Call `setTimeout` in a loop, or use `every` from 'orrery'"
+  return {
+    ...createUnsupportedExports('timers/promises', ['setInterval'], advice),
+    setTimeout,
+    setImmediate,
+    scheduler: {
+      wait: (ms: number, options?: TimerOptions) => setTimeout(ms, undefined, options),
+      yield: () => setImmediate(),
+    },
+  }
+}

@@ -1,0 +1,22 @@
+/** Reports the use of Node.js APIs that the simulation does not implement. */
+
+export function createUnsupportedError(feature: string, advice: string): Error {
+  const error = new Error(`${feature} is not available in the simulation. ${advice}`)
+  return Object.assign(error, { code: 'ERR_FEATURE_UNAVAILABLE_ON_PLATFORM' })
+}
+
+/** Returns exports that throw when they are called or constructed. */
+export function createUnsupportedExports(
+  moduleName: string,
+  names: readonly string[],
+  advice: string,
+): Record<string, () => never> {
+  const exports: Record<string, () => never> = {}
+  for (const name of names) {
+    // biome-ignore lint/complexity/useArrowFunction: An arrow function cannot be called with `new`.
+    exports[name] = function () {
+      throw createUnsupportedError(`\`${name}\` from 'node:${moduleName}'`, advice)
+    }
+  }
+  return exports
+}

@@ -1,0 +1,37 @@
+/** Runs each probe in the simulation and on Node.js, and compares the results. */
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { runEpochMs } from '../../app/protocol/run-epoch.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createProbeSpec, probeNames } from './probe-specs.ts'
+import { runProgram } from './run-program.ts'
+
+const probesWithRealTimers = new Set(['node-async-hooks', 'node-timers-promises'])
+
+let supervisor: Supervisor
+beforeAll(() => {
+  buildWorkers()
+  supervisor = createRealSupervisor()
+})
+afterEach(() => vi.useRealTimers())
+afterAll(() => supervisor.close())
+
+/** Fake timers make the result independent of the machine's load. */
+async function runOnNode(name: string): Promise<unknown> {
+  if (!probesWithRealTimers.has(name)) vi.useFakeTimers({ now: runEpochMs })
+  // The import comes second, because some libraries capture the clock when they load.
+  const { default: probe } = await import(`./probes/${name}.ts`)
+  let isSettled = false
+  const result = probe().finally(() => {
+    isSettled = true
+  })
+  result.catch(() => {})
+  while (vi.isFakeTimers() && !isSettled) await vi.advanceTimersByTimeAsync(1)
+  return JSON.parse(JSON.stringify(await result))
+}
+
+test.each(probeNames)('%s behaves as on Node.js and causes no warnings', async (name) => {
+  const { result, texts } = await runProgram(supervisor, createProbeSpec([name]))
+  expect(result).toMatchObject({ error: null, uncaught: [], remarks: [] })
+  expect(texts.map((text) => JSON.parse(text))).toEqual([await runOnNode(name)])
+})

@@ -1,0 +1,43 @@
+/** Fake timers do not propagate the context, so the probe depends only on the order of events. */
+import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
+import { setTimeout as delay } from 'node:timers/promises'
+import { fail, wait } from './support.ts'
+
+export default async function probe() {
+  const storage = new AsyncLocalStorage<string>()
+  const read = () => storage.getStore() ?? 'none'
+  const readIn = (schedule: (task: () => void) => unknown) =>
+    new Promise((resolve) => schedule(() => resolve(read())))
+  async function* generate() {
+    await wait(1)
+    yield read()
+  }
+  const follow = async () => {
+    const seen: unknown[] = [read()]
+    await wait(1)
+    seen.push(read(), await delay(1).then(read), await fail().catch(read))
+    seen.push(await readIn(setImmediate), await readIn(queueMicrotask))
+    seen.push(await readIn(process.nextTick), await readIn((task) => setTimeout(task, 1)))
+    try {
+      await storage.run('inner', fail)
+    } catch {
+      seen.push(read())
+    }
+    for await (const value of generate()) seen.push(value, read())
+    seen.push(storage.exit(read), await storage.run('inner', () => wait(1).then(read)), read())
+    return seen.join()
+  }
+  const bound = storage.run('bound', () => AsyncResource.bind(read))
+  const resource = storage.run('resource', () => new AsyncResource('probe'))
+  const snapshot = storage.run('snapshot', () => AsyncLocalStorage.snapshot())
+  return {
+    concurrent: await Promise.all(['a', 'b'].map((id) => storage.run(id, follow))),
+    captured: [bound(), resource.runInAsyncScope(read), snapshot(read), read()],
+    entered: await storage.run('outer', async () => {
+      await wait(1)
+      storage.enterWith('entered')
+      await wait(1)
+      return read()
+    }),
+  }
+}

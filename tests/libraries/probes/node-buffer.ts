@@ -1,0 +1,26 @@
+import { Buffer as ImportedBuffer } from 'node:buffer'
+
+export default async function probe() {
+  const encodings = ['utf8', 'utf16le', 'latin1', 'hex', 'base64', 'base64url'] as const
+  const bytes = Buffer.from('ü?>~ÿþ😀')
+  const numbers = Buffer.alloc(14)
+  numbers.writeUInt16BE(513, 0)
+  numbers.writeInt32LE(-2, 2)
+  numbers.writeBigUInt64BE(2n ** 60n, 6)
+  const written = Buffer.alloc(4)
+  return {
+    encodings: encodings.map((encoding) => {
+      const text = bytes.toString(encoding)
+      const isRestored = Buffer.from(text, encoding).equals(bytes)
+      return [text, isRestored, Buffer.byteLength(text, encoding), Buffer.isEncoding(encoding)]
+    }),
+    range: bytes.toString('base64url', 1, 5),
+    written: [written.write('-_8', 1, 'base64url'), written, Buffer.alloc(3, '-_8', 'base64url')],
+    numbers: [numbers.toString('hex'), String(numbers.readBigUInt64BE(6))],
+    joined: Buffer.concat([bytes.subarray(0, 2), new Uint8Array([33])]).toString(),
+    view: [Buffer.isBuffer(bytes.subarray(1)), bytes.subarray(2, 4).toString()],
+    search: [bytes.indexOf('>'), bytes.includes('x'), Buffer.compare(bytes, numbers)],
+    decoded: new TextDecoder().decode(bytes),
+    isGlobal: ImportedBuffer === Buffer,
+  }
+}

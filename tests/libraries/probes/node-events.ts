@@ -1,0 +1,27 @@
+import EventEmitter, { EventEmitter as NamedEmitter, once } from 'node:events'
+import { catchCode, settle } from './support.ts'
+
+class Orders extends EventEmitter {}
+
+export default async function probe() {
+  const orders = new Orders()
+  const calls: string[] = []
+  const listener = (id: number) => calls.push(`on ${id}`)
+  orders.on('placed', listener)
+  orders.once('placed', (id) => calls.push(`once ${id}`))
+  orders.prependListener('placed', (id) => calls.push(`first ${id}`))
+  const next = once(orders, 'placed')
+  orders.emit('placed', 1, 'lamp')
+  orders.off('placed', listener)
+  const hadListeners = [orders.emit('placed', 2), orders.emit('shipped')]
+  const failed = settle(once(orders, 'shipped'))
+  orders.emit('error', new Error('lost'))
+  return {
+    calls,
+    hadListeners,
+    awaited: [await next, await failed],
+    remaining: [orders.eventNames(), orders.listenerCount('placed')],
+    unhandled: catchCode(() => orders.emit('error', new RangeError('unhandled'))),
+    isSameClass: NamedEmitter === EventEmitter,
+  }
+}
