@@ -159,7 +159,7 @@ async function measureSql(host: SimulationRunner): Promise<BenchmarkResult[]> {
 }
 
 /** Sweeps over seeds and returns the schedules per second of CPU time. */
-async function measureSweepRate(
+export async function measureSweepRate(
   host: SimulationRunner,
   lab: LabFiles,
   scenario: string,
@@ -177,8 +177,9 @@ async function measureSweepRate(
       },
     )
   })
-  const { schedules, error } = results[0]!
+  const { schedules, error, violations } = results[0]!
   if (error !== null) throw new Error(error.message)
+  if (violations.length > 0) throw new Error(`A check of ${lab.id} failed during the benchmark.`)
   return (schedules / ms) * 1_000
 }
 

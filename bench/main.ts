@@ -1,9 +1,11 @@
 /** Runs one benchmark suite and prints its results as JSON. */
+
 import { createCostFigure, measureReferenceJob } from './baselines.ts'
 import { benchmarkEngine } from './engine.ts'
 import { benchmarkFirstRun } from './first-run.ts'
 import { benchmarkLabs, benchmarkOutboxSweep } from './labs.ts'
 import { benchmarkLargeRun } from './large.ts'
+import { benchmarkLibrarySweep } from './libraries.ts'
 import type { BenchmarkResult } from './measure.ts'
 import { benchmarkMemory } from './memory.ts'
 import { benchmarkThreads } from './threads.ts'
@@ -21,6 +23,7 @@ const suites: Record<string, () => Promise<BenchmarkResult[]>> = {
   large: benchmarkLargeRun,
   labs: benchmarkLabs,
   outbox: benchmarkOutboxSweep,
+  libraries: benchmarkLibrarySweep,
   first: benchmarkFirstRun,
   memory: benchmarkMemory,
   trace: benchmarkTrace,

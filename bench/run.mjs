@@ -1,5 +1,5 @@
 /**
- * `npm run bench [engine|large|labs|outbox|first|memory|trace|threads]` prints every result with
+ * `npm run bench [engine|large|labs|outbox|libraries|first|memory|trace|threads]` prints every result with
  * its baseline and its budget. Each suite runs in its own process. The exit code is 0 even if a
  * budget is missed.
  */
@@ -11,7 +11,17 @@ import { build } from 'vite'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out', 'bench')
-const suites = ['engine', 'large', 'labs', 'outbox', 'first', 'memory', 'trace', 'threads']
+const suites = [
+  'engine',
+  'large',
+  'labs',
+  'outbox',
+  'libraries',
+  'first',
+  'memory',
+  'trace',
+  'threads',
+]
 const requested = process.argv.slice(2)
 const unknown = requested.find((name) => !suites.includes(name))
 if (unknown !== undefined) {

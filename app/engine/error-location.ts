@@ -33,12 +33,6 @@ export function formatLine(encodedLine: number): string {
   return line === encodedLine ? `line ${line}` : `line ${line} of ${file}`
 }
 
-/** Corrects a location that has a service's file but the encoded line of a module. */
-export function resolveModuleLocation<T extends { file?: string; line?: number }>(located: T): T {
-  const location = locateLine('', located.line ?? 0)
-  return location.line === (located.line ?? 0) ? located : { ...located, ...location }
-}
-
 /**
  * Attaches a source file and line to an error whose stack has no frame in service code, such as a
  * call failure raised in a later event. The properties are not enumerable, so they are not

@@ -1,4 +1,5 @@
 /** The interface between the engine and a database. */
+import { locateLine } from '../engine/error-location.ts'
 import { getServiceOfInstance } from '../trace/target-names.ts'
 import type { EncodedParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
@@ -20,6 +21,12 @@ export class DbSession {
   /** The source file that contains the session's statements. */
   get file(): string {
     return `${getServiceOfInstance(this.service)}.ts`
+  }
+
+  /** Formats one of the session's encoded lines as `line 7 of shop.ts`. */
+  describeLine(encodedLine: number): string {
+    const { file, line } = locateLine(getServiceOfInstance(this.service), encodedLine)
+    return `line ${line} of ${file}`
   }
 }
 

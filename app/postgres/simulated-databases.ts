@@ -1,4 +1,5 @@
 import type { DatabasePort } from '../engine/database-port.ts'
+import { formatFileAndLine, locateLine } from '../engine/error-location.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { ActionCode } from '../engine/scheduler/action-codes.ts'
 import type { ScheduledEvent } from '../engine/scheduler/event.ts'
@@ -253,7 +254,7 @@ export class SimulatedDatabases
     for (const job of this.#clients.waiting(instance)) {
       const reason = job.database.waitingFor(job)
       if (reason !== null)
-        return `The statement at ${instance.service.name}.ts:${job.line} ${reason}.`
+        return `The statement at ${formatFileAndLine(instance.program, job.line)} ${reason}.`
     }
     return ''
   }
@@ -278,8 +279,8 @@ export class SimulatedDatabases
     else if (job.pages) sim.payload({ pages: job.pages })
     const { fatal } = job.database
     if (fatal === null) return
-    const { session, line, instance } = job
-    const file = `${instance.service.name}.ts`
+    const { session, instance } = job
+    const { file, line } = locateLine(instance.program, job.line)
     const message = `The database of ${session.service} terminated while it was executing the statement at ${file}:${line}: ${fatal}.`
     sim.end({ code: 'database', message, file, line, service: instance.service.name })
   }

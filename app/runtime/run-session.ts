@@ -1,5 +1,5 @@
 import type { DatabasePort } from '../engine/database-port.ts'
-import { locateLine, resolveModuleLocation, setModuleLines } from '../engine/error-location.ts'
+import { locateLine, setModuleLines } from '../engine/error-location.ts'
 import { enableDeliveryOrderLog } from '../engine/faults/reordering.ts'
 import { findUntriggeredFaults } from '../engine/faults/unmatched-faults.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
@@ -20,6 +20,7 @@ import type { RunProblem } from '../protocol/run.ts'
 import type { Check, Fault, Load } from '../sdk/orrery.d.ts'
 import type { TraceLane } from '../trace/format.ts'
 import { TraceReader } from '../trace/reader.ts'
+import { resolveModuleLocation } from '../trace/source-lines.ts'
 import {
   type CheckEvaluationContext,
   evaluateCheck,
@@ -310,7 +311,7 @@ export class RunSession {
         ...sim.warnings.list(),
         ...sim.messaging.connections.groupWarnings.list(),
         ...(sim.databases?.listWarnings(endUs) ?? []),
-      ].map(resolveModuleLocation),
+      ].map((warning) => resolveModuleLocation(this.#input.moduleLines, warning)),
       ...this.#measureTargets(exercise, judged.view),
     }
   }

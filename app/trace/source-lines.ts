@@ -83,3 +83,13 @@ export function decodeSourceLine(
   if (range === undefined) return { file: `${program}.ts`, line }
   return { file: range.file, line: line - range.offset }
 }
+
+/** Corrects a location that names a service's file but has the encoded line of a module. */
+export function resolveModuleLocation<T extends SourceLocation>(
+  ranges: readonly ModuleLineRange[] | undefined,
+  located: T,
+): T {
+  const range = findModuleRange(ranges, located.line)
+  if (range === undefined) return located
+  return { ...located, file: range.file, line: located.line - range.offset }
+}

@@ -72,7 +72,7 @@ describe('modules', () => {
 
   test('lose their state in a crash', async () => {
     const faults = [
-      { kind: 'crash', target: 'app', when: { atMs: 250 }, restartAfterMs: 10 } as const,
+      { kind: 'crash', target: 'app', when: { atMs: 350 }, restartAfterMs: 10 } as const,
     ]
     expect(await collectLogs(stateful, { faults })).toEqual(['1 1 x', '2 2 xx', '1 1 x'])
   })

@@ -12,7 +12,7 @@ export interface LoggedLine {
   readonly request: number
 }
 
-/** `files` are relative to `services/`. `go` is called with 1, 2, and 3, every 100 ms from 100 ms. */
+/** `files` are relative to `services/`. `go` is called with 1, 2, and 3, every 100 ms from 200 ms. */
 export function createProgramSpec(
   files: Record<string, string>,
   services = '{ app: {} }',

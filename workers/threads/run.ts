@@ -8,6 +8,7 @@ import type { InstanceThreadHost } from '../../app/threads/coordinator.ts'
 import type { ThreadsRun } from '../../app/threads/realm-api.ts'
 import { allocateSharedTrace, SharedTrace } from '../../app/threads/trace-memory.ts'
 import type { TraceLane } from '../../app/trace/format.ts'
+import { resolveModuleLocation } from '../../app/trace/source-lines.ts'
 import { buildRunInputs, isProblem } from '../simulation/compile-lab.ts'
 import type { SimulationThreadMessage } from '../simulation/messages.ts'
 import type { SimulationRunner } from '../simulation/simulation-runner.ts'
@@ -126,7 +127,10 @@ async function runParts(
   const ask = await host.checks.prepare(session, copied, { exercise: spec.exercise })
   const judging = { exercise: spec.exercise, ask }
   const finished = session.finish(tables, judging)
-  const outcome = { ...finished, remarks: [...finished.remarks, ...remarks] }
+  const databaseWarnings = remarks.map((warning) =>
+    resolveModuleLocation(parts.moduleLines, warning),
+  )
+  const outcome = { ...finished, remarks: [...finished.remarks, ...databaseWarnings] }
   const result = buildRunResult(spec, outcome, '', session.knobs, shown, startedAt)
   return { result, series: outcome.series, shapes, changes }
 }

@@ -246,10 +246,10 @@ export class DatabaseActor<J extends DatabaseJob> {
     if (holder === null) {
       const running = this.#running
       if (running === null || !this.waiting().includes(job)) return null
-      return `waits for the statement at line ${running.line} of ${running.session.file}`
+      return `waits for the statement at ${running.session.describeLine(running.line)}`
     }
-    const { instance, file } = holder.session
-    const where = `waits for the transaction opened at line ${holder.line} of ${file}`
+    const { instance } = holder.session
+    const where = `waits for the transaction opened at ${holder.session.describeLine(holder.line)}`
     if (holder.session !== job.session) return `${where}, which ${instance} has not ended`
     const hint = job.control === 'begin' ? 'do not nest db.transaction calls' : 'use tx.query'
     return `${where}, which belongs to the same instance (inside a transaction, ${hint})`

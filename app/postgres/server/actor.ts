@@ -179,7 +179,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
       const transaction = active?.connection.transaction
       if (!transaction) return active?.instance ?? 'another'
       const { session, line: openedLine } = transaction
-      return `${session.instance} in the transaction opened at line ${openedLine} of ${session.file}`
+      return `${session.instance} in the transaction opened at ${session.describeLine(openedLine)}`
     })
     return `waits for a lock held by ${names.join(' and ') || 'another'}`
   }

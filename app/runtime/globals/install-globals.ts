@@ -1,6 +1,7 @@
 /** Replaces the realm's clock, randomness, and locale with deterministic versions. */
 
 import { asyncContext, setAsyncContext } from '../../engine/async-context.ts'
+import { locateLine } from '../../engine/error-location.ts'
 import { msToUs, startTimer } from '../../engine/instances/timers.ts'
 import { SeededRandom } from '../../engine/random.ts'
 import type { Simulation } from '../../engine/simulation.ts'
@@ -167,7 +168,7 @@ function abortPromiseChain(sim: Simulation): Promise<never> {
     const error = new RangeError(message)
     // The callback's stack has no frame in learner code, so the line of the last await is used.
     const line = current?.line ?? 0
-    if (line > 0) Object.assign(error, { file: `${current!.service.name}.ts`, line })
+    if (line > 0) Object.assign(error, locateLine(current!.program, line))
     sim.uncaught(error, current)
   }
   return new Promise(() => {})

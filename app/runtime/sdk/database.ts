@@ -53,7 +53,7 @@ export function createDatabaseBindings(
     const statement: StatementRequest = { control, sql, params, shown: given, transaction, line }
     const promise = new Promise<QueryResult>((resolve, reject) => {
       const onError = (fields: DatabaseErrorFields) =>
-        reject(createDatabaseError(fields, service, line))
+        reject(createDatabaseError(fields, instance.program, line))
       databases.ask(instance, statement, resolve, onError)
     })
     if (side === 2) sim.crashPoints.crashAfterCall(instance)
@@ -115,5 +115,5 @@ export function createDatabaseBindings(
 }
 
 /** Creates the error that service code receives, located at the line of the statement. */
-const createDatabaseError = (fields: DatabaseErrorFields, service: string, line: number) =>
-  withSourceLocation(new DatabaseError(fields), service, line)
+const createDatabaseError = (fields: DatabaseErrorFields, program: string, line: number) =>
+  withSourceLocation(new DatabaseError(fields), program, line)

@@ -2,6 +2,7 @@
  * Implements the calls that the compiler inserts to propagate the request context and enforce
  * budgets.
  */
+import { formatLine, locateLine } from '../../engine/error-location.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { trackBuiltinWrite } from '../globals/builtin-isolation.ts'
@@ -43,10 +44,10 @@ export function createInstanceGuards(
   sim: Simulation,
   instance: ServiceInstance,
 ): Record<string, unknown> {
-  const file = `${instance.service.name}.ts`
   let loops = 0
-  const reportInfiniteLoop = (line: number, usage: string): RangeError => {
-    const message = `Possible infinite loop at line ${line}: more than ${usage} ran while handling one event.`
+  const reportInfiniteLoop = (encodedLine: number, usage: string): RangeError => {
+    const { file, line } = locateLine(instance.program, encodedLine)
+    const message = `Possible infinite loop at ${formatLine(encodedLine)}: more than ${usage} ran while handling one event.`
     sim.budgets = reducedBudgets
     if (++loops === maxInfiniteLoops) {
       const service = instance.service.name

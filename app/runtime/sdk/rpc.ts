@@ -1,6 +1,6 @@
 /** Implements the SDK's `call` and `handle` functions. */
 
-import { withSourceLocation } from '../../engine/error-location.ts'
+import { formatLine, withSourceLocation } from '../../engine/error-location.ts'
 import type {
   Continuation,
   MethodHandler,
@@ -201,6 +201,6 @@ export function reportDuplicateHandler(
 ): void {
   if (first === undefined || instance.ready) return
   const { program } = instance
-  const message = `'${first.method}' has two handlers. The handler at line ${line} replaces the handler at line ${first.line}, which is never called.`
+  const message = `'${first.method}' has two handlers. The handler at ${formatLine(line)} replaces the handler at ${formatLine(first.line)}, which is never called.`
   sim.uncaught(withSourceLocation(new TypeError(message), program, line), instance)
 }
