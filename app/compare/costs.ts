@@ -162,7 +162,8 @@ class CostTally {
     if (kind === EventKind.query) {
       const name = trace.name(row)
       if (name === 'begin') this.#count('transactions', row)
-      else if (name !== 'commit' && name !== 'rollback') this.#count('statements', row)
+      else if (name !== 'commit' && name !== 'rollback' && name !== 'connect')
+        this.#count('statements', row)
     } else if (kind === EventKind.execute) this.#count('rows', row, trace.value(row))
     else if (kind === EventKind.refuse) this.#count('refused', row)
   }

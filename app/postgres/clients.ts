@@ -1,9 +1,11 @@
 import { getInstanceDatabaseName, getTableOwnerName } from '../engine/database-port.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
+import { type ConnectionLossListener, connectionLossName } from './driver-port.ts'
 import type { DatabaseHealth } from './health.ts'
 import type { AnyDatabaseActor, PendingStatement, StatementRequest } from './pending-statement.ts'
 import { DbSession } from './session-types.ts'
+import type { DatabaseErrorFields } from './wire/response-parser.ts'
 
 /** A database of the run, together with its fault state. */
 export interface DatabaseEntry {
@@ -22,14 +24,19 @@ const disconnectRequest: StatementRequest = {
 const noop = () => {}
 
 /**
- * Tracks each instance's database session and pending statements. A session is created on first
- * use.
+ * Tracks each instance's database sessions and pending statements. The session for `db` is created
+ * on first use, and each `pg` client adds another.
  */
 export class DatabaseClients {
   readonly #sim: SimulationContext
   readonly #databases: ReadonlyMap<string, DatabaseEntry>
   readonly #sessions = new Map<ServiceInstance, DbSession>()
   readonly #pending = new Map<ServiceInstance, Set<PendingStatement>>()
+  /** The sessions of `pg` clients. The listener is null if the client has closed its session. */
+  readonly #driverSessions = new Map<
+    ServiceInstance,
+    Map<DbSession, ConnectionLossListener | null>
+  >()
 
   constructor(sim: SimulationContext, databases: ReadonlyMap<string, DatabaseEntry>) {
     this.#sim = sim
@@ -44,6 +51,48 @@ export class DatabaseClients {
       instance.connected = true
     }
     return session
+  }
+
+  openDriverSession(instance: ServiceInstance, onLost: ConnectionLossListener): DbSession {
+    const { service } = this.session(instance)
+    const session = new DbSession(service, instance.name, true)
+    const sessions = this.#driverSessions.get(instance) ?? new Map()
+    this.#driverSessions.set(instance, sessions.set(session, onLost))
+    return session
+  }
+
+  /** Returns the sessions of an instance's `pg` clients that the database considers open. */
+  listDriverSessions(instance: ServiceInstance): DbSession[] {
+    return [...(this.#driverSessions.get(instance)?.keys() ?? [])]
+  }
+
+  /** Returns the job that closes a client's session. The client receives no further notice. */
+  closeDriverSession(instance: ServiceInstance, session: DbSession, row: number): PendingStatement {
+    const sessions = this.#driverSessions.get(instance)
+    if (sessions?.has(session)) sessions.set(session, null)
+    const nameId = this.#sim.recorder.nameOf('rollback')
+    const request = { ...disconnectRequest, session }
+    return this.#createStatement(instance, request, nameId, row, noop, noop)
+  }
+
+  /** Forgets the session of a `gone` job that has reached the database. */
+  forgetDriverSession({ instance, session }: PendingStatement): void {
+    this.#driverSessions.get(instance)?.delete(session)
+  }
+
+  /** Creates the response that reports a closed connection, or null if no client is listening. */
+  createLossNotice(
+    instance: ServiceInstance,
+    session: DbSession,
+    error: DatabaseErrorFields,
+    row: number,
+  ): PendingStatement | null {
+    const onLost = this.#driverSessions.get(instance)?.get(session)
+    if (!onLost) return null
+    const nameId = this.#sim.recorder.nameOf(connectionLossName)
+    const request = { ...disconnectRequest, session }
+    const notice = this.#createStatement(instance, request, nameId, row, noop, onLost)
+    return { ...notice, error, request: 0 }
   }
 
   /** Creates a statement, which stays pending until it is passed to {@link markAnswered}. */
@@ -67,7 +116,7 @@ export class DatabaseClients {
 
   #createStatement(
     instance: ServiceInstance,
-    { control, sql, params, transaction, line }: StatementRequest,
+    { control, sql, params, transaction, line, session: driverSession }: StatementRequest,
     nameId: number,
     row: number,
     resolve: PendingStatement['resolve'],
@@ -76,7 +125,7 @@ export class DatabaseClients {
     const { actor: database, health } = this.#databases.get(getInstanceDatabaseName(instance)!)!
     const { request } = this.#sim
     const outcome = { result: null, error: null, costUs: 0, isAnswered: false }
-    const session = this.session(instance)
+    const session = driverSession ?? this.session(instance)
     return {
       session,
       control,

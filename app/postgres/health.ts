@@ -12,6 +12,11 @@ export const crashedDuringTransactionError = createPgError(
   '08006',
   'the database died while this transaction was open: nothing of it was kept',
 )
+/** The error for a `pg` client that was connected when the database crashed. */
+export const connectionLostError = createPgError(
+  '08006',
+  'the connection was closed because the database crashed',
+)
 /** The error for a statement sent while the database is down. The statement had no effect. */
 export const databaseDownError = createPgError(
   '08001',

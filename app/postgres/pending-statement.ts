@@ -2,7 +2,7 @@ import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { DatabaseActor } from './embedded/actor.ts'
 import type { DatabaseHealth } from './health.ts'
 import type { ServerDatabaseActor } from './server/actor.ts'
-import type { DatabaseJob, DatabaseJobKind, DbTransaction } from './session-types.ts'
+import type { DatabaseJob, DatabaseJobKind, DbSession, DbTransaction } from './session-types.ts'
 import type { EncodedParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
@@ -35,4 +35,10 @@ export interface StatementRequest {
   readonly shown: unknown
   readonly transaction: DbTransaction | null
   readonly line: number
+  /** The session of a `pg` client. If it is absent, the instance's own session is used. */
+  readonly session?: DbSession
 }
+
+/** Returns the name under which the trace records a statement. */
+export const getStatementName = ({ control, sql }: StatementRequest): string =>
+  control === 'begin' ? control : sql || control

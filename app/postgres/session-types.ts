@@ -3,7 +3,10 @@ import { getServiceOfInstance } from '../trace/target-names.ts'
 import type { EncodedParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
-/** The database session of one instance. A `gone` job ends it. */
+/**
+ * The session that an instance uses for `db`, or the session of one of its `pg` clients. A `gone`
+ * job ends it.
+ */
 export class DbSession {
   /** The owner of the tables: a service, or an instance that has a dedicated database. */
   readonly service: string
@@ -11,10 +14,18 @@ export class DbSession {
   readonly instance: string
   /** False after the instance has disconnected. A closed session receives no responses. */
   isOpen = true
+  /** Whether a `pg` client owns the session, in which case results include their text form. */
+  readonly isDriver: boolean
 
-  constructor(service: string, instance: string) {
+  constructor(service: string, instance: string, isDriver = false) {
     this.service = service
     this.instance = instance
+    this.isDriver = isDriver
+  }
+
+  /** Whether the other session is this one, or another connection of the same instance. */
+  sharesInstanceWith(other: DbSession): boolean {
+    return other === this || ((this.isDriver || other.isDriver) && other.instance === this.instance)
   }
 
   /** The source file that contains the session's statements. */
@@ -23,7 +34,7 @@ export class DbSession {
   }
 }
 
-/** A transaction started by `db.transaction`. */
+/** A transaction started by `db.transaction` or by a `pg` client. */
 export class DbTransaction {
   readonly session: DbSession
   /** The line of the call in the service's file. */
@@ -48,8 +59,16 @@ export class DbTransaction {
  * - `none`: a single statement.
  * - `migrate`: a script that runs as one transaction, once per database.
  * - `gone`: the instance has disconnected, so its unfinished work is rolled back.
+ * - `connect`: a `pg` client opens its session. The host responds without involving the actor.
  */
-export type DatabaseJobKind = 'none' | 'begin' | 'commit' | 'rollback' | 'gone' | 'migrate'
+export type DatabaseJobKind =
+  | 'none'
+  | 'begin'
+  | 'commit'
+  | 'rollback'
+  | 'gone'
+  | 'migrate'
+  | 'connect'
 
 /** One request to a database. The engine creates it and adds fields for its own use. */
 export interface DatabaseJob {
@@ -57,7 +76,7 @@ export interface DatabaseJob {
   /** Null for a standalone statement. */
   readonly transaction: DbTransaction | null
   readonly control: DatabaseJobKind
-  /** Empty unless `control` is `none` or `migrate`. */
+  /** The statement, the script, or the transaction modes of a `begin`. Otherwise, it is empty. */
   readonly sql: string
   readonly params: EncodedParams | null
   readonly line: number
@@ -72,6 +91,9 @@ export interface DatabaseJob {
   /** The request that sent it, or 0 for code outside a request. */
   readonly request?: number
 }
+
+/** Returns the SQL of a `begin` job. */
+export const getBeginSql = ({ sql }: DatabaseJob): string => (sql === '' ? 'begin' : `begin ${sql}`)
 
 /** Abandons a job whose instance will receive no response. */
 export function abandonDatabaseJob({ transaction }: DatabaseJob): void {
@@ -111,6 +133,8 @@ export interface DatabaseTimeoutHost<J extends DatabaseJob> {
   slownessOf(job: J): number
   /** Creates a `gone` job that rolls back the transaction to which `job` belongs. */
   createRollback(job: J): J
+  /** Reports that a timeout has closed the connection on which `job` was sent. */
+  onTerminated?(job: J, error: DatabaseErrorFields): void
 }
 
 /** The cost of database work, in virtual microseconds. */

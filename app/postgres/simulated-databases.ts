@@ -6,15 +6,25 @@ import type { SimulationContext } from '../engine/simulation-context.ts'
 import type { RunWarning } from '../protocol/run.ts'
 import { EventKind, type TableRowChange } from '../trace/format.ts'
 import { DatabaseClients, type DatabaseEntry } from './clients.ts'
+import {
+  type ConnectionLossListener,
+  createConnectResult,
+  type DatabaseDriverPort,
+} from './driver-port.ts'
 import { DatabaseActor } from './embedded/actor.ts'
 import { FinalTableReader } from './final-tables.ts'
 import {
+  connectionLostError,
   crashedDuringStatementError,
   crashedDuringTransactionError,
   DatabaseHealth,
   databaseDownError,
 } from './health.ts'
-import type { PendingStatement, StatementRequest } from './pending-statement.ts'
+import {
+  getStatementName,
+  type PendingStatement,
+  type StatementRequest,
+} from './pending-statement.ts'
 import type { PreparedDatabase } from './prepared-database.ts'
 import { ServerDatabaseActor } from './server/actor.ts'
 import {
@@ -23,6 +33,7 @@ import {
   type DatabaseActorHost,
   type DatabaseCostsUs,
   type DatabaseTimeoutHost,
+  type DbSession,
   DbTransaction,
 } from './session-types.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
@@ -59,6 +70,7 @@ const maxTracedRows = 1_000
 export class SimulatedDatabases
   implements
     DatabasePort,
+    DatabaseDriverPort,
     DatabaseActorHost<PendingStatement>,
     DatabaseTimeoutHost<PendingStatement>
 {
@@ -98,7 +110,7 @@ export class SimulatedDatabases
     reject: (error: DatabaseErrorFields) => void,
   ): void {
     const sim = this.#sim
-    const nameId = sim.recorder.nameOf(request.sql || request.control)
+    const nameId = sim.recorder.nameOf(getStatementName(request))
     const { lane } = instance
     const row = sim.record(EventKind.query, lane, 0, nameId, request.line, sim.span, sim.request, 0)
     if (request.shown !== undefined) sim.payload(request.shown)
@@ -120,15 +132,26 @@ export class SimulatedDatabases
       }
       return false
     }
+    if (job.session.isDriver && !job.session.isOpen) {
+      this.#reject(job, connectionLostError)
+      return false
+    }
     const isCutOff = job.transaction !== null && job.transaction.session !== job.session
     if (job.health.isDown || isCutOff) {
       this.#reject(job, isCutOff ? crashedDuringTransactionError : databaseDownError)
       return false
     }
+    if (job.control === 'connect') {
+      job.result = createConnectResult()
+      this.executed(job)
+      this.answer(job)
+      return false
+    }
     job.database.arrive(job)
     const holder = job.database.blockedBy(job)
     if (holder === null) return false
-    const isOwn = holder.session === job.session && this.#openers.get(holder) === job.request
+    const isOwn =
+      holder.session.sharesInstanceWith(job.session) && this.#openers.get(holder) === job.request
     const { now, agenda } = this.#sim
     const until = now + (isOwn ? ownLockTimeoutUs : lockTimeoutUs)
     const timerKind = isOwn ? 'own' : 'other'
@@ -138,10 +161,18 @@ export class SimulatedDatabases
   readonly #openers = new WeakMap<DbTransaction, number>()
 
   /** Creates a transaction for the code that is currently running. */
-  begin(instance: ServiceInstance, line: number): DbTransaction {
-    const transaction = new DbTransaction(this.#clients.session(instance), line)
+  begin(instance: ServiceInstance, line: number, session?: DbSession): DbTransaction {
+    const transaction = new DbTransaction(session ?? this.#clients.session(instance), line)
     if (this.#sim.request !== 0) this.#openers.set(transaction, this.#sim.request)
     return transaction
+  }
+
+  openSession(instance: ServiceInstance, onLost: ConnectionLossListener): DbSession {
+    return this.#clients.openDriverSession(instance, onLost)
+  }
+
+  closeSession(instance: ServiceInstance, session: DbSession): void {
+    this.#sendDisconnect(this.#clients.closeDriverSession(instance, session, this.#sim.span))
   }
 
   onFinished(event: ScheduledEvent): boolean {
@@ -191,15 +222,26 @@ export class SimulatedDatabases
   onGone(event: ScheduledEvent): boolean {
     const job = event.subject as PendingStatement
     if (job.health.deferIfPaused(event)) return false
-    job.database.arrive(job)
+    this.#closeAtDatabase(job)
     return false
   }
 
+  #closeAtDatabase(job: PendingStatement): void {
+    this.#clients.forgetDriverSession(job)
+    job.database.arrive(job)
+  }
+
   disconnect(instance: ServiceInstance, row: number): void {
-    const job = this.#clients.leave(instance, row)
+    for (const session of this.#clients.listDriverSessions(instance)) {
+      this.#sendDisconnect(this.#clients.closeDriverSession(instance, session, row))
+    }
+    this.#sendDisconnect(this.#clients.leave(instance, row))
+  }
+
+  #sendDisconnect(job: PendingStatement): void {
     // The disconnect has the same latency and is scheduled later, so it arrives after all earlier
     // statements.
-    this.#sim.agenda.add(this.#sim.now + this.#linkUs, ActionCode.gone, null, job, null, row, 0)
+    this.#sim.agenda.add(this.#sim.now + this.#linkUs, ActionCode.gone, null, job, null, job.row, 0)
   }
 
   /** Finds a database by its name, or by the name of a service that uses it. */
@@ -224,8 +266,26 @@ export class SimulatedDatabases
       for (const job of this.#clients.waiting(instance)) {
         if (!job.isAnswered) this.#reject(job, crashedDuringStatementError)
       }
+      for (const session of this.#clients.listDriverSessions(instance)) {
+        this.#notifyOfLoss(instance, session, connectionLostError, row)
+        this.#closeAtDatabase(this.#clients.closeDriverSession(instance, session, row))
+      }
       actor.arrive(this.#clients.closeSession(instance, row))
     }
+  }
+
+  onTerminated({ instance, session, row }: PendingStatement, error: DatabaseErrorFields): void {
+    this.#notifyOfLoss(instance, session, error, row)
+  }
+
+  #notifyOfLoss(
+    instance: ServiceInstance,
+    session: DbSession,
+    error: DatabaseErrorFields,
+    row: number,
+  ): void {
+    const notice = this.#clients.createLossNotice(instance, session, error, row)
+    if (notice !== null) this.answer(notice)
   }
 
   wipe(name: string, row: number): void {

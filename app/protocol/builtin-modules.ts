@@ -10,6 +10,7 @@ export interface BuiltinModuleInfo {
 /** The keys are import specifiers without the `node:` prefix. */
 export const builtinModules = {
   async_hooks: { requires: [] },
+  pg: { requires: ['events', 'pg-pool', 'pg-types', 'process'] },
   process: { requires: [] },
   'orrery:global': { requires: ['process'], isInternal: true },
 } as const satisfies Record<string, BuiltinModuleInfo>

@@ -2,6 +2,7 @@ import { type DatabasePort, getTableOwnerName } from '../engine/database-port.ts
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { RecorderPorts } from '../engine/recording/recorder-types.ts'
 import type { ScheduledEvent } from '../engine/scheduler/event.ts'
+import { createConnectResult } from '../postgres/driver-port.ts'
 import type { ServiceMigration } from '../postgres/prepared-database.ts'
 import { decodePositionLine } from '../trace/source-lines.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
@@ -14,9 +15,10 @@ const createNoopPorts = (bytes: (size: number) => ArrayBufferLike): RecorderPort
 })
 
 /**
- * Starts the services without load to collect their migrations, in order. Migrations resolve
- * immediately, and other statements never resolve. The host drains microtasks between steps and
- * stops at `finished`. Only the names, lanes, and header of `recording` are used, to locate a hang.
+ * Starts the services without load to collect their migrations, in order. Migrations and
+ * connection requests resolve immediately, and other statements never resolve. The host drains
+ * microtasks between steps and stops at `finished`. Only the names, lanes, and header of
+ * `recording` are used, to locate a hang.
  */
 export function startMigrationDiscovery(
   parts: RunInputs,
@@ -50,6 +52,8 @@ class MigrationCollector {
     statement: { control: string; sql: string; line: number },
     resolve: (result: unknown) => void,
   ): void {
+    // Connecting has no effect on the data, so a migration that follows it can be collected.
+    if (statement.control === 'connect') Promise.resolve(createConnectResult()).then(resolve)
     if (statement.control !== 'migrate') return
     const { sql, line } = statement
     const service = getTableOwnerName(instance)
@@ -63,6 +67,10 @@ class MigrationCollector {
   begin(): object {
     return {}
   }
+  openSession(): object {
+    return {}
+  }
+  closeSession(): void {}
   onStatement(_event: ScheduledEvent): boolean {
     return false
   }

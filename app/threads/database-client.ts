@@ -1,7 +1,12 @@
 /** The database client of an instance thread. It exchanges messages with the database thread. */
 
 import type { ServiceInstance } from '../engine/instances/instance.ts'
-import type { StatementRequest } from '../postgres/pending-statement.ts'
+import {
+  type ConnectionLossListener,
+  connectionLossName,
+  type DatabaseDriverPort,
+} from '../postgres/driver-port.ts'
+import { getStatementName, type StatementRequest } from '../postgres/pending-statement.ts'
 import { DbSession, DbTransaction } from '../postgres/session-types.ts'
 import { AmbiguousJsonParam, type EncodedParams } from '../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../postgres/wire/response-parser.ts'
@@ -19,6 +24,8 @@ export interface DatabaseThreadRequest {
   readonly control: StatementRequest['control']
   readonly sql: string
   readonly params: readonly SentParam[] | null
+  /** The number of a `pg` client's session within this incarnation, or 0 for `db`. */
+  readonly sessionId: number
   /** The transaction number within this incarnation, or 0 outside a transaction. */
   readonly transaction: number
   /** The source line that opened the transaction. `opener` is the request that opened it. */
@@ -38,6 +45,8 @@ export interface DatabaseThreadResponse {
   readonly row: number
   /** True if the statement's transaction has ended. */
   readonly isOver: boolean
+  /** If present, the message is not a response but reports that `error` closed this session. */
+  readonly lostSessionId?: number
 }
 
 interface PendingStatement {
@@ -61,11 +70,13 @@ export const deserializeSqlParams = (params: readonly SentParam[] | null): Encod
   ) as EncodedParams | null) ?? null
 
 /** One instance's connection to its database. */
-export class ThreadDatabaseClient extends StubDatabases {
+export class ThreadDatabaseClient extends StubDatabases implements DatabaseDriverPort {
   readonly #context: InstanceContext
   readonly #outbox: ThreadMessageBatcher
   readonly #pending = new Map<number, PendingStatement>()
   readonly #transactions = new Map<DbTransaction, { number: number; opener: number }>()
+  readonly #sessions = new Map<DbSession, { id: number; onLost: ConnectionLossListener }>()
+  #lastSessionId = 0
   #lastJobId = 0
   #lastTransactionId = 0
 
@@ -78,13 +89,14 @@ export class ThreadDatabaseClient extends StubDatabases {
   /** Sends a statement for the handler that is currently running. */
   ask(
     { lane }: ServiceInstance,
-    { control, sql, params, shown, transaction, line }: StatementRequest,
+    statement: StatementRequest,
     resolve: PendingStatement['resolve'],
     reject: PendingStatement['reject'],
   ): void {
     const context = this.#context
+    const { control, sql, params, shown, transaction, line, session } = statement
     const { span, request } = context
-    const nameId = context.recorder.nameOf(sql || control)
+    const nameId = context.recorder.nameOf(getStatementName(statement))
     const row = context.record(EventKind.query, lane, 0, nameId, line, span, request, 0)
     if (shown !== undefined) context.payload(shown)
     const known = transaction === null ? undefined : this.#transactions.get(transaction)
@@ -94,6 +106,7 @@ export class ThreadDatabaseClient extends StubDatabases {
       control,
       sql,
       params: serializeParams(params),
+      sessionId: session === undefined ? 0 : this.#sessions.get(session)!.id,
       transaction: known?.number ?? 0,
       openedAt: transaction?.line ?? 0,
       opener: known?.opener ?? 0,
@@ -115,11 +128,52 @@ export class ThreadDatabaseClient extends StubDatabases {
     return transaction
   }
 
+  openSession({ service, name }: ServiceInstance, onLost: ConnectionLossListener): DbSession {
+    const session = new DbSession(service.name, name, true)
+    this.#sessions.set(session, { id: ++this.#lastSessionId, onLost })
+    return session
+  }
+
+  closeSession(_instance: ServiceInstance, session: DbSession): void {
+    const { recorder, span, request } = this.#context
+    const job: DatabaseThreadRequest = {
+      id: 0,
+      control: 'gone',
+      sql: '',
+      params: null,
+      sessionId: this.#sessions.get(session)!.id,
+      transaction: 0,
+      openedAt: 0,
+      opener: 0,
+      line: 0,
+      row: span,
+      request,
+      nameId: recorder.nameOf('rollback'),
+    }
+    this.#sessions.delete(session)
+    this.#outbox.push([job])
+  }
+
   /** Processes a batch of responses. */
   receive(bytes: Uint8Array): void {
-    for (const [response] of decodeMessageBatch(bytes))
-      this.#handleResponse(response as DatabaseThreadResponse)
+    for (const [response] of decodeMessageBatch(bytes) as [DatabaseThreadResponse][]) {
+      if (response.lostSessionId === undefined) this.#handleResponse(response)
+      else this.#handleLoss(response)
+    }
     this.#context.flushMessages()
+  }
+
+  #handleLoss({ lostSessionId, error, row }: DatabaseThreadResponse): void {
+    const session = [...this.#sessions.values()].find(({ id }) => id === lostSessionId)
+    if (session === undefined) return
+    const context = this.#context
+    context.runEvent(row, 0, () => {
+      const { lane } = context.instance
+      const nameId = context.recorder.nameOf(connectionLossName)
+      context.span = context.record(EventKind.refuse, lane, 0, nameId, 0, row, 0, 0)
+      context.payload({ code: error!.code, message: error!.message })
+      session.onLost(error!)
+    })
   }
 
   #handleResponse({ id, result, error, row, isOver }: DatabaseThreadResponse): void {

@@ -2,6 +2,7 @@
  * Runs a database in its own thread, using the same actor as the simulation. Statements take real
  * time, and the simulation's modeled costs are not added.
  */
+import { createConnectResult } from '../postgres/driver-port.ts'
 import { DatabaseActor, type DatabaseActorOptions } from '../postgres/embedded/actor.ts'
 import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import {
@@ -12,6 +13,7 @@ import {
   DbSession,
   DbTransaction,
 } from '../postgres/session-types.ts'
+import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
 import type { RunWarning } from '../protocol/run.ts'
 import { EventKind, type TableDefinition, type TableRowChange } from '../trace/format.ts'
 import type { ControlFlags } from './control-flags.ts'
@@ -65,6 +67,8 @@ interface RuntimeJob
 }
 interface Client {
   readonly session: DbSession
+  /** The sessions of the instance's `pg` clients, by their IDs. */
+  readonly driverSessions: Map<number, DbSession>
   readonly lane: number
   readonly outbox: ThreadMessageBatcher
   readonly transactions: Map<number, DbTransaction>
@@ -112,6 +116,7 @@ export class DatabaseThreadRuntime
   open({ connection, service, instance, lane }: DatabaseConnectionInfo, post: PostToThread): void {
     this.#clients.set(connection, {
       session: new DbSession(service, instance),
+      driverSessions: new Map(),
       lane,
       outbox: new ThreadMessageBatcher(post),
       transactions: new Map(),
@@ -132,16 +137,23 @@ export class DatabaseThreadRuntime
     if (client === undefined) return
     this.#clients.delete(connection)
     const nameId = this.#options.recorder.nameOf('rollback')
-    const sent = { id: 0, openedAt: 0, opener: 0, row, request: 0, nameId }
+    const sent = { id: 0, sessionId: 0, openedAt: 0, opener: 0, row, request: 0, nameId }
     const rest = { transaction: null, sql: '', params: null, line: 0, executed: 0, tookMs: 0 }
     const outcome = { result: null, error: null, costUs: 0 }
-    const { session } = client
-    this.#actor.arrive({ ...sent, ...rest, ...outcome, session, client, control: 'gone' })
+    for (const session of [...client.driverSessions.values(), client.session]) {
+      this.#actor.arrive({ ...sent, ...rest, ...outcome, session, client, control: 'gone' })
+    }
     this.#flush()
   }
 
   #arrive(client: Client, sent: DatabaseThreadRequest): void {
-    const { session, transactions } = client
+    const { driverSessions, transactions } = client
+    if (sent.control === 'connect') {
+      const { service, instance } = client.session
+      driverSessions.set(sent.sessionId, new DbSession(service, instance, true))
+    }
+    const session = sent.sessionId === 0 ? client.session : driverSessions.get(sent.sessionId)!
+    if (sent.control === 'gone') driverSessions.delete(sent.sessionId)
     let transaction: DbTransaction | null = null
     if (sent.transaction !== 0) {
       transaction = transactions.get(sent.transaction) ?? null
@@ -154,6 +166,12 @@ export class DatabaseThreadRuntime
     const params = deserializeSqlParams(sent.params)
     const outcome = { result: null, error: null, costUs: 0, executed: 0, tookMs: 0 }
     const job: RuntimeJob = { ...sent, ...outcome, params, transaction, session, client }
+    if (job.control === 'connect') {
+      job.result = createConnectResult()
+      this.executed(job)
+      this.answer(job)
+      return
+    }
     this.#startedAt = this.#options.agenda.preciseNowUs()
     this.#publishCurrentJob(job)
     this.#options.turn()
@@ -161,7 +179,8 @@ export class DatabaseThreadRuntime
     this.#options.turn()
     const holder = this.#actor.blockedBy(job)
     if (holder === null) return
-    const isOwn = holder.session === session && this.#openers.get(holder) === job.request
+    const isOwn =
+      holder.session.sharesInstanceWith(session) && this.#openers.get(holder) === job.request
     this.#options.later(isOwn ? ownLockTimeoutMs : lockTimeoutMs, () => {
       if (this.#actor.blockedBy(job) !== null)
         this.#actor.failWaitingJob(job, isOwn ? activeTransaction : undefined)
@@ -259,6 +278,13 @@ export class DatabaseThreadRuntime
   createRollback(job: RuntimeJob): RuntimeJob {
     const nameId = this.#options.recorder.nameOf('rollback')
     return { ...job, control: 'gone', sql: '', params: null, transaction: null, nameId }
+  }
+
+  onTerminated({ client, sessionId, row }: RuntimeJob, error: DatabaseErrorFields): void {
+    if (sessionId === 0) return
+    client.outbox.push([
+      { id: 0, result: null, error, row, isOver: true, lostSessionId: sessionId },
+    ])
   }
 
   answer(job: RuntimeJob): void {

@@ -201,6 +201,7 @@ export class DatabaseActor<J extends DatabaseJob> {
       this.#run(this.#host.timers!.createRollback(job))
     }
     this.#execution.resetSession(job.session)
+    this.#host.timers?.onTerminated?.(job, error)
     this.#wake()
   }
 
@@ -250,6 +251,9 @@ export class DatabaseActor<J extends DatabaseJob> {
     }
     const { instance, file } = holder.session
     const where = `waits for the transaction opened at line ${holder.line} of ${file}`
+    if (holder.session !== job.session && holder.session.sharesInstanceWith(job.session)) {
+      return `${where} on another connection of ${instance}. The embedded database runs one transaction at a time, so use the client of that transaction, or set database: { sessions } in lab.ts`
+    }
     if (holder.session !== job.session) return `${where}, which ${instance} has not ended`
     const hint = job.control === 'begin' ? 'without a second db.transaction' : 'with tx.query'
     return `${where}, its own: inside that body, work ${hint}`

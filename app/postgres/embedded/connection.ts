@@ -4,7 +4,11 @@
  */
 
 import type { DbSession } from '../session-types.ts'
-import { installHistorySql, removeHistoryTriggersFromPlan } from '../sql/bootstrap-sql.ts'
+import {
+  formatPlanCells,
+  installHistorySql,
+  removeHistoryTriggersFromPlan,
+} from '../sql/bootstrap-sql.ts'
 import {
   assertInternalSqlSucceeded,
   discardTempTablesError,
@@ -17,7 +21,11 @@ import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
 import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-values.ts'
 import type { EncodedParams } from '../wire/encode-params.ts'
 import type { PostgresPort } from '../wire/port.ts'
-import { type PgResponseParser, PgTransactionStatus } from '../wire/response-parser.ts'
+import {
+  type DriverResult,
+  type PgResponseParser,
+  PgTransactionStatus,
+} from '../wire/response-parser.ts'
 import { SessionMultiplexer, type SessionMultiplexerState } from './sessions.ts'
 import { classifyStatement, type SqlStatementInfo } from './statement-info.ts'
 import { EmbeddedChannel } from './wire-channel.ts'
@@ -67,16 +75,18 @@ export class EmbeddedConnection {
   /**
    * Executes one statement for a session and stores the response in {@link answer}. Returns the
    * classified statement, or null if it was rejected before execution. Only the actor may begin or
-   * end a transaction, which it does by setting `isControl`.
+   * end a transaction, which it does by setting `isControl`. `driver` receives the text form.
    */
   execute(
     session: DbSession,
     sql: string,
     params: EncodedParams,
     isControl = false,
+    driver: DriverResult | null = null,
   ): SqlStatementInfo | null {
-    const statement = this.#run(session, sql, params, isControl)
+    const statement = this.#run(session, sql, params, isControl, driver)
     if (statement !== null) this.#afterStatement(statement)
+    if (statement?.isPlan && driver !== null) driver.rows = formatPlanCells(this.answer.rows)
     return statement
   }
 
@@ -150,6 +160,7 @@ export class EmbeddedConnection {
     sql: string,
     params: EncodedParams,
     isControl: boolean,
+    driver: DriverResult | null = null,
   ): SqlStatementInfo | null {
     this.#enterSession(session)
     if (this.fatal !== null) return null
@@ -164,7 +175,7 @@ export class EmbeddedConnection {
     if (isControl) {
       this.#channel.wire.query(sql)
       this.#channel.send()
-    } else this.#channel.execute(sql, params)
+    } else this.#channel.execute(sql, params, driver)
     return statement
   }
 

@@ -1,9 +1,10 @@
-import type {
-  CommittedRowChange,
-  DatabaseCostsUs,
-  DatabaseJob,
-  DbSession,
-  DbTransaction,
+import {
+  type CommittedRowChange,
+  type DatabaseCostsUs,
+  type DatabaseJob,
+  type DbSession,
+  type DbTransaction,
+  getBeginSql,
 } from '../session-types.ts'
 import { addPgErrorHint } from '../sql/error-hints.ts'
 import { sessionNoticeCodes } from '../sql/session-sql.ts'
@@ -18,7 +19,11 @@ import {
   type SqlTimeoutDeadline,
 } from '../timeouts.ts'
 import type { PostgresPort } from '../wire/port.ts'
-import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
+import {
+  createDriverResult,
+  createPgError,
+  type DatabaseErrorFields,
+} from '../wire/response-parser.ts'
 import type { RowChangeLog } from './change-log.ts'
 import type { EmbeddedConnection } from './connection.ts'
 import { PageAccessCounter } from './page-counter.ts'
@@ -208,7 +213,7 @@ export class EmbeddedJobExecutor {
   }
 
   #begin(job: DatabaseJob, transaction: DbTransaction): readonly CommittedRowChange[] {
-    this.#connection.execute(job.session, 'begin', [], true)
+    this.#connection.execute(job.session, getBeginSql(job), [], true)
     this.#copyResponse(job)
     if (job.error !== null) {
       transaction.state = 'over'
@@ -320,8 +325,10 @@ export class EmbeddedJobExecutor {
     // Switching sessions can write to the catalog, which must not count as the statement's write.
     if (connection.isIdle && connection.fatal === null) connection.sessions.enter(job.session)
     const transactionId = this.#port.nextTransactionId
-    const statement = connection.execute(job.session, job.sql, job.params ?? [])
+    const driver = createDriverResult(job.session)
+    const statement = connection.execute(job.session, job.sql, job.params ?? [], false, driver)
     this.#copyResponse(job)
+    if (driver !== null && job.result !== null) job.result.driver = driver
     this.#hasWritten =
       isWriteCommand(statement, connection.answer.tag) ||
       this.#port.nextTransactionId !== transactionId

@@ -5,6 +5,9 @@ import {
   tokenizeSqlStatements,
 } from '../sql/tokenizer.ts'
 
+const trailingQuotedName = /"((?:[^"]|"")+)"[\s;]*$/
+const savepointKinds: readonly SqlStatementKind[] = ['savepoint', 'release', 'rollbackTo']
+
 /** The properties of a statement that can be derived from its text. */
 export class SqlStatementInfo {
   readonly sql: string
@@ -30,7 +33,8 @@ export class SqlStatementInfo {
     this.sessionEffects = inferSessionEffects(sql, [tokens])
     this.discardsTables = tokens[0] === 'discard' && /^(all|temp|temporary)$/.test(tokens[1] ?? '')
     this.isPlan = tokens[0] === 'explain'
-    this.target = tokens.at(-1) ?? ''
+    const quotedName = savepointKinds.includes(this.kind) ? trailingQuotedName.exec(sql) : null
+    this.target = quotedName?.[1] ?? tokens.at(-1) ?? ''
     this.resetsSession =
       this.kind === 'session' &&
       tokens.some((token) => token === 'role' || token === 'authorization' || token === 'all')

@@ -9,6 +9,7 @@ import { PgMessageWriter } from '../wire/message-writer.ts'
 import type { PostgresPort } from '../wire/port.ts'
 import {
   createEmptyPgDescription,
+  type DriverResult,
   PgResponseParser,
   type PgStatementDescription,
   PgTransactionStatus,
@@ -40,7 +41,7 @@ export class EmbeddedChannel {
    * Executes the unnamed statement, as `pg` does. PostgreSQL parses and plans it on every call, so
    * literals such as `'now'`, the search path, and the plan never come from an earlier call.
    */
-  execute(sql: string, params: EncodedParams): void {
+  execute(sql: string, params: EncodedParams, driver: DriverResult | null = null): void {
     const { answer, wire } = this
     const description = createEmptyPgDescription()
     // The text of a date or an array depends on whether the parameter has a JSON type.
@@ -56,6 +57,7 @@ export class EmbeddedChannel {
     wire.describePortal()
     wire.execute()
     wire.sync()
+    description.driver = driver
     this.send(description)
     answer.error = explainParameterCount(answer.error, params.length)
   }

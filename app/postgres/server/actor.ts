@@ -127,6 +127,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
     for (const waiting of active.inbox.list()) this.#stepper.reject(waiting, error)
     active.inbox.replace([])
     active.gone = this.#host.timers!.createRollback(job)
+    this.#host.timers?.onTerminated?.(job, error)
     this.#runNext(active)
     this.#drainQueue(pool)
   }
@@ -272,5 +273,6 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
       active.inbox.replace([])
       this.#runNext(active)
     }
+    if (session.isDriver) this.#pools.delete(session)
   }
 }

@@ -1,6 +1,10 @@
 import { classifyStatement, type SqlStatementInfo } from '../embedded/statement-info.ts'
 import type { DbTransaction } from '../session-types.ts'
-import { installHistorySql, removeHistoryTriggersFromPlan } from '../sql/bootstrap-sql.ts'
+import {
+  formatPlanCells,
+  installHistorySql,
+  removeHistoryTriggersFromPlan,
+} from '../sql/bootstrap-sql.ts'
 import {
   assertInternalSqlSucceeded,
   explainParameterCount,
@@ -19,6 +23,7 @@ import { AmbiguousJsonParam, type EncodedParams } from '../wire/encode-params.ts
 import { PgMessageWriter } from '../wire/message-writer.ts'
 import {
   createEmptyPgDescription,
+  type DriverResult,
   PgResponseParser,
   PgTransactionStatus,
 } from '../wire/response-parser.ts'
@@ -63,9 +68,13 @@ export class ServerConnection {
 
   /**
    * Executes one statement and returns its classification, or null if it was rejected before it was
-   * sent.
+   * sent. `driver` receives the text form of the result.
    */
-  *execute(sql: string, params: EncodedParams): ServerExchange<SqlStatementInfo | null> {
+  *execute(
+    sql: string,
+    params: EncodedParams,
+    driver: DriverResult | null = null,
+  ): ServerExchange<SqlStatementInfo | null> {
     const statement = classifyStatement(sql)
     const rejection = getStatementRejection(statement, this.isIdle)
     if (rejection !== null) {
@@ -88,10 +97,11 @@ export class ServerConnection {
       wire.execute()
     }
     wire.sync()
-    yield* this.#exchange(createEmptyPgDescription(), true)
+    yield* this.#exchange(createEmptyPgDescription(driver), true)
     this.answer.error = explainParameterCount(this.answer.error, params.length)
     if (changesStatisticsPattern.test(sql)) this.#markDirty()
     if (statement.isPlan) this.answer.rows = removeHistoryTriggersFromPlan(this.answer.rows)
+    if (statement.isPlan && driver !== null) driver.rows = formatPlanCells(this.answer.rows)
     if (this.answer.error !== null) return statement
     if (statement.resetsSession) yield* this.#queryInternal(this.setupSql)
     if (statement.kind === 'schema') yield* this.#queryInternal(installHistorySql)
@@ -99,7 +109,7 @@ export class ServerConnection {
   }
 
   /** Begins or ends a transaction. */
-  *control(sql: 'begin' | 'commit' | 'rollback'): ServerExchange<void> {
+  *control(sql: string): ServerExchange<void> {
     this.#wire.query(sql)
     yield* this.#exchange()
   }

@@ -7,7 +7,12 @@ import {
   transactionMisuseErrors,
 } from '../embedded/execution.ts'
 import { classifyStatement, type SqlStatementInfo } from '../embedded/statement-info.ts'
-import type { CommittedRowChange, DatabaseJob, DbTransaction } from '../session-types.ts'
+import {
+  type CommittedRowChange,
+  type DatabaseJob,
+  type DbTransaction,
+  getBeginSql,
+} from '../session-types.ts'
 import { addPgErrorHint } from '../sql/error-hints.ts'
 import { sqlWarningMessages } from '../sql/sql-warnings.ts'
 import {
@@ -18,7 +23,7 @@ import {
   type ReferencedTimeoutSettings,
   type SqlTimeoutDeadline,
 } from '../timeouts.ts'
-import type { DatabaseErrorFields } from '../wire/response-parser.ts'
+import { createDriverResult, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import type { ServerConnection, ServerExchange } from './connection.ts'
 import { transactionProbeCodes } from './transaction-probe.ts'
 
@@ -120,7 +125,7 @@ export class ServerJobExecutor {
     job: DatabaseJob,
     transaction: DbTransaction,
   ): ServerExchange<readonly CommittedRowChange[]> {
-    yield* this.#connection.control('begin')
+    yield* this.#connection.control(getBeginSql(job))
     this.#copyResponse(job)
     transaction.state = job.error === null ? 'open' : 'over'
     this.#connection.transaction = job.error === null ? transaction : null
@@ -220,8 +225,10 @@ export class ServerJobExecutor {
   }
 
   *#executeStatement(job: DatabaseJob): ServerExchange<SqlStatementInfo | null> {
-    const statement = yield* this.#connection.execute(job.sql, job.params ?? [])
+    const driver = createDriverResult(job.session)
+    const statement = yield* this.#connection.execute(job.sql, job.params ?? [], driver)
     this.#copyResponse(job)
+    if (driver !== null && job.result !== null) job.result.driver = driver
     const { tag, session } = this.#connection.answer
     const hasNotice = (code: string) => session.some((notice) => notice.code === code)
     this.#hasWritten = isWriteCommand(statement, tag) || hasNotice(transactionProbeCodes.wrote)

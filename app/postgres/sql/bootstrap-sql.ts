@@ -125,6 +125,13 @@ export const installHistorySql = `select ${internalSchemaName}.install()`
 export const buildHistorySettingSql = (on: boolean): string =>
   `set ${internalSchemaName}.history = '${on ? 'on' : 'off'}'`
 
+/** Converts the rows of a query plan back to text cells. */
+export const formatPlanCells = (rows: readonly unknown[]): string[][] =>
+  rows.map((row) => {
+    const plan = (row as Record<string, unknown>)['QUERY PLAN']
+    return [typeof plan === 'string' ? plan : JSON.stringify(plan, null, 2)]
+  })
+
 /**
  * Removes the history triggers from a query plan, because they appear only when history is enabled.
  */

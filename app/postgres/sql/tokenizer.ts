@@ -51,6 +51,54 @@ export function tokenizeSqlStatements(sql: string): string[][] {
   return statements
 }
 
+/** One statement of a script. */
+export interface ScriptStatement {
+  /** The text without the semicolon and the surrounding whitespace. */
+  readonly sql: string
+  /** The position of the text in the script. */
+  readonly offset: number
+}
+
+/**
+ * Splits a script into its statements and omits empty ones. As in `psql`, a semicolon does not end
+ * a statement inside parentheses or inside a BEGIN ATOMIC body.
+ */
+export function splitSqlScript(script: string): ScriptStatement[] {
+  const statements: ScriptStatement[] = []
+  let start = -1
+  let depth = 0
+  let bodyDepth = 0
+  let previousWord = ''
+  const endStatement = (end: number): void => {
+    if (start >= 0) statements.push({ sql: script.slice(start, end).trimEnd(), offset: start })
+    start = -1
+  }
+  for (let offset = 0; offset < script.length; ) {
+    const character = script[offset]!
+    const skipped = skipQuoted(script, offset)
+    const isComment = skipped > offset && (character === '-' || character === '/')
+    if (character === ';' && depth <= 0 && bodyDepth === 0) endStatement(offset)
+    else if (start < 0 && !isComment && !/\s/.test(character)) start = offset
+    if (skipped > offset) offset = skipped
+    else if (tokenStartPattern.test(character)) {
+      tokenPattern.lastIndex = offset
+      const word = tokenPattern.exec(script)![0].toLowerCase()
+      offset = tokenPattern.lastIndex
+      if (word === 'e' && script[offset] === "'") offset = findStringEnd(script, offset, true)
+      else if (word === 'atomic' && previousWord === 'begin') bodyDepth++
+      else if (bodyDepth > 0 && word === 'case') bodyDepth++
+      else if (bodyDepth > 0 && word === 'end') bodyDepth--
+      previousWord = word
+    } else {
+      if (character === '(') depth++
+      else if (character === ')') depth--
+      offset++
+    }
+  }
+  endStatement(script.length)
+  return statements
+}
+
 /**
  * Returns the end of the string, quoted identifier, comment, or dollar-quoted body at `offset`, or
  * `offset` if there is none.

@@ -37,7 +37,31 @@ export function createPgError(code: string, text: string, hint?: string): Databa
 export interface QueryResult {
   rows: unknown[]
   rowCount: number
+  /** Present only for a statement of a `pg` client. Services never receive it from `db`. */
+  driver?: DriverResult
 }
+
+/** A result column, with the property names that `pg` uses. */
+export interface DriverField {
+  readonly name: string
+  readonly tableID: number
+  readonly columnID: number
+  readonly dataTypeID: number
+  readonly dataTypeSize: number
+  readonly dataTypeModifier: number
+  readonly format: 'text'
+}
+
+/** A result as PostgreSQL sent it, which a driver converts with its own type parsers. */
+export interface DriverResult {
+  tag: string
+  readonly fields: DriverField[]
+  rows: (string | null)[][]
+}
+
+/** Creates the result that a statement in this session fills in, if the session needs one. */
+export const createDriverResult = (session: { isDriver: boolean }): DriverResult | null =>
+  session.isDriver ? { tag: '', fields: [], rows: [] } : null
 
 /**
  * A row change reported by a trigger. `code` is the kind of change, and `row` is the row's text
@@ -55,14 +79,14 @@ export interface PgStatementDescription {
   columns: readonly string[]
   cells: readonly number[]
   types: readonly number[]
+  /** If it is not null, the response is also stored here in text form. */
+  driver: DriverResult | null
 }
 
 /** Creates an empty description, which a response fills in if it returns rows. */
-export const createEmptyPgDescription = (): PgStatementDescription => ({
-  columns: [],
-  cells: [],
-  types: [],
-})
+export const createEmptyPgDescription = (
+  driver: DriverResult | null = null,
+): PgStatementDescription => ({ columns: [], cells: [], types: [], driver })
 
 /** The transaction status bytes of ReadyForQuery. */
 export const PgTransactionStatus = { idle: 73, open: 84, failed: 69 } as const
@@ -116,8 +140,9 @@ export class PgResponseParser {
       const body = offset + 5
       switch (bytes[offset]) {
         case pgMessageTypes.dataRow:
-          if (!keepsFirst || this.tag === '')
-            this.rows.push(this.#readRow(body, description, times))
+          if (keepsFirst && this.tag !== '') break
+          this.rows.push(this.#readRow(body, description, times))
+          description.driver?.rows.push(this.#readTextCells(body))
           break
         case pgMessageTypes.commandComplete:
           if (!keepsFirst || this.tag === '') this.tag = port.text(body, end - 1)
@@ -144,6 +169,7 @@ export class PgResponseParser {
       offset = end
     }
     if (this.error !== null) this.rows = []
+    if (description.driver !== null) description.driver.tag = this.tag
   }
 
   /** Records an error for a statement that was never sent. */
@@ -182,6 +208,19 @@ export class PgResponseParser {
     return row
   }
 
+  #readTextCells(from: number): (string | null)[] {
+    const bytes = this.#port.answer
+    const cells: (string | null)[] = []
+    let offset = from + 2
+    for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
+      const length = int32(bytes, offset)
+      offset += 4
+      cells.push(length < 0 ? null : this.#port.text(offset, offset + length))
+      if (length > 0) offset += length
+    }
+    return cells
+  }
+
   #readDescription(from: number, description: PgStatementDescription): void {
     const bytes = this.#port.answer
     const columns: string[] = []
@@ -189,7 +228,11 @@ export class PgResponseParser {
     let offset = from + 2
     for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
       const end = bytes.indexOf(0, offset)
-      columns.push(this.#port.text(offset, end))
+      const name = this.#port.text(offset, end)
+      // A driver can return duplicate columns by position, so the trace must show all of them.
+      const isDuplicate = description.driver !== null && columns.includes(name)
+      columns.push(isDuplicate ? `${name} (${columns.length + 1})` : name)
+      description.driver?.fields.push(readDriverField(name, bytes, end + 1))
       // The name is followed by table (4 bytes), column (2), type (4), size (2), modifier (4), and
       // format (2).
       cells.push(getDecoderForOid(int32(bytes, end + 7)))
@@ -252,6 +295,16 @@ function toError(fields: Map<string, string>): DatabaseErrorFields {
   if (fields.has('P')) error.position = Number(fields.get('P'))
   return error as unknown as DatabaseErrorFields
 }
+
+const readDriverField = (name: string, bytes: Uint8Array, offset: number): DriverField => ({
+  name,
+  tableID: int32(bytes, offset) >>> 0,
+  columnID: (int16(bytes, offset + 4) << 16) >> 16,
+  dataTypeID: int32(bytes, offset + 6) >>> 0,
+  dataTypeSize: (int16(bytes, offset + 10) << 16) >> 16,
+  dataTypeModifier: int32(bytes, offset + 12),
+  format: 'text',
+})
 
 function defineColumn(row: object, name: string, value: unknown): void {
   Object.defineProperty(row, name, { value, enumerable: true, writable: true, configurable: true })

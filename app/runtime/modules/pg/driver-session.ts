@@ -1,0 +1,211 @@
+/** The database session of one `pg` client. It sends statements and tracks their transaction. */
+import type { ServiceInstance } from '../../../engine/instances/instance.ts'
+import type { Simulation } from '../../../engine/simulation.ts'
+import type { ConnectionLossListener, DatabaseDriverPort } from '../../../postgres/driver-port.ts'
+import { transactionMisuseErrors } from '../../../postgres/embedded/execution.ts'
+import type { StatementRequest } from '../../../postgres/pending-statement.ts'
+import type { DbSession, DbTransaction } from '../../../postgres/session-types.ts'
+import {
+  createPgError,
+  type DatabaseErrorFields,
+  type DriverResult,
+} from '../../../postgres/wire/response-parser.ts'
+import { planQuery, type QueryStep } from './plan-query.ts'
+
+export interface DriverQuery {
+  readonly text: string
+  readonly params: readonly (string | null)[]
+  /** The parameters for the trace. */
+  readonly shown: unknown
+  /** The encoded line of the learner's call. */
+  readonly line: number
+  readonly request: number
+}
+
+/** Receives an error, or one result for each statement of the query. */
+export type DriverCallback = (error: DatabaseErrorFields | null, results: DriverResult[]) => void
+type StepCallback = (error: DatabaseErrorFields | null, result: DriverResult) => void
+
+const abortedTransactionError = createPgError(
+  '25P02',
+  'current transaction is aborted, commands ignored until end of transaction block',
+)
+const multipleCommandsError = createPgError(
+  '42601',
+  'cannot insert multiple commands into a prepared statement',
+)
+
+const createTagResult = (tag: string): DriverResult => ({ tag, fields: [], rows: [] })
+const createControlStep = (control: QueryStep['control']): QueryStep => ({
+  control,
+  sql: '',
+  offset: 0,
+  tag: '',
+})
+
+/** Whether the connection is unusable after this error. */
+export const isConnectionError = ({ code, severity }: DatabaseErrorFields): boolean =>
+  severity === 'FATAL' || code === '08001' || code === '08006'
+
+/** Runs one query at a time. No callback is called after {@link close}. */
+export class DriverSession {
+  readonly #sim: Simulation
+  readonly #instance: ServiceInstance
+  readonly #port: DatabaseDriverPort
+  readonly #session: DbSession
+  #transaction: DbTransaction | null = null
+  #hasFailed = false
+  #isClosed = false
+
+  /** The instance's service must have a database. */
+  constructor(sim: Simulation, instance: ServiceInstance, onLost: ConnectionLossListener) {
+    this.#sim = sim
+    this.#instance = instance
+    this.#port = sim.databases as unknown as DatabaseDriverPort
+    this.#session = this.#port.openSession(instance, onLost)
+  }
+
+  /** The status that PostgreSQL reports: idle, in a transaction, or in a failed transaction. */
+  get status(): 'I' | 'T' | 'E' {
+    if (this.#transaction === null) return 'I'
+    return this.#hasFailed ? 'E' : 'T'
+  }
+
+  connect(query: DriverQuery, done: (error: DatabaseErrorFields | null) => void): void {
+    this.#send('connect', '', query, done)
+  }
+
+  /** Closes the connection, which rolls back an open transaction. */
+  close(): void {
+    this.#isClosed = true
+    if (this.#instance.alive) this.#port.closeSession(this.#instance, this.#session)
+  }
+
+  /** Executes a query. The callback is synchronous if the query needs no round trip. */
+  execute(query: DriverQuery, done: DriverCallback): void {
+    const { steps, unsupported } = planQuery(query.text)
+    if (unsupported !== null) done(createPgError('0A000', unsupported), [])
+    else if (steps.length === 0) done(null, [createTagResult('')])
+    else if (steps.length === 1) {
+      this.#executeStep(steps[0]!, query, (error, result) => done(error, [result]))
+    } else if (query.params.length > 0) done(multipleCommandsError, [])
+    else this.#executeScript(steps, query, done)
+  }
+
+  /**
+   * As in PostgreSQL, the statements of a script that are outside a transaction block form an
+   * implicit transaction. It commits at the end, and it rolls back at the first error.
+   */
+  #executeScript(steps: readonly QueryStep[], query: DriverQuery, done: DriverCallback): void {
+    const results: DriverResult[] = []
+    let isImplicit = false
+    const fail = (error: DatabaseErrorFields): void => {
+      if (!isImplicit || this.#transaction === null || isConnectionError(error)) done(error, [])
+      else
+        this.#executeStep(createControlStep('rollback'), query, (next) => done(next ?? error, []))
+    }
+    const proceed = (error: DatabaseErrorFields | null): void => {
+      const step = steps[results.length]
+      if (error !== null) fail(error)
+      else if (step === undefined && !isImplicit) done(null, results)
+      else if (step === undefined) {
+        isImplicit = false
+        this.#executeStep(createControlStep('commit'), query, proceed)
+      } else if (step.control === 'none' && this.#transaction === null) {
+        isImplicit = true
+        this.#executeStep(createControlStep('begin'), query, proceed)
+      } else {
+        if (step.control !== 'none') isImplicit = false
+        this.#executeStep(step, query, (stepError, result) => {
+          results.push(result)
+          proceed(stepError)
+        })
+      }
+    }
+    proceed(null)
+  }
+
+  #executeStep(step: QueryStep, query: DriverQuery, done: StepCallback): void {
+    if (step.control === 'none') this.#executeStatement(step, query, done)
+    else if (step.control === 'begin') this.#begin(step, query, done)
+    else this.#end(step, query, done)
+  }
+
+  #executeStatement({ sql, offset }: QueryStep, query: DriverQuery, done: StepCallback): void {
+    this.#send('none', sql, query, (error, result) => {
+      // After an error, only ROLLBACK TO SAVEPOINT can succeed, and it repairs the transaction.
+      this.#hasFailed = error !== null
+      if (error !== null && this.#transaction?.state === 'over') this.#transaction = null
+      if (error?.position === undefined) done(error, result)
+      else done({ ...error, position: error.position + offset }, result)
+    })
+  }
+
+  #begin(step: QueryStep, query: DriverQuery, done: StepCallback): void {
+    const result = createTagResult(step.tag)
+    if (this.#transaction === null) {
+      this.#sim.request = query.request
+      this.#transaction = this.#port.begin(this.#instance, query.line, this.#session)
+      this.#hasFailed = false
+      this.#send('begin', step.sql, query, (error) => {
+        if (error !== null) this.#transaction = null
+        done(error, result)
+      })
+    } else if (this.#hasFailed) done(abortedTransactionError, result)
+    else if (step.sql === '') done(null, result)
+    else {
+      // Inside a transaction, BEGIN only applies its modes.
+      const setModes = { ...step, sql: `set transaction ${step.sql}` }
+      this.#executeStatement(setModes, query, (error) => done(error, result))
+    }
+  }
+
+  #end({ control, tag }: QueryStep, query: DriverQuery, done: StepCallback): void {
+    if (this.#transaction === null) {
+      done(null, createTagResult(tag))
+      return
+    }
+    this.#send(control, '', query, (error) => {
+      this.#transaction = null
+      // PostgreSQL responds to the COMMIT of a failed transaction with ROLLBACK and no error.
+      if (error?.code === transactionMisuseErrors.rolledBack.code) {
+        done(null, createTagResult('ROLLBACK'))
+      } else done(error, createTagResult(tag))
+    })
+  }
+
+  #send(
+    control: StatementRequest['control'],
+    sql: string,
+    query: DriverQuery,
+    done: StepCallback,
+  ): void {
+    const sim = this.#sim
+    const instance = this.#instance
+    if (!instance.alive) return
+    const { line } = query
+    const isStatement = control === 'none'
+    sim.request = query.request
+    let crashSide = 0
+    if (control !== 'connect') {
+      const name = isStatement ? 'query' : control
+      crashSide = sim.crashPoints.countCall(instance, name, isStatement ? sql : '', line)
+      if (crashSide === 1) return
+    }
+    const modes = sql === '' ? undefined : [sql]
+    const request: StatementRequest = {
+      control,
+      sql,
+      params: isStatement ? query.params : null,
+      shown: isStatement ? query.shown : modes,
+      transaction: this.#transaction,
+      line,
+      session: this.#session,
+    }
+    const respond = (error: DatabaseErrorFields | null, result = createTagResult('')): void => {
+      if (!this.#isClosed && instance.alive) done(error, result)
+    }
+    this.#port.ask(instance, request, ({ driver }) => respond(null, driver), respond)
+    if (crashSide === 2) sim.crashPoints.crashAfterCall(instance)
+  }
+}

@@ -1,0 +1,30 @@
+/** Converts the errors of the simulated database into those that `pg` reports. */
+import type { DatabaseErrorFields } from '../../../postgres/wire/response-parser.ts'
+
+export type DatabaseErrorClass = new (message: string, length: number, name: string) => Error
+
+/** Each instance has its own class, so that changes to it are private to the instance. */
+export const createDatabaseErrorClass = (): DatabaseErrorClass =>
+  class DatabaseError extends Error {
+    readonly length: number
+
+    constructor(message: string, length: number, name: string) {
+      super(message)
+      this.length = length
+      this.name = name
+    }
+  }
+
+/** As in `pg`, a network failure is a plain error and has no SQLSTATE. */
+export function createPgClientError(
+  DatabaseError: DatabaseErrorClass,
+  { message, position, ...fields }: DatabaseErrorFields,
+): Error {
+  if (fields.code === '08006') return new Error('Connection terminated unexpectedly')
+  if (fields.code === '08001') {
+    const details = { errno: -111, code: 'ECONNREFUSED', syscall: 'connect' }
+    return Object.assign(new Error('connect ECONNREFUSED'), details)
+  }
+  const error = Object.assign(new DatabaseError(message, message.length, 'error'), fields)
+  return position === undefined ? error : Object.assign(error, { position: String(position) })
+}
