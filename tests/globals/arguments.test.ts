@@ -114,7 +114,8 @@ test('covers every parameter and option that orrery.d.ts declares', () => {
 })
 
 /** These errors list the valid names, which is more useful than the name of the argument. */
-const unknownName = /^(There is no|This lab has no knob|spare has no place|db\.query: parameter)/
+const unknownName =
+  /^(There is no|The parameter '.*' does not exist|The file .* does not exist|spare has no place|db\.query: parameter)/
 
 test.each(argumentTestValues.map((value, index) => [value, index] as const))(
   'accepts %s where it is valid and reports it everywhere else',
@@ -175,7 +176,7 @@ handle('go', async () => {
 })`
   const plain = await runService(program('', '', '', ''))
   const { result } = await runService(
-    program("from: 'earliest'", 'timeout: 5', 'signal: new AbortController().signal', 'ttl: 5'),
+    program("from: 'earliest'", 'timeout: 5', 'signal: new AbortController()', 'ttl: 5'),
   )
   expect(plain.result.remarks).toEqual([])
   expect(result.error).toBeNull()
@@ -183,7 +184,7 @@ handle('go', async () => {
   expect(result.remarks.map(({ file, line, message }) => `${file}:${line} ${message}`)).toEqual([
     "subject.ts:2 subscribe(): options.from must be 'start' or 'end', but received 'earliest'. It is treated as 'end'. Did you mean 'start'?",
     "subject.ts:4 call(): the option 'timeout' is unknown and has no effect. Did you mean 'timeoutMs'?",
-    "subject.ts:5 call(): the option 'signal' is unknown and has no effect. An AbortSignal does not cancel this operation. Use 'timeoutMs' instead.",
+    'subject.ts:5 call(): options.signal must be an AbortSignal, but received an object. It is ignored.',
     "subject.ts:6 publish(): the option 'ttl' is unknown and has no effect. The options are 'key', 'headers', 'mandatory', 'persistent', 'id' and 'timeoutMs'.",
   ])
 })
