@@ -179,7 +179,7 @@ export async function measureSweepRate(
   })
   const { schedules, error, violations } = results[0]!
   if (error !== null) throw new Error(error.message)
-  if (violations.length > 0) throw new Error(`A check of ${lab.id} failed during the benchmark.`)
+  if (violations > 0) throw new Error(`A check of ${lab.id} failed during the benchmark.`)
   return (schedules / ms) * 1_000
 }
 
