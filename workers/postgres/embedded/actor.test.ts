@@ -182,14 +182,14 @@ test('fails an assertion if a crashed instance holds the connection', () => {
   scheduler.transaction(sessionA, 12, [[1, 'begin']])
   scheduler.run()
   sessionA.isOpen = false
-  expect(() => scheduler.actor.assertNotStuck()).toThrow('the dead order#1 holds the database')
+  expect(() => scheduler.actor.assertNotStuck()).toThrow('order#1 has exited but still holds')
 })
 
 // The transaction status comes from ReadyForQuery.
 test('rejects statements that begin or end a transaction', () => {
   const rejected = ['begin', 'START TRANSACTION', 'commit', '/* a */ rollback', 'begin; select 1']
   for (const sql of rejected)
-    expect(scheduler.query(sessionA, sql)).toMatch(/^0A000 .*use db\.transaction$/)
+    expect(scheduler.query(sessionA, sql)).toMatch(/^0A000 .*use db\.transaction instead$/)
   const { transaction, jobs } = scheduler.transaction(sessionA, 12, [
     [10, 'begin'],
     [11, insert, [1]],
