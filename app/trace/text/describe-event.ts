@@ -224,7 +224,7 @@ function describeRestart(trace: TraceReader, row: number): string {
   return isNewReplica(trace, row) ? 'new instance' : 'memory cleared, database preserved'
 }
 
-/** Describes a launch with the details that were specified, such as `v2 in eu, starts in 500 ms`. */
+/** Describes the specified details of a launch, such as `v2 in eu, starts in 500 ms`. */
 function describeLaunch(trace: TraceReader, row: number): string {
   const { version = '', place } = (trace.payload(row) ?? {}) as { version?: string; place?: string }
   const us = trace.value(row)
