@@ -72,6 +72,8 @@ export interface PostgresLaunchOptions {
   readonly temporary: string
   /** Orrery's folder in the user's cache directory, or null if there is none. */
   readonly cache: string | null
+  /** Omits Orrery's functions and its virtual clock, for comparisons with plain PostgreSQL. */
+  readonly isUnmodified?: boolean
 }
 
 export interface RunningPostgresServer {
@@ -85,14 +87,16 @@ export async function launchPostgresServer({
   programs,
   temporary,
   cache,
+  isUnmodified = false,
 }: PostgresLaunchOptions): Promise<RunningPostgresServer> {
   removeAbandonedFolders(temporary)
-  const sql = [
+  const scripts = [
     imageBootstrapSql,
     buildVirtualClockSql(programs.major),
     changesSql,
     serverAccountsSql,
-  ].join('\n')
+  ]
+  const sql = isUnmodified ? '' : scripts.join('\n')
   const key = [programs.folder, programs.version, sql].join('\0')
   const name = `postgres-${createHash('sha256').update(key).digest('hex').slice(0, 16)}`
   const fromCache = await inNewFolder(temporary, async (folder) => {

@@ -50,7 +50,7 @@ export function createPgModule(context: BuiltinModuleContext): object {
   }
   const EventEmitter = loadModule('events').EventEmitter as EventEmitterClass
   const Client = createClientClass(environment, EventEmitter, TypeOverrides)
-  const BasePool = loadModule('pg-pool') as unknown as BasePoolClass
+  const BasePool = loadModule('pg-pool').default as BasePoolClass
   return {
     Client,
     Pool: createPoolClass(sim, BasePool, Client),
