@@ -247,10 +247,10 @@ export class DatabaseActor<J extends DatabaseJob> {
     if (holder === null) {
       const running = this.#running
       if (running === null || !this.waiting().includes(job)) return null
-      return `waits for the statement at line ${running.line} of ${running.session.file}`
+      return `waits for the statement at ${running.session.describeLine(running.line)}`
     }
-    const { instance, file } = holder.session
-    const where = `waits for the transaction opened at line ${holder.line} of ${file}`
+    const { instance } = holder.session
+    const where = `waits for the transaction opened at ${holder.session.describeLine(holder.line)}`
     if (holder.session !== job.session && holder.session.sharesInstanceWith(job.session)) {
       return `${where} on another connection of ${instance}. The embedded database runs one transaction at a time, so use the client of that transaction, or set database: { sessions } in lab.ts`
     }
