@@ -79,8 +79,8 @@ export interface PgStatementDescription {
   columns: readonly string[]
   cells: readonly number[]
   types: readonly number[]
-  /** If it is not null, the response is also stored here in text form. */
-  driver: DriverResult | null
+  /** If it is set, the response is also stored here in text form. */
+  driver?: DriverResult | null
 }
 
 /** Creates an empty description, which a response fills in if it returns rows. */
@@ -169,7 +169,7 @@ export class PgResponseParser {
       offset = end
     }
     if (this.error !== null) this.rows = []
-    if (description.driver !== null) description.driver.tag = this.tag
+    if (description.driver) description.driver.tag = this.tag
   }
 
   /** Records an error for a statement that was never sent. */
@@ -230,7 +230,7 @@ export class PgResponseParser {
       const end = bytes.indexOf(0, offset)
       const name = this.#port.text(offset, end)
       // A driver can return duplicate columns by position, so the trace must show all of them.
-      const isDuplicate = description.driver !== null && columns.includes(name)
+      const isDuplicate = description.driver != null && columns.includes(name)
       columns.push(isDuplicate ? `${name} (${columns.length + 1})` : name)
       description.driver?.fields.push(readDriverField(name, bytes, end + 1))
       // The name is followed by table (4 bytes), column (2), type (4), size (2), modifier (4), and
