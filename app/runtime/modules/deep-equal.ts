@@ -60,7 +60,8 @@ function haveEqualContents(a: object, b: object, compare: Compare): boolean {
     })
   }
   if (a instanceof ArrayBuffer) return compare(new Uint8Array(a), new Uint8Array(b as ArrayBuffer))
-  if (a instanceof RegExp || getTag(a) === '[object URL]') return String(a) === String(b)
+  const { URL } = globalThis as unknown as { URL: new () => object }
+  if (a instanceof RegExp || a instanceof URL) return String(a) === String(b)
   if (wrapperClasses.some((type) => a instanceof type)) return Object.is(a.valueOf(), b.valueOf())
   return true
 }
