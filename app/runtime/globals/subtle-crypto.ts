@@ -137,7 +137,8 @@ export function createSubtleCrypto(
 ): object {
   const computeDigest = (name: string, bytes: Uint8Array): Uint8Array => {
     const digest = new Uint8Array(maxDigestBytes)
-    const size = platform.digest(name, bytes, digest)
+    // The host also computes MD5, which Web Crypto does not include.
+    const size = /^md5$/i.test(name) ? 0 : platform.digest(name, bytes, digest)
     if (size === 0) throw createUnknownHashError(name)
     return digest.slice(0, size)
   }
