@@ -20,7 +20,7 @@ afterAll(() => supervisor.close())
 async function runOnNode(name: string): Promise<unknown> {
   if (!probesWithRealTimers.has(name)) vi.useFakeTimers({ now: runEpochMs })
   // The import comes second, because some libraries capture the clock when they load.
-  const { default: probe } = await import(`./probes/${name}.ts`)
+  const { probe } = await import(`./probes/${name}.ts`)
   let isSettled = false
   const result = probe().finally(() => {
     isSettled = true

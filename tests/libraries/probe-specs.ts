@@ -14,7 +14,7 @@ export const probeNames: readonly string[] = readdirSync(folder)
 
 /** The first request runs the probes concurrently, and logs each result as JSON in their order. */
 export function createProbeSpec(names: readonly string[]): RunSpec {
-  const imports = names.map((name, i) => `import probe${i} from './probes/${name}.ts'`)
+  const imports = names.map((name, i) => `import { probe as probe${i} } from './probes/${name}.ts'`)
   const service = `import { handle, log } from 'orrery'
 ${imports.join('\n')}
 handle('go', async (n) => {

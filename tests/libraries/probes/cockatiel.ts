@@ -53,7 +53,7 @@ async function probeBreakers() {
   return events
 }
 
-export default async function probe() {
+export async function probe() {
   const compartment = bulkhead(1, 1)
   const deadline = timeout(20, TimeoutStrategy.Aggressive)
   const cooperative = timeout(50, TimeoutStrategy.Cooperative)

@@ -1,7 +1,7 @@
 import DataLoader from 'dataloader'
 import { settle, wait } from './support.ts'
 
-export default async function probe() {
+export async function probe() {
   const batches: number[][] = []
   const load = async (keys: readonly number[]) => {
     batches.push([...keys])

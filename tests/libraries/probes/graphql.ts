@@ -9,7 +9,7 @@ const schema = buildSchema(`
   type Subscription { tick: Int }
 `)
 
-export default async function probe() {
+export async function probe() {
   const batches: number[][] = []
   const prices = new DataLoader(async (ids: readonly number[]) => {
     batches.push([...ids])

@@ -2,7 +2,7 @@ import { decodeJwt, exportJWK, generateSecret, importJWK, jwtVerify, SignJWT } f
 import { JWTExpired } from 'jose/errors'
 import { settle } from './support.ts'
 
-export default async function probe() {
+export async function probe() {
   const secret = new TextEncoder().encode('a secret that is only used in this probe')
   const sign = (
     alg: string,

@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache'
 import { settle, wait } from './support.ts'
 
-export default async function probe() {
+export async function probe() {
   const evicted: string[] = []
   const sized = new LRUCache<string, string>({
     maxSize: 6,

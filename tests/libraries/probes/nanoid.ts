@@ -1,6 +1,6 @@
 import { customAlphabet, customRandom, nanoid, urlAlphabet } from 'nanoid'
 
-export default async function probe() {
+export async function probe() {
   // This many IDs refill the library's pool of random bytes.
   const ids = Array.from({ length: 300 }, () => nanoid())
   const countUp = (size: number) => Uint8Array.from({ length: size }, (_, i) => i)

@@ -60,7 +60,7 @@ function raise(): never {
   throw Object.assign(new RangeError('too large'), { limit: 3 })
 }
 
-export default async function probe() {
+export async function probe() {
   const comparisons = [
     ...[assert.equal, assert.notEqual, assert.strictEqual, assert.notStrictEqual],
     ...[assert.deepEqual, assert.notDeepEqual, assert.deepStrictEqual, assert.notDeepStrictEqual],

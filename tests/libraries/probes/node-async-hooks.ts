@@ -3,7 +3,7 @@ import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import { setTimeout as delay } from 'node:timers/promises'
 import { fail, wait } from './support.ts'
 
-export default async function probe() {
+export async function probe() {
   const storage = new AsyncLocalStorage<string>()
   const read = () => storage.getStore() ?? 'none'
   const readIn = (schedule: (task: () => void) => unknown) =>

@@ -1,6 +1,6 @@
 import { Buffer as ImportedBuffer } from 'node:buffer'
 
-export default async function probe() {
+export async function probe() {
   const encodings = ['utf8', 'utf16le', 'latin1', 'hex', 'base64', 'base64url'] as const
   const bytes = Buffer.from('ü?>~ÿþ😀')
   const numbers = Buffer.alloc(14)

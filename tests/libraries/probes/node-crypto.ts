@@ -1,7 +1,7 @@
 import crypto, { createHash, createHmac, randomBytes, randomInt } from 'node:crypto'
 import { catchCode } from './support.ts'
 
-export default async function probe() {
+export async function probe() {
   const algorithms = ['md5', 'sha1', 'sha256', 'SHA-256', 'sha384', 'sha512']
   const keys = ['', 'secret', 'k'.repeat(100), Buffer.alloc(200, 7)]
   const reused = Buffer.from('a')

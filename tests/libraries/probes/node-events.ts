@@ -3,7 +3,7 @@ import { catchCode, settle } from './support.ts'
 
 class Orders extends EventEmitter {}
 
-export default async function probe() {
+export async function probe() {
   const orders = new Orders()
   const calls: string[] = []
   const listener = (id: number) => calls.push(`on ${id}`)

@@ -1,7 +1,7 @@
 import importedProcess from 'node:process'
 import { catchCode, wait } from './support.ts'
 
-export default async function probe() {
+export async function probe() {
   const order: string[] = []
   const schedule = (origin: string) => {
     void Promise.resolve().then(() => order.push(`${origin}: microtask`))

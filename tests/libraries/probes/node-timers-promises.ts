@@ -6,7 +6,7 @@ const describeError = ({ name, code, message, cause }: Error & { code: string })
   String(cause),
 ]
 
-export default async function probe() {
+export async function probe() {
   const order: string[] = []
   await Promise.all([
     setImmediate('first').then((value) => order.push(value)),

@@ -3,7 +3,7 @@ import { fail, settle, wait } from './support.ts'
 
 const run = (task: () => Promise<unknown>) => task()
 
-export default async function probe() {
+export async function probe() {
   const breaker = new CircuitBreaker(run, { timeout: 50, resetTimeout: 200 })
   const start = Date.now()
   const events: string[] = []

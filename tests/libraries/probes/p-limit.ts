@@ -1,7 +1,7 @@
 import pLimit, { limitFunction } from 'p-limit'
 import { fail, settle, wait } from './support.ts'
 
-export default async function probe() {
+export async function probe() {
   const limit = pLimit(2)
   const start = Date.now()
   const observe = (ms: number) =>

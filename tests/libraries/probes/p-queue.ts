@@ -1,7 +1,7 @@
 import PQueue from 'p-queue'
 import { abortAfter, fail, settle, wait } from './support.ts'
 
-export default async function probe() {
+export async function probe() {
   const queue = new PQueue({ concurrency: 1, interval: 50, intervalCap: 2 })
   const start = Date.now()
   const events: string[] = []

@@ -1,7 +1,7 @@
 import pRetry, { AbortError } from 'p-retry'
 import { abortAfter, fail, settle } from './support.ts'
 
-export default async function probe() {
+export async function probe() {
   const start = Date.now()
   const attempts: number[][] = []
   const exhausted = pRetry(fail, {

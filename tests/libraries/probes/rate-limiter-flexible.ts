@@ -15,7 +15,7 @@ const describe = (attempt: Promise<RateLimiterRes>) =>
 const createLimiter = (keyPrefix: string, points: number) =>
   new RateLimiterMemory({ keyPrefix, points, duration: 0.2 })
 
-export default async function probe() {
+export async function probe() {
   const limiter = createLimiter('window', 2)
   const window = []
   for (const ms of [10, 10, 190, 1]) {

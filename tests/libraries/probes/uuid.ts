@@ -1,7 +1,7 @@
 import { parse, stringify, v1, v3, v4, v5, v6, v7, validate, version } from 'uuid'
 import { catchCode } from './support.ts'
 
-export default async function probe() {
+export async function probe() {
   const ordered = Array.from({ length: 20 }, () => v7())
   const ids = [v1(), v4(), v6(), v7()]
   const timestampMs = Number.parseInt(ordered[0]!.replace('-', '').slice(0, 12), 16)

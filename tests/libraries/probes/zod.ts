@@ -14,7 +14,7 @@ const Order = z.object({
   ]),
 })
 
-export default async function probe() {
+export async function probe() {
   const valid = Order.parse({
     id: '7b1f6a0e-3c52-4d7a-9f10-2a6c8e4b5d31',
     quantity: '2',
