@@ -157,8 +157,8 @@ export class RunManager {
     { result, batches }: RunDoneReport,
   ): void {
     this.#untrackJob(run, caller)
-    const { fingerprint, events, error } = result
-    this.#finished.set(run, { spec, caller, known: { fingerprint, events, error, batches } })
+    const { fingerprint, events, error, libraries } = result
+    this.#finished.set(run, { spec, caller, known: { fingerprint, events, error, batches, libraries } })
     const [oldest] = this.#finished.keys()
     if (this.#finished.size > maxFinishedRuns) this.#finished.delete(oldest!)
   }

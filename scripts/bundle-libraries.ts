@@ -12,13 +12,20 @@ import {
   supportPackages,
 } from '../app/sdk/libraries.ts'
 import { compileLibrary } from '../workers/compile/compile-library.ts'
+import { formatBundleLicences } from './licences.mjs'
 import { addBase64UrlEncoding } from './patch-buffer.ts'
 
 const allPackages = [...bundledPackages, ...supportPackages]
 const allSpecifiers = new Set(allPackages.flatMap(listPackageSpecifiers))
 
+interface PackageBundle {
+  readonly library: CompiledLibrary
+  /** The files that the bundle contains, including those of the package's dependencies. */
+  readonly moduleIds: readonly string[]
+}
+
 /** All entry points of a package share one bundle, so that they also share their classes. */
-async function bundlePackage(root: string, entry: BundledPackage): Promise<CompiledLibrary> {
+async function bundlePackage(root: string, entry: BundledPackage): Promise<PackageBundle> {
   const specifiers = listPackageSpecifiers(entry)
   const entryId = path.join(root, 'library-entry.cjs')
   const requires = new Set<string>()
@@ -67,12 +74,16 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Compi
   const manifest = path.join(root, 'node_modules', entry.name, 'package.json')
   const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string }
   const description = { name: entry.name, version, specifiers, requires: [...requires] }
-  return compileLibrary(description, output[0].code)
+  const [{ code, moduleIds }] = output
+  return { library: compileLibrary(description, code), moduleIds }
 }
 
 export async function bundleLibraries(root: string, folder: string): Promise<void> {
+  const bundledFiles: string[] = []
   for (const entry of allPackages) {
-    const library = await bundlePackage(root, entry)
+    const { library, moduleIds } = await bundlePackage(root, entry)
+    bundledFiles.push(...moduleIds)
     writeFileSync(path.join(folder, `${entry.name}.json`), JSON.stringify(library))
   }
+  writeFileSync(path.join(folder, 'licences.md'), formatBundleLicences(root, bundledFiles))
 }

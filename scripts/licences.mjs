@@ -1,5 +1,5 @@
 /** Completes the list of third-party licenses that the renderer build generates. */
-import { appendFileSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 
 /**
@@ -11,8 +11,58 @@ const isFont = (name) => name.startsWith('@fontsource')
 /** These packages are bundled only outside the renderer, so its build does not list them. */
 const bundledOutsideRenderer = ['diff']
 
+const apacheLicenceFile = 'scripts/apache-2.0.txt'
+
+/** Matches the innermost package folder at the start of a path. */
+const packageFolderPattern = /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/
+
 /**
- * Appends the licenses of the runtime dependencies, the fonts, and the packages above.
+ * Returns the license text of a package. Some packages have it only in their README, and some only
+ * name the Apache License, whose text is the same for every project.
+ * @param {string} root The repository folder.
+ * @param {string} folder The package's folder.
+ * @param {string} license The SPDX identifier from the package's manifest.
+ * @returns {string}
+ */
+function readLicenceText(root, folder, license) {
+  /** @param {RegExp} pattern */
+  const readFiles = (pattern) =>
+    readdirSync(folder)
+      .filter((file) => pattern.test(file))
+      .sort()
+      .map((file) => readFileSync(path.join(folder, file), 'utf8'))
+  const texts = readFiles(/^licen[cs]e/i)
+  if (texts.length > 0) return [...texts, ...readFiles(/^notice/i)].join('\n')
+  const [, section] = /^#+ *licen[cs]e\s+(.*copyright.*)/ims.exec(readFiles(/^readme/i).join()) ?? []
+  if (section !== undefined) return section
+  if (license === 'Apache-2.0') return readFileSync(path.join(root, apacheLicenceFile), 'utf8')
+  throw new Error(`The package in ${folder} has no license file.`)
+}
+
+/**
+ * @param {string} root The repository folder.
+ * @param {string} folder The package's folder.
+ */
+function formatSection(root, folder) {
+  const manifest = readFileSync(path.join(folder, 'package.json'), 'utf8')
+  const { name, version, license } = JSON.parse(manifest)
+  return `\n## ${name} - ${version} (${license})\n\n${readLicenceText(root, folder, license)}`
+}
+
+/**
+ * Returns the licenses of all packages that contributed a file to a bundle.
+ * @param {string} root The repository folder.
+ * @param {readonly string[]} files The bundler's module IDs.
+ */
+export function formatBundleLicences(root, files) {
+  const folders = files.flatMap((file) => packageFolderPattern.exec(file)?.[0] ?? [])
+  const sections = [...new Set(folders)].map((folder) => formatSection(root, folder))
+  return [...new Set(sections)].sort().join('')
+}
+
+/**
+ * Appends the licenses of the runtime dependencies, the fonts, the packages above, and the
+ * libraries that services can import. A package that is already listed is not repeated.
  * @param {string} root The repository folder.
  * @param {string} listFile The Markdown file that the renderer build wrote.
  */
@@ -25,11 +75,14 @@ export function appendLicences(root, listFile) {
     ...Object.keys(devDependencies).filter(isFont),
     ...bundledOutsideRenderer,
   ]
-  for (const name of names) {
-    const folder = path.join('node_modules', name)
-    const { version, license } = JSON.parse(read(folder, 'package.json'))
-    const file = readdirSync(path.join(root, folder)).find((entry) => /^licen[cs]e/i.test(entry))
-    if (file === undefined) throw new Error(`The package ${name} has no license file.`)
-    appendFileSync(listFile, `\n## ${name} - ${version} (${license})\n\n${read(folder, file)}`)
+  const sections = [
+    ...names.map((name) => formatSection(root, path.join(root, 'node_modules', name))),
+    ...read('out', 'libraries', 'licences.md').split(/(?=\n## \S+ - \d)/),
+  ]
+  let text = readFileSync(listFile, 'utf8')
+  for (const section of sections) {
+    const heading = section.slice(0, section.indexOf('\n', 1) + 1)
+    if (!text.includes(heading)) text += section
   }
+  writeFileSync(listFile, text)
 }

@@ -133,6 +133,11 @@ export interface MetricTotal {
   readonly value?: number
 }
 
+/** The version of each library and the hash of its bundle, by package name. */
+export type LibraryVersions = Readonly<
+  Record<string, { readonly version: string; readonly hash: string }>
+>
+
 /** The result of a run that has completed or aborted. */
 export interface RunResult {
   readonly lab: string
@@ -142,6 +147,8 @@ export interface RunResult {
   readonly host: 'simulation' | 'threads'
   readonly knobs: Readonly<Record<string, number | string>>
   readonly fingerprint: string
+  /** The bundled libraries of a simulated run. Absent if its services import none. */
+  readonly libraries?: LibraryVersions
   readonly virtualMs: number
   readonly wallMs: number
   readonly events: number

@@ -17,6 +17,11 @@ const name = z.string().min(1).max(100)
 const digest = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))
 /** A source file stored as an array of lines. The size limit applies to the joined text. */
 const source = z.array(z.string()).transform((lines) => lines.join('\n'))
+const packageName = z.string().regex(/^[@a-z0-9][\w./-]{0,99}$/)
+const libraryVersion = z.strictObject({
+  version: z.string().regex(/^\d[\w.+-]{0,63}$/),
+  hash: digest(16),
+})
 
 const replayFileSchema = z.strictObject({
   orrery: z.literal(replayFormatVersion),
@@ -30,6 +35,7 @@ const replayFileSchema = z.strictObject({
   withoutScenarioFaults: z.boolean().default(false),
   exercise: name.nullable().default(null),
   shipped: digest(16),
+  libraries: z.record(packageName, libraryVersion).optional(),
   fingerprint: digest(64),
   events: z.int().nonnegative(),
   code: z.record(serviceFileNameSchema, source.pipe(sourceTextSchema)).default({}),
@@ -71,6 +77,7 @@ const expectedFormats = new Map([
   ['lab', 'a lab\'s ID of up to 64 lowercase letters, digits, and hyphens, such as "pagination"'],
   ['variant', 'a name of up to 64 lowercase letters, digits, and hyphens, such as "pattern"'],
   ['shipped', '16 lowercase hexadecimal digits'],
+  ['libraries', 'a package name with a version such as "9.0.0" and a hash of 16 hexadecimal digits'],
   ['fingerprint', '64 lowercase hexadecimal digits'],
   ['batches', '16 lowercase hexadecimal digits'],
   ['rows', 'a line of up to 100 Base64 characters'],

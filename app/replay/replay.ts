@@ -5,7 +5,7 @@
  */
 import { listVariantNames, resolveVariantFiles } from '../lab/lab-files.ts'
 import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
-import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
+import type { LabFiles, LibraryVersions, RunResult, RunSpec } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { computeLabDigest } from './lab-digest.ts'
 
@@ -38,6 +38,8 @@ export interface Replay {
   readonly code: Readonly<Record<string, string>>
   /** The {@link computeLabDigest} of the lab that produced the run. */
   readonly shipped: string
+  /** Absent if the services import no library, and in files from before libraries existed. */
+  readonly libraries?: LibraryVersions | undefined
   readonly fingerprint: string
   readonly events: number
   /** The running fingerprint after every 1,024 rows. See `RunDoneReport.batches`. */
@@ -49,6 +51,7 @@ export interface Replay {
 /** The values that identify the outcome of a finished run. */
 export type ReplayedRunOutcome = Pick<RunResult, 'fingerprint' | 'events'> & {
   readonly error?: RunResult['error']
+  readonly libraries?: LibraryVersions | undefined
   readonly batches?: readonly string[] | undefined
 }
 
@@ -73,6 +76,7 @@ export function createReplay(spec: RunSpec, outcome: ReplayedRunOutcome): Replay
     exercise: spec.exercise ?? null,
     code,
     shipped: computeLabDigest(lab, variant, code),
+    ...(outcome.libraries ? { libraries: outcome.libraries } : {}),
     ...{ fingerprint, events, batches },
     rows: [],
   }
@@ -95,6 +99,7 @@ export function serializeReplay(replay: Replay): string {
     ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
     ...(exercise === null ? {} : { exercise }),
     shipped: replay.shipped,
+    ...(replay.libraries ? { libraries: replay.libraries } : {}),
     fingerprint: replay.fingerprint,
     events: replay.events,
     // Each source line becomes one line of the file, which keeps the code readable.

@@ -1,6 +1,8 @@
-/** Explains why a replay from an older simulation version produces a different run. */
+/** Explains why a replay from another version of Orrery produces a different run. */
+import type { RunResult } from '../protocol/run.ts'
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { describeLibraryChanges } from './library-changes.ts'
 import { type Replay, simulationVersion } from './replay.ts'
 import type { ReplayVerdict } from './verdict.ts'
 
@@ -65,18 +67,32 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
 ])
 
 /**
- * Describes the corrections that can explain the difference. Returns null if the runs are identical
- * or the replay is not from an older version. `recorded` is null if the file contains no events.
+ * Describes the changed libraries and the corrections that can explain the difference. Returns null
+ * if there are none or the runs are identical. `recorded` is null if the file contains no events.
  */
 export function explainVersionDivergence(
-  { simulation }: Pick<Replay, 'simulation'>,
+  { simulation, libraries }: Pick<Replay, 'simulation' | 'libraries'>,
   recorded: TraceReader | null,
   verdict: ReplayVerdict,
+  installed?: RunResult['libraries'],
 ): string | null {
-  if (verdict.kind === 'identical' || simulation >= simulationVersion) return null
+  if (verdict.kind === 'identical') return null
+  const reasons = [
+    describeLibraryChanges(libraries, installed),
+    describeCorrections(simulation, recorded, verdict.until),
+  ]
+  return reasons.filter((reason) => reason !== null).join(' ') || null
+}
+
+function describeCorrections(
+  simulation: number,
+  recorded: TraceReader | null,
+  until: number,
+): string | null {
+  if (simulation >= simulationVersion) return null
   const correction =
     recorded &&
-    corrections.find((next) => next.since > simulation && applies(next, recorded, verdict.until))
+    corrections.find((next) => next.since > simulation && applies(next, recorded, until))
   if (correction) return `When this run was recorded, ${correction.before}. Now ${correction.now}.`
   const changes = [...versionSummaries]
     .filter(([version]) => version > simulation)

@@ -118,9 +118,11 @@ function readExport(
   // The default export of a CommonJS module is the whole module.
   if (name === 'default' && !isLearnerFile && !exports.__esModule) return exports
   if (isLearnerFile ? Object.hasOwn(exports, name) : name in exports) return exports[name]
+  // A built-in module may lack an export that it has in Node.js.
+  const where = Object.hasOwn(builtinModuleFactories, from) ? ' in the simulation' : ''
   const message =
     name === 'default'
       ? `'${from}' has no default export. Import its names in braces`
-      : `'${from}' has no export named \`${name}\`. If it is a type, mark it with \`type\``
+      : `'${from}' has no export named \`${name}\`${where}. If it is a type, mark it with \`type\``
   throw Object.assign(new SyntaxError(message), { file, line })
 }

@@ -35,7 +35,7 @@ export interface ReplayStatus {
   /** The replayed trace. Null until there is a verdict. */
   readonly actual: TraceReader | null
   readonly labChanged: boolean
-  /** The change to the simulator that explains the divergence, if there is one. */
+  /** The change to the simulator or to a library that explains the divergence, if there is one. */
   readonly reason: string | null
   /** The code is not approved, so the panes show the recorded events and nothing runs. */
   readonly isViewOnly?: boolean
@@ -181,7 +181,7 @@ function verifyWhenDone(
     const reason =
       typeof verdict === 'string'
         ? null
-        : explainVersionDivergence(replay, replaying.expected, verdict)
+        : explainVersionDivergence(replay, replaying.expected, verdict, result?.libraries)
     replayStore.set({ replaying: { ...replaying, verdict, actual: reader, reason } })
     if (typeof verdict !== 'string' && verdict.kind === 'diverged') runStore.seek(verdict.event)
   })

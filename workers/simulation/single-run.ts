@@ -18,6 +18,7 @@ import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { TableDefinition } from '../../app/trace/format.ts'
 import { isProblem } from './compile-lab.ts'
+import { collectLibraryVersions } from './library-versions.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import { createTraceHash, type SimulationRunner } from './simulation-runner.ts'
 
@@ -80,7 +81,10 @@ export async function executeSingleRun(
     checking,
   )
   const fingerprint = session.sim.recorder.fingerprint()
-  const result = buildRunResult(spec, outcome, fingerprint, session.knobs, finalTables, startMs)
+  const result = {
+    ...buildRunResult(spec, outcome, fingerprint, session.knobs, finalTables, startMs),
+    ...collectLibraryVersions(Object.values(prepared.parts.services)),
+  }
   const { checks, metrics, virtualMs } = result
   const archivedDatabases = databases.map((database) => {
     const names = database.services.flatMap((service) => Object.keys(finalTables[service] ?? {}))

@@ -42,7 +42,7 @@ interface Replayed {
   readonly result: RunResult
   readonly verdict: ReplayVerdict
   readonly labChanged: boolean
-  /** The simulation correction that may explain the divergence. */
+  /** The changed library or the simulation correction that may explain the divergence. */
   readonly reason: string | null
 }
 
@@ -71,7 +71,7 @@ export async function executeReplayCommand(
   }
   const verdict = computeReplayVerdict(saved, expected, { ...result, batches, trace })
   const labChanged = labHasChanged(saved, lab)
-  const reason = explainVersionDivergence(saved, expected, verdict)
+  const reason = explainVersionDivergence(saved, expected, verdict, result.libraries)
   const replayed = { file, replay: saved, expected, trace, result, verdict, labChanged, reason }
   await terminal.print(
     ...(json ? [stringifyLosslessJson(toJsonResult(replayed))] : formatResult(terminal, replayed)),

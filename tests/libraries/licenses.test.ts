@@ -1,0 +1,45 @@
+/** Verifies that the third-party notices cover everything that the library bundles contain. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { bundledPackages, supportPackages } from '../../app/sdk/libraries.ts'
+import { appendLicences, formatBundleLicences } from '../../scripts/licences.mjs'
+import { buildWorkers } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
+
+const folder = mkdtempSync(path.join(tmpdir(), 'orrery-licenses-'))
+let sections: { name: string; text: string }[]
+
+beforeAll(() => {
+  buildWorkers()
+  const file = path.join(folder, 'licences.md')
+  // The renderer's build lists zod, which services can also import.
+  const zod = path.join(repositoryRoot, 'node_modules', 'zod', 'index.js')
+  writeFileSync(file, `# Licenses\n${formatBundleLicences(repositoryRoot, [zod])}`)
+  appendLicences(repositoryRoot, file)
+  sections = readFileSync(file, 'utf8')
+    .split(/\n## (?=\S+ - \d)/)
+    .map((text) => ({ name: text.split(' ')[0]!, text }))
+})
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+const findSections = (name: string) => sections.filter((section) => section.name === name)
+
+test('lists each bundled package once, with its license text', () => {
+  const dependencies = ['eventemitter3', 'ieee754', 'luxon', 'postgres-array', 'yocto-queue']
+  const names = [...bundledPackages, ...supportPackages].map(({ name }) => name)
+  for (const name of [...names, ...dependencies]) {
+    const texts = findSections(name).map(({ text }) => text)
+    expect(texts, name).toEqual([expect.stringMatching(/permission|redistribution/i)])
+  }
+})
+
+test('omits a dependency that contributes no code to a bundle', () => {
+  expect(findSections('type-fest')).toEqual([])
+})
+
+test('finds the license of a package that has no license file', () => {
+  expect(findSections('pg-types')[0]!.text).toContain('Copyright (c) 2014 Brian M. Carlson')
+  expect(findSections('drizzle-orm')[0]!.text).toContain('Version 2.0, January 2004')
+})

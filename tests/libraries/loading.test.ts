@@ -1,0 +1,83 @@
+/** Verifies that every advertised import loads, and that unsupported APIs fail with a reason. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { builtinModules, findBuiltinModule } from '../../app/protocol/builtin-modules.ts'
+import { bundledPackages, listPackageSpecifiers } from '../../app/sdk/libraries.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createProgramSpec, runProgram } from './run-program.ts'
+
+let supervisor: Supervisor
+beforeAll(() => {
+  buildWorkers()
+  supervisor = createRealSupervisor()
+})
+afterAll(() => supervisor.close())
+
+const specifiers = [
+  ...bundledPackages.flatMap(listPackageSpecifiers),
+  ...Object.keys(builtinModules).filter((name) => !findBuiltinModule(name)!.isInternal),
+  ...['node:buffer', 'node:events'],
+]
+const run = (service: string, host: 'simulation' | 'threads' = 'simulation') => {
+  const app = `import { handle, log } from 'orrery'; handle('go', () => {});${service}`
+  return runProgram(supervisor, { ...createProgramSpec({ 'app.ts': app }), host })
+}
+
+test.each(['simulation', 'threads'] as const)('loads every specifier (%s)', async (host) => {
+  const lines = specifiers.map(
+    (specifier, i) => `import * as module${i} from '${specifier}'
+      if (Reflect.ownKeys(module${i}).length > 0) log('${specifier}')`,
+  )
+  const { result, texts } = await run(lines.join('\n'), host)
+  expect(result).toMatchObject({ error: null, uncaught: [] })
+  expect(texts).toEqual(specifiers)
+})
+
+test('runs timers, ticks, hashes, and random values of libraries on threads', async () => {
+  const service = `import { setTimeout } from 'node:timers/promises'
+    import DataLoader from 'dataloader'
+    import pRetry from 'p-retry'
+    import { v5, v7, version } from 'uuid'
+    const loader = new DataLoader(async (keys) => keys.map(() => keys.length))
+    log(await Promise.all([loader.load(1), loader.load(2)]).then(String))
+    log(await pRetry((n) => (n < 2 ? Promise.reject(new Error()) : n), { minTimeout: 1 }))
+    log(await setTimeout(1, version(v7())))
+    log(v5('example.com', v5.DNS))`
+  const { result, texts } = await run(service, 'threads')
+  expect(result).toMatchObject({ error: null, uncaught: [] })
+  expect(texts).toEqual(['2,2', '2', '7', 'cfbff0d1-9375-5685-968c-48ce8b15ae17'])
+})
+
+test.each([
+  [
+    "import { scryptSync } from 'node:crypto'; scryptSync('a', 'b', 8)",
+    "`scryptSync` from 'node:crypto' is not available in the simulation. Only hashes, HMAC,",
+  ],
+  [
+    "import { createHash } from 'node:crypto'; createHash('sha3-256')",
+    "The hash algorithm 'sha3-256' is not available in the simulation. Use one of: md5, sha1,",
+  ],
+  [
+    "import { X509Certificate } from 'node:crypto'; log(X509Certificate)",
+    "'crypto' has no export named `X509Certificate` in the simulation.",
+  ],
+  [
+    "import { setInterval } from 'node:timers/promises'; setInterval(5)",
+    "`setInterval` from 'node:timers/promises' is not available in the simulation.",
+  ],
+  [
+    "import { RateLimiterClusterMaster as Master } from 'rate-limiter-flexible'; new Master()",
+    "from 'node:cluster' is not available in the simulation. Increase the `replicas`",
+  ],
+  [
+    "import { generateKeyPair } from 'jose'; await generateKeyPair('RS256')",
+    'is not available in the simulation. Use HMAC',
+  ],
+  [
+    "import assert from 'node:assert'; assert.deepStrictEqual([1], [2])",
+    'to be deeply equal to',
+  ],
+])('explains the failure of %s', async (service, message) => {
+  const { result } = await run(service)
+  expect(result.error).toMatchObject({ message: expect.stringContaining(message), line: 1 })
+})

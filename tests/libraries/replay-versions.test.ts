@@ -1,0 +1,61 @@
+/** Verifies that replays record library versions and use them to explain a divergence. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { parseReplay } from '../../app/replay/parse-replay.ts'
+import type { Replay } from '../../app/replay/replay.ts'
+import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
+import { buildWorkers, runOrreryCli } from '../support/build.ts'
+
+const folder = mkdtempSync(path.join(tmpdir(), 'orrery-library-replay-'))
+const file = path.join(folder, 'run.orrery')
+const { version } = JSON.parse(readFileSync('node_modules/opossum/package.json', 'utf8'))
+let saved: Replay
+
+beforeAll(async () => {
+  buildWorkers()
+  const code = path.join(folder, 'code')
+  mkdirSync(code)
+  const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')
+  writeFileSync(path.join(code, 'shop.ts'), `import 'opossum'\n${shipped}`)
+  await runOrreryCli('run', 'retry', '--code', code, '--save', file)
+  saved = JSON.parse(readFileSync(file, 'utf8'))
+})
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+test('records the imported libraries and the libraries that they load', () => {
+  expect(Object.keys(saved.libraries!)).toEqual(['events', 'opossum'])
+  expect(saved.libraries!.opossum).toEqual({ version, hash: expect.stringMatching(/^\w{16}$/) })
+})
+
+test('names the changed library only if the run diverges', async () => {
+  const libraries = { ...saved.libraries, opossum: { version: '8.1.4', hash: '0'.repeat(16) } }
+  writeFileSync(file, JSON.stringify({ ...saved, libraries }))
+  const identical = await runOrreryCli('replay', file, '--json')
+  expect(JSON.parse(identical.out)).toMatchObject({ verdict: 'identical', reason: null })
+
+  writeFileSync(file, JSON.stringify({ ...saved, libraries, seed: 2 }))
+  const { code, out } = await runOrreryCli('replay', file)
+  expect(code).toBe(1)
+  expect(out).toContain(
+    `\nThis run was recorded with opossum 8.1.4, but this installation has ${version}.\n`,
+  )
+})
+
+test('distinguishes a different build from an unchanged or unrecorded library', () => {
+  const verdict = { kind: 'diverged', event: 1, until: 1, fields: [] } as const
+  const explain = (libraries: Replay['libraries']) =>
+    explainVersionDivergence({ ...saved, libraries }, null, verdict, saved.libraries)
+  expect(explain({ opossum: { version, hash: '0'.repeat(16) } })).toBe(
+    `This run was recorded with opossum ${version}, but this installation has a different build of that version.`,
+  )
+  expect([saved.libraries, undefined].map(explain)).toEqual([null, null])
+})
+
+test('rejects a malformed version', () => {
+  const libraries = { opossum: { version: 'latest', hash: '0'.repeat(16) } }
+  expect(parseReplay(JSON.stringify({ ...saved, libraries }))).toMatch(
+    /^This replay has an invalid value at "libraries.opossum.version": expected .* found "latest"/,
+  )
+})
