@@ -1,11 +1,21 @@
 /** Verifies that a run with libraries does not depend on its process, its host, or earlier runs. */
-import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { type ForkOptions, fork } from 'node:child_process'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { closeTestRunner, createTestRunner, observeRun, observeSweep } from '../fixtures/sweep-parity.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { createProbeSpec, probeNames } from './probe-specs.ts'
 import { runProgram } from './run-program.ts'
+
+// A lab process inherits no variables, so these stand in for the settings of another machine.
+vi.mock('node:child_process', async (importOriginal) => {
+  const original = await importOriginal<typeof import('node:child_process')>()
+  const env = { TZ: 'Asia/Kathmandu', LC_ALL: 'tr_TR.UTF-8' }
+  const forkWithLocale = (file: string, args: string[], options: ForkOptions) =>
+    original.fork(file, args, { ...options, env })
+  return { ...original, fork: vi.fn(forkWithLocale) }
+})
 
 /** The probes omit random values from their results, so this module adds some to the trace. */
 const randomValues = `import { randomBytes, randomInt } from 'node:crypto'
@@ -25,7 +35,6 @@ beforeAll(() => {
   buildWorkers()
   runner = createTestRunner()
 })
-afterEach(() => vi.unstubAllEnvs())
 afterAll(() => closeTestRunner(runner))
 
 test('a sweep agrees with single runs', async () => {
@@ -42,11 +51,10 @@ test('a sweep agrees with single runs', async () => {
 test('another process, time zone, and locale give the same fingerprint', async () => {
   const spec = createSpec()
   const { result } = await observeRun(runner, spec)
-  vi.stubEnv('TZ', 'Asia/Kathmandu')
-  vi.stubEnv('LC_ALL', 'tr_TR.UTF-8')
   const supervisor = createRealSupervisor()
   try {
     const first = await runProgram(supervisor, spec)
+    expect(fork).toHaveBeenCalled()
     expect(first.texts).toHaveLength(probeNames.length + 1)
     expect(first.result.fingerprint).toBe(result.fingerprint)
     const second = await runProgram(supervisor, { ...spec, seed: 2 })

@@ -88,7 +88,7 @@ function createRangeError(argument: string, expected: string, value: number): Ra
   return Object.assign(new RangeError(`${problem} Received ${value}`), { code: 'ERR_OUT_OF_RANGE' })
 }
 
-function timingSafeEqual(first: unknown, second: unknown): boolean {
+function areBytesEqual(first: unknown, second: unknown): boolean {
   const [a, b] = [viewBytes('buf1', first), viewBytes('buf2', second)]
   if (a.length === b.length) return a.every((byte, index) => byte === b[index])
   const error = new RangeError('Input buffers must have the same byte length')
@@ -187,7 +187,8 @@ export function createCryptoModule({ loadModule }: BuiltinModuleContext): object
     randomFillSync,
     randomUUID: (): string => webcrypto.randomUUID(),
     getRandomValues: (into: ArrayBufferView): unknown => webcrypto.getRandomValues(into),
-    timingSafeEqual,
+    // The wrapper keeps instances from sharing a function object.
+    timingSafeEqual: (first: unknown, second: unknown): boolean => areBytesEqual(first, second),
     subtle: webcrypto.subtle,
     webcrypto,
   }
