@@ -127,6 +127,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
     for (const waiting of active.inbox.list()) this.#stepper.reject(waiting, error)
     active.inbox.replace([])
     active.gone = this.#host.timers!.createRollback(job)
+    this.#host.timers?.onTerminated?.(job, error)
     this.#runNext(active)
     this.#drainQueue(pool)
   }
@@ -179,7 +180,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
       const transaction = active?.connection.transaction
       if (!transaction) return active?.instance ?? 'another'
       const { session, line: openedLine } = transaction
-      return `${session.instance} in the transaction opened at line ${openedLine} of ${session.file}`
+      return `${session.instance} in the transaction opened at ${session.describeLine(openedLine)}`
     })
     return `waits for a lock held by ${names.join(' and ') || 'another'}`
   }
@@ -272,5 +273,6 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
       active.inbox.replace([])
       this.#runNext(active)
     }
+    if (session.isDriver) this.#pools.delete(session)
   }
 }
