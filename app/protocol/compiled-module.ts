@@ -30,7 +30,7 @@ export interface ImportedBinding {
 }
 /** One import statement. */
 export interface ModuleLink {
-  /** A package specifier, or a relative one, which is replaced by the module's path in a program. */
+  /** The import specifier. In a program, the module's path replaces a relative specifier. */
   readonly from: string
   readonly bindings: readonly ImportedBinding[]
   /** The line of the statement, or 0 for a global such as `Buffer`. */

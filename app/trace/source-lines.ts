@@ -22,7 +22,7 @@ export interface SourceLocation {
   readonly line: number
 }
 
-/** Assigns consecutive ranges to modules, given their paths and texts, in the order of the paths. */
+/** Assigns consecutive ranges to modules, given their paths and texts, in path order. */
 export function assignModuleLines(
   modules: Readonly<Record<string, string>>,
 ): readonly ModuleLineRange[] {

@@ -1,4 +1,4 @@
-/** Verifies that services can import modules and libraries, and use TypeScript that generates code. */
+/** Verifies that services can import modules and libraries, and use enums and namespaces. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'

@@ -12,7 +12,7 @@ export interface LoggedLine {
   readonly request: number
 }
 
-/** `files` are relative to `services/`. `go` is called with 1, 2, and 3, every 100 ms from 200 ms. */
+/** Paths are relative to `services/`. `go` is called with 1, 2, and 3, at 200, 300, and 400 ms. */
 export function createProgramSpec(
   files: Record<string, string>,
   services = '{ app: {} }',

@@ -1,4 +1,4 @@
-/** Instruments the bundle of an npm package. The build runs this, so a run only reads the result. */
+/** Instruments the bundle of an npm package. This happens at build time. */
 import { createHash } from 'node:crypto'
 import { parse } from 'acorn'
 import { libraryLinkedGlobals } from '../../app/protocol/builtin-modules.ts'

@@ -35,8 +35,8 @@ const virtualGlobals: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Removes the imports from the SDK and returns the imported names. Reports any other import in a lab
- * file. `extractModuleLinks` handles the other imports of a service.
+ * Removes the imports from the SDK and returns the imported names. Reports any other import in a
+ * lab file. `extractModuleLinks` handles the other imports of a service.
  */
 export function extractSdkImports(sourceFile: SourceFile): CompiledModule['imports'] {
   const imports: Imports = []

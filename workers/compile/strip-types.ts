@@ -1,6 +1,6 @@
 /**
  * Strips TypeScript types and parses the result. Every remaining character keeps its position. A
- * file with enums, namespaces, or parameter properties is compiled instead and keeps only its lines.
+ * file with enums, namespaces, or parameter properties is compiled and keeps only its lines.
  */
 import { createRequire } from 'node:module'
 import { type Program, parse } from 'acorn'

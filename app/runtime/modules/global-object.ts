@@ -1,4 +1,4 @@
-/** Implements `globalThis` for the libraries of one instance. Other instances see no writes to it. */
+/** Implements `globalThis` for the libraries of one instance. Writes to it stay private. */
 import { listSdkNames } from '../../sdk/manifest.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
 
