@@ -6,6 +6,7 @@ import { cliHelpText } from './cli/args/usage.ts'
 import { executeCompareCommand } from './cli/commands/compare.ts'
 import { executeExerciseCommand } from './cli/commands/exercise.ts'
 import { executeListCommand } from './cli/commands/list.ts'
+import { executeNewCommand, executeTypesCommand } from './cli/commands/new.ts'
 import { executeNoteCommand } from './cli/commands/note.ts'
 import { executeReplayCommand } from './cli/commands/replay.ts'
 import { executeRunCommand } from './cli/commands/run.ts'
@@ -52,6 +53,10 @@ async function dispatch(context: CommandContext, args: readonly string[]): Promi
       return 0
     case 'list':
       return executeListCommand(context.terminal, context.supervisor, context.folder, request.json)
+    case 'new':
+      return executeNewCommand(context, request)
+    case 'types':
+      return executeTypesCommand(context, request)
     case 'run':
       return executeRunCommand(context, request)
     case 'exercise':
@@ -86,7 +91,7 @@ function reportError(terminal: Terminal, error: unknown): number {
     return 2
   }
   if (error instanceof InvalidLabError) {
-    terminal.printError(terminal.style('red', formatProblemLine(error.problem)))
+    terminal.printError(terminal.style('red', formatProblemLine(error.problem, { lab: error.lab })))
     return 1
   }
   // This is an internal error, so the stack trace is printed.
@@ -94,9 +99,12 @@ function reportError(terminal: Terminal, error: unknown): number {
   return 1
 }
 
-/** A consumer such as `head` may close the pipe early, which is not an error. */
+/**
+ * A consumer such as `head` may close the pipe early. That is not an error, unless the exit code
+ * would claim that the checks passed.
+ */
 function exitOnStreamError(error: NodeJS.ErrnoException): void {
-  process.exit(error.code === 'EPIPE' ? 0 : 1)
+  process.exit(error.code === 'EPIPE' && !process.argv.includes('--fail-on-violation') ? 0 : 1)
 }
 process.stdout.on('error', exitOnStreamError)
 process.stderr.on('error', exitOnStreamError)

@@ -16,6 +16,12 @@ export interface LabFiles {
    * `lab.ts`.
    */
   readonly files: Readonly<Record<string, string>>
+  /** Present if the command line read the lab from a path. It affects only messages. */
+  readonly folder?: {
+    readonly path: string
+    /** Maps a key of `files` to the shared file that supplies it, such as `services/a,b.ts`. */
+    readonly sharedFiles: Readonly<Record<string, string>>
+  }
 }
 
 /** All inputs that determine a run. */

@@ -50,6 +50,24 @@ export interface SweepSpec {
    * Instead of sweeping, shrinks these violations from the same sweep to their smallest schedules.
    */
   readonly reduce?: readonly SweepViolation[]
+  /** Adds a {@link SweepAudit} to the result, except in `comparisons` mode. */
+  readonly audit?: boolean
+}
+/** What the runs of a sweep verified. It tells a sweep that passed from one that tested nothing. */
+export interface SweepAudit {
+  /** The number of runs in which an `always` or `eventually` check was evaluated. */
+  readonly checkedRuns: number
+  /** The number of runs in which a fault did not trigger. */
+  readonly runsWithIdleFaults: number
+  /** For each `sometimes` check that was evaluated, the number of runs that observed it. */
+  readonly observations: readonly (readonly [check: string, runs: number])[]
+  /** The number of runs with an uncaught error, and the first of those runs. */
+  readonly uncaught:
+    | (Pick<SweepViolation, 'schedule' | 'seed' | 'faults'> & {
+        readonly count: number
+        readonly problem: RunProblem
+      })
+    | null
 }
 /** A check that failed under one schedule of a sweep. */
 export interface SweepViolation {
@@ -188,6 +206,8 @@ export interface SweepResult {
   readonly coverage?: SweepCoverage
   /** Present only in `comparisons` mode. */
   readonly comparisons?: readonly ComparisonResult[]
+  /** Present only if the specification requested it. */
+  readonly audit?: SweepAudit
 }
 /** The progress of a sweep, which is sent several times per second. */
 export interface SweepProgress {

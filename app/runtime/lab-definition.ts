@@ -197,7 +197,7 @@ function parseChecks(
   exports: Record<string, unknown>,
   scenarios: readonly string[],
 ): Pick<LabDefinition, 'checks' | 'comparisons'> {
-  const all = exports['checks.ts']
+  const all = Object.hasOwn(exports, 'checks.ts') ? exports['checks.ts'] : []
   const isComparison = (entry: Check | NamedComparison) => entry?.kind === 'compare'
   const comparisons = Array.isArray(all) ? all.filter(isComparison) : []
   const checks = Array.isArray(all) ? all.filter((entry) => !isComparison(entry)) : [null]

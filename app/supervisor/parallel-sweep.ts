@@ -12,6 +12,7 @@ import type {
   SweepViolation,
   UnfinishedSchedules,
 } from '../protocol/sweep.ts'
+import { mergeAudits } from '../sweep/audit.ts'
 import { mergeComparisonResults } from '../sweep/comparisons.ts'
 import { mergeSweepCoverage } from '../sweep/coverage.ts'
 import type { JobHandle, Supervisor } from './supervisor.ts'
@@ -89,8 +90,10 @@ function mergeResults(parts: readonly SweepResult[], failure: RunProblem | null)
     }
   }
   const firsts = parts.flatMap(({ first }) => first ?? []).sort((a, b) => a.schedule - b.schedule)
+  const audits = parts.flatMap(({ audit }) => audit ?? [])
   return {
     ...parts[0]!,
+    ...(audits.length === 0 ? {} : { audit: mergeAudits(audits) }),
     schedules: sum((part) => part.schedules),
     pruned: sum((part) => part.pruned),
     limited: parts.some(({ limited }) => limited),

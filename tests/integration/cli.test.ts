@@ -221,7 +221,11 @@ describe('a usage error exits with 2 and prints one line to stderr', () => {
       () => ['run', 'load-balancr'],
       /^Unknown lab "load-balancr": there are .*load-balancer.* Did you mean load-balancer\?$/,
     ],
-    ['a path as a lab', () => ['run', '../patterns/load-balancer'], /^Unknown lab/],
+    [
+      'a missing folder',
+      () => ['run', './no/such-lab'],
+      /^The folder .\/no\/such-lab does not exist/,
+    ],
     [
       'an unknown variant',
       () => ['run', 'load-balancer', '--variant', 'naiv'],

@@ -1,9 +1,17 @@
 /** The command prefixes for messages that tell the user what to type. */
 import { existsSync } from 'node:fs'
+import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { quoteShellArg } from './shell-quoting.ts'
 
 // Both the source file and the built file are two folders below the project root.
-const isCheckout = existsSync(new URL('../../scripts/build.mjs', import.meta.url))
+const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
+const isCheckout = existsSync(path.join(root, 'scripts', 'build.mjs'))
+/** `npm run` changes to the project root, which would break relative paths from elsewhere. */
+const canUseNpmScripts = isCheckout && process.cwd() === root
+const executable = isCheckout
+  ? `node ${quoteShellArg(path.join(root, 'main', 'orrery.mjs'))}`
+  : 'npx orrery'
 
-/** An installed package has no npm scripts, so it uses `npx`. */
-export const cliCommandPrefix = isCheckout ? 'npm run orrery --' : 'npx orrery'
-export const openAppCommand = isCheckout ? 'npm start --' : 'npx orrery'
+export const cliCommandPrefix = canUseNpmScripts ? 'npm run orrery --' : executable
+export const openAppCommand = canUseNpmScripts ? 'npm start --' : executable

@@ -2,16 +2,16 @@
  * Resolves command-line arguments to a run by loading the lab and validating the arguments against
  * it.
  */
-import { existsSync } from 'node:fs'
-import path from 'node:path'
+import { isModuleFile, resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import { parseNote } from '../../app/lab/parse-note.ts'
 import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/suggestions.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run.ts'
 import type { JobHandle, Supervisor } from '../../app/supervisor/supervisor.ts'
-import { listLabIds, readLabFiles } from '../read-labs.ts'
 import type { RunArgs } from './args/request.ts'
 import { UsageError } from './args/usage-error.ts'
+import { resolveSourcePath } from './lab-folder/source-paths.ts'
+import { loadLab } from './load-lab.ts'
 import type { Terminal } from './output/terminal.ts'
 import { readCodeFolder } from './read-code-folder.ts'
 
@@ -19,7 +19,7 @@ import { readCodeFolder } from './read-code-folder.ts'
 export interface CommandContext {
   readonly terminal: Terminal
   readonly supervisor: Supervisor
-  /** The folder that contains the labs. */
+  /** The folder that contains the shipped labs. */
   readonly folder: string
   /** Registers the job that Ctrl-C stops. */
   setActiveJob(work: JobHandle<unknown>): void
@@ -29,10 +29,12 @@ export interface CommandContext {
 export class InvalidLabError extends Error {
   override readonly name = 'BrokenLab'
   readonly problem: RunProblem
+  readonly lab: LabFiles
 
-  constructor(problem: RunProblem) {
+  constructor(problem: RunProblem, lab: LabFiles) {
     super(problem.message)
     this.problem = problem
+    this.lab = lab
   }
 }
 
@@ -53,11 +55,11 @@ export async function resolveCliRun(
   { terminal, supervisor, folder }: CommandContext,
   args: RunArgs,
 ): Promise<ResolvedCliRun> {
-  const lab = loadLabById(folder, args.lab)
+  const lab = loadLab({ terminal, folder }, args.lab)
   const end = terminal.progress(() => `Starting ${lab.id} …`, 'never')
   const described = await supervisor.describe(lab)
   end()
-  if (described.lab === null) throw new InvalidLabError(described.error!)
+  if (described.lab === null) throw new InvalidLabError(described.error!, lab)
   const description = described.lab
   const variant = args.variant || 'pattern'
   assertKnownName('variant', variant, description.variants)
@@ -77,18 +79,27 @@ export async function resolveCliRun(
     ...(args.host === 'threads' ? { host: args.host } : {}),
     ...(args.withoutScenarioFaults ? { withoutScenarioFaults: true } : {}),
   }
+  if (lab.folder !== undefined) warnAboutUndeclaredServices(terminal, spec, description)
   const note = parseNote(lab.files['note.md'] ?? '')
   return { spec, title: note.ok ? note.value.title : lab.id, description }
 }
 
-/** Returns the files of a lab. Throws a {@link UsageError} that lists the valid IDs. */
-export function loadLabById(folder: string, id: string): LabFiles {
-  const ids = listLabIds(folder)
-  // The template is not listed, but it can be run like any other lab.
-  if (/^[\w-]+$/.test(id) && existsSync(path.join(folder, id, 'lab.ts'))) {
-    return readLabFiles(folder, id)
+/** Reports each service file in a lab folder that never runs because `lab.ts` omits its service. */
+function warnAboutUndeclaredServices(
+  terminal: Terminal,
+  spec: RunSpec,
+  { services }: LabDescription,
+): void {
+  for (const [file, text] of Object.entries(resolveVariantFiles(spec.lab.files, spec.variant)!)) {
+    const service = file.replace(/(@.*)?\.ts$/, '')
+    // A file without this import might only declare types.
+    if (isModuleFile(file) || services.includes(service) || !/^import (?!type )/m.test(text))
+      continue
+    terminal.warnOnce(
+      `${resolveSourcePath(spec, file)} does not run as "${service}" because lab.ts declares no such service. ` +
+        'Declare it, or move the file to a subfolder such as services/lib/ if it is a module.',
+    )
   }
-  throw new UsageError(`Unknown lab "${id}": ${suggestAlternatives(id, ids)}`)
 }
 
 /**

@@ -46,8 +46,8 @@ export function loadLabDefinition(
   for (const file of ['lab.ts', 'checks.ts', 'exercises.ts']) {
     const text = lab.files[file]
     if (text === undefined) {
-      if (file === 'exercises.ts') continue
-      const message = `The lab '${lab.id}' has no ${file}. Every lab needs lab.ts and checks.ts.`
+      if (file !== 'lab.ts') continue
+      const message = `The lab '${lab.id}' has no ${file}. Every lab needs this file.`
       return { code: 'lab', message, file: `${lab.id}/${file}` }
     }
     const module = compileCached(file, text, compileLab)

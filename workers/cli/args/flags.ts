@@ -23,6 +23,11 @@ export const runFlags: FlagTable = {
 
 export const jsonFlag = { help: 'Print the result as JSON (all commands except trace).' }
 
+export const failOnViolationFlag = {
+  help: 'Exit with code 3 if a check fails, or 4 if the result is inconclusive\n(run, sweep, and trace only).',
+}
+const replayLabFlag = { value: 'DIR', help: 'Repeat saved runs with the lab in this folder.' }
+
 /** The flags of each command, in the order of the usage text. */
 export const flagsByCommand: Readonly<Record<CommandName, FlagTable>> = {
   list: { json: jsonFlag },
@@ -34,12 +39,14 @@ export const flagsByCommand: Readonly<Record<CommandName, FlagTable>> = {
     watch: { help: 'Print every event while the lab runs.' },
     csv: { value: 'DIR', help: 'Also write the metrics and tables as CSV files.' },
     save: { value: 'FILE', help: 'Also save the run as a replay file (.orrery).' },
+    'fail-on-violation': failOnViolationFlag,
   },
-  sweep: { ...runFlags, ...sweepFlags, json: jsonFlag },
+  sweep: { ...runFlags, ...sweepFlags, json: jsonFlag, 'fail-on-violation': failOnViolationFlag },
   trace: {
     ...runFlags,
     format: { value: traceExportFormats.join('|'), help: 'Use this format (required).' },
     output: { value: 'FILE', short: 'o', help: 'Write to this file (required).' },
+    'fail-on-violation': failOnViolationFlag,
   },
   compare: {
     ...runFlags,
@@ -50,9 +57,10 @@ export const flagsByCommand: Readonly<Record<CommandName, FlagTable>> = {
       repeats: true,
       help: 'Set a parameter in the second run (repeatable).',
     },
+    lab: replayLabFlag,
     json: jsonFlag,
   },
-  replay: { json: jsonFlag },
+  replay: { lab: replayLabFlag, json: jsonFlag },
   sql: {
     ...runFlags,
     service: { value: 'NAME', help: 'Query only the tables of this service.' },
@@ -74,4 +82,6 @@ export const flagsByCommand: Readonly<Record<CommandName, FlagTable>> = {
     seeds: { value: 'N', help: 'Also report links to events that are missing on seeds 1 to N.' },
     json: jsonFlag,
   },
+  new: { json: jsonFlag },
+  types: { json: jsonFlag },
 }

@@ -133,9 +133,10 @@ test('recognizes a request for help in any position', () => {
 })
 
 describe('usage errors', () => {
-  const commands = 'there are list, run, sweep, trace, compare, replay, sql, exercise and note.'
+  const commands =
+    'there are list, run, sweep, trace, compare, replay, sql, exercise, note, new and types.'
   const flags =
-    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --code, --host, --exercise, --comparisons, --json, --watch, --csv and --save'
+    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --code, --host, --exercise, --comparisons, --json, --watch, --csv, --save and --fail-on-violation'
   test.each([
     ['', `Missing command: ${commands}`],
     ['rnu outbox', `Unknown command "rnu": ${commands} Did you mean run?`],

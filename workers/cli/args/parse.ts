@@ -37,6 +37,15 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
       throw new UsageError(`Unexpected argument "${positionals[0]}". list takes no arguments.`)
     return { command: 'list', json: has('json') }
   }
+  if (known === 'new' || known === 'types') {
+    const [folder = known === 'types' ? '.' : '', extra] = positionals
+    if (folder === '') throw new UsageError(`Missing folder. Use ${known} DIR.`)
+    if (extra !== undefined)
+      throw new UsageError(`Unexpected argument "${extra}". ${known} takes one folder.`)
+    return { command: known, folder, json: has('json') }
+  }
+  const replayLab = has('lab') ? { lab: flagValues.get('lab')![0]! } : {}
+  const strictness = has('fail-on-violation') ? ({ failOnViolation: true } as const) : {}
   if (known === 'note') {
     const seeds = parseIntegerFlag('--seeds', flagValues.get('seeds')?.[0] ?? '0', 0, 1_000)
     const lab = parseLabArg(known, positionals)
@@ -49,12 +58,17 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     if (file === undefined) throw new UsageError('Missing file name. Use replay FILE.orrery.')
     if (extra !== undefined)
       throw new UsageError(`Unexpected argument "${extra}". replay takes one file.`)
-    return { command: 'replay', file, json: has('json') }
+    return { command: 'replay', file, ...replayLab, json: has('json') }
   }
   if (known === 'compare' && positionals.some((arg) => arg.endsWith('.orrery'))) {
     const files = parseCompareFileArgs(positionals, [...flagValues.keys()])
     if (typeof files === 'string') throw new UsageError(files)
-    return { command: 'compare', files, json: has('json') }
+    return { command: 'compare', files, ...replayLab, json: has('json') }
+  }
+  if (has('lab')) {
+    throw new UsageError(
+      '--lab applies only to replay files. To compare two runs of a lab in a folder, use compare DIR.',
+    )
   }
   const query = known === 'sql' ? positionals.splice(1, 1)[0] : undefined
   const run = parseRunArgs(known, positionals, flagValues)
@@ -67,7 +81,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     const save = flagValues.get('save')?.[0]
     const exercise = flagValues.get('exercise')?.[0]
     return {
-      ...{ command: 'run', run, output },
+      ...{ command: 'run', run, output, ...strictness },
       ...(csv === undefined ? {} : { csv }),
       ...(save === undefined ? {} : { save }),
       ...(exercise === undefined ? {} : { exercise }),
@@ -75,7 +89,13 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     }
   }
   if (known === 'sweep') {
-    return { command: 'sweep', run, sweep: parseSweepArgs(flagValues), json: has('json') }
+    return {
+      command: 'sweep',
+      run,
+      sweep: parseSweepArgs(flagValues),
+      ...strictness,
+      json: has('json'),
+    }
   }
   if (known === 'compare') {
     const other = (name: string) => flagValues.get(name)?.[0] ?? null
@@ -86,7 +106,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     }
     return { command: 'compare', run, with: second, json: has('json') }
   }
-  return { command: 'trace', run, ...parseTraceOutputArgs(flagValues) }
+  return { command: 'trace', run, ...parseTraceOutputArgs(flagValues), ...strictness }
 }
 
 function parseSqlArgs(

@@ -5,6 +5,7 @@ import type { SweepArgs } from './sweep.ts'
 
 /** The arguments that select a run. The lab supplies defaults for omitted values. */
 export interface RunArgs {
+  /** A lab ID or the path of a folder. */
   readonly lab: string
   readonly variant: string
   readonly scenario: string | null
@@ -24,6 +25,7 @@ export interface RunArgs {
 export type CliRequest =
   | { readonly command: 'help' }
   | { readonly command: 'list'; readonly json: boolean }
+  | { readonly command: 'new' | 'types'; readonly folder: string; readonly json: boolean }
   | {
       readonly command: 'note'
       readonly lab: string
@@ -45,30 +47,40 @@ export type CliRequest =
       readonly exercise?: string
       /** Also evaluates the lab's comparisons, each with its own runs. */
       readonly comparisons?: true
+      /** Makes the exit code depend on the checks. */
+      readonly failOnViolation?: true
     }
   | ({ readonly command: 'exercise' } & ExerciseArgs)
   | {
       readonly command: 'replay'
       /** The path of a replay file. */
       readonly file: string
+      /** The folder of the lab, if it is not a shipped lab. */
+      readonly lab?: string
       readonly json: boolean
     }
   | {
       readonly command: 'sweep'
       readonly run: RunArgs
       readonly sweep: SweepArgs
+      /** Makes the exit code depend on the checks. */
+      readonly failOnViolation?: true
       readonly json: boolean
     }
   | {
       readonly command: 'trace'
       readonly run: RunArgs
       readonly format: TraceExportFormat
+      /** Makes the exit code depend on the checks. */
+      readonly failOnViolation?: true
       readonly file: string
     }
   | {
       readonly command: 'compare'
       /** Two replay files, whose runs are repeated. */
       readonly files: readonly [a: string, b: string]
+      /** The folder of the lab, if it is not a shipped lab. */
+      readonly lab?: string
       readonly json: boolean
     }
   | {

@@ -37,7 +37,7 @@ export const sweepFlags: FlagTable = {
       seeds: 'Vary only the seed (default).',
       'crash-points': 'Crash every instance, database, and the broker.',
       messages: 'Drop, duplicate, and delay each message.',
-      orders: 'DiffHunk the order in which messages are delivered.',
+      orders: 'Vary the order in which messages are delivered.',
       mix: 'Inject random combinations of faults.',
       comparisons: "Evaluate the lab's comparisons instead of searching.",
     } satisfies Record<SweepMode, string>,

@@ -1,7 +1,13 @@
 /** Generates the usage text from the flag tables. */
 import { cliCommandPrefix, openAppCommand } from '../program-name.ts'
 import type { CliFlagDefinition } from './flag-type.ts'
-import { type CommandName, flagsByCommand, jsonFlag, runFlags } from './flags.ts'
+import {
+  type CommandName,
+  failOnViolationFlag,
+  flagsByCommand,
+  jsonFlag,
+  runFlags,
+} from './flags.ts'
 
 /** The syntax and description of each form of each command, in display order. */
 const commandForms: Readonly<Record<CommandName, Readonly<Record<string, string>>>> = {
@@ -21,6 +27,8 @@ const commandForms: Readonly<Record<CommandName, Readonly<Record<string, string>
     'sql <lab> "select …"': 'Run a lab and query its tables, such as events, messages, and calls.',
   },
   note: { 'note <lab>': "Verify the links and numbers in a lab's lesson and cards." },
+  new: { 'new DIR': 'Create a small lab in a folder, with types for your editor.' },
+  types: { 'types [DIR]': "Update the SDK's type declarations in a lab's folder." },
 }
 
 const descriptionColumn = 30
@@ -49,7 +57,7 @@ function formatFlag(
 function formatCommand(command: CommandName): string {
   const forms = Object.entries(commandForms[command])
   const ownFlags = Object.entries(flagsByCommand[command]).filter(
-    ([name, flag]) => flag !== runFlags[name] && flag !== jsonFlag,
+    ([name, flag]) => flag !== runFlags[name] && flag !== jsonFlag && flag !== failOnViolationFlag,
   )
   return [
     ...forms.map(([syntax, description]) => formatRow(2, syntax, description)),
@@ -64,6 +72,8 @@ export const cliHelpText = `Usage: ${cliCommandPrefix} <command> [options]
 
 To open the app: ${openAppCommand} [--web] [--port N] [--data DIR] [--no-open]
 
+<lab> is the ID of a shipped lab, or the path of a folder that contains lab.ts.
+
 Commands:
 ${commands.map(formatCommand).join('\n\n')}
 
@@ -72,11 +82,14 @@ ${runFlagRows.join('\n')}
 
 Other options:
 ${formatFlag(2, 'json', jsonFlag)}
+${formatFlag(2, 'fail-on-violation', failOnViolationFlag)}
 ${formatFlag(2, 'help', { short: 'h', help: 'Show this help.' })}
 
 Exit codes:
-  0  The command completed, even if a check failed.
+  0  The command completed, even if a check failed (unless you use --fail-on-violation).
   1  The code did not compile, the run aborted, a replay diverged, a query failed, or a lesson
      has an error.
   2  The arguments are invalid.
+  3  With --fail-on-violation, a check failed.
+  4  With --fail-on-violation, the result is inconclusive, as when the lab has no checks.
 `

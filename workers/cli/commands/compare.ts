@@ -15,20 +15,15 @@ import { TraceReader } from '../../../app/trace/reader.ts'
 import { formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
 import type { CliRequest, RunArgs } from '../args/request.ts'
+import { loadReplayLab } from '../load-lab.ts'
 import {
   type ComparedRun,
   type CompareReportData,
   formatCompareReport,
 } from '../output/diff-report.ts'
-import { formatProblemLine, formatRerunCommand, quoteShellArg } from '../output/run-report.ts'
+import { formatProblemLine, formatReplayCommand, formatRerunCommand } from '../output/run-report.ts'
 import { formatElapsedMs, groupDigits } from '../output/table.ts'
-import { cliCommandPrefix } from '../program-name.ts'
-import {
-  type CommandContext,
-  getDefaultScenarioId,
-  loadLabById,
-  resolveCliRun,
-} from '../resolve-run.ts'
+import { type CommandContext, getDefaultScenarioId, resolveCliRun } from '../resolve-run.ts'
 import { readReplayFile, unwrapOrThrowUsageError, warnAboutReplayCode } from './replay.ts'
 
 type CompareRequest = Extract<CliRequest, { command: 'compare' }>
@@ -44,7 +39,7 @@ export async function executeCompareCommand(
     a: sideA,
     b: sideB,
   } = await ('files' in request
-    ? loadReplaySides(context, request.files)
+    ? loadReplaySides(context, request)
     : resolveSides(context, request))
   const a = await runSide(context, sideA, request.json)
   const b = await runSide(context, sideB, request.json)
@@ -62,10 +57,10 @@ export async function executeCompareCommand(
   if (request.json) await terminal.print(stringifyLosslessJson(toJsonResult(compared)))
   else await terminal.print(...formatCompareReport(terminal, compared))
   let code = 0
-  for (const { name, done } of [a, b]) {
+  for (const { name, spec, done } of [a, b]) {
     const { error } = done.result
     if (error === null) continue
-    terminal.printError(terminal.style('red', `${name}: ${formatProblemLine(error)}`))
+    terminal.printError(terminal.style('red', `${name}: ${formatProblemLine(error, spec)}`))
     code = 1
   }
   return code
@@ -117,7 +112,10 @@ function createSide(spec: RunSpec, code: string | null, knobs: ReadonlyMap<strin
 }
 
 /** Loads both runs from replay files. */
-function loadReplaySides(context: CommandContext, files: readonly [string, string]): Sides {
+function loadReplaySides(
+  context: CommandContext,
+  { files, lab: labArgument }: Extract<CompareRequest, { files: unknown }>,
+): Sides {
   const replays = files.map(readReplayFile) as [Replay, Replay]
   const [replayA, replayB] = replays
   if (replayA.lab !== replayB.lab) {
@@ -125,7 +123,7 @@ function loadReplaySides(context: CommandContext, files: readonly [string, strin
       `Both replays must belong to the same lab, but they belong to ${replayA.lab} and ${replayB.lab}.`,
     )
   }
-  const lab = loadLabById(context.folder, replayA.lab)
+  const lab = loadReplayLab(context, replayA.lab, labArgument)
   const [a, b] = replays.map((replay, i): Side => {
     const file = files[i]!
     const spec = unwrapOrThrowUsageError(file, replayToRunSpec(replay, lab))
@@ -133,7 +131,7 @@ function loadReplaySides(context: CommandContext, files: readonly [string, strin
     const changed = labHasChanged(replay, lab) ? ', lab changed since recording' : ''
     const { variant, scenario, seed } = replay
     const name = `${path.basename(file)} (${variant}, ${scenario}, seed ${seed}${changed})`
-    return { spec, name, code: null, again: `${cliCommandPrefix} replay ${quoteShellArg(file)}` }
+    return { spec, name, code: null, again: formatReplayCommand(file, lab) }
   }) as [Side, Side]
   return { title: replayA.lab, a, b }
 }

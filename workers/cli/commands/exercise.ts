@@ -9,17 +9,14 @@ import type { LabFiles } from '../../../app/protocol/run.ts'
 import type { SweepProgress } from '../../../app/protocol/sweep.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { CliRequest } from '../args/request.ts'
-import { formatProblemLine, formatRerunCommand } from '../output/run-report.ts'
+import { UsageError } from '../args/usage-error.ts'
+import { loadLab } from '../load-lab.ts'
+import { formatLabArgument, formatProblemLine, formatRerunCommand } from '../output/run-report.ts'
 import { groupDigits, wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { readCodeFolder } from '../read-code-folder.ts'
-import {
-  assertKnownName,
-  type CommandContext,
-  InvalidLabError,
-  loadLabById,
-} from '../resolve-run.ts'
+import { assertKnownName, type CommandContext, InvalidLabError } from '../resolve-run.ts'
 
 type Exercise = LabDescription['exercises'][number]
 type ExerciseRequest = Extract<CliRequest, { command: 'exercise' }>
@@ -29,14 +26,16 @@ export async function executeExerciseCommand(
   context: CommandContext,
   args: ExerciseRequest,
 ): Promise<number> {
-  const { terminal, supervisor, folder } = context
-  const lab = loadLabById(folder, args.lab)
+  const { terminal, supervisor } = context
+  const lab = loadLab(context, args.lab)
   const { lab: description, solutions = [], error } = await supervisor.describe(lab)
-  if (description === null) throw new InvalidLabError(error!)
+  if (description === null) throw new InvalidLabError(error!, lab)
   const { exercises } = description
   const ids = exercises.map(({ id }) => id)
   if (args.exercise !== null) assertKnownName('exercise', args.exercise, ids)
   const selected = exercises.filter(({ id }) => args.exercise === null || id === args.exercise)
+  if (exercises.length === 0)
+    throw new UsageError(`The lab ${args.lab} has no exercises. Define them in exercises.ts.`)
   if (args.code !== null) return grade(context, lab, selected, args)
   if (args.show === 'solution') {
     const solution = solutions.find((item) => item.exercise === args.exercise)!
@@ -49,7 +48,7 @@ export async function executeExerciseCommand(
   } else
     await terminal.print(
       ...selected.flatMap((item) => formatTask(terminal, item)),
-      ...formatNextStep(args),
+      ...formatNextStep(lab, args),
     )
   return 0
 }
@@ -63,13 +62,8 @@ async function grade(
 ): Promise<number> {
   const { terminal, supervisor } = context
   const verdicts: ExerciseVerdict[] = []
-  const printed = new Set<string>()
-  const warnOnce = (line: string) => {
-    if (!printed.has(line)) terminal.printError(line)
-    printed.add(line)
-  }
   for (const { id, title, variant } of exercises) {
-    const code = readCodeFolder(from!, lab, variant, warnOnce)
+    const code = readCodeFolder(from!, lab, variant, (line) => terminal.warnOnce(line))
     let latest: SweepProgress | null = null
     const end = terminal.progress(() => formatProgress(id, latest), json ? 'never' : 'once')
     const work = supervisor.judge({ lab, exercise: id, code }, (report) => {
@@ -126,10 +120,10 @@ function formatTask(terminal: Terminal, { id, title, task }: Exercise): string[]
   return [head, ...wrapText(task, terminal.width - 2).map((line) => `  ${line}`), '']
 }
 
-function formatNextStep({ lab, exercise }: ExerciseRequest): string[] {
+function formatNextStep(lab: LabFiles, { exercise }: ExerciseRequest): string[] {
   const id = exercise ?? '<id>'
   return [
-    `To grade your files, run: ${cliCommandPrefix} exercise ${lab} ${id} --code DIR`,
+    `To grade your files, run: ${cliCommandPrefix} exercise ${formatLabArgument(lab)} ${id} --code DIR`,
     'For a hint, use --hint instead of --code.',
   ]
 }

@@ -20,9 +20,11 @@ import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { CliRequest } from '../args/request.ts'
+import { joinFolderPath } from '../lab-folder/paths.ts'
+import { loadLab } from '../load-lab.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type CommandContext, InvalidLabError, loadLabById } from '../resolve-run.ts'
+import { type CommandContext, InvalidLabError } from '../resolve-run.ts'
 
 type NoteRequest = Extract<CliRequest, { command: 'note' }>
 
@@ -39,14 +41,16 @@ export async function executeNoteCommand(
   request: NoteRequest,
 ): Promise<number> {
   const { terminal, supervisor, folder } = context
-  const { lab: id, json, write, seeds } = request
-  const lab = loadLabById(folder, id)
+  const { json, write, seeds } = request
+  const lab = loadLab(context, request.lab)
+  const id = lab.folder?.path ?? lab.id
+  const labFolder = lab.folder?.path ?? path.join(folder, id)
   const problems = findParseErrors(lab)
   for (const problem of problems) terminal.printError(`${id}/${problem}`)
   if (problems.length > 0) return 1
   const end = terminal.progress(() => `Verifying the lesson of ${id} …`, json ? 'never' : 'once')
   const described = await supervisor.describe(lab)
-  if (described.lab === null) throw new InvalidLabError(described.error!)
+  if (described.lab === null) throw new InvalidLabError(described.error!, lab)
   const makeRuns = () => createCachedLessonRunner(supervisor, lab)
   const makeRun = makeRuns()
   const others = Array.from({ length: seeds }, (_, index) => index + 1)
@@ -59,7 +63,7 @@ export async function executeNoteCommand(
       makeRuns,
     )
     const corrected = write ? updateLiveNumbers(text, assertions) : text
-    if (corrected !== text) writeFileSync(path.join(folder, id, file), corrected)
+    if (corrected !== text) writeFileSync(joinFolderPath(labFolder, file), corrected)
     results.push(
       ...assertions.map((assertion) => ({
         file,

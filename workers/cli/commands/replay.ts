@@ -24,10 +24,11 @@ import type { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
 import type { CliRequest } from '../args/request.ts'
+import { loadReplayLab } from '../load-lab.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type CommandContext, loadLabById } from '../resolve-run.ts'
+import type { CommandContext } from '../resolve-run.ts'
 import { runWithProgress } from './run.ts'
 
 /** The number of rows shown before the divergence, and for each side from the divergence onward. */
@@ -49,11 +50,11 @@ interface Replayed {
 /** Returns the exit code, which is 0 if the run is identical and 1 if it diverges or aborts. */
 export async function executeReplayCommand(
   context: CommandContext,
-  { file, json }: Extract<CliRequest, { command: 'replay' }>,
+  { file, json, lab: labArgument }: Extract<CliRequest, { command: 'replay' }>,
 ): Promise<number> {
   const { terminal } = context
   const saved = readReplayFile(file)
-  const lab = loadLabById(context.folder, saved.lab)
+  const lab = loadReplayLab(context, saved.lab, labArgument)
   const spec = unwrapOrThrowUsageError(file, replayToRunSpec(saved, lab))
   const expected = unwrapOrThrowUsageError(file, await decodeReplayRows(saved.rows))
   warnAboutReplayCode(terminal, file, saved)
@@ -64,7 +65,7 @@ export async function executeReplayCommand(
     terminal.printError(
       terminal.style(
         'red',
-        result.error ? formatProblemLine(result.error) : 'The run was aborted.',
+        result.error ? formatProblemLine(result.error, spec) : 'The run was aborted.',
       ),
     )
     return 1

@@ -29,6 +29,7 @@ import {
 import { saveReplayFile } from '../output/save-replay.ts'
 import { formatElapsedMs, groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
+import { evaluateRun, reportVerdict } from '../output/verdict.ts'
 import { assertWritableFile, ensureWritableFolder } from '../output/write-file.ts'
 import {
   assertKnownName,
@@ -81,9 +82,9 @@ export async function executeRunCommand(
       ...formatChecksSection(terminal, trace, done),
       ...claims,
       ...formatLatencySection(terminal, done),
-      ...formatUncaughtSection(terminal, done),
+      ...formatUncaughtSection(terminal, done, spec),
       ...formatUntriggeredFaultsSection(terminal, done),
-      ...formatWarningsSection(terminal, done),
+      ...formatWarningsSection(terminal, done, spec),
       ...formatRunFooter(terminal, done, formatRerunCommand(spec, { code: request.run.code })),
       ...formatVariantHint(
         terminal,
@@ -103,9 +104,12 @@ export async function executeRunCommand(
     else terminal.printError(line)
   }
   const error = done.result.error ?? compared?.error ?? null
-  if (error === null) return 0
-  terminal.printError(terminal.style('red', formatProblemLine(error)))
-  return 1
+  if (error !== null) {
+    terminal.printError(terminal.style('red', formatProblemLine(error, spec)))
+    return 1
+  }
+  if (!request.failOnViolation) return 0
+  return reportVerdict(terminal, evaluateRun(done.result, !spec.withoutScenarioFaults, comparisons))
 }
 
 /**

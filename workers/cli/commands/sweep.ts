@@ -29,12 +29,14 @@ import {
   groupDigits,
   wrapText,
 } from '../output/table.ts'
+import { evaluateSweep, reportVerdict } from '../output/verdict.ts'
 import { assertWritableFile } from '../output/write-file.ts'
 import { type CommandContext, type ResolvedCliRun, resolveCliRun } from '../resolve-run.ts'
 import { runWithProgress } from './run.ts'
 
 /**
- * Returns the exit code. Finding violations is the purpose of a sweep, so they do not make it fail.
+ * Returns the exit code. Finding violations is the purpose of a sweep, so they make it fail only
+ * with `--fail-on-violation`.
  */
 export async function executeSweepCommand(
   context: CommandContext,
@@ -75,14 +77,35 @@ export async function executeSweepCommand(
   }
   if (file !== undefined)
     terminal.printError(await saveSmallestFailure(context, file, spec, result))
-  if (result.error === null) return 0
-  terminal.printError(terminal.style('red', formatProblemLine(result.error)))
+  if (result.error !== null) {
+    terminal.printError(terminal.style('red', formatProblemLine(result.error, spec.base)))
+    return 1
+  }
+  if (!request.failOnViolation) return 0
+  const exitCode = reportVerdict(terminal, evaluateSweep(spec, result))
+  const uncaught = result.audit?.uncaught
+  if (!uncaught) return exitCode
+  // As in a single run, an uncaught error takes precedence over the results of the checks.
+  const problem = formatProblemLine(uncaught.problem, spec.base)
+  const message = `${pluralize(uncaught.count, 'run')} had an uncaught error: ${problem}`
+  terminal.printError(terminal.style('red', message))
+  terminal.printError(`  reproduce    ${formatScheduleCommand(spec, uncaught, request.run.code)}`)
   return 1
+}
+
+/** Returns the shell command that repeats one run of a sweep. */
+function formatScheduleCommand(
+  { base, mode }: SweepSpec,
+  { seed, faults }: Pick<SweepViolation, 'seed' | 'faults'>,
+  code: string | null,
+): string {
+  const scenarioFaults = mode === 'seeds' ? {} : { withoutScenarioFaults: true }
+  return formatRerunCommand({ ...base, ...scenarioFaults, seed }, { code, faults })
 }
 
 function createSweepSpec(
   { spec: base, description }: ResolvedCliRun,
-  { sweep }: Extract<CliRequest, { command: 'sweep' }>,
+  { sweep, failOnViolation }: Extract<CliRequest, { command: 'sweep' }>,
 ): SweepSpec {
   const { file: _, ...options } = sweep
   for (const name of options.services ?? []) {
@@ -92,7 +115,7 @@ function createSweepSpec(
       `Unknown service "${name}". The services of ${description.id} are: ${known}.`,
     )
   }
-  return { base, ...options }
+  return { base, ...options, ...(failOnViolation ? { audit: true } : {}) }
 }
 
 /** Repeats the smallest failing schedule and saves it as a replay. Returns a status message. */
@@ -202,9 +225,7 @@ function formatFinding(
   const isFirst = first !== null && first.schedule === found.schedule && first.check === found.check
   const fingerprint = 'tries' in found ? found.fingerprint : isFirst ? first.fingerprint : ''
   if (fingerprint !== '') lines.push(`  fingerprint  ${fingerprint}`)
-  const scenarioFaults = spec.mode === 'seeds' ? {} : { withoutScenarioFaults: true }
-  const again = formatRerunCommand({ ...spec.base, ...scenarioFaults, seed }, { code, faults })
-  lines.push(`  reproduce    ${again}`)
+  lines.push(`  reproduce    ${formatScheduleCommand(spec, found, code)}`)
   return lines
 }
 

@@ -3,6 +3,7 @@ import { writeTraceExport } from '../../../app/formats/trace-files.ts'
 import type { CliRequest } from '../args/request.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
+import { evaluateRun, reportVerdict } from '../output/verdict.ts'
 import { assertWritableFile, writeFileFromPieces } from '../output/write-file.ts'
 import { type CommandContext, resolveCliRun } from '../resolve-run.ts'
 import { runWithProgress } from './run.ts'
@@ -30,7 +31,10 @@ export async function executeTraceCommand(
       ...(fingerprint === '' ? [] : [`fingerprint  ${fingerprint}`]),
     )
   }
-  if (error === null) return 0
-  terminal.printError(terminal.style('red', formatProblemLine(error)))
-  return 1
+  if (error !== null) {
+    terminal.printError(terminal.style('red', formatProblemLine(error, spec)))
+    return 1
+  }
+  if (!request.failOnViolation) return 0
+  return reportVerdict(terminal, evaluateRun(result, !spec.withoutScenarioFaults))
 }

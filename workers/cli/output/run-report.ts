@@ -4,6 +4,7 @@ import {
   type CheckResult,
   getCheckResultLabel,
   isCheckViolated,
+  type LabFiles,
   type MetricTotal,
   type RunDoneReport,
   type RunProblem,
@@ -13,7 +14,9 @@ import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { formatTime } from '../../../app/trace/text/format-value.ts'
+import { resolveSourcePath, type SourceSelection } from '../lab-folder/source-paths.ts'
 import { cliCommandPrefix } from '../program-name.ts'
+import { quoteShellArg } from '../shell-quoting.ts'
 import { formatFaultForTerminal } from './format-fault.ts'
 import {
   formatElapsedMs,
@@ -39,14 +42,20 @@ function formatProblemLocation(problem: RunProblem): string {
   return [file, line, column].filter((part) => part !== undefined).join(':')
 }
 
-/** Formats a problem as its location followed by its message. */
-export function formatProblemLine(problem: RunProblem): string {
+/**
+ * Formats a problem as its location followed by its message. If `sources` is a lab in a folder, the
+ * location is the file's path.
+ */
+export function formatProblemLine(problem: RunProblem, sources?: SourceSelection): string {
   const { file, line, message } = problem
-  const place = formatProblemLocation(problem)
-  if (place === '' || message.includes(place)) return message
+  if (file === undefined) return message
+  const path = sources === undefined ? file : resolveSourcePath(sources, file)
+  const place = formatProblemLocation({ ...problem, file: path })
+  if (path === file && message.includes(place)) return message
   // Compiler messages already start with their location, which is removed to avoid repeating it.
-  const locationPrefix = `${file}, line ${line}: `
-  return `${place}: ${message.startsWith(locationPrefix) ? message.slice(locationPrefix.length) : message}`
+  const prefixes = [`${file}, line ${line}: `, `${file}: `]
+  const prefix = prefixes.find((candidate) => message.startsWith(candidate)) ?? ''
+  return `${place}: ${message.slice(prefix.length)}`
 }
 
 /** Formats the heading that identifies a run. */
@@ -160,10 +169,18 @@ function latencyCells(name: string, total: MetricTotal): string[] {
 }
 
 /** Formats the uncaught errors that did not end the run. */
-export function formatUncaughtSection(terminal: Terminal, { result }: RunDoneReport): string[] {
+export function formatUncaughtSection(
+  terminal: Terminal,
+  { result }: RunDoneReport,
+  sources?: SourceSelection,
+): string[] {
   const { uncaught } = result
   const heading = uncaught.length === 1 ? 'Uncaught error' : `${uncaught.length} uncaught errors`
-  return formatShortSection(terminal, heading, uncaught.map(formatProblemLine))
+  return formatShortSection(
+    terminal,
+    heading,
+    uncaught.map((problem) => formatProblemLine(problem, sources)),
+  )
 }
 
 /**
@@ -183,8 +200,15 @@ export function formatUntriggeredFaultsSection(
 }
 
 /** Formats the warnings about behavior that would differ on real servers. */
-export function formatWarningsSection(terminal: Terminal, { result }: RunDoneReport): string[] {
-  const lines = result.remarks.map(({ file, line, message }) => `${file}:${line}: ${message}`)
+export function formatWarningsSection(
+  terminal: Terminal,
+  { result }: RunDoneReport,
+  sources?: SourceSelection,
+): string[] {
+  const lines = result.remarks.map(({ file, line, message }) => {
+    const path = sources === undefined ? file : resolveSourcePath(sources, file)
+    return `${path}:${line}: ${message}`
+  })
   return formatShortSection(terminal, 'Warnings', lines)
 }
 
@@ -225,14 +249,24 @@ export function formatRunFooter(
   ]
 }
 
+/** Returns the argument that selects a lab in a shell command. */
+export const formatLabArgument = ({ id, folder }: LabFiles): string =>
+  quoteShellArg(folder?.path ?? id)
+
+/** Returns the shell command that repeats a saved run of a lab. */
+export function formatReplayCommand(file: string, lab: LabFiles): string {
+  const option = lab.folder === undefined ? '' : ` --lab ${formatLabArgument(lab)}`
+  return `${cliCommandPrefix} replay ${quoteShellArg(file)}${option}`
+}
+
 /** Returns the shell command that reproduces a run. */
 export function formatRerunCommand(
   spec: RunSpec,
   options: { code: string | null; faults?: readonly Fault[] },
 ): string {
-  const parts = [`${cliCommandPrefix} run`, spec.lab.id]
+  const parts = [`${cliCommandPrefix} run`, formatLabArgument(spec.lab)]
   if (spec.variant !== 'pattern') parts.push('--variant', spec.variant)
-  parts.push('--scenario', spec.scenario, '--seed', String(spec.seed))
+  parts.push('--scenario', quoteShellArg(spec.scenario), '--seed', String(spec.seed))
   for (const [id, value] of Object.entries(spec.knobs))
     parts.push('--set', quoteShellArg(`${id}=${value}`))
   if (spec.host === 'threads') parts.push('--host', 'threads')
@@ -242,9 +276,4 @@ export function formatRerunCommand(
   for (const fault of faults) parts.push('--fault', quoteShellArg(JSON.stringify(fault)))
   if (options.code !== null) parts.push('--code', quoteShellArg(options.code))
   return parts.join(' ')
-}
-
-/** Quotes text so that a shell reads it as one argument. */
-export function quoteShellArg(text: string): string {
-  return /^[\w./=:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }

@@ -2,6 +2,7 @@ import type { RunDoneReport, RunSpec } from '../../../app/protocol/run.ts'
 import { createReplay, serializeReplay } from '../../../app/replay/replay.ts'
 import { encodeReplayRows } from '../../../app/replay/rows-codec.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
+import { formatReplayCommand } from './run-report.ts'
 import { writeFileFromPieces } from './write-file.ts'
 
 /** Saves a run as a replay file, including its rows if they fit. Returns a status message. */
@@ -17,5 +18,7 @@ export async function saveReplayFile(
   const rows = isWhole ? await encodeReplayRows(trace) : []
   const replaced = await writeFileFromPieces(file, [serializeReplay({ ...replay, rows })])
   const what = rows.length > 0 ? 'events included' : 'events omitted because the trace is too large'
-  return `saved        ${file} (${what}${replaced ? '; replaced the existing file' : ''})`
+  const saved = `saved        ${file} (${what}${replaced ? '; replaced the existing file' : ''})`
+  if (spec.lab.folder === undefined) return saved
+  return `${saved}\nreplay       ${formatReplayCommand(file, spec.lab)}`
 }

@@ -26,6 +26,7 @@ export class Terminal {
   readonly #out: TerminalStream
   readonly #error: TerminalStream
   readonly #useColor: boolean
+  readonly #warnings = new Set<string>()
   #progressLine: string | null = null
   #clearProgress: (() => void) | null = null
 
@@ -61,6 +62,12 @@ export class Terminal {
   printError(line: string): void {
     this.#eraseProgress()
     this.#error.write(`${line}\n`)
+  }
+
+  /** Writes a line to stderr, unless this method has already written it. */
+  warnOnce(line: string): void {
+    if (!this.#warnings.has(line)) this.printError(line)
+    this.#warnings.add(line)
   }
 
   /**

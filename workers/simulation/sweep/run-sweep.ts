@@ -6,6 +6,7 @@
 import type { RunProblem } from '../../../app/protocol/run.ts'
 import type { SweepResult, SweepSpec } from '../../../app/protocol/sweep.ts'
 import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
+import { auditRun, mergeAudits } from '../../../app/sweep/audit.ts'
 import { CoverageRecorder } from '../../../app/sweep/coverage.ts'
 import { SweepFindings } from '../../../app/sweep/findings.ts'
 import type { FaultPlanSource, SweepPartition, SweepSchedule } from '../../../app/sweep/schedule.ts'
@@ -70,6 +71,7 @@ export async function executeSweep(
     unfinished,
     error: problem,
     coverage: executor.coverage.summarize(findings.schedules, problem !== null),
+    ...(spec.audit ? { audit: executor.audit } : {}),
   }
   post({ type: 'report', report: { type: 'sweep-done', run, result } })
 }
@@ -78,6 +80,7 @@ export async function executeSweep(
 class SweepExecutor {
   pruned = 0
   limited = false
+  audit = mergeAudits([])
   readonly coverage: CoverageRecorder
   readonly #runner: SimulationRunner
   readonly #run: number
@@ -174,6 +177,8 @@ class SweepExecutor {
     this.coverage.addRun(schedule)
     if (problem !== null) this.#findings.addUnfinished(schedule, problem)
     else this.#findings.add(schedule, outcome.checks)
+    if (problem === null && this.#spec.audit)
+      this.audit = mergeAudits([this.audit, auditRun(schedule, outcome)])
     return null
   }
 

@@ -1,0 +1,24 @@
+import { CallError, call, handle, sleep } from 'orrery'
+
+interface Order {
+  id: string
+  amountCents: number
+}
+
+const maxAttempts = 4
+
+handle('placeOrder', async (order: Order) => {
+  for (let attempt = 1; ; attempt++) {
+    // A call that times out might have succeeded, so every attempt must send the same key.
+    const idempotencyKey = order.id
+    const charge = { idempotencyKey, orderId: order.id, amountCents: order.amountCents }
+    try {
+      await call('payments', 'charge', charge, { timeoutMs: 200 })
+      return { confirmed: order.id }
+    } catch (error) {
+      if (!(error instanceof CallError) || attempt === maxAttempts) throw error
+      // The delay doubles after each attempt, and jitter keeps clients from retrying together.
+      await sleep(50 * 2 ** attempt * (0.5 + Math.random() / 2))
+    }
+  }
+})

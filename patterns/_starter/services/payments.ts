@@ -1,0 +1,24 @@
+import { db, handle } from 'orrery'
+
+interface Charge {
+  idempotencyKey: string
+  orderId: string
+  amountCents: number
+}
+
+await db.migrate(`
+  create table charges (
+    idempotency_key text primary key,
+    order_id text not null,
+    amount_cents integer not null
+  )
+`)
+
+handle('charge', async ({ idempotencyKey, orderId, amountCents }: Charge) => {
+  // A repeated request conflicts with the stored key, so it does not create a second charge.
+  await db.query('insert into charges values ($1, $2, $3) on conflict do nothing', [
+    idempotencyKey,
+    orderId,
+    amountCents,
+  ])
+})

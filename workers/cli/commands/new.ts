@@ -1,0 +1,106 @@
+/** The `new` command creates a lab in a folder, and the `types` command updates its SDK types. */
+import { lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { stringifyLosslessJson } from '../../../app/formats/json.ts'
+import { formatList } from '../../../app/lab/suggestions.ts'
+import { readLabFiles } from '../../read-labs.ts'
+import type { CliRequest } from '../args/request.ts'
+import { UsageError } from '../args/usage-error.ts'
+import { declarationFiles, declarationsFolder, tsconfigText } from '../lab-folder/editor-types.ts'
+import { joinFolderPath, normalizeFolderArgument, statIfPresent } from '../lab-folder/paths.ts'
+import { cliCommandPrefix } from '../program-name.ts'
+import type { CommandContext } from '../resolve-run.ts'
+import { quoteShellArg } from '../shell-quoting.ts'
+
+type FolderRequest = Extract<CliRequest, { command: 'new' | 'types' }>
+
+/** Returns the exit code. If any of the files already exists, nothing is written. */
+export async function executeNewCommand(
+  { terminal, folder: shippedLabs }: CommandContext,
+  request: FolderRequest,
+): Promise<number> {
+  const folder = normalizeFolderArgument(request.folder)
+  const starter = readLabFiles(shippedLabs, '_starter').files
+  const files = { ...starter, 'tsconfig.json': tsconfigText, ...declarationFiles }
+  if (statIfPresent(folder)?.isDirectory() === false)
+    throw new UsageError(`${folder} is a file. Specify a folder for the new lab.`)
+  const topLevelNames = new Set(Object.keys(files).map((name) => name.split('/')[0]!))
+  const conflicts = [...topLevelNames].filter((name) => isPresent(joinFolderPath(folder, name)))
+  if (conflicts.length > 0) {
+    throw new UsageError(
+      `No lab was created because ${folder} already contains ${formatList(conflicts)}. Specify another folder.`,
+    )
+  }
+  const written = writeFiles(folder, files, 'wx')
+  const argument = quoteShellArg(folder)
+  await terminal.print(
+    ...(request.json
+      ? [stringifyLosslessJson({ folder, files: written })]
+      : [
+          `Created a lab in ${folder}:`,
+          ...written.map((name) => `  ${name}`),
+          '',
+          'Run it once:',
+          `  ${cliCommandPrefix} run ${argument}`,
+          'Search for a crash that makes a check fail:',
+          `  ${cliCommandPrefix} sweep ${argument} --crash-points --fail-on-violation`,
+        ]),
+  )
+  return 0
+}
+
+/** Returns the exit code. An existing `tsconfig.json` belongs to the user and is not changed. */
+export async function executeTypesCommand(
+  { terminal }: CommandContext,
+  request: FolderRequest,
+): Promise<number> {
+  const folder = normalizeFolderArgument(request.folder)
+  if (!isPresent(joinFolderPath(folder, 'lab.ts')))
+    throw new UsageError(`${folder} is not a lab because it has no lab.ts. Specify a lab's folder.`)
+  const tsconfig = joinFolderPath(folder, 'tsconfig.json')
+  const missingConfig: Record<string, string> = isPresent(tsconfig)
+    ? {}
+    : { 'tsconfig.json': tsconfigText }
+  const written = writeFiles(folder, { ...missingConfig, ...declarationFiles }, 'w')
+  await terminal.print(
+    ...(request.json
+      ? [stringifyLosslessJson({ folder, files: written })]
+      : written.map((name) => `Wrote ${joinFolderPath(folder, name)}`)),
+  )
+  const config = statIfPresent(tsconfig)?.isFile() ? readFileSync(tsconfig, 'utf8') : ''
+  if (!config.includes(declarationsFolder)) {
+    terminal.printError(
+      `${tsconfig} does not refer to the declarations. Add these settings to it:\n${tsconfigText}`,
+    )
+  }
+  return 0
+}
+
+/** A broken symlink also counts, because writing to it would create its target. */
+function isPresent(file: string): boolean {
+  try {
+    lstatSync(file)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Writes files below a folder and returns their names. Throws a {@link UsageError}. */
+function writeFiles(
+  folder: string,
+  files: Readonly<Record<string, string>>,
+  flag: 'w' | 'wx',
+): string[] {
+  for (const [name, text] of Object.entries(files)) {
+    const file = joinFolderPath(folder, name)
+    try {
+      mkdirSync(path.dirname(file), { recursive: true })
+      writeFileSync(file, text, { flag })
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException
+      throw new UsageError(`Cannot write ${file} (${code}). Specify a writable folder.`)
+    }
+  }
+  return Object.keys(files)
+}

@@ -1,0 +1,229 @@
+/** Reads a lab from a folder that can also contain unrelated files, such as a whole project. */
+import { readdirSync, readFileSync, realpathSync } from 'node:fs'
+import { decodeTextFile, findInvalidUtf8Line } from '../../../app/formats/decode-text.ts'
+import {
+  expandSharedFileName,
+  expandSharedServiceFiles,
+  isModuleFile,
+  patternVariant,
+} from '../../../app/lab/lab-files.ts'
+import { normalizeText } from '../../../app/lab/normalize-text.ts'
+import { findClosestName } from '../../../app/lab/suggestions.ts'
+import type { LabFiles } from '../../../app/protocol/run.ts'
+import { UsageError } from '../args/usage-error.ts'
+import { cliCommandPrefix } from '../program-name.ts'
+import { deriveLabId, joinFolderPath, statIfPresent } from './paths.ts'
+
+const definitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts']
+const lessonFiles = ['note.md', 'cards.md']
+/** The maximum number of files and subfolders in `services/` or in one variant. */
+const maxFolderEntries = 2_000
+/** Larger files are not inspected for an import of the SDK. */
+const maxInspectedBytes = 200_000
+
+/** The conventional folders of a project, which are never variants. */
+const projectFolder = /^(src|lib|tests?|dist|build|out|coverage|docs|scripts|types|vendor)$/
+const ignoredEntry = /^\.|^(node_modules|__\w+__)$|\.(d|test|spec)\.[cm]?[jt]sx?$/
+/** Names that look like source code, including `order.js`, `order.TS`, and `order.ts.txt`. */
+const sourceExtension = /\.[cm]?[jt]sx?(\.\w+)?$/i
+const variantName = /^[a-z][a-z0-9-]*$/
+const serviceName = /^[a-z][a-z0-9-]*(@[a-z0-9-]+)?\.ts$/
+
+type Warn = (line: string) => void
+
+/**
+ * Reads the lab in a folder. `warn` reports files that look like lab code but are not used. Throws
+ * a {@link UsageError} if the folder is not a lab or cannot be read.
+ */
+export function readLabFolder(folder: string, warn: Warn): LabFiles {
+  const stats = statIfPresent(folder)
+  if (stats === null) {
+    throw new UsageError(
+      `The folder ${folder} does not exist. To create a lab, run: ${cliCommandPrefix} new DIR`,
+    )
+  }
+  if (!stats.isDirectory())
+    throw new UsageError(`${folder} is a file. Specify the folder that contains lab.ts.`)
+  try {
+    return readLab(folder, warn)
+  } catch (error) {
+    const { code, path: file = folder } = error as NodeJS.ErrnoException
+    if (code === undefined) throw error
+    throw new UsageError(`Cannot read ${file} (${code}). Check that it is a readable file.`)
+  }
+}
+
+function readLab(folder: string, warn: Warn): LabFiles {
+  const entries = listEntries(folder)
+  checkTopLevelFiles(folder, entries, warn)
+  const services = entries.includes('services') ? listCodeFiles(folder, 'services', warn) : []
+  if (services.every(isModuleFile)) {
+    throw new UsageError(
+      `The lab in ${folder} has no services. Add a file such as ` +
+        `${joinFolderPath(folder, 'services/api.ts')} for each service that lab.ts declares.`,
+    )
+  }
+  const replaceable = services.flatMap(expandSharedFileName)
+  const variants = entries.filter((name) => isVariant(folder, name, replaceable, warn))
+  const names = [
+    ...[...definitionFiles, ...lessonFiles].filter((name) => entries.includes(name)),
+    ...services.map((name) => `services/${name}`),
+    ...variants.flatMap((variant) =>
+      listCodeFiles(folder, variant, warn).map((name) => `${variant}/${name}`),
+    ),
+  ].sort()
+  const files = Object.fromEntries(
+    names.map((name) => [name, readText(joinFolderPath(folder, name))]),
+  )
+  const sharedFiles = Object.fromEntries(
+    names.flatMap((name) =>
+      expandSharedFileName(name)
+        .filter((expanded) => !names.includes(expanded))
+        .map((expanded) => [expanded, name]),
+    ),
+  )
+  return {
+    id: deriveLabId(folder),
+    files: expandSharedServiceFiles(files),
+    folder: { path: folder, sharedFiles },
+  }
+}
+
+const listEntries = (folder: string): string[] =>
+  readdirSync(folder)
+    .filter((name) => !ignoredEntry.test(name))
+    .sort()
+
+const toTypeScriptName = (name: string) => name.replace(sourceExtension, '.ts')
+
+/** Returns whether a file is the compiled output or a backup of a TypeScript file next to it. */
+const isDerivedFile = (name: string, siblings: readonly string[]) =>
+  toTypeScriptName(name) !== name && siblings.includes(toTypeScriptName(name))
+
+/** Rejects a missing `lab.ts` and misnamed definition files, and reports misplaced lab code. */
+function checkTopLevelFiles(folder: string, entries: readonly string[], warn: Warn): void {
+  const missing = definitionFiles.filter((name) => !entries.includes(name))
+  const strays = entries.filter(
+    (name) =>
+      sourceExtension.test(name) &&
+      !definitionFiles.includes(name) &&
+      !isDerivedFile(name, entries) &&
+      importsSdk(joinFolderPath(folder, name)),
+  )
+  for (const name of strays) {
+    const stem = toTypeScriptName(name).toLowerCase().replace(/\.ts$/, '')
+    const stems = missing.map((file) => file.replace(/\.ts$/, ''))
+    const intended = findClosestName(stem, stems)
+    if (intended === undefined) continue
+    throw new UsageError(
+      `${joinFolderPath(folder, name)} is not read because of its name. Rename it to ${intended}.ts.`,
+    )
+  }
+  if (missing.includes('lab.ts')) {
+    throw new UsageError(
+      `${folder} is not a lab because it has no lab.ts. To create a lab, run: ${cliCommandPrefix} new DIR`,
+    )
+  }
+  for (const name of strays) {
+    warn(
+      `${joinFolderPath(folder, name)} is ignored. Put services in services/, modules in a ` +
+        'subfolder of services/, and checks in checks.ts.',
+    )
+  }
+}
+
+function importsSdk(file: string): boolean {
+  const stats = statIfPresent(file)
+  if (stats === null || !stats.isFile() || stats.size > maxInspectedBytes) return false
+  return /\bfrom\s*['"]orrery['"]/.test(readFileSync(file, 'utf8'))
+}
+
+/**
+ * Returns whether a top-level entry is a variant, which is a folder that replaces a service or a
+ * module. It lists only the folder itself, so a large unrelated tree is never walked.
+ */
+function isVariant(folder: string, name: string, code: readonly string[], warn: Warn): boolean {
+  if (name === 'services' || projectFolder.test(name)) return false
+  const directory = joinFolderPath(folder, name)
+  let entries: string[]
+  try {
+    entries = listEntries(directory)
+  } catch {
+    // The entry is a file, or a folder that belongs to another user, such as a database volume.
+    return false
+  }
+  if (entries.includes('lab.ts') || entries.includes('package.json')) return false
+  const replacesCode =
+    entries
+      .flatMap(expandSharedFileName)
+      .some((file) => code.includes(file.replace(/@.*/, '.ts'))) ||
+    code.some((file) => isModuleFile(file) && statIfPresent(`${directory}/${file}`) !== null)
+  if (!replacesCode) {
+    for (const file of entries.filter((entry) => sourceExtension.test(entry))) {
+      const intended = findClosestName(toTypeScriptName(file), code)
+      if (intended === undefined || !importsSdk(`${directory}/${file}`)) continue
+      warn(`${directory}/${file} is ignored. To use it in a variant, rename it to ${intended}.`)
+    }
+    return false
+  }
+  if (variantName.test(name) && name !== patternVariant) return true
+  warn(
+    `${directory} is ignored. The name of a variant must start with a letter, use only lowercase ` +
+      `letters, digits, and hyphens, and not be "${patternVariant}".`,
+  )
+  return false
+}
+
+/** Lists the services and modules in `services/` or a variant, by their paths within it. */
+function listCodeFiles(folder: string, name: string, warn: Warn): string[] {
+  const top = joinFolderPath(folder, name)
+  const found: string[] = []
+  let entryCount = 0
+  const visit = (prefix: string, ancestors: readonly string[]) => {
+    const realPath = realpathSync.native(`${top}/${prefix}`)
+    // A symlink can lead back to a folder that contains it.
+    if (ancestors.includes(realPath)) return
+    const entries = listEntries(realPath)
+    entryCount += entries.length
+    if (entryCount > maxFolderEntries) {
+      throw new UsageError(
+        `${top} contains more than ${maxFolderEntries.toLocaleString('en-US')} files and folders. Move the lab to its own folder.`,
+      )
+    }
+    for (const entry of entries) {
+      const file = prefix + entry
+      if (statIfPresent(`${top}/${file}`)?.isDirectory()) {
+        visit(`${file}/`, [...ancestors, realPath])
+      } else if (isCodeFile(file)) found.push(file)
+      else if (sourceExtension.test(entry) && !isDerivedFile(entry, entries)) {
+        warn(`${top}/${file} is ignored because of its name. ${describeNamingRule(file)}`)
+      }
+    }
+  }
+  if (statIfPresent(top)?.isDirectory()) visit('', [realpathSync.native(folder)])
+  return found
+}
+
+const isCodeFile = (file: string) =>
+  isModuleFile(file) || expandSharedFileName(file).every((name) => serviceName.test(name))
+
+function describeNamingRule(file: string): string {
+  const rule = 'Names must use lowercase letters, digits, and hyphens, and end in .ts'
+  const suggestion = toTypeScriptName(file)
+    .replace(/(?<=[a-z0-9])(?=[A-Z])|[_ ]+|\.(?!ts$)/g, '-')
+    .toLowerCase()
+  return isCodeFile(suggestion) ? `${rule}, as in ${suggestion}.` : `${rule}.`
+}
+
+function readText(file: string): string {
+  if (!statIfPresent(file)?.isFile())
+    throw new UsageError(`Cannot read ${file} because it is not a file or is a broken symlink.`)
+  const bytes = readFileSync(file)
+  const text = decodeTextFile(bytes)
+  if (text === null) {
+    const { line } = findInvalidUtf8Line(bytes)
+    throw new UsageError(`${file}:${line}: The file is not valid UTF-8. Save it as UTF-8.`)
+  }
+  // Line endings are normalized, so that a Windows checkout gives the same fingerprints.
+  return file.endsWith('.md') ? normalizeText(text) : text.replace(/\r\n/g, '\n')
+}
