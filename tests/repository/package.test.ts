@@ -43,6 +43,15 @@ async function expectLabRuns(cwd: string): Promise<void> {
   expect(stdout).toContain('npx orrery run transactional-outbox --scenario')
 }
 
+/** Creates a lab in a folder with the installed command, and runs it. */
+async function expectNewLabRuns(cwd: string): Promise<void> {
+  const program = path.join(cwd, 'node_modules', '.bin', 'orrery')
+  await run(program, ['new', 'shop'], { cwd, env })
+  expect(readdirSync(path.join(cwd, 'shop', '.orrery'))).toContain('orrery.d.ts')
+  const { stdout } = await run(program, ['run', 'shop', '--fail-on-violation'], { cwd, env })
+  expect(stdout).toContain('npx orrery run ./shop --scenario')
+}
+
 /** Checks that the installed app starts and serves the UI. */
 async function expectAppStarts(cwd: string): Promise<void> {
   const program = path.join(cwd, 'node_modules', '.bin', 'orrery')
@@ -75,6 +84,7 @@ test('the tarball installs, runs a lab, and starts the app', { timeout }, async 
     /^(app|renderer|tests|workers)$|^main\/.*\.ts$|\.map$|\.test\.ts$|^out\/\./
   expect(files.filter((name) => developmentFiles.test(String(name)))).toEqual([])
   await expectLabRuns(cwd)
+  await expectNewLabRuns(cwd)
   await expectAppStarts(cwd)
 })
 

@@ -35,8 +35,13 @@ export interface CliTestOutput {
 
 /** Runs the CLI without a terminal and captures both output streams. */
 export function runOrreryCli(...args: readonly string[]): Promise<CliTestOutput> {
+  return runOrreryCliIn(repositoryRoot, ...args)
+}
+
+/** Like {@link runOrreryCli}, with another working directory. */
+export function runOrreryCliIn(cwd: string, ...args: readonly string[]): Promise<CliTestOutput> {
   return new Promise((resolve) => {
-    const options = { cwd: repositoryRoot, maxBuffer: 256 << 20 }
+    const options = { cwd, maxBuffer: 256 << 20 }
     execFile(process.execPath, [cli, ...args], options, (error, out, errorText) => {
       const code = error === null ? 0 : typeof error.code === 'number' ? error.code : -1
       resolve({ code, out, error: errorText })

@@ -2,7 +2,7 @@
 import type { RunSpec } from '../../../app/protocol/run.ts'
 import { joinFolderPath } from './paths.ts'
 
-/** The settings that determine which file supplies each service. */
+/** The settings that determine which file supplies each service. Outside a run, there is no variant. */
 export type SourceSelection = Pick<RunSpec, 'lab' | 'code'> & { readonly variant?: string }
 
 /**
@@ -12,7 +12,8 @@ export type SourceSelection = Pick<RunSpec, 'lab' | 'code'> & { readonly variant
 export function resolveSourcePath({ lab, variant, code }: SourceSelection, file: string): string {
   const { id, files, folder } = lab
   if (folder === undefined || (code !== undefined && Object.hasOwn(code, file))) return file
-  const candidates = [`${variant}/${file}`, `services/${file}`, file]
+  const candidates =
+    variant === undefined ? [file] : [`${variant}/${file}`, `services/${file}`, file]
   const found = candidates.find((name) => Object.hasOwn(files, name))
   const name = found ?? (file.startsWith(`${id}/`) ? file.slice(id.length + 1) : undefined)
   return name === undefined ? file : joinFolderPath(folder.path, folder.sharedFiles[name] ?? name)
