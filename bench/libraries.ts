@@ -22,7 +22,7 @@ export default lab({
 })`,
     'checks.ts': `import { eventually } from 'orrery'
 export default [eventually('Every order is reserved', (run) =>
-  run.table('stock', 'reservations').length === ${orders})]`,
+  run.table('stock', 'reservations').length === ${orders} ? [] : { because: 'One is missing.' })]`,
     'services/shop.ts': shop,
     'services/stock.ts': stock,
   }

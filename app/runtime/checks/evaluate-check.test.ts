@@ -114,3 +114,12 @@ test('reports a check that throws as not evaluated, with the cause', () => {
     /^the check threw an error.* lacks data that it expects: Cannot read prop/,
   )
 })
+
+test('does not take a boolean for a witness', () => {
+  const returning = (value: boolean) => () => value as never
+  expect(evaluateCheck(always('a', returning(true)), completeRun)).toMatchObject({
+    judged: false,
+    witness: { because: expect.stringContaining('the check returned true') },
+  })
+  expect(evaluateCheck(sometimes('a', returning(false)), completeRun)?.held).toBe(false)
+})

@@ -51,7 +51,12 @@ export function evaluateCheck(check: Check, run: CheckEvaluationContext): CheckR
       if (until !== null) return createUnevaluatedResult(check, run, formatTruncationReason(until))
       return evaluateSqlCheck(check, run.lastEvent, run.ask)
     }
-    const found = toWitnessList(check.test(view))
+    const returned: unknown = check.test(view)
+    if (typeof returned === 'boolean' && check.kind !== 'sometimes') {
+      const advice = "Return `{ because: '…' }` for a violation, and nothing otherwise"
+      return createUnevaluatedResult(check, run, `the check returned ${returned}. ${advice}`)
+    }
+    const found = toWitnessList(returned)
     return rest.isMissed
       ? createUnevaluatedResult(check, run, formatTruncationReason(run.cut))
       : createResult(check, found, run.lastEvent)
@@ -84,8 +89,8 @@ export function evaluateRunMeasurement(
   }
 }
 
-const toWitnessList = (found: ReturnType<Check['test']>): readonly Witness[] => {
-  if (found === undefined || found === null) return []
+const toWitnessList = (found: unknown): readonly Witness[] => {
+  if (found === undefined || found === null || found === false) return []
   return Array.isArray(found) ? found : [found as Witness]
 }
 
