@@ -222,7 +222,7 @@ describe('a usage error exits with 2 and prints one line to stderr', () => {
       /^Unknown lab "load-balancr": the valid values are .*load-balancer.* Did you mean load-balancer\?$/,
     ],
     [
-      'a missing folder',
+      'a missing lab folder',
       () => ['run', './no/such-lab'],
       /^The folder .\/no\/such-lab does not exist/,
     ],

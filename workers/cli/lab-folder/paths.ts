@@ -8,7 +8,7 @@ export const isPathArgument = (argument: string): boolean =>
 
 /**
  * Returns a folder's path with `/` separators and no trailing separator. The result is always
- * recognizable as a path, so it cannot be mistaken for a lab ID or an option in a suggested command.
+ * recognizable as a path, so a suggested command cannot mistake it for a lab ID or an option.
  */
 export function normalizeFolderArgument(argument: string): string {
   // On other systems, a backslash is a separator only if no file has it in its name.

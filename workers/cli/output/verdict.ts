@@ -1,4 +1,4 @@
-/** Decides the exit code for `--fail-on-violation`, which is 0 only if a check verified something. */
+/** Decides the exit code for `--fail-on-violation`, so that an untested lab cannot pass. */
 import { isCheckViolated, type RunResult } from '../../../app/protocol/run.ts'
 import type { ComparisonResult, SweepResult, SweepSpec } from '../../../app/protocol/sweep.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
