@@ -2,7 +2,7 @@
 import type { RunSpec } from '../../../app/protocol/run.ts'
 import { joinFolderPath } from './paths.ts'
 
-/** The settings that determine which file supplies each service. Outside a run, there is no variant. */
+/** The settings that select the file of each service. Outside a run, there is no variant. */
 export type SourceSelection = Pick<RunSpec, 'lab' | 'code'> & { readonly variant?: string }
 
 /**
