@@ -158,7 +158,11 @@ export class RunManager {
   ): void {
     this.#untrackJob(run, caller)
     const { fingerprint, events, error, libraries } = result
-    this.#finished.set(run, { spec, caller, known: { fingerprint, events, error, batches, libraries } })
+    this.#finished.set(run, {
+      spec,
+      caller,
+      known: { fingerprint, events, error, batches, libraries },
+    })
     const [oldest] = this.#finished.keys()
     if (this.#finished.size > maxFinishedRuns) this.#finished.delete(oldest!)
   }

@@ -33,7 +33,8 @@ function readLicenceText(root, folder, license) {
       .map((file) => readFileSync(path.join(folder, file), 'utf8'))
   const texts = readFiles(/^licen[cs]e/i)
   if (texts.length > 0) return [...texts, ...readFiles(/^notice/i)].join('\n')
-  const [, section] = /^#+ *licen[cs]e\s+(.*copyright.*)/ims.exec(readFiles(/^readme/i).join()) ?? []
+  const [, section] =
+    /^#+ *licen[cs]e\s+(.*copyright.*)/ims.exec(readFiles(/^readme/i).join()) ?? []
   if (section !== undefined) return section
   if (license === 'Apache-2.0') return readFileSync(path.join(root, apacheLicenceFile), 'utf8')
   throw new Error(`The package in ${folder} has no license file.`)

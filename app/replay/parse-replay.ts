@@ -77,7 +77,10 @@ const expectedFormats = new Map([
   ['lab', 'a lab\'s ID of up to 64 lowercase letters, digits, and hyphens, such as "pagination"'],
   ['variant', 'a name of up to 64 lowercase letters, digits, and hyphens, such as "pattern"'],
   ['shipped', '16 lowercase hexadecimal digits'],
-  ['libraries', 'a package name with a version such as "9.0.0" and a hash of 16 hexadecimal digits'],
+  [
+    'libraries',
+    'a package name with a version such as "9.0.0" and a hash of 16 hexadecimal digits',
+  ],
   ['fingerprint', '64 lowercase hexadecimal digits'],
   ['batches', '16 lowercase hexadecimal digits'],
   ['rows', 'a line of up to 100 Base64 characters'],

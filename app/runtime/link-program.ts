@@ -113,10 +113,11 @@ function readExport(
   { from, line }: ModuleLink,
   file: string,
 ): unknown {
-  if (name === '*') return exports
   const isLearnerFile = from.endsWith('.ts')
   // The default export of a CommonJS module is the whole module.
-  if (name === 'default' && !isLearnerFile && !exports.__esModule) return exports
+  const isCommonJs = !isLearnerFile && !exports.__esModule
+  if (name === '*') return isCommonJs ? { ...exports, default: exports } : exports
+  if (name === 'default' && isCommonJs) return exports
   if (isLearnerFile ? Object.hasOwn(exports, name) : name in exports) return exports[name]
   // A built-in module may lack an export that it has in Node.js.
   const where = Object.hasOwn(builtinModuleFactories, from) ? ' in the simulation' : ''

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
+import { simulationVersion } from '../../app/replay/replay.ts'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
@@ -100,3 +101,27 @@ async function drop(page: Page, text: string): Promise<void> {
   await page.dispatchEvent('body', 'dragover', { dataTransfer: data })
   await page.dispatchEvent('body', 'drop', { dataTransfer: data })
 }
+
+test('names the library that changed since a replay was recorded', async ({ context, orrery }) => {
+  orrery.preferTourDone()
+  const page = await context.newPage()
+  await page.goto((await orrery.start()) + address)
+  await new AppPageObject(page).waitForLab()
+  const order = readFileSync('patterns/transactional-outbox/naive/order.ts', 'utf8').split('\n')
+  const replay = {
+    ...{ orrery: 1, simulation: simulationVersion, lab: 'transactional-outbox', variant: 'naive' },
+    ...{ scenario: 'crash-between', seed: 42, events: 1 },
+    ...{ shipped: '0'.repeat(16), fingerprint: '0'.repeat(64) },
+    libraries: { opossum: { version: '8.1.4', hash: '0'.repeat(16) } },
+    code: { 'order.ts': ["import 'opossum'", ...order] },
+  }
+  await drop(page, JSON.stringify(replay))
+  await page.getByRole('button', { name: 'Run their code' }).click()
+  const line = page.locator('.replay-line')
+  await expect(line).toContainText('recorded with opossum 8.1.4, but', longTimeout)
+
+  const downloading = page.waitForEvent('download')
+  await page.keyboard.press('ControlOrMeta+Shift+S')
+  const { libraries } = JSON.parse(readFileSync(await (await downloading).path(), 'utf8'))
+  await expect(line).toContainText(`this installation has ${libraries.opossum.version}.`)
+})

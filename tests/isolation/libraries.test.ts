@@ -49,7 +49,10 @@ const createSpec = (service: string, replicas: number) =>
 
 describe.each(['simulation', 'threads'] as const)('on the host %s', (host) => {
   async function collectLogs(service: string, replicas = 1): Promise<string[]> {
-    const { result, texts } = await runProgram(supervisor, { ...createSpec(service, replicas), host })
+    const { result, texts } = await runProgram(supervisor, {
+      ...createSpec(service, replicas),
+      host,
+    })
     expect(result).toMatchObject({ error: null, uncaught: [] })
     return texts
   }
@@ -70,11 +73,10 @@ describe.each(['simulation', 'threads'] as const)('on the host %s', (host) => {
     expect(await collectLogs(service, 2)).toEqual([isolated, isolated])
   })
 
-  test.each([
-    'process.nextTick(() => {})',
-    "createHash('md5').digest()",
-  ])('a stack overflow in %s throws an error of the realm', async (call) => {
-    const service = `import { createHash } from 'node:crypto'
+  test.each(['process.nextTick(() => {})', "createHash('md5').digest()"])(
+    'a stack overflow in %s throws an error of the realm',
+    async (call) => {
+      const service = `import { createHash } from 'node:crypto'
       const errors: unknown[] = []
       let count = 0
       const descend = () => {
@@ -88,8 +90,9 @@ describe.each(['simulation', 'threads'] as const)('on the host %s', (host) => {
         Reflect.apply(descend, undefined, new Array(shift).fill(0))
       }
       log(errors.length > 0 && errors.every((error) => error instanceof Error))`
-    expect(await collectLogs(service)).toEqual(['true'])
-  })
+      expect(await collectLogs(service)).toEqual(['true'])
+    },
+  )
 })
 
 test('the state that zod keeps in globalThis belongs to one instance', async () => {

@@ -26,7 +26,7 @@ const run = (service: string, host: 'simulation' | 'threads' = 'simulation') => 
 test.each(['simulation', 'threads'] as const)('loads every specifier (%s)', async (host) => {
   const lines = specifiers.map(
     (specifier, i) => `import * as module${i} from '${specifier}'
-      if (Reflect.ownKeys(module${i}).length > 0) log('${specifier}')`,
+      if (Reflect.ownKeys(module${i}.default ?? module${i}).length > 0) log('${specifier}')`,
   )
   const { result, texts } = await run(lines.join('\n'), host)
   expect(result).toMatchObject({ error: null, uncaught: [] })
@@ -73,10 +73,7 @@ test.each([
     "import { generateKeyPair } from 'jose'; await generateKeyPair('RS256')",
     'is not available in the simulation. Use HMAC',
   ],
-  [
-    "import assert from 'node:assert'; assert.deepStrictEqual([1], [2])",
-    'to be deeply equal to',
-  ],
+  ["import assert from 'node:assert'; assert.deepStrictEqual([1], [2])", 'to be deeply equal to'],
 ])('explains the failure of %s', async (service, message) => {
   const { result } = await run(service)
   expect(result.error).toMatchObject({ message: expect.stringContaining(message), line: 1 })

@@ -1,3 +1,4 @@
+import * as events from 'node:events'
 import EventEmitter, { EventEmitter as NamedEmitter, once } from 'node:events'
 import { catchCode, settle } from './support.ts'
 
@@ -22,6 +23,6 @@ export async function probe() {
     awaited: [await next, await failed],
     remaining: [orders.eventNames(), orders.listenerCount('placed')],
     unhandled: catchCode(() => orders.emit('error', new RangeError('unhandled'))),
-    isSameClass: NamedEmitter === EventEmitter,
+    isSameClass: [NamedEmitter, events.default, events.EventEmitter].map((c) => c === EventEmitter),
   }
 }
