@@ -102,6 +102,8 @@ export class ServerConnection {
     if (changesStatisticsPattern.test(sql)) this.#markDirty()
     if (statement.isPlan) this.answer.rows = removeHistoryTriggersFromPlan(this.answer.rows)
     if (statement.isPlan && driver !== null) driver.rows = formatPlanCells(this.answer.rows)
+    // The server port rewrites SHOW for a timeout into a SELECT.
+    if (statement.command === 'show' && driver !== null) driver.tag = 'SHOW'
     if (this.answer.error !== null) return statement
     if (statement.resetsSession) yield* this.#queryInternal(this.setupSql)
     if (statement.kind === 'schema') yield* this.#queryInternal(installHistorySql)
