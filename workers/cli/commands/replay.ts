@@ -24,10 +24,11 @@ import type { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
 import type { CliRequest } from '../args/request.ts'
+import { loadReplayLab } from '../load-lab.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type CommandContext, loadLabById } from '../resolve-run.ts'
+import type { CommandContext } from '../resolve-run.ts'
 import { runWithProgress } from './run.ts'
 
 /** The number of rows shown before the divergence, and for each side from the divergence onward. */
@@ -42,18 +43,18 @@ interface Replayed {
   readonly result: RunResult
   readonly verdict: ReplayVerdict
   readonly labChanged: boolean
-  /** The simulation correction that may explain the divergence. */
+  /** The changed library or the simulation correction that may explain the divergence. */
   readonly reason: string | null
 }
 
 /** Returns the exit code, which is 0 if the run is identical and 1 if it diverges or aborts. */
 export async function executeReplayCommand(
   context: CommandContext,
-  { file, json }: Extract<CliRequest, { command: 'replay' }>,
+  { file, json, lab: labArgument }: Extract<CliRequest, { command: 'replay' }>,
 ): Promise<number> {
   const { terminal } = context
   const saved = readReplayFile(file)
-  const lab = loadLabById(context.folder, saved.lab)
+  const lab = loadReplayLab(context, saved.lab, labArgument)
   const spec = unwrapOrThrowUsageError(file, replayToRunSpec(saved, lab))
   const expected = unwrapOrThrowUsageError(file, await decodeReplayRows(saved.rows))
   warnAboutReplayCode(terminal, file, saved)
@@ -64,14 +65,14 @@ export async function executeReplayCommand(
     terminal.printError(
       terminal.style(
         'red',
-        result.error ? formatProblemLine(result.error) : 'The run was aborted.',
+        result.error ? formatProblemLine(result.error, spec) : 'The run was aborted.',
       ),
     )
     return 1
   }
   const verdict = computeReplayVerdict(saved, expected, { ...result, batches, trace })
   const labChanged = labHasChanged(saved, lab)
-  const reason = explainVersionDivergence(saved, expected, verdict)
+  const reason = explainVersionDivergence(saved, expected, verdict, result.libraries)
   const replayed = { file, replay: saved, expected, trace, result, verdict, labChanged, reason }
   await terminal.print(
     ...(json ? [stringifyLosslessJson(toJsonResult(replayed))] : formatResult(terminal, replayed)),
