@@ -3,7 +3,12 @@ import { type ForkOptions, fork } from 'node:child_process'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { closeTestRunner, createTestRunner, observeRun, observeSweep } from '../fixtures/sweep-parity.ts'
+import {
+  closeTestRunner,
+  createTestRunner,
+  observeRun,
+  observeSweep,
+} from '../fixtures/sweep-parity.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { createProbeSpec, probeNames } from './probe-specs.ts'
 import { runProgram } from './run-program.ts'

@@ -73,10 +73,7 @@ test.each([
     "import { generateKeyPair } from 'jose'; await generateKeyPair('RS256')",
     'is not available in the simulation. Use HMAC',
   ],
-  [
-    "import assert from 'node:assert'; assert.deepStrictEqual([1], [2])",
-    'to be deeply equal to',
-  ],
+  ["import assert from 'node:assert'; assert.deepStrictEqual([1], [2])", 'to be deeply equal to'],
 ])('explains the failure of %s', async (service, message) => {
   const { result } = await run(service)
   expect(result.error).toMatchObject({ message: expect.stringContaining(message), line: 1 })

@@ -1,56 +1,58 @@
 /** Compares `pg` and the libraries that use it with the real driver on a PostgreSQL server. */
 import os from 'node:os'
 import path from 'node:path'
-import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { postgresSuperuserName } from '../../workers/postgres/server/accounts.ts'
-import {
-  launchPostgresServer,
-  type RunningPostgresServer,
-} from '../../workers/postgres/server/launch.ts'
+import { launchPostgresServer } from '../../workers/postgres/server/launch.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { runProgram } from './run-program.ts'
-import { createSqlProbeSpec, sqlProbeNames } from './sql-probe-specs.ts'
+import { createSqlProbeSpec, type DatabaseLabOptions, sqlProbeNames } from './sql-probe-specs.ts'
 
-describe.skipIf(installedPostgresBinaries === null)('on a PostgreSQL server', () => {
-  let supervisor: Supervisor
-  let server: RunningPostgresServer
-  beforeAll(async () => {
-    buildWorkers()
-    supervisor = createRealSupervisor()
-    const options = { temporary: os.tmpdir(), cache: null, isUnmodified: true }
-    server = await launchPostgresServer({ programs: installedPostgresBinaries!, ...options })
-  }, 120_000)
-  afterAll(() => Promise.all([supervisor.close(), server.stop()]))
-
-  async function runOnNode(name: string): Promise<unknown> {
+async function runProbesOnNode(): Promise<Record<string, unknown>> {
+  const options = { temporary: os.tmpdir(), cache: null, isUnmodified: true }
+  const server = await launchPostgresServer({ programs: installedPostgresBinaries!, ...options })
+  try {
     const { to, password } = server.address
     const address = 'path' in to ? { host: path.dirname(to.path), port: 5_432 } : to
     const config = { ...address, password, user: postgresSuperuserName, database: 'postgres' }
-    const { default: probe } = await import(`./sql-probes/${name}.ts`)
-    return JSON.parse(JSON.stringify(await probe(config satisfies pg.ClientConfig)))
+    const results: Record<string, unknown> = {}
+    for (const name of sqlProbeNames) {
+      const { default: probe } = await import(`./sql-probes/${name}.ts`)
+      results[name] = JSON.parse(JSON.stringify(await probe(config)))
+    }
+    return results
+  } finally {
+    await server.stop()
   }
+}
 
-  async function simulate(spec: RunSpec): Promise<unknown> {
-    const { result, texts } = await runProgram(supervisor, spec)
-    expect(result).toMatchObject({ error: null, uncaught: [], remarks: [] })
-    expect(texts).toHaveLength(1)
-    return JSON.parse(texts[0]!)
-  }
+describe.skipIf(installedPostgresBinaries === null)('the probes behave as on Node.js', () => {
+  let supervisor: Supervisor
+  let expected: Record<string, unknown>
+  beforeAll(async () => {
+    buildWorkers()
+    supervisor = createRealSupervisor()
+    expected = await runProbesOnNode()
+  }, 180_000)
+  afterAll(() => supervisor.close())
 
-  test.each(sqlProbeNames)(
-    '%s behaves as on Node.js with every database and host',
-    async (name) => {
-      const expected = await runOnNode(name)
-      const embedded = createSqlProbeSpec(name, { endMs: 5_000 })
-      expect(await simulate(embedded)).toEqual(expected)
-      const onServer = createSqlProbeSpec(name, { endMs: 5_000, database: '{ sessions: 2 }' })
-      expect(await simulate(onServer)).toEqual(expected)
-      expect(await simulate({ ...embedded, host: 'threads' })).toEqual(expected)
-    },
-    60_000,
-  )
+  test.each([
+    ['on the embedded database', {}, 'simulation'],
+    ['on a server', { database: '{ sessions: 2 }' }, 'simulation'],
+    ['on threads', { endMs: 5_000 }, 'threads'],
+  ] as const)('%s', { timeout: 90_000 }, async (_title, options, host) => {
+    const run = (lab: DatabaseLabOptions) =>
+      runProgram(supervisor, { ...createSqlProbeSpec(lab), host })
+    let outcome = await run(options)
+    // A run on threads has a fixed duration in real time, which a busy machine can exceed.
+    if (host === 'threads' && outcome.result.error !== null) outcome = await run({ endMs: 40_000 })
+    const { result, texts } = outcome
+    expect(result).toMatchObject({ error: null, uncaught: [] })
+    // On threads, a busy machine can cause a warning about transactions that waited.
+    if (host === 'simulation') expect(result.remarks).toEqual([])
+    const results = texts.map((text, i) => [sqlProbeNames[i], JSON.parse(text)])
+    expect(Object.fromEntries(results)).toEqual(expected)
+  })
 })

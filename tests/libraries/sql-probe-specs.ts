@@ -24,12 +24,15 @@ export function createDatabaseSpec(
   return { ...spec, lab: { ...spec.lab, files: { ...spec.lab.files, 'lab.ts': lab } } }
 }
 
-/** The service runs the probe when it starts, and logs the result as JSON. */
-export function createSqlProbeSpec(name: string, options?: DatabaseLabOptions): RunSpec {
-  const probe = readFileSync(path.join(import.meta.dirname, 'sql-probes', `${name}.ts`), 'utf8')
-  const service = `import { handle, log } from 'orrery'
-import probe from './lib/probe.ts'
-handle('go', () => {})
-probe({ host: 'ignored', password: 'ignored' }).then((result) => log(JSON.stringify(result)))`
-  return createDatabaseSpec({ 'app.ts': service, 'lib/probe.ts': probe }, options)
+/** The service runs the probes in order when it starts, and logs each result as JSON. */
+export function createSqlProbeSpec(options?: DatabaseLabOptions): RunSpec {
+  const files: Record<string, string> = {}
+  let service = "import { handle, log } from 'orrery'\nhandle('go', () => {})\n"
+  for (const [i, name] of sqlProbeNames.entries()) {
+    const file = path.join(import.meta.dirname, 'sql-probes', `${name}.ts`)
+    files[`lib/${name}.ts`] = readFileSync(file, 'utf8')
+    service += `import probe${i} from './lib/${name}.ts'\n`
+    service += `log(JSON.stringify(await probe${i}({ host: 'ignored', password: 'ignored' })))\n`
+  }
+  return createDatabaseSpec({ 'app.ts': service, ...files }, { endMs: 3_000, ...options })
 }

@@ -105,6 +105,9 @@ export function createOpenTransactionWarning(
     waiting === 0
       ? ''
       : ` It was blocking ${waiting} other ${waiting === 1 ? 'transaction' : 'transactions'}.`
-  const message = `The transaction that ${instance} opened here had been open for ${seconds} s when the run ended.${others} Check its callback for an await that never finishes.`
+  const advice = session.isDriver
+    ? 'Check that every path sends COMMIT or ROLLBACK before it releases the client.'
+    : 'Check its callback for an await that never finishes.'
+  const message = `The transaction that ${instance} opened here had been open for ${seconds} s when the run ended.${others} ${advice}`
   return { message, file: `${getServiceOfInstance(service)}.ts`, line, service }
 }

@@ -41,15 +41,28 @@ export default async function probe(config: ClientConfig): Promise<unknown> {
     { isolationLevel: 'repeatable read' },
   )
   const withdraw = () =>
-    db.transaction((tx) => tx.update(accounts).set({ balance: sql`balance - 10` }).where(eq(accounts.id, 1)))
+    db.transaction((tx) =>
+      tx.update(accounts).set({ balance: sql`balance - 10` }).where(eq(accounts.id, 1)),
+    )
   await Promise.all([withdraw(), withdraw(), withdraw()])
-  const byId = db.select().from(accounts).where(eq(accounts.id, sql.placeholder('id'))).prepare('by_id')
+  const byId = db
+    .select()
+    .from(accounts)
+    .where(eq(accounts.id, sql.placeholder('id')))
+    .prepare('by_id')
   const results = {
     inserted,
     prepared: [await byId.execute({ id: 1 }), await byId.execute({ id: 2 })],
-    joined: await db.select().from(accounts).leftJoin(entries, eq(entries.accountId, accounts.id)).orderBy(accounts.id),
+    joined: await db
+      .select()
+      .from(accounts)
+      .leftJoin(entries, eq(entries.accountId, accounts.id))
+      .orderBy(accounts.id),
     nested: await db.query.accounts.findMany({ with: { entries: true }, orderBy: accounts.id }),
-    refused: await db.update(accounts).set({ balance: -1 }).catch(({ cause }) => [cause.code, cause.constraint]),
+    refused: await db
+      .update(accounts)
+      .set({ balance: -1 })
+      .catch(({ cause }) => [cause.code, cause.constraint]),
     count: await db.$count(accounts),
   }
   await db.$client.end()

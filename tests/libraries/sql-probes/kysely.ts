@@ -15,7 +15,9 @@ async function createTables(db: Kysely<Schema>): Promise<void> {
     .addColumn('balance', 'integer', (column) => column.check(sql`balance >= 0`))
     .execute()
   await sql`create table notes (
-    id bigserial, wallet int references wallets, tags text[], meta jsonb, at timestamptz)`.execute(db)
+    id bigserial, wallet int references wallets, tags text[], meta jsonb, at timestamptz)`.execute(
+    db,
+  )
 }
 
 export default async function probe(config: pg.ClientConfig): Promise<unknown> {
@@ -36,7 +38,10 @@ export default async function probe(config: pg.ClientConfig): Promise<unknown> {
 
   const transfer = () =>
     db.transaction().execute(async (tx) => {
-      for (const [id, amount] of [[2, 10], [1, -10]] as const) {
+      for (const [id, amount] of [
+        [2, 10],
+        [1, -10],
+      ] as const) {
         const balance = sql<number>`balance + ${amount}`
         await tx.updateTable('wallets').set({ balance }).where('id', '=', id).execute()
       }
@@ -48,12 +53,21 @@ export default async function probe(config: pg.ClientConfig): Promise<unknown> {
     .selectFrom('wallets')
     .selectAll()
     .select((eb) =>
-      jsonArrayFrom(eb.selectFrom('notes').select('tags').whereRef('wallet', '=', 'wallets.id')).as('notes'),
+      jsonArrayFrom(eb.selectFrom('notes').select('tags').whereRef('wallet', '=', 'wallets.id')).as(
+        'notes',
+      ),
     )
     .orderBy('id')
     .execute()
   const tables = await db.introspection.getTables()
   const columns = tables.find(({ name }) => name === 'notes')!.columns
   await db.destroy()
-  return { migrated, inserted, transfers: transfers.sort(), updated: String(numUpdatedRows), nested, columns }
+  return {
+    migrated,
+    inserted,
+    transfers: transfers.sort(),
+    updated: String(numUpdatedRows),
+    nested,
+    columns,
+  }
 }

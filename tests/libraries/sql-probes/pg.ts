@@ -121,7 +121,10 @@ async function probePool(config: pg.ClientConfig): Promise<unknown> {
   client.release()
   const results = [counts, await waiting]
   // The pool discards a client after an error, which rolls the transaction back.
-  results.push(await run(pool, 'select 1 / 0'), await run(pool, 'select * from items where id = 30'))
+  results.push(
+    await run(pool, 'select 1 / 0'),
+    await run(pool, 'select * from items where id = 30'),
+  )
   await pool.end()
   return results
 }
@@ -137,5 +140,11 @@ export default async function probe(config: pg.ClientConfig): Promise<unknown> {
   const values = await probeValues(pool)
   await pool.end()
   const client = await probeClient(config)
-  return { schema, values, client, sessions: await probeSessions(config), pool: await probePool(config) }
+  return {
+    schema,
+    values,
+    client,
+    sessions: await probeSessions(config),
+    pool: await probePool(config),
+  }
 }

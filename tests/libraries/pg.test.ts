@@ -1,0 +1,302 @@
+/** Verifies how `pg` interacts with the trace, with faults, and with the rest of the engine. */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { RunSpec } from '../../app/protocol/run.ts'
+import type { Fault } from '../../app/sdk/orrery.d.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { EventKind } from '../../app/trace/format.ts'
+import type { TraceReader } from '../../app/trace/reader.ts'
+import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { runProgram } from './run-program.ts'
+import { createDatabaseSpec, type DatabaseLabOptions } from './sql-probe-specs.ts'
+
+let supervisor: Supervisor
+beforeAll(() => {
+  buildWorkers()
+  supervisor = createRealSupervisor()
+})
+afterAll(() => supervisor.close())
+
+type Options = DatabaseLabOptions & Pick<RunSpec, 'faults' | 'host'>
+
+/** The prelude shares line 1 with the source. */
+const prelude = [
+  "import { db, handle, log, sleep } from 'orrery'",
+  "import pg from 'pg'",
+  "await db.migrate('create table t (n int primary key)')",
+  'const report = (error) => log(error.code ?? error.message);',
+].join('; ')
+
+function createSpec(
+  source: string,
+  { faults = [], host = 'simulation', ...lab }: Options,
+): RunSpec {
+  return { ...createDatabaseSpec({ 'app.ts': prelude + source }, lab), faults, host }
+}
+async function run(source: string, options: Options = {}) {
+  const outcome = await runProgram(supervisor, createSpec(source, options))
+  expect(outcome.result.error).toBeNull()
+  return outcome
+}
+const listRows = (trace: TraceReader, kind: number): number[] =>
+  Array.from({ length: trace.count }, (_, i) => i + 1).filter((row) => trace.kind(row) === kind)
+const crashDatabase = (atMs: number, restartAfterMs: number, losesDisk = false): Fault => ({
+  kind: 'crash',
+  target: 'database/app',
+  when: { atMs },
+  restartAfterMs,
+  losesDisk,
+})
+
+const simulated: [string, Options][] = [['embedded', {}]]
+if (installedPostgresBinaries !== null) simulated.push(['server', { database: '{ sessions: 1 }' }])
+
+describe.each<[string, Options]>([...simulated, ['threads', { host: 'threads', endMs: 2_500 }]])(
+  'transactions (%s)',
+  (_name, options) => {
+    test('roll back if the instance crashes before COMMIT', async () => {
+      const when = { side: 'before', point: 'commit', nth: 1 } as const
+      const { result, texts } = await run(
+        `const pool = new pg.Pool()
+        log('start')
+        handle('go', () => {})
+        const client = await pool.connect()
+        await client.query('begin')
+        await client.query('insert into t values (1)')
+        await client.query('commit')`,
+        { ...options, faults: [{ kind: 'crash', target: 'app', when, restartAfterMs: 10 }] },
+      )
+      expect(texts).toEqual(['start', 'start'])
+      expect(result.tables.app!.t).toEqual([{ n: 1 }])
+    })
+
+    test('lose their connection, and no other, if they are idle for too long', async () => {
+      const { result, texts } = await run(
+        `const client = new pg.Client({ idle_in_transaction_session_timeout: 200 })
+        const other = new pg.Client()
+        handle('go', () => {})
+        await Promise.all([client.connect(), other.connect()])
+        await client.query('begin; insert into t values (1)')
+        report(await new Promise((resolve) => client.on('error', resolve)))
+        await client.query('commit').catch(report)
+        await other.query('insert into t values (2)')`,
+        options,
+      )
+      expect(texts).toEqual([
+        '25P03',
+        'Client has encountered a connection error and is not queryable',
+      ])
+      expect(result.tables.app!.t).toEqual([{ n: 2 }])
+    })
+  },
+)
+
+describe.each(simulated)('the engine (%s)', (_name, options) => {
+  test('breaks idle and busy connections when the database crashes', async () => {
+    const { result, texts } = await run(
+      `const pool = new pg.Pool()
+      pool.on('error', (error) => log('idle', error.message))
+      await Promise.all([pool.query('select 1'), pool.query('select 1')])
+      handle('go', (n) =>
+        pool.query(n === 1 ? 'select pg_sleep(1)' : 'select 1').then(() => log('ok'), report))`,
+      { ...options, faults: [crashDatabase(250, 100)] },
+    )
+    const lost = 'Connection terminated unexpectedly'
+    expect(texts).toEqual([lost, `idle ${lost}`, 'ECONNREFUSED', 'ok'])
+    expect(result.uncaught).toEqual([])
+  })
+
+  test('charges the same time as for db.transaction', async () => {
+    const { texts } = await run(
+      `const client = new pg.Client()
+      await client.connect()
+      handle('go', async (n) => {
+        const start = performance.now()
+        const insert = 'insert into t values (' + n + ')'
+        if (n === 1) await db.transaction((tx) => tx.query(insert))
+        else for (const sql of ['begin', n === 2 ? insert : 'select 1', 'commit']) await client.query(sql)
+        log((performance.now() - start).toFixed(1))
+      })`,
+      options,
+    )
+    expect(texts).toEqual(['2.0', '2.0', '1.2'])
+  })
+
+  test('records committed changes, and answers SQL at an event', async () => {
+    const spec = createSpec(
+      `const pool = new pg.Pool()
+      handle('go', (n) => pool.query(\`begin; insert into t values (\${n}); savepoint "A";
+        insert into t values (-1); rollback to "A"; commit\`).then(() => {}))`,
+      options,
+    )
+    const done = await supervisor.run({ ...spec, history: true }).done
+    expect(done.changes.map(({ after }) => after)).toEqual([['1'], ['2'], ['3']])
+    const question = { service: 'app', at: done.changes[1]!.event, sql: 'table t', rows: 9 }
+    expect((await supervisor.query(done.run, spec, question)).rows).toEqual([['1'], ['2']])
+  })
+
+  test('applies the timeouts in the options', async () => {
+    const pause = { kind: 'pause', target: 'database/app', fromMs: 350, untilMs: 600 } as const
+    const { texts } = await run(
+      `const options = [{ statement_timeout: 10 }, { query_timeout: 10 }, { connectionTimeoutMillis: 10 }]
+      handle('go', (n) => new pg.Pool(options[n - 1]).query('select pg_sleep(0.02)').catch(report))`,
+      { ...options, faults: [pause] },
+    )
+    const connectionTimeout = 'Connection terminated due to connection timeout'
+    expect(texts).toEqual(['57014', 'Query read timeout', connectionTimeout])
+  })
+
+  test('applies migrations that follow queries of a client', async () => {
+    const { result } = await run(
+      `const client = new pg.Client()
+      await client.connect()
+      await db.migrate('insert into t values (1)')
+      await client.query('create table if not exists u as select n + 1 as n from t')
+      await db.migrate('insert into t select n from u')
+      handle('go', () => {})`,
+      {
+        ...options,
+        faults: [{ kind: 'crash', target: 'app', when: { atMs: 50 }, restartAfterMs: 1 }],
+      },
+    )
+    expect(result.tables.app).toEqual({ t: [{ n: 1 }, { n: 2 }], u: [{ n: 2 }] })
+  })
+})
+
+test('statements carry their line and request after they wait for a client', async () => {
+  const { trace, logs } = await run(`import { Kysely, PostgresDialect } from 'kysely'
+    import { sql } from 'drizzle-orm'; import { drizzle } from 'drizzle-orm/node-postgres'
+    const pool = new pg.Pool({ max: 1, maxUses: 2 })
+    const kysely = new Kysely({ dialect: new PostgresDialect({ pool }) })
+    const gate = sleep(400)
+    handle('go', async (n) => {
+      log(n); await gate
+      await pool.query('select $1::int', [n])
+      await kysely.selectFrom('t').selectAll().where('n', '=', n).execute()
+      await drizzle(pool).execute(sql\`select \${n}::int\`)
+      const client = await pool.connect()
+      await Promise.all([client.query('select $1::int', [n]),
+        client.query('select $1::int', [n])])
+      client.release()
+    })`)
+  const queries = listRows(trace, EventKind.query).slice(1)
+  for (const { text, request } of logs) {
+    const rows = queries.filter((row) => trace.request(row) === request)
+    const statements = rows.filter((row) => trace.name(row) !== 'connect')
+    expect(statements.map((row) => [trace.line(row), trace.payload(row)])).toEqual(
+      [8, 9, 10, 12, 13].map((line) => [line, [Number(text)]]),
+    )
+    // Each connection is opened for the request that uses it first.
+    for (const row of rows.filter((candidate) => !statements.includes(candidate))) {
+      expect(trace.request(queries[queries.indexOf(row) + 1]!)).toBe(request)
+    }
+  }
+  expect(logs).toHaveLength(3)
+})
+
+test('a pool without an error listener has an uncaught error when the disk is lost', async () => {
+  const { result } = await run(
+    `const pool = new pg.Pool()
+    handle('go', (n) => pool.query('insert into t values ($1)', [n]).then(() => {}))`,
+    { faults: [crashDatabase(250, 10, true)] },
+  )
+  expect(result.uncaught.map(({ message }) => message)).toEqual([
+    expect.stringContaining('Connection terminated unexpectedly'),
+  ])
+  expect(result.tables.app!.t).toEqual([{ n: 2 }, { n: 3 }])
+})
+
+test('warnings and errors name the line of the call', async () => {
+  const { result, texts } = await run(
+    `const pool = new pg.Pool()
+    await pool.query('select pg_backend_pid()')
+    const client = await pool.connect()
+    handle('go', async (n) => {
+      if (n > 1) return
+      await client.query('begin')
+      await pool.query('select 1').catch((error) => log(error.message))
+      void client.query('select nope')
+    })`,
+    { endMs: 7_000 },
+  )
+  expect(texts).toEqual([expect.stringMatching(/line 6 .* on another connection of app.*sessions/)])
+  expect(result.uncaught).toMatchObject([{ file: 'app.ts', line: 8 }])
+  expect(result.remarks).toMatchObject([
+    { line: 6, message: expect.stringContaining('sends COMMIT or ROLLBACK') },
+    { line: 2, message: expect.stringContaining('pg_backend_pid') },
+  ])
+})
+
+test('unsupported features fail with an explanation and leave the client usable', async () => {
+  const { texts } = await run(`const client = new pg.Client()
+    await client.connect()
+    const queries = ['listen jobs', 'copy t from stdin', 'copy t to stdout', { submit() {} },
+      'commit and chain', "prepare transaction 'a'"]
+    for (const query of queries) {
+      try { await client.query(query) } catch (error) { log(error.message.split(/[,.] /)[0]) }
+    }
+    log((await client.query('table t')).command, Object.keys(await db.query('table t')).join())
+    handle('go', () => {})`)
+  expect(texts).toEqual([
+    'LISTEN is not available in the simulation',
+    'COPY is not available in the simulation',
+    'COPY is not available in the simulation',
+    'Cursors',
+    'COMMIT AND CHAIN is not available in the simulation',
+    'Prepared transactions are not available in the simulation',
+    'SELECT rows,rowCount',
+  ])
+})
+
+test('a service without a database gets an error that says how to add one', async () => {
+  const source = "import pg from 'pg'\nawait new pg.Pool().query('select 1')"
+  const spec = createDatabaseSpec({ 'app.ts': source }, { services: '{ app: {} }' })
+  expect((await runProgram(supervisor, spec)).result.error).toMatchObject({
+    line: 2,
+    message: expect.stringContaining("'app' has no database. Add `database: true`"),
+  })
+})
+
+test('type parsers belong to one instance', async () => {
+  const { texts } = await run(
+    `const pool = new pg.Pool()
+    handle('go', async () => {
+      log(typeof (await pool.query('select 1::int8 as n')).rows[0].n)
+      pg.types.setTypeParser(20, Number)
+    })`,
+    { services: '{ app: { database: true, replicas: 2 } }' },
+  )
+  expect(texts).toEqual(['string', 'string', 'number'])
+})
+
+describe('pg-boss', () => {
+  const start = (options: string): string => `import PgBoss from 'pg-boss'
+    const boss = new PgBoss(${options})
+    boss.on('error', report)
+    await boss.start()
+    await boss.createQueue('mail')
+    await boss.work('mail', { pollingIntervalSeconds: 5 }, ([job]) => log(job.data.n))`
+
+  test('runs schedules in UTC, and names other time zones as unsupported', async () => {
+    const { texts } = await run(
+      `${start("'postgres://app'")}
+      await boss.schedule('mail', '1 0 * * *', { n: 'due' })
+      handle('go', () => {})
+      await sleep(100_000)
+      await boss.schedule('mail', '* * * * *', {}, { tz: 'Europe/Berlin' })`,
+      { endMs: 101_000 },
+    )
+    const warning = expect.stringContaining("time zone 'Europe/Berlin' is not available")
+    expect(texts).toEqual(['due', warning])
+  })
+
+  test.each(simulated)('delivers each job once with two replicas (%s)', async (_name, options) => {
+    const { result, texts } = await run(
+      `${start('{ schedule: false }')}
+      handle('go', (n) => boss.send('mail', { n }))`,
+      { ...options, services: '{ app: { database: true, replicas: 2 } }', endMs: 12_000 },
+    )
+    expect(texts.toSorted()).toEqual(['1', '2', '3'])
+    expect(result.uncaught).toEqual([])
+  })
+})
