@@ -64,7 +64,9 @@ export function* computeCostsIncrementally(
   const loads = new Set(trace.lanes.filter(({ kind }) => kind === 'load').map(({ name }) => name))
   const { metrics } = result
   const loadMetrics = Object.entries(metrics).flatMap(([name, total]) => {
-    if (total.p50 === undefined || !loads.has(name.slice(0, name.lastIndexOf('.')))) return []
+    // An HTTP route can contain dots.
+    const owner = name.replace(/\.([A-Z]+ \/.*|[^.]*)$/, '')
+    if (total.p50 === undefined || !loads.has(owner)) return []
     return [[name, { ...total, failed: metrics[`${name}.failed`]?.count ?? 0 }] as const]
   })
   return {

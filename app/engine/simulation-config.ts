@@ -17,6 +17,7 @@ export interface SimulatedServiceConfig {
   readonly startUs: number
   readonly cores?: number
   readonly places: readonly string[]
+  readonly routes?: readonly string[]
   readonly versions: readonly string[]
   readonly boot: (instance: ServiceInstance) => unknown
 }

@@ -4,6 +4,8 @@
  */
 
 import { EventKind } from '../trace/format.ts'
+import { getRouteOfCall, type HttpRequestMessage } from '../trace/http.ts'
+import { readHttpRequest, readHttpResponse } from '../trace/http-rows.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatSpanId } from '../trace/traceparent.ts'
 import { stringifyLosslessJson } from './json.ts'
@@ -91,6 +93,8 @@ function buildSemanticAttributes(
   { row, endRow, lane }: ExportSpan,
 ): OtlpAttributes {
   const name = trace.name(row)
+  const request = readHttpRequest(trace, row)
+  if (request !== null) return buildHttpAttributes(trace, row, request, endRow)
   switch (trace.kind(row)) {
     case EventKind.send:
       return buildRpcAttributes(trace.lane(trace.peer(row)).service, name)
@@ -117,6 +121,33 @@ function buildSemanticAttributes(
     }
     default:
       return {}
+  }
+}
+
+function buildHttpAttributes(
+  trace: TraceReader,
+  row: number,
+  { method, path, headers }: HttpRequestMessage,
+  endRow: number,
+): OtlpAttributes {
+  const common = {
+    'http.request.method': method,
+    'http.response.status_code': readHttpResponse(trace, endRow)?.status,
+  }
+  const route = getRouteOfCall(trace.name(row))
+  if (trace.kind(row) === EventKind.send) {
+    const host = String(headers.host ?? trace.lane(trace.peer(row)).service)
+    const address = host.replace(/:\d+$/, '')
+    const url = `http://${host}${path}`
+    return { ...common, 'server.address': address, 'url.full': url, 'url.template': route }
+  }
+  const [, pathname, query] = /^([^?]*)(?:\?(.*))?$/s.exec(path)!
+  return {
+    ...common,
+    'http.route': route,
+    'url.scheme': 'http',
+    'url.path': pathname,
+    'url.query': query,
   }
 }
 

@@ -3,6 +3,7 @@
  * and `breaker=open`.
  */
 import { EventKind, type EventKindCode } from '../trace/format.ts'
+import { readHttpResponse } from '../trace/http-rows.ts'
 import type { TraceReader } from '../trace/reader.ts'
 
 /** The event kinds that a selector matches, and the names by which it can address each row. */
@@ -32,11 +33,14 @@ const getPeerNames: NameResolver = (trace, row) => {
 
 const getEventName: NameResolver = (trace, row) => [trace.name(row)]
 
-/** Returns names such as `charge` and `payments.charge`. `lane` selects the callee's column. */
+/**
+ * Returns names such as `charge` and `payments.charge`. `lane` selects the callee's column. A link
+ * cannot contain a space, so `GET /orders` is written as `GET/orders`.
+ */
 const createMethodResolver =
   (lane: 'instance' | 'peer'): NameResolver =>
   (trace, row) => {
-    const name = trace.name(row)
+    const name = trace.name(row).replace(' /', '/')
     return [name, `${trace.lane(trace[lane](row)).service}.${name}`]
   }
 
@@ -47,6 +51,13 @@ const getResponseNames: NameResolver = (trace, row) => {
   const request = trace.request(row)
   const isDirectReply = kind === 'load' && request > 0 && trace.kind(request) === EventKind.arrive
   return isDirectReply ? createMethodResolver('instance')(trace, row) : []
+}
+
+/** Returns names such as `429` and `gateway.429` for an HTTP response. */
+const getStatusNames: NameResolver = (trace, row) => {
+  const status = readHttpResponse(trace, row)?.status
+  if (status === undefined) return []
+  return [String(status), `${trace.lane(trace.instance(row)).service}.${status}`]
 }
 
 const getErrorField = (trace: TraceReader, row: number, field: 'code' | 'name'): unknown =>
@@ -124,6 +135,7 @@ export const eventSelectors: ReadonlyMap<string, EventSelector> = new Map([
   ['refused', createRejectionSelector('refused')],
   ['lost', createRejectionSelector('lost')],
   ['fail', createSelector([EventKind.fail, EventKind.nack], getFailureNames)],
+  ['status', createSelector([EventKind.reply, EventKind.fail], getStatusNames)],
   ['publish', createSelector([EventKind.publish], getEventName)],
   ['deliver', createSelector([EventKind.deliver], getEventName)],
   ['dead', createSelector([EventKind.deadLetter], getEventName)],

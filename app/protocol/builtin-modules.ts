@@ -9,6 +9,7 @@ export interface BuiltinModuleInfo {
 
 /** The keys are import specifiers without the `node:` prefix. */
 export const builtinModules = {
+  '@hono/node-server': { requires: [] },
   async_hooks: { requires: [] },
   process: { requires: [] },
   'orrery:global': { requires: ['process'], isInternal: true },

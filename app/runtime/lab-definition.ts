@@ -51,7 +51,7 @@ const allowedKeys = {
     'seed',
     'crashPoints',
   ],
-  service: ['replicas', 'database', 'restartAfterMs', 'startMs', 'places', 'cores'],
+  service: ['replicas', 'database', 'restartAfterMs', 'startMs', 'places', 'cores', 'routes'],
   topic: ['partitions', 'retentionMs'],
 }
 
@@ -60,6 +60,13 @@ const allowedKeys = {
  * allows 400 in total.
  */
 const maxSessions = 50
+
+function validateRoutes(file: string, service: string, routes: unknown): void {
+  const isRoute = (route: unknown) => typeof route === 'string' && /^\/[^\s?#]*$/.test(route)
+  if (Array.isArray(routes) && routes.every(isRoute)) return
+  const expected = "an array of paths without a method, such as ['/users/:name', '/files/*']"
+  throw new LabError(file, `The routes of service '${service}' must be ${expected}.`)
+}
 
 function rejectUnknownKeys(
   file: string,
@@ -105,6 +112,7 @@ export function createLabDefinition(
   for (const [name, service] of Object.entries(spec.services)) {
     rejectUnknownKeys(file, `Service '${name}'`, allowedKeys.service, service)
     validateStartMs(file, name, service)
+    validateRoutes(file, name, service.routes ?? [])
   }
   for (const [name, topic] of Object.entries(spec.topics ?? {})) {
     rejectUnknownKeys(file, `Topic '${name}'`, allowedKeys.topic, topic)

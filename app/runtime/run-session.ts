@@ -157,6 +157,7 @@ export class RunSession {
         startUs: msToUs(typeof startMs === 'function' ? startMs(this.knobs) : startMs),
         cores: resolveServiceCores(name, spec, this.knobs),
         places,
+        routes: spec.routes ?? [],
         versions: listServiceVersions(Object.keys(services), name),
         boot: (instance: ServiceInstance) => {
           const module = services[instance.program]!

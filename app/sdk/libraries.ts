@@ -15,7 +15,7 @@ export const bundledPackages: readonly BundledPackage[] = [
     name: 'hono',
     subpaths: [
       ...['basic-auth', 'bearer-auth', 'combine', 'context-storage', 'cookie', 'cors', 'factory'],
-      ...['http-exception', 'jwt', 'logger', 'request-id', 'timeout', 'validator'],
+      ...['etag', 'http-exception', 'jwt', 'logger', 'request-id', 'timeout', 'validator'],
     ],
   },
   { name: 'jose', subpaths: ['errors'] },

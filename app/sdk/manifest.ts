@@ -160,6 +160,8 @@ export const sdkTypeExports: readonly string[] = [
   'Check',
   'CheckOptions',
   'CallView',
+  'HttpCallView',
+  'HttpMessageView',
   'MessageView',
   'MissingRow',
   'EventView',

@@ -566,6 +566,12 @@ export interface ServiceSpec {
    * refers to all instances in that place.
    */
   places?: readonly string[]
+  /**
+   * The routes after which `fetch` requests to this service are named in traces and metrics, such
+   * as `/users/:name` or `/files/*`. The first match applies. In other paths, segments that contain
+   * a digit become `:id`. This option does not affect how requests are handled.
+   */
+  routes?: readonly string[]
 }
 /**
  * The configuration of a log topic. As in Kafka, the topic retains published records, and each
@@ -1073,7 +1079,7 @@ export interface CallView {
   readonly to: string
   /** The service that was called. */
   readonly service: string
-  /** The method that was called. */
+  /** The method that was called. For HTTP, the method and the route, as in `GET /orders/:id`. */
   readonly method: string
   /** The request payload. */
   readonly payload: any
@@ -1106,6 +1112,35 @@ export interface CallView {
   readonly payloadBytes: number
   /** The size of the response in bytes, or 0 unless the outcome is `ok`. */
   readonly resultBytes: number
+  /** The HTTP request and response, or undefined if the call is not an HTTP request. */
+  readonly http: HttpCallView | undefined
+}
+/** The HTTP details of a call. */
+export interface HttpCallView {
+  /** The HTTP method, such as `GET`. */
+  readonly method: string
+  /** The route, such as `/orders/:id`. */
+  readonly route: string
+  /** The path and the query string, such as `/orders/7?expand=items`. */
+  readonly path: string
+  /** The status code, or undefined if no response reached the caller. */
+  readonly status: number | undefined
+  readonly request: HttpMessageView
+  /** Undefined if no response reached the caller. */
+  readonly response: HttpMessageView | undefined
+}
+/** The headers and the body of an HTTP request or response. */
+export interface HttpMessageView {
+  /** The headers by lowercase name, except for `set-cookie` and `content-length`. */
+  readonly headers: Readonly<Record<string, string | undefined>>
+  /** The value of each `Set-Cookie` header. */
+  readonly setCookies: readonly string[]
+  /** The body as text. An empty string if there is no body or if it is not valid UTF-8. */
+  readonly body: string
+  /** The body as Base64 if it is not valid UTF-8. Otherwise, undefined. */
+  readonly bodyBase64: string | undefined
+  /** The parsed body, or undefined if it is not JSON. */
+  readonly json: any
 }
 /** A message that the broker accepted, or one delivery of that message. */
 export interface MessageView {

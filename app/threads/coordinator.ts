@@ -26,7 +26,7 @@ import { StubDatabases } from './stub-databases.ts'
 import { awaitLineHeaderIndex } from './trace-memory.ts'
 
 /** The description of a service that is sent to instance threads. */
-export type DeployedServiceInfo = Pick<DeployedService, 'name' | 'versions' | 'places'> & {
+export type DeployedServiceInfo = Pick<DeployedService, 'name' | 'versions' | 'places' | 'routes'> & {
   readonly instances: readonly { readonly name: string; readonly place: string }[]
 }
 
@@ -137,11 +137,12 @@ export class ThreadCoordinator extends RealTimeSimulation {
       database: getInstanceDatabaseName(instance),
       lanes: [...this.recorder.lanes],
       deployed: [...this.deployment.services.values()].map(
-        ({ name, versions, places, replicas }) => {
+        ({ name, versions, places, routes, replicas }) => {
           return {
             name,
             versions,
             places,
+            routes,
             instances: replicas.map(({ name, place }) => ({ name, place })),
           }
         },

@@ -10,6 +10,15 @@ export const httpProtocol = 'HTTP/1.1'
 /** The method under which `serve` registers its handler, which receives every HTTP request. */
 export const httpHandlerMethod = 'HTTP'
 
+/** The error name in the `fail` row of a 5xx response that a handler returned. */
+export const httpErrorName = 'HttpError'
+
+/** A quick test that avoids decoding the payloads of other calls. */
+export const isHttpCallName = (name: string): boolean => name.includes(' /')
+
+/** Returns the route in the name of a call: `/orders/:id` for `GET /orders/:id`. */
+export const getRouteOfCall = (name: string): string => name.slice(name.indexOf(' ') + 1)
+
 /** Header names are lowercase. As in Node.js, only `set-cookie` has an array as its value. */
 export type HttpHeaderRecord = Record<string, string | string[]>
 

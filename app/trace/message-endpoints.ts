@@ -119,8 +119,8 @@ export function findRequestRow(trace: TraceReader, row: number): number {
 }
 
 /**
- * Returns the error code of a rejected call (`refused`, `failed`, `timeout`, or `lost`), or '' if
- * it was not recorded.
+ * Returns the error code of a rejected call (`refused`, `failed`, `timeout`, `lost`, or `aborted`),
+ * or '' if it was not recorded.
  */
 export function getRejectionCode(trace: TraceReader, row: number): string {
   const payload = trace.payload(row)

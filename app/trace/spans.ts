@@ -8,6 +8,7 @@
  */
 
 import { EventKind } from './format.ts'
+import { readHttpResponse } from './http-rows.ts'
 import type { HandlerIndex } from './indexes/handlers.ts'
 import { isDownOutage, type OutageIndex } from './indexes/outages.ts'
 import { findRequestRow } from './message-endpoints.ts'
@@ -39,6 +40,8 @@ export interface RequestSpan {
   readonly depth: number
   /** True if the span ended with an error or its instance went down. */
   readonly failed: boolean
+  /** The status of the HTTP response that ended the span. */
+  readonly httpStatus?: number
 }
 
 interface SpanNode {
@@ -114,6 +117,7 @@ function appendSpans(
 
 function toSpan(trace: TraceReader, node: SpanNode, depth: number): RequestSpan {
   const { kind, row, endRow, lane, failed } = node
+  const response = readHttpResponse(trace, endRow)
   return {
     kind,
     row,
@@ -125,6 +129,7 @@ function toSpan(trace: TraceReader, node: SpanNode, depth: number): RequestSpan 
     name: kind === 'stored' ? '' : trace.name(row),
     depth,
     failed,
+    ...(response && { httpStatus: response.status }),
   }
 }
 

@@ -1,4 +1,4 @@
-/** Runs a small lab in which `client` sends HTTP requests to the two replicas of `server`. */
+/** Runs a small lab in which `client` sends HTTP requests to `server`. */
 import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
@@ -23,7 +23,7 @@ export function createHttpLab(sources: HttpLabSources): LabFiles {
     files: {
       'lab.ts': `import { burst, constant, lab, scenario } from 'orrery'
 export default lab({
-  services: { client: {}, server: { replicas: ${replicas} } },
+  services: { client: {}, server: { replicas: ${replicas}, routes: ['/users/:name', '/files/*'] } },
   links: [{ from: 'client', to: 'server', latencyMs: 1 }],
   scenarios: { main: scenario({ title: 'Main', about: 'HTTP.', endMs: ${endMs}, load: [${load}] }) },
 })`,

@@ -49,6 +49,8 @@ export interface DeployedService {
    * The regions that replicas are assigned to, round robin. Empty if the service has no regions.
    */
   readonly places: readonly string[]
+  /** The declared HTTP routes, after which requests to the service are named. */
+  readonly routes: readonly string[]
   /** The available code versions. The service is initially deployed with the first. */
   readonly versions: readonly string[]
   /**

@@ -28,6 +28,7 @@ export function declareService(sim: CrashContext, plan: SimulatedServiceConfig):
     cores: plan.cores ?? 1,
     startUs: plan.startUs,
     places: plan.places,
+    routes: plan.routes ?? [],
     versions: plan.versions,
     boot: plan.boot,
     replicas: [],

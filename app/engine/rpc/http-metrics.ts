@@ -1,10 +1,11 @@
 /** Records the metrics of an HTTP server. */
+import { httpHandlerMethod } from '../../trace/http.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /**
- * Records the latency of a route, as in `stock.GET /items/:id`, and counts its responses by status,
- * as in `stock.GET /items/:id.404`. A 5xx response also counts as `stock.GET /items/:id.failed`.
+ * Records the latency of a route, as in `stock.GET /items/:id`, and counts the service's responses by
+ * status, as in `stock.HTTP.404`. A 5xx response also counts as `stock.HTTP.failed`.
  */
 export function recordHttpResponse(
   sim: SimulationContext,
@@ -14,8 +15,8 @@ export function recordHttpResponse(
 ): void {
   const { metrics } = sim
   if (!metrics.isEnabled) return
-  const route = `${instance.service.name}.${call.method}`
-  metrics.distribution(route, 'latency').step.record(sim.now - call.receivedAt)
-  metrics.count(`${route}.${status}`, 1)
-  if (status >= 500) metrics.count(`${route}.failed`, 1)
+  const { name } = instance.service
+  metrics.distribution(`${name}.${call.method}`, 'latency').step.record(sim.now - call.receivedAt)
+  metrics.count(`${name}.${httpHandlerMethod}.${status}`, 1)
+  if (status >= 500) metrics.count(`${name}.${httpHandlerMethod}.failed`, 1)
 }

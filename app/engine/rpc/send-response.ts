@@ -3,6 +3,7 @@ import { EventKind } from '../../trace/format.ts'
 import {
   formatHttpStatus,
   type HttpResponseMessage,
+  httpErrorName,
   httpHandlerMethod,
   httpProtocol,
   isHttpRequest,
@@ -46,7 +47,7 @@ export function finishCall(sim: RpcContext, call: RpcCall, value: unknown): void
   }
   if (call.handler!.method === httpHandlerMethod && isHttpResponse(result)) {
     if (result.status >= 500) {
-      const error = { name: 'HttpError', message: formatHttpStatus(result.status) }
+      const error = { name: httpErrorName, message: formatHttpStatus(result.status) }
       sendServerError(sim, call, instance, error, result)
       return
     }

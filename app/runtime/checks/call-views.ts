@@ -4,6 +4,7 @@ import { EventKind } from '../../trace/format.ts'
 import { HandlerIndex } from '../../trace/indexes/handlers.ts'
 import { hasMessageFault } from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
+import { createHttpCallView } from './http-view.ts'
 
 /** Payloads are decoded on access, because most checks read only a few of them. */
 class CallRecord implements CallView {
@@ -34,6 +35,9 @@ class CallRecord implements CallView {
   }
   get payload(): unknown {
     return this.#reader.payload(this.event)
+  }
+  get http(): CallView['http'] {
+    return createHttpCallView(this.#reader, this.event, this.endEvent)
   }
   get sentMs(): number {
     return this.#reader.time(this.event) / 1000

@@ -3,6 +3,8 @@
 import type { CheckResult, MetricTotal } from '../../protocol/run.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
+import { getRouteOfCall } from '../../trace/http.ts'
+import { readHttpRequest, readHttpResponse } from '../../trace/http-rows.ts'
 import { HandlerIndex } from '../../trace/indexes/handlers.ts'
 import { OutageIndex } from '../../trace/indexes/outages.ts'
 import {
@@ -38,6 +40,7 @@ const rowGenerators: Readonly<
   events: ({ reader }) => events(reader),
   messages: ({ reader }) => messages(reader),
   calls: ({ reader }) => calls(reader),
+  http_calls: ({ reader }) => httpCalls(reader),
   spans: ({ reader }) => spans(reader),
   checks: (source) => checks(source.checks),
   metrics: (source) => metrics(source.metrics),
@@ -207,6 +210,33 @@ function* calls(reader: TraceReader): Generator<readonly Cell[]> {
       computeLatencyMs(call),
       outcome === 'ok' ? new Json(call.result) : null,
       call.error,
+    ]
+  }
+}
+
+function* httpCalls(reader: TraceReader): Generator<readonly Cell[]> {
+  for (const call of listCallViews(reader)) {
+    const request = readHttpRequest(reader, call.event)
+    if (request === null) continue
+    const response = readHttpResponse(reader, call.endEvent)
+    yield [
+      call.event,
+      call.sentMs,
+      call.from,
+      call.to || null,
+      call.service || null,
+      request.method,
+      getRouteOfCall(call.method),
+      request.path,
+      new Json(request.headers),
+      request.body,
+      call.request,
+      reader.lane(reader.instance(call.event)).kind === 'load',
+      orNull(call.endEvent),
+      computeLatencyMs(call),
+      response?.status,
+      response && new Json(response.headers),
+      response?.body,
     ]
   }
 }

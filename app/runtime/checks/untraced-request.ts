@@ -1,6 +1,7 @@
 /** Exposes to checks the load requests that ended after the trace was truncated. */
 import type { UntracedRequestLog } from '../../engine/load/untraced-requests.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
+import { isHttpCallName } from '../../trace/http.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 /** The data that is available beyond the end of a truncated trace. */
@@ -63,6 +64,9 @@ class UntracedRequestView implements CallView {
   }
   get payload(): undefined {
     return this.#markUnavailable()
+  }
+  get http(): undefined {
+    return isHttpCallName(this.method) ? this.#markUnavailable() : undefined
   }
   get payloadBytes(): number {
     return this.#markUnavailable() ?? 0

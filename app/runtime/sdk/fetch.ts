@@ -44,7 +44,7 @@ const credentialHeaders = ['authorization', 'cookie', 'proxy-authorization']
 const routeNamers = new WeakMap<DeployedService, RouteNamer>()
 
 function getRouteNamer(service: DeployedService): RouteNamer {
-  if (!routeNamers.has(service)) routeNamers.set(service, new RouteNamer())
+  if (!routeNamers.has(service)) routeNamers.set(service, new RouteNamer(service.routes))
   return routeNamers.get(service)!
 }
 

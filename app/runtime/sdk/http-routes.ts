@@ -23,13 +23,30 @@ function deriveRoute(pathname: string): string {
   return `/${kept.join('/')}${segments.length > maxSegments ? '/*' : ''}`
 }
 
+/** `:name` matches one segment, and a final `*` matches the rest of the path. */
+function matchesRoute(route: string, pathname: string): boolean {
+  const expected = route.split('/')
+  const actual = pathname.split('/')
+  const isPrefix = expected.at(-1) === '*'
+  if (isPrefix) expected.pop()
+  if (isPrefix ? actual.length < expected.length : actual.length !== expected.length) return false
+  return expected.every((part, i) => (part.startsWith(':') ? actual[i] !== '' : part === actual[i]))
+}
+
 /** Assigns the names of the HTTP calls to one service. */
 export class RouteNamer {
+  readonly #declared: readonly string[]
   readonly #names = new Set<string>()
+
+  constructor(declared: readonly string[]) {
+    this.#declared = declared
+  }
 
   /** Falls back to `GET /first-segment/*` when there are too many routes, and then to `GET /*`. */
   getName(method: string, pathname: string): string {
-    const route = deriveRoute(pathname)
+    const declared = this.#declared.find((route) => matchesRoute(route, pathname))
+    if (declared !== undefined && commonMethods.test(method)) return `${method} ${declared}`
+    const route = declared ?? deriveRoute(pathname)
     const name = `${method} ${route}`
     if (this.#admit(name, maxRoutes)) return name
     const prefix = `${method} /${route.split('/')[1]}/*`

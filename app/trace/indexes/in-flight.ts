@@ -271,7 +271,7 @@ export class InFlightIndex {
     const call = findRequestRow(this.#trace, row)
     const code = getRejectionCode(this.#trace, row)
     if (code === 'refused') this.#land(row, call)
-    else if (code === 'timeout') this.#timedOut.add(call)
+    else if (code === 'timeout' || code === 'aborted') this.#timedOut.add(call)
   }
 
   #arrive(row: number): void {

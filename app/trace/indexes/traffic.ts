@@ -1,6 +1,7 @@
 /** Indexes which lanes send messages to which, for drawing the system map. */
 
 import { EventKind } from '../format.ts'
+import { isHttpCallName } from '../http.ts'
 import { getMessageEndpoints } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 
@@ -28,6 +29,8 @@ export class TrafficIndex {
   readonly #routes = new Map<number, TrafficRoute>()
   /** For each load, the rows at which it sent a request. */
   readonly #sent = new Map<number, number[]>()
+  /** For each instance, the rows at which it responded to an HTTP request. */
+  readonly #httpResponses = new Map<number, number[]>()
 
   constructor(trace: TraceReader) {
     this.#trace = trace
@@ -56,6 +59,18 @@ export class TrafficIndex {
     return Math.round(((countAt(nowUs) - countAt(nowUs - windowUs)) * secondUs) / windowUs)
   }
 
+  /** Returns the last row up to `row` at which an instance sent an HTTP response, or 0. */
+  findLastHttpResponse(lane: number, row: number): number {
+    const rows = this.#httpResponses.get(lane) ?? []
+    let [low, high] = [0, rows.length]
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if (rows[middle]! <= row) low = middle + 1
+      else high = middle
+    }
+    return rows[low - 1] ?? 0
+  }
+
   get all(): TrafficRoute[] {
     return [...this.#routes.values()]
   }
@@ -72,7 +87,9 @@ export class TrafficIndex {
       if (kind === EventKind.send || kind === EventKind.arrive) {
         const { from, to } = getMessageEndpoints(trace, row)
         this.#add(from * keyBase + to, row, from, to)
-        if (trace.lane(from).kind === 'load') this.#request(from, row)
+        if (trace.lane(from).kind === 'load') appendRow(this.#sent, from, row)
+      } else if (kind === EventKind.reply || kind === EventKind.fail) {
+        if (isHttpCallName(trace.name(row))) appendRow(this.#httpResponses, trace.instance(row), row)
       } else if (kind === EventKind.publish) {
         const from = trace.instance(row)
         this.#add(keyBase * keyBase + from * keyBase + trace.nameIndex(row), row, from, 0)
@@ -82,12 +99,6 @@ export class TrafficIndex {
       }
     }
     this.seen = Math.max(this.seen, to)
-  }
-
-  #request(lane: number, row: number): void {
-    const sent = this.#sent.get(lane)
-    if (sent === undefined) this.#sent.set(lane, [row])
-    else sent.push(row)
   }
 
   #add(key: number, row: number, from: number, to: number): void {
@@ -100,4 +111,10 @@ export class TrafficIndex {
     known.count++
     if (!known.hasOthers) known.hasOthers = this.#trace.name(row) !== known.name
   }
+}
+
+function appendRow(rowsByLane: Map<number, number[]>, lane: number, row: number): void {
+  const rows = rowsByLane.get(lane)
+  if (rows === undefined) rowsByLane.set(lane, [row])
+  else rows.push(row)
 }

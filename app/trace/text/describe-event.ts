@@ -4,6 +4,7 @@ import { EventKind } from '../format.ts'
 import { findRequestRow } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import { describeBrokerEvent } from './describe-broker-event.ts'
+import { describeHttpMessage } from './describe-http.ts'
 import { formatDuration, formatSqlStatement, formatValue, pluralize } from './format-value.ts'
 
 const departures = new Set<number>([
@@ -54,6 +55,12 @@ export function describeEventDetail(trace: TraceReader, row: number, maxLength =
 }
 
 function describeCall(trace: TraceReader, row: number, maxLength: number): string {
+  const http = describeHttpMessage(trace, row, maxLength)
+  if (http !== null) {
+    const isArrival = trace.kind(row) === EventKind.resume || trace.kind(row) === EventKind.reject
+    const took = isArrival ? formatElapsed(trace, findRequestRow(trace, row), row) : ''
+    return took === '' ? http : `${http} after ${took}`
+  }
   switch (trace.kind(row)) {
     case EventKind.send:
     case EventKind.arrive:

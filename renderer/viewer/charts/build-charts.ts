@@ -1,6 +1,7 @@
 /** Builds a run's charts: rates, latencies, queues, and the lab's custom metrics. */
 import type { ChartSpec } from '../../../app/sdk/orrery.d.ts'
 import type { MetricSeries } from '../../../app/trace/format.ts'
+import { formatHttpStatus, httpHandlerMethod } from '../../../app/trace/http.ts'
 import type { EventTimeSample } from '../../../app/trace/indexes/event-time-metrics.ts'
 import { t } from '../../i18n/translate.ts'
 import { sumByEventTimeWindow } from './time-buckets.ts'
@@ -93,6 +94,20 @@ export function buildMetricCharts(
   }
   const rates = latencies.map((entry) => createRateLine(entry, services))
   charts.push(createChart('throughput', t('charts.throughput'), '1/s', rates))
+  for (const service of services) {
+    const prefix = `${service}.${httpHandlerMethod}.`
+    const getStatus = ({ name }: MetricSeries) => name.slice(prefix.length)
+    const counters = series
+      .filter((entry) => entry.name.startsWith(prefix) && /^\d{3}$/.test(getStatus(entry)))
+      .sort((a, b) => Number(getStatus(a)) - Number(getStatus(b)))
+    for (const { name } of counters) chartedNames.add(name)
+    const lines = counters.map((entry) => ({
+      ...createTotalLine(entry, services),
+      label: formatHttpStatus(Number(getStatus(entry))),
+    }))
+    const title = t('charts.responsesOf', { name: service })
+    charts.push(createChart(`http-${service}`, title, t('charts.inTotal'), lines))
+  }
   for (const entry of selectClientLatencies(latencies, services)) {
     if (chartedLatencies.has(entry.name)) continue
     const title = t('charts.latencyOf', { name: entry.name })

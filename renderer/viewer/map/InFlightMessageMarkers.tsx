@@ -5,7 +5,7 @@ import type { LanesByMapNode } from './build-topology.ts'
 import type { MapLayout } from './layout/layout-types.ts'
 import { findMessagePath } from './layout/message-path.ts'
 import { measureSvgPath } from './layout/path-sampling.ts'
-import { getInFlightMessages, getMessageLabelId, type InFlightMapMessage } from './map-state.ts'
+import { getInFlightMessages, listMessageLabels, type InFlightMapMessage } from './map-state.ts'
 
 /**
  * The minimum path length for a labeled message. `endMarginPx` stays clear at each end of the path.
@@ -32,7 +32,7 @@ export function InFlightMessageMarkers(props: { map: MapLayout; lanes: LanesByMa
         key={key}
         map={map}
         message={message}
-        id={getMessageLabelId(trace.payload(key))}
+        labels={listMessageLabels(trace, key)}
         colour={colours(trace.instance(key))}
         isFollowed={isFollowed}
       />
@@ -43,14 +43,15 @@ export function InFlightMessageMarkers(props: { map: MapLayout; lanes: LanesByMa
 function MessageMarker(props: {
   map: MapLayout
   message: InFlightMapMessage
-  id: string
+  labels: readonly string[]
   colour: string
   isFollowed: boolean
 }) {
-  const { map, message, id, colour, isFollowed } = props
+  const { map, message, labels, colour, isFollowed } = props
   const route = findMessagePath(map, message.from, message.to)
   if (route === undefined) return null
   const track = measureSvgPath(route.path)
+  const id = labels.find((label) => label.length * charWidthPx < track.length) ?? labels.at(-1)!
   const isLabeled = id !== '' && track.length >= minLabeledPathPx
   const margin = Math.min(track.length / 2, endMarginPx + (isLabeled ? pillPx / 2 : 0))
   const progress = route.back ? 1 - message.share : message.share

@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { readHttpResponse } from '../../../app/trace/http-rows.ts'
 import type { InstanceStateValue } from '../../../app/trace/indexes/state-history.ts'
 import { initialServiceVersion } from '../../../app/trace/target-names.ts'
 import { formatValue } from '../../../app/trace/text/format-value.ts'
@@ -80,7 +81,7 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
         {isShared && <ReplicaChips instances={instances} />}
         <InstanceDetails inside={activity} line={line} room={card.lines} now={row} />
         {state === 'idle' && !isApart && activity.values.length < card.lines && (
-          <IdleHint lanes={lanes} />
+          <IdleHint lanes={lanes} cardLanes={cardLanes} />
         )}
       </div>
       {card.disk > 0 && (
@@ -141,9 +142,12 @@ function InstanceDetails(props: {
   )
 }
 
-/** Lists the calls and messages that an idle service waits for. */
-function IdleHint({ lanes }: { lanes: readonly number[] }) {
+/** Shows an idle instance's last HTTP response, or the calls and messages that it waits for. */
+function IdleHint({ lanes, cardLanes }: Record<'lanes' | 'cardLanes', readonly number[]>) {
   const readings = useRun((run) => run.readings)
+  const responseRow = useRun(({ readings: { traffic }, cursorRow }) =>
+    Math.max(...cardLanes.map((lane) => traffic.findLastHttpResponse(lane, cursorRow))),
+  )
   const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.traffic.count))
   // The indexed trace is mutated in place, so the link count signals when to recompute.
   const names = useMemo(() => {
@@ -151,6 +155,15 @@ function IdleHint({ lanes }: { lanes: readonly number[] }) {
       linkCount === 0 ? [] : readings.traffic.all.filter(({ to }) => lanes.includes(to))
     return [...new Set(incoming.map(({ name }) => name))]
   }, [readings, linkCount, lanes])
+  const status = readHttpResponse(readings.trace, responseRow)?.status
+  if (status !== undefined) {
+    return (
+      <span className={status >= 500 ? 'map-fact failed' : 'map-fact'}>
+        <span className="cut">{readings.trace.name(responseRow)}</span>
+        <b className="num">{status}</b>
+      </span>
+    )
+  }
   if (names.length === 0) return null
   return <span className="map-rests cut">{t('map.waitsFor', { names: names.join(', ') })}</span>
 }

@@ -3,6 +3,8 @@
  */
 
 import { EventKind } from '../../../app/trace/format.ts'
+import { readHttpRequest, readHttpResponse } from '../../../app/trace/http-rows.ts'
+import type { TraceReader } from '../../../app/trace/reader.ts'
 import type { ExecutingLocation } from '../../../app/trace/indexes/executing-lines.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { Outage } from '../../../app/trace/indexes/outages.ts'
@@ -166,6 +168,16 @@ export function getInFlightMessages(
       lost: kind === EventKind.drop || kind === EventKind.reject,
     }
   })
+}
+
+/**
+ * Returns the possible labels of the message that was sent at a row, longest first: the route and
+ * the method of an HTTP request, the status of an HTTP response, or the ID in any other payload.
+ */
+export function listMessageLabels(trace: TraceReader, row: number): string[] {
+  const request = readHttpRequest(trace, row)
+  if (request !== null) return [trace.name(row), request.method]
+  return [String(readHttpResponse(trace, row)?.status ?? getMessageLabelId(trace.payload(row)))]
 }
 
 const maxIdLength = 9

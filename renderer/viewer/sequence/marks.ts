@@ -5,6 +5,8 @@
 
 import { EventKind } from '../../../app/trace/format.ts'
 import { type SequenceStep, SequenceStepShape } from '../../../app/trace/indexes/sequence-steps.ts'
+import { formatHttpStatus } from '../../../app/trace/http.ts'
+import { readHttpResponse } from '../../../app/trace/http-rows.ts'
 import { findRequestRow, getRejectionCode } from '../../../app/trace/message-endpoints.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { t, type UiMessages } from '../../i18n/translate.ts'
@@ -89,6 +91,8 @@ export function describeMessageArrow(
   step: SequenceStep,
 ): { label: string; failed: boolean } {
   const row = step.departure === 0 ? step.row : step.departure
+  const status = readHttpResponse(trace, row)?.status
+  if (status !== undefined) return { label: formatHttpStatus(status), failed: status >= 500 }
   switch (trace.kind(row)) {
     case EventKind.reply:
       return { label: t('sequence.reply'), failed: false }

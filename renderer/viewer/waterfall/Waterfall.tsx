@@ -238,6 +238,11 @@ function SpanLine(props: {
         <i className="swatch" style={{ background: colour }} />
         <b className="cut">{lane}</b>
         <span className="cut">{name}</span>
+        {span.httpStatus !== undefined && (
+          <span className={span.failed ? 'span-status failed' : 'span-status'}>
+            {span.httpStatus}
+          </span>
+        )}
         <span className="hidden-text">
           {span.kind} {span.failed && t('waterfall.failed')}
           {criticalUs > 0 && t('waterfall.theEndWaitedFor', { waited: formatDuration(criticalUs) })}

@@ -1,0 +1,45 @@
+/** Exposes the HTTP request and response of a call to checks. */
+import type { HttpCallView, HttpMessageView } from '../../sdk/orrery.d.ts'
+import { getRouteOfCall, type HttpMessage } from '../../trace/http.ts'
+import { readHttpRequest, readHttpResponse } from '../../trace/http-rows.ts'
+import type { TraceReader } from '../../trace/reader.ts'
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+function createMessageView({ headers, body = '', bodyBase64 }: HttpMessage): HttpMessageView {
+  const { 'set-cookie': cookies = [], ...others } = headers
+  return {
+    headers: others as Record<string, string>,
+    setCookies: cookies as string[],
+    body,
+    bodyBase64,
+    get json() {
+      return parseJson(body)
+    },
+  }
+}
+
+/** `endRow` is the row at which the call ended, or -1 if it is pending. */
+export function createHttpCallView(
+  reader: TraceReader,
+  row: number,
+  endRow: number,
+): HttpCallView | undefined {
+  const request = readHttpRequest(reader, row)
+  if (request === null) return undefined
+  const response = readHttpResponse(reader, endRow)
+  return {
+    method: request.method,
+    route: getRouteOfCall(reader.name(row)),
+    path: request.path,
+    status: response?.status,
+    request: createMessageView(request),
+    response: response === null ? undefined : createMessageView(response),
+  }
+}

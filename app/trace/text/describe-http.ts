@@ -1,0 +1,46 @@
+/** Describes the HTTP requests and responses of a trace as text. */
+import { EventKind } from '../format.ts'
+import { formatHttpStatus, getRouteOfCall, type HttpMessage, httpErrorName } from '../http.ts'
+import { readHttpRequest, readHttpResponse } from '../http-rows.ts'
+import { findDepartureRow } from '../message-endpoints.ts'
+import type { TraceReader } from '../reader.ts'
+
+function formatBody({ body = '', bodyBase64 }: HttpMessage): string {
+  if (bodyBase64 === undefined) return body
+  return `(${Math.floor((bodyBase64.replace(/=+$/, '').length * 3) / 4)} bytes)`
+}
+
+function joinParts(parts: readonly string[], maxLength: number): string {
+  const text = parts.filter((part) => part !== '').join(' ')
+  // Control characters in a body must not reach a terminal.
+  const line = text.slice(0, 2 * maxLength).replace(/[\s\p{Cc}]+/gu, ' ')
+  return line.length > maxLength ? `${line.slice(0, maxLength - 1)}…` : line
+}
+
+/** Returns the error of a handler that threw instead of returning a response, or ''. */
+function describeHandlerError(trace: TraceReader, row: number): string {
+  const sentRow = trace.kind(row) === EventKind.reject ? findDepartureRow(trace, row) : row
+  if (trace.kind(sentRow) !== EventKind.fail) return ''
+  const { name, message } = trace.payload(sentRow) as { name: string; message: string }
+  return name === httpErrorName ? '' : `(${name}: ${message})`
+}
+
+/**
+ * Describes a request by its path and body, or a response by its status and body. The path is
+ * omitted if the call's name already shows it. Returns null if the row has no HTTP message.
+ */
+export function describeHttpMessage(
+  trace: TraceReader,
+  row: number,
+  maxLength: number,
+): string | null {
+  const request = readHttpRequest(trace, row)
+  if (request !== null) {
+    const path = request.path === getRouteOfCall(trace.name(row)) ? '' : request.path
+    return joinParts([path, formatBody(request)], maxLength)
+  }
+  const response = readHttpResponse(trace, row)
+  if (response === null) return null
+  const status = formatHttpStatus(response.status)
+  return joinParts([status, describeHandlerError(trace, row), formatBody(response)], maxLength)
+}
