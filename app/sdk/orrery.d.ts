@@ -1057,7 +1057,7 @@ export interface SqlQuery {
 }
 /**
  * Creates the query of a SQL check. The query can read the run's tables (`events`, `messages`,
- * `calls`, and `spans`) and the final contents of every service's tables.
+ * `calls`, `http_calls`, and `spans`) and the final contents of every service's tables.
  *
  * Each result row is a {@link Witness}, with the columns `event` and `because`. If there is no
  * `because` column, the row's values are used as the explanation.

@@ -161,6 +161,9 @@ class Request {}
 const Headers = [new Request()], Response = Headers
 function fetch(to, method) { return call(to, method, Response.length) }
 function serve(method, run) { handle(method, run) }`,
+  `import { call, handle as serve, log } from 'orrery'
+const $fetch = call, $serve = null
+const fetch = (to, method) => $fetch(to, method)`,
 ])('runs a service that has its own fetch and serve: %#', async (head) => {
   const source = `${head}\nserve('go', async () => log(await fetch('second', 'go')))`
   const { first, error } = await runServicesAndCollectLogs(supervisor, source)

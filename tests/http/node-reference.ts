@@ -1,5 +1,6 @@
 /** Runs a client and a fetch handler on plain Node.js, as the reference for the simulation. */
-import { createServer } from 'node:http'
+import { once } from 'node:events'
+import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 
 type FetchHandler = (request: Request) => Response | Promise<Response>
@@ -12,6 +13,8 @@ const show = async (pending, ...names) => {
   const response = await pending
   const { status, statusText, ok, type, redirected, url, body, headers } = response
   const shown = ['content-type', 'location', ...names].map((name) => headers.get(name))
+  // The real @hono/node-server adds a content type even if there can be no content.
+  if (status === 204 || status === 304) shown.shift()
   const text = await response.text()
   return [status, statusText, ok, type, redirected, url.slice(base.length), body === null, shown, text]
 }
@@ -24,7 +27,7 @@ const tell = async (index, evaluate) => {
 ${expressions.map((source, index) => `await tell(${index}, async () => (${source}))`).join('\n')}`
 
 /** Starts a server on 127.0.0.1, evaluates the expressions against it, and returns the log. */
-export async function runClientInNode(
+export function runClientInNode(
   handler: FetchHandler,
   expressions: readonly string[],
 ): Promise<string[]> {
@@ -44,7 +47,15 @@ export async function runClientInNode(
       outgoing.writeHead(500).end()
     }
   })
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  return runClientAgainst(server.listen(0, '127.0.0.1'), expressions)
+}
+
+/** Evaluates the expressions against a server that is about to listen, and then closes it. */
+export async function runClientAgainst(
+  server: Server,
+  expressions: readonly string[],
+): Promise<string[]> {
+  await once(server, 'listening')
   const base = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const lines: string[] = []
   const AsyncFunction = (async () => {}).constructor as FunctionConstructor

@@ -25,6 +25,7 @@ import {
   findCoroutineHandlers,
   rewriteArrowAsGenerator,
 } from './coroutines.ts'
+import { unreservedVariants } from './check-names.ts'
 import { findWrittenObjectNodes } from './find-writes.ts'
 import type { ServiceSdkBindings } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
@@ -394,6 +395,12 @@ class InstrumentationPass {
   }
 
   #getTrackedFunctionName(name: Identifier): string | null {
+    const sdkName = this.#resolveTrackedFunction(name)
+    if (sdkName === null || !unreservedVariants.has(sdkName)) return sdkName
+    return this.#sourceFile.text.includes(`$${sdkName}`) ? null : sdkName
+  }
+
+  #resolveTrackedFunction(name: Identifier): string | null {
     if (this.#free.has(name)) return globals.has(name.name) ? name.name : null
     const binding = this.#bindings?.names.bindingOf.get(name)
     const sdkName = binding && this.#bindings?.sdkNames.get(binding)
