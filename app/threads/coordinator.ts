@@ -26,7 +26,10 @@ import { StubDatabases } from './stub-databases.ts'
 import { awaitLineHeaderIndex } from './trace-memory.ts'
 
 /** The description of a service that is sent to instance threads. */
-export type DeployedServiceInfo = Pick<DeployedService, 'name' | 'versions' | 'places' | 'routes'> & {
+export type DeployedServiceInfo = Pick<
+  DeployedService,
+  'name' | 'versions' | 'places' | 'routes'
+> & {
   readonly instances: readonly { readonly name: string; readonly place: string }[]
 }
 

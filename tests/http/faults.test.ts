@@ -138,7 +138,10 @@ await tell(fetch('http://server/a', { method: 'PUT' }))`
     expect(logs).toEqual(['500 ', '500 '])
     expect(result.uncaught).toMatchObject([
       { file: 'server.ts', line: 3, handler: 'GET /a', thrown: true },
-      { line: 2, message: expect.stringContaining('must return a Response, but returned an object') },
+      {
+        line: 2,
+        message: expect.stringContaining('must return a Response, but returned an object'),
+      },
     ])
   })
 })
@@ -178,7 +181,8 @@ import { Hono } from 'hono'
 let count = 0
 serve(new Hono().get('/orders/:id', (c) => c.json(++count, Math.random() < 0.3 ? 503 : 200)))`,
     client: tell + twice,
-    checks: "always('no 5xx', (run) => run.calls('server').filter((it) => it.http.status >= 500).map(({ event }) => ({ event, because: '5xx' })))",
+    checks:
+      "always('no 5xx', (run) => run.calls('server').filter((it) => it.http.status >= 500).map(({ event }) => ({ event, because: '5xx' })))",
   })
   const [sweepHost, runHost] = [createTestRunner(), createTestRunner()]
   try {

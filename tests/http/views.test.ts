@@ -41,7 +41,9 @@ afterAll(() => supervisor.close())
 test('counts only 5xx responses as failed calls', () => {
   expect(run.result.error).toBeNull()
   const calls = listCallViews(run.trace)
-  expect(calls.map(({ method, outcome, http, error }) => [method, outcome, http?.status, error])).toEqual([
+  expect(
+    calls.map(({ method, outcome, http, error }) => [method, outcome, http?.status, error]),
+  ).toEqual([
     ['POST /status/:code', 'ok', 201, undefined],
     ['POST /status/:code', 'ok', 429, undefined],
     ['POST /status/:code', 'failed', 503, '503 Service Unavailable'],
@@ -52,7 +54,9 @@ test('counts only 5xx responses as failed calls', () => {
   const count = (name: string) => run.result.metrics[name]?.count
   expect(count('clients.POST /status/:code.failed')).toBe(2)
   expect(count('server.POST /status/:code')).toBe(4)
-  expect(['', '.429', '.503', '.failed'].map((it) => count(`server.HTTP${it}`))).toEqual([5, 1, 2, 3])
+  expect(['', '.429', '.503', '.failed'].map((it) => count(`server.HTTP${it}`))).toEqual([
+    5, 1, 2, 3,
+  ])
 })
 
 test('gives checks the request and the response', () => {

@@ -20,12 +20,12 @@ import {
   platformMethods,
 } from '../../app/protocol/compiled-module.ts'
 import { type FunctionNode, forEachAstChild, getStatementRange, isFunctionNode } from './ast.ts'
+import { unreservedVariants } from './check-names.ts'
 import {
   type CoroutineNodes,
   findCoroutineHandlers,
   rewriteArrowAsGenerator,
 } from './coroutines.ts'
-import { unreservedVariants } from './check-names.ts'
 import { findWrittenObjectNodes } from './find-writes.ts'
 import type { ServiceSdkBindings } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'

@@ -89,7 +89,8 @@ export class TrafficIndex {
         this.#add(from * keyBase + to, row, from, to)
         if (trace.lane(from).kind === 'load') appendRow(this.#sent, from, row)
       } else if (kind === EventKind.reply || kind === EventKind.fail) {
-        if (isHttpCallName(trace.name(row))) appendRow(this.#httpResponses, trace.instance(row), row)
+        if (isHttpCallName(trace.name(row)))
+          appendRow(this.#httpResponses, trace.instance(row), row)
       } else if (kind === EventKind.publish) {
         const from = trace.instance(row)
         this.#add(keyBase * keyBase + from * keyBase + trace.nameIndex(row), row, from, 0)

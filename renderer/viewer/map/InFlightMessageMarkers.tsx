@@ -5,7 +5,7 @@ import type { LanesByMapNode } from './build-topology.ts'
 import type { MapLayout } from './layout/layout-types.ts'
 import { findMessagePath } from './layout/message-path.ts'
 import { measureSvgPath } from './layout/path-sampling.ts'
-import { getInFlightMessages, listMessageLabels, type InFlightMapMessage } from './map-state.ts'
+import { getInFlightMessages, type InFlightMapMessage, listMessageLabels } from './map-state.ts'
 
 /**
  * The minimum path length for a labeled message. `endMarginPx` stays clear at each end of the path.

@@ -4,11 +4,11 @@
 
 import { EventKind } from '../../../app/trace/format.ts'
 import { readHttpRequest, readHttpResponse } from '../../../app/trace/http-rows.ts'
-import type { TraceReader } from '../../../app/trace/reader.ts'
 import type { ExecutingLocation } from '../../../app/trace/indexes/executing-lines.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { Outage } from '../../../app/trace/indexes/outages.ts'
 import type { InstanceStateValue } from '../../../app/trace/indexes/state-history.ts'
+import type { TraceReader } from '../../../app/trace/reader.ts'
 import { databaseTargetPrefix } from '../../../app/trace/target-names.ts'
 import { getLaneEndpoint, type LanesByMapNode } from './build-topology.ts'
 import type { MapEndpoint } from './layout/message-path.ts'

@@ -4,9 +4,9 @@
  */
 
 import { EventKind } from '../../../app/trace/format.ts'
-import { type SequenceStep, SequenceStepShape } from '../../../app/trace/indexes/sequence-steps.ts'
 import { formatHttpStatus } from '../../../app/trace/http.ts'
 import { readHttpResponse } from '../../../app/trace/http-rows.ts'
+import { type SequenceStep, SequenceStepShape } from '../../../app/trace/indexes/sequence-steps.ts'
 import { findRequestRow, getRejectionCode } from '../../../app/trace/message-endpoints.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { t, type UiMessages } from '../../i18n/translate.ts'
