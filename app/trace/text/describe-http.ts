@@ -42,5 +42,6 @@ export function describeHttpMessage(
   const response = readHttpResponse(trace, row)
   if (response === null) return null
   const status = formatHttpStatus(response.status)
-  return joinParts([status, describeHandlerError(trace, row), formatBody(response)], maxLength)
+  const body = response.body === status ? '' : formatBody(response)
+  return joinParts([status, describeHandlerError(trace, row), body], maxLength)
 }

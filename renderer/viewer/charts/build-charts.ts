@@ -1,7 +1,7 @@
 /** Builds a run's charts: rates, latencies, queues, and the lab's custom metrics. */
 import type { ChartSpec } from '../../../app/sdk/orrery.d.ts'
 import type { MetricSeries } from '../../../app/trace/format.ts'
-import { formatHttpStatus, httpHandlerMethod } from '../../../app/trace/http.ts'
+import { formatHttpStatus, httpHandlerMethod, isHttpCallName } from '../../../app/trace/http.ts'
 import type { EventTimeSample } from '../../../app/trace/indexes/event-time-metrics.ts'
 import { t } from '../../i18n/translate.ts'
 import { sumByEventTimeWindow } from './time-buckets.ts'
@@ -92,21 +92,17 @@ export function buildMetricCharts(
     })
     charts.push(createChart(`lab-${title}`, title, inTotal ? t('charts.inTotal') : unit, lines))
   }
-  const rates = latencies.map((entry) => createRateLine(entry, services))
+  const rates = latencies
+    .filter(({ name }) => !isHttpTotal(name, latencies))
+    .map((entry) => createRateLine(entry, services))
   charts.push(createChart('throughput', t('charts.throughput'), '1/s', rates))
   for (const service of services) {
     const prefix = `${service}.${httpHandlerMethod}.`
-    const getStatus = ({ name }: MetricSeries) => name.slice(prefix.length)
-    const counters = series
-      .filter((entry) => entry.name.startsWith(prefix) && /^\d{3}$/.test(getStatus(entry)))
-      .sort((a, b) => Number(getStatus(a)) - Number(getStatus(b)))
+    const counters = series.filter(
+      ({ name }) => name.startsWith(prefix) && /^(\d{3}|failed)$/.test(name.slice(prefix.length)),
+    )
     for (const { name } of counters) chartedNames.add(name)
-    const lines = counters.map((entry) => ({
-      ...createTotalLine(entry, services),
-      label: formatHttpStatus(Number(getStatus(entry))),
-    }))
-    const title = t('charts.responsesOf', { name: service })
-    charts.push(createChart(`http-${service}`, title, t('charts.inTotal'), lines))
+    charts.push(createHttpStatusChart(service, counters))
   }
   for (const entry of selectClientLatencies(latencies, services)) {
     if (chartedLatencies.has(entry.name)) continue
@@ -181,6 +177,27 @@ function selectClientLatencies(
 ): readonly MetricSeries[] {
   const external = latencies.filter(({ name }) => !services.includes(getMetricOwner(name)))
   return (external.length > 0 ? external : latencies).slice(0, 4)
+}
+
+/** Whether a series is the sum of a service's HTTP routes, which have their own series. */
+function isHttpTotal(name: string, latencies: readonly MetricSeries[]): boolean {
+  const owner = `${getMetricOwner(name)}.`
+  const isRoute = (other: MetricSeries) => other.name.startsWith(owner) && isHttpCallName(other.name)
+  return name === owner + httpHandlerMethod && latencies.some(isRoute)
+}
+
+/** Creates a line for each status from counters such as `stock.HTTP.404`. */
+function createHttpStatusChart(service: string, counters: readonly MetricSeries[]): MetricChart {
+  const lines = counters
+    .map((entry) => ({ entry, status: Number(entry.name.split('.').at(-1)) }))
+    .filter(({ status }) => status > 0)
+    .sort((a, b) => a.status - b.status)
+    .map(({ entry, status }) => ({
+      ...createTotalLine(entry, [service]),
+      label: formatHttpStatus(status),
+    }))
+  const title = t('charts.responsesOf', { name: service })
+  return createChart(`http-${service}`, title, t('charts.inTotal'), lines)
 }
 
 function createChart(
