@@ -138,6 +138,13 @@ test('returns the same results as Node.js', async () => {
   expect(inNode).toHaveLength(expressions.length)
 })
 
+test('logs headers, requests, and responses', async () => {
+  const program = "log(new Headers({ A: '1' }), new Request('http://a'), new Response())"
+  expect(await runInOrrery(program)).toEqual([
+    'Headers {"a":"1"} Request GET http://a/ Response 200',
+  ])
+})
+
 test('explains what is not supported', async () => {
   const unsupported = [
     'new Response((async function* () {})())',

@@ -3,6 +3,9 @@
  * maps, and errors, use a JavaScript-like notation. Truncation never splits a number, and it
  * reports how much was omitted.
  */
+import { Headers } from '../globals/headers.ts'
+import { Request } from '../globals/request.ts'
+import { Response } from '../globals/response.ts'
 
 /** The length limit of a log line. The item that reaches the limit is still completed. */
 const maxLineLength = 10_000
@@ -131,6 +134,9 @@ class LineBuilder {
     else if (value instanceof Date) this.text += formatDate(value)
     else if (value instanceof Error) this.add(formatError(value))
     else if (typeof toJSON === 'function') write(toJSON.call(value, ''))
+    else if (value instanceof Headers) this.#list([...value], 'Headers {', '}', field)
+    else if (value instanceof Request) this.add(`Request ${value.method} ${value.url}`)
+    else if (value instanceof Response) this.add(`Response ${value.status} ${value.url}`.trimEnd())
     else if (value instanceof Map) this.#list([...value], `Map(${value.size}) {`, '}', pair)
     else if (value instanceof Set) this.#list([...value], `Set(${value.size}) {`, '}', write)
     else if (value instanceof RegExp) this.text += String(value)

@@ -182,7 +182,8 @@ function selectClientLatencies(
 /** Whether a series is the sum of a service's HTTP routes, which have their own series. */
 function isHttpTotal(name: string, latencies: readonly MetricSeries[]): boolean {
   const owner = `${getMetricOwner(name)}.`
-  const isRoute = (other: MetricSeries) => other.name.startsWith(owner) && isHttpCallName(other.name)
+  const isRoute = (other: MetricSeries) =>
+    other.name.startsWith(owner) && isHttpCallName(other.name)
   return name === owner + httpHandlerMethod && latencies.some(isRoute)
 }
 

@@ -85,3 +85,19 @@ test('gives each percentile in a shared chart its own label and dash pattern', (
   expect(new Set(both.map(({ dash }) => dash)).size).toBe(4)
   expect(getLines('a.get.p50', 'a.get.p99').map((line) => line.points[0]!.value)).toEqual([1, 3])
 })
+
+test('charts the HTTP responses of a service by status', () => {
+  const createSeries = (name: string, kind: 'latency' | 'count') => ({
+    ...{ name, kind, stepMs: 10 },
+    points: [10, 20].map((atMs) => ({ atMs, value: 1 })),
+  })
+  const series = [
+    ...['api.HTTP', 'api.GET /a'].map((name) => createSeries(name, 'latency')),
+    ...['503', 'failed', '200'].map((status) => createSeries(`api.HTTP.${status}`, 'count')),
+  ]
+  const charts = buildMetricCharts(series, [], ['api']).filter(({ unit }) => unit !== 'ms')
+  expect(charts.map(({ title, lines }) => [title, lines.map(({ label }) => label)])).toEqual([
+    ['Throughput', ['api.GET /a']],
+    ['HTTP responses of api', ['200 OK', '503 Service Unavailable']],
+  ])
+})
