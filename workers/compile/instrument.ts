@@ -20,6 +20,7 @@ import {
   platformMethods,
 } from '../../app/protocol/compiled-module.ts'
 import { type FunctionNode, forEachAstChild, getStatementRange, isFunctionNode } from './ast.ts'
+import { unreservedVariants } from './check-names.ts'
 import {
   type CoroutineNodes,
   findCoroutineHandlers,
@@ -394,6 +395,12 @@ class InstrumentationPass {
   }
 
   #getTrackedFunctionName(name: Identifier): string | null {
+    const sdkName = this.#resolveTrackedFunction(name)
+    if (sdkName === null || !unreservedVariants.has(sdkName)) return sdkName
+    return this.#sourceFile.text.includes(`$${sdkName}`) ? null : sdkName
+  }
+
+  #resolveTrackedFunction(name: Identifier): string | null {
     if (this.#free.has(name)) return globals.has(name.name) ? name.name : null
     const binding = this.#bindings?.names.bindingOf.get(name)
     const sdkName = binding && this.#bindings?.sdkNames.get(binding)
