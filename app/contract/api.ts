@@ -19,7 +19,7 @@ import {
   labIdSchema,
   labProgressSchema,
   runRequestFields,
-  serviceFileNameSchema,
+  codeFileNameSchema,
   sourceTextSchema,
   textHashSchema,
   titledObjectSchema,
@@ -142,17 +142,17 @@ export const apiMethods = {
   saveFile: {
     params: z.strictObject({
       lab: labIdSchema,
-      file: serviceFileNameSchema,
+      file: codeFileNameSchema,
       text: sourceTextSchema,
       baseHash: baseHashSchema,
     }),
     result: emptyResult,
-    says: 'Saves an edited service file and returns when it is on disk. It can be called on every keystroke.',
+    says: 'Saves an edited service file or a module and returns when it is on disk. It can be called on every keystroke.',
   },
   resetFile: {
     params: z.strictObject({
       lab: labIdSchema,
-      file: serviceFileNameSchema.optional(),
+      file: codeFileNameSchema.optional(),
       baseHashes: z.record(z.string(), textHashSchema).optional(),
     }),
     result: z.object({ removed: files }),

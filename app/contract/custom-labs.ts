@@ -3,19 +3,19 @@ import { z } from 'zod'
 import {
   baseHashSchema,
   labIdSchema,
-  serviceFileNameSchema,
+  codeFileNameSchema,
   sourceTextSchema,
 } from '../protocol/schemas.ts'
 
 /** The files, other than services, that the UI shows for a lab. */
 export const labDefinitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts'] as const
 
-/** One of {@link labDefinitionFiles}, or a service path such as `services/order.ts`. */
+/** One of {@link labDefinitionFiles}, or the path of a service file or a module. */
 const labFilePath = z.string().refine((path) => {
   if ((labDefinitionFiles as readonly string[]).includes(path)) return true
-  const [folder, file, ...more] = path.split('/')
-  return folder === 'services' && more.length === 0 && serviceFileNameSchema.safeParse(file).success
-}, 'must be lab.ts, checks.ts, exercises.ts, or a service file such as services/order.ts')
+  const [folder, ...inner] = path.split('/')
+  return folder === 'services' && codeFileNameSchema.safeParse(inner.join('/')).success
+}, 'must be lab.ts, checks.ts, exercises.ts, or a file such as services/order.ts or services/lib/retry.ts')
 
 const labParams = z.strictObject({ lab: labIdSchema })
 
@@ -29,7 +29,7 @@ export const customLabMethods = {
     params: z.strictObject({
       lab: labIdSchema,
       file: labFilePath,
-      /** Null removes the service from the lab. */
+      /** Null removes the service or module from the lab. */
       text: sourceTextSchema.nullable(),
       baseHash: baseHashSchema,
     }),

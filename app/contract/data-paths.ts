@@ -1,4 +1,5 @@
 /** The paths in the data folder that an export contains and an import accepts. */
+import { canContainModules, maxModuleDepth } from '../lab/lab-files.ts'
 import { labIdSchema } from '../protocol/schemas.ts'
 
 /** The files that hold one JSON object. An import merges them key by key. */
@@ -69,7 +70,7 @@ function isKnownFile(names: readonly string[]): boolean {
     case 'runs':
       return lab === undefined && /\.orrery$/i.test(name)
     case 'workspace':
-      return isLabId(lab) && subfolders.length === 0 && /\.ts$/i.test(name)
+      return isLabId(lab) && isCodeFolder(subfolders, maxModuleDepth) && /\.ts$/i.test(name)
     case 'labs':
       return isLabId(lab) && isLabFile(subfolders, name)
     case 'bin':
@@ -82,6 +83,14 @@ function isKnownFile(names: readonly string[]): boolean {
 const isLabId = (name: string | undefined): boolean => labIdSchema.safeParse(name).success
 
 function isLabFile(subfolders: readonly string[], name: string): boolean {
-  const isInLab = subfolders.length <= 1 && subfolders.every((folder) => !folder.includes('.'))
-  return isInLab && /\.(?:ts|md)$/.test(name)
+  if (name.endsWith('.md')) return isCodeFolder(subfolders, 1)
+  // Modules are in subfolders of `services/` or of a variant's folder.
+  return name.endsWith('.ts') && isCodeFolder(subfolders, 1 + maxModuleDepth)
+}
+
+function isCodeFolder(subfolders: readonly string[], maxDepth: number): boolean {
+  return (
+    subfolders.length <= maxDepth &&
+    subfolders.every((folder) => !folder.includes('.') && canContainModules(folder))
+  )
 }

@@ -6,7 +6,7 @@ import {
   exerciseIdSchema,
   labIdSchema,
   labProgressSchema,
-  serviceFileNameSchema,
+  codeFileNameSchema,
   sourceTextSchema,
   titledObjectSchema,
   uncheckedSchema,
@@ -42,7 +42,7 @@ export const exerciseMethods = {
     params: z.strictObject({
       ...exerciseKey,
       /** Files that override the user's files, whether or not they are saved. */
-      code: z.record(serviceFileNameSchema, sourceTextSchema).optional(),
+      code: z.record(codeFileNameSchema, sourceTextSchema).optional(),
       /** The number of seeds for the exercise's main run. Defaults to a small number. */
       seeds: z.int().min(1).max(1_000).optional(),
     }),

@@ -28,9 +28,12 @@ export function diffExerciseEdits(
   services: Readonly<Record<string, string>>,
   edits: readonly Edit[],
 ): DiffHunk[] {
-  return Object.entries(applyExerciseEdits(services, edits)).flatMap(([file, text]) =>
-    diffTexts(services[file]!, text).map((hunk) => ({ file, ...hunk })),
-  )
+  return Object.entries(applyExerciseEdits(services, edits)).flatMap(([file, text]) => {
+    const before = services[file]
+    if (before !== undefined) return diffTexts(before, text).map((hunk) => ({ file, ...hunk }))
+    const lines = text.replace(/\n$/, '').split('\n')
+    return { file, line: 1, lines: lines.map((text): DiffLine => ({ sign: '+', text })) }
+  })
 }
 
 /** Returns the hunks in which two versions of a file differ. */

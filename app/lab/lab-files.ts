@@ -16,15 +16,43 @@ const stripTopFolder = (path: string) => path.slice(path.indexOf('/') + 1)
 const isService = (path: string) =>
   /^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*(?:@[a-z0-9-]+)?\.ts$/.test(path)
 
+/** The number of folders that a module's path can contain. */
+export const maxModuleDepth = 4
+/** Explains {@link isModuleFile} in error messages. */
+export const moduleNameRule =
+  `A module is a .ts file in up to ${maxModuleDepth} levels of subfolders, such as lib/retry.ts. ` +
+  'Each name must start with a letter and use only lowercase letters, digits, and hyphens.'
+/** Windows reserves the excluded names for devices. */
+const modulePathPart = String.raw`(?!(?:con|prn|aux|nul|com\d|lpt\d)[./])[a-z][a-z0-9-]{0,62}`
+const moduleFilePattern = new RegExp(
+  String.raw`^(?:${modulePathPart}/){1,${maxModuleDepth}}${modulePathPart}\.ts$`,
+)
+
 /**
  * Matches a module, given its path within `services/` or a variant's folder. A module is a file in
  * a subfolder, such as `lib/retry.ts`, that services can import.
  */
-export const isModuleFile = (name: string): boolean =>
-  /^(?:[a-z][a-z0-9-]*\/)+[a-z][a-z0-9-]*\.ts$/.test(name)
+export const isModuleFile = (name: string): boolean => moduleFilePattern.test(name)
 /** Matches a service file or a module, given its path within the lab folder. */
 const isServiceCode = (path: string) =>
-  isService(path) || (getTopFolder(path) !== '' && isModuleFile(stripTopFolder(path)))
+  isService(path) || (/^[a-z][a-z0-9-]*\//.test(path) && isModuleFile(stripTopFolder(path)))
+
+/** Returns whether a subfolder can hold the user's modules, as opposed to the files of a tool. */
+export const canContainModules = (folderName: string): boolean =>
+  folderName !== 'node_modules' && !folderName.startsWith('.')
+
+/** Returns the names of the service files among a variant's files, without the modules. */
+export function listServiceFileNames(code: LabFileMap): string[] {
+  return Object.keys(code).filter((name) => !isModuleFile(name))
+}
+
+/**
+ * Returns whether a file can be added to a variant's code. The user can add any module, but only
+ * the lab can add a service.
+ */
+export function isUsableEdit(code: LabFileMap, name: string): boolean {
+  return Object.hasOwn(code, name) || isModuleFile(name)
+}
 
 /**
  * Expands a shared file name, so that `cart,coupon@v2.ts` becomes `cart@v2.ts` and `coupon@v2.ts`.
@@ -79,8 +107,8 @@ function folder(files: LabFileMap, name: string): Record<string, string> {
 }
 
 /**
- * Returns all service files and modules of a variant. The variant's files override the pattern's, and edited
- * files override both. Returns null for an unknown variant.
+ * Returns all service files and modules of a variant. The variant's files override the pattern's,
+ * and edited files override both. Returns null for an unknown variant.
  */
 export function resolveVariantFiles(
   files: LabFileMap,
@@ -100,11 +128,11 @@ export function listVariantOverrides(files: LabFileMap, variant: string): readon
     .map(([name]) => name)
 }
 
-/** Explains each edited file that matches no service and therefore never runs. */
+/** Explains each edited file that is neither a service nor a module and therefore never runs. */
 export function describeUnusedEdits(files: LabFileMap, edited: LabFileMap): readonly string[] {
-  const services = Object.keys(folder(files, 'services'))
+  const services = listServiceFileNames(folder(files, 'services'))
   return Object.keys(expandSharedServiceFiles(edited))
-    .filter((name) => !services.includes(name))
+    .filter((name) => !services.includes(name) && !isModuleFile(name))
     .map(
       (name) =>
         `${name} in your workspace is not used because it matches no service. ` +
@@ -130,7 +158,7 @@ export function validateLabFolder(files: LabFileMap): readonly string[] {
   const services = folder(files, 'services')
   for (const part of requiredLabFiles)
     if (!(part in files)) problems.push(describeMissingLabFile(files, part))
-  if (Object.keys(services).length === 0)
+  if (listServiceFileNames(services).length === 0)
     problems.push('the services/ folder must contain at least one service file.')
   for (const [path, text] of Object.entries(files)) {
     const name = stripTopFolder(path)
@@ -140,9 +168,14 @@ export function validateLabFolder(files: LabFileMap): readonly string[] {
       if (first !== name && !(first in services))
         problems.push(`${path} is a version of ${first}, which is missing.`)
       if (getTopFolder(path) !== 'services' && !(name in services)) {
-        const names = formatList(Object.keys(services))
-        problems.push(`${path} does not match any service. The services/ folder contains ${names}.`)
+        const names = formatList(listServiceFileNames(services))
+        const hint = path.startsWith('lib/') ? ` If it is a module, move it to services/${path}.` : ''
+        problems.push(
+          `${path} does not match any service. The services/ folder contains ${names}.${hint}`,
+        )
       }
+    } else if (name.includes('/')) {
+      if (!isServiceCode(path)) problems.push(`${path} is not a valid module. ${moduleNameRule}`)
     } else if (
       !requiredLabFiles.some((part) => path === part || path === findMiscased(files, part))
     ) {

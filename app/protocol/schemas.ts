@@ -1,5 +1,6 @@
 /** Schemas that validate input from callers: path-safe names, knobs, seeds, and faults. */
 import { z } from 'zod'
+import { isModuleFile } from '../lab/lab-files.ts'
 import type { FaultKind, FaultOfKind } from '../sdk/fault-kinds.ts'
 import type { Fault, When } from '../sdk/orrery.d.ts'
 
@@ -12,13 +13,20 @@ export const exerciseIdSchema = z.string().min(1).max(100)
 export const labProgressSchema = z.enum(['new', 'opened', 'run', 'passed'])
 /** The user's progress in a lab. */
 export type LabProgress = z.infer<typeof labProgressSchema>
+const serviceFilePattern =
+  /^(?!(?:con|prn|aux|nul|com\d|lpt\d)[.@])[a-z0-9][a-z0-9_-]{0,62}(?:@[a-z0-9_-]+)?\.ts$/i
 /**
  * The name of a service file, such as `order.ts` or `order@v2.ts`. Folders, leading dots, and
  * Windows device names are rejected.
  */
-export const serviceFileNameSchema = z
+export const serviceFileNameSchema = z.string().regex(serviceFilePattern)
+/** The name of a service file, or the path of a module such as `lib/retry.ts`. */
+export const codeFileNameSchema = z
   .string()
-  .regex(/^(?!(?:con|prn|aux|nul|com\d|lpt\d)[.@])[a-z0-9][a-z0-9_-]{0,62}(?:@[a-z0-9_-]+)?\.ts$/i)
+  .refine(
+    (name) => serviceFilePattern.test(name) || isModuleFile(name),
+    'must be a service file such as order.ts or a module such as lib/retry.ts',
+  )
 /**
  * The text of an edited source file. The 512 kB limit is about 50 times the size of the longest
  * shipped file.
@@ -122,8 +130,8 @@ export const runRequestFields = {
   faults: z.array(faultSchema).max(1_000).readonly(),
   /** Omits the scenario's own faults. */
   withoutScenarioFaults: z.boolean().optional(),
-  /** Service files, saved or unsaved, that override all others. */
-  code: z.record(serviceFileNameSchema, sourceTextSchema).optional(),
+  /** Service files and modules, saved or unsaved, that override all others. */
+  code: z.record(codeFileNameSchema, sourceTextSchema).optional(),
   /** Overrides for `lab.ts` and the other definition files of a custom lab. */
   definition: z.record(serviceFileNameSchema, sourceTextSchema).optional(),
 }

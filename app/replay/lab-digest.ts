@@ -4,8 +4,8 @@ import type { LabFiles } from '../protocol/run.ts'
 
 /**
  * Returns a digest of 16 hexadecimal digits that detects whether a lab has changed. It covers
- * `lab.ts` and the variant's shipped service files that `edited` does not replace, which together
- * with the run's settings determine its events. It is not a cryptographic hash.
+ * `lab.ts` and the variant's shipped service files and modules that `edited` does not replace,
+ * which together with the run's settings determine its events. It is not a cryptographic hash.
  */
 export function computeLabDigest(
   { id, files }: LabFiles,

@@ -7,7 +7,7 @@ import {
   knobValuesSchema,
   labIdSchema,
   seedSchema,
-  serviceFileNameSchema,
+  codeFileNameSchema,
   sourceTextSchema,
   variantIdSchema,
 } from '../protocol/schemas.ts'
@@ -32,7 +32,7 @@ const replayFileSchema = z.strictObject({
   shipped: digest(16),
   fingerprint: digest(64),
   events: z.int().nonnegative(),
-  code: z.record(serviceFileNameSchema, source.pipe(sourceTextSchema)).default({}),
+  code: z.record(codeFileNameSchema, source.pipe(sourceTextSchema)).default({}),
   batches: z.array(digest(16)).max(100_000).default([]),
   rows: z.array(z.string().regex(/^[A-Za-z0-9+/=]{1,100}$/)).default([]),
 })
@@ -74,7 +74,7 @@ const expectedFormats = new Map([
   ['fingerprint', '64 lowercase hexadecimal digits'],
   ['batches', '16 lowercase hexadecimal digits'],
   ['rows', 'a line of up to 100 Base64 characters'],
-  ['code', 'the name of a service file without a folder, such as "order.ts"'],
+  ['code', 'a service file such as "order.ts" or a module such as "lib/retry.ts"'],
 ])
 
 function describeSchemaError({ issues }: z.ZodError): string {

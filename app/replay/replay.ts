@@ -3,7 +3,7 @@
  * the fingerprint of its result. It is stored as readable JSON (`.orrery`) that is small enough to
  * email.
  */
-import { listVariantNames, resolveVariantFiles } from '../lab/lab-files.ts'
+import { isUsableEdit, listServiceFileNames, listVariantNames, resolveVariantFiles } from '../lab/lab-files.ts'
 import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
@@ -34,7 +34,7 @@ export interface Replay {
   readonly withoutScenarioFaults: boolean
   /** The exercise whose check was also evaluated. */
   readonly exercise: string | null
-  /** Edited service files by name, which override the variant's files. */
+  /** Edited service files and modules by name, which override the variant's files. */
   readonly code: Readonly<Record<string, string>>
   /** The {@link computeLabDigest} of the lab that produced the run. */
   readonly shipped: string
@@ -117,9 +117,9 @@ export function replayToRunSpec(replay: Replay, lab: LabFiles): RunSpec | string
   if (services === null) {
     return `${lab.id} has no variant ${variant}: ${suggestAlternatives(variant, listVariantNames(lab.files))}`
   }
-  const unknown = Object.keys(code).find((file) => !(file in services))
+  const unknown = Object.keys(code).find((file) => !isUsableEdit(services, file))
   if (unknown !== undefined) {
-    return `${lab.id} has no service file ${unknown}. Its service files are ${formatList(Object.keys(services))}.`
+    return `${lab.id} has no service file ${unknown}. Its service files are ${formatList(listServiceFileNames(services))}.`
   }
   return {
     lab,

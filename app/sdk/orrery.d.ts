@@ -1192,11 +1192,11 @@ export interface Run {
 
 // ---- exercises.ts ------------------------------------------------------------------------
 
-/** An edit to a service file that replaces `find` with `put`. `find` must occur exactly once. */
+/** An edit that replaces `find` with `put` in a service file or a module. */
 export interface Edit {
-  /** The name of the service file, such as `order.ts`. */
+  /** The name of the file, such as `order.ts` or `lib/retry.ts`. */
   file: string
-  /** The exact text to replace. */
+  /** The exact text to replace, which must occur once. An empty string creates a new module. */
   find: string
   /** The replacement text. */
   put: string

@@ -125,7 +125,7 @@ export function createUserSearchDocuments(
 
 function createCodeDocuments(lab: string, files: SearchableLab['files']): readonly LabDocument[] {
   return Object.entries(files).flatMap(([path, text]): readonly LabDocument[] => {
-    const [, folder, file] = /^([a-z0-9-]+)\/([^/]+\.ts)$/.exec(path) ?? []
+    const [, folder, file] = /^([a-z0-9-]+)\/(.+\.ts)$/.exec(path) ?? []
     if (folder === undefined || file === undefined) return []
     const variant = folder === 'services' ? patternVariant : folder
     const place = { kind: 'code', lab, variant, file } as const

@@ -2,6 +2,7 @@
 import type { ApiResult } from '../../app/contract/api.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
+import { isModuleFile } from '../../app/lab/lab-files.ts'
 import type { RunSpec } from '../../app/protocol/run.ts'
 import type { SweepSpec } from '../../app/protocol/sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -98,7 +99,7 @@ const createWritingHandlers = (labService: LabService, files: UserFiles): Writin
   saveFile: async ({ lab, file, text, baseHash }) => {
     const { saved } = await labService.runSerially(async () => {
       const serviceFiles = await labService.serviceFiles(lab)
-      if (!serviceFiles.has(file))
+      if (!serviceFiles.has(file) && !isModuleFile(file))
         throw createError('not-found', `${lab} has no service file ${file}.`)
       await labService.beforeSaveEdit(lab, file, text)
       const wasEdited = files.isEdited(lab)

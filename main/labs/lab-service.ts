@@ -5,6 +5,7 @@ import { createError } from '../../app/contract/errors.ts'
 import type { StudyCard } from '../../app/contract/study.ts'
 import {
   describeUnusedEdits,
+  isUsableEdit,
   listVariantNames,
   listVariantOverrides,
   resolveVariantFiles,
@@ -84,7 +85,7 @@ export class LabService {
 
   #pendingAmong({ id, files }: LoadedLab, edits: FileContents): FileContents {
     const services = resolveVariantFiles(files.files, 'pattern') ?? {}
-    return filterToServices(services, this.#consent.inspectWorkspace(id, edits))
+    return filterToUsableEdits(services, this.#consent.inspectWorkspace(id, edits))
   }
 
   /**
@@ -116,14 +117,14 @@ export class LabService {
     const edits = params.variant === userVariantId ? await this.#files.edits(lab.id) : {}
     this.requireConsent(lab, edits)
     const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = params
-    const code = filterToServices(services, { ...edits, ...params.code })
+    const code = filterToUsableEdits(services, { ...edits, ...params.code })
     const settings = { scenario, seed, knobs, faults, withoutScenarioFaults, code }
     return { lab: withDefinition(lab, params.definition), variant, ...settings }
   }
 
   /**
-   * Returns the names of the editable files. They are cached because every keystroke triggers a
-   * save.
+   * Returns the names of the lab's service files and modules. They are cached because every
+   * keystroke triggers a save.
    */
   async serviceFiles(id: string): Promise<ReadonlySet<string>> {
     if (!this.#serviceFiles.has(id)) await this.lab(id)
@@ -220,7 +221,7 @@ export class LabService {
     this.requireConsent(stored, edits)
     const lab = stored.files
     const services = resolveVariantFiles(lab.files, 'pattern') ?? {}
-    const code = filterToServices(services, { ...edits, ...unsaved })
+    const code = filterToUsableEdits(services, { ...edits, ...unsaved })
     // The user's files always override the pattern variant, whichever variant they started from.
     // Without user files, the exercise's starting code is graded.
     const hasUserCode = Object.keys(code).length > 0
@@ -308,11 +309,9 @@ function withDefinition(
   return { ...files, files: { ...files.files, ...pick(definition, labDefinitionFiles) } }
 }
 
-/**
- * Omits edits to files that the lab no longer has, which would fail the run. They remain on disk.
- */
-function filterToServices(services: FileContents, edits: FileContents): FileContents {
-  return Object.fromEntries(Object.entries(edits).filter(([file]) => file in services))
+/** Omits edits to services that the lab no longer has. They remain on disk. */
+function filterToUsableEdits(services: FileContents, edits: FileContents): FileContents {
+  return Object.fromEntries(Object.entries(edits).filter(([file]) => isUsableEdit(services, file)))
 }
 
 function pick(files: FileContents, names: readonly string[]) {

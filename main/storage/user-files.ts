@@ -3,26 +3,23 @@
  * source of truth and are read again for each lab, so changes from other editors are picked up.
  */
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { readdir } from 'node:fs/promises'
 import path from 'node:path'
 import type { ApiEventPayload, FileSavedEvent } from '../../app/contract/api.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { expandSharedFileName, expandSharedServiceFiles } from '../../app/lab/lab-files.ts'
-import { labIdSchema, serviceFileNameSchema } from '../../app/protocol/schemas.ts'
+import { codeFileNameSchema, labIdSchema } from '../../app/protocol/schemas.ts'
 import { AtomicWriter, temporaryFileSuffix } from './atomic-writer.ts'
-import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
+import { describeFsError } from './fs-errors.ts'
 import { PreferencesFile } from './preferences.ts'
 import { ProgressFiles } from './progress.ts'
 import { TextFileStore } from './text-files.ts'
+import { describeUnusedFile, getEditName, isEditName, listWorkspaceSources } from './workspace-files.ts'
 
 /** The size of the test write, which is one block so that it fails on a full disk. */
 const probeBytes = 4_096
 /** The maximum number of unrecognized entries that a notice lists. */
 const maxListedEntries = 4
-
-const isEditName = (file: string): boolean =>
-  expandSharedFileName(file).every((name) => serviceFileNameSchema.safeParse(name).success)
 
 /** The user's files in one data folder. No other instance writes to the folder concurrently. */
 export class UserFiles {
@@ -119,10 +116,10 @@ export class UserFiles {
   unsaved(lab: string): string[] {
     const folder = this.#labFolder(lab)
     const failed = this.#writer.unsavedFiles().filter((file) => this.#writer.hasWriteFailed(file))
-    return failed.flatMap((file) => (path.dirname(file) === folder ? path.basename(file) : []))
+    return failed.flatMap((file) => getEditName(folder, file) ?? [])
   }
 
-  /** Returns the user's edited service files of a lab, by name. */
+  /** Returns the user's edited service files and modules of a lab, by name. */
   async edits(lab: string): Promise<Record<string, string>> {
     return expandSharedServiceFiles(await this.#storedEdits(lab))
   }
@@ -131,36 +128,30 @@ export class UserFiles {
   async #storedEdits(lab: string): Promise<Record<string, string>> {
     const folder = this.#labFolder(lab)
     const edits: Record<string, string> = {}
-    for (const name of await this.#listEditNames(folder)) {
+    for (const name of this.#listEditNames(folder)) {
       const text = await this.#texts.read(path.join(folder, name))
       if (text !== null) edits[name] = text
     }
     for (const file of this.#writer.unsavedFiles()) {
       const text = this.#writer.unsaved(file)
-      if (path.dirname(file) !== folder) continue
-      if (typeof text === 'string') edits[path.basename(file)] = text
-      else delete edits[path.basename(file)]
+      const name = getEditName(folder, file)
+      if (name === null) continue
+      if (typeof text === 'string') edits[name] = text
+      else delete edits[name]
     }
     return edits
   }
 
-  async #listEditNames(folder: string): Promise<string[]> {
-    try {
-      const names = await readdir(folder)
-      for (const name of names.filter((name) => /^[^.].*\.ts$/.test(name) && !isEditName(name))) {
-        this.#notifyOnce(`${name} is not used because it is not named after a service.`, folder)
-      }
-      return names.filter(isEditName)
-    } catch (error) {
-      if (!isFileNotFoundError(error)) {
-        const name = path.basename(folder)
-        this.#notifyOnce(
-          `Your edits to ${name} could not be read: ${describeFsError(error)}.`,
-          folder,
-        )
-      }
-      return []
+  #listEditNames(folder: string): string[] {
+    const names = listWorkspaceSources(folder, (error, unreadableFolder) => {
+      const lab = path.basename(folder)
+      const message = `Your edits to ${lab} could not be read: ${describeFsError(error)}.`
+      this.#notifyOnce(message, unreadableFolder)
+    })
+    for (const name of names.filter((name) => !isEditName(name))) {
+      this.#notifyOnce(describeUnusedFile(name), folder)
     }
+    return names.filter(isEditName)
   }
 
   /** Resolves when the edit is on the disk. `baseHash` identifies the text that it started from. */
@@ -270,7 +261,7 @@ export class UserFiles {
   }
 
   #editPath(lab: string, file: string): string {
-    return path.join(this.#labFolder(lab), serviceFileNameSchema.parse(file))
+    return path.join(this.#labFolder(lab), codeFileNameSchema.parse(file))
   }
 
   #notePath(lab: string): string {
@@ -279,7 +270,7 @@ export class UserFiles {
 
   #hasEdits(lab: string): boolean {
     if (!labIdSchema.safeParse(lab).success) return false
-    return listNames(this.#labFolder(lab)).some(isEditName)
+    return listWorkspaceSources(this.#labFolder(lab)).some(isEditName)
   }
 }
 

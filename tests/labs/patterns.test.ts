@@ -3,6 +3,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parseCards } from '../../app/lab/cards.ts'
 import {
+  listServiceFileNames,
   listVariantNames,
   resolveVariantFiles,
   validateLabFolder,
@@ -71,10 +72,11 @@ test.each(listLabIds(folder))('%s: the code and the lesson have a readable lengt
   const { files } = readLabFiles(folder, id)
   const countLines = (text: string) => text.trimEnd().split('\n').length
   // Code that several services share is counted once.
-  const lengths = [...new Set(Object.values(resolveVariantFiles(files, 'pattern')!))].map(
-    countLines,
-  )
-  for (const length of lengths) expect(length).toBeGreaterThanOrEqual(20)
+  const code = resolveVariantFiles(files, 'pattern')!
+  const lengths = [...new Set(Object.values(code))].map(countLines)
+  // A module can be shorter than a service.
+  for (const name of listServiceFileNames(code))
+    expect(countLines(code[name]!)).toBeGreaterThanOrEqual(20)
   for (const length of lengths) expect(length).toBeLessThanOrEqual(120)
   const total = lengths.reduce((sum, length) => sum + length, 0)
   expect(total).toBeGreaterThanOrEqual(60)
@@ -117,7 +119,7 @@ describe.each(runnable)('%s', (id) => {
   test('has a complete and consistent folder', () => {
     expect(validateLabFolder(lab.files)).toEqual([])
     // `shop@v2.ts` is another version of the `shop` service.
-    const files = Object.keys(services).map((name) => name.replace(/(@[^.]+)?\.ts$/, ''))
+    const files = listServiceFileNames(services).map((name) => name.replace(/(@[^.]+)?\.ts$/, ''))
     expect([...description.services].sort()).toEqual([...new Set(files)].sort())
     expect(description.variants).toEqual(listVariantNames(lab.files))
     expect(description.variants.length).toBeGreaterThan(1)

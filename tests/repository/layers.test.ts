@@ -4,6 +4,7 @@
  */
 import path from 'node:path'
 import { expect, test } from 'vitest'
+import { bundledPackages, simulatedPackages } from '../../app/sdk/libraries.ts'
 import {
   parseRepositoryFile,
   readRepositoryFile,
@@ -56,6 +57,7 @@ const layers: readonly Layer[] = [
       'app/study/',
       'app/search/',
       'app/exercise/targets.ts',
+      'app/lab/lab-files.ts',
       'app/protocol/exercise.ts',
       'app/compare/',
       'app/formats/',
@@ -89,9 +91,15 @@ const layers: readonly Layer[] = [
       'use-intl',
     ],
   },
-  // A lab imports only the SDK and its own files. The files next to the labs are tools for authors.
+  // The files next to the labs are tools for authors.
   { files: 'patterns/', from: ['patterns/'], packages: ['node:'] },
-  { files: 'patterns/*/', from: ['.'], packages: ['orrery'] },
+  // A lab imports its own files and what the simulation provides. The compiler decides which
+  // Node.js modules are available.
+  {
+    files: 'patterns/*/',
+    from: ['.'],
+    packages: ['orrery', 'node:', ...simulatedPackages, ...bundledPackages.map(({ name }) => name)],
+  },
   // Tests, benchmarks, and build scripts can import anything.
   { files: 'tests/', from: [''], packages: ['*'] },
   { files: 'bench/', from: [''], packages: ['*'] },
@@ -186,6 +194,9 @@ test('the rules reject forbidden imports', () => {
     'patterns/a/services/x.ts imports patterns/b/lab.ts, but patterns/*/ may import only patterns/a/.',
   )
   expect(check('patterns/a/services/x.ts', 'orrery')).toBe('allowed')
+  expect(check('patterns/a/services/x.ts', './lib/retry.ts')).toBe('allowed')
+  expect(check('patterns/a/naive/lib/retry.ts', 'hono/cookie')).toBe('allowed')
+  expect(check('patterns/a/services/x.ts', 'react')).toMatch(/may import only orrery, /)
   expect(check('somewhere/x.ts', 'react')).toMatch(/is in no row/)
 })
 

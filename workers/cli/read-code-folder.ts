@@ -1,11 +1,12 @@
-/** Reads the service files in the `--code` folder. */
+/** Reads the service files and modules in the `--code` folder. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { decodeTextFile, findInvalidUtf8Line } from '../../app/formats/decode-text.ts'
-import { expandSharedFileName, resolveVariantFiles } from '../../app/lab/lab-files.ts'
+import { expandSharedFileName, listServiceFileNames, resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/suggestions.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
 import { UsageError } from './args/usage-error.ts'
+import { isTestOrDeclaration, listRelativeImports, readModules } from './read-modules.ts'
 
 /** Names that look like source code, including `order.js`, `order.TS`, and `order.ts.txt`. */
 const sourceName = /\.[cm]?[jt]sx?(?:\.|$)/i
@@ -13,9 +14,9 @@ const sourceName = /\.[cm]?[jt]sx?(?:\.|$)/i
 type Warn = (line: string) => void
 
 /**
- * Reads the edited service files in a folder, or in its `services/`. A name such as `a,b.ts`
- * supplies several services. `warn` reports all other code except types and tests. Throws a {@link
- * UsageError}.
+ * Reads the edited service files in a folder, or in its `services/`, and the modules that they use.
+ * A name such as `a,b.ts` supplies several services. `warn` reports all other code except types and
+ * tests. Throws a {@link UsageError}.
  */
 export function readCodeFolder(
   folder: string,
@@ -23,7 +24,8 @@ export function readCodeFolder(
   variant: string,
   warn: Warn,
 ): Record<string, string> {
-  const services = Object.keys(resolveVariantFiles(lab.files, variant) ?? {})
+  const shipped = resolveVariantFiles(lab.files, variant) ?? {}
+  const services = listServiceFileNames(shipped)
   if (!existsSync(folder) || !statSync(folder).isDirectory()) {
     throw new UsageError(
       `--code requires a folder, but ${folder} does not exist or is not a folder.`,
@@ -46,21 +48,31 @@ export function readCodeFolder(
       `${lab.id} has no service file ${label}: ${suggestAlternatives(name, services)}`,
     )
   }
-  if (sources.size === 0) {
+  const read = (file: string) => readText(sourceFolder, file)
+  const serviceCode = Object.fromEntries([...sources].map(([name, file]) => [name, read(file)]))
+  const modules = readModules(sourceFolder, { ...shipped, ...serviceCode }, read)
+  const code = { ...serviceCode, ...modules.code }
+  if (Object.keys(code).length === 0) {
     throw new UsageError(
       `${sourceFolder} contains no service file of ${lab.id}. Its service files are ${formatList(services)}.`,
     )
   }
-  const code: Record<string, string> = {}
-  for (const [name, file] of sources) code[name] = readText(path.join(sourceFolder, file))
-  const isReported = (file: string) => !isSupportFile(file, Object.values(code))
+  const imports = Object.entries(code).flatMap(([name, text]) => listRelativeImports(name, text))
+  const reportIgnored = (file: string, message: string): void => {
+    const uses = imports.filter(({ target }) => target === file)
+    if (uses.some(({ isTypeOnly }) => !isTypeOnly)) {
+      const destination = path.join(sourceFolder, 'lib', path.basename(file))
+      warn(`${message} To import it, move it to a subfolder, such as ${destination}.`)
+    } else if (uses.length === 0 && !isTestOrDeclaration(file)) warn(message)
+  }
   for (const { name, label } of unmatched) {
-    if (!isReported(name)) continue
-    warn(`${label} is ignored because it is not a service of ${lab.id} (${formatList(services)}).`)
+    const reason = `it is not a service of ${lab.id} (${formatList(services)})`
+    reportIgnored(name, `${label} is ignored because ${reason}.`)
   }
-  for (const file of hasInner ? listSources(folder).filter(isReported) : []) {
-    warn(`${file} is ignored because only the files in ${inner} are used.`)
+  for (const file of hasInner ? listSources(folder) : []) {
+    reportIgnored(`../${file}`, `${file} is ignored because only the files in ${inner} are used.`)
   }
+  for (const warning of modules.warnings) warn(warning)
   return code
 }
 
@@ -93,20 +105,13 @@ function chooseSources(
   return sources
 }
 
-/** Whether a file is clearly not meant to run: declarations, tests, or types that are imported. */
-function isSupportFile(name: string, code: readonly string[]): boolean {
-  if (/\.(?:d|test|spec)\.[cm]?[jt]s$/.test(name)) return true
-  const imported = code.flatMap((text) => [...text.matchAll(/['"]\.\.?\/([^'"]+)['"]/g)])
-  return imported.some(([, target]) => `${target!.replace(/\.[jt]s$/, '')}.ts` === name)
-}
-
-function readText(file: string): string {
-  const bytes = readFileSync(file)
+function readText(folder: string, file: string): string {
+  const bytes = readFileSync(path.join(folder, file))
   const text = decodeTextFile(bytes)
   if (text !== null) return text
   const { line, words } = findInvalidUtf8Line(bytes)
   throw new UsageError(
-    `${path.basename(file)} is not valid UTF-8. Line ${line} would be read as “${words}”. ` +
+    `${file} is not valid UTF-8. Line ${line} would be read as “${words}”. ` +
       'Save the file as UTF-8.',
   )
 }

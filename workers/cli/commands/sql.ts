@@ -1,7 +1,7 @@
 /** The `sql` command executes one run and then a SQL query against its tables. */
 
 import { stringifyLosslessJson } from '../../../app/formats/json.ts'
-import { resolveVariantFiles } from '../../../app/lab/lab-files.ts'
+import { listServiceFileNames, resolveVariantFiles } from '../../../app/lab/lab-files.ts'
 import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
 import type { SqlQueryResult } from '../../../app/protocol/sql-query.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
@@ -44,7 +44,7 @@ export async function executeSqlCommand(
     )
   }
   const { spec, title } = await resolveCliRun(context, request.run)
-  const services = Object.keys(resolveVariantFiles(spec.lab.files, spec.variant) ?? {}).map(
+  const services = listServiceFileNames(resolveVariantFiles(spec.lab.files, spec.variant) ?? {}).map(
     (file) => file.replace(/\.ts$/, ''),
   )
   if (service !== null && !services.includes(getServiceOfInstance(service))) {

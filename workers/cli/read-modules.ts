@@ -1,0 +1,109 @@
+/** Finds the modules that a run needs in the subfolders of the `--code` folder. */
+import { readdirSync, statSync } from 'node:fs'
+import path from 'node:path'
+import {
+  canContainModules,
+  isModuleFile,
+  type LabFileMap,
+  maxModuleDepth,
+  moduleNameRule,
+} from '../../app/lab/lab-files.ts'
+import { formatList } from '../../app/lab/suggestions.ts'
+
+const maxListedFiles = 3
+
+export interface RelativeImport {
+  /** The path of the imported file, relative to the folder of the services. */
+  readonly target: string
+  readonly isTypeOnly: boolean
+}
+
+export const isTestOrDeclaration = (file: string): boolean =>
+  /\.(?:d|test|spec)\.[cm]?[jt]s$/.test(file)
+
+/**
+ * Lists the relative imports of a file. It matches text instead of parsing it, so that a file with
+ * a syntax error reaches the compiler together with its modules.
+ */
+export function listRelativeImports(file: string, text: string): RelativeImport[] {
+  const pattern = /(\b(?:import|export)\s+type\s[^'"=;]*)?['"](\.\.?\/[^'"\n]+)['"]/g
+  return [...text.matchAll(pattern)].flatMap(([, typeKeyword, specifier]) => {
+    const stem = path.posix.join(path.posix.dirname(file), specifier!).replace(/\.[jt]s$/, '')
+    const targets = [`${stem}.ts`, path.posix.join(stem, 'index.ts')]
+    return targets.map((target) => ({ target, isTypeOnly: typeKeyword !== undefined }))
+  })
+}
+
+/**
+ * Reads the modules that override a file in `base` or that the code imports, directly or
+ * indirectly. Other files are left out, because the folder can belong to a larger project and a
+ * replay contains all the code of its run.
+ */
+export function readModules(
+  folder: string,
+  base: LabFileMap,
+  read: (file: string) => string,
+): { code: LabFileMap; warnings: string[] } {
+  const unread = new Set(listNestedSources(folder, []))
+  const code = new Map<string, string>()
+  const warnings: string[] = []
+  for (const file of Object.keys(base)) if (unread.delete(file)) code.set(file, read(file))
+  // The loop also visits the entries that it appends.
+  const queue = Object.entries({ ...base, ...Object.fromEntries(code) })
+  const importedTypes = new Set<string>()
+  for (const [file, text] of queue) {
+    for (const { target, isTypeOnly } of listRelativeImports(file, text)) {
+      if (!unread.has(target)) continue
+      if (isModuleFile(target)) {
+        unread.delete(target)
+        code.set(target, read(target))
+        queue.push([target, code.get(target)!])
+      } else if (isTypeOnly) {
+        importedTypes.add(target)
+      } else {
+        unread.delete(target)
+        warnings.push(`${target} is ignored because its path is not valid. ${moduleNameRule}`)
+      }
+    }
+  }
+  const unused = [...unread].filter((file) => !importedTypes.has(file))
+  if (unused.length > 0) warnings.push(describeUnusedModules(unused))
+  return { code: Object.fromEntries(code), warnings }
+}
+
+function describeUnusedModules(files: readonly string[]): string {
+  if (files.length === 1) return `${files[0]} is ignored because no service imports it.`
+  const others = files.length - maxListedFiles
+  const names = others > 0 ? [...files.slice(0, maxListedFiles), `${others} more`] : files
+  return `${formatList(names)} are ignored because no service imports them.`
+}
+
+/** Lists the `.ts` files in subfolders. The depth limit also ends a cycle of symbolic links. */
+function listNestedSources(root: string, subfolders: readonly string[]): string[] {
+  return listNames(path.join(root, ...subfolders)).flatMap((name) => {
+    const parts = [...subfolders, name]
+    if (!canContainModules(name)) return []
+    if (isFolder(path.join(root, ...parts))) {
+      return subfolders.length <= maxModuleDepth ? listNestedSources(root, parts) : []
+    }
+    const isSource = subfolders.length > 0 && name.endsWith('.ts') && !isTestOrDeclaration(name)
+    return isSource ? parts.join('/') : []
+  })
+}
+
+/** An unreadable folder is skipped. If a service imports from it, the compiler reports that. */
+function listNames(folder: string): string[] {
+  try {
+    return readdirSync(folder).sort()
+  } catch {
+    return []
+  }
+}
+
+function isFolder(file: string): boolean {
+  try {
+    return statSync(file).isDirectory()
+  } catch {
+    return false
+  }
+}
