@@ -15,11 +15,11 @@ import type {
 } from '../protocol/run.ts'
 import {
   baseHashSchema,
+  codeFileNameSchema,
   exerciseIdSchema,
   labIdSchema,
   labProgressSchema,
   runRequestFields,
-  codeFileNameSchema,
   sourceTextSchema,
   textHashSchema,
   titledObjectSchema,

@@ -2,8 +2,8 @@
 import { z } from 'zod'
 import {
   baseHashSchema,
-  labIdSchema,
   codeFileNameSchema,
+  labIdSchema,
   sourceTextSchema,
 } from '../protocol/schemas.ts'
 

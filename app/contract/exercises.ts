@@ -3,10 +3,10 @@ import { z } from 'zod'
 import type { DiffHunk } from '../exercise/solution-diff.ts'
 import type { GradingDoneReport } from '../protocol/exercise.ts'
 import {
+  codeFileNameSchema,
   exerciseIdSchema,
   labIdSchema,
   labProgressSchema,
-  codeFileNameSchema,
   sourceTextSchema,
   titledObjectSchema,
   uncheckedSchema,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { diffTexts } from './solution-diff.ts'
+import { diffExerciseEdits, diffTexts } from './solution-diff.ts'
 
 /** Applies the hunks to `before`, and verifies their context and removed lines. */
 function applyHunks(before: string, hunks: ReturnType<typeof diffTexts>): string {
@@ -27,4 +27,26 @@ test('the hunks contain every change, including whitespace and line endings', ()
 
 test('identical texts have no hunks', () => {
   expect(diffTexts('a\nb', 'a\nb')).toEqual([])
+})
+
+test('a solution can edit one module and create another', () => {
+  const edits = [
+    { file: 'lib/retry.ts', find: 'a', put: 'b' },
+    { file: 'lib/jitter.ts', find: '', put: 'one\ntwo\n' },
+    { file: 'lib/jitter.ts', find: 'two', put: 'three' },
+  ]
+  const hunks = diffExerciseEdits({ 'lib/retry.ts': 'a' }, edits)
+  expect(
+    hunks.map(({ file, lines }) => [file, ...lines.map(({ sign, text }) => sign + text)]),
+  ).toEqual([
+    ['lib/retry.ts', '-a', '+b'],
+    ['lib/jitter.ts', '+one', '+three'],
+  ])
+})
+
+test('a solution cannot create a service or overwrite a module', () => {
+  const create = (file: string) => () =>
+    diffExerciseEdits({ 'lib/retry.ts': 'a' }, [{ file, find: '', put: '' }])
+  expect(create('audit.ts')).toThrow(/^Cannot create audit\.ts\. A module is/)
+  expect(create('lib/retry.ts')).toThrow('Cannot create lib/retry.ts because it already exists.')
 })

@@ -21,11 +21,13 @@ export const maxModuleDepth = 4
 /** Explains {@link isModuleFile} in error messages. */
 export const moduleNameRule =
   `A module is a .ts file in up to ${maxModuleDepth} levels of subfolders, such as lib/retry.ts. ` +
-  'Each name must start with a letter and use only lowercase letters, digits, and hyphens.'
+  'Each name must start with a letter and use only lowercase letters, digits, and hyphens. ' +
+  'The name services and Windows device names such as aux are reserved.'
 /** Windows reserves the excluded names for devices. */
 const modulePathPart = String.raw`(?!(?:con|prn|aux|nul|com\d|lpt\d)[./])[a-z][a-z0-9-]{0,62}`
+/** `services/order.ts` is a service's path in a lab, so it must not pass for a module. */
 const moduleFilePattern = new RegExp(
-  String.raw`^(?:${modulePathPart}/){1,${maxModuleDepth}}${modulePathPart}\.ts$`,
+  String.raw`^(?!services/)(?:${modulePathPart}/){1,${maxModuleDepth}}${modulePathPart}\.ts$`,
 )
 
 /**
@@ -169,7 +171,9 @@ export function validateLabFolder(files: LabFileMap): readonly string[] {
         problems.push(`${path} is a version of ${first}, which is missing.`)
       if (getTopFolder(path) !== 'services' && !(name in services)) {
         const names = formatList(listServiceFileNames(services))
-        const hint = path.startsWith('lib/') ? ` If it is a module, move it to services/${path}.` : ''
+        const hint = path.startsWith('lib/')
+          ? ` If it is a module, move it to services/${path}.`
+          : ''
         problems.push(
           `${path} does not match any service. The services/ folder contains ${names}.${hint}`,
         )

@@ -3,11 +3,11 @@ import { z } from 'zod'
 import { parseLenientJson } from '../formats/lenient-json.ts'
 import { formatList } from '../lab/suggestions.ts'
 import {
+  codeFileNameSchema,
   faultSchema,
   knobValuesSchema,
   labIdSchema,
   seedSchema,
-  codeFileNameSchema,
   sourceTextSchema,
   variantIdSchema,
 } from '../protocol/schemas.ts'

@@ -144,9 +144,9 @@ test.each([
   ['an uppercase variant', edited({ variant: 'Naive' }), /expected a name .* found "Naive"\.$/],
   ['a short digest', edited({ shipped: 'abc' }), /expected 16 lowercase hexadecimal digits/],
   [
-    'a file name with a folder',
+    'a service file with its folder',
     edited({ code: { 'services/order.ts': ['x'] } }),
-    /without a folder, such as "order.ts", but found "services\/order.ts"\.$/,
+    /a module such as "lib\/retry.ts", but found "services\/order.ts"\.$/,
   ],
   [
     'an unknown field',
@@ -216,4 +216,20 @@ test.each([
   ],
 ])('rejects %s', (_what, text, message) => {
   expect(read(text)).toMatch(message)
+})
+
+test('stores added modules and detects a change to a shipped module', () => {
+  const withModule = (text: string) => ({
+    ...lab,
+    files: { ...lab.files, 'services/lib/a.ts': text },
+  })
+  const code = { 'lib/a.ts': 'shipped', 'lib/b.ts': 'added\n' }
+  const replay = read(
+    serializeReplay(makeReplay({ ...spec, lab: withModule('shipped'), code })),
+  ) as Replay
+  expect(replayToRunSpec(replay, withModule('shipped'))).toHaveProperty('code', {
+    'lib/b.ts': 'added\n',
+  })
+  expect(labHasChanged(replay, withModule('shipped'))).toBe(false)
+  expect(labHasChanged(replay, withModule('changed'))).toBe(true)
 })

@@ -3,7 +3,12 @@
  * the fingerprint of its result. It is stored as readable JSON (`.orrery`) that is small enough to
  * email.
  */
-import { isUsableEdit, listServiceFileNames, listVariantNames, resolveVariantFiles } from '../lab/lab-files.ts'
+import {
+  isUsableEdit,
+  listServiceFileNames,
+  listVariantNames,
+  resolveVariantFiles,
+} from '../lab/lab-files.ts'
 import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
 import type { Fault } from '../sdk/orrery.d.ts'

@@ -429,3 +429,41 @@ describe('consent records', () => {
     await expectBlocked({ code: { 'order.ts': foreign } })
   })
 })
+
+describe('modules', () => {
+  const file = 'lib/retry.ts'
+
+  test('a module in a replay needs approval and is shown as a new file', async () => {
+    await start()
+    const code = { [file]: foreign }
+    await client.readReplay({
+      text: JSON.stringify({ ...replayWith(null), code: { [file]: [foreign] } }),
+    })
+    await expectBlocked({ code })
+    expect((await client.reviewCode({ lab, code })).files).toMatchObject([
+      { origin: 'run', file, changes: [{ line: 1, lines: [{ sign: '+', text: foreign }] }] },
+    ])
+    await approve({ lab, code })
+    await run({ code })
+    expect(wasSent('FOREIGN')).toBe(true)
+  })
+
+  test('an imported workspace module needs approval, even after an edit', async () => {
+    await start()
+    await importExport({ [`workspace/${lab}/${file}`]: foreign })
+    await client.saveFile({ lab, file, text: `${foreign}\n// edited` })
+    expect((await client.openLab({ lab })).needsConsent).toBe(true)
+    await expectBlocked({ variant: 'mine' })
+    await approve({ lab })
+    await run({ variant: 'mine' })
+    expect(wasSent('FOREIGN')).toBe(true)
+  })
+
+  test('a module of an imported lab needs approval', async () => {
+    await start()
+    await importExport(labFiles({ [`services/${file}`]: foreign }))
+    await expectBlocked({ lab: 'my-outbox' })
+    const { files } = await client.reviewCode({ lab: 'my-outbox' })
+    expect(files).toMatchObject([{ origin: 'lab', file: `services/${file}` }])
+  })
+})

@@ -28,7 +28,7 @@ test('allows editing every file of a custom lab and no file of a shipped lab', a
     expect(await trySave('lab.ts', null)).toBe(
       'invalid: lab.ts cannot be deleted because every lab requires it.',
     )
-    for (const file of ['../lab.ts', 'services/../lab.ts', 'note.md', 'services/a/b.ts', '/x.ts']) {
+    for (const file of ['../lab.ts', 'services/../lab.ts', 'note.md', 'naive/a/b.ts', '/x.ts']) {
       expect(await trySave(file, '')).toMatch(/^invalid: /)
     }
 

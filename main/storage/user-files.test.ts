@@ -271,7 +271,7 @@ test.each(['../escape', '..', 'a/b', '', 'C:', 'outbox\0'])(
 
 test.each([
   '../order.ts',
-  'a/b.ts',
+  'lib/../../b.ts',
   '.order.ts',
   'con.ts',
   'order.js',

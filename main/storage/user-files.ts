@@ -14,7 +14,12 @@ import { describeFsError } from './fs-errors.ts'
 import { PreferencesFile } from './preferences.ts'
 import { ProgressFiles } from './progress.ts'
 import { TextFileStore } from './text-files.ts'
-import { describeUnusedFile, getEditName, isEditName, listWorkspaceSources } from './workspace-files.ts'
+import {
+  describeUnusedFile,
+  getEditName,
+  isEditName,
+  listWorkspaceSources,
+} from './workspace-files.ts'
 
 /** The size of the test write, which is one block so that it fails on a full disk. */
 const probeBytes = 4_096

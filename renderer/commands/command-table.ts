@@ -170,6 +170,8 @@ export const commandTable = [
 
   { id: 'next-variant', group: 'Code', keys: ['v'], where: 'window' },
   { id: 'compare', group: 'Code', keys: ['c'], where: 'window' },
+  { id: 'new-file', group: 'Code', keys: [], where: 'window' },
+  { id: 'delete-file', group: 'Code', keys: [], where: 'window' },
   { id: 'reset-file', group: 'Code', keys: [], where: 'window' },
   {
     id: 'reset-lab',

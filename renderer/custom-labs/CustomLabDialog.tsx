@@ -5,7 +5,7 @@ import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
-import { listServiceFiles } from '../store/variant-files.ts'
+import { listModuleFiles, listServiceFiles, patternVariantName } from '../store/variant-files.ts'
 import {
   addServiceFile,
   removeCustomLab,
@@ -14,7 +14,7 @@ import {
 } from './custom-lab-operations.ts'
 import './custom-lab.css'
 
-/** A dialog for renaming a custom lab, managing its services, and removing it. */
+/** A dialog for renaming a custom lab, managing its services and modules, and removing it. */
 export function CustomLabDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const contents = useStore(labStore, (state) => state.contents)
   return (
@@ -31,7 +31,7 @@ function DialogContent({ contents, onClose }: { contents: LabContents; onClose: 
       <Field
         label={t('own.title')}
         begun={title}
-        button="Rename"
+        button={t('own.rename')}
         isFirst
         isRight={(name) => name.trim() !== '' && name !== title}
         onDone={(name) => void renameCustomLab(id, name)}
@@ -84,17 +84,18 @@ const isServiceName = (name: string) => /^[a-z][a-z0-9-]{0,62}$/.test(name)
 
 function Services({ contents, onClose }: { contents: LabContents; onClose: () => void }) {
   const files = listServiceFiles(contents)
+  const modules = listModuleFiles(contents, {}, patternVariantName)
   return (
     <section aria-label={t('own.services')}>
       <ul>
-        {files.map((file) => (
+        {[...files, ...modules].map((file) => (
           <li key={file}>
             {file}
             <IconButton
               icon="cross"
               size={12}
               label={t('own.takeOutOfThe', { file })}
-              disabled={files.length === 1}
+              disabled={files.length === 1 && file === files[0]}
               onClick={() => void removeServiceFile(file)}
             />
           </li>

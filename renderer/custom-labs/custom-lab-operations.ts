@@ -77,7 +77,7 @@ export async function addServiceFile(service: string): Promise<void> {
   showNotice(t('own.isThere', { file, entry: `services: { ${service}: {}, … }` }))
 }
 
-/** Removes a service file from the open lab. */
+/** Removes a service file or a module from the open lab. */
 export async function removeServiceFile(file: string): Promise<void> {
   const text = labStore.get().contents?.variants.pattern?.[file]
   if (text === undefined || !(await saveServiceFile(file, null))) return
@@ -87,8 +87,8 @@ export async function removeServiceFile(file: string): Promise<void> {
 }
 
 /**
- * Writes a service file, or deletes it if `text` is null. Returns true if that succeeded and the
- * lab is still open.
+ * Writes a file in `services/`, or deletes it if `text` is null. Returns true if that succeeded and
+ * the lab is still open.
  */
 async function saveServiceFile(file: string, text: string | null): Promise<boolean> {
   const { id, contents } = labStore.get()

@@ -3,7 +3,13 @@ import { useCommandHandlers } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
 import { editorPositionStore } from '../store/editor-position.ts'
 import { type CodeViewListener, type DisplayedFile, MonacoCodeView } from './code-view.ts'
-import { type FileRevision, getEditorModel, parseModelUri, switchModelsToLab } from './models.ts'
+import {
+  disposeRemovedModules,
+  type FileRevision,
+  getEditorModel,
+  parseModelUri,
+  switchModelsToLab,
+} from './models.ts'
 import { monaco } from './monaco.ts'
 import { typeProblemStore } from './problems.ts'
 
@@ -11,7 +17,7 @@ import { typeProblemStore } from './problems.ts'
 export function CodeEditor(props: {
   lab: string
   shown: DisplayedFile
-  /** All service files of the displayed variant. */
+  /** All service files and modules of the displayed variant. */
   siblings: readonly FileRevision[]
   onEdit: CodeViewListener['onEdit']
   onFootnote: CodeViewListener['onFootnoteClick']
@@ -37,6 +43,10 @@ export function CodeEditor(props: {
     // input.
     view?.show(shown)
     for (const sibling of siblings) getEditorModel(sibling)
+    disposeRemovedModules(
+      siblings[0]?.variant ?? shown.variant,
+      siblings.map(({ file }) => file),
+    )
   }, [view, lab, shown, siblings])
   useTypeProblems(shown.variant)
   useRevealRequest(view, shown.file)

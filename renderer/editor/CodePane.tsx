@@ -19,7 +19,13 @@ import {
   undoReset,
 } from '../store/lab.ts'
 import { isCodeLocked } from '../store/locked-code.ts'
-import { getVariantFileText, listServiceFiles, userVariant } from '../store/variant-files.ts'
+import {
+  getVariantFileText,
+  isUserModule,
+  listCodeFiles,
+  userVariant,
+} from '../store/variant-files.ts'
+import { windowViewStore } from '../store/view.ts'
 import { CodeProblemList } from './CodeProblemList.tsx'
 import { isFileCompared, toggleCodeComparison, useVariantRunComparison } from './compared-code.ts'
 import { computeLineMarks } from './decorations.ts'
@@ -50,7 +56,7 @@ export function CodePane() {
 }
 
 function OpenCode({ state, contents }: { state: LabState; contents: LabContents }) {
-  useCodeCommands(state)
+  useCodeCommands(state, contents)
   useEditorFollowsRun()
   useVariantRunComparison(state)
   return (
@@ -97,7 +103,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
   // All files are type-checked, including those that are not open.
   const siblings = useMemo(
     () =>
-      listServiceFiles(contents).map((name) => ({
+      listCodeFiles(contents, edits, variant).map((name) => ({
         variant,
         file: name,
         text: getVariantFileText(contents, edits, variant, name) ?? '',
@@ -156,9 +162,14 @@ function findFootnoteNumbers(markdown: string): ReadonlySet<number> {
   return new Set([...markdown.matchAll(/\[(\d{1,3})\]/g)].map(([, number]) => Number(number)))
 }
 
-function useCodeCommands(state: LabState): void {
-  const { file, edits } = state
+function useCodeCommands(state: LabState, contents: LabContents): void {
+  const { file, edits, variant } = state
+  const canDelete = variant === userVariant && isUserModule(contents, edits, file)
   useCommandHandlers({
+    ...(isCodeLocked(state)
+      ? {}
+      : { 'new-file': () => windowViewStore.set({ dialog: 'new-file' }) }),
+    ...(canDelete ? { 'delete-file': () => void resetUserEdits(file).catch(showError) } : {}),
     'next-variant': showNextVariant,
     compare: toggleCodeComparison,
     'reset-file': () =>

@@ -5,6 +5,7 @@ import { Icon } from '../controls/Icon.tsx'
 import {
   Menu,
   MenuCheckboxItem,
+  MenuHeading,
   MenuItem,
   MenuRadioGroup,
   MenuSeparator,
@@ -22,13 +23,17 @@ import {
   showLabFile,
   undoReset,
 } from '../store/lab.ts'
+import { isCodeLocked } from '../store/locked-code.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
 import {
   getServiceNameForFile,
+  isUserModule,
   listDefinitionFiles,
   listDifferingFiles,
   listLabVariants,
+  listModuleFiles,
   listServiceFiles,
+  userVariant,
 } from '../store/variant-files.ts'
 import { getServiceColorByName } from '../theme/colours.ts'
 import { isFileCompared, toggleCodeComparison } from './compared-code.ts'
@@ -47,7 +52,7 @@ export function CodeToolbar() {
       <FileSelector state={state} contents={contents} />
       <VariantSelector contents={contents} variant={state.variant} />
       {isFileCompared(state) && <ComparisonSelector state={state} contents={contents} />}
-      <EditActions state={state} />
+      <EditActions state={state} contents={contents} />
     </div>
   )
 }
@@ -84,11 +89,18 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
     <>
       <i className="swatch" style={{ background: getColor(name) }} />
       {name}
-      {name in edits && <small className="dim"> {t('editor.edited')}</small>}
+      {name in edits && (
+        <small className="dim">
+          {' '}
+          {isUserModule(contents, edits, name) ? t('editor.added') : t('editor.edited')}
+        </small>
+      )}
       {differing.includes(name) && <small className="dim"> {t('editor.differs')}</small>}
     </>
   )
   const files = [...listServiceFiles(contents), ...(file in contents.definition ? [file] : [])]
+  const modules = listModuleFiles(contents, edits, variant, against ?? variant)
+  const toOption = (name: string) => ({ value: name, label: renderLabel(name) })
   return (
     <Menu
       align="end"
@@ -100,11 +112,16 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
         </Button>
       }
     >
-      <MenuRadioGroup
-        value={file}
-        onChange={showLabFile}
-        options={files.map((name) => ({ value: name, label: renderLabel(name) }))}
-      />
+      <MenuRadioGroup value={file} onChange={showLabFile} options={files.map(toOption)} />
+      {modules.length > 0 && (
+        <>
+          <MenuHeading>{t('editor.modules')}</MenuHeading>
+          <MenuRadioGroup value={file} onChange={showLabFile} options={modules.map(toOption)} />
+        </>
+      )}
+      <MenuItem disabled={isCodeLocked(state)} onSelect={() => runCommand('new-file')}>
+        {t('editor.newFileMenuItem')}
+      </MenuItem>
       <MenuSeparator />
       {listDefinitionFiles(contents).map((name) => (
         <MenuItem key={name} onSelect={() => showLabFile(name)}>
@@ -137,9 +154,13 @@ function ComparisonSelector({ state, contents }: { state: LabState; contents: La
   )
 }
 
-function EditActions({ state }: { state: LabState }) {
-  const { file, edits, against, removed } = state
+function EditActions({ state, contents }: { state: LabState; contents: LabContents }) {
+  const { file, edits, variant, against, removed } = state
   const changed = file in edits
+  const canDelete = variant === userVariant && isUserModule(contents, edits, file)
+  const resetLabel = changed
+    ? t('editor.resetToThePattern', { file })
+    : t('editor.isNotEdited', { file })
   const follow = usePreference('follow')
   return (
     <>
@@ -154,10 +175,8 @@ function EditActions({ state }: { state: LabState }) {
         {against !== null && t('editor.done')}
       </Button>
       <IconButton
-        icon="reset"
-        label={
-          changed ? t('editor.resetToThePattern', { file }) : t('editor.isNotEdited', { file })
-        }
+        icon={canDelete ? 'trash' : 'reset'}
+        label={canDelete ? t('editor.deleteFile', { file }) : resetLabel}
         disabled={!changed}
         onClick={() => void resetUserEdits(file).catch(showError)}
       />

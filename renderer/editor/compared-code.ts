@@ -18,8 +18,9 @@ export function toggleCodeComparison(): void {
   }
   const other = getDefaultComparisonVariant(contents, variant)
   const [first, ...more] = listDifferingFiles(contents, edits, other, variant)
-  if (first !== undefined && first !== file && !more.includes(file)) showLabFile(first)
+  // The comparison starts first, because the file may be a module that only `other` has.
   setComparedVariant(other)
+  if (first !== undefined && first !== file && !more.includes(file)) showLabFile(first)
 }
 
 /** Definition files are never compared, because they are the same in all variants. */

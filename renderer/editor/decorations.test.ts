@@ -59,3 +59,12 @@ test('locates only problems that name a lab file and a line', () => {
     { file: 'order.ts', line: 5, column: 1, message: 'It waits.', isRemark: true },
   ])
 })
+
+test('distinguishes a module from a service with the same name', () => {
+  const locate = (file: string, files: string[]) =>
+    locateProblems([{ code: 'lab', message: '', file, line: 1 }], files).map(({ file }) => file)
+  expect(locate('lib/order.ts', ['order.ts', 'lib/order.ts'])).toEqual(['lib/order.ts'])
+  expect(locate('lib/order.ts', ['order.ts'])).toEqual([])
+  expect(locate('shop/services/lib/order.ts', ['lib/order.ts'])).toEqual(['lib/order.ts'])
+  expect(locate('shop/lab.ts', ['lab.ts'])).toEqual(['lab.ts'])
+})

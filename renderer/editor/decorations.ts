@@ -74,6 +74,14 @@ export interface LocatedProblem {
   readonly isRemark?: boolean
 }
 
+/**
+ * Removes the prefix from a path such as `retry/services/shop.ts` or `retry/lab.ts`. Any other
+ * folder is part of a module's name, so `lib/shop.ts` is not confused with `shop.ts`.
+ */
+function stripLabFolder(path: string): string {
+  return path.replace(/^(?:[^/]+\/)?services\/|^[^/]+\/(?=(?:lab|checks|exercises)\.ts$)/, '')
+}
+
 /** Returns the problems that have a location in one of `files`, without duplicates. */
 export function locateProblems(
   problems: readonly (RunProblem | RunWarning)[],
@@ -82,7 +90,7 @@ export function locateProblems(
   const located = new Map<string, LocatedProblem>()
   for (const problem of problems) {
     const { file, line, message } = problem
-    const name = file?.split('/').at(-1)
+    const name = file === undefined || files.includes(file) ? file : stripLabFolder(file)
     if (name === undefined || line === undefined || !files.includes(name)) continue
     const key = `${name} ${line} ${message}`
     if (located.has(key)) continue

@@ -12,7 +12,7 @@ import { labStore } from '../store/lab.ts'
 import {
   type FileTextsByName,
   getVariantFileText,
-  listServiceFiles,
+  listCodeFiles,
   patternVariantName,
   userVariant,
 } from '../store/variant-files.ts'
@@ -103,8 +103,8 @@ export function findCursorSourceLocation(
   const { variant, edits } = labStore.get()
   if (cursorRow === 0) return undefined
   const position = readings.lines.at(reader.instance(cursorRow), cursorRow)
-  if (!position || position.line === 0 || !listServiceFiles(contents).includes(position.file))
-    return undefined
+  const files = listCodeFiles(contents, edits, variant)
+  if (!position || position.line === 0 || !files.includes(position.file)) return undefined
   if (!runMatchesFile(run.ran, contents, edits, variant, position.file)) return undefined
   return { file: position.file, line: position.line }
 }

@@ -1,4 +1,5 @@
 /** Holds one Monaco model for each file of each variant of the open lab. */
+import { isModuleFile } from '../../app/lab/lab-files.ts'
 import { monaco } from './monaco.ts'
 
 type Model = monaco.editor.ITextModel
@@ -47,6 +48,21 @@ export function getEditorModel({ variant, file, text, revision }: FileRevision):
   return model
 }
 
+/**
+ * Disposes the models of modules that a variant no longer has. Otherwise, imports of a deleted
+ * module would still resolve, and its type errors would still be listed.
+ */
+export function disposeRemovedModules(variant: string, files: readonly string[]): void {
+  for (const [key, { model }] of models) {
+    const source = parseModelUri(model.uri)
+    if (source?.variant !== variant || !isModuleFile(source.file)) continue
+    if (files.includes(source.file) || model.isAttachedToEditor()) continue
+    viewStates.delete(model.uri.path)
+    models.delete(key)
+    model.dispose()
+  }
+}
+
 /** Records that a model already contains the text of a revision. */
 export function setModelRevision(variant: string, file: string, revision: number): void {
   const entry = models.get(getKey(variant, file))
@@ -54,8 +70,8 @@ export function setModelRevision(variant: string, file: string, revision: number
 }
 
 export function parseModelUri(uri: monaco.Uri): { variant: string; file: string } | null {
-  const [, , variant, file] = uri.path.split('/')
-  return variant && file ? { variant, file } : null
+  const [, , variant, ...path] = uri.path.split('/')
+  return variant && path.length > 0 ? { variant, file: path.join('/') } : null
 }
 
 /** Replaces the text as one undoable edit. Does nothing if the text is unchanged. */

@@ -4,7 +4,7 @@ import type { RunProblem } from '../../app/protocol/run.ts'
 import { createStore, useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { labStore } from '../store/lab.ts'
-import { type FileTextsByName, listServiceFiles } from '../store/variant-files.ts'
+import { type FileTextsByName, listCodeFiles } from '../store/variant-files.ts'
 import { type LocatedProblem, locateProblems } from './decorations.ts'
 import { runMatchesFile } from './execution-position.ts'
 
@@ -46,7 +46,7 @@ export function useRunProblems(): readonly LocatedProblem[] {
         : [{ line: guessLine(labProblem, contents.definition), ...labProblem }]
     const labProblems = locateProblems(known, Object.keys(contents.definition))
     if (!spec) return labProblems
-    const files = listServiceFiles(contents).filter((file) =>
+    const files = listCodeFiles(contents, edits, variant).filter((file) =>
       runMatchesFile(spec, contents, edits, variant, file),
     )
     const all = [...(problem ? [problem] : []), ...(uncaught ?? []), ...(warnings ?? [])]

@@ -2,10 +2,12 @@ import { useEffect, useMemo, useState } from 'react'
 import type { ApiResult } from '../../app/contract/api.ts'
 import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
 import { getRpcClient, showError } from '../store/client.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
+import { labStore } from '../store/lab.ts'
 
 type SolutionData = ApiResult<'exerciseSolution'>
 type Change = SolutionData['changes'][number]
@@ -38,17 +40,25 @@ const classNames = { '+': 'added', '-': 'removed', ' ': 'same' } as const
 function Diff({ change, variant }: { change: Change; variant: string }) {
   const { file, line, lines } = change
   const location = `${file}:${line}`
+  const isNewModule = useStore(
+    labStore,
+    ({ contents }) => contents?.variants[variant]?.[file] === undefined,
+  )
   return (
     <figure className="diff">
       <figcaption>
-        <button
-          type="button"
-          className="link"
-          aria-label={t('exercise.showItInThe', { place: location })}
-          onClick={() => revealSourceLocation({ variant, file, line })}
-        >
-          {location}
-        </button>
+        {isNewModule ? (
+          t('exercise.newModule', { file })
+        ) : (
+          <button
+            type="button"
+            className="link"
+            aria-label={t('exercise.showItInThe', { place: location })}
+            onClick={() => revealSourceLocation({ variant, file, line })}
+          >
+            {location}
+          </button>
+        )}
       </figcaption>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <pre tabIndex={0}>

@@ -3,8 +3,8 @@ import type { LabContents } from '../../app/contract/api.ts'
 import {
   type FileTextsByName,
   getVariantFileText,
+  listCodeFiles,
   listLabVariants,
-  listServiceFiles,
   patternVariantName,
 } from '../store/variant-files.ts'
 
@@ -51,7 +51,7 @@ export function findFootnoteLocation(
     patternVariantName,
     ...listLabVariants(contents),
   ])) {
-    for (const file of listServiceFiles(contents)) {
+    for (const file of listCodeFiles(contents, edits, variant)) {
       const text = getVariantFileText(contents, edits, variant, file) ?? ''
       const footnote = parseCodeFootnotes(text).find((note) => note.number === number)
       if (footnote) return { variant, file, line: footnote.line }

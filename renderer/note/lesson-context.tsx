@@ -9,7 +9,7 @@ import {
 import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
-import { getVariantFileText, listLabVariants, listServiceFiles } from '../store/variant-files.ts'
+import { getVariantFileText, listCodeFiles, listLabVariants } from '../store/variant-files.ts'
 import { findFootnoteLocation, parseCodeFootnotes } from './footnotes.ts'
 import { InlineRunValue } from './InlineRunValue.tsx'
 import { LessonEventLink } from './LessonEventLink.tsx'
@@ -36,7 +36,7 @@ export function useLessonBlocks({ summary, note, glossary }: LabContents) {
 export function useLessonContext(contents: LabContents): LessonContext {
   return useMemo(() => {
     const numbers = Object.keys(contents.variants).flatMap((variant) =>
-      listServiceFiles(contents).flatMap((file) =>
+      listCodeFiles(contents, {}, variant).flatMap((file) =>
         parseCodeFootnotes(getVariantFileText(contents, {}, variant, file) ?? '').map(
           ({ number }) => number,
         ),

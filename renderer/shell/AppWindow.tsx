@@ -10,6 +10,7 @@ import { TooltipProvider } from '../controls/Tooltip.tsx'
 import { useStore } from '../create-store.ts'
 import { CustomLabDialog } from '../custom-labs/CustomLabDialog.tsx'
 import { useCustomLabCommands } from '../custom-labs/custom-lab-commands.ts'
+import { NewFileDialog } from '../editor/NewFileDialog.tsx'
 import { HomePage } from '../home/HomePage.tsx'
 import { t } from '../i18n/translate.ts'
 import { LazyDiagram } from '../note/MarkdownBlocks.tsx'
@@ -188,6 +189,7 @@ function Dialogs() {
       <SimulationModelDialog open={dialog === 'simulation-page'} onClose={close} />
       <SweepDialog open={dialog === 'search'} onClose={close} />
       <NewFlashcardDialog open={dialog === 'new-card'} onClose={close} />
+      <NewFileDialog open={dialog === 'new-file'} onClose={close} />
       <CustomLabDialog open={dialog === 'own-lab'} onClose={close} />
       <OnboardingTour open={dialog === 'tour'} onClose={close} />
     </>

@@ -2,10 +2,10 @@
 import type { FileSavedEvent, LabContents } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
 import { getRpcClient, showNotice } from './client.ts'
-import { codeDrafts, draftKey, labStore, nextRevision } from './lab.ts'
+import { codeDrafts, draftKey, labStore, nextRevision, updateLabFiles } from './lab.ts'
 import { customLabDefinitionStore } from './settings.ts'
 import { noteDrafts } from './user-note.ts'
-import { type FileTextsByName, listServiceFiles } from './variant-files.ts'
+import type { FileTextsByName } from './variant-files.ts'
 
 /** Reloads files when another window saves them or this one gets the focus; reports conflicts. */
 export function watchExternalFileChanges(): void {
@@ -45,7 +45,7 @@ export async function reloadLabFiles(): Promise<void> {
   const fresh = await getRpcClient()
     .openLab({ lab })
     .catch(() => null)
-  const { contents, edits: shownEdits, file } = labStore.get()
+  const { contents, edits: shownEdits } = labStore.get()
   if (fresh === null || reload < appliedReload || contents?.summary.id !== lab) return
   appliedReload = reload
 
@@ -63,13 +63,7 @@ export async function reloadLabFiles(): Promise<void> {
   if (merged.definition !== contents.definition) {
     customLabDefinitionStore.set({ lab, files: merged.definition })
   }
-  const files = listServiceFiles(merged)
-  labStore.set({
-    contents: merged,
-    edits,
-    file: files.includes(file) || file in merged.definition ? file : (files[0] ?? ''),
-    ...(hasNewCode ? { revision: nextRevision() } : {}),
-  })
+  updateLabFiles({ contents: merged, edits, ...(hasNewCode ? { revision: nextRevision() } : {}) })
 }
 
 /** Returns `shown` itself if nothing has changed, so that nothing is rendered again. */

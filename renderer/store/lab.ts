@@ -1,6 +1,7 @@
 /** Holds the open lab: its contents, the user's edits, and the displayed variant and file. */
 import type { LabCatalogue, LabContents, LabSummary } from '../../app/contract/api.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
+import { isModuleFile } from '../../app/lab/lab-files.ts'
 import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { dismissNoticesByTopic, getRpcClient, showError, showNotice } from './client.ts'
@@ -19,6 +20,8 @@ import {
   copyVariantAsEdits,
   type FileTextsByName,
   getVariantFileText,
+  isUserModule,
+  listCodeFiles,
   listLabVariants,
   listServiceFiles,
   patternVariantName,
@@ -154,7 +157,7 @@ export async function openLab(address: LabUrlState): Promise<void> {
 
 /** Records the loaded texts as the versions that later edits start from. */
 function acceptAsBase(lab: string, contents: LabContents): void {
-  for (const file of listServiceFiles(contents))
+  for (const file of listCodeFiles(contents, contents.edits, userVariant))
     codeDrafts.accept(draftKey(lab, file), contents.edits[file])
   for (const [file, text] of Object.entries(contents.definition)) {
     codeDrafts.accept(draftKey(lab, file), text)
@@ -162,15 +165,29 @@ function acceptAsBase(lab: string, contents: LabContents): void {
   noteDrafts.accept(lab, contents.ownNote || null)
 }
 
+/** Returns whether the displayed variant, the compared one, or the definition has a file. */
+function canShowFile({ contents, edits, variant, against }: LabState, file: string): boolean {
+  if (!contents) return false
+  const files = listCodeFiles(contents, edits, variant, against ?? variant)
+  return files.includes(file) || file in contents.definition
+}
+
+/**
+ * Applies a change that can remove the displayed file, in which case the first service is shown.
+ * Variants can have different modules, so a change of variant is one of them.
+ */
+export function updateLabFiles(change: Partial<LabState>): void {
+  const state = { ...labStore.get(), ...change }
+  if (!state.contents || canShowFile(state, state.file)) labStore.set(change)
+  else labStore.set({ ...change, file: listServiceFiles(state.contents)[0] ?? '' })
+}
+
 /**
  * Replaces the open lab's contents and preserves the user's edits. If the displayed file no longer
  * exists, the first file is shown.
  */
 export function replaceLabContents(contents: LabContents): void {
-  const { file } = labStore.get()
-  const files = listServiceFiles(contents)
-  const exists = files.includes(file) || file in contents.definition
-  labStore.set({ contents, revision: nextRevision(), file: exists ? file : (files[0] ?? '') })
+  updateLabFiles({ contents, revision: nextRevision() })
 }
 
 /** Stores the last saved text of the user's note, for use by search. */
@@ -191,12 +208,10 @@ export function findOpenLabScenario(id: string): ScenarioDescription | undefined
   return scenarios?.find((scenario) => scenario.id === id)
 }
 
-/** Shows the current file in another variant. */
+/** Shows the current file in another variant, or the first service if that variant lacks it. */
 export function showVariant(variant: string): void {
-  labStore.set((state) => ({
-    variant,
-    against: state.against === variant ? null : state.against,
-  }))
+  const { against } = labStore.get()
+  updateLabFiles({ variant, against: against === variant ? null : against })
 }
 
 /** Shows the next variant, wrapping around at the end. */
@@ -207,13 +222,23 @@ export function showNextVariant(): void {
   showVariant(all[(all.indexOf(variant) + 1) % all.length]!)
 }
 
+/** Shows a file. If the displayed variant lacks that module, a variant that has it is shown. */
 export function showLabFile(file: string): void {
-  labStore.set({ file })
+  const state = labStore.get()
+  const { contents, edits } = state
+  if (!contents || !isModuleFile(file) || canShowFile(state, file)) {
+    labStore.set({ file })
+    return
+  }
+  const variant = listLabVariants(contents).findLast(
+    (variant) => getVariantFileText(contents, edits, variant, file) !== undefined,
+  )
+  if (variant !== undefined) labStore.set({ file, variant })
 }
 
 /** Compares the displayed variant with another one. Null ends the comparison. */
 export function setComparedVariant(against: string | null): void {
-  labStore.set({ against })
+  updateLabFiles({ against })
 }
 
 /** The unsaved code of all labs, because the user can leave a lab before its files are saved. */
@@ -246,8 +271,8 @@ export function editFile(file: string, text: string): void {
   const { contents, variant, edits } = labStore.get()
   if (!contents || isCodeLocked({ contents, variant })) return
   // The editor converts the line endings of a reloaded file, which is not an edit by the user.
-  const shown = getVariantFileText(contents, edits, variant, file)
-  if (shown?.replaceAll('\r\n', '\n') === text.replaceAll('\r\n', '\n')) return
+  const shown = getVariantFileText(contents, edits, variant, file) ?? ''
+  if (shown.replaceAll('\r\n', '\n') === text.replaceAll('\r\n', '\n')) return
   if (file in contents.definition) {
     editDefinition(contents, file, text)
     return
@@ -263,6 +288,40 @@ export function editFile(file: string, text: string): void {
   })
   saveLater(contents.summary.id, variant === userVariant ? { [file]: text } : changed)
   saveSoon()
+}
+
+/** TypeScript treats a file without any import or export as a script instead of a module. */
+const createModuleTemplate = (file: string) =>
+  `// Services can import this file as './${file}'.\nexport {}\n`
+
+/**
+ * Adds a module to the user's variant and shows it. If the user has no edits yet, that variant
+ * starts from the displayed one, as it does for typing.
+ */
+export function createModule(file: string): void {
+  const state = labStore.get()
+  const { contents, variant, edits } = state
+  if (!contents || isCodeLocked(state) || isModuleNameTaken(state, file)) return
+  const copied = Object.keys(edits).length === 0 ? copyVariantAsEdits(contents, variant) : {}
+  const added = { ...copied, [file]: createModuleTemplate(file) }
+  labStore.set({
+    edits: { ...edits, ...added },
+    variant: userVariant,
+    file,
+    against: null,
+    removed: null,
+    revision: nextRevision(),
+    saving: 'saving',
+  })
+  saveLater(contents.summary.id, added)
+  void flushEdits()
+}
+
+/** Returns whether {@link createModule} would overwrite a module. */
+export function isModuleNameTaken({ contents, edits, variant }: LabState, file: string): boolean {
+  if (!contents) return false
+  const base = Object.keys(edits).length === 0 ? variant : userVariant
+  return listCodeFiles(contents, edits, userVariant, base).includes(file)
 }
 
 /**
@@ -303,9 +362,12 @@ export async function flushEdits(): Promise<void> {
   }
 }
 
-/** Discards the user's edits to one file or to the whole lab. {@link undoReset} restores them. */
+/**
+ * Discards the user's edits to one file or to the whole lab, which deletes the modules that the user
+ * created. {@link undoReset} restores them.
+ */
 export async function resetUserEdits(file?: string): Promise<void> {
-  const { id, edits } = labStore.get()
+  const { id, contents, edits } = labStore.get()
   if (id === null) return
   await flushEdits()
   await codeDrafts.settled()
@@ -319,19 +381,35 @@ export async function resetUserEdits(file?: string): Promise<void> {
   const remaining = Object.fromEntries(
     Object.entries(labStore.get().edits).filter(([name]) => file !== undefined && name !== file),
   )
-  labStore.set({ edits: remaining, removed, revision: nextRevision(), saving: 'saved' })
-  const message = file ? t('store.isAsShippedAgain', { file }) : t('store.allFilesAreAs')
-  showNotice(message, {
+  updateLabFiles({ edits: remaining, removed, revision: nextRevision(), saving: 'saved' })
+  const deleted = Object.keys(removed).filter(
+    (name) => contents !== null && isUserModule(contents, removed, name),
+  )
+  showNotice(describeReset(file, deleted.length), {
     topic: labNoticeTopic,
     action: { label: t('store.undo'), run: undoReset },
   })
+}
+
+function describeReset(file: string | undefined, deletedCount: number): string {
+  if (file !== undefined) {
+    return deletedCount > 0
+      ? t('store.moduleDeleted', { file })
+      : t('store.isAsShippedAgain', { file })
+  }
+  return deletedCount > 0
+    ? t('store.allFilesResetAndModulesDeleted', { count: deletedCount })
+    : t('store.allFilesAreAs')
 }
 
 /** Restores the edits that the last reset discarded. */
 export function undoReset(): void {
   const { id, removed, edits } = labStore.get()
   if (!removed || Object.keys(removed).length === 0) return
-  labStore.set({
+  const [first, ...others] = Object.keys(removed)
+  updateLabFiles({
+    // Deleting a module moved the editor to another file, so undoing that returns to the module.
+    ...(others.length === 0 && isModuleFile(first!) ? { file: first! } : {}),
     edits: { ...edits, ...removed },
     removed: null,
     variant: userVariant,

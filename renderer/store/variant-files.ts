@@ -1,5 +1,6 @@
 /** Resolves the files of built-in variants and of the user's variant. */
 import type { LabContents } from '../../app/contract/api.ts'
+import { isModuleFile, listServiceFileNames } from '../../app/lab/lab-files.ts'
 
 /** The variant that overlays the user's edits on `pattern`. */
 export const userVariant = 'mine'
@@ -26,8 +27,39 @@ export function listServiceFiles(contents: LabContents): string[] {
     const at = services.indexOf(getServiceNameForFile(file))
     return at < 0 ? services.length : at
   }
-  const files = Object.keys(contents.variants[patternVariantName] ?? {})
+  const files = listServiceFileNames(contents.variants[patternVariantName] ?? {})
   return files.sort((a, b) => getRank(a) - getRank(b) || (a < b ? -1 : 1))
+}
+
+/** Returns the modules that any of the given variants has, sorted by path. */
+export function listModuleFiles(
+  contents: LabContents,
+  edits: FileTextsByName,
+  ...variants: readonly string[]
+): string[] {
+  const files = variants.flatMap((variant) =>
+    Object.keys(
+      variant === userVariant
+        ? { ...contents.variants[patternVariantName], ...edits }
+        : (contents.variants[variant] ?? {}),
+    ),
+  )
+  return [...new Set(files)].filter(isModuleFile).sort()
+}
+
+/** Returns the service files, followed by the modules of the given variants. */
+export function listCodeFiles(
+  contents: LabContents,
+  edits: FileTextsByName,
+  ...variants: readonly string[]
+): string[] {
+  return [...listServiceFiles(contents), ...listModuleFiles(contents, edits, ...variants)]
+}
+
+/** Returns whether a module exists only in the user's edits, so that resetting it deletes it. */
+export function isUserModule(contents: LabContents, edits: FileTextsByName, file: string): boolean {
+  const pattern = contents.variants[patternVariantName] ?? {}
+  return isModuleFile(file) && file in edits && !(file in pattern)
 }
 
 /**
@@ -61,7 +93,7 @@ export function listDifferingFiles(
   variant: string,
   other: string,
 ): string[] {
-  return listServiceFiles(contents).filter(
+  return listCodeFiles(contents, edits, variant, other).filter(
     (file) =>
       getVariantFileText(contents, edits, variant, file) !==
       getVariantFileText(contents, edits, other, file),
@@ -87,7 +119,7 @@ export function copyVariantAsEdits(contents: LabContents, variant: string): File
  */
 export function inferBaseVariant(contents: LabContents, edits: FileTextsByName): string {
   const getLines = (variant: string) => {
-    const texts = listServiceFiles(contents).map(
+    const texts = listCodeFiles(contents, edits, variant).map(
       (file) => getVariantFileText(contents, edits, variant, file) ?? '',
     )
     return new Set(texts.flatMap((text) => text.split('\n')))

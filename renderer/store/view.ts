@@ -17,6 +17,7 @@ export type DialogId =
   | 'kept-replays'
   | 'search'
   | 'new-card'
+  | 'new-file'
   | 'own-lab'
 
 export const windowViewStore = createStore<{

@@ -12,10 +12,13 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Writes the files, reads the folder, and returns the code and the warnings. */
-function read(files: Readonly<Record<string, string | Uint8Array>>) {
-  for (const [name, data] of Object.entries(files)) writeFileSync(path.join(folder, name), data)
+function read(files: Readonly<Record<string, string | Uint8Array>>, target = lab) {
+  for (const [name, data] of Object.entries(files)) {
+    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
+    writeFileSync(path.join(folder, name), data)
+  }
   const told: string[] = []
-  return { code: readCodeFolder(folder, lab, 'pattern', (line) => told.push(line)), told }
+  return { code: readCodeFolder(folder, target, 'pattern', (line) => told.push(line)), told }
 }
 
 test('ignores types, declarations, and tests next to the services', () => {
@@ -89,6 +92,37 @@ test('warns that a file next to services/ is ignored', () => {
     code: { 'order.ts': 'new' },
     told: [
       expect.stringMatching(/^shipping\.ts is ignored because only the files in .*services are/),
+    ],
+  })
+})
+
+test.each(['', 'services/'])('reads the modules that the services in ./%s import', (prefix) => {
+  const used = {
+    'order.ts': "import { retry } from './lib/retry.ts'",
+    'lib/retry.ts': "export * from '../util/time/clock.js'",
+    'util/time/clock.ts': "import '../../lib/retry'",
+  }
+  const skipped = ['node_modules/zod/index.ts', '.git/hook.ts', 'lib/retry.test.ts', 'old/order.ts']
+  const files = [...Object.entries(used), ...skipped.map((name) => [name, ''])]
+  expect(read(Object.fromEntries(files.map(([name, text]) => [prefix + name, text])))).toEqual({
+    code: used,
+    told: ['old/order.ts is ignored because no service imports it.'],
+  })
+})
+
+test("accepts a folder that only overrides one of the lab's modules", () => {
+  const withModule = { ...lab, files: { ...lab.files, 'services/lib/retry.ts': 'old' } }
+  const files = { 'lib/retry.ts': "import './jitter.ts'", 'lib/jitter.ts': 'new' }
+  expect(read(files, withModule)).toEqual({ code: files, told: [] })
+})
+
+test('explains why an imported file cannot be a module', () => {
+  const order = "import { a } from './helpers.ts'\nimport { b } from './lib/retryPolicy.ts'"
+  expect(read({ 'order.ts': order, 'helpers.ts': '', 'lib/retryPolicy.ts': '' })).toEqual({
+    code: { 'order.ts': order },
+    told: [
+      expect.stringMatching(/^helpers\.ts is ignored .* move it to a subfolder, such as .*lib/),
+      expect.stringMatching(/^lib\/retryPolicy\.ts is ignored .* only lowercase letters/),
     ],
   })
 })

@@ -2,7 +2,11 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { decodeTextFile, findInvalidUtf8Line } from '../../app/formats/decode-text.ts'
-import { expandSharedFileName, listServiceFileNames, resolveVariantFiles } from '../../app/lab/lab-files.ts'
+import {
+  expandSharedFileName,
+  listServiceFileNames,
+  resolveVariantFiles,
+} from '../../app/lab/lab-files.ts'
 import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/suggestions.ts'
 import type { LabFiles } from '../../app/protocol/run.ts'
 import { UsageError } from './args/usage-error.ts'

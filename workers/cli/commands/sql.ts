@@ -44,9 +44,9 @@ export async function executeSqlCommand(
     )
   }
   const { spec, title } = await resolveCliRun(context, request.run)
-  const services = listServiceFileNames(resolveVariantFiles(spec.lab.files, spec.variant) ?? {}).map(
-    (file) => file.replace(/\.ts$/, ''),
-  )
+  const services = listServiceFileNames(
+    resolveVariantFiles(spec.lab.files, spec.variant) ?? {},
+  ).map((file) => file.replace(/\.ts$/, ''))
   if (service !== null && !services.includes(getServiceOfInstance(service))) {
     throw new UsageError(`Unknown service "${service}": ${suggestAlternatives(service, services)}`)
   }

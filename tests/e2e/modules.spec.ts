@@ -1,0 +1,79 @@
+/** Tests creating, importing, and deleting a module in the editor. */
+import { existsSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { expect, test } from './fixtures.ts'
+import { AppPageObject } from './panes.ts'
+
+test.use({ viewport: { width: 1800, height: 1100 } })
+
+const moduleText = "export const greet = (name: string) => 'Hello from ' + name"
+const serviceText = `import { handle, log } from 'orrery'
+import { greet } from './lib/greeting.ts'
+handle('reserve', () => log(greet('a module')))`
+
+test('a new module runs, survives a restart, and can be deleted', async ({ context, orrery }) => {
+  orrery.preferTourDone()
+  let page = await context.newPage()
+  let panes = new AppPageObject(page)
+  const stored = path.join(orrery.folder, 'data/workspace/retry/lib/greeting.ts')
+  const fileMenu = () => page.getByRole('button', { name: /^File: / })
+  const showFile = async (name: string) => {
+    await fileMenu().click()
+    await page.getByRole('menuitemradio', { name }).click()
+    await expect(fileMenu()).toHaveText(name)
+  }
+  const expectRunToUseModule = async () => {
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await panes.show('Log')
+    await expect(panes.bar).toContainText('Hello from a module', { timeout: 90_000 })
+    await panes.show('Code')
+  }
+
+  await test.step('the dialog validates the path and works by keyboard', async () => {
+    await page.goto(`${await orrery.start()}#retry`)
+    await panes.waitForLab()
+    await fileMenu().press('Enter')
+    await page.getByRole('menuitem', { name: 'New file…' }).press('Enter')
+    const input = page.getByRole('dialog', { name: 'New file' }).getByRole('textbox')
+    await expect(input).toBeFocused()
+    await page.keyboard.type('G')
+    await expect(input).toHaveAttribute('aria-invalid', 'true')
+    await page.keyboard.press('Enter')
+    await page.keyboard.press('Backspace')
+    await page.keyboard.type('greeting')
+    await page.keyboard.press('Enter')
+    await expect(fileMenu()).toHaveText('lib/greeting.ts')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await expect(panes.code.getByRole('textbox')).toBeFocused()
+  })
+
+  await test.step('a service imports the module', async () => {
+    await panes.replaceCode(moduleText)
+    await showFile('inventory.ts')
+    await panes.replaceCode(serviceText)
+    await expectRunToUseModule()
+  })
+
+  await test.step('the module is still there after a restart', async () => {
+    await page.close()
+    await orrery.stop()
+    page = await context.newPage()
+    panes = new AppPageObject(page)
+    await page.goto(`${await orrery.start()}#retry`)
+    await panes.waitForLab()
+    await panes.variant('mine')
+    await expectRunToUseModule()
+    await showFile('lib/greeting.ts')
+    await panes.expectCode(moduleText)
+  })
+
+  await test.step('deleting the module can be undone', async () => {
+    await page.getByRole('button', { name: 'Delete lib/greeting.ts' }).click()
+    await expect(fileMenu()).toHaveText('shop.ts')
+    expect(existsSync(stored)).toBe(false)
+    await page.getByRole('button', { name: 'Undo', exact: true }).click()
+    await panes.expectCode(moduleText)
+    await expect(panes.status).toContainText('Saved')
+    expect(readFileSync(stored, 'utf8')).toBe(moduleText)
+  })
+})
