@@ -103,7 +103,7 @@ test.each(['', 'services/'])('reads the modules that the services in ./%s import
     'util/time/clock.ts': "import '../../lib/retry'",
   }
   const skipped = ['node_modules/zod/index.ts', '.git/hook.ts', 'lib/retry.test.ts', 'old/order.ts']
-  const files = [...Object.entries(used), ...skipped.map((name) => [name, ''])]
+  const files = [...Object.entries(used), ...skipped.map((name) => [name, ''] as const)]
   expect(read(Object.fromEntries(files.map(([name, text]) => [prefix + name, text])))).toEqual({
     code: used,
     told: ['old/order.ts is ignored because no service imports it.'],
