@@ -107,7 +107,7 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
       trigger={
         <Button weight="quiet" className="file" aria-label={t('editor.file', { file })}>
           <i className="swatch" style={{ background: getColor(file) }} />
-          <b>{file}</b>
+          <b className={modules.includes(file) ? 'module-path' : undefined}>{file}</b>
           <Icon name="down" size={12} />
         </Button>
       }
