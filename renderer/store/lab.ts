@@ -291,8 +291,7 @@ export function editFile(file: string, text: string): void {
 }
 
 /** TypeScript treats a file without any import or export as a script instead of a module. */
-const createModuleTemplate = (file: string) =>
-  `// Services can import this file as './${file}'.\nexport {}\n`
+const createModuleTemplate = (file: string) => `// ${t('editor.importPath', { file })}\nexport {}\n`
 
 /**
  * Adds a module to the user's variant and shows it. If the user has no edits yet, that variant
@@ -363,8 +362,8 @@ export async function flushEdits(): Promise<void> {
 }
 
 /**
- * Discards the user's edits to one file or to the whole lab, which deletes the modules that the user
- * created. {@link undoReset} restores them.
+ * Discards the user's edits to one file or to the whole lab, which deletes the modules that the
+ * user created. {@link undoReset} restores them.
  */
 export async function resetUserEdits(file?: string): Promise<void> {
   const { id, contents, edits } = labStore.get()
