@@ -9,9 +9,17 @@ export interface BuiltinModuleInfo {
 
 /** The keys are import specifiers without the `node:` prefix. */
 export const builtinModules = {
+  assert: { requires: [] },
+  'assert/strict': { requires: ['assert'] },
   async_hooks: { requires: [] },
+  pg: { requires: ['events', 'pg-pool', 'pg-types', 'process'] },
+  cluster: { requires: [], isInternal: true },
+  crypto: { requires: ['buffer', 'process'] },
+  diagnostics_channel: { requires: [], isInternal: true },
+  'timers/promises': { requires: [] },
   process: { requires: [] },
   'orrery:global': { requires: ['process'], isInternal: true },
+  'orrery:intl': { requires: ['process'], isInternal: true },
 } as const satisfies Record<string, BuiltinModuleInfo>
 
 export type BuiltinModuleName = keyof typeof builtinModules
@@ -36,4 +44,5 @@ export const libraryLinkedGlobals: ReadonlyMap<string, LinkedGlobal> = new Map([
   ...serviceLinkedGlobals,
   ['globalThis', { from: 'orrery:global', name: 'default' }],
   ['global', { from: 'orrery:global', name: 'default' }],
+  ['Intl', { from: 'orrery:intl', name: 'default' }],
 ])

@@ -1,9 +1,10 @@
-import type {
-  CommittedRowChange,
-  DatabaseCostsUs,
-  DatabaseJob,
-  DbSession,
-  DbTransaction,
+import {
+  type CommittedRowChange,
+  type DatabaseCostsUs,
+  type DatabaseJob,
+  type DbSession,
+  type DbTransaction,
+  getBeginSql,
 } from '../session-types.ts'
 import { addPgErrorHint } from '../sql/error-hints.ts'
 import { sessionNoticeCodes } from '../sql/session-sql.ts'
@@ -18,7 +19,11 @@ import {
   type SqlTimeoutDeadline,
 } from '../timeouts.ts'
 import type { PostgresPort } from '../wire/port.ts'
-import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
+import {
+  createDriverResult,
+  createPgError,
+  type DatabaseErrorFields,
+} from '../wire/response-parser.ts'
 import type { RowChangeLog } from './change-log.ts'
 import type { EmbeddedConnection } from './connection.ts'
 import { PageAccessCounter } from './page-counter.ts'
@@ -43,17 +48,23 @@ export interface DatabaseJobContext {
 export const transactionMisuseErrors = {
   over: createPgError(
     '25P01',
-    'this transaction has ended: its statements must be awaited inside its body',
+    'the transaction has already ended: await every statement inside the db.transaction callback',
   ),
   rolledBack: createPgError(
     '25P02',
-    'a statement of this transaction had failed, so commit rolled it back',
+    'the transaction was rolled back instead of committed because one of its statements failed',
   ),
-  endedInside: createPgError('2D000', 'the transaction was ended by a statement inside its body'),
-  begunAlone: createPgError('0A000', 'a transaction was begun by a statement: use db.transaction'),
+  endedInside: createPgError(
+    '2D000',
+    'the transaction was ended by a SQL statement inside the db.transaction callback',
+  ),
+  begunAlone: createPgError(
+    '0A000',
+    'a SQL statement started a transaction: use db.transaction instead',
+  ),
   leftOpen: createPgError(
     '0A000',
-    'db.migrate left a transaction open: leave out begin and commit',
+    'db.migrate left a transaction open: remove BEGIN and COMMIT from the migration',
   ),
 } as const
 const writeTagPattern = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
@@ -208,7 +219,7 @@ export class EmbeddedJobExecutor {
   }
 
   #begin(job: DatabaseJob, transaction: DbTransaction): readonly CommittedRowChange[] {
-    this.#connection.execute(job.session, 'begin', [], true)
+    this.#connection.execute(job.session, getBeginSql(job), [], true)
     this.#copyResponse(job)
     if (job.error !== null) {
       transaction.state = 'over'
@@ -320,8 +331,10 @@ export class EmbeddedJobExecutor {
     // Switching sessions can write to the catalog, which must not count as the statement's write.
     if (connection.isIdle && connection.fatal === null) connection.sessions.enter(job.session)
     const transactionId = this.#port.nextTransactionId
-    const statement = connection.execute(job.session, job.sql, job.params ?? [])
+    const driver = createDriverResult(job.session)
+    const statement = connection.execute(job.session, job.sql, job.params ?? [], false, driver)
     this.#copyResponse(job)
+    if (driver !== null && job.result !== null) job.result.driver = driver
     this.#hasWritten =
       isWriteCommand(statement, connection.answer.tag) ||
       this.#port.nextTransactionId !== transactionId

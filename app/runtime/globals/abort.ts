@@ -5,7 +5,7 @@ import { assertUint32Argument, createNodeArgumentTypeError } from './node-errors
 /** Runs a task after a delay in virtual milliseconds. */
 export type VirtualTimeoutScheduler = (ms: number, task: () => void) => void
 
-const constructorKey = Symbol('made by a controller')
+const constructorKey = Symbol('AbortSignal constructor key')
 let abort: (signal: AbortSignal, reason: unknown) => void
 let schedule: VirtualTimeoutScheduler = () => {}
 
@@ -99,3 +99,13 @@ export class AbortController {
     abort(this.signal, reason)
   }
 }
+
+/** As in Node.js, any event target with an `aborted` property is accepted as a signal. */
+export function isAbortSignal(value: unknown): value is AbortSignal {
+  const signal = value as Partial<AbortSignal> | null | undefined
+  return typeof signal?.aborted === 'boolean' && typeof signal.addEventListener === 'function'
+}
+
+/** Whether a signal was aborted by `AbortSignal.timeout` or with a similar reason. */
+export const isTimeoutSignal = (signal: AbortSignal): boolean =>
+  (signal.reason as Error | null | undefined)?.name === 'TimeoutError'

@@ -39,7 +39,9 @@ export function createDatabaseBindings(
   ): Promise<unknown> => {
     if (!instance.alive) return pendingForever()
     if (databases === null || instance.service.database === null) {
-      throw new TypeError(`Service '${service}' has no database: give it one in lab.ts`)
+      throw new TypeError(
+        `Service '${service}' has no database. Set database: true for it in lab.ts.`,
+      )
     }
     const site = { sim, instance, name: control === 'migrate' ? 'db.migrate' : 'db.query', line }
     checkArgument(site, 'sql', commonArgumentRules.string, sql)
@@ -51,7 +53,7 @@ export function createDatabaseBindings(
     const statement: StatementRequest = { control, sql, params, shown: given, transaction, line }
     const promise = new Promise<QueryResult>((resolve, reject) => {
       const onError = (fields: DatabaseErrorFields) =>
-        reject(createDatabaseError(fields, service, line))
+        reject(createDatabaseError(fields, instance.program, line))
       databases.ask(instance, statement, resolve, onError)
     })
     if (side === 2) sim.crashPoints.crashAfterCall(instance)
@@ -75,7 +77,9 @@ export function createDatabaseBindings(
       )
     }
     if (databases === null || instance.service.database === null) {
-      throw new TypeError(`Service '${service}' has no database: give it one in lab.ts`)
+      throw new TypeError(
+        `Service '${service}' has no database. Set database: true for it in lab.ts.`,
+      )
     }
     const { request } = sim
     const { store } = asyncContext
@@ -111,5 +115,5 @@ export function createDatabaseBindings(
 }
 
 /** Creates the error that service code receives, located at the line of the statement. */
-const createDatabaseError = (fields: DatabaseErrorFields, service: string, line: number) =>
-  withSourceLocation(new DatabaseError(fields), service, line)
+const createDatabaseError = (fields: DatabaseErrorFields, program: string, line: number) =>
+  withSourceLocation(new DatabaseError(fields), program, line)

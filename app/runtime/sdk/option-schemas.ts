@@ -2,6 +2,7 @@
 import { exchangeTypes } from '../../engine/broker/exchanges.ts'
 import { clonePayload } from '../../engine/network/clone-payload.ts'
 import { safeToString } from '../../trace/text/safe-to-string.ts'
+import { isAbortSignal } from '../globals/abort.ts'
 import {
   type ArgumentRule,
   choiceRule,
@@ -53,12 +54,22 @@ function recoverBindingHeaders(value: unknown): unknown {
   )
 }
 
-export const callOptionRules = defineOptions(
-  { timeoutMs: commonArgumentRules.duration },
-  { signal: signalAdvice },
-)
+export const callOptionRules = defineOptions({
+  timeoutMs: commonArgumentRules.duration,
+  signal: {
+    expected: 'an AbortSignal',
+    accepts: (value) => value === null || isAbortSignal(value),
+    recover: () => undefined,
+    advise: () => 'It is ignored.',
+  },
+})
 
 export const handleOptionRules = defineOptions({ concurrency: commonArgumentRules.limit })
+
+export const serveOptionRules = defineOptions(
+  { concurrency: commonArgumentRules.limit },
+  { port: 'A service receives HTTP requests on every port.' },
+)
 
 export const publishOptionRules = defineOptions(
   {
@@ -109,7 +120,7 @@ const consumerRules = {
     'a positive number of milliseconds',
     (ms) => ms > 0,
     (ms) =>
-      Number(ms) > 0 ? '' : 'Every delivery times out at once, so the message is redelivered.',
+      Number(ms) > 0 ? '' : 'Every delivery times out immediately, so the message is redelivered.',
   ),
   maxAttempts: commonArgumentRules.limit,
   retryDelayMs: commonArgumentRules.duration,
