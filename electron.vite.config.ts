@@ -6,6 +6,7 @@ import path from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'electron-vite'
 import type { Plugin, Rolldown } from 'vite'
+import { libraryTypesPlugin, omitDefaultTypeScriptWorker } from './scripts/library-types.ts'
 
 const fromRoot = (file: string) => path.resolve(import.meta.dirname, file)
 
@@ -65,8 +66,8 @@ export default defineConfig({
     // The base is relative so that assets and workers inherit the token in the page's path.
     base: './',
     publicDir: false,
-    plugins: [react(), inlineStyles],
-    worker: { format: 'es' },
+    plugins: [react(), inlineStyles, omitDefaultTypeScriptWorker],
+    worker: { format: 'es', plugins: () => [libraryTypesPlugin(fromRoot('.'))] },
     build: {
       outDir: fromRoot('out/renderer'),
       minify: true,

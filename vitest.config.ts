@@ -10,6 +10,8 @@ export default defineConfig({
   test: {
     include: ['{app,workers,main,renderer,bench,tests}/**/*.test.{ts,tsx}'],
     exclude: ['tests/e2e/**', 'node_modules/**', 'out/**'],
+    // Vitest would otherwise spend seconds on transforming the compiler that Monaco bundles.
+    server: { deps: { external: [/monaco-editor/] } },
     // Runs use separate processes, so more test workers than cores would only slow each other down.
     pool: 'forks',
     maxWorkers: 2,

@@ -95,7 +95,8 @@ function hashImageInputs() {
 
 function hashAppInputs() {
   const folders = ['app', 'workers', 'main', 'renderer', 'resources', 'patterns']
-  return hashFiles([...buildInputs, 'electron.vite.config.ts', ...folders.flatMap(listSources)])
+  const configuration = ['electron.vite.config.ts', 'scripts/library-types.ts']
+  return hashFiles([...buildInputs, ...configuration, ...folders.flatMap(listSources)])
 }
 
 async function buildWorkers() {

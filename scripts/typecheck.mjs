@@ -6,6 +6,7 @@ import { spawn } from 'node:child_process'
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { writeLabProjects } from './lab-projects.mjs'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const compiler = path.join(root, 'node_modules', 'typescript', 'bin', 'tsc')
@@ -15,14 +16,22 @@ const folders = readdirSync(root, { withFileTypes: true })
   .map((entry) => entry.name)
   .filter((name) => existsSync(path.join(root, name, 'tsconfig.json')))
 
+const cacheFolder = path.join(root, 'out', 'types')
+const sdkLab = path.join(root, 'tests', 'fixtures', 'sdk-lab')
+/** The generated projects of the labs replace the entry for `patterns`. */
+const projects = new Map([
+  ...folders.map((name) => /** @type {const} */ ([name, path.join(name, 'tsconfig.json')])),
+  ...writeLabProjects(path.join(root, 'patterns'), cacheFolder, [sdkLab]),
+])
+
 /**
  * @param {string} folder
+ * @param {string} project
  * @returns {Promise<boolean>} Whether the folder has no type errors.
  */
-function check(folder) {
+function check(folder, project) {
   return new Promise((resolve, reject) => {
-    const project = path.join(folder, 'tsconfig.json')
-    const cacheFile = path.join('out', 'types', `${folder}.json`)
+    const cacheFile = path.join(cacheFolder, `${folder.replaceAll('/', '.')}.json`)
     const cacheArgs = ['--incremental', '--tsBuildInfoFile', cacheFile]
     const child = spawn(process.execPath, [compiler, '-p', project, ...cacheArgs], {
       cwd: root,
@@ -33,12 +42,13 @@ function check(folder) {
   })
 }
 
-const queue = [...folders]
+const queue = [...projects]
 /** @type {string[]} */
 const failed = []
 async function drainQueue() {
-  for (let folder = queue.shift(); folder !== undefined; folder = queue.shift()) {
-    if (!(await check(folder))) failed.push(folder)
+  for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
+    const [folder, project] = next
+    if (!(await check(folder, project))) failed.push(folder)
   }
 }
 await Promise.all([drainQueue(), drainQueue()])

@@ -1,11 +1,12 @@
 import { useEffect, useRef, useState } from 'react'
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
-import { editorPositionStore } from '../store/editor-position.ts'
+import { editorPositionStore, revealSourceLocation } from '../store/editor-position.ts'
 import { type CodeViewListener, type DisplayedFile, MonacoCodeView } from './code-view.ts'
-import { type FileRevision, getEditorModel, parseModelUri, switchModelsToLab } from './models.ts'
+import { type FileRevision, getEditorModel, switchModelsToLab } from './models.ts'
 import { monaco } from './monaco.ts'
 import { typeProblemStore } from './problems.ts'
+import { parseModelUri } from './typescript/model-uri.ts'
 
 /** Edits one file. When `lab` changes, the models of the previous lab are disposed. */
 export function CodeEditor(props: {
@@ -40,6 +41,7 @@ export function CodeEditor(props: {
   }, [view, lab, shown, siblings])
   useTypeProblems(shown.variant)
   useRevealRequest(view, shown.file)
+  useDefinitionOpener()
   useCommandHandlers({
     format: () => view?.format(),
     'to-note': () => view && props.onFootnote(view.line),
@@ -53,6 +55,22 @@ function useRevealRequest(view: MonacoCodeView | null, file: string): void {
   useEffect(() => {
     if (view && wanted?.file === file) view.reveal(wanted.line, wanted.focus)
   }, [view, wanted, file])
+}
+
+/** Makes Go to Definition open the tab of the file that contains the definition. */
+function useDefinitionOpener(): void {
+  useEffect(() => {
+    const opener = monaco.editor.registerEditorOpener({
+      openCodeEditor(editor, uri, target) {
+        const source = parseModelUri(uri)
+        if (source === null || uri.path === editor.getModel()?.uri.path) return false
+        const line = target && ('lineNumber' in target ? target.lineNumber : target.startLineNumber)
+        revealSourceLocation({ file: source.file, line: line ?? 1 }, true)
+        return true
+      },
+    })
+    return () => opener.dispose()
+  }, [])
 }
 
 /** Publishes the type errors in a variant's files to `typeProblemStore`. */

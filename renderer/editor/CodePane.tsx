@@ -122,6 +122,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
         lab={id}
         before={before}
         after={shown}
+        siblings={siblings}
         editable={variant === userVariant}
         onEdit={handleEdit}
         meanwhile={meanwhile}

@@ -10,11 +10,13 @@ export function InlineDiff(props: {
   lab: string
   before: FileRevision
   after: DisplayedFile
+  /** All files of the variant of `after`, which its imports can refer to. */
+  siblings: readonly FileRevision[]
   /** Whether `after` can be edited. `before` is always read-only. */
   editable: boolean
   onEdit: (variant: string, file: string, text: string) => number
 }) {
-  const { lab, before, after, editable } = props
+  const { lab, before, after, siblings, editable } = props
   const element = useRef<HTMLDivElement>(null)
   const latest = useRef(props)
   latest.current = props
@@ -31,7 +33,8 @@ export function InlineDiff(props: {
   useEffect(() => {
     switchModelsToLab(lab)
     view?.show(before, after, editable)
-  }, [view, lab, before, after, editable])
+    for (const sibling of siblings) getEditorModel(sibling)
+  }, [view, lab, before, after, siblings, editable])
   return <div ref={element} className="code-view" />
 }
 

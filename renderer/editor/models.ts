@@ -1,5 +1,6 @@
 /** Holds one Monaco model for each file of each variant of the open lab. */
 import { monaco } from './monaco.ts'
+import { createModelUri } from './typescript/model-uri.ts'
 
 type Model = monaco.editor.ITextModel
 
@@ -41,7 +42,7 @@ export function getEditorModel({ variant, file, text, revision }: FileRevision):
     entry.revision = revision
     return entry.model
   }
-  const uri = monaco.Uri.parse(`file:///${lab}/${key}`)
+  const uri = createModelUri(lab!, variant, file)
   const model = monaco.editor.createModel(text, 'typescript', uri)
   models.set(key, { model, revision })
   return model
@@ -51,11 +52,6 @@ export function getEditorModel({ variant, file, text, revision }: FileRevision):
 export function setModelRevision(variant: string, file: string, revision: number): void {
   const entry = models.get(getKey(variant, file))
   if (entry) entry.revision = revision
-}
-
-export function parseModelUri(uri: monaco.Uri): { variant: string; file: string } | null {
-  const [, , variant, file] = uri.path.split('/')
-  return variant && file ? { variant, file } : null
 }
 
 /** Replaces the text as one undoable edit. Does nothing if the text is unchanged. */

@@ -3,11 +3,9 @@ import * as monaco from 'monaco-editor/editor'
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker'
 import 'monaco-editor/features/register.all'
 import 'monaco-editor/languages/definitions/typescript/register'
-import * as ts from 'monaco-editor/languages/features/typescript/register'
-import TypeScriptWorker from 'monaco-editor/languages/features/typescript/ts.worker?worker'
-import globals from '../../app/sdk/globals.d.ts?raw'
-import sdk from '../../app/sdk/orrery.d.ts?raw'
 import { isDarkTheme, onColorSchemeChange, resolveColorTokenHex } from '../theme/scheme.ts'
+import { configureTypeScript } from './typescript/configure.ts'
+import TypeScriptWorker from './typescript/typescript.worker.ts?worker'
 
 /** A lab's first run is normally visible after this delay. */
 const typeWorkerDelayMs = 2_000
@@ -33,27 +31,7 @@ self.MonacoEnvironment = {
       : new EditorWorker(),
 }
 
-const options = {
-  target: ts.ScriptTarget.ESNext,
-  module: ts.ModuleKind.ESNext,
-  moduleResolution: ts.ModuleResolutionKind.NodeJs,
-  // Treats every file as a module, even if it has no imports.
-  moduleDetection: 3,
-  // The features that every supported Node.js version has or gets from a polyfill. Keep this in
-  // sync with patterns/tsconfig.json.
-  lib: ['es2024', 'esnext.array', 'esnext.collection', 'esnext.iterator', 'esnext.promise'],
-  types: [],
-  strict: true,
-  noEmit: true,
-  allowNonTsExtensions: true,
-  // Types are stripped in place, so the editor reports syntax that emits code before a run fails on
-  // it.
-  erasableSyntaxOnly: true,
-}
-ts.typescriptDefaults.setCompilerOptions(options)
-ts.typescriptDefaults.setEagerModelSync(true)
-ts.typescriptDefaults.addExtraLib(sdk, 'file:///node_modules/orrery/index.d.ts')
-ts.typescriptDefaults.addExtraLib(globals, 'file:///node_modules/orrery/globals.d.ts')
+configureTypeScript()
 
 const tokens: readonly [scope: string, token: string][] = [
   ['', 'ink'],

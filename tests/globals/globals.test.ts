@@ -4,6 +4,7 @@ import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { diffBuiltinsWithAllowlist } from '../../app/runtime/globals/language-allowlist.ts'
 import { ambientServiceNames } from '../../app/runtime/load-module.ts'
+import { compilerOptions as editorOptions } from '../../renderer/editor/typescript/compiler-options.ts'
 import { partiallySupportedGlobals } from '../../workers/compile/unavailable-globals.ts'
 import { createSimulationRealm } from '../../workers/simulation/realm.ts'
 import { buildWorkers } from '../support/build.ts'
@@ -60,7 +61,5 @@ test('provides the declared members of global classes', () => {
 
 test('uses the same TypeScript libraries in the editor and in tsc', () => {
   const { compilerOptions } = JSON.parse(read('patterns/tsconfig.json'))
-  const editorLibs = /^ {2}lib: \[(.*)\],$/m.exec(read('renderer/editor/monaco.ts'))![1]!
-  const libs = compilerOptions.lib.map((lib: string) => `'${lib.toLowerCase()}'`)
-  expect(editorLibs).toBe(libs.join(', '))
+  expect(editorOptions.lib).toEqual(compilerOptions.lib.map((lib: string) => lib.toLowerCase()))
 })

@@ -61,6 +61,9 @@ const layers: readonly Layer[] = [
       'app/formats/',
       'app/sdk/orrery.d.ts',
       'app/sdk/globals.d.ts',
+      'app/sdk/node.d.ts',
+      'app/sdk/libraries.ts',
+      'app/lab/lab-files.ts',
       'app/protocol/lab-description.ts',
       'app/protocol/run.ts',
       'app/protocol/sweep.ts',
@@ -87,6 +90,7 @@ const layers: readonly Layer[] = [
       'react-resizable-panels',
       'recharts',
       'use-intl',
+      'virtual:library-types',
     ],
   },
   // A lab imports only the SDK and its own files. The files next to the labs are tools for authors.

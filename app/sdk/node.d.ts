@@ -1,0 +1,258 @@
+/**
+ * The parts of Node.js that services can use. The editor and `tsc` use this file in place of
+ * `@types/node`, which declares many APIs that do not exist in the simulation. The file name must
+ * be `node.d.ts`, because `typeRoots` makes `/// <reference types="node" />` resolve to it.
+ */
+
+type BufferEncoding =
+  | 'utf8'
+  | 'utf-8'
+  | 'utf16le'
+  | 'ascii'
+  | 'latin1'
+  | 'binary'
+  | 'base64'
+  | 'base64url'
+  | 'hex'
+
+/** A sequence of bytes that can be converted to and from text. */
+interface Buffer extends Uint8Array<ArrayBuffer> {
+  /** Decodes the bytes. The default encoding is UTF-8. */
+  toString(encoding?: BufferEncoding, start?: number, end?: number): string
+  toJSON(): { type: 'Buffer'; data: number[] }
+  equals(other: Uint8Array): boolean
+  compare(other: Uint8Array): -1 | 0 | 1
+  /** Copies bytes to `target` and returns their number. */
+  copy(target: Uint8Array, targetStart?: number, sourceStart?: number, sourceEnd?: number): number
+  /** Returns a view that shares its memory with this buffer. */
+  subarray(start?: number, end?: number): Buffer
+  /** Returns a view that shares its memory with this buffer. */
+  slice(start?: number, end?: number): Buffer
+  /** Writes text and returns the number of bytes written. */
+  write(text: string, encoding?: BufferEncoding): number
+  write(text: string, offset: number, encoding?: BufferEncoding): number
+  readUInt8(offset?: number): number
+  readUInt16BE(offset?: number): number
+  readUInt16LE(offset?: number): number
+  readUInt32BE(offset?: number): number
+  readUInt32LE(offset?: number): number
+  readInt32BE(offset?: number): number
+  readInt32LE(offset?: number): number
+  readBigUInt64BE(offset?: number): bigint
+  readBigUInt64LE(offset?: number): bigint
+  writeUInt8(value: number, offset?: number): number
+  writeUInt16BE(value: number, offset?: number): number
+  writeUInt16LE(value: number, offset?: number): number
+  writeUInt32BE(value: number, offset?: number): number
+  writeUInt32LE(value: number, offset?: number): number
+  writeInt32BE(value: number, offset?: number): number
+  writeInt32LE(value: number, offset?: number): number
+  writeBigUInt64BE(value: bigint, offset?: number): number
+  writeBigUInt64LE(value: bigint, offset?: number): number
+}
+interface BufferConstructor {
+  readonly prototype: Buffer
+  [Symbol.hasInstance](value: unknown): value is Buffer
+  /** Encodes text. The default encoding is UTF-8. */
+  from(text: string, encoding?: BufferEncoding): Buffer
+  /** Copies bytes into a new buffer. */
+  from(bytes: Uint8Array | readonly number[]): Buffer
+  /** Returns a view that shares its memory with `memory`. */
+  from(memory: ArrayBufferLike, byteOffset?: number, length?: number): Buffer
+  /** Returns a buffer of `size` bytes, which are zero unless `fill` is specified. */
+  alloc(size: number, fill?: string | number | Uint8Array, encoding?: BufferEncoding): Buffer
+  allocUnsafe(size: number): Buffer
+  concat(buffers: readonly Uint8Array[], totalLength?: number): Buffer
+  byteLength(data: string | ArrayBufferLike | ArrayBufferView, encoding?: BufferEncoding): number
+  compare(a: Uint8Array, b: Uint8Array): -1 | 0 | 1
+  isBuffer(value: unknown): value is Buffer
+}
+declare const Buffer: BufferConstructor
+
+/** The process of this instance. Its state is lost when the instance crashes. */
+declare const process: {
+  /** The environment variables of this instance. Those of your computer are not included. */
+  readonly env: Record<string, string | undefined>
+  /** Calls `task` after the current code finishes, at the same virtual time. */
+  nextTick<Args extends unknown[]>(task: (...args: Args) => unknown, ...args: Args): void
+  readonly hrtime: {
+    /** Returns the virtual time, or the time since `previous`, in seconds and nanoseconds. */
+    (previous?: readonly [number, number]): [seconds: number, nanoseconds: number]
+    /** Returns the virtual time in nanoseconds. */
+    bigint(): bigint
+  }
+  /** Returns the virtual seconds since this instance started. */
+  uptime(): number
+}
+
+declare module 'node:buffer' {
+  const NodeBuffer: BufferConstructor
+  type NodeBuffer = Buffer
+
+  export { NodeBuffer as Buffer }
+}
+
+declare module 'node:events' {
+  type EventMap<Events> = Record<keyof Events, unknown[]>
+  type AnyEvents = Record<string | symbol, any[]>
+  type Listener<Args extends unknown[]> = (...args: Args) => unknown
+
+  /**
+   * Calls listeners synchronously within one instance. To notify other instances, use `publish`.
+   * `Events` can map each event name to the arguments of its listeners.
+   */
+  class EventEmitter<Events extends EventMap<Events> = AnyEvents> {
+    on<Name extends keyof Events>(name: Name, listener: Listener<Events[Name]>): this
+    /** Adds a listener that is removed before its first call. */
+    once<Name extends keyof Events>(name: Name, listener: Listener<Events[Name]>): this
+    off<Name extends keyof Events>(name: Name, listener: Listener<Events[Name]>): this
+    addListener<Name extends keyof Events>(name: Name, listener: Listener<Events[Name]>): this
+    prependListener<Name extends keyof Events>(name: Name, listener: Listener<Events[Name]>): this
+    removeListener<Name extends keyof Events>(name: Name, listener: Listener<Events[Name]>): this
+    removeAllListeners(name?: keyof Events): this
+    /** Returns whether the event had listeners. An `error` event without listeners throws. */
+    emit<Name extends keyof Events>(name: Name, ...args: Events[Name]): boolean
+    listeners<Name extends keyof Events>(name: Name): Listener<Events[Name]>[]
+    listenerCount(name: keyof Events): number
+    eventNames(): (string | symbol)[]
+    setMaxListeners(count: number): this
+    getMaxListeners(): number
+  }
+  namespace EventEmitter {
+    /** Resolves with the arguments of the next event, or rejects if an `error` event is first. */
+    function once(emitter: EventEmitter<any> | EventTarget, name: string | symbol): Promise<any[]>
+
+    export { EventEmitter, once }
+  }
+  export = EventEmitter
+}
+
+declare module 'node:crypto' {
+  type BinaryLike = string | ArrayBufferView
+  type DigestEncoding = 'hex' | 'base64' | 'base64url' | 'latin1'
+
+  interface Hash {
+    /** Adds data to the input. */
+    update(data: BinaryLike, encoding?: BufferEncoding): this
+    /** Returns the digest of all input. */
+    digest(): Buffer
+    digest(encoding: DigestEncoding): string
+  }
+  interface Hmac extends Hash {}
+
+  /** Starts a hash with an algorithm such as `sha256`. */
+  function createHash(algorithm: string): Hash
+  /** Starts a keyed hash with an algorithm such as `sha256`. */
+  function createHmac(algorithm: string, key: BinaryLike): Hmac
+  /** Returns a version 4 UUID that is derived from the run's seed. */
+  function randomUUID(): string
+  /** Returns random bytes that are derived from the run's seed. */
+  function randomBytes(size: number): Buffer
+  /** Returns an integer that is at least 0 and less than `max`, derived from the run's seed. */
+  function randomInt(max: number): number
+  /** Returns an integer that is at least `min` and less than `max`, derived from the run's seed. */
+  function randomInt(min: number, max: number): number
+  /** Compares two sequences of bytes. Throws a `RangeError` if their lengths differ. */
+  function timingSafeEqual(a: ArrayBufferView, b: ArrayBufferView): boolean
+}
+
+declare module 'node:async_hooks' {
+  /** Holds a value that follows a chain of asynchronous operations within one instance. */
+  class AsyncLocalStorage<Store> {
+    /** Returns the value of the enclosing `run` call, or undefined if there is none. */
+    getStore(): Store | undefined
+    /** Calls `task`. The task and the operations that it starts can read `store`. */
+    run<Result, Args extends unknown[]>(
+      store: Store,
+      task: (...args: Args) => Result,
+      ...args: Args
+    ): Result
+    /** Calls `task` without a value. */
+    exit<Result, Args extends unknown[]>(task: (...args: Args) => Result, ...args: Args): Result
+    /** Sets the value for the rest of the current code and the operations that it starts. */
+    enterWith(store: Store): void
+  }
+
+  /** Captures the current asynchronous context, so that a callback can run in it later. */
+  class AsyncResource {
+    constructor(type: string)
+    /** Returns a function that calls `task` in the current context. */
+    static bind<Task extends (...args: any[]) => unknown>(task: Task): Task
+    /** Returns a function that calls `task` in the captured context. */
+    bind<Task extends (...args: any[]) => unknown>(task: Task): Task
+    /** Calls `task` in the captured context. */
+    runInAsyncScope<This, Result, Args extends unknown[]>(
+      task: (this: This, ...args: Args) => Result,
+      thisArg?: This,
+      ...args: Args
+    ): Result
+  }
+}
+
+declare module 'node:timers/promises' {
+  interface TimerOptions {
+    /** Rejects the promise with an `AbortError` when it aborts. */
+    signal?: AbortSignal
+    ref?: boolean
+  }
+  /** Resolves with `value` after `ms` of virtual time. */
+  function setTimeout<T = void>(ms?: number, value?: T, options?: TimerOptions): Promise<T>
+  /** Resolves with `value` after the current event, at the same virtual time. */
+  function setImmediate<T = void>(value?: T, options?: TimerOptions): Promise<T>
+}
+
+declare module 'node:assert' {
+  type Message = string | Error
+  type ExpectedError = RegExp | object | ((error: any) => boolean)
+
+  /** Throws an `AssertionError` if `value` is falsy. */
+  function assert(value: unknown, message?: Message): asserts value
+  namespace assert {
+    class AssertionError extends Error {
+      constructor(options: { message?: string; actual?: unknown; expected?: unknown })
+      readonly code: 'ERR_ASSERTION'
+      readonly actual: unknown
+      readonly expected: unknown
+    }
+    function ok(value: unknown, message?: Message): asserts value
+    function fail(message?: Message): never
+    function equal(actual: unknown, expected: unknown, message?: Message): void
+    function notEqual(actual: unknown, expected: unknown, message?: Message): void
+    function strictEqual<T>(actual: unknown, expected: T, message?: Message): asserts actual is T
+    function notStrictEqual(actual: unknown, expected: unknown, message?: Message): void
+    function deepStrictEqual<T>(
+      actual: unknown,
+      expected: T,
+      message?: Message,
+    ): asserts actual is T
+    function throws(task: () => unknown, expected?: ExpectedError, message?: Message): void
+  }
+  export = assert
+}
+
+// Packages, including their type declarations, often omit the `node:` prefix.
+declare module 'assert' {
+  import assert = require('node:assert')
+  export = assert
+}
+declare module 'async_hooks' {
+  export * from 'node:async_hooks'
+}
+declare module 'buffer' {
+  export * from 'node:buffer'
+}
+declare module 'crypto' {
+  export * from 'node:crypto'
+}
+declare module 'events' {
+  import EventEmitter = require('node:events')
+  export = EventEmitter
+}
+declare module 'timers/promises' {
+  export * from 'node:timers/promises'
+}
+
+/** Orrery replaces Hono's adapter for Node.js with a server on the simulated network. */
+declare module '@hono/node-server' {
+  export { serve } from 'orrery'
+}

@@ -1,0 +1,19 @@
+/**
+ * The compiler options of the editor. The numbers are values of TypeScript's enums, some of which
+ * Monaco does not export.
+ */
+export const compilerOptions = {
+  target: 99, // ESNext
+  module: 99, // ESNext
+  moduleResolution: 100, // Bundler
+  // Treats every file as a module, even if it has no imports.
+  moduleDetection: 3,
+  // The features that every supported Node.js version has or gets from a polyfill. Keep this in
+  // sync with patterns/tsconfig.json.
+  lib: ['es2024', 'esnext.array', 'esnext.collection', 'esnext.iterator', 'esnext.promise'],
+  types: [],
+  strict: true,
+  noEmit: true,
+  allowNonTsExtensions: true,
+  allowImportingTsExtensions: true,
+}

@@ -1,0 +1,95 @@
+/**
+ * Type-checks the files of the open lab. This replaces Monaco's own validation, which checks only
+ * the file that changed and would leave outdated errors in the files that import it.
+ */
+import * as monaco from 'monaco-editor/editor'
+import * as ts from 'monaco-editor/languages/features/typescript/register'
+import { parseModelUri } from './model-uri.ts'
+
+type Model = monaco.editor.ITextModel
+
+const typingPauseMs = 500
+/** The severities, in the order of TypeScript's `DiagnosticCategory`. */
+const severities = [
+  monaco.MarkerSeverity.Warning,
+  monaco.MarkerSeverity.Error,
+  monaco.MarkerSeverity.Hint,
+  monaco.MarkerSeverity.Info,
+] as const
+
+let timer: ReturnType<typeof setTimeout> | undefined
+/** Increases with every change, so that a check can detect that its results are outdated. */
+let generation = 0
+
+/** Checks all lab files whenever one of them is created, edited, or removed. */
+export function startTypeChecking(): void {
+  monaco.editor.onDidCreateModel((model) => {
+    if (parseModelUri(model.uri) === null) return
+    model.onDidChangeContent(() => scheduleCheck(typingPauseMs))
+    model.onWillDispose(() => {
+      monaco.editor.setModelMarkers(model, 'typescript', [])
+      scheduleCheck(0)
+    })
+    scheduleCheck(0)
+  })
+}
+
+function scheduleCheck(delayMs: number): void {
+  clearTimeout(timer)
+  generation += 1
+  timer = setTimeout(checkModels, delayMs, generation)
+}
+
+async function checkModels(startedAt: number): Promise<void> {
+  const models = monaco.editor.getModels().filter(({ uri }) => parseModelUri(uri) !== null)
+  if (models.length === 0) return
+  // The visible file is checked first.
+  models.sort((a, b) => Number(b.isAttachedToEditor()) - Number(a.isAttachedToEditor()))
+  const getWorker = await ts.getTypeScriptWorker()
+  const worker = await getWorker(...models.map(({ uri }) => uri))
+  for (const model of models) {
+    if (generation !== startedAt) return
+    const file = model.uri.toString()
+    // The semantic check comes first because it loads the declarations that suggestions also need.
+    const diagnostics = [
+      ...(await worker.getSemanticDiagnostics(file)),
+      ...(await worker.getSyntacticDiagnostics(file)),
+      ...(await worker.getSuggestionDiagnostics(file)),
+    ]
+    if (generation !== startedAt) return
+    const markers = diagnostics.map((diagnostic) => toMarker(model, diagnostic))
+    monaco.editor.setModelMarkers(model, 'typescript', markers)
+  }
+}
+
+function toMarker(model: Model, diagnostic: ts.Diagnostic): monaco.editor.IMarkerData {
+  const relatedInformation = (diagnostic.relatedInformation ?? []).flatMap((related) => {
+    const source = related.file && monaco.editor.getModel(monaco.Uri.parse(related.file.fileName))
+    return source ? [{ ...locateMessage(source, related), resource: source.uri }] : []
+  })
+  return {
+    ...locateMessage(model, diagnostic),
+    severity: severities[diagnostic.category],
+    code: String(diagnostic.code),
+    tags: [
+      ...(diagnostic.reportsUnnecessary ? [monaco.MarkerTag.Unnecessary] : []),
+      ...(diagnostic.reportsDeprecated ? [monaco.MarkerTag.Deprecated] : []),
+    ],
+    relatedInformation,
+  }
+}
+
+function locateMessage(
+  model: Model,
+  { start = 0, length, messageText }: ts.DiagnosticRelatedInformation,
+): monaco.IRange & { message: string } {
+  const from = model.getPositionAt(start)
+  const to = model.getPositionAt(start + (length || 1))
+  return { ...monaco.Range.fromPositions(from, to), message: flattenMessage(messageText, '') }
+}
+
+function flattenMessage(message: ts.Diagnostic['messageText'], indent: string): string {
+  if (typeof message === 'string') return message
+  const details = (message.next ?? []).map((next) => flattenMessage(next, `${indent}  `))
+  return [indent + message.messageText, ...details].join('\n')
+}

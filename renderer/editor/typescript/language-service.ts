@@ -1,0 +1,85 @@
+import { typescript } from 'monaco-editor/languages/features/typescript/lib/typescriptServices'
+import {
+  TypeScriptWorker,
+  type WorkerContext,
+  type WorkerSettings,
+} from 'monaco-editor/languages/features/typescript/tsWorker'
+import { findPartialSpecifier } from './import-specifiers.ts'
+import type { LibraryTypeLoaders } from './library-types.ts'
+
+/**
+ * Extends Monaco's TypeScript service so that it loads the declarations of a package when a file
+ * imports it. Requests wait for the declarations, so the editor never reports a bundled package as
+ * missing while they load.
+ */
+export class LabLanguageService extends TypeScriptWorker {
+  readonly #context: WorkerContext
+  readonly #loaders: LibraryTypeLoaders
+  readonly #libraryFiles = new Map<string, string>()
+  /** The `paths` option. It is replaced on every change, which makes TypeScript resolve again. */
+  #paths: Readonly<Record<string, readonly string[]>> = {}
+
+  constructor(context: WorkerContext, settings: WorkerSettings, loaders: LibraryTypeLoaders) {
+    super(context, settings)
+    this.#context = context
+    this.#loaders = loaders
+  }
+
+  override getCompilationSettings(): object {
+    return { ...super.getCompilationSettings(), paths: this.#paths }
+  }
+
+  override _getScriptText(file: string): string | undefined {
+    return this.#libraryFiles.get(file) ?? super._getScriptText(file)
+  }
+
+  override async getSemanticDiagnostics(file: string) {
+    await this.#loadImportedLibraries()
+    return super.getSemanticDiagnostics(file)
+  }
+
+  override async getCompletionsAtPosition(file: string, offset: number) {
+    // `import-completions.ts` completes specifiers, including those of packages that are not loaded.
+    const textBeforeCursor = this._getScriptText(file)?.slice(0, offset) ?? ''
+    if (findPartialSpecifier(textBeforeCursor) !== undefined) return undefined
+    await this.#loadImportedLibraries()
+    return super.getCompletionsAtPosition(file, offset)
+  }
+
+  override async getQuickInfoAtPosition(file: string, offset: number) {
+    await this.#loadImportedLibraries()
+    return super.getQuickInfoAtPosition(file, offset)
+  }
+
+  override async getSignatureHelpItems(file: string, offset: number, options: unknown) {
+    await this.#loadImportedLibraries()
+    return super.getSignatureHelpItems(file, offset, options)
+  }
+
+  async #loadImportedLibraries(): Promise<void> {
+    const attempted = new Set<string>()
+    // The user can add another import while a package loads, so the files are scanned again.
+    for (;;) {
+      const missing = this.#listMissingSpecifiers().filter((name) => !attempted.has(name))
+      if (missing.length === 0) return
+      for (const specifier of missing) attempted.add(specifier)
+      // If a package fails to load, TypeScript reports its import and still checks the other code.
+      await Promise.allSettled(missing.map((specifier) => this.#loadLibrary(specifier)))
+    }
+  }
+
+  #listMissingSpecifiers(): string[] {
+    return this.#context
+      .getMirrorModels()
+      .flatMap((model) => typescript.preProcessFile(model.getValue()).importedFiles)
+      .map(({ fileName }) => fileName)
+      .filter((specifier) => this.#loaders.has(specifier) && !(specifier in this.#paths))
+  }
+
+  async #loadLibrary(specifier: string): Promise<void> {
+    const { entries, files } = await this.#loaders.get(specifier)!()
+    for (const [file, text] of Object.entries(files)) this.#libraryFiles.set(file, text)
+    const paths = Object.entries(entries).map(([name, file]) => [name, [file]])
+    this.#paths = { ...this.#paths, ...Object.fromEntries(paths) }
+  }
+}

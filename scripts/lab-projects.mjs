@@ -1,0 +1,61 @@
+/**
+ * Generates the TypeScript projects that check labs. A variant can import a module that exists only
+ * in `services/`. `rootDirs` expresses this, but it applies to a whole project, so each variant of
+ * a lab with modules is a separate project.
+ */
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
+const baseProject = path.join(root, 'patterns', 'tsconfig.json')
+const globals = path.join(root, 'app', 'sdk', 'globals.d.ts')
+
+/** @param {string} folder */
+const listSubfolders = (folder) =>
+  readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map((entry) => path.join(folder, entry.name))
+
+/**
+ * Returns the variant folders of a lab whose `services/` folder contains modules.
+ * @param {string} lab
+ */
+function listVariantsWithSharedModules(lab) {
+  const folders = listSubfolders(lab)
+  const services = path.join(lab, 'services')
+  if (!folders.includes(services) || listSubfolders(services).length === 0) return []
+  return folders.filter((folder) => folder !== services)
+}
+
+/**
+ * Writes the projects to `outputFolder` and returns their paths by name.
+ * @param {string} labsFolder
+ * @param {string} outputFolder
+ * @param {readonly string[]} otherLabs Folders of labs that are not in `labsFolder`.
+ * @returns {Map<string, string>}
+ */
+export function writeLabProjects(labsFolder, outputFolder, otherLabs = []) {
+  const variants = [...listSubfolders(labsFolder), ...otherLabs].flatMap(
+    listVariantsWithSharedModules,
+  )
+  /** @type {Map<string, string>} */
+  const projects = new Map()
+  /**
+   * @param {string} folder
+   * @param {object} settings
+   */
+  function write(folder, settings) {
+    const name = path.relative(path.dirname(labsFolder), folder).replaceAll(path.sep, '/')
+    const file = path.join(outputFolder, `${name.replaceAll('/', '.')}.tsconfig.json`)
+    writeFileSync(file, JSON.stringify({ extends: baseProject, ...settings }, null, 2))
+    projects.set(name, file)
+  }
+  mkdirSync(outputFolder, { recursive: true })
+  write(labsFolder, { include: [labsFolder, ...otherLabs, globals], exclude: variants })
+  for (const variant of variants) {
+    const rootDirs = [variant, path.join(path.dirname(variant), 'services')]
+    write(variant, { compilerOptions: { rootDirs }, include: [variant, globals] })
+  }
+  return projects
+}

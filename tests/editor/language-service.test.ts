@@ -1,0 +1,167 @@
+/** Runs the editor's TypeScript service, with Monaco's compiler, on files in memory. */
+import { describe, expect, test } from 'vitest'
+import { listPackageSpecifiers, simulatedPackages } from '../../app/sdk/libraries.ts'
+import { compilerOptions } from '../../renderer/editor/typescript/compiler-options.ts'
+import {
+  findPartialSpecifier,
+  listImportSpecifiers,
+} from '../../renderer/editor/typescript/import-specifiers.ts'
+import { LabLanguageService } from '../../renderer/editor/typescript/language-service.ts'
+import type { LibraryTypes } from '../../renderer/editor/typescript/library-types.ts'
+import { collectLibraryTypes, typedPackages } from '../../scripts/library-types.ts'
+import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
+import { librarySnippets, nodeSnippet } from './library-snippets.ts'
+
+const folder = 'file:///labs/shop/mine/'
+const service = `${folder}order.ts`
+const extraLibs = Object.fromEntries(
+  Object.entries({ index: 'orrery', globals: 'globals', node: 'node' }).map(([name, source]) => [
+    `file:///node_modules/orrery/${name}.d.ts`,
+    { content: readRepositoryFile(`app/sdk/${source}.d.ts`), version: 1 },
+  ]),
+)
+
+function createEditor() {
+  let files: Readonly<Record<string, string>> = {}
+  let version = 0
+  const state = { loaded: new Set<string>(), failsToLoad: false }
+  const loaders = typedPackages.flatMap((library) => {
+    let types: LibraryTypes | undefined
+    const load = async () => {
+      if (state.failsToLoad) throw new Error('The chunk is unavailable.')
+      state.loaded.add(library.name)
+      types ??= collectLibraryTypes(repositoryRoot, library)
+      return types
+    }
+    return listPackageSpecifiers(library).map((specifier) => [specifier, load] as const)
+  })
+  const getMirrorModels = () =>
+    Object.entries(files).map(([name, text]) => ({
+      uri: { path: name, toString: () => folder + name },
+      version,
+      getValue: () => text,
+    }))
+  const settings = { compilerOptions, extraLibs }
+  const worker = new LabLanguageService({ getMirrorModels }, settings, new Map(loaders))
+  const open = (text: string, modules: Readonly<Record<string, string>> = {}) => {
+    files = { 'order.ts': text, ...modules }
+    version += 1
+  }
+  /** Returns each error as its line and message. */
+  const check = async (text: string, modules?: Readonly<Record<string, string>>) => {
+    open(text, modules)
+    return (await worker.getSemanticDiagnostics(service)).map(({ start, messageText }) => {
+      const message = typeof messageText === 'string' ? messageText : messageText.messageText
+      return `${text.slice(0, start).split('\n').length}: ${message}`
+    })
+  }
+  return { worker, state, open, check }
+}
+
+describe('packages', () => {
+  const { worker, open, check } = createEditor()
+  const names = new Set([...typedPackages.map(({ name }) => name), ...simulatedPackages])
+
+  test.each([...names])('infers the types of %s and reports mistakes', async (name) => {
+    expect(librarySnippets[name]).toContain('@ts-expect-error')
+    expect(await check(librarySnippets[name]!)).toEqual([])
+  })
+
+  test('declares only the available parts of Node.js, without errors', async () => {
+    expect(await check(nodeSnippet)).toEqual([])
+    const file = 'file:///node_modules/orrery/node.d.ts'
+    expect((await worker.getSemanticDiagnostics(file)).map((it) => it.messageText)).toEqual([])
+  })
+
+  test('resolves every specifier that it offers', async () => {
+    const imports = listImportSpecifiers('order.ts', []).map(
+      (specifier, index) => `import * as module${index} from '${specifier}'`,
+    )
+    expect(imports).toContainEqual(expect.stringContaining('hono/jwt'))
+    expect(await check(imports.join('\n'))).toEqual([])
+  })
+
+  test.each(['eventemitter3', 'hono/aws-lambda', 'pg-protocol', 'express'])(
+    'does not resolve %s, which services cannot import',
+    async (name) => {
+      const errors = await check(`import 'p-queue'; import 'pg'; import * as it from '${name}'`)
+      expect(errors).toEqual([expect.stringContaining(`Cannot find module '${name}'`)])
+    },
+  )
+
+  test('provides completions and hover help', async () => {
+    const text = "import * as cockatiel from 'cockatiel'\ncockatiel.bulkhead"
+    open(text)
+    const completions = await worker.getCompletionsAtPosition(service, text.lastIndexOf('.') + 1)
+    expect(completions?.entries.map(({ name }) => name)).toContain('circuitBreaker')
+    const help = await worker.getQuickInfoAtPosition(service, text.length - 1)
+    expect(help?.documentation?.[0]?.text).toMatch(/concurren/)
+  })
+})
+
+test('loads a package only when a file imports it, and recovers from a failed load', async () => {
+  const { state, check } = createEditor()
+  expect(await check("// import { z } from 'zod'\nconst name = 'hono'")).toEqual([])
+  expect([...state.loaded]).toEqual([])
+
+  const modules = { 'lib/id.ts': "export { nanoid } from 'nanoid'" }
+  const text = "import { nanoid } from './lib/id.ts'\nconst id: number = nanoid(5).trim()"
+  state.failsToLoad = true
+  expect(await check(text, modules)).toEqual([])
+  state.failsToLoad = false
+  expect(await check(text, modules)).toEqual([
+    "2: Type 'string' is not assignable to type 'number'.",
+  ])
+  expect([...state.loaded]).toEqual(['nanoid'])
+})
+
+describe('modules', () => {
+  const { check } = createEditor()
+  const retry = `
+    export enum Mode { Fixed }
+    export namespace Limits { export const attempts = 3 }
+    export class Retry { constructor(readonly attempts: number) {} }`
+  const modules = { 'lib/retry.ts': retry, 'lib/index.ts': "export * from './retry.ts'" }
+
+  test.each(['./lib/retry.ts', './lib/retry', './lib/retry.js', './lib'])(
+    'resolves %s',
+    async (specifier) => {
+      const text = `import { Retry } from '${specifier}'\nnew Retry('3')`
+      expect(await check(text, modules)).toEqual([expect.stringMatching(/^2: Argument of type/)])
+    },
+  )
+
+  test('allows enums, namespaces, and parameter properties', async () => {
+    expect(await check(retry)).toEqual([])
+  })
+
+  test('follows a module that is added and removed', async () => {
+    const text = "import { Retry } from './lib/retry.ts'"
+    const missing = [expect.stringContaining("Cannot find module './lib/retry.ts'")]
+    expect(await check(text)).toEqual(missing)
+    expect(await check(text, modules)).toEqual([])
+    expect(await check(text)).toEqual(missing)
+  })
+})
+
+describe('import completions', () => {
+  test.each([
+    ["import { retry } from 'cock", 'cock'],
+    ['import {\n  retry,\n} from "', ''],
+    ["export * from './lib/", './lib/'],
+    ["import 'p-", 'p-'],
+    ["import { retry } from 'cockatiel'", undefined],
+    ["const rows = db.selectFrom('", undefined],
+    ["// Copied from '", undefined],
+  ])('finds the specifier in %j', (text, expected) => {
+    expect(findPartialSpecifier(text)).toBe(expected)
+  })
+
+  test('offers modules relative to the importing file, but no services', () => {
+    const files = ['order.ts', 'stock.ts', 'lib/retry.ts', 'lib/http/client.ts', 'db/items.ts']
+    const list = (importer: string) =>
+      listImportSpecifiers(importer, files).filter((specifier) => specifier.startsWith('.'))
+    expect(list('order.ts')).toEqual(['./lib/retry.ts', './lib/http/client.ts', './db/items.ts'])
+    expect(list('lib/retry.ts')).toEqual(['./http/client.ts', '../db/items.ts'])
+  })
+})

@@ -1,0 +1,201 @@
+/**
+ * Typical service code for every importable package. Each `@ts-expect-error` marks a deliberate
+ * mistake. If a type were `any`, TypeScript would report that comment as unused.
+ */
+export const librarySnippets: Readonly<Record<string, string>> = {
+  cockatiel: `
+    import { ConsecutiveBreaker, circuitBreaker, handleAll, retry, wrap } from 'cockatiel'
+    const breaker = circuitBreaker(handleAll, {
+      halfOpenAfter: 1_000,
+      breaker: new ConsecutiveBreaker(5),
+    })
+    const policy = wrap(retry(handleAll, { maxAttempts: 3 }), breaker)
+    const aborted = await policy.execute(({ signal }) => signal.aborted)
+    // @ts-expect-error
+    aborted satisfies string`,
+  dataloader: `
+    import DataLoader from 'dataloader'
+    const loader = new DataLoader(async (ids: readonly number[]) => ids.map(String))
+    const name: string = await loader.load(1)
+    // @ts-expect-error
+    loader.load(name)`,
+  'drizzle-orm': `
+    import { eq } from 'drizzle-orm'
+    import { drizzle } from 'drizzle-orm/node-postgres'
+    import { integer, pgTable, text } from 'drizzle-orm/pg-core'
+    import { Pool } from 'pg'
+    const items = pgTable('items', { id: text().primaryKey(), stock: integer().notNull() })
+    const db = drizzle(new Pool())
+    const [item] = await db.transaction((tx) => tx.select().from(items).where(eq(items.id, 'a')))
+    item.stock satisfies number
+    // @ts-expect-error
+    item.stock satisfies string
+    // @ts-expect-error
+    await db.insert(items).values({ id: 'b' })
+    // @ts-expect-error
+    ;(await db.delete(items)).rowCount satisfies string`,
+  graphql: `
+    import { buildSchema, graphql } from 'graphql'
+    const schema = buildSchema('type Query { name: String }')
+    const { errors } = await graphql({ schema, source: '{ name }' })
+    // @ts-expect-error
+    errors?.[0].message satisfies number | undefined`,
+  hono: `
+    import { Hono } from 'hono'
+    import { getCookie } from 'hono/cookie'
+    import { HTTPException } from 'hono/http-exception'
+    import { timeout } from 'hono/timeout'
+    const app = new Hono().use(timeout(100))
+    app.get('/items/:id', (c) => {
+      if (getCookie(c, 'session') === undefined) throw new HTTPException(401)
+      // @ts-expect-error
+      c.req.param('id') satisfies number
+      // @ts-expect-error
+      c.req.raw.headers.get('accept') satisfies number
+      return c.json({ id: c.req.param('id') }, 200)
+    })
+    app.post('/items', async (c) => c.json(await c.req.json(), { status: 201 }))
+    app.get('/proxy', () => fetch('http://stock/items'))
+    // @ts-expect-error
+    app.get('/text', () => 'not a response')
+    // @ts-expect-error
+    ;(await app.request('/items/1')).status satisfies string`,
+  '@hono/node-server': `
+    import { serve } from '@hono/node-server'
+    import { Hono } from 'hono'
+    const app = new Hono()
+    serve(app)
+    serve({ fetch: app.fetch, port: 3000 })
+    // @ts-expect-error
+    serve({ port: 3000 })
+    // @ts-expect-error
+    import { createAdaptorServer } from '@hono/node-server'`,
+  jose: `
+    import { jwtVerify, SignJWT } from 'jose'
+    import { JWTExpired } from 'jose/errors'
+    const key = new TextEncoder().encode('secret')
+    const token = await new SignJWT({}).setProtectedHeader({ alg: 'HS256' }).sign(key)
+    const { payload } = await jwtVerify(token, key)
+    // @ts-expect-error
+    payload.exp satisfies string | undefined
+    // @ts-expect-error
+    await new SignJWT({}).sign('secret')
+    // @ts-expect-error
+    JWTExpired.code satisfies number`,
+  kysely: `
+    import { type Generated, Kysely, PostgresDialect } from 'kysely'
+    import { jsonArrayFrom } from 'kysely/helpers/postgres'
+    import pg from 'pg'
+    interface Tables { items: { id: Generated<number>; name: string } }
+    const db = new Kysely<Tables>({ dialect: new PostgresDialect({ pool: new pg.Pool() }) })
+    const all = jsonArrayFrom(db.selectFrom('items').select('name')).as('all')
+    const row = await db.selectFrom('items').select(['id', all]).executeTakeFirstOrThrow()
+    row.all[0].name satisfies string
+    // @ts-expect-error
+    row.all[0].name satisfies number
+    // @ts-expect-error
+    db.selectFrom('orders')`,
+  'lru-cache': `
+    import { LRUCache } from 'lru-cache'
+    const cache = new LRUCache<string, number>({
+      max: 100,
+      fetchMethod: async (key, _stale, { signal }) => (signal.aborted ? 0 : key.length),
+    })
+    // @ts-expect-error
+    ;(await cache.fetch('a')) satisfies string | undefined`,
+  nanoid: `
+    import { customAlphabet, nanoid } from 'nanoid'
+    const id: string = nanoid() + customAlphabet('abc', 5)()
+    // @ts-expect-error
+    nanoid(id)`,
+  opossum: `
+    import CircuitBreaker from 'opossum'
+    const breaker = new CircuitBreaker(async (id: string) => id.length, { timeout: 400 })
+    breaker.on('open', () => {}).once('close', () => {})
+    // @ts-expect-error
+    ;(await breaker.fire('a')) satisfies string
+    // @ts-expect-error
+    breaker.listenerCount('open') satisfies string`,
+  'p-limit': `
+    import pLimit from 'p-limit'
+    // @ts-expect-error
+    ;(await pLimit(2)(async () => 1)) satisfies string`,
+  'p-queue': `
+    import PQueue from 'p-queue'
+    const queue = new PQueue({ concurrency: 2 })
+    queue.on('idle', () => {})
+    // @ts-expect-error
+    queue.on('unknown', () => {})
+    // @ts-expect-error
+    ;(await queue.add(async () => 1)) satisfies string`,
+  'p-retry': `
+    import pRetry, { AbortError } from 'p-retry'
+    const result = await pRetry((attempt) => attempt, { signal: AbortSignal.timeout(100) })
+    if (result > 3) throw new AbortError('too many attempts')
+    // @ts-expect-error
+    result satisfies string`,
+  pg: `
+    import pg, { DatabaseError, Pool } from 'pg'
+    const pool: Pool = new pg.Pool({ max: 2 }).on('error', (error) => console.log(error.message))
+    const client = await pool.connect()
+    const { rows } = await client.query<{ id: number }>('select id from items where id = $1', [1])
+    client.release()
+    // @ts-expect-error
+    rows[0].id satisfies string
+    // @ts-expect-error
+    ;(error: DatabaseError) => error.code satisfies number | undefined`,
+  'pg-boss': `
+    import PgBoss from 'pg-boss'
+    const boss = new PgBoss('postgres://localhost/jobs')
+    boss.on('error', (error) => console.log(error.message)).once('stopped', () => {})
+    await boss.send('mail', { to: 'a' }, { retryLimit: 2 })
+    await boss.work<{ to: string }>('mail', async ([job]) => {
+      // @ts-expect-error
+      job.data.to satisfies number
+    })`,
+  'rate-limiter-flexible': `
+    import { RateLimiterMemory } from 'rate-limiter-flexible'
+    const result = await new RateLimiterMemory({ points: 5, duration: 1 }).consume('client')
+    // @ts-expect-error
+    result.remainingPoints satisfies string`,
+  uuid: `
+    import { v4, v7, validate } from 'uuid'
+    // @ts-expect-error
+    validate(v4() + v7()) satisfies string`,
+  zod: `
+    import { z } from 'zod'
+    const Order = z.object({ id: z.string(), amount: z.number().int() })
+    const order: z.infer<typeof Order> = Order.parse({})
+    order.amount satisfies number
+    // @ts-expect-error
+    order.amount satisfies string`,
+}
+
+export const nodeSnippet = `
+  import assert from 'node:assert'
+  import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
+  import { Buffer as ImportedBuffer } from 'node:buffer'
+  import crypto, { createHmac, randomInt, timingSafeEqual } from 'node:crypto'
+  import DefaultEmitter, { EventEmitter, once } from 'node:events'
+  import { setTimeout } from 'node:timers/promises'
+  class Orders extends EventEmitter<{ placed: [id: string] }> {}
+  const orders = new Orders().on('placed', (id) => id.length)
+  await once(new DefaultEmitter().on('any', (count: number) => count), 'ready')
+  const signature: ImportedBuffer = createHmac('sha256', 'key').update('text').digest()
+  timingSafeEqual(signature, Buffer.from(crypto.randomUUID(), 'base64url'))
+  new TextDecoder().decode(ImportedBuffer.concat([signature]))
+  const storage = new AsyncLocalStorage<{ user: string }>()
+  const store = storage.run({ user: 'a' }, AsyncResource.bind(() => storage.getStore()))
+  assert(store)
+  assert.strictEqual(store.user, process.env.USER ?? 'a')
+  process.nextTick((value: unknown) => value instanceof Buffer && value.toString('hex'), 1)
+  // @ts-expect-error
+  orders.emit('placed', process.hrtime.bigint())
+  // @ts-expect-error
+  ;(await setTimeout(10, randomInt(5))) satisfies string
+  // @ts-expect-error
+  process.exit()
+  // @ts-expect-error
+  import { createCipheriv } from 'node:crypto'
+  // @ts-expect-error
+  import { readFileSync } from 'node:fs'`
