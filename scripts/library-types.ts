@@ -115,7 +115,7 @@ export function libraryTypesPlugin(root: string): Plugin {
           const load = `async () => (await import('${getChunkId(typed)}')).default`
           return listPackageSpecifiers(typed).map((specifier) => `['${specifier}', ${load}]`)
         })
-        return `export default new Map([${loaders.join(', ')}])`
+        return `export const libraryTypeLoaders = new Map([${loaders.join(', ')}])`
       },
     },
   }

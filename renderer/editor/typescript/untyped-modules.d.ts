@@ -1,8 +1,7 @@
 /** Declares the parts that Orrery uses of modules that have no type declarations. */
 
 declare module 'virtual:library-types' {
-  const loaders: import('./library-types.ts').LibraryTypeLoaders
-  export default loaders
+  export const libraryTypeLoaders: import('./library-types.ts').LibraryTypeLoaders
 }
 
 declare module 'monaco-editor/languages/features/typescript/lib/typescriptServices' {
