@@ -1,0 +1,136 @@
+/** Tests a service that uses a bundled library, from typing its import to stepping through it. */
+import { execFileSync } from 'node:child_process'
+import path from 'node:path'
+import { expect, test } from './fixtures.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
+
+const screenshots = process.env.ORRERY_SHOTS
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
+
+const checkout = `import * as cockatiel from 'cockatiel'
+import { call, handle, knob, state } from 'orrery'
+
+const breaker = cockatiel.circuitBreaker(cockatiel.handleAll, {
+  halfOpenAfter: knob('openMs'),
+  breaker: new cockatiel.ConsecutiveBreaker(knob('failures')),
+})
+state.breaker = 'closed'
+breaker.onBreak(() => (state.breaker = 'open'))
+breaker.onHalfOpen(() => (state.breaker = 'half-open'))
+breaker.onReset(() => (state.breaker = 'closed'))
+
+handle('checkout', async (order: { id: string; amount: number }) => {
+  const deferred = { order: order.id, paid: false, later: true }
+  // While the breaker is half-open, cockatiel would make other callers wait for the trial call.
+  if (breaker.state === cockatiel.CircuitState.HalfOpen) return deferred
+  try {
+    const payment = await breaker.execute(() =>
+      call('payments', 'charge', order, { timeoutMs: knob('timeoutMs') }),
+    )
+    return { order: order.id, ...payment }
+  } catch (error) {
+    if (error instanceof cockatiel.BrokenCircuitError) return deferred
+    throw error
+  }
+})
+`
+
+test('replaces the hand-written circuit breaker with cockatiel', async ({ page, orrery }) => {
+  const requestedTypes: string[] = []
+  page.context().on('request', (request) => {
+    const [, name] = /\/types-(.+)-[\w-]{8}\.js$/.exec(request.url()) ?? []
+    if (name !== undefined) requestedTypes.push(name)
+  })
+  orrery.preferTourDone()
+  await page.goto(`${await orrery.start()}#circuit-breaker`)
+  const panes = new AppPageObject(page)
+  await panes.waitForLab()
+  await panes.variant('pattern')
+  const problems = panes.code.getByRole('region', { name: 'Problems' })
+  const suggestions = page.locator('.suggest-widget .monaco-list-row')
+  const capture = async (name: string) => {
+    if (screenshots) await page.screenshot({ path: `${screenshots}/libraries-${name}.png` })
+  }
+
+  await test.step('the type checker starts without library types', async () => {
+    await panes.replaceCode("import { sleep } from 'orrery'\nsleep('long')\n")
+    await expect(problems).toContainText('not assignable')
+    expect(requestedTypes).toEqual([])
+  })
+
+  await test.step('the package name and its exports are completed', async () => {
+    await page.keyboard.press('ControlOrMeta+a')
+    await page.keyboard.type("import * as cockatiel from '")
+    await expect(suggestions.filter({ hasText: 'drizzle-orm/pg-core' })).toBeVisible()
+    await capture('packages')
+    await page.keyboard.type('cock')
+    await expect(suggestions).toHaveText(['cockatiel'])
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('End')
+    await page.keyboard.type('\ncockatiel.circ')
+    await expect(suggestions.filter({ hasText: 'circuitBreaker' }).first()).toBeVisible()
+    await capture('completions')
+    expect(requestedTypes).toEqual(['cockatiel'])
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step("the code is checked against the library's types", async () => {
+    await pasteCode(panes, checkout.replace("knob('openMs')", "'1s'"))
+    await expect(problems).toContainText("Type 'string' is not assignable")
+    await panes.lines.getByText('circuitBreaker').hover()
+    await expect(page.locator('.monaco-hover').getByText('CircuitBreakerPolicy')).toBeVisible()
+    await capture('hover')
+    await pasteCode(panes, checkout)
+    await expect(problems).toHaveCount(0)
+  })
+
+  await test.step('the run passes its checks', async () => {
+    await panes.bar.getByRole('button', { name: 'Run', exact: true }).click()
+    await panes.waitForRunEnd()
+    await expect(panes.checks.locator('li.held', { hasText: 'the breaker opens' })).toBeVisible()
+    await expect(panes.checks.locator('li.failed')).toHaveCount(0)
+  })
+
+  await test.step("a call that the library starts leads to the user's line", async () => {
+    await panes.dragTo(0.1)
+    const selected = panes.steps.getByRole('option', { selected: true })
+    await panes.stepUntil(async () => /charge/.test(await selected.innerText()) && isAtCall(panes))
+    await capture('step')
+  })
+
+  await test.step('an exercise grades the code over many runs', async () => {
+    await panes.note.getByRole('tab', { name: /^Exercises/ }).click()
+    const exercise = panes.note.locator('.exercise').first()
+    await exercise.getByRole('button', { name: 'Check my solution' }).click()
+    await expect(exercise.getByRole('status')).toContainText('Solved', { timeout: 90_000 })
+    await capture('exercise')
+  })
+
+  await test.step('a sweep of the saved code finds no violation', () => {
+    const cli = path.join(e2eRepositoryRoot, 'out', 'workers', 'cli.js')
+    const code = path.join(orrery.folder, 'data', 'workspace', 'circuit-breaker')
+    const options = ['--code', code, '--seeds', '5']
+    const output = execFileSync(process.execPath, [cli, 'sweep', 'circuit-breaker', ...options])
+    expect(String(output)).toMatch(/^5 seeds .*: no check failed$/m)
+  })
+  expect(requestedTypes).toEqual(['cockatiel'])
+})
+
+/** Replaces the contents of the open file by pasting, which keeps the indentation. */
+async function pasteCode({ page, lines, status }: AppPageObject, text: string): Promise<void> {
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
+  await page.keyboard.press('Escape')
+  await lines.click()
+  for (const key of ['a', 'v', 'Home']) await page.keyboard.press(`ControlOrMeta+${key}`)
+  await expect(status).toContainText('Saved')
+}
+
+/** Returns whether the editor marks the line that calls the payment service as executing. */
+async function isAtCall({ code, lines }: AppPageObject): Promise<boolean> {
+  const marks = code.locator('.mark-line')
+  if ((await marks.count()) === 0) return false
+  const line = lines.locator('.view-line', { hasText: "call('payments'" })
+  return (await marks.first().boundingBox())?.y === (await line.boundingBox())?.y
+}
