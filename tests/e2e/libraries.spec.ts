@@ -89,7 +89,7 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ page, 
   await test.step('the run passes its checks', async () => {
     await panes.bar.getByRole('button', { name: 'Run', exact: true }).click()
     await panes.waitForRunEnd()
-    await expect(panes.checks.locator('li.held', { hasText: 'the breaker opens' })).toBeVisible()
+    await expect(panes.checks).toContainText('9 passed')
     await expect(panes.checks.locator('li.failed')).toHaveCount(0)
   })
 

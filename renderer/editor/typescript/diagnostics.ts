@@ -4,6 +4,9 @@
  */
 import * as monaco from 'monaco-editor/editor'
 import * as ts from 'monaco-editor/languages/features/typescript/register'
+// This import must be static. If Monaco had to download the module, `getTypeScriptWorker` could
+// reject because the language is not registered yet.
+import { flattenDiagnosticMessageText } from 'monaco-editor/languages/features/typescript/tsMode'
 import { parseModelUri } from './model-uri.ts'
 
 type Model = monaco.editor.ITextModel
@@ -85,11 +88,6 @@ function locateMessage(
 ): monaco.IRange & { message: string } {
   const from = model.getPositionAt(start)
   const to = model.getPositionAt(start + (length || 1))
-  return { ...monaco.Range.fromPositions(from, to), message: flattenMessage(messageText, '') }
-}
-
-function flattenMessage(message: ts.Diagnostic['messageText'], indent: string): string {
-  if (typeof message === 'string') return message
-  const details = (message.next ?? []).map((next) => flattenMessage(next, `${indent}  `))
-  return [indent + message.messageText, ...details].join('\n')
+  const message = flattenDiagnosticMessageText(messageText, '\n')
+  return { ...monaco.Range.fromPositions(from, to), message }
 }

@@ -65,6 +65,15 @@ declare module 'monaco-editor/languages/features/typescript/tsWorker' {
   }
 }
 
+declare module 'monaco-editor/languages/features/typescript/tsMode' {
+  type Diagnostic = import('monaco-editor/languages/features/typescript/register').Diagnostic
+
+  export function flattenDiagnosticMessageText(
+    message: Diagnostic['messageText'],
+    newLine: string,
+  ): string
+}
+
 declare module 'monaco-editor/internal/common/initialize' {
   import type {
     WorkerContext,
