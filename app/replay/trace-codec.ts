@@ -43,7 +43,7 @@ export function packTrace(trace: TraceReader): Uint8Array {
     .lane(0)
     .modules?.map(({ file, offset, lineCount }) => [file, offset, lineCount])
   const end = tables.put(modules ? [trace.names, lanes, modules] : [trace.names, lanes], 0)
-  if (end < 0) throw new Error('replay: names and lanes take more than 8 MB')
+  if (end < 0) throw new Error('replay: the names and lanes exceed 8 MB')
   output.bytes(tables.bytes, 0, end)
   for (const { name, from } of columns) {
     let previous = 0
