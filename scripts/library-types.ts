@@ -12,6 +12,7 @@ import {
   listPackageSpecifiers,
 } from '../app/sdk/libraries.ts'
 import type { LibraryTypes } from '../renderer/editor/typescript/library-types.ts'
+import { scanImports } from '../renderer/editor/typescript/scan-imports.ts'
 
 /** `@hono/node-server` is absent because `app/sdk/node.d.ts` declares it. */
 export const typedPackages: readonly BundledPackage[] = [...bundledPackages, { name: 'pg' }]
@@ -79,7 +80,7 @@ export function collectLibraryTypes(root: string, library: BundledPackage): Libr
   const files: Record<string, string> = {}
   for (const file of pending) {
     let text = readFileSync(file, 'utf8')
-    const { importedFiles, referencedFiles } = typescript.preProcessFile(text)
+    const { importedFiles, referencedFiles } = scanImports(text)
     for (const { fileName } of referencedFiles) {
       pending.add(path.posix.join(path.posix.dirname(file), fileName))
     }

@@ -16,7 +16,7 @@ type BufferEncoding =
   | 'hex'
 
 /** A sequence of bytes that can be converted to and from text. */
-interface Buffer extends Uint8Array<ArrayBuffer> {
+interface Buffer<Memory extends ArrayBufferLike = ArrayBuffer> extends Uint8Array<Memory> {
   /** Decodes the bytes. The default encoding is UTF-8. */
   toString(encoding?: BufferEncoding, start?: number, end?: number): string
   toJSON(): { type: 'Buffer'; data: number[] }
@@ -25,7 +25,7 @@ interface Buffer extends Uint8Array<ArrayBuffer> {
   /** Copies bytes to `target` and returns their number. */
   copy(target: Uint8Array, targetStart?: number, sourceStart?: number, sourceEnd?: number): number
   /** Returns a view that shares its memory with this buffer. */
-  subarray(start?: number, end?: number): Buffer
+  subarray(start?: number, end?: number): Buffer<Memory>
   /** Returns a view that shares its memory with this buffer. */
   slice(start?: number, end?: number): Buffer
   /** Writes text and returns the number of bytes written. */
@@ -85,6 +85,10 @@ declare const process: {
   uptime(): number
 }
 
+declare module 'node:process' {
+  export = process
+}
+
 declare module 'node:buffer' {
   const NodeBuffer: BufferConstructor
   type NodeBuffer = Buffer
@@ -120,7 +124,7 @@ declare module 'node:events' {
   }
   namespace EventEmitter {
     /** Resolves with the arguments of the next event, or rejects if an `error` event is first. */
-    function once(emitter: EventEmitter<any> | EventTarget, name: string | symbol): Promise<any[]>
+    function once(emitter: Pick<EventEmitter<any>, 'once'>, name: string | symbol): Promise<any[]>
 
     export { EventEmitter, once }
   }
@@ -140,9 +144,9 @@ declare module 'node:crypto' {
   }
   interface Hmac extends Hash {}
 
-  /** Starts a hash with an algorithm such as `sha256`. */
+  /** Starts a hash. The algorithms are `md5`, `sha1`, `sha256`, `sha384`, and `sha512`. */
   function createHash(algorithm: string): Hash
-  /** Starts a keyed hash with an algorithm such as `sha256`. */
+  /** Starts a keyed hash, with the same algorithms as `createHash`. */
   function createHmac(algorithm: string, key: BinaryLike): Hmac
   /** Returns a version 4 UUID that is derived from the run's seed. */
   function randomUUID(): string
@@ -154,6 +158,9 @@ declare module 'node:crypto' {
   function randomInt(min: number, max: number): number
   /** Compares two sequences of bytes. Throws a `RangeError` if their lengths differ. */
   function timingSafeEqual(a: ArrayBufferView, b: ArrayBufferView): boolean
+  /** The global `crypto` object. */
+  const webcrypto: typeof crypto
+  const subtle: typeof crypto.subtle
 }
 
 declare module 'node:async_hooks' {
@@ -171,6 +178,8 @@ declare module 'node:async_hooks' {
     exit<Result, Args extends unknown[]>(task: (...args: Args) => Result, ...args: Args): Result
     /** Sets the value for the rest of the current code and the operations that it starts. */
     enterWith(store: Store): void
+    /** Discards the value in all contexts. */
+    disable(): void
   }
 
   /** Captures the current asynchronous context, so that a callback can run in it later. */
@@ -203,6 +212,7 @@ declare module 'node:timers/promises' {
 
 declare module 'node:assert' {
   type Message = string | Error
+  type AsyncTask = Promise<unknown> | (() => Promise<unknown>)
   type ExpectedError = RegExp | object | ((error: any) => boolean)
 
   /** Throws an `AssertionError` if `value` is falsy. */
@@ -225,13 +235,32 @@ declare module 'node:assert' {
       expected: T,
       message?: Message,
     ): asserts actual is T
+    function notDeepStrictEqual(actual: unknown, expected: unknown, message?: Message): void
+    function deepEqual(actual: unknown, expected: unknown, message?: Message): void
+    function notDeepEqual(actual: unknown, expected: unknown, message?: Message): void
+    function match(text: string, pattern: RegExp, message?: Message): void
+    function doesNotMatch(text: string, pattern: RegExp, message?: Message): void
+    function ifError(value: unknown): asserts value is null | undefined
     function throws(task: () => unknown, expected?: ExpectedError, message?: Message): void
+    function doesNotThrow(task: () => unknown, message?: Message): void
+    function rejects(task: AsyncTask, expected?: ExpectedError, message?: Message): Promise<void>
+    function doesNotReject(task: AsyncTask, message?: Message): Promise<void>
+    /** The same functions, except that `equal` and `deepEqual` compare strictly. */
+    const strict: typeof assert
   }
+  export = assert
+}
+declare module 'node:assert/strict' {
+  import assert = require('node:assert')
   export = assert
 }
 
 // Packages, including their type declarations, often omit the `node:` prefix.
 declare module 'assert' {
+  import assert = require('node:assert')
+  export = assert
+}
+declare module 'assert/strict' {
   import assert = require('node:assert')
   export = assert
 }
@@ -248,11 +277,29 @@ declare module 'events' {
   import EventEmitter = require('node:events')
   export = EventEmitter
 }
+declare module 'process' {
+  export = process
+}
 declare module 'timers/promises' {
   export * from 'node:timers/promises'
 }
 
 /** Orrery replaces Hono's adapter for Node.js with a server on the simulated network. */
 declare module '@hono/node-server' {
-  export { serve } from 'orrery'
+  interface ServeOptions {
+    fetch: (request: Request) => Response | Promise<Response>
+    /** Has no effect, because other services reach the server on any port. */
+    port?: number
+    hostname?: string
+  }
+  interface AddressInfo {
+    address: string
+    family: string
+    port: number
+  }
+  /** Starts the HTTP server of this instance. Call it with `fetch('http://<service>/path')`. */
+  function serve(
+    options: ServeOptions,
+    onListen?: (address: AddressInfo) => void,
+  ): { address(): AddressInfo }
 }

@@ -1,5 +1,5 @@
 /** Runs the editor's TypeScript service, with Monaco's compiler, on files in memory. */
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { listPackageSpecifiers, simulatedPackages } from '../../app/sdk/libraries.ts'
 import { compilerOptions } from '../../renderer/editor/typescript/compiler-options.ts'
 import {
@@ -9,6 +9,8 @@ import {
 import { LabLanguageService } from '../../renderer/editor/typescript/language-service.ts'
 import type { LibraryTypes } from '../../renderer/editor/typescript/library-types.ts'
 import { collectLibraryTypes, typedPackages } from '../../scripts/library-types.ts'
+import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
+import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 import { librarySnippets, nodeSnippet } from './library-snippets.ts'
 
@@ -61,37 +63,70 @@ function createEditor() {
 describe('packages', () => {
   const { worker, open, check } = createEditor()
   const names = new Set([...typedPackages.map(({ name }) => name), ...simulatedPackages])
+  const specifiers = listImportSpecifiers('order.ts', [])
+  const allImports = specifiers
+    .map((name, index) => `import * as m${index} from '${name}'`)
+    .join('\n')
+  /** This module stays open, so that TypeScript parses each package only once. */
+  const allPackages = { 'lib/all.ts': allImports }
+
+  test('resolves every specifier that it offers', async () => {
+    expect(specifiers).toContain('hono/jwt')
+    expect(await check(allImports, allPackages)).toEqual([])
+  })
 
   test.each([...names])('infers the types of %s and reports mistakes', async (name) => {
     expect(librarySnippets[name]).toContain('@ts-expect-error')
-    expect(await check(librarySnippets[name]!)).toEqual([])
+    expect(await check(librarySnippets[name]!, allPackages)).toEqual([])
   })
 
   test('declares only the available parts of Node.js, without errors', async () => {
-    expect(await check(nodeSnippet)).toEqual([])
+    expect(await check(nodeSnippet, allPackages)).toEqual([])
     const file = 'file:///node_modules/orrery/node.d.ts'
     expect((await worker.getSemanticDiagnostics(file)).map((it) => it.messageText)).toEqual([])
   })
 
-  test('resolves every specifier that it offers', async () => {
-    const imports = listImportSpecifiers('order.ts', []).map(
-      (specifier, index) => `import * as module${index} from '${specifier}'`,
-    )
-    expect(imports).toContainEqual(expect.stringContaining('hono/jwt'))
-    expect(await check(imports.join('\n'))).toEqual([])
+  test('declares only names that exist in the simulation', async () => {
+    const nodeModules = specifiers.filter((specifier) => specifier.startsWith('node:'))
+    const imports = nodeModules.map((specifier, index) => `import m${index} from '${specifier}'`)
+    const objects = [
+      ...nodeModules.map((_, index) => `m${index}`),
+      ...['Buffer', 'Buffer.alloc(1)', 'new EventEmitter()', 'new hooks.AsyncLocalStorage()'],
+      ...["new hooks.AsyncResource('task')", "createHash('sha256')"],
+    ]
+    const header = `${imports.join('\n')}
+      import * as hooks from 'node:async_hooks'
+      import { createHash } from 'node:crypto'
+      import { EventEmitter } from 'node:events'
+      import { log } from 'orrery'\n`
+    let code = header
+    for (const object of objects) {
+      const text = `${header};(${object}).`
+      open(text, allPackages)
+      const { entries } = (await worker.getCompletionsAtPosition(service, text.length))!
+      const names = entries.map(({ name }) => name).filter((name) => !/Symbol/.test(name))
+      expect(names, object).not.toEqual([])
+      code += `for (const name of ${JSON.stringify(names)}) if (!(name in ${object})) log(name)\n`
+    }
+    buildWorkers()
+    const supervisor = createRealSupervisor()
+    onTestFinished(() => supervisor.close())
+    const spec = createProgramSpec({ 'app.ts': `${code}log('done')` })
+    const { result, texts } = await runProgram(supervisor, spec)
+    expect([result.error, texts]).toEqual([null, ['done']])
   })
 
   test.each(['eventemitter3', 'hono/aws-lambda', 'pg-protocol', 'express'])(
     'does not resolve %s, which services cannot import',
     async (name) => {
-      const errors = await check(`import 'p-queue'; import 'pg'; import * as it from '${name}'`)
+      const errors = await check(`import * as it from '${name}'`, allPackages)
       expect(errors).toEqual([expect.stringContaining(`Cannot find module '${name}'`)])
     },
   )
 
   test('provides completions and hover help', async () => {
     const text = "import * as cockatiel from 'cockatiel'\ncockatiel.bulkhead"
-    open(text)
+    open(text, allPackages)
     const completions = await worker.getCompletionsAtPosition(service, text.lastIndexOf('.') + 1)
     expect(completions?.entries.map(({ name }) => name)).toContain('circuitBreaker')
     const help = await worker.getQuickInfoAtPosition(service, text.length - 1)
@@ -104,8 +139,8 @@ test('loads a package only when a file imports it, and recovers from a failed lo
   expect(await check("// import { z } from 'zod'\nconst name = 'hono'")).toEqual([])
   expect([...state.loaded]).toEqual([])
 
-  const modules = { 'lib/id.ts': "export { nanoid } from 'nanoid'" }
-  const text = "import { nanoid } from './lib/id.ts'\nconst id: number = nanoid(5).trim()"
+  const modules = { 'lib/id.ts': "export * as ids from 'nanoid'" }
+  const text = "import { ids } from './lib/id.ts'\nconst id: number = ids.nanoid(5).trim()"
   state.failsToLoad = true
   expect(await check(text, modules)).toEqual([])
   state.failsToLoad = false

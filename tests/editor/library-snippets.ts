@@ -65,7 +65,7 @@ export const librarySnippets: Readonly<Record<string, string>> = {
     import { Hono } from 'hono'
     const app = new Hono()
     serve(app)
-    serve({ fetch: app.fetch, port: 3000 })
+    serve({ fetch: app.fetch, port: 3000 }, ({ port }) => console.log(port))
     // @ts-expect-error
     serve({ port: 3000 })
     // @ts-expect-error
@@ -135,11 +135,13 @@ export const librarySnippets: Readonly<Record<string, string>> = {
     // @ts-expect-error
     result satisfies string`,
   pg: `
+    import { once } from 'node:events'
     import pg, { DatabaseError, Pool } from 'pg'
     const pool: Pool = new pg.Pool({ max: 2 }).on('error', (error) => console.log(error.message))
     const client = await pool.connect()
     const { rows } = await client.query<{ id: number }>('select id from items where id = $1', [1])
     client.release()
+    await once(pool, 'remove')
     // @ts-expect-error
     rows[0].id satisfies string
     // @ts-expect-error
@@ -168,7 +170,9 @@ export const librarySnippets: Readonly<Record<string, string>> = {
     const order: z.infer<typeof Order> = Order.parse({})
     order.amount satisfies number
     // @ts-expect-error
-    order.amount satisfies string`,
+    order.amount satisfies string
+    // @ts-expect-error
+    z.regexes.email satisfies string`,
 }
 
 export const nodeSnippet = `
@@ -177,6 +181,7 @@ export const nodeSnippet = `
   import { Buffer as ImportedBuffer } from 'node:buffer'
   import crypto, { createHmac, randomInt, timingSafeEqual } from 'node:crypto'
   import DefaultEmitter, { EventEmitter, once } from 'node:events'
+  import { env } from 'node:process'
   import { setTimeout } from 'node:timers/promises'
   class Orders extends EventEmitter<{ placed: [id: string] }> {}
   const orders = new Orders().on('placed', (id) => id.length)
@@ -187,7 +192,7 @@ export const nodeSnippet = `
   const storage = new AsyncLocalStorage<{ user: string }>()
   const store = storage.run({ user: 'a' }, AsyncResource.bind(() => storage.getStore()))
   assert(store)
-  assert.strictEqual(store.user, process.env.USER ?? 'a')
+  assert.strictEqual(store.user, process.env.USER ?? env.HOSTNAME ?? 'a')
   process.nextTick((value: unknown) => value instanceof Buffer && value.toString('hex'), 1)
   // @ts-expect-error
   orders.emit('placed', process.hrtime.bigint())

@@ -7,7 +7,16 @@ import {
 } from '../../../app/sdk/libraries.ts'
 
 /** The Node.js modules that `app/sdk/node.d.ts` declares. */
-const nodeModules = ['assert', 'async_hooks', 'buffer', 'crypto', 'events', 'timers/promises']
+const nodeModules = [
+  'assert',
+  'assert/strict',
+  'async_hooks',
+  'buffer',
+  'crypto',
+  'events',
+  'process',
+  'timers/promises',
+]
 
 /**
  * Returns the part of an import specifier that precedes the cursor, or undefined if the cursor is

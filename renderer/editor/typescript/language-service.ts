@@ -1,4 +1,3 @@
-import { typescript } from 'monaco-editor/languages/features/typescript/lib/typescriptServices'
 import {
   TypeScriptWorker,
   type WorkerContext,
@@ -6,6 +5,7 @@ import {
 } from 'monaco-editor/languages/features/typescript/tsWorker'
 import { findPartialSpecifier } from './import-specifiers.ts'
 import type { LibraryTypeLoaders } from './library-types.ts'
+import { scanImports } from './scan-imports.ts'
 
 /**
  * Extends Monaco's TypeScript service so that it loads the declarations of a package when a file
@@ -71,7 +71,7 @@ export class LabLanguageService extends TypeScriptWorker {
   #listMissingSpecifiers(): string[] {
     return this.#context
       .getMirrorModels()
-      .flatMap((model) => typescript.preProcessFile(model.getValue()).importedFiles)
+      .flatMap((model) => scanImports(model.getValue()).importedFiles)
       .map(({ fileName }) => fileName)
       .filter((specifier) => this.#loaders.has(specifier) && !(specifier in this.#paths))
   }
