@@ -201,6 +201,7 @@ export class DatabaseActor<J extends DatabaseJob> {
       this.#run(this.#host.timers!.createRollback(job))
     }
     this.#execution.resetSession(job.session)
+    this.#host.timers?.onTerminated?.(job, error)
     this.#wake()
   }
 
@@ -246,10 +247,13 @@ export class DatabaseActor<J extends DatabaseJob> {
     if (holder === null) {
       const running = this.#running
       if (running === null || !this.waiting().includes(job)) return null
-      return `waits for the statement at line ${running.line} of ${running.session.file}`
+      return `waits for the statement at ${running.session.describeLine(running.line)}`
     }
-    const { instance, file } = holder.session
-    const where = `waits for the transaction opened at line ${holder.line} of ${file}`
+    const { instance } = holder.session
+    const where = `waits for the transaction opened at ${holder.session.describeLine(holder.line)}`
+    if (holder.session !== job.session && holder.session.sharesInstanceWith(job.session)) {
+      return `${where} on another connection of ${instance}. The embedded database runs one transaction at a time, so use the client of that transaction, or set database: { sessions } in lab.ts`
+    }
     if (holder.session !== job.session) return `${where}, which ${instance} has not ended`
     const hint = job.control === 'begin' ? 'do not nest db.transaction calls' : 'use tx.query'
     return `${where}, which belongs to the same instance (inside a transaction, ${hint})`

@@ -3,8 +3,10 @@ import { createAssertModule, createStrictAssertModule } from './assert.ts'
 import { createAsyncHooksModule } from './async-hooks.ts'
 import { createCryptoModule } from './crypto.ts'
 import { createGlobalObject } from './global-object.ts'
+import { createLibraryIntl } from './library-intl.ts'
 import { createClusterModule, createDiagnosticsChannelModule } from './load-time-stubs.ts'
 import type { BuiltinModuleFactory } from './module-context.ts'
+import { createPgModule } from './pg/pg-module.ts'
 import { createProcessModule } from './process.ts'
 import { createTimerPromisesModule } from './timer-promises.ts'
 
@@ -12,10 +14,12 @@ export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinM
   assert: createAssertModule,
   'assert/strict': createStrictAssertModule,
   async_hooks: createAsyncHooksModule,
+  pg: createPgModule,
   cluster: createClusterModule,
   crypto: createCryptoModule,
   diagnostics_channel: createDiagnosticsChannelModule,
   'timers/promises': createTimerPromisesModule,
   process: createProcessModule,
   'orrery:global': createGlobalObject,
+  'orrery:intl': createLibraryIntl,
 }
