@@ -100,6 +100,7 @@ declare module 'node:events' {
   type EventMap<Events> = Record<keyof Events, unknown[]>
   type AnyEvents = Record<string | symbol, any[]>
   type Listener<Args extends unknown[]> = (...args: Args) => unknown
+  type Emitter = { once(name: any, listener: Listener<any[]>): unknown }
 
   /**
    * Calls listeners synchronously within one instance. To notify other instances, use `publish`.
@@ -124,7 +125,7 @@ declare module 'node:events' {
   }
   namespace EventEmitter {
     /** Resolves with the arguments of the next event, or rejects if an `error` event is first. */
-    function once(emitter: Pick<EventEmitter<any>, 'once'>, name: string | symbol): Promise<any[]>
+    function once(emitter: Emitter, name: string | symbol): Promise<any[]>
 
     export { EventEmitter, once }
   }

@@ -98,20 +98,20 @@ describe('packages', () => {
       import * as hooks from 'node:async_hooks'
       import { createHash } from 'node:crypto'
       import { EventEmitter } from 'node:events'
-      import { log } from 'orrery'\n`
+      import { handle, log } from 'orrery'\n`
     let code = header
     for (const object of objects) {
       const text = `${header};(${object}).`
       open(text, allPackages)
       const { entries } = (await worker.getCompletionsAtPosition(service, text.length))!
-      const names = entries.map(({ name }) => name).filter((name) => !/Symbol/.test(name))
+      const names = entries.map(({ name }) => name).filter((name) => !/Symbol|prototype/.test(name))
       expect(names, object).not.toEqual([])
       code += `for (const name of ${JSON.stringify(names)}) if (!(name in ${object})) log(name)\n`
     }
     buildWorkers()
     const supervisor = createRealSupervisor()
     onTestFinished(() => supervisor.close())
-    const spec = createProgramSpec({ 'app.ts': `${code}log('done')` })
+    const spec = createProgramSpec({ 'app.ts': `${code}handle('go', () => {})\nlog('done')` })
     const { result, texts } = await runProgram(supervisor, spec)
     expect([result.error, texts]).toEqual([null, ['done']])
   })
