@@ -134,9 +134,9 @@ test('recognizes a request for help in any position', () => {
 
 describe('usage errors', () => {
   const commands =
-    'the valid values are list, run, sweep, trace, compare, replay, sql, exercise and note.'
+    'the valid values are list, run, sweep, trace, compare, replay, sql, exercise, note, new and types.'
   const flags =
-    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --code, --host, --exercise, --comparisons, --json, --watch, --csv and --save'
+    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --code, --host, --exercise, --comparisons, --json, --watch, --csv, --save and --fail-on-violation'
   test.each([
     ['', `Missing command: ${commands}`],
     ['rnu outbox', `Unknown command "rnu": ${commands} Did you mean run?`],

@@ -54,7 +54,7 @@ export async function executeSqlCommand(
   const isTimed = at !== null && timePattern.test(at)
   const { trace, done } = await runWithProgress(context, spec, isTimed || request.output === 'text')
   const { error } = done.result
-  if (error !== null) terminal.printError(terminal.style('red', formatProblemLine(error)))
+  if (error !== null) terminal.printError(terminal.style('red', formatProblemLine(error, spec)))
   const rows = request.output === 'text' ? maxTextRows : maxExportRows
   const question = { service, at: resolveEvent(at, trace), sql: request.sql, rows }
   const answer = await context.supervisor.query(done.run, spec, question)
