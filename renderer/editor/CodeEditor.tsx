@@ -3,7 +3,7 @@ import { useCommandHandlers } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
 import { editorPositionStore, revealSourceLocation } from '../store/editor-position.ts'
 import { type CodeViewListener, type DisplayedFile, MonacoCodeView } from './code-view.ts'
-import { type FileRevision, getEditorModel, switchModelsToLab } from './models.ts'
+import { type FileRevision, switchModelsToLab, syncVariantModels } from './models.ts'
 import { monaco } from './monaco.ts'
 import { typeProblemStore } from './problems.ts'
 import { parseModelUri } from './typescript/model-uri.ts'
@@ -12,7 +12,7 @@ import { parseModelUri } from './typescript/model-uri.ts'
 export function CodeEditor(props: {
   lab: string
   shown: DisplayedFile
-  /** All service files of the displayed variant. */
+  /** All service files and modules of the displayed variant. */
   siblings: readonly FileRevision[]
   onEdit: CodeViewListener['onEdit']
   onFootnote: CodeViewListener['onFootnoteClick']
@@ -37,7 +37,7 @@ export function CodeEditor(props: {
     // The view must be updated first. Otherwise, it would treat reloaded text in its model as user
     // input.
     view?.show(shown)
-    for (const sibling of siblings) getEditorModel(sibling)
+    syncVariantModels(siblings)
   }, [view, lab, shown, siblings])
   useTypeProblems(shown.variant)
   useRevealRequest(view, shown.file)

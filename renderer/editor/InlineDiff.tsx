@@ -2,7 +2,13 @@ import { useEffect, useRef, useState } from 'react'
 import { type DisplayedFile, toMonacoDecorations } from './code-view.ts'
 import { findExecutingAnnotation } from './decorations.ts'
 import { LineAnnotation } from './line-annotation.ts'
-import { type FileRevision, getEditorModel, setModelRevision, switchModelsToLab } from './models.ts'
+import {
+  type FileRevision,
+  getEditorModel,
+  setModelRevision,
+  switchModelsToLab,
+  syncVariantModels,
+} from './models.ts'
 import { editorOptions, monaco } from './monaco.ts'
 
 /** Shows two variants of a file as an inline diff. */
@@ -33,7 +39,7 @@ export function InlineDiff(props: {
   useEffect(() => {
     switchModelsToLab(lab)
     view?.show(before, after, editable)
-    for (const sibling of siblings) getEditorModel(sibling)
+    syncVariantModels(siblings)
   }, [view, lab, before, after, siblings, editable])
   return <div ref={element} className="code-view" />
 }

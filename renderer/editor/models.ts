@@ -1,6 +1,7 @@
 /** Holds one Monaco model for each file of each variant of the open lab. */
+import { isModuleFile } from '../../app/lab/lab-files.ts'
 import { monaco } from './monaco.ts'
-import { createModelUri } from './typescript/model-uri.ts'
+import { createModelUri, parseModelUri } from './typescript/model-uri.ts'
 
 type Model = monaco.editor.ITextModel
 
@@ -46,6 +47,28 @@ export function getEditorModel({ variant, file, text, revision }: FileRevision):
   const model = monaco.editor.createModel(text, 'typescript', uri)
   models.set(key, { model, revision })
   return model
+}
+
+/** Gives every file of one variant a current model, so that imports of unopened files resolve. */
+export function syncVariantModels(files: readonly FileRevision[]): void {
+  for (const file of files) getEditorModel(file)
+  const names = files.map(({ file }) => file)
+  if (files[0]) disposeRemovedModules(files[0].variant, names)
+}
+
+/**
+ * Disposes the models of modules that a variant no longer has. Otherwise, imports of a deleted
+ * module would still resolve, and its type errors would still be listed.
+ */
+function disposeRemovedModules(variant: string, files: readonly string[]): void {
+  for (const [key, { model }] of models) {
+    const source = parseModelUri(model.uri)
+    if (source?.variant !== variant || !isModuleFile(source.file)) continue
+    if (files.includes(source.file) || model.isAttachedToEditor()) continue
+    viewStates.delete(model.uri.path)
+    models.delete(key)
+    model.dispose()
+  }
 }
 
 /** Records that a model already contains the text of a revision. */
