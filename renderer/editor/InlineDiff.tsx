@@ -2,7 +2,13 @@ import { useEffect, useRef, useState } from 'react'
 import { type DisplayedFile, toMonacoDecorations } from './code-view.ts'
 import { findExecutingAnnotation } from './decorations.ts'
 import { LineAnnotation } from './line-annotation.ts'
-import { type FileRevision, getEditorModel, setModelRevision, switchModelsToLab } from './models.ts'
+import {
+  type FileRevision,
+  getEditorModel,
+  setModelRevision,
+  switchModelsToLab,
+  syncVariantModels,
+} from './models.ts'
 import { editorOptions, monaco } from './monaco.ts'
 
 /** Shows two variants of a file as an inline diff. */
@@ -10,11 +16,13 @@ export function InlineDiff(props: {
   lab: string
   before: FileRevision
   after: DisplayedFile
+  /** All files of the variant of `after`, which its imports can refer to. */
+  siblings: readonly FileRevision[]
   /** Whether `after` can be edited. `before` is always read-only. */
   editable: boolean
   onEdit: (variant: string, file: string, text: string) => number
 }) {
-  const { lab, before, after, editable } = props
+  const { lab, before, after, siblings, editable } = props
   const element = useRef<HTMLDivElement>(null)
   const latest = useRef(props)
   latest.current = props
@@ -31,7 +39,8 @@ export function InlineDiff(props: {
   useEffect(() => {
     switchModelsToLab(lab)
     view?.show(before, after, editable)
-  }, [view, lab, before, after, editable])
+    syncVariantModels(siblings)
+  }, [view, lab, before, after, siblings, editable])
   return <div ref={element} className="code-view" />
 }
 

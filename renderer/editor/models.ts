@@ -1,6 +1,7 @@
 /** Holds one Monaco model for each file of each variant of the open lab. */
 import { isModuleFile } from '../../app/lab/lab-files.ts'
 import { monaco } from './monaco.ts'
+import { createModelUri, parseModelUri } from './typescript/model-uri.ts'
 
 type Model = monaco.editor.ITextModel
 
@@ -42,17 +43,24 @@ export function getEditorModel({ variant, file, text, revision }: FileRevision):
     entry.revision = revision
     return entry.model
   }
-  const uri = monaco.Uri.parse(`file:///${lab}/${key}`)
+  const uri = createModelUri(lab!, variant, file)
   const model = monaco.editor.createModel(text, 'typescript', uri)
   models.set(key, { model, revision })
   return model
+}
+
+/** Gives every file of one variant a current model, so that imports of unopened files resolve. */
+export function syncVariantModels(files: readonly FileRevision[]): void {
+  for (const file of files) getEditorModel(file)
+  const names = files.map(({ file }) => file)
+  if (files[0]) disposeRemovedModules(files[0].variant, names)
 }
 
 /**
  * Disposes the models of modules that a variant no longer has. Otherwise, imports of a deleted
  * module would still resolve, and its type errors would still be listed.
  */
-export function disposeRemovedModules(variant: string, files: readonly string[]): void {
+function disposeRemovedModules(variant: string, files: readonly string[]): void {
   for (const [key, { model }] of models) {
     const source = parseModelUri(model.uri)
     if (source?.variant !== variant || !isModuleFile(source.file)) continue
@@ -67,11 +75,6 @@ export function disposeRemovedModules(variant: string, files: readonly string[])
 export function setModelRevision(variant: string, file: string, revision: number): void {
   const entry = models.get(getKey(variant, file))
   if (entry) entry.revision = revision
-}
-
-export function parseModelUri(uri: monaco.Uri): { variant: string; file: string } | null {
-  const [, , variant, ...path] = uri.path.split('/')
-  return variant && path.length > 0 ? { variant, file: path.join('/') } : null
 }
 
 /** Replaces the text as one undoable edit. Does nothing if the text is unchanged. */

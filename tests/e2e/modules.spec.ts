@@ -54,6 +54,21 @@ test('a new module runs, survives a restart, and can be deleted', async ({ conte
     await expectRunToUseModule()
   })
 
+  await test.step('the service is checked against the current text of the module', async () => {
+    const problems = panes.code.getByRole('region', { name: 'Problems' })
+    await panes.lines.click()
+    await page.keyboard.press('ControlOrMeta+Home')
+    await page.keyboard.press('ArrowDown')
+    await page.keyboard.press('End')
+    await page.keyboard.press('ArrowLeft')
+    await page.keyboard.press('F12')
+    await expect(fileMenu()).toHaveText('lib/greeting.ts')
+    await panes.replaceCode(moduleText.replace('string', 'number'))
+    await expect(problems).toContainText(/inventory\.ts 3.*not assignable/)
+    await panes.replaceCode(moduleText)
+    await expect(problems.getByText('not assignable')).toHaveCount(0)
+  })
+
   await test.step('the module is still there after a restart', async () => {
     await page.close()
     await orrery.stop()
@@ -71,6 +86,7 @@ test('a new module runs, survives a restart, and can be deleted', async ({ conte
     await page.getByRole('button', { name: 'Delete lib/greeting.ts' }).click()
     await expect(fileMenu()).toHaveText('shop.ts')
     expect(existsSync(stored)).toBe(false)
+    await expect(panes.code).toContainText("Cannot find module './lib/greeting.ts'")
     await page.getByRole('button', { name: 'Undo', exact: true }).click()
     await panes.expectCode(moduleText)
     await expect(panes.status).toContainText('Saved')

@@ -63,6 +63,8 @@ const layers: readonly Layer[] = [
       'app/formats/',
       'app/sdk/orrery.d.ts',
       'app/sdk/globals.d.ts',
+      'app/sdk/node.d.ts',
+      'app/sdk/libraries.ts',
       'app/protocol/lab-description.ts',
       'app/protocol/run.ts',
       'app/protocol/sweep.ts',
@@ -89,6 +91,7 @@ const layers: readonly Layer[] = [
       'react-resizable-panels',
       'recharts',
       'use-intl',
+      'virtual:library-types',
     ],
   },
   // The files next to the labs are tools for authors.
