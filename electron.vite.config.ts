@@ -43,7 +43,7 @@ export default defineConfig({
       rolldownOptions: {
         input: {
           electron: fromRoot('main/electron/electron.ts'),
-          node: fromRoot('main/web/node.ts'),
+          node: fromRoot('main/web/node-entry-point.ts'),
           describe: fromRoot('main/labs/precompute-lab-descriptions.ts'),
         },
       },

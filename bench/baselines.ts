@@ -4,7 +4,7 @@
  */
 import { execFileSync } from 'node:child_process'
 import { type BenchmarkResult, measureCpuMs, measureInterleaved, median } from './measure.ts'
-import { benchmarkCustomerCount, createSimjsMessagingJob, loadSimjs } from './simjs.ts'
+import { benchmarkCustomerCount, createSimjsMessagingJob, loadSimjs } from './simjs-baseline.ts'
 
 /** A measured quantity, and how to print it. */
 export interface BenchmarkMeasurement {

@@ -1,7 +1,7 @@
 /** Engine benchmarks: the same queue modeled in simjs and as services that use the SDK. */
 
-import type { LabFiles } from '../app/protocol/run.ts'
 import { defaultLimits } from '../app/protocol/run-limits.ts'
+import type { LabFiles } from '../app/protocol/run-types.ts'
 import { createTraceHash } from '../workers/simulation/simulation-runner.ts'
 import {
   type BenchmarkResult,
@@ -17,7 +17,7 @@ import {
   loadSimjs,
   meanInterarrivalMs,
   meanServiceTimeMs,
-} from './simjs.ts'
+} from './simjs-baseline.ts'
 
 const buildLabSource = (to: string) => `import { lab, poisson, scenario } from 'orrery'
 export default lab({

@@ -1,6 +1,6 @@
 /** Measures how long a user waits for the first run. */
 import path from 'node:path'
-import type { LabProcessReport } from '../app/protocol/messages.ts'
+import type { LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import { createLabProcessForker } from '../workers/fork-lab-process.ts'
 import { createCostFigure, measureReferenceJob } from './baselines.ts'
 import {

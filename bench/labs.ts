@@ -1,6 +1,6 @@
 /** Benchmarks of whole labs: SQL in simulation, simulation speed, and sweeps. */
-import type { LabFiles } from '../app/protocol/run.ts'
-import type { SweepResult } from '../app/protocol/sweep.ts'
+import type { LabFiles } from '../app/protocol/run-types.ts'
+import type { SweepResult } from '../app/protocol/sweep-types.ts'
 import { isProblem } from '../workers/simulation/compile-lab.ts'
 import { createTraceHash, type SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 import { executeSweep } from '../workers/simulation/sweep/run-sweep.ts'

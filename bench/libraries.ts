@@ -1,5 +1,5 @@
 /** Compares a sweep of a lab that uses Hono and Kysely with the same lab on the SDK. */
-import type { LabFiles } from '../app/protocol/run.ts'
+import type { LabFiles } from '../app/protocol/run-types.ts'
 import { measureSweepRate } from './labs.ts'
 import { type BenchmarkResult, createBenchmarkRunner, measureInterleaved } from './measure.ts'
 

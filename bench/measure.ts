@@ -3,9 +3,9 @@
  */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { IncrementalHash } from '../app/engine/recording/recorder-types.ts'
-import type { LabFiles } from '../app/protocol/run.ts'
+import type { IncrementalHash } from '../app/engine/recording/trace-recorder-types.ts'
 import { defaultLimits, type RunLimits } from '../app/protocol/run-limits.ts'
+import type { LabFiles } from '../app/protocol/run-types.ts'
 import { isProblem } from '../workers/simulation/compile-lab.ts'
 import { SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 

@@ -2,7 +2,7 @@
  * The baseline for SQL benchmarks: the messages that a run sent to its databases, replayed in a
  * plain loop.
  */
-import type { PglitePort } from '../workers/postgres/embedded/port.ts'
+import type { PglitePort } from '../workers/postgres/embedded/pglite-transport.ts'
 import type { PreparedRun, SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 import { measureCpuMs } from './measure.ts'
 

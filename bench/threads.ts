@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { isMainThread, parentPort, Worker } from 'node:worker_threads'
-import type { LabFiles, RunSpec } from '../app/protocol/run.ts'
+import type { LabFiles, RunSpec } from '../app/protocol/run-types.ts'
 import { createSupervisor, type Supervisor } from '../app/supervisor/supervisor.ts'
 import { decodeMessageBatch, ThreadMessageBatcher } from '../app/threads/message-batcher.ts'
 import { coordinatorMessageKinds } from '../app/threads/messages.ts'

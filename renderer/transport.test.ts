@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createApiClient } from '../app/contract/client.ts'
-import { decodeMessageFrame, encodeMessageFrame } from '../app/contract/codec.ts'
+import { decodeMessageFrame, encodeMessageFrame } from '../app/contract/message-codec.ts'
 import { createSocketTransport } from './transport.ts'
 
 /** A fake WebSocket that the test controls. */

@@ -9,7 +9,7 @@ import {
   type ApiTransport,
   createApiClient,
 } from '../app/contract/client.ts'
-import { decodeMessageFrame, encodeMessageFrame } from '../app/contract/codec.ts'
+import { decodeMessageFrame, encodeMessageFrame } from '../app/contract/message-codec.ts'
 import { t } from './i18n/translate.ts'
 
 declare global {

@@ -2,7 +2,7 @@
 import type { CompiledModule, CompileResult } from '../app/protocol/compiled-module.ts'
 import { type ModuleLineRange, maxEncodedLine, moduleLineBase } from '../app/trace/source-lines.ts'
 import { getStatementRange } from './compile/ast.ts'
-import { checkIdentifiers } from './compile/check-names.ts'
+import { checkIdentifiers } from './compile/check-identifiers.ts'
 import { instrumentSourceFile } from './compile/instrument.ts'
 import { extractModuleLinks } from './compile/links.ts'
 import {

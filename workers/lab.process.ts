@@ -5,13 +5,13 @@
  */
 import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
-import type { LabProcessCommand, LabProcessReport } from '../app/protocol/messages.ts'
+import type { LabProcessCommand, LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import { parseMachineInfoArg } from '../app/supervisor/machine-info.ts'
-import { requireNoCodeGeneration } from './code-generation.ts'
+import { requireNoCodeGeneration } from './forbid-eval.ts'
 import type { SimulationThreadData, SimulationThreadMessage } from './simulation/messages.ts'
 import { TraceForwarder } from './simulation/trace-forwarder.ts'
 import { SqlQueryService } from './sql/query-service.ts'
-import { SharedTraceForwarder } from './threads/forwarder.ts'
+import { SharedTraceForwarder } from './threads/trace-forwarder.ts'
 
 /** The machine's time zone must not affect a run. */
 process.env.TZ = 'UTC'
@@ -35,7 +35,7 @@ const files: SimulationThreadData = {
   realm: fileURLToPath(new URL('./realm.js', import.meta.url)),
   image: fileURLToPath(new URL('../postgres/image.bin', import.meta.url)),
   servers: {
-    program: new URL('./server.worker.js', import.meta.url).href,
+    program: new URL('./postgres-server.worker.js', import.meta.url).href,
     machine: parseMachineInfoArg(process.argv),
   },
   // A process that is started for a single command skips the warm-up, which it might not need.

@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { decodeTextFile } from '../app/formats/decode-text.ts'
-import { type AuthoredFlashcard, parseCards } from '../app/lab/cards.ts'
 import { type GlossaryTerm, parseGlossary } from '../app/lab/glossary.ts'
 import { expandSharedServiceFiles, validateLabFolder } from '../app/lab/lab-files.ts'
 import { normalizeText } from '../app/lab/normalize-text.ts'
+import { type AuthoredFlashcard, parseCards } from '../app/lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../app/lab/parse-note.ts'
 import type { ParseResult } from '../app/lab/parse-result.ts'
 import {
@@ -13,7 +13,7 @@ import {
   groupLabsByChapter,
   sortLabsInReadingOrder,
 } from '../app/lab/reading-order.ts'
-import type { LabFiles } from '../app/protocol/run.ts'
+import type { LabFiles } from '../app/protocol/run-types.ts'
 
 /** A lab's files, with its lesson and cards parsed. */
 export interface ParsedLabFiles extends LabFiles {

@@ -1,7 +1,7 @@
 /** The simulation thread of a lab process. It handles one command at a time. */
 import { parentPort, workerData } from 'node:worker_threads'
 import { listVariantNames } from '../app/lab/lab-files.ts'
-import type { LabProcessCommand, LabProcessReport } from '../app/protocol/messages.ts'
+import type { LabProcessCommand, LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import { isProblem, loadLabDefinition } from './simulation/compile-lab.ts'
 import { gradeExerciseSubmission } from './simulation/grade-exercise.ts'
 import type { SimulationThreadData, SimulationThreadMessage } from './simulation/messages.ts'
@@ -9,7 +9,7 @@ import { SimulationRunner } from './simulation/simulation-runner.ts'
 import { executeSingleRun } from './simulation/single-run.ts'
 import { executeSweep } from './simulation/sweep/run-sweep.ts'
 import { WarmUpScheduler } from './simulation/warm-up.ts'
-import { runOnThreads } from './threads/run.ts'
+import { runOnThreads } from './threads/run-on-threads.ts'
 
 const port = parentPort!
 const post = (message: SimulationThreadMessage): void => port.postMessage(message)

@@ -1,6 +1,6 @@
 /** Builds the table that compares the costs of two runs. */
-import type { MetricTotal } from '../protocol/run.ts'
-import type { CostCounter, RunCosts } from './costs.ts'
+import type { MetricTotal } from '../protocol/run-types.ts'
+import type { CostCounter, RunCosts } from './run-costs.ts'
 
 export interface CostTableRow {
   readonly group: CostTableGroup

@@ -4,7 +4,7 @@
  * and ignores source lines.
  */
 import type { TraceReader } from '../trace/reader.ts'
-import { rowPayloadsEqual } from './payloads.ts'
+import { rowPayloadsEqual } from './payload-equality.ts'
 
 export type TraceRowField =
   | 'kind'

@@ -14,7 +14,7 @@
  */
 
 import { EventKind } from '../trace/format.ts'
-import { HandlerIndex } from '../trace/indexes/handlers.ts'
+import { HandlerIndex } from '../trace/indexes/handler-by-row.ts'
 import { findRequestRow } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { findStatementRow } from '../trace/text/describe-event.ts'

@@ -2,9 +2,9 @@
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatCount, formatTime, pluralize } from '../trace/text/format-value.ts'
-import { AlignmentMatch, type AlignmentMatchCode, type RunAlignment } from './alignment.ts'
-import type { RowDifference } from './differences.ts'
+import { AlignmentMatch, type AlignmentMatchCode, type RunAlignment } from './align-runs.ts'
 import type { RunDivergence, TraceRowField } from './divergence.ts'
+import type { RowDifference } from './event-differences.ts'
 
 /** The marker that precedes each line of a diff, so that color is never the only signal. */
 export const diffLineMarkers: Readonly<Record<AlignmentMatchCode, string>> = {

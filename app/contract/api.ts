@@ -12,7 +12,7 @@ import type {
   RunDoneReport,
   RunPosition,
   RunProgress,
-} from '../protocol/run.ts'
+} from '../protocol/run-types.ts'
 import {
   baseHashSchema,
   codeFileNameSchema,
@@ -30,10 +30,10 @@ import type { TracePart } from '../trace/format.ts'
 import { consentMethods } from './consent.ts'
 import { customLabMethods } from './custom-labs.ts'
 import { exerciseEvents, exerciseMethods } from './exercises.ts'
-import { runHistoryMethods } from './history.ts'
 import { importExportMethods } from './import-export.ts'
 import { preferenceMethods } from './preferences.ts'
 import { replayMethods } from './replays.ts'
+import { runHistoryMethods } from './run-history.ts'
 import { searchMethods } from './search.ts'
 import { lessonAnswersSchema, studyMethods } from './study.ts'
 import { sweepEvents, sweepMethods } from './sweeps.ts'

@@ -1,7 +1,7 @@
 /** Methods for grading exercise submissions and showing solutions. */
 import { z } from 'zod'
 import type { DiffHunk } from '../exercise/solution-diff.ts'
-import type { GradingDoneReport } from '../protocol/exercise.ts'
+import type { GradingDoneReport } from '../protocol/exercise-types.ts'
 import {
   codeFileNameSchema,
   exerciseIdSchema,
@@ -11,7 +11,7 @@ import {
   titledObjectSchema,
   uncheckedSchema,
 } from '../protocol/schemas.ts'
-import type { SweepProgress } from '../protocol/sweep.ts'
+import type { SweepProgress } from '../protocol/sweep-types.ts'
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }
 

@@ -1,7 +1,7 @@
 /** The methods that export and import the user's data. */
 import { z } from 'zod'
 import { titledObjectSchema } from '../protocol/schemas.ts'
-import { findDataPathProblem } from './data-paths.ts'
+import { findDataPathProblem } from './data-folder-paths.ts'
 
 /** Returns whether an export contains this path and an import accepts it. */
 export const isDataFile = (path: string): boolean => findDataPathProblem(path) === null

@@ -1,8 +1,8 @@
 /** Methods for replay files, both in the data folder and opened from elsewhere. */
 import { z } from 'zod'
 import { titledObjectSchema, uncheckedSchema } from '../protocol/schemas.ts'
-import { maxReplayCharacters, type Replay } from '../replay/replay.ts'
-import { runTimestampSchema } from './history.ts'
+import { maxReplayCharacters, type Replay } from '../replay/replay-format.ts'
+import { runTimestampSchema } from './run-history.ts'
 
 /**
  * The name of a saved replay. Orrery names replays by fingerprint and appends a number if two

@@ -1,7 +1,7 @@
 /** Methods for sweeps, which search for a schedule that makes a check fail. */
 import { z } from 'zod'
 import { runRequestFields, uncheckedSchema } from '../protocol/schemas.ts'
-import type { SweepDoneReport, SweepProgress } from '../protocol/sweep.ts'
+import type { SweepDoneReport, SweepProgress } from '../protocol/sweep-types.ts'
 
 const smallCount = z.int().min(1).max(8)
 const largeCount = z.int().min(1).max(10_000_000)

@@ -1,7 +1,7 @@
 import type { RunLimits } from '../protocol/run-limits.ts'
 import type { Fault, LinkSpec, Load } from '../sdk/orrery.d.ts'
 import type { LogTopicConfig } from './broker/partitioned-log.ts'
-import type { DatabasePort } from './database-port.ts'
+import type { DatabasePort } from './database-interface.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { RunRecorder } from './recording/recorder.ts'
 import type { EventScheduler } from './scheduler/scheduler.ts'

@@ -1,7 +1,7 @@
 /**
  * The interfaces through which the engine's modules use the simulation that `simulation.ts` builds.
  */
-import type { RunProblem } from '../protocol/run.ts'
+import type { RunProblem } from '../protocol/run-types.ts'
 import type { Deployment } from './instances/deployment.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { MetricsCollector } from './metrics/metrics.ts'

@@ -3,13 +3,13 @@
  * drains all microtasks between steps, so code that one event wakes runs before the next event.
  */
 
-import type { RunProblem } from '../protocol/run.ts'
 import type { RunLimits } from '../protocol/run-limits.ts'
+import type { RunProblem } from '../protocol/run-types.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { actionHandlers } from './action-handlers.ts'
 import { setAsyncContext } from './async-context.ts'
 import { SimulatedBroker } from './broker/simulated-broker.ts'
-import type { DatabasePort } from './database-port.ts'
+import type { DatabasePort } from './database-interface.ts'
+import { enforceRunLimits, sampleEngineGauges } from './enforce-run-limits.ts'
 import { SdkCallCrashTriggers } from './faults/crash.ts'
 import { EventCrashTriggers } from './faults/crash-at-event.ts'
 import { createDeliveryReorderer, type DeliveryReorderer } from './faults/reordering.ts'
@@ -17,26 +17,26 @@ import { createNetwork, scheduleFaults } from './faults/schedule-faults.ts'
 import { Deployment } from './instances/deployment.ts'
 import type { RpcCall, ServiceInstance } from './instances/instance.ts'
 import { declareService, startInstance } from './instances/lifecycle.ts'
-import { enforceRunLimits, sampleEngineGauges } from './limits.ts'
 import { createLoadLanes, LoadGenerator } from './load/load-generator.ts'
-import { UntracedRequestLog } from './load/untraced-requests.ts'
+import { UntracedRequestLog } from './load/requests-after-trace-limit.ts'
 import { chooseMetricStepMs, MetricsCollector } from './metrics/metrics.ts'
 import { createMessageSender, MessageLog } from './network/message-log.ts'
 import type { SimulatedNetwork } from './network/network.ts'
 import type { RunRecorder } from './recording/recorder.ts'
-import { CallPool } from './rpc/call-pool.ts'
+import { CallPool } from './rpc/call-object-pool.ts'
 import { resumeCoroutine } from './rpc/coroutines.ts'
 import { createHandlerCallbacks } from './rpc/send-response.ts'
-import type { ScheduledEvent } from './scheduler/event.ts'
+import { RunWarningCollector } from './run-warning-collector.ts'
+import { actionHandlers } from './scheduled-event-handlers.ts'
+import type { ScheduledEvent } from './scheduler/scheduled-event.ts'
 import { EventScheduler } from './scheduler/scheduler.ts'
+import { ServiceErrorCollector } from './service-error-collector.ts'
 import {
   progressHeaderFields,
   type SimulationConfig,
   type SimulationPorts,
 } from './simulation-config.ts'
 import type { PlainError, SimulationContext } from './simulation-context.ts'
-import { ServiceErrorCollector } from './user-errors.ts'
-import { RunWarningCollector } from './warnings.ts'
 
 /**
  * Holds the state of a run and executes its events. See {@link SimulationContext} for shared

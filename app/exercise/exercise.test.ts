@@ -1,12 +1,12 @@
 /** Tests how grading selects the runs of an exercise and which check results fail a submission. */
 import { expect, test } from 'vitest'
-import type { CheckResult } from '../protocol/run.ts'
+import type { CheckResult } from '../protocol/run-types.ts'
 import { createLabDefinition } from '../runtime/lab-definition.ts'
 import type { Check, Exercise, LabSpec } from '../sdk/orrery.d.ts'
-import { applyExerciseEdits } from './edits.ts'
-import { findExerciseFailure, getSuspendedChecks } from './failure.ts'
+import { applyExerciseEdits } from './apply-edits.ts'
+import { findExerciseFailure, getSuspendedChecks } from './find-grading-failure.ts'
+import { planTrials } from './plan-grading-runs.ts'
 import { diffExerciseEdits } from './solution-diff.ts'
-import { planTrials } from './trials.ts'
 
 const check = (name: string, overrides: Partial<Check> = {}): Check => {
   return { kind: 'always', name, test: () => undefined, ...overrides }

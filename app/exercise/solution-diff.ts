@@ -1,7 +1,7 @@
 /** Computes the diff that displays an exercise's solution. */
 import { structuredPatch } from 'diff'
 import type { Edit } from '../sdk/orrery.d.ts'
-import { applyExerciseEdits } from './edits.ts'
+import { applyExerciseEdits } from './apply-edits.ts'
 
 /** An unchanged, removed, or added line. */
 export interface DiffLine {

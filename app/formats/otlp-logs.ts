@@ -7,7 +7,8 @@ import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { describeEventDetail } from '../trace/text/describe-event.ts'
 import { formatSpanId } from '../trace/traceparent.ts'
-import { stringifyLosslessJson } from './json.ts'
+import { buildExportSpans, type ExportSpanIndex } from './export-spans.ts'
+import { stringifyLosslessJson } from './lossless-json.ts'
 import {
   buildOtlpResource,
   type ExportedRunInfo,
@@ -20,7 +21,6 @@ import {
   withTraceIdPrefix,
   writeJsonArrayItems,
 } from './otlp.ts'
-import { buildExportSpans, type ExportSpanIndex } from './spans.ts'
 
 /** Yields `{ resourceLogs: [ … ] }` in chunks, with one resource per lane. */
 export function* writeOtlpLogs(trace: TraceReader, head: ExportedRunInfo): Generator<string> {

@@ -4,9 +4,9 @@
  * distribution becomes a summary for the whole run, plus percentile gauges and a sample count per
  * step.
  */
-import type { MetricTotal, RunResult } from '../protocol/run.ts'
+import type { MetricTotal, RunResult } from '../protocol/run-types.ts'
 import type { MetricSeries, TraceLane } from '../trace/format.ts'
-import { stringifyLosslessJson } from './json.ts'
+import { stringifyLosslessJson } from './lossless-json.ts'
 import {
   buildOtlpResource,
   otlpInstrumentationScope,

@@ -8,7 +8,8 @@ import { getRouteOfCall, type HttpRequestMessage } from '../trace/http.ts'
 import { readHttpRequest, readHttpResponse } from '../trace/http-rows.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatSpanId } from '../trace/traceparent.ts'
-import { stringifyLosslessJson } from './json.ts'
+import { buildExportSpans, type ExportSpan, type ExportSpanIndex } from './export-spans.ts'
+import { stringifyLosslessJson } from './lossless-json.ts'
 import {
   buildOtlpResource,
   type ExportedRunInfo,
@@ -22,7 +23,6 @@ import {
   withTraceIdPrefix,
   writeJsonArrayItems,
 } from './otlp.ts'
-import { buildExportSpans, type ExportSpan, type ExportSpanIndex } from './spans.ts'
 
 interface ExportContext {
   readonly trace: TraceReader

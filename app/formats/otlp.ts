@@ -4,12 +4,12 @@
  * integers are decimal strings, and field names are lowerCamelCase.
  */
 
-import type { RunResult } from '../protocol/run.ts'
 import { runEpochMs } from '../protocol/run-epoch.ts'
+import type { RunResult } from '../protocol/run-types.ts'
 import type { TraceLane } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatSpanId } from '../trace/traceparent.ts'
-import type { ExportSpan } from './spans.ts'
+import type { ExportSpan } from './export-spans.ts'
 
 /** The fields that identify a run in an exported file. */
 export type ExportedRunInfo = Pick<

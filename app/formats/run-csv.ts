@@ -1,10 +1,10 @@
 /** Exports a run's trace, metric series, metric totals, and tables as CSV. */
-import type { MetricTotal } from '../protocol/run.ts'
+import type { MetricTotal } from '../protocol/run-types.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { TableSnapshot } from '../trace/indexes/table-history.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { type CsvCell, writeCsvChunks } from './csv.ts'
-import { stringifyLosslessJson } from './json.ts'
+import { stringifyLosslessJson } from './lossless-json.ts'
 
 export interface CsvFile {
   readonly name: string

@@ -1,7 +1,7 @@
 /** Exports a trace in Orrery's own JSON format: the run's fields and a `rows` array of objects. */
-import type { RunResult } from '../protocol/run.ts'
+import type { RunResult } from '../protocol/run-types.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { stringifyLosslessJson } from './json.ts'
+import { stringifyLosslessJson } from './lossless-json.ts'
 import { writeJsonArrayItems } from './otlp.ts'
 
 /** Yields the file in chunks, so that a long trace is never held in one string. */

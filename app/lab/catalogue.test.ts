@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { parseCards } from './cards.ts'
 import { parseGlossary } from './glossary.ts'
 import {
   expandSharedServiceFiles,
@@ -9,8 +8,9 @@ import {
   resolveVariantFiles,
   validateLabFolder,
 } from './lab-files.ts'
+import { findClosestName, formatList, suggestAlternatives } from './name-suggestions.ts'
+import { parseCards } from './parse-flashcards.ts'
 import { groupLabsByChapter, sortLabsInReadingOrder } from './reading-order.ts'
-import { findClosestName, formatList, suggestAlternatives } from './suggestions.ts'
 
 const files = {
   'note.md': '',

@@ -1,6 +1,5 @@
 /** Lab files as different editors and operating systems save them. */
 import { expect, test } from 'vitest'
-import { parseCards } from './cards.ts'
 import { parseGlossary } from './glossary.ts'
 import {
   describeUnusedEdits,
@@ -8,6 +7,7 @@ import {
   resolveVariantFiles,
   validateLabFolder,
 } from './lab-files.ts'
+import { parseCards } from './parse-flashcards.ts'
 import { parseNote } from './parse-note.ts'
 
 const note = `---

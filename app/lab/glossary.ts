@@ -2,7 +2,7 @@
  * Parses the glossary, in which each `## ` heading is a term and the text below it is the
  * definition.
  */
-import { parseCards } from './cards.ts'
+import { parseCards } from './parse-flashcards.ts'
 import type { ParseResult } from './parse-result.ts'
 
 /** A term and its definition in Markdown. */

@@ -1,6 +1,6 @@
 /** Resolves the files in a lab folder into variants. Paths are relative and use `/`. */
-import { initialServiceVersion } from '../trace/target-names.ts'
-import { formatList } from './suggestions.ts'
+import { initialServiceVersion } from '../trace/fault-target-names.ts'
+import { formatList } from './name-suggestions.ts'
 
 /** File contents by path within the lab folder, such as `services/order.ts`. */
 export type LabFileMap = Readonly<Record<string, string>>

@@ -2,8 +2,8 @@
  * Parses a lab's lesson into its front matter, live blocks, footnote references, and word count.
  */
 import { type FrontMatter, type FrontMatterItem, parseFrontMatter } from './front-matter.ts'
+import { suggestAlternatives } from './name-suggestions.ts'
 import { createParseResult, type ParseResult } from './parse-result.ts'
-import { suggestAlternatives } from './suggestions.ts'
 
 export interface CourseSource {
   readonly course: string

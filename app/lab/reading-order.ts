@@ -1,7 +1,7 @@
 /** Orders labs so that prerequisites come first. */
 
+import { suggestAlternatives } from './name-suggestions.ts'
 import { createParseResult, type ParseResult } from './parse-result.ts'
-import { suggestAlternatives } from './suggestions.ts'
 
 /** The chapters, in reading order. */
 const chapterTitles = [

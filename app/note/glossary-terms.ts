@@ -1,4 +1,4 @@
-import type { MarkdownInline } from './inline-types.ts'
+import type { MarkdownInline } from './markdown-inline-types.ts'
 
 /** Finds the first occurrence of each glossary term in a lesson. */
 export class GlossaryTermFinder {

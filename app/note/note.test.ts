@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { TestTraceWriter } from '../../tests/fixtures/trace.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import { iterateLessonLinks } from './links.ts'
+import { iterateLessonLinks } from './find-lesson-links.ts'
 import { canRepresentValue, formatLiveNumber } from './number-format.ts'
-import { parseMarkdownBlocks } from './parse-blocks.ts'
-import { formatResolvedRun, type ResolvedRun } from './resolve-run.ts'
+import { parseMarkdownBlocks } from './parse-markdown-blocks.ts'
+import { formatResolvedRun, type ResolvedRun } from './resolve-run-reference.ts'
 import type { LessonRunner } from './run-cache.ts'
 import { updateLiveNumbers, verifyNoteLinks } from './verify-note.ts'
 

@@ -1,7 +1,7 @@
 /** Resolves a lesson's event links to rows of a trace. */
-import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
+import { formatList, suggestAlternatives } from '../lab/name-suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import type { RunResult } from '../protocol/run.ts'
+import type { RunResult } from '../protocol/run-types.ts'
 import { EventKind, type EventKindCode } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import {
@@ -12,7 +12,7 @@ import {
   eventSelectors,
 } from './event-selectors.ts'
 import type { RunReference } from './link-syntax.ts'
-import { findCheckByPrefix } from './resolve-number.ts'
+import { findCheckByPrefix } from './resolve-live-number.ts'
 
 /** A link to an event of a run, such as `[killed](@crash:order)`. */
 export interface EventLink {

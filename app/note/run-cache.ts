@@ -1,12 +1,12 @@
 /** Executes and caches the runs that a lesson refers to. */
 
-import type { LabFiles, RunResult, RunSpec } from '../protocol/run.ts'
+import type { LabFiles, RunResult, RunSpec } from '../protocol/run-types.ts'
 import type { SqlQueryResult } from '../protocol/sql-query.ts'
 import type { Supervisor } from '../supervisor/supervisor.ts'
 import { TraceReader } from '../trace/reader.ts'
 import type { TracedRun } from './resolve-event-link.ts'
-import type { SqlQueryableRun } from './resolve-number.ts'
-import type { ResolvedRun } from './resolve-run.ts'
+import type { SqlQueryableRun } from './resolve-live-number.ts'
+import type { ResolvedRun } from './resolve-run-reference.ts'
 
 /** A figure must return one row. More rows are read only to report their count. */
 const maxRows = 1_000

@@ -1,11 +1,10 @@
 /** Verifies a lesson's live numbers and event links against its runs. */
 
-import { parseCards } from '../lab/cards.ts'
+import { suggestAlternatives } from '../lab/name-suggestions.ts'
+import { parseCards } from '../lab/parse-flashcards.ts'
 import { parseNote } from '../lab/parse-note.ts'
-import { suggestAlternatives } from '../lab/suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import { formatTraceRow } from '../trace/text/format-trace.ts'
-import type { MarkdownInline } from './inline-types.ts'
 import {
   findLinksWithSpaces,
   findPredictionQuestions,
@@ -13,18 +12,23 @@ import {
   iterateLessonLinks,
   type LocatedLessonLink,
   locateLessonLinks,
-} from './links.ts'
+} from './find-lesson-links.ts'
+import type { MarkdownInline } from './markdown-inline-types.ts'
 import { canRepresentValue, formatLiveNumber } from './number-format.ts'
 import {
   type MarkdownBlock,
   type ParsedPredictionQuestion,
   parseCardMarkdown,
   parseMarkdownBlocks,
-} from './parse-blocks.ts'
-import { inlinesToPlainText } from './parse-inline.ts'
+} from './parse-markdown-blocks.ts'
+import { inlinesToPlainText } from './parse-markdown-inline.ts'
 import { type EventLink, resolveEventLink } from './resolve-event-link.ts'
-import { type FigureQueries, resolveLiveNumber } from './resolve-number.ts'
-import { formatResolvedRun, type ResolvedRun, resolveRunReference } from './resolve-run.ts'
+import { type FigureQueries, resolveLiveNumber } from './resolve-live-number.ts'
+import {
+  formatResolvedRun,
+  type ResolvedRun,
+  resolveRunReference,
+} from './resolve-run-reference.ts'
 import type { LessonRunner } from './run-cache.ts'
 
 /** A live number or event link, and the result of verifying it. */

@@ -1,6 +1,6 @@
-import type { DatabaseActorState } from './embedded/actor.ts'
-import type { PostgresServerPort } from './server/port.ts'
-import type { PostgresPort } from './wire/port.ts'
+import type { DatabaseActorState } from './embedded/simulated-database.ts'
+import type { PostgresServerPort } from './server/server-interface.ts'
+import type { PostgresPort } from './wire/transport-interface.ts'
 
 /** A database that has been restored to the snapshot from which runs start. */
 export interface PreparedDatabase {

@@ -1,6 +1,6 @@
 /** The interface between the engine and a database. */
 import { locateLine } from '../engine/error-location.ts'
-import { getServiceOfInstance } from '../trace/target-names.ts'
+import { getServiceOfInstance } from '../trace/fault-target-names.ts'
 import type { EncodedParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 

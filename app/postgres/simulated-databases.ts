@@ -1,33 +1,33 @@
-import type { DatabasePort } from '../engine/database-port.ts'
+import type { DatabasePort } from '../engine/database-interface.ts'
 import { formatFileAndLine, locateLine } from '../engine/error-location.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
-import { ActionCode } from '../engine/scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../engine/scheduler/event.ts'
+import { ActionCode } from '../engine/scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
-import type { RunWarning } from '../protocol/run.ts'
+import type { RunWarning } from '../protocol/run-types.ts'
 import { EventKind, type TableRowChange } from '../trace/format.ts'
-import { DatabaseClients, type DatabaseEntry } from './clients.ts'
-import {
-  type ConnectionLossListener,
-  createConnectResult,
-  type DatabaseDriverPort,
-} from './driver-port.ts'
-import { DatabaseActor } from './embedded/actor.ts'
-import { FinalTableReader } from './final-tables.ts'
 import {
   connectionLostError,
   crashedDuringStatementError,
   crashedDuringTransactionError,
   DatabaseHealth,
   databaseDownError,
-} from './health.ts'
+} from './database-fault-state.ts'
+import {
+  type ConnectionLossListener,
+  createConnectResult,
+  type DatabaseDriverPort,
+} from './driver-port.ts'
+import { DatabaseActor } from './embedded/simulated-database.ts'
+import { FinalTableReader } from './end-of-run-tables.ts'
+import { DatabaseClients, type DatabaseEntry } from './instance-database-clients.ts'
 import {
   getStatementName,
   type PendingStatement,
   type StatementRequest,
 } from './pending-statement.ts'
 import type { PreparedDatabase } from './prepared-database.ts'
-import { ServerDatabaseActor } from './server/actor.ts'
+import { ServerDatabaseActor } from './server/simulated-database.ts'
 import {
   abandonDatabaseJob,
   type CommittedRowChange,

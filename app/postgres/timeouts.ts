@@ -4,7 +4,7 @@
  * values back after each statement and enforces them.
  */
 
-import type { SqlStatementInfo } from './embedded/statement-info.ts'
+import type { SqlStatementInfo } from './embedded/classify-statement.ts'
 import type { DatabaseJob } from './session-types.ts'
 import { createPgError, type DatabaseErrorFields } from './wire/response-parser.ts'
 

@@ -3,7 +3,7 @@
  * variants.
  */
 import { listSdkNames } from '../sdk/manifest.ts'
-import type { RunProblem } from './run.ts'
+import type { RunProblem } from './run-types.ts'
 
 /**
  * A compiled module. Its code is the body of an async function (`services`) or a plain function

@@ -1,6 +1,6 @@
 import type { ChartSpec, Fault } from '../sdk/orrery.d.ts'
-import type { ExerciseSolution } from './exercise.ts'
-import type { CheckResult, RunProblem } from './run.ts'
+import type { ExerciseSolution } from './exercise-types.ts'
+import type { CheckResult, RunProblem } from './run-types.ts'
 
 /** The information about a lab that the catalogue can show without running it. */
 export interface LabDescription {

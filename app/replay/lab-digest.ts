@@ -1,6 +1,6 @@
 import { fnv1a } from '../formats/fnv1a.ts'
 import { resolveVariantFiles } from '../lab/lab-files.ts'
-import type { LabFiles } from '../protocol/run.ts'
+import type { LabFiles } from '../protocol/run-types.ts'
 
 /**
  * Returns a digest of 16 hexadecimal digits that detects whether a lab has changed. It covers

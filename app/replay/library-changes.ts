@@ -1,5 +1,5 @@
 /** Explains a divergence by the libraries that changed since the replay was recorded. */
-import type { LibraryVersions } from '../protocol/run.ts'
+import type { LibraryVersions } from '../protocol/run-types.ts'
 
 /** Returns null if every library that both runs use is unchanged. */
 export function describeLibraryChanges(

@@ -1,7 +1,7 @@
 /** Parses a replay file. The file is untrusted, so every defect produces an error message. */
 import { z } from 'zod'
 import { parseLenientJson } from '../formats/lenient-json.ts'
-import { formatList } from '../lab/suggestions.ts'
+import { formatList } from '../lab/name-suggestions.ts'
 import {
   codeFileNameSchema,
   faultSchema,
@@ -11,7 +11,7 @@ import {
   sourceTextSchema,
   variantIdSchema,
 } from '../protocol/schemas.ts'
-import { maxReplayCharacters, type Replay, replayFormatVersion } from './replay.ts'
+import { maxReplayCharacters, type Replay, replayFormatVersion } from './replay-format.ts'
 
 const name = z.string().min(1).max(100)
 const digest = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))

@@ -3,7 +3,7 @@
  * them. The columns are delta-encoded, deflated, and written in Base64.
  */
 import { TraceReader } from '../trace/reader.ts'
-import { maxReplayRows } from './replay.ts'
+import { maxReplayRows } from './replay-format.ts'
 import { packTrace, unpackTrace } from './trace-codec.ts'
 
 /** Every host provides these APIs, but the ECMAScript library types do not declare them. */

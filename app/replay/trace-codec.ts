@@ -14,7 +14,7 @@ import {
 import { findPayloadEnd, PayloadWriter, readPayload } from '../trace/payload.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { createEmptyLane, type ModuleLineRange } from '../trace/source-lines.ts'
-import { maxReplayRows } from './replay.ts'
+import { maxReplayRows } from './replay-format.ts'
 import { VarintReader, VarintWriter } from './varint.ts'
 
 /**

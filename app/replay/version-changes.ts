@@ -1,10 +1,10 @@
 /** Explains why a replay from another version of Orrery produces a different run. */
-import type { RunResult } from '../protocol/run.ts'
+import type { RunResult } from '../protocol/run-types.ts'
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { describeLibraryChanges } from './library-changes.ts'
-import { type Replay, simulationVersion } from './replay.ts'
-import type { ReplayVerdict } from './verdict.ts'
+import { type Replay, simulationVersion } from './replay-format.ts'
+import type { ReplayVerdict } from './verify-replay.ts'
 
 interface Correction {
   /** The first simulation version that includes the correction. */

@@ -3,32 +3,32 @@
  * boundary.
  */
 
-import { DatabaseActor } from '../postgres/embedded/actor.ts'
 import { findExtensionBundles } from '../postgres/embedded/extensions.ts'
 import type { LazyTableRows, RowsByServiceTable } from '../postgres/embedded/read-tables.ts'
+import { DatabaseActor } from '../postgres/embedded/simulated-database.ts'
 import type { PreparedDatabase, ServiceMigration } from '../postgres/prepared-database.ts'
 import { migrateServer } from '../postgres/server/migrations.ts'
-import type { PostgresServerPort } from '../postgres/server/port.ts'
+import type { PostgresServerPort } from '../postgres/server/server-interface.ts'
 import {
   DbSession as Connection,
   type DatabaseCostsUs,
   type DatabaseJob,
 } from '../postgres/session-types.ts'
 import { SimulatedDatabases } from '../postgres/simulated-databases.ts'
+import { mentionsCurrvalOrLastval } from '../postgres/sql/infer-session-effects.ts'
 import { allowExtensionsSql } from '../postgres/sql/roles.ts'
-import { mentionsCurrvalOrLastval } from '../postgres/sql/session-effects.ts'
-import { migrationTimeUs, type PostgresPort } from '../postgres/wire/port.ts'
 import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
+import { migrationTimeUs, type PostgresPort } from '../postgres/wire/transport-interface.ts'
 import {
   type CompiledModule,
   getLearnerCode,
   type ModuleFunctionFactory,
 } from '../protocol/compiled-module.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import type { RunActivity, RunProblem } from '../protocol/run.ts'
+import type { RunActivity, RunProblem } from '../protocol/run-types.ts'
 import type { LabSpec } from '../sdk/orrery.d.ts'
+import { getServiceOfInstance, listInitialInstanceNames } from '../trace/fault-target-names.ts'
 import type { TableRowChange } from '../trace/format.ts'
-import { getServiceOfInstance, listInitialInstanceNames } from '../trace/target-names.ts'
 import { evaluateComparisonForSeed } from './checks/evaluate-comparison.ts'
 import { startMigrationDiscovery } from './collect-migrations.ts'
 import { trackBuiltinWrite } from './globals/builtin-isolation.ts'
@@ -44,7 +44,7 @@ import {
   leaveLabCode,
   setActiveSimulation,
 } from './globals/install-globals.ts'
-import { resetStackLimit } from './globals/stack.ts'
+import { resetStackLimit } from './globals/stack-traces.ts'
 import {
   createLabDefinition,
   createLabDescription,

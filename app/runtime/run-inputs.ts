@@ -1,4 +1,4 @@
-import type { RecorderOptions, RecorderPorts } from '../engine/recording/recorder-types.ts'
+import type { RecorderOptions, RecorderPorts } from '../engine/recording/trace-recorder-types.ts'
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
 import type { RunLimits } from '../protocol/run-limits.ts'
 import type { Fault } from '../sdk/orrery.d.ts'

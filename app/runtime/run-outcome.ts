@@ -1,11 +1,11 @@
-import type { TargetMeasurement } from '../protocol/exercise.ts'
+import type { TargetMeasurement } from '../protocol/exercise-types.ts'
 import type {
   CheckResult,
   MetricTotal,
   RunActivity,
   RunProblem,
   RunWarning,
-} from '../protocol/run.ts'
+} from '../protocol/run-types.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { CheckQueryExecutor } from './checks/sql-check.ts'

@@ -1,12 +1,12 @@
-import type { DatabasePort } from '../engine/database-port.ts'
+import type { DatabasePort } from '../engine/database-interface.ts'
 import { locateLine, setModuleLines } from '../engine/error-location.ts'
 import { enableDeliveryOrderLog } from '../engine/faults/reordering.ts'
-import { findUntriggeredFaults } from '../engine/faults/unmatched-faults.ts'
+import { findUntriggeredFaults } from '../engine/faults/untriggered-faults.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import { TraceRecorder } from '../engine/recording/recorder.ts'
-import type { RecorderOptions, RecorderPorts } from '../engine/recording/recorder-types.ts'
-import { explainQueuedCall } from '../engine/rpc/startup-hints.ts'
+import type { RecorderOptions, RecorderPorts } from '../engine/recording/trace-recorder-types.ts'
+import { explainQueuedCall } from '../engine/rpc/startup-error-hints.ts'
 import { Simulation } from '../engine/simulation.ts'
 import type {
   SimulatedServiceConfig,
@@ -14,9 +14,9 @@ import type {
   SimulationPorts,
 } from '../engine/simulation-config.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
-import { measureTargets } from '../exercise/targets.ts'
+import { measureTargets } from '../exercise/metric-targets.ts'
 import { listServiceVersions } from '../lab/lab-files.ts'
-import type { RunProblem } from '../protocol/run.ts'
+import type { RunProblem } from '../protocol/run-types.ts'
 import type { Check, Fault, Load } from '../sdk/orrery.d.ts'
 import type { TraceLane } from '../trace/format.ts'
 import { TraceReader } from '../trace/reader.ts'
@@ -27,8 +27,8 @@ import {
   evaluateRunMeasurement,
   formatTraceEnd,
 } from './checks/evaluate-check.ts'
+import type { TruncatedTraceRemainder } from './checks/merge-untraced-requests.ts'
 import { createRunView, type RunMetricData, type RunViewInput } from './checks/run-view.ts'
-import type { TruncatedTraceRemainder } from './checks/untraced-request.ts'
 import {
   enterLabContext,
   nativePromiseThen,
@@ -53,7 +53,7 @@ import {
   resolveServiceDatabase,
 } from './service-resources.ts'
 import { resolveTopicPlans } from './topic-config.ts'
-import { validateRunTargets } from './validate-targets.ts'
+import { validateRunTargets } from './validate-run-targets.ts'
 
 export interface RunSessionInput extends RunInputs {
   readonly recording: RecorderOptions

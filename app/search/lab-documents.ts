@@ -1,16 +1,17 @@
 /** Converts a lab's lesson, exercises, cards, and code into search documents. */
-import type { AuthoredFlashcard } from '../lab/cards.ts'
+
 import type { GlossaryTerm } from '../lab/glossary.ts'
 import { patternVariant } from '../lab/lab-files.ts'
+import type { AuthoredFlashcard } from '../lab/parse-flashcards.ts'
 import type { ParsedNote } from '../lab/parse-note.ts'
-import type { MarkdownInline } from '../note/inline-types.ts'
+import type { MarkdownInline } from '../note/markdown-inline-types.ts'
 import {
   extractMarkdownSection,
   type MarkdownBlock,
   parseCardMarkdown,
   parseMarkdownBlocks,
-} from '../note/parse-blocks.ts'
-import { inlinesToPlainText } from '../note/parse-inline.ts'
+} from '../note/parse-markdown-blocks.ts'
+import { inlinesToPlainText } from '../note/parse-markdown-inline.ts'
 import type { SearchDocument } from './search-index.ts'
 
 /** The location that a search hit opens. */

@@ -3,10 +3,10 @@
  * replaces the earlier version.
  */
 import { fnv1a } from '../formats/fnv1a.ts'
-import { renderBlocksAsHtml, renderInlinesAsHtml } from '../note/html.ts'
 import { slugify } from '../note/link-syntax.ts'
-import { parseCardMarkdown } from '../note/parse-blocks.ts'
-import { stripQuestionLinks } from './schedule.ts'
+import { parseCardMarkdown } from '../note/parse-markdown-blocks.ts'
+import { renderBlocksAsHtml, renderInlinesAsHtml } from '../note/render-html.ts'
+import { stripQuestionLinks } from './spaced-repetition.ts'
 
 export interface LabCard {
   readonly lab: string

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest'
-import type { LabProcessReport } from '../protocol/messages.ts'
-import type { SweepDoneReport, SweepResult, SweepSpec, SweepViolation } from '../protocol/sweep.ts'
+import type { LabProcessReport } from '../protocol/lab-process-messages.ts'
+import type {
+  SweepDoneReport,
+  SweepResult,
+  SweepSpec,
+  SweepViolation,
+} from '../protocol/sweep-types.ts'
 import { runParallelSweep } from './parallel-sweep.ts'
 import type { Supervisor } from './supervisor.ts'
 

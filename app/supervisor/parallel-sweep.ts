@@ -2,8 +2,8 @@
  * Divides a sweep among several lab processes. Each runs every n-th schedule, and their findings
  * are merged.
  */
-import type { LabProcessReport } from '../protocol/messages.ts'
-import type { RunProblem } from '../protocol/run.ts'
+import type { LabProcessReport } from '../protocol/lab-process-messages.ts'
+import type { RunProblem } from '../protocol/run-types.ts'
 import type {
   SweepDoneReport,
   SweepProgress,
@@ -11,10 +11,10 @@ import type {
   SweepSpec,
   SweepViolation,
   UnfinishedSchedules,
-} from '../protocol/sweep.ts'
+} from '../protocol/sweep-types.ts'
 import { mergeAudits } from '../sweep/audit.ts'
-import { mergeComparisonResults } from '../sweep/comparisons.ts'
 import { mergeSweepCoverage } from '../sweep/coverage.ts'
+import { mergeComparisonResults } from '../sweep/merge-comparison-results.ts'
 import type { JobHandle, Supervisor } from './supervisor.ts'
 
 /**

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest'
-import type { LabProcessCommand, LabProcessReport } from '../protocol/messages.ts'
-import type { RunDoneReport, RunPosition, RunProgress, RunSpec } from '../protocol/run.ts'
-import type { LabProcess, LabProcessExit, SupervisorClock } from './ports.ts'
-import { createSqlErrorResult } from './sql-queries.ts'
+import type { LabProcessCommand, LabProcessReport } from '../protocol/lab-process-messages.ts'
+import type { RunDoneReport, RunPosition, RunProgress, RunSpec } from '../protocol/run-types.ts'
+import type { LabProcess, LabProcessExit, SupervisorClock } from './lab-process-interface.ts'
+import { createSqlErrorResult } from './sql-query-router.ts'
 import { createSupervisor, type SupervisorOptions } from './supervisor.ts'
 
 /** A fake clock that runs tasks in order when the test advances it. */

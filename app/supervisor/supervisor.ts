@@ -4,26 +4,26 @@
  * Electron, because processes and time are injected.
  */
 
-import type { ExerciseSubmission, GradingDoneReport } from '../protocol/exercise.ts'
+import type { ExerciseSubmission, GradingDoneReport } from '../protocol/exercise-types.ts'
 import type { LabDescribedReport } from '../protocol/lab-description.ts'
-import type { LabProcessReport } from '../protocol/messages.ts'
-import type { LabFiles, RunDoneReport, RunProblem, RunSpec } from '../protocol/run.ts'
+import type { LabProcessReport } from '../protocol/lab-process-messages.ts'
+import type { LabFiles, RunDoneReport, RunProblem, RunSpec } from '../protocol/run-types.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../protocol/sql-query.ts'
-import type { SweepDoneReport, SweepSpec } from '../protocol/sweep.ts'
+import type { SweepDoneReport, SweepSpec } from '../protocol/sweep-types.ts'
 import {
   createProcessExitProblem,
   createStoppedProblem,
   createWatchdogProblem,
-} from './failure-results.ts'
+} from './aborted-job-reports.ts'
+import type { LabProcess, LabProcessExit, SupervisorClock } from './lab-process-interface.ts'
 import {
   didJobEndCleanly,
   type FinalJobReport,
   isFinalJobReport,
   type JobCommand,
   LabProcessJob,
-} from './job.ts'
-import type { LabProcess, LabProcessExit, SupervisorClock } from './ports.ts'
-import { createSqlErrorResult, SqlQueryRouter } from './sql-queries.ts'
+} from './lab-process-job.ts'
+import { createSqlErrorResult, SqlQueryRouter } from './sql-query-router.ts'
 import { type WatchdogVerdict, watchdogTickMs } from './watchdog.ts'
 
 /** The delay before a spare process is replaced, which lets the run use the CPU first. */

@@ -1,5 +1,5 @@
-import type { LabProcessReport } from '../protocol/messages.ts'
-import type { SweepDoneReport, SweepSpec } from '../protocol/sweep.ts'
+import type { LabProcessReport } from '../protocol/lab-process-messages.ts'
+import type { SweepDoneReport, SweepSpec } from '../protocol/sweep-types.ts'
 import { mergeSweepCoverage } from '../sweep/coverage.ts'
 import { runParallelSweep } from './parallel-sweep.ts'
 import type { JobHandle, Supervisor } from './supervisor.ts'

@@ -1,8 +1,8 @@
 /** Detects a failing job from the reports of its lab process, or from their absence. */
 
-import type { LabProcessReport } from '../protocol/messages.ts'
-import type { RunActivity, RunPosition } from '../protocol/run.ts'
+import type { LabProcessReport } from '../protocol/lab-process-messages.ts'
 import type { RunLimits } from '../protocol/run-limits.ts'
+import type { RunActivity, RunPosition } from '../protocol/run-types.ts'
 
 export type JobKind = 'run' | 'sweep' | 'judge' | 'describe'
 

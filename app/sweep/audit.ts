@@ -1,7 +1,7 @@
 /** Summarizes what the runs of a sweep verified, in addition to the violations that they found. */
-import type { RunResult } from '../protocol/run.ts'
-import type { SweepAudit } from '../protocol/sweep.ts'
-import type { SweepSchedule } from './schedule.ts'
+import type { RunResult } from '../protocol/run-types.ts'
+import type { SweepAudit } from '../protocol/sweep-types.ts'
+import type { SweepSchedule } from './fault-schedule.ts'
 
 /** Returns the audit of one completed run. */
 export function auditRun(

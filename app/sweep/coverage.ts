@@ -5,12 +5,12 @@ import type {
   SweepSkipReason,
   SweepSpec,
   TargetCoverage,
-} from '../protocol/sweep.ts'
+} from '../protocol/sweep-types.ts'
 import { selectFaultKinds } from '../sdk/fault-kinds.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { sweepRestartMs } from './crash-points.ts'
-import { getFaultTargetName, type SweepSchedule, type SweepSeedScope } from './schedule.ts'
-import { doPartsShareSeeds, getMaxSchedules } from './schedule-sources.ts'
+import { doPartsShareSeeds, getMaxSchedules } from './create-fault-plan-source.ts'
+import { getFaultTargetName, type SweepSchedule, type SweepSeedScope } from './fault-schedule.ts'
 
 /** The kinds of fault that some mode of a sweep injects. */
 const sweptKinds = selectFaultKinds({

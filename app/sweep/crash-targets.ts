@@ -5,10 +5,10 @@
 import { isBrokerTarget } from '../engine/faults/broker-outage.ts'
 import type { Replica } from '../engine/instances/instance.ts'
 import type { Simulation } from '../engine/simulation.ts'
-import type { SweepSkipReason, SweepSpec } from '../protocol/sweep.ts'
+import type { SweepSkipReason, SweepSpec } from '../protocol/sweep-types.ts'
 import type { Fault, When } from '../sdk/orrery.d.ts'
+import { databaseTargetPrefix, getUniqueTargetName } from '../trace/fault-target-names.ts'
 import { EventKind, terminatesInstance, traceChunkRows } from '../trace/format.ts'
-import { databaseTargetPrefix, getUniqueTargetName } from '../trace/target-names.ts'
 import { getLegacyCrashTargetName, planCrashesAtCalls, sweepRestartMs } from './crash-points.ts'
 
 /** A component and its crash points. */

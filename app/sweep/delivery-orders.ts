@@ -22,15 +22,15 @@
  */
 import { type DeliveryReorderer, defaultOvertakeTimeoutMs } from '../engine/faults/reordering.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { findDeliveryOrderChoices } from './order-choices.ts'
-import { groupBy, interleave, sampleGroups } from './sampling.ts'
+import { findDeliveryOrderChoices } from './delivery-order-choices.ts'
 import {
   type FaultPlanSource,
   getFaultTargetName,
   type NumberedFaultPlan,
   type SweepPartition,
   type SweepSeedScope,
-} from './schedule.ts'
+} from './fault-schedule.ts'
+import { groupBy, interleave, sampleGroups } from './sampling.ts'
 
 interface Node {
   readonly faults: readonly Fault[]

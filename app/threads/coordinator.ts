@@ -3,24 +3,24 @@
  * broker, and instance lifecycles. Service code runs in worker threads, which exchange messages
  * with the coordinator.
  */
-import { getInstanceDatabaseName } from '../engine/database-port.ts'
+import { getInstanceDatabaseName } from '../engine/database-interface.ts'
+import { sampleEngineGauges } from '../engine/enforce-run-limits.ts'
 import type { DeployedService, Replica, ServiceInstance } from '../engine/instances/instance.ts'
-import { sampleEngineGauges } from '../engine/limits.ts'
 import {
   progressHeaderFields,
   type SimulationConfig,
   type SimulationPorts,
 } from '../engine/simulation-config.ts'
-import type { RunProblem } from '../protocol/run.ts'
+import type { RunProblem } from '../protocol/run-types.ts'
 import { EventKind, type TraceLane } from '../trace/format.ts'
-import type { ControlFlags } from './control-flags.ts'
-import { InstanceThreadProxy } from './instance-proxy.ts'
+import { InstanceThreadProxy } from './instance-thread-proxy.ts'
 import type { PostToThread } from './message-batcher.ts'
 import {
   type DrainMicrotasks,
   type RealTimeScheduler,
   RealTimeSimulation,
 } from './real-time-simulation.ts'
+import type { ControlFlags } from './shared-fault-flags.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
 import { StubDatabases } from './stub-databases.ts'
 import { awaitLineHeaderIndex } from './trace-memory.ts'

@@ -3,7 +3,7 @@ import { SdkCallCrashTriggers } from '../engine/faults/crash.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import type { Simulation } from '../engine/simulation.ts'
-import type { ControlFlags } from './control-flags.ts'
+import type { ControlFlags } from './shared-fault-flags.ts'
 
 /** The details of a crash that are reported to the coordinator. */
 export interface ThreadCrashReport {

@@ -3,7 +3,10 @@
  * time, and the simulation's modeled costs are not added.
  */
 import { createConnectResult } from '../postgres/driver-port.ts'
-import { DatabaseActor, type DatabaseActorOptions } from '../postgres/embedded/actor.ts'
+import {
+  DatabaseActor,
+  type DatabaseActorOptions,
+} from '../postgres/embedded/simulated-database.ts'
 import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import {
   type CommittedRowChange,
@@ -14,12 +17,12 @@ import {
   DbTransaction,
 } from '../postgres/session-types.ts'
 import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
-import type { RunWarning } from '../protocol/run.ts'
+import type { RunWarning } from '../protocol/run-types.ts'
 import { EventKind, type TableDefinition, type TableRowChange } from '../trace/format.ts'
-import type { ControlFlags } from './control-flags.ts'
 import { type DatabaseThreadRequest, deserializeSqlParams } from './database-client.ts'
 import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
 import type { RealTimeScheduler } from './real-time-simulation.ts'
+import type { ControlFlags } from './shared-fault-flags.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
 
 /** Identifies an instance's new connection. */

@@ -5,14 +5,14 @@ import { type Replica, ServiceInstance } from '../engine/instances/instance.ts'
 import { clonePayload } from '../engine/network/clone-payload.ts'
 import { progressHeaderFields, type SimulationPorts } from '../engine/simulation-config.ts'
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
-import type { RunProblem } from '../protocol/run.ts'
 import { defaultLimits } from '../protocol/run-limits.ts'
+import type { RunProblem } from '../protocol/run-types.ts'
 import { runLinkedProgram } from '../runtime/link-program.ts'
 import { loadServiceModule } from '../runtime/load-module.ts'
 import { findErrorSourceLocation } from '../runtime/locate-error.ts'
 import { perEventBudgets } from '../runtime/run-session.ts'
-import type { ControlFlags } from './control-flags.ts'
 import type { InstanceThreadSpec } from './coordinator.ts'
+import { ThreadCpuWorker } from './cpu-work.ts'
 import { ThreadCrashPoints, type ThreadCrashReport } from './crash-points.ts'
 import { ThreadDatabaseClient } from './database-client.ts'
 import type {
@@ -23,12 +23,12 @@ import type {
 import { createThreadSdk } from './instance-sdk.ts'
 import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
 import { coordinatorMessageKinds, instanceMessageKinds, serializeThreadError } from './messages.ts'
-import { ThreadCpuWorker } from './processor.ts'
 import {
   type DrainMicrotasks,
   type RealTimeScheduler,
   RealTimeSimulation,
 } from './real-time-simulation.ts'
+import type { ControlFlags } from './shared-fault-flags.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
 import { awaitLineHeaderIndex } from './trace-memory.ts'
 

@@ -9,12 +9,15 @@ import { msToUs } from '../engine/instances/timers.ts'
 import { clonePayload } from '../engine/network/clone-payload.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
 import { type AbortSignal, isTimeoutSignal } from '../runtime/globals/abort.ts'
+import { createSdkCoroutineVariants } from '../runtime/sdk/coroutine-variants.ts'
 import { createInstanceInfoBindings } from '../runtime/sdk/create-sdk.ts'
 import { createDatabaseBindings } from '../runtime/sdk/database.ts'
 import { CallError, DatabaseError, Nack } from '../runtime/sdk/errors.ts'
-import { createSdkCoroutineVariants } from '../runtime/sdk/generator-adapter.ts'
-import { createInstanceGuards, createRequestContextGuards } from '../runtime/sdk/guards.ts'
 import { createHttpBindings } from '../runtime/sdk/http.ts'
+import {
+  createInstanceGuards,
+  createRequestContextGuards,
+} from '../runtime/sdk/instrumentation-hooks.ts'
 import {
   createConsoleBindings,
   createLogBindings,
@@ -22,10 +25,10 @@ import {
   type MetricValueRecorder,
 } from '../runtime/sdk/log-and-metrics.ts'
 import { type BrokerClient, createMessagingBindings } from '../runtime/sdk/messaging.ts'
-import { createPlatformBindings, type PlatformClient } from '../runtime/sdk/platform.ts'
+import { createPlatformBindings, type PlatformClient } from '../runtime/sdk/replica-management.ts'
 import { reportDuplicateHandler } from '../runtime/sdk/rpc.ts'
-import { pendingForever, withoutSourceLine } from '../runtime/sdk/source-line.ts'
-import { createSleepAndWorkBindings } from '../runtime/sdk/time.ts'
+import { createSleepAndWorkBindings } from '../runtime/sdk/sleep-and-work.ts'
+import { pendingForever, withoutSourceLine } from '../runtime/sdk/source-line-tracking.ts'
 import { createTimerBindings } from '../runtime/sdk/timers.ts'
 import { createTraceContextBindings } from '../runtime/sdk/trace-context.ts'
 import { copyArgument } from '../runtime/sdk/validate-arguments.ts'
@@ -36,9 +39,9 @@ import {
   type HandleSettings,
 } from '../runtime/sdk/validate-rpc-arguments.ts'
 import type { CoroutineBindings, GroupBindings, SdkGroup } from '../sdk/manifest.ts'
+import type { ThreadCpuWorker } from './cpu-work.ts'
 import type { InstanceContext } from './instance-context.ts'
 import { coordinatorMessageKinds } from './messages.ts'
-import type { ThreadCpuWorker } from './processor.ts'
 
 type Task = (payload: unknown, metadata: unknown) => unknown
 

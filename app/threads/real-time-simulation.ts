@@ -1,6 +1,6 @@
 /** Runs the engine on the wall clock. Events fire when they are due, and rows record real time. */
 
-import { type DeadlineHolder, ScheduledEvent } from '../engine/scheduler/event.ts'
+import { type DeadlineHolder, ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import { EventScheduler } from '../engine/scheduler/scheduler.ts'
 import { Simulation } from '../engine/simulation.ts'
 import type { SimulationConfig, SimulationPorts } from '../engine/simulation-config.ts'

@@ -12,7 +12,6 @@ import { RunSession } from '../runtime/run-session.ts'
 import { selectFaultKinds } from '../sdk/fault-kinds.ts'
 import type { TraceLane } from '../trace/format.ts'
 import { createEmptyLane } from '../trace/source-lines.ts'
-import { allocateControlFlags, type ControlFlagMemory, ControlFlags } from './control-flags.ts'
 import {
   createThreadCoordinator,
   type InstanceThreadHost,
@@ -22,6 +21,7 @@ import {
 import { InstanceThreadRuntime } from './instance-runtime.ts'
 import type { PostToThread } from './message-batcher.ts'
 import { type DrainMicrotasks, RealTimeScheduler, type WallClock } from './real-time-simulation.ts'
+import { allocateControlFlags, type ControlFlagMemory, ControlFlags } from './shared-fault-flags.ts'
 import { SharedTraceRecorder } from './shared-recorder.ts'
 import { maxRunThreads, SharedTrace, type SharedTraceMemory } from './trace-memory.ts'
 

@@ -1,4 +1,4 @@
-import type { DatabasePort } from '../engine/database-port.ts'
+import type { DatabasePort } from '../engine/database-interface.ts'
 
 /**
  * A no-op implementation for the threads host, where statements bypass the engine and go directly

@@ -317,7 +317,7 @@ export interface MetricSeries {
 export interface RunScheduleInfo {
   /** All faults of the run, starting with those of the scenario. */
   readonly faults?: readonly Fault[]
-  /** The message log, which `indexes/link-messages.ts` reads. */
+  /** The message log, which `indexes/network-link-messages.ts` reads. */
   readonly messages?: Uint8Array
 }
 

@@ -9,7 +9,7 @@
 
 import { EventKind } from './format.ts'
 import { readHttpResponse } from './http-rows.ts'
-import type { HandlerIndex } from './indexes/handlers.ts'
+import type { HandlerIndex } from './indexes/handler-by-row.ts'
 import { isDownOutage, type OutageIndex } from './indexes/outages.ts'
 import { findRequestRow } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'

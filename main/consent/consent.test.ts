@@ -10,8 +10,8 @@ import {
   startTestOrrery,
   type TestOrrery,
 } from '../../tests/fixtures/test-backend.ts'
-import { type OrreryBackend, startBackend } from '../create-app.ts'
-import { getConsentRecordsPath } from './records.ts'
+import { type OrreryBackend, startBackend } from '../start-backend.ts'
+import { getConsentRecordsPath } from './approval-records.ts'
 
 const foreign = "console.log('FOREIGN')"
 const consentFailure = { code: 'consent' }

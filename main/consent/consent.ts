@@ -7,9 +7,9 @@
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
 import type { LabFileMap } from '../../app/lab/lab-files.ts'
-import type { LabFiles } from '../../app/protocol/run.ts'
+import type { LabFiles } from '../../app/protocol/run-types.ts'
 import { describeFsError } from '../storage/fs-errors.ts'
-import type { ImportedFile } from '../transfer/import-hook.ts'
+import type { ImportedFile } from '../transfer/before-import-hook.ts'
 import {
   backUpConsentRecords,
   type ConsentRecords,
@@ -17,7 +17,7 @@ import {
   hashCodeForConsent,
   readConsentRecords,
   writeConsentRecords,
-} from './records.ts'
+} from './approval-records.ts'
 import {
   type CodeSource,
   extractCodeSources,
@@ -26,7 +26,7 @@ import {
   getLabConsentLocation,
   getWorkspaceConsentLocation,
   readCodeSources,
-} from './sources.ts'
+} from './collect-code-sources.ts'
 
 /**
  * Code in these places is the user's own unless it is pending. `runs/` is not among them, because

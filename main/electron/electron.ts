@@ -19,12 +19,17 @@ import {
 import { apiMethodNames } from '../../app/contract/api.ts'
 import type { ApiSession as ApiConnection, ApiServer } from '../../app/contract/dispatcher.ts'
 import { version } from '../../package.json' with { type: 'json' }
-import { findStaticAsset, indexStaticAssets, type StaticAsset, securityHeaders } from '../assets.ts'
-import { type OrreryBackend, startBackend } from '../create-app.ts'
 import { acquireInstanceLock } from '../instance-lock.ts'
-import { isReplayPath } from '../pending-replays.ts'
+import { isReplayPath } from '../replay-open-queue.ts'
+import { type OrreryBackend, startBackend } from '../start-backend.ts'
+import {
+  findStaticAsset,
+  indexStaticAssets,
+  type StaticAsset,
+  securityHeaders,
+} from '../static-assets.ts'
 import { defaultDataFolder, resolveInstallPaths } from '../storage/paths.ts'
-import { ipcCallChannel, ipcEventChannel, preloadMethodsArgPrefix } from './channels.ts'
+import { ipcCallChannel, ipcEventChannel, preloadMethodsArgPrefix } from './ipc-channels.ts'
 import { createUtilityProcessFactory } from './utility-process.ts'
 
 const origin = 'app://orrery'

@@ -1,7 +1,7 @@
 /** Exposes only the contract's methods and events to the page, and none of Electron's APIs. */
 import { contextBridge, ipcRenderer } from 'electron'
 import type { ApiTransport } from '../../app/contract/client.ts'
-import { ipcCallChannel, ipcEventChannel, preloadMethodsArgPrefix } from './channels.ts'
+import { ipcCallChannel, ipcEventChannel, preloadMethodsArgPrefix } from './ipc-channels.ts'
 
 const methodsArg =
   process.argv.find((argument) => argument.startsWith(preloadMethodsArgPrefix)) ?? ''

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { LabProcessExit } from '../../app/supervisor/ports.ts'
+import type { LabProcessExit } from '../../app/supervisor/lab-process-interface.ts'
 import { createUtilityProcessFactory } from './utility-process.ts'
 
 vi.mock('electron', () => import('../../tests/fake-electron/utility-process.ts'))

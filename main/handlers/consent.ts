@@ -4,9 +4,9 @@ import type { consentMethods, FileAwaitingApproval } from '../../app/contract/co
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { diffTexts } from '../../app/exercise/solution-diff.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../app/lab/lab-files.ts'
+import { hashCodeForConsent } from '../consent/approval-records.ts'
+import { extractLabCode } from '../consent/collect-code-sources.ts'
 import type { ConsentManager } from '../consent/consent.ts'
-import { hashCodeForConsent } from '../consent/records.ts'
-import { extractLabCode } from '../consent/sources.ts'
 import type { LabRepository } from '../labs/lab-repository.ts'
 import { type LabService, userVariantId } from '../labs/lab-service.ts'
 

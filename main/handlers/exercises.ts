@@ -6,7 +6,7 @@ import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import type { RunManager } from '../run-manager.ts'
-import type { StudyStore } from '../storage/study.ts'
+import type { StudyStore } from '../storage/flashcard-store.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
 export function createExerciseHandlers(

@@ -5,6 +5,7 @@ import type { ApiHandlers, CallingWindow } from '../../app/contract/dispatcher.t
 import { createError } from '../../app/contract/errors.ts'
 import type { importExportMethods, SkippedFile } from '../../app/contract/import-export.ts'
 import type { AtomicWriter } from '../storage/atomic-writer.ts'
+import type { ImportHook } from '../transfer/before-import-hook.ts'
 import { createDataExport, listDataFiles } from '../transfer/data-export.ts'
 import { DataImport, type ImportContext } from '../transfer/data-import.ts'
 import {
@@ -13,7 +14,6 @@ import {
   decodeExport,
   maxExportBytes,
 } from '../transfer/export-format.ts'
-import type { ImportHook } from '../transfer/import-hook.ts'
 
 const chunkBytes = 2 << 20
 

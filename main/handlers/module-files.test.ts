@@ -5,7 +5,7 @@ import { afterEach, expect, test } from 'vitest'
 import { type ApiClient, createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
-import type { RunDoneReport } from '../../app/protocol/run.ts'
+import type { RunDoneReport } from '../../app/protocol/run-types.ts'
 import { startTestOrrery, type TestOrrery } from '../../tests/fixtures/test-backend.ts'
 import { listDataFiles } from '../transfer/data-export.ts'
 

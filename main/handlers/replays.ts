@@ -1,7 +1,7 @@
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createError } from '../../app/contract/errors.ts'
-import type { runHistoryMethods } from '../../app/contract/history.ts'
 import type { replayMethods } from '../../app/contract/replays.ts'
+import type { runHistoryMethods } from '../../app/contract/run-history.ts'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
 import {
   createReplay,
@@ -11,10 +11,10 @@ import {
   type Replay,
   replayToRunSpec,
   serializeReplay,
-} from '../../app/replay/replay.ts'
+} from '../../app/replay/replay-format.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import type { LabService } from '../labs/lab-service.ts'
-import type { PendingReplays } from '../pending-replays.ts'
+import type { PendingReplays } from '../replay-open-queue.ts'
 import type { RunManager } from '../run-manager.ts'
 import type { ReplayStore } from '../storage/replays.ts'
 import type { RunHistoryStore } from '../storage/run-history.ts'

@@ -1,8 +1,8 @@
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import type { studyMethods } from '../../app/contract/study.ts'
-import { getStudyCardKey } from '../../app/study/schedule.ts'
+import { getStudyCardKey } from '../../app/study/spaced-repetition.ts'
 import type { LabService } from '../labs/lab-service.ts'
-import type { StudyStore } from '../storage/study.ts'
+import type { StudyStore } from '../storage/flashcard-store.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
 export const createStudyHandlers = (

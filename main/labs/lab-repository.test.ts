@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { LabDescribedReport, LabDescription } from '../../app/protocol/lab-description.ts'
-import type { LabFiles } from '../../app/protocol/run.ts'
+import type { LabFiles } from '../../app/protocol/run-types.ts'
 import { CustomLabStore } from './custom-labs.ts'
 import { LabRepository } from './lab-repository.ts'
 

@@ -10,11 +10,11 @@ import {
   listVariantOverrides,
   resolveVariantFiles,
 } from '../../app/lab/lab-files.ts'
-import type { ExerciseSubmission } from '../../app/protocol/exercise.ts'
+import type { ExerciseSubmission } from '../../app/protocol/exercise-types.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import type { RunSpec } from '../../app/protocol/run.ts'
+import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { ConsentManager } from '../consent/consent.ts'
-import { createConsentError } from '../consent/guard.ts'
+import { createConsentError } from '../consent/require-consent.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 import type { LoadedLab } from './lab-folders.ts'
 import type { LabDescriptionResult, LabRepository } from './lab-repository.ts'

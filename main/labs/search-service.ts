@@ -10,7 +10,7 @@ import {
   type SearchHitLocation,
 } from '../../app/search/lab-documents.ts'
 import { type SearchDocument, SearchIndex } from '../../app/search/search-index.ts'
-import type { StudyStore } from '../storage/study.ts'
+import type { StudyStore } from '../storage/flashcard-store.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 import type { LoadedLab } from './lab-folders.ts'
 import type { LabRepository } from './lab-repository.ts'

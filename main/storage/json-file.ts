@@ -7,7 +7,7 @@ import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
-import { decodeLooseJson, isJsonObject } from './damaged-text.ts'
+import { decodeLooseJson, isJsonObject } from './decode-damaged-files.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 
 /** Shows the user a message about a file, with details for a bug report. */

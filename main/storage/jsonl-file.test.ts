@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { CardReview } from '../../app/study/schedule.ts'
-import { StudyStore } from './study.ts'
+import type { CardReview } from '../../app/study/spaced-repetition.ts'
+import { StudyStore } from './flashcard-store.ts'
 
 let folder: string
 let file: string

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { createError } from '../../app/contract/errors.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { backUpFile } from './backup-copies.ts'
-import { decodeFileLines } from './damaged-text.ts'
+import { decodeFileLines } from './decode-damaged-files.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 import type { NotifyUser } from './json-file.ts'
 

@@ -5,7 +5,11 @@ import { createError } from '../../app/contract/errors.ts'
 import { isReplayFileName, type SavedReplaySummary } from '../../app/contract/replays.ts'
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
-import { maxReplayCharacters, type Replay, serializeReplay } from '../../app/replay/replay.ts'
+import {
+  maxReplayCharacters,
+  type Replay,
+  serializeReplay,
+} from '../../app/replay/replay-format.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 

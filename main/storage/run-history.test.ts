@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
-import type { Replay } from '../../app/replay/replay.ts'
+import type { Replay } from '../../app/replay/replay-format.ts'
 import { RunHistoryStore } from './run-history.ts'
 
 let folder: string

@@ -5,8 +5,8 @@ import {
   isRunHistoryEntry,
   type PastRun,
   type RunHistoryEntry,
-} from '../../app/contract/history.ts'
-import { type Replay, serializeReplay } from '../../app/replay/replay.ts'
+} from '../../app/contract/run-history.ts'
+import { type Replay, serializeReplay } from '../../app/replay/replay-format.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import type { NotifyUser } from './json-file.ts'
 import { JsonLinesFile } from './jsonl-file.ts'

@@ -1,13 +1,17 @@
 /** Collects the user's files for an export. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { dataFolders, findDataPathProblem, jsonObjectFiles } from '../../app/contract/data-paths.ts'
+import {
+  dataFolders,
+  findDataPathProblem,
+  jsonObjectFiles,
+} from '../../app/contract/data-folder-paths.ts'
 import { createError } from '../../app/contract/errors.ts'
 import type { FileSkipReason, SkippedFile } from '../../app/contract/import-export.ts'
 import { temporaryFileSuffix } from '../storage/atomic-writer.ts'
 import { formatFileNameTimestamp } from '../storage/backup-copies.ts'
 import { describeFsError } from '../storage/fs-errors.ts'
-import { readJsonObject } from '../storage/merge-files.ts'
+import { readJsonObject } from '../storage/merge-imported-files.ts'
 import {
   createExportTooLargeError,
   encodeExport,

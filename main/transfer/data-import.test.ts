@@ -14,7 +14,7 @@ import type { CallingWindow } from '../../app/contract/dispatcher.ts'
 import type { ImportSummary } from '../../app/contract/import-export.ts'
 import { createImportExportHandlers } from '../handlers/import-export.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
-import type { ImportHook } from './import-hook.ts'
+import type { ImportHook } from './before-import-hook.ts'
 
 type Files = Readonly<Record<string, string | Buffer>>
 

@@ -1,7 +1,7 @@
 /** One import: its preview, and then its writes in batches. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { findDataPathProblem, jsonLinesFiles } from '../../app/contract/data-paths.ts'
+import { findDataPathProblem, jsonLinesFiles } from '../../app/contract/data-folder-paths.ts'
 import type {
   ImportedFileChange,
   ImportSummary,
@@ -10,10 +10,10 @@ import type {
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import { type AtomicWriter, hasUnsavedChanges } from '../storage/atomic-writer.ts'
 import { findBackupPath, findUnusedPath } from '../storage/backup-copies.ts'
-import { decodeIntactLines } from '../storage/damaged-text.ts'
+import { decodeIntactLines } from '../storage/decode-damaged-files.ts'
 import { describeFsError, isFileNotFoundError } from '../storage/fs-errors.ts'
+import type { ImportedFile, ImportHook } from './before-import-hook.ts'
 import { type DataFiles, maxFileBytes } from './export-format.ts'
-import type { ImportedFile, ImportHook } from './import-hook.ts'
 import { type FileImportPlan, planFileImport } from './import-plan.ts'
 import { findFileNameCollisions } from './name-collisions.ts'
 

@@ -1,8 +1,8 @@
 /** Writes and reads the export file, `orrery-data-….json`. `docs/files.md` describes the format. */
-import { jsonLinesFiles } from '../../app/contract/data-paths.ts'
+import { jsonLinesFiles } from '../../app/contract/data-folder-paths.ts'
 import { createError } from '../../app/contract/errors.ts'
 import { decodeTextFile, detectTextEncoding } from '../../app/formats/decode-text.ts'
-import { decodeIntactLines } from '../storage/damaged-text.ts'
+import { decodeIntactLines } from '../storage/decode-damaged-files.ts'
 import { JsonSyntaxError, type JsonValue, parseStrictJson } from './strict-json.ts'
 
 /** Maps each path in the data folder to the file's bytes. */

@@ -1,17 +1,17 @@
 /** Decides what an import does with one file, without touching the disk. */
 
-import { jsonLinesFiles, jsonObjectFiles } from '../../app/contract/data-paths.ts'
+import { jsonLinesFiles, jsonObjectFiles } from '../../app/contract/data-folder-paths.ts'
 import type { ImportedFileChange } from '../../app/contract/import-export.ts'
 import { parseNote } from '../../app/lab/parse-note.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
-import { isJsonObject } from '../storage/damaged-text.ts'
+import { isJsonObject } from '../storage/decode-damaged-files.ts'
 import {
   findNewImportedLines,
   mergeImportedJsonLines,
   mergeImportedJsonObject,
   parseJsonLineObject,
   readJsonObject,
-} from '../storage/merge-files.ts'
+} from '../storage/merge-imported-files.ts'
 
 export interface FileImportPlan {
   readonly change: ImportedFileChange

@@ -7,15 +7,16 @@
  * page URL. A cookie is not used because all ports of a host would share it.
  *
  * A token is valid until the process exits. A tab that outlives it requests the new URL and gets an
- * encrypted response that only a previously authorized page can read (`encrypt-message.ts`).
+ * encrypted response that only a previously authorized page can read
+ * (`encrypt-challenge-response.ts`).
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import type { ApiServer } from '../../app/contract/dispatcher.ts'
-import { findStaticAsset, type StaticAsset, securityHeaders } from '../assets.ts'
-import { encryptChallengeResponse } from './encrypt-message.ts'
+import { findStaticAsset, type StaticAsset, securityHeaders } from '../static-assets.ts'
+import { encryptChallengeResponse } from './encrypt-challenge-response.ts'
 import { createApiSocketServer } from './websocket-server.ts'
 
 /** The lifetime of a ticket. */

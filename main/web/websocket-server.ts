@@ -3,9 +3,9 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
 import type { ApiEventName } from '../../app/contract/api.ts'
-import { decodeMessageFrame, encodeMessageFrame } from '../../app/contract/codec.ts'
 import type { ApiServer } from '../../app/contract/dispatcher.ts'
 import { type ApiFailure, toApiFailure } from '../../app/contract/errors.ts'
+import { decodeMessageFrame, encodeMessageFrame } from '../../app/contract/message-codec.ts'
 
 /** The required WebSocket subprotocol. */
 const protocol = 'orrery.1'

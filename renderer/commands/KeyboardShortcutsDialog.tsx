@@ -2,9 +2,9 @@ import { Dialog } from '../controls/Dialog.tsx'
 import { ToggleSwitch } from '../controls/Switch.tsx'
 import { t } from '../i18n/translate.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
-import { formatKeyChord } from './chord.ts'
 import { isMacOS } from './command-registry.ts'
 import { commandTable } from './command-table.ts'
+import { formatKeyChord } from './key-chord.ts'
 
 const groups = ['Run', 'Time', 'Code', 'Window', 'Help'] as const
 

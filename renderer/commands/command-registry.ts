@@ -2,8 +2,8 @@
 import { useEffect, useRef } from 'react'
 import { createStore } from '../create-store.ts'
 import { preferencesStore } from '../store/preferences.ts'
-import { findCommandForChord, formatKeyChord, keyPressToChord } from './chord.ts'
 import { type CommandId, commandTable, getCommandDefinition } from './command-table.ts'
+import { findCommandForChord, formatKeyChord, keyPressToChord } from './key-chord.ts'
 
 export type CommandHandlers = Partial<Record<CommandId, () => void>>
 

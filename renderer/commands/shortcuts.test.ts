@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { t } from '../i18n/translate.ts'
+import { type CommandDefinition, commandTable } from './command-table.ts'
 import {
   findCommandForChord,
   formatKeyChord,
   isSingleKeyShortcut,
   keyPressToChord,
-} from './chord.ts'
-import { type CommandDefinition, commandTable } from './command-table.ts'
+} from './key-chord.ts'
 
 const table: readonly CommandDefinition[] = commandTable
 const noModifiers = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false }

@@ -3,7 +3,7 @@ import {
   AlignmentMatch,
   type AlignmentMatchCode,
   type RunAlignment,
-} from '../../app/compare/alignment.ts'
+} from '../../app/compare/align-runs.ts'
 import { countSortedAtMost } from '../../app/compare/binary-search.ts'
 import { diffLineMarkers, formatRowDifferences } from '../../app/compare/format-diff.ts'
 import { listTraceServices } from '../../app/trace/indexes/lane-order.ts'
@@ -13,7 +13,7 @@ import { formatCount, formatDuration, formatTimestamp } from '../../app/trace/te
 import { ToggleSwitch } from '../controls/Switch.tsx'
 import { VirtualList } from '../controls/VirtualList.tsx'
 import { useStore } from '../create-store.ts'
-import { RequestFilterChip } from '../current-run/RequestChip.tsx'
+import { RequestFilterChip } from '../current-run/RequestFilterChip.tsx'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { getLaneColor } from '../theme/colours.ts'

@@ -1,4 +1,8 @@
-import { type CheckResult, getCheckResultLabel, isCheckViolated } from '../../app/protocol/run.ts'
+import {
+  type CheckResult,
+  getCheckResultLabel,
+  isCheckViolated,
+} from '../../app/protocol/run-types.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { getCheckIcon } from '../current-run/check-labels.ts'
 import { t } from '../i18n/translate.ts'

@@ -1,5 +1,5 @@
-import type { CostCounter } from '../../app/compare/costs.ts'
-import { isCheckViolated } from '../../app/protocol/run.ts'
+import type { CostCounter } from '../../app/compare/run-costs.ts'
+import { isCheckViolated } from '../../app/protocol/run-types.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../i18n/translate.ts'
 import type { RunDiff } from './compute-comparison.ts'

@@ -1,10 +1,10 @@
-import { alignRunsIncrementally, type RunAlignment } from '../../app/compare/alignment.ts'
+import { alignRunsIncrementally, type RunAlignment } from '../../app/compare/align-runs.ts'
 import { buildCostTable, type CostTableRow } from '../../app/compare/cost-table.ts'
-import { computeCostsIncrementally, type RunCosts } from '../../app/compare/costs.ts'
 import { findFirstDivergence, type RunDivergence } from '../../app/compare/divergence.ts'
 import { findFirstRequestDifference } from '../../app/compare/format-diff.ts'
+import { computeCostsIncrementally, type RunCosts } from '../../app/compare/run-costs.ts'
 import type { ApiParams } from '../../app/contract/api.ts'
-import type { RunResult } from '../../app/protocol/run.ts'
+import type { RunResult } from '../../app/protocol/run-types.ts'
 import type { FinishedRun } from '../current-run/run-state.ts'
 import { t } from '../i18n/translate.ts'
 

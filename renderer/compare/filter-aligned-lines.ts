@@ -1,4 +1,4 @@
-import { AlignmentMatch, type RunAlignment } from '../../app/compare/alignment.ts'
+import { AlignmentMatch, type RunAlignment } from '../../app/compare/align-runs.ts'
 
 export interface AlignedLineFilter {
   /** Omits events that are identical or that differ only in time or order. */

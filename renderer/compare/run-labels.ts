@@ -1,5 +1,5 @@
 import { finishedRuns, type RunRecord } from '../run-history/finished-runs.ts'
-import { formatRunTitle } from '../run-history/title.ts'
+import { formatRunTitle } from '../run-history/run-title.ts'
 import type { ComparableRun, RunDiff } from './compute-comparison.ts'
 
 /** The display names of runs A and B. */

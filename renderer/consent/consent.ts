@@ -2,11 +2,11 @@
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { FileAwaitingApproval } from '../../app/contract/consent.ts'
 import { createStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/lesson-follow-mode.ts'
 import { removeCustomLab } from '../custom-labs/custom-lab-operations.ts'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showError, showNotice } from '../store/client.ts'
 import { labStore, openLab } from '../store/lab.ts'
+import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
 export interface ConsentRequest {
   readonly kind: 'replay' | 'card' | 'lab' | 'workspace'

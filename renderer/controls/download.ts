@@ -1,7 +1,7 @@
 /** Builds files in the renderer and passes them to the browser to download. */
 
 import { t } from '../i18n/translate.ts'
-import { showNotice } from '../store/client.ts'
+import { showNotice } from '../store/rpc-client-and-notices.ts'
 
 /** MIME types by file extension. */
 const mimeTypes = {

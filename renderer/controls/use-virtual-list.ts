@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
-import { useElementSize } from './use-size.ts'
+import { useElementSize } from './use-element-size.ts'
 import {
   computeFirstVisibleRow,
   computeScrollMetrics,

@@ -1,4 +1,8 @@
-import { type CheckResult, getCheckResultLabel, isCheckViolated } from '../../app/protocol/run.ts'
+import {
+  type CheckResult,
+  getCheckResultLabel,
+  isCheckViolated,
+} from '../../app/protocol/run-types.ts'
 import { t } from '../i18n/translate.ts'
 
 /** Returns the icon for a check's outcome. Only a violated check gets a cross. */

@@ -1,7 +1,12 @@
 /** The state of the current run, and the pure functions that update it. */
 
 import type { ApiParams } from '../../app/contract/api.ts'
-import type { RunDoneReport, RunProblem, RunProgress, RunResult } from '../../app/protocol/run.ts'
+import type {
+  RunDoneReport,
+  RunProblem,
+  RunProgress,
+  RunResult,
+} from '../../app/protocol/run-types.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type {
   MetricSeries,
@@ -10,7 +15,7 @@ import type {
   TracePart,
 } from '../../app/trace/format.ts'
 import { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
-import { LinkMessageIndex } from '../../app/trace/indexes/link-messages.ts'
+import { LinkMessageIndex } from '../../app/trace/indexes/network-link-messages.ts'
 import {
   defaultStepFilterFlags,
   type SequenceStepFilter,

@@ -1,9 +1,9 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
-import type { CheckResult, RunDoneReport, RunResult } from '../../app/protocol/run.ts'
+import type { CheckResult, RunDoneReport, RunResult } from '../../app/protocol/run-types.ts'
 import { parseTestTraceToWriter, type TestTraceWriter } from '../../tests/fixtures/trace.ts'
-import { findNextFailureRow, locateFailedChecks } from './failures.ts'
+import { findNextFailureRow, locateFailedChecks } from './locate-failed-checks.ts'
 import { advancePlaybackTime, formatPlaybackSpeed, stepPlaybackSpeed } from './playback.ts'
 import { RunStore } from './run-store.ts'
 

@@ -5,15 +5,15 @@
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
 import { toApiFailure } from '../../app/contract/errors.ts'
-import type { RunDoneReport, RunProblem } from '../../app/protocol/run.ts'
+import type { RunDoneReport, RunProblem } from '../../app/protocol/run-types.ts'
 import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import type { SequenceStepFilter } from '../../app/trace/indexes/sequence-steps.ts'
 import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { createStore, type Store } from '../create-store.ts'
-import { getRpcClient } from '../store/client.ts'
-import { locateFailedChecks } from './failures.ts'
+import { getRpcClient } from '../store/rpc-client-and-notices.ts'
+import { RunNavigator } from './cursor-navigation.ts'
 import { browserFrameScheduler } from './frame-scheduler.ts'
-import { RunNavigator } from './navigation.ts'
+import { locateFailedChecks } from './locate-failed-checks.ts'
 import {
   createEmptyRunState,
   type FinishedRun,

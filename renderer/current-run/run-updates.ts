@@ -1,8 +1,8 @@
 /** The dependencies of the run store, and the messages that it receives. */
 
 import type { ApiClient } from '../../app/contract/client.ts'
-import { formatStallMessage } from '../../app/contract/stall-message.ts'
-import type { RunDoneReport, RunProblem, RunProgress } from '../../app/protocol/run.ts'
+import { formatStallMessage } from '../../app/contract/stalled-run-message.ts'
+import type { RunDoneReport, RunProblem, RunProgress } from '../../app/protocol/run-types.ts'
 import type { TracePart } from '../../app/trace/format.ts'
 import type { FrameScheduler } from './frame-scheduler.ts'
 

@@ -1,7 +1,7 @@
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
 import { labStore } from '../store/lab.ts'
-import { windowViewStore } from '../store/view.ts'
+import { windowViewStore } from '../store/window-view.ts'
 import { copyOpenLab } from './custom-lab-operations.ts'
 
 /**

@@ -1,10 +1,10 @@
 /** Operations that create, rename, and remove custom labs and their services. */
 
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showError, showNotice } from '../store/client.ts'
-import { hashFileContent } from '../store/drafts.ts'
+import { hashFileContent } from '../store/file-drafts.ts'
 import { reloadLabFiles } from '../store/file-sync.ts'
 import { catalogueStore, flushEdits, labStore, openLab, showLabFile } from '../store/lab.ts'
+import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
 /** Copies the open lab, including the user's edits, and opens the copy. */
 export async function copyOpenLab(): Promise<void> {

@@ -7,7 +7,6 @@ import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { findFootnoteForLine } from '../note/footnotes.ts'
 import { showFootnoteInLesson } from '../note/note-navigation.ts'
-import { showError, showNotice } from '../store/client.ts'
 import {
   canEditCurrentFile,
   editFile,
@@ -18,20 +17,25 @@ import {
   showNextVariant,
   undoReset,
 } from '../store/lab.ts'
-import { isCodeLocked } from '../store/locked-code.ts'
+import { isCodeLocked } from '../store/locked-variant.ts'
+import { showError, showNotice } from '../store/rpc-client-and-notices.ts'
 import {
   getVariantFileText,
   isUserModule,
   listCodeFiles,
   userVariant,
 } from '../store/variant-files.ts'
-import { windowViewStore } from '../store/view.ts'
+import { windowViewStore } from '../store/window-view.ts'
 import { CodeProblemList } from './CodeProblemList.tsx'
-import { isFileCompared, toggleCodeComparison, useVariantRunComparison } from './compared-code.ts'
 import { computeLineMarks } from './decorations.ts'
 import { useExecutionPosition } from './execution-position.ts'
-import { useEditorFollowsRun } from './follow-run.ts'
+import { useEditorFollowsRun } from './follow-run-cursor.ts'
 import { useRunProblems } from './problems.ts'
+import {
+  isFileCompared,
+  toggleCodeComparison,
+  useVariantRunComparison,
+} from './variant-comparison.ts'
 import './editor.css'
 
 const Editor = createLazyComponent(async () => (await import('./CodeEditor.tsx')).CodeEditor)

@@ -13,7 +13,6 @@ import {
 import { Select } from '../controls/Select.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { showError } from '../store/client.ts'
 import { editorPositionStore } from '../store/editor-position.ts'
 import {
   type LabState,
@@ -23,8 +22,9 @@ import {
   showLabFile,
   undoReset,
 } from '../store/lab.ts'
-import { isCodeLocked } from '../store/locked-code.ts'
+import { isCodeLocked } from '../store/locked-variant.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
+import { showError } from '../store/rpc-client-and-notices.ts'
 import {
   getServiceNameForFile,
   isUserModule,
@@ -36,8 +36,8 @@ import {
   userVariant,
 } from '../store/variant-files.ts'
 import { getServiceColorByName } from '../theme/colours.ts'
-import { isFileCompared, toggleCodeComparison } from './compared-code.ts'
 import { VariantSelector } from './VariantSelector.tsx'
+import { isFileCompared, toggleCodeComparison } from './variant-comparison.ts'
 
 /**
  * The toolbar above the code, with the save status and the file, variant, and comparison selectors.

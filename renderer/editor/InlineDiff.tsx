@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState } from 'react'
-import { type DisplayedFile, toMonacoDecorations } from './code-view.ts'
 import { findExecutingAnnotation } from './decorations.ts'
 import { LineAnnotation } from './line-annotation.ts'
+import { editorOptions, monaco } from './monaco.ts'
+import { type DisplayedFile, toMonacoDecorations } from './monaco-code-view.ts'
 import {
   type FileRevision,
   getEditorModel,
   setModelRevision,
   switchModelsToLab,
   syncVariantModels,
-} from './models.ts'
-import { editorOptions, monaco } from './monaco.ts'
+} from './monaco-models.ts'
 
 /** Shows two variants of a file as an inline diff. */
 export function InlineDiff(props: {

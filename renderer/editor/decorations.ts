@@ -1,5 +1,5 @@
 /** Computes editor decorations for footnotes, the executing line, and problems. */
-import type { RunProblem, RunWarning } from '../../app/protocol/run.ts'
+import type { RunProblem, RunWarning } from '../../app/protocol/run-types.ts'
 import { t } from '../i18n/translate.ts'
 import { parseCodeFootnotes } from '../note/footnotes.ts'
 

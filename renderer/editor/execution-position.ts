@@ -1,7 +1,7 @@
 /** Finds the source line that is executing at the run's cursor. */
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import { findCausalChain } from '../../app/trace/causes.ts'
+import { findCausalChain } from '../../app/trace/causal-chain.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import { describeEventDetail } from '../../app/trace/text/describe-event.ts'

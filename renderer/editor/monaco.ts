@@ -3,7 +3,7 @@ import * as monaco from 'monaco-editor/editor'
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker'
 import 'monaco-editor/features/register.all'
 import 'monaco-editor/languages/definitions/typescript/register'
-import { isDarkTheme, onColorSchemeChange, resolveColorTokenHex } from '../theme/scheme.ts'
+import { isDarkTheme, onColorSchemeChange, resolveColorTokenHex } from '../theme/color-scheme.ts'
 import { configureTypeScript } from './typescript/configure.ts'
 import TypeScriptWorker from './typescript/typescript.worker.ts?worker'
 

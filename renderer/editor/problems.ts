@@ -1,6 +1,6 @@
 /** Collects problems from the type checker and from the last run. */
 import { useMemo } from 'react'
-import type { RunProblem } from '../../app/protocol/run.ts'
+import type { RunProblem } from '../../app/protocol/run-types.ts'
 import { createStore, useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { labStore } from '../store/lab.ts'

@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
-import { setUpExercise } from '../run-settings/actions.ts'
+import { setUpExercise } from '../run-settings/start-and-stop-run.ts'
 import {
   cancelGrading,
   findGradingAttempt,

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
 import type { ExerciseResult } from '../../app/contract/exercises.ts'
-import { findBestMeasurement, isTargetReached } from '../../app/exercise/targets.ts'
-import type { TargetMeasurement } from '../../app/protocol/exercise.ts'
+import { findBestMeasurement, isTargetReached } from '../../app/exercise/metric-targets.ts'
+import type { TargetMeasurement } from '../../app/protocol/exercise-types.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showError } from '../store/client.ts'
+import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import type { GradingOutcome } from './grading-store.ts'
 
 /** The number of seeds that a solution must pass for each star. */

@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { ApiResult } from '../../app/contract/api.ts'
-import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
-import { getRpcClient, showError } from '../store/client.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
+import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 
 type SolutionData = ApiResult<'exerciseSolution'>
 type Change = SolutionData['changes'][number]

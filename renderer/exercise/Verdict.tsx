@@ -1,7 +1,7 @@
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { formatFaultDescription } from '../run-settings/fault-text.ts'
+import { formatFaultDescription } from '../run-settings/fault-descriptions.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
 import { userVariant } from '../store/variant-files.ts'

@@ -3,9 +3,9 @@ import type { ApiEventPayload, ApiParams } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
 import { toApiFailure } from '../../app/contract/errors.ts'
 import { createStore } from '../create-store.ts'
-import { startRunAndSeek } from '../run-settings/actions.ts'
-import { getRpcClient } from '../store/client.ts'
+import { startRunAndSeek } from '../run-settings/start-and-stop-run.ts'
 import { flushEdits, labStore } from '../store/lab.ts'
+import { getRpcClient } from '../store/rpc-client-and-notices.ts'
 import { type FileTextsByName, userVariant } from '../store/variant-files.ts'
 
 export type GradingOutcome = ApiEventPayload<'judged'>['verdict']

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import type { TraceExportFormat } from '../../app/formats/trace-files.ts'
+import type { TraceExportFormat } from '../../app/formats/trace-export.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { runComparison } from '../compare/comparison-store.ts'
 import { IconButton } from '../controls/Button.tsx'
@@ -8,7 +8,7 @@ import { createStore, useStore } from '../create-store.ts'
 import type { RunStore } from '../current-run/run-store.ts'
 import { useRun, useRunStore } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { showError } from '../store/client.ts'
+import { showError } from '../store/rpc-client-and-notices.ts'
 import { sqlQueryStore } from '../viewer/tables/query-store.ts'
 import {
   listExportableTables,

@@ -5,13 +5,13 @@ import {
   writeMetricSeriesCsv,
   writeMetricTotalsCsv,
 } from '../../app/formats/run-csv.ts'
-import { type TraceExportFormat, writeTraceExport } from '../../app/formats/trace-files.ts'
+import { type TraceExportFormat, writeTraceExport } from '../../app/formats/trace-export.ts'
 import { createZipArchive } from '../../app/formats/zip.ts'
 import type { SqlQueryResult } from '../../app/protocol/sql-query.ts'
 import { chunksToBlob, downloadFile } from '../controls/download.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { t } from '../i18n/translate.ts'
-import { showNotice } from '../store/client.ts'
+import { showNotice } from '../store/rpc-client-and-notices.ts'
 import { buildExportFileName } from './file-name.ts'
 
 /** Saves the trace, or shows a notice if the run has not ended. */

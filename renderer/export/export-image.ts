@@ -4,13 +4,13 @@ import { downloadFile } from '../controls/download.ts'
 import { createStore } from '../create-store.ts'
 import type { RunStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { showNotice } from '../store/client.ts'
+import { showNotice } from '../store/rpc-client-and-notices.ts'
 import { type ExportableView, findExportableElement, formatImageTitle } from './exportable-views.ts'
 import { buildExportFileName } from './file-name.ts'
 import { withFullHeightView } from './render-offscreen.tsx'
 import { createImageCaption } from './svg/caption.ts'
-import { rasterizeSvgToPng } from './svg/raster.ts'
 import { type ExportedSvgImage, renderElementAsSvg } from './svg/svg-image.ts'
+import { rasterizeSvgToPng } from './svg/svg-to-png.ts'
 
 /** Image export options. `light` forces the light theme, for printing. */
 export const imageExportOptionsStore = createStore<{ light: boolean }>({ light: false })

@@ -5,10 +5,10 @@ import type { ImportSummary, SkippedFile } from '../../app/contract/import-expor
 import { chooseFile } from '../controls/choose-file.ts'
 import { downloadFile } from '../controls/download.ts'
 import { createStore } from '../create-store.ts'
-import { getRpcClient, showError } from '../store/client.ts'
-import { flushPendingSaves } from '../store/flush-on-leave.ts'
 import { flushEdits } from '../store/lab.ts'
-import { windowViewStore } from '../store/view.ts'
+import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
+import { flushPendingSaves } from '../store/save-on-page-leave.ts'
+import { windowViewStore } from '../store/window-view.ts'
 
 export interface ImportResult extends ImportSummary {
   readonly step: 'result'

@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client'
 import type { RunStore } from '../current-run/run-store.ts'
 import { RunContext } from '../current-run/use-run.ts'
 import { maxRenderedSteps } from '../viewer/sequence/columns.ts'
-import { SequenceDiagramPane } from '../viewer/sequence/Sequence.tsx'
+import { SequenceDiagramPane } from '../viewer/sequence/SequenceDiagramPane.tsx'
 import { RequestWaterfall } from '../viewer/waterfall/Waterfall.tsx'
 import type { ExportableView } from './exportable-views.ts'
 

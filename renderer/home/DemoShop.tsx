@@ -5,13 +5,13 @@ import { browserFrameScheduler } from '../current-run/frame-scheduler.ts'
 import { RunStore } from '../current-run/run-store.ts'
 import { RunContext, useRun, useRunStore } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient } from '../store/client.ts'
-import { createRunRequest } from '../store/settings.ts'
-import { RunSourceCodeContext } from '../viewer/map/code-line.ts'
+import { getRpcClient } from '../store/rpc-client-and-notices.ts'
+import { createRunRequest } from '../store/run-settings.ts'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
+import { RunSourceCodeContext } from '../viewer/map/source-line-lookup.ts'
 import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
 import { DemoShopCodeView } from './DemoShopCodeView.tsx'
-import { demoShopFiles, demoShopRun } from './shop-code.ts'
+import { demoShopFiles, demoShopRun } from './demo-shop-code.ts'
 
 /** The pause at the end of the run before playback restarts. */
 const loopPauseMs = 3_000

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef } from 'react'
 import { useRun } from '../current-run/use-run.ts'
 import { findExecutionPosition } from '../editor/execution-position.ts'
 import { t } from '../i18n/translate.ts'
-import { demoShopFiles } from './shop-code.ts'
+import { demoShopFiles } from './demo-shop-code.ts'
 
 const file = 'order.ts'
 const lines = demoShopFiles[file]!.trimEnd().split('\n')

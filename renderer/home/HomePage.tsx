@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react'
 import { ChapterList } from '../catalogue/ChapterList.tsx'
 import { getLabTitle, listChaptersWithLabs } from '../catalogue/chapters.ts'
+import { suggestNextLab } from '../catalogue/course-outline.ts'
 import { LabGrid } from '../catalogue/LabGrid.tsx'
-import { suggestNextLab } from '../catalogue/outline.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { useStore } from '../create-store.ts'
@@ -18,7 +18,7 @@ import './home.css'
 
 // The code that renders a run is half of the bundle, so it loads lazily and the text appears first.
 const LabsByCourse = createLazyComponent(
-  async () => (await import('../catalogue/Outline.tsx')).LabsByCourse,
+  async () => (await import('../catalogue/LabsByCourse.tsx')).LabsByCourse,
 )
 const Shop = createLazyComponent(async () => (await import('./DemoShop.tsx')).DemoShop)
 

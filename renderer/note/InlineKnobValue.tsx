@@ -1,11 +1,11 @@
 import { useState } from 'react'
-import type { ResolvedRun } from '../../app/note/resolve-run.ts'
+import type { ResolvedRun } from '../../app/note/resolve-run-reference.ts'
 import { Button } from '../controls/Button.tsx'
 import { Popover } from '../controls/Popover.tsx'
 import { t } from '../i18n/translate.ts'
-import { startPresetRun } from '../run-settings/actions.ts'
 import { KnobControl } from '../run-settings/Knob.tsx'
-import type { KnobDescription } from '../store/settings.ts'
+import { startPresetRun } from '../run-settings/start-and-stop-run.ts'
+import type { KnobDescription } from '../store/run-settings.ts'
 
 /**
  * Renders a link such as `[1 s](=openMs)`, which shows a knob's value and opens a control to change

@@ -10,7 +10,7 @@ import { useLessonBlocks, useLessonContext } from './lesson-context.tsx'
 import { InlineMarkdown, MarkdownBlocks } from './MarkdownBlocks.tsx'
 import { findCurrentCaptionIndex, openLesson, readingPositionStore } from './reading-position.ts'
 import './note.css'
-import './moments.css'
+import './lesson-run-anchors.css'
 
 /** Shows the lesson one sentence at a time above the panes when all panes are open. */
 export function LessonCaptionBar() {

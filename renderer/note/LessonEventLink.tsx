@@ -10,7 +10,7 @@ import {
   findEventLinkRow,
   useMatchingRun,
   useResolvedRun,
-} from './current-run.ts'
+} from './match-lesson-run.ts'
 import { seekToEventLink } from './reading-position.ts'
 
 /**

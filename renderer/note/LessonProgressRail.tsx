@@ -1,10 +1,10 @@
 import { type KeyboardEvent, useMemo } from 'react'
-import type { MarkdownBlock } from '../../app/note/parse-blocks.ts'
+import type { MarkdownBlock } from '../../app/note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { computeRailStops, findRailStopForKey, type LessonRailStop } from './progress-rail-stops.ts'
 import { getQuestionKey, predictionAnswerStore } from './quiz-answers.ts'
-import { computeRailStops, findRailStopForKey, type LessonRailStop } from './rail-stops.ts'
 import { goToMoment, readingPositionStore } from './reading-position.ts'
 import './rail.css'
 

@@ -1,6 +1,6 @@
 import type { LabContents } from '../../app/contract/api.ts'
-import { resolveRunReference } from '../../app/note/resolve-run.ts'
-import type { LiveMarkdownBlock } from '../../app/note/run-context.ts'
+import type { LiveMarkdownBlock } from '../../app/note/lesson-run-tracker.ts'
+import { resolveRunReference } from '../../app/note/resolve-run-reference.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../i18n/translate.ts'
 import { LessonEventLink } from './LessonEventLink.tsx'

@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
-import type { MarkdownBlock } from '../../app/note/parse-blocks.ts'
+import type { MarkdownBlock } from '../../app/note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
 import { type LessonContext, MarkdownBlocks } from './MarkdownBlocks.tsx'
 import { useIsEvaluatingAnswer } from './PredictionQuestion.tsx'
 import { getQuestionKey, predictionAnswerStore } from './quiz-answers.ts'
-import { type GatedLessonPart, splitLessonAtQuestions } from './spoilers.ts'
+import { type GatedLessonPart, splitLessonAtQuestions } from './split-at-questions.ts'
 
 /**
  * Renders a lesson. Text that would reveal the answer to a question is hidden until the user

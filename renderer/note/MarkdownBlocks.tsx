@@ -1,8 +1,11 @@
 import { Fragment, type ReactNode } from 'react'
-import type { MarkdownInline } from '../../app/note/inline-types.ts'
-import type { MarkdownBlock, ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
+import type { LiveMarkdownBlock } from '../../app/note/lesson-run-tracker.ts'
+import type { MarkdownInline } from '../../app/note/markdown-inline-types.ts'
+import type {
+  MarkdownBlock,
+  ParsedPredictionQuestion,
+} from '../../app/note/parse-markdown-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
-import type { LiveMarkdownBlock } from '../../app/note/run-context.ts'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { WithTooltip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'

@@ -1,26 +1,26 @@
 import { type MouseEvent, useMemo, useRef } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
-import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
-import { findCorrectAnswers } from '../../app/note/questions.ts'
-import { formatResolvedRun, type ResolvedRun } from '../../app/note/resolve-run.ts'
+import type { ParsedPredictionQuestion } from '../../app/note/parse-markdown-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
+import { findCorrectAnswers } from '../../app/note/prediction-questions.ts'
+import { formatResolvedRun, type ResolvedRun } from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { backgroundRunStore } from '../run-history/background-runs.ts'
-import { describeRunDifference, isExactLessonRun } from './current-run.ts'
 import {
   InlineMarkdown,
   type LessonContext,
   MarkdownBlocks,
   StaticQuestion,
 } from './MarkdownBlocks.tsx'
+import { describeRunDifference, isExactLessonRun } from './match-lesson-run.ts'
 import {
   getQuestionKey,
   type PredictionAnswer,
@@ -28,8 +28,8 @@ import {
   recordPredictionAnswer,
 } from './quiz-answers.ts'
 import { readingPositionStore, resetQuestion, skipQuestion } from './reading-position.ts'
-import { findLinkedCheck, playToAnswer, withRunForAnswer } from './seek-to-moment.ts'
-import { findRunForQuestion } from './spoilers.ts'
+import { findLinkedCheck, playToAnswer, withRunForAnswer } from './seek-to-lesson-event.ts'
+import { findRunForQuestion } from './split-at-questions.ts'
 
 interface Props {
   readonly question: ParsedPredictionQuestion

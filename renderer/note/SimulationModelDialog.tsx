@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react'
-import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showError } from '../store/client.ts'
+import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import { MarkdownBlocks, plainLessonContext } from './MarkdownBlocks.tsx'
 
 const title = /^# (.*)\n/

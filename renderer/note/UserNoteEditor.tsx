@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
-import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
-import { useSaveOnLeave } from '../store/flush-on-leave.ts'
 import { updateCachedUserNote } from '../store/lab.ts'
+import { useSaveOnLeave } from '../store/save-on-page-leave.ts'
 import { editNote, flushNotes, noteDrafts } from '../store/user-note.ts'
 import { MarkdownBlocks, plainLessonContext } from './MarkdownBlocks.tsx'
 

@@ -1,8 +1,9 @@
 /** Splits a lesson into captions, each of which is a sentence that links to an event. */
-import type { MarkdownInline } from '../../app/note/inline-types.ts'
-import { iterateLessonLinks } from '../../app/note/links.ts'
+
+import { iterateLessonLinks } from '../../app/note/find-lesson-links.ts'
+import type { MarkdownInline } from '../../app/note/markdown-inline-types.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
-import type { LessonMoment } from './moments.ts'
+import type { LessonMoment } from './lesson-run-anchors.ts'
 
 export interface LessonCaption {
   /** The index of the caption's moment. */

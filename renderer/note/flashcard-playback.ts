@@ -3,18 +3,18 @@
  * and resumes when the card is turned.
  */
 import type { CardFailingRun } from '../../app/contract/study.ts'
-import type { ParsedCardMarkdown } from '../../app/note/parse-blocks.ts'
+import type { ParsedCardMarkdown } from '../../app/note/parse-markdown-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
-import { resolveRunReference } from '../../app/note/resolve-run.ts'
+import { resolveRunReference } from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { whenCardApproved, withdrawConsentRequest } from '../consent/consent.ts'
-import { followModeStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { showOnlyRunView } from '../store/panes.ts'
 import { showReplayCode } from '../store/replayed-code.ts'
-import { runCacheKey } from '../store/settings.ts'
-import { getFinishedSimulatedRun, type QueryableRun } from './current-run.ts'
-import { extractEventLinks, linksToSameRun } from './moments.ts'
+import { runCacheKey } from '../store/run-settings.ts'
+import { extractEventLinks, linksToSameRun } from './lesson-run-anchors.ts'
+import { getFinishedSimulatedRun, type QueryableRun } from './match-lesson-run.ts'
 import {
   playRunToRow,
   playToAnswer,
@@ -22,7 +22,7 @@ import {
   seekToMoment,
   withDisplayedRun,
   withRunForAnswer,
-} from './seek-to-moment.ts'
+} from './seek-to-lesson-event.ts'
 
 interface CardController {
   /**

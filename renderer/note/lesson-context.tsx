@@ -5,17 +5,17 @@ import {
   type MarkdownBlock,
   parseInlineMarkdown,
   parseMarkdownBlocks,
-} from '../../app/note/parse-blocks.ts'
-import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
+} from '../../app/note/parse-markdown-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
 import { getVariantFileText, listCodeFiles, listLabVariants } from '../store/variant-files.ts'
 import { findFootnoteLocation, parseCodeFootnotes } from './footnotes.ts'
-import { InlineRunValue } from './InlineRunValue.tsx'
+import { InlineRunValue } from './InlineRunMeasurement.tsx'
 import { LessonEventLink } from './LessonEventLink.tsx'
 import { LessonRunDirective } from './LessonRunDirective.tsx'
+import { removeRedundantDirectives } from './lesson-run-anchors.ts'
 import type { LessonContext } from './MarkdownBlocks.tsx'
-import { removeRedundantDirectives } from './moments.ts'
 import { PredictionQuestion } from './PredictionQuestion.tsx'
 
 /** Parses a lab's `note.md` into the lesson and its exercises section. */

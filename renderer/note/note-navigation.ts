@@ -1,6 +1,6 @@
 /** Tracks the open tab of the lesson pane and the element to scroll to. */
 import { createStore } from '../create-store.ts'
-import { showWindowView } from '../store/view.ts'
+import { showWindowView } from '../store/window-view.ts'
 
 /** The tabs in display order. */
 export const lessonTabIds = ['lesson', 'exercises', 'cards', 'own', 'sources'] as const

@@ -1,10 +1,10 @@
 /** Stores the user's answers to prediction questions, including those saved earlier. */
 import type { LessonAnswer } from '../../app/contract/study.ts'
-import type { ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
-import { getQuestionText } from '../../app/note/questions.ts'
+import type { ParsedPredictionQuestion } from '../../app/note/parse-markdown-blocks.ts'
+import { getQuestionText } from '../../app/note/prediction-questions.ts'
 import { createStore } from '../create-store.ts'
-import { getRpcClient, showError } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'
+import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 
 /** The user's answer and its verdict. Answers are identified by their text. */
 export interface PredictionAnswer {

@@ -2,25 +2,32 @@
 import { type RefObject, useEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { MarkdownBlock, ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
+import type {
+  MarkdownBlock,
+  ParsedPredictionQuestion,
+} from '../../app/note/parse-markdown-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { createStore, useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
-import { showWindowView } from '../store/view.ts'
+import { showWindowView } from '../store/window-view.ts'
 import { extractCaptions, type LessonCaption } from './captions.ts'
 import { isFlashcardOpen, seekToFlashcard } from './flashcard-playback.ts'
-import { extractLessonMoments, findUpcomingQuestion, type LessonMoment } from './moments.ts'
+import {
+  extractLessonMoments,
+  findUpcomingQuestion,
+  type LessonMoment,
+} from './lesson-run-anchors.ts'
 import {
   isQuestionUnanswered,
   predictionAnswerStore,
   recordPredictionAnswer,
 } from './quiz-answers.ts'
-import { computeReadingLinePx, computeScrollForReadingLine } from './reading-line.ts'
-import { seekToMoment } from './seek-to-moment.ts'
-import { findRunForQuestion } from './spoilers.ts'
+import { computeReadingLinePx, computeScrollForReadingLine } from './reading-line-offset.ts'
+import { seekToMoment } from './seek-to-lesson-event.ts'
+import { findRunForQuestion } from './split-at-questions.ts'
 
 /** The view updates only after scrolling has paused for this long. */
 const debounceMs = 150

@@ -11,8 +11,8 @@ import { commandHandlersStore, formatShortcut } from '../commands/command-regist
 import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showError } from '../store/client.ts'
 import { catalogueStore, labStore } from '../store/lab.ts'
+import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import {
   getCommandPaletteEntries,
   getLabPaletteEntries,

@@ -1,4 +1,4 @@
-import type { ReplayVerdict } from '../../app/replay/verdict.ts'
+import type { ReplayVerdict } from '../../app/replay/verify-replay.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { describeEventDetail, formatEventPeer } from '../../app/trace/text/describe-event.ts'
 import { formatCount, formatTimestamp } from '../../app/trace/text/format-value.ts'

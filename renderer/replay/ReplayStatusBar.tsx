@@ -1,4 +1,4 @@
-import { formatReplayVerdict } from '../../app/replay/verdict.ts'
+import { formatReplayVerdict } from '../../app/replay/verify-replay.ts'
 import { formatCount } from '../../app/trace/text/format-value.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'

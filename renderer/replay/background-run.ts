@@ -1,8 +1,8 @@
 import type { ApiParams } from '../../app/contract/api.ts'
-import type { RunDoneReport } from '../../app/protocol/run.ts'
+import type { RunDoneReport } from '../../app/protocol/run-types.ts'
 import type { TracePart } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { getRpcClient } from '../store/client.ts'
+import { getRpcClient } from '../store/rpc-client-and-notices.ts'
 
 /**
  * Executes a run without displaying it, and resolves with its report and trace. Rejects if the run

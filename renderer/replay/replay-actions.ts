@@ -1,5 +1,5 @@
 import { useCommandHandlers } from '../commands/command-registry.ts'
-import { windowViewStore } from '../store/view.ts'
+import { windowViewStore } from '../store/window-view.ts'
 import { openReplayFile, verifyRunIsRepeatable } from './replay-verification-store.ts'
 import { chooseReplayFile, downloadReplay, saveReplayToDataFolder } from './save-replay.ts'
 

@@ -5,24 +5,29 @@
 import type { ApiParams } from '../../app/contract/api.ts'
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import type { Replay } from '../../app/replay/replay.ts'
+import type { Replay } from '../../app/replay/replay-format.ts'
 import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
-import { computeReplayVerdict, type ReplayVerdict } from '../../app/replay/verdict.ts'
+import { computeReplayVerdict, type ReplayVerdict } from '../../app/replay/verify-replay.ts'
 import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { showConsentRequest, withdrawConsentRequest } from '../consent/consent.ts'
 import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { getNotReproducibleMessage } from '../run-settings/threads-notice.ts'
-import { dismissNoticesByTopic, getRpcClient, showError, showNotice } from '../store/client.ts'
+import { getNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
 import { labStore, openLab } from '../store/lab.ts'
-import { lockedVariantStore } from '../store/locked-code.ts'
+import { lockedVariantStore } from '../store/locked-variant.ts'
 import { replayCodeStore, showReplayCode } from '../store/replayed-code.ts'
-import { runSettingsStore } from '../store/settings.ts'
-import { showWindowView } from '../store/view.ts'
+import {
+  dismissNoticesByTopic,
+  getRpcClient,
+  showError,
+  showNotice,
+} from '../store/rpc-client-and-notices.ts'
+import { runSettingsStore } from '../store/run-settings.ts'
+import { showWindowView } from '../store/window-view.ts'
 import { runInBackground } from './background-run.ts'
-import { showReplayRecording } from './recording.ts'
+import { showReplayRecording } from './show-recorded-trace.ts'
 
 export interface ReplayStatus {
   /** A file name or another label for where the replay came from. */

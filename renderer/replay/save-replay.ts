@@ -4,7 +4,7 @@ import { chooseFile } from '../controls/choose-file.ts'
 import { downloadFile } from '../controls/download.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showError, showNotice } from '../store/client.ts'
+import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
 /** Serializes the current run as a replay file. The trace is included if it is small enough. */
 async function serializeCurrentRun(): Promise<{ name: string; text: string } | null> {

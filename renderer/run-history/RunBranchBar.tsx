@@ -1,15 +1,15 @@
 import { useEffect, useRef } from 'react'
-import { isCheckViolated } from '../../app/protocol/run.ts'
+import { isCheckViolated } from '../../app/protocol/run-types.ts'
 import { formatCount } from '../../app/trace/text/format-value.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { formatEarlyDivergence } from './branch.ts'
+import { formatEarlyDivergence } from './branch-run.ts'
+import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './branch-tree.ts'
 import { finishedRuns, type RunRecord } from './finished-runs.ts'
 import { showCachedRun, showRootRun } from './select-run.ts'
-import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './tree.ts'
 import './runs.css'
 
 /**

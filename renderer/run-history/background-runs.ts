@@ -2,8 +2,8 @@
 import type { ApiParams } from '../../app/contract/api.ts'
 import { browserFrameScheduler } from '../current-run/frame-scheduler.ts'
 import { RunStore } from '../current-run/run-store.ts'
-import { getRpcClient, showNotice } from '../store/client.ts'
-import { runCacheKey } from '../store/settings.ts'
+import { getRpcClient, showNotice } from '../store/rpc-client-and-notices.ts'
+import { runCacheKey } from '../store/run-settings.ts'
 import { finishedRuns, type RunRecord } from './finished-runs.ts'
 
 /** Executes one background run at a time. */

@@ -1,13 +1,13 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
-import type { RunDoneReport, RunResult } from '../../app/protocol/run.ts'
+import type { RunDoneReport, RunResult } from '../../app/protocol/run-types.ts'
 import { parseTestTraceToWriter } from '../../tests/fixtures/trace.ts'
 import { RunStore } from '../current-run/run-store.ts'
-import { createBranchRequest } from './branch.ts'
-import { evictRuns } from './eviction.ts'
+import { createBranchRequest } from './branch-run.ts'
+import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './branch-tree.ts'
 import { FinishedRunCache } from './finished-runs.ts'
-import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './tree.ts'
+import { evictRuns } from './run-cache-eviction.ts'
 
 const spec = (seed: number) =>
   ({

@@ -4,7 +4,7 @@
  */
 import { findFirstDivergence } from '../../app/compare/divergence.ts'
 import type { ApiParams } from '../../app/contract/api.ts'
-import type { RunResult } from '../../app/protocol/run.ts'
+import type { RunResult } from '../../app/protocol/run-types.ts'
 import type { MetricSeries, TableDefinition, TableRowChange } from '../../app/trace/format.ts'
 import type { IndexedTrace } from '../../app/trace/indexes/indexed-trace.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
@@ -12,9 +12,9 @@ import { createStore, type Store } from '../create-store.ts'
 import { type FinishedRun, toFinishedRun } from '../current-run/run-state.ts'
 import { type RunStore, runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
-import { runCacheKey } from '../store/settings.ts'
-import { evictRuns, getTraceSizeBytes, runCacheLimits } from './eviction.ts'
-import { formatRunTitle } from './title.ts'
+import { runCacheKey } from '../store/run-settings.ts'
+import { evictRuns, getTraceSizeBytes, runCacheLimits } from './run-cache-eviction.ts'
+import { formatRunTitle } from './run-title.ts'
 
 /** Describes how a run was branched from another. */
 export interface RunBranchPoint {

@@ -1,11 +1,11 @@
 /** Saves finished runs to the persistent history and reopens them as replays. */
-import type { PastRun } from '../../app/contract/history.ts'
-import { isCheckViolated } from '../../app/protocol/run.ts'
+import type { PastRun } from '../../app/contract/run-history.ts'
+import { isCheckViolated } from '../../app/protocol/run-types.ts'
 import { t } from '../i18n/translate.ts'
 import { openReplay } from '../replay/replay-verification-store.ts'
-import { getRpcClient, showError } from '../store/client.ts'
+import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
+import { formatCheckSummary } from './branch-tree.ts'
 import type { RunRecord } from './finished-runs.ts'
-import { formatCheckSummary } from './tree.ts'
 
 const topic = 'history'
 

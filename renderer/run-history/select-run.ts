@@ -1,15 +1,15 @@
 /** Switches between cached runs and restores their settings. */
-import { findNextFailureRow, locateFailedChecks } from '../current-run/failures.ts'
+import { findNextFailureRow, locateFailedChecks } from '../current-run/locate-failed-checks.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { clearFaultUndoHistory } from '../run-settings/fault-plan.ts'
-import { showNotice } from '../store/client.ts'
 import { labStore, showVariant } from '../store/lab.ts'
-import { runSettingsStore } from '../store/settings.ts'
+import { showNotice } from '../store/rpc-client-and-notices.ts'
+import { runSettingsStore } from '../store/run-settings.ts'
 import type { LabUrlState } from '../store/url-state.ts'
 import { listLabVariants } from '../store/variant-files.ts'
+import { findRootRun } from './branch-tree.ts'
 import { finishedRuns, type RunRecord } from './finished-runs.ts'
-import { findRootRun } from './tree.ts'
 
 /** Shows a cached run and applies its settings. The cursor position is preserved where possible. */
 export function showCachedRun(id: number): void {

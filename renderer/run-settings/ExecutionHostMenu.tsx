@@ -3,7 +3,7 @@ import { Button } from '../controls/Button.tsx'
 import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { runSettingsStore, type ScenarioDescription } from '../store/settings.ts'
+import { runSettingsStore, type ScenarioDescription } from '../store/run-settings.ts'
 
 type HostName = 'simulation' | 'threads'
 

@@ -2,7 +2,7 @@ import {
   databaseTargetPrefix,
   getUniqueTargetName,
   placeTargetPrefix,
-} from '../../app/trace/target-names.ts'
+} from '../../app/trace/fault-target-names.ts'
 import { NumberField } from '../controls/NumberField.tsx'
 import { Select } from '../controls/Select.tsx'
 import { useStore } from '../create-store.ts'

@@ -7,10 +7,10 @@ import { useStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { showNotice } from '../store/client.ts'
-import { runSettingsStore } from '../store/settings.ts'
+import { showNotice } from '../store/rpc-client-and-notices.ts'
+import { runSettingsStore } from '../store/run-settings.ts'
 import { FaultFields, useFaultTargets } from './FaultFields.tsx'
-import { formatFaultListAsCode } from './fault-code.ts'
+import { formatFaultDescription } from './fault-descriptions.ts'
 import {
   type FaultForm,
   type FaultFormValues,
@@ -30,8 +30,8 @@ import {
   resetFaults,
   undoFaults,
 } from './fault-plan.ts'
-import { formatFaultDescription } from './fault-text.ts'
-import { useIsFaultUntriggered } from './unmatched-faults.ts'
+import { formatFaultListAsCode } from './format-fault-as-code.ts'
+import { useIsFaultUntriggered } from './untriggered-faults.ts'
 
 /** Returns the faults of the next run and rerenders when they change. */
 export function usePlannedFaults(): PlannedFault[] {

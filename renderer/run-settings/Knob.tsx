@@ -3,7 +3,7 @@ import { NumberField } from '../controls/NumberField.tsx'
 import { Select } from '../controls/Select.tsx'
 import { Slider } from '../controls/Slider.tsx'
 import { t } from '../i18n/translate.ts'
-import type { KnobDescription } from '../store/settings.ts'
+import type { KnobDescription } from '../store/run-settings.ts'
 
 type Value = number | string
 

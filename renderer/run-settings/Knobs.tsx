@@ -4,7 +4,7 @@ import {
   resolveKnobValue,
   type ScenarioDescription,
   setKnob,
-} from '../store/settings.ts'
+} from '../store/run-settings.ts'
 import { KnobControl } from './Knob.tsx'
 
 /** Lists the lab's knobs with their values for the next run. */

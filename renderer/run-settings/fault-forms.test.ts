@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { faultSchema } from '../../app/protocol/schemas.ts'
+import { formatFaultDescription } from './fault-descriptions.ts'
 import { faultForms, getFaultFieldChoices, getFormForFault } from './fault-forms.ts'
-import { formatFaultDescription } from './fault-text.ts'
 
 const targets = {
   instances: ['order#1'],

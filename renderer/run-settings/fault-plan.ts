@@ -3,7 +3,7 @@ import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
-import { type NextRunSettings, runSettingsStore } from '../store/settings.ts'
+import { type NextRunSettings, runSettingsStore } from '../store/run-settings.ts'
 import {
   applyRedo,
   applyUndo,

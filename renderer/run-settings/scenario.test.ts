@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
-import { noticeStore } from '../store/client.ts'
 import { labStore } from '../store/lab.ts'
-import { runSettingsStore } from '../store/settings.ts'
+import { noticeStore } from '../store/rpc-client-and-notices.ts'
+import { runSettingsStore } from '../store/run-settings.ts'
 import { chooseScenario } from './scenario.ts'
 
 const scenario = (id: string, variant: string, seed: number) => ({ id, variant, seed })

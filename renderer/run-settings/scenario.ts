@@ -1,8 +1,8 @@
 import { t } from '../i18n/translate.ts'
-import { dismissNoticesByTopic, showNotice } from '../store/client.ts'
 import { findOpenLabScenario, labNoticeTopic, labStore, showVariant } from '../store/lab.ts'
 import { replayVariantName } from '../store/replayed-code.ts'
-import { runSettingsStore, setScenario } from '../store/settings.ts'
+import { dismissNoticesByTopic, showNotice } from '../store/rpc-client-and-notices.ts'
+import { runSettingsStore, setScenario } from '../store/run-settings.ts'
 import { userVariant } from '../store/variant-files.ts'
 
 /**

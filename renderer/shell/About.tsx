@@ -5,7 +5,7 @@ import { Dialog } from '../controls/Dialog.tsx'
 import { DataTransferDialog } from '../export/ImportDialog.tsx'
 import { exportUserData, startUserDataImport } from '../export/import-export.ts'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showError } from '../store/client.ts'
+import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 
 /** The About dialog, and the dialog that takes its place during an import or after an export. */
 export function AboutAndDataDialogs(props: { open: boolean; onClose: () => void }) {

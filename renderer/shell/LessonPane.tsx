@@ -1,19 +1,20 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { MarkdownBlock } from '../../app/note/parse-blocks.ts'
+import type { MarkdownBlock } from '../../app/note/parse-markdown-blocks.ts'
 import { findChapterTitle, getLabTitle } from '../catalogue/chapters.ts'
 import { Button } from '../controls/Button.tsx'
 import { EmptyState } from '../controls/EmptyState.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/lesson-follow-mode.ts'
 import { ExerciseList } from '../exercise/ExerciseList.tsx'
 import { t } from '../i18n/translate.ts'
+import { LabScopeAndSources } from '../note/LabScopeAndSources.tsx'
 import { LessonProgressRail } from '../note/LessonProgressRail.tsx'
 import { LessonText } from '../note/LessonText.tsx'
 import { useLessonBlocks, useLessonContext } from '../note/lesson-context.tsx'
+import { extractLessonMoments } from '../note/lesson-run-anchors.ts'
 import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
-import { extractLessonMoments } from '../note/moments.ts'
 import {
   findScrollTarget,
   type LessonTabId,
@@ -25,13 +26,12 @@ import {
   skipQuestionsHiding,
   useLessonScrollSync,
 } from '../note/reading-position.ts'
-import { LabScopeAndSources } from '../note/Sources.tsx'
 import { UserNoteEditor } from '../note/UserNoteEditor.tsx'
 import { catalogueStore, labStore } from '../store/lab.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { FlashcardPanel } from '../study/FlashcardPanel.tsx'
 import '../note/note.css'
-import '../note/moments.css'
+import '../note/lesson-run-anchors.css'
 
 /** The tabs for the open lab's lesson, exercises, cards, user note, and sources. */
 export function LessonPane() {

@@ -2,7 +2,11 @@ import { useEffect, useState } from 'react'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { closeNotice, type UserNotice as NoticeData, noticeStore } from '../store/client.ts'
+import {
+  closeNotice,
+  type UserNotice as NoticeData,
+  noticeStore,
+} from '../store/rpc-client-and-notices.ts'
 
 /** Twice the time that a slow reader needs for two lines. */
 const readMs = 8_000

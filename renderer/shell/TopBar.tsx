@@ -16,7 +16,7 @@ import { availableLanguages, getLanguageName } from '../i18n/languages.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore, labStore } from '../store/lab.ts'
 import { type ColorTheme, updatePreferences, usePreference } from '../store/preferences.ts'
-import { connectionStore } from './connection.ts'
+import { connectionStore } from './connection-status.ts'
 
 /** Contains the home link, the breadcrumb, search, and the appearance and help menu. */
 export function TopBar() {

@@ -2,11 +2,12 @@
  * A browser tab can outlive its server. When a new server starts on the same port, the tab finds
  * it, sends it any unsaved changes, and navigates to it.
  */
-import { setRpcClient } from '../store/client.ts'
-import { flushPendingSaves } from '../store/flush-on-leave.ts'
+
 import { labStore } from '../store/lab.ts'
+import { setRpcClient } from '../store/rpc-client-and-notices.ts'
+import { flushPendingSaves } from '../store/save-on-page-leave.ts'
 import { connectToMainProcess } from '../transport.ts'
-import { decryptChallengeResponse } from './decrypt-message.ts'
+import { decryptChallengeResponse } from './decrypt-challenge-response.ts'
 
 /**
  * The key that authenticates the next server. An unrelated process on the same port does not have

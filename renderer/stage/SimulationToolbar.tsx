@@ -4,16 +4,20 @@ import { ControlToolbar } from '../controls/ControlToolbar.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/lesson-follow-mode.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { finishedRuns } from '../run-history/finished-runs.ts'
-import { getNextRunRequest, startNextRun, stopCurrentRun } from '../run-settings/actions.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
 import { chooseScenario } from '../run-settings/scenario.ts'
+import {
+  getNextRunRequest,
+  startNextRun,
+  stopCurrentRun,
+} from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
 import { panesStore, toggleToolPanel } from '../store/panes.ts'
-import { runCacheKey, runSettingsStore, type ScenarioDescription } from '../store/settings.ts'
+import { runCacheKey, runSettingsStore, type ScenarioDescription } from '../store/run-settings.ts'
 
 /** The toolbar with the Run button, the scenario menu, and the panel toggles. */
 export function SimulationToolbar() {

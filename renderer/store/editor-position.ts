@@ -2,7 +2,7 @@
 
 import { createStore } from '../create-store.ts'
 import { showLabFile, showVariant } from './lab.ts'
-import { showWindowView } from './view.ts'
+import { showWindowView } from './window-view.ts'
 
 export interface EditorPositionState {
   line: number

@@ -3,9 +3,9 @@ import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
 import { createError } from '../../app/contract/errors.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
-import { setRpcClient } from './client.ts'
 import { reloadLabFiles } from './file-sync.ts'
 import { editFile, flushEdits, labStore, openLab } from './lab.ts'
+import { setRpcClient } from './rpc-client-and-notices.ts'
 
 let disk: Record<string, string>
 let bases: (string | null | undefined)[]

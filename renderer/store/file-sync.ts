@@ -1,9 +1,9 @@
 /** Keeps the open lab up to date with changes made in other windows and in external editors. */
 import type { FileSavedEvent, LabContents } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showNotice } from './client.ts'
 import { codeDrafts, draftKey, labStore, nextRevision, updateLabFiles } from './lab.ts'
-import { customLabDefinitionStore } from './settings.ts'
+import { getRpcClient, showNotice } from './rpc-client-and-notices.ts'
+import { customLabDefinitionStore } from './run-settings.ts'
 import { noteDrafts } from './user-note.ts'
 import type { FileTextsByName } from './variant-files.ts'
 

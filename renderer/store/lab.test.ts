@@ -1,7 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
-import { setRpcClient } from './client.ts'
 import {
   canEditCurrentFile,
   editFile,
@@ -13,7 +12,8 @@ import {
   showLabFile,
   undoReset,
 } from './lab.ts'
-import { createRunRequest, runSettingsStore } from './settings.ts'
+import { setRpcClient } from './rpc-client-and-notices.ts'
+import { createRunRequest, runSettingsStore } from './run-settings.ts'
 import {
   copyVariantAsEdits,
   getDefaultComparisonVariant,

@@ -4,16 +4,21 @@ import { hashText } from '../../app/formats/text-hash.ts'
 import { isModuleFile } from '../../app/lab/lab-files.ts'
 import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { dismissNoticesByTopic, getRpcClient, showError, showNotice } from './client.ts'
-import { FileDraftTracker } from './drafts.ts'
-import { isCodeLocked } from './locked-code.ts'
+import { FileDraftTracker } from './file-drafts.ts'
+import { isCodeLocked } from './locked-variant.ts'
 import { updatePreferences } from './preferences.ts'
+import {
+  dismissNoticesByTopic,
+  getRpcClient,
+  showError,
+  showNotice,
+} from './rpc-client-and-notices.ts'
 import {
   customLabDefinitionStore,
   labSupportsSettings,
   resetSettingsForLab,
   type ScenarioDescription,
-} from './settings.ts'
+} from './run-settings.ts'
 import type { LabUrlState } from './url-state.ts'
 import { flushNotes, noteDrafts } from './user-note.ts'
 import {

@@ -1,7 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
-import { noticeStore, setRpcClient } from './client.ts'
 import {
   codeDrafts,
   createModule,
@@ -14,7 +13,8 @@ import {
   showVariant,
   undoReset,
 } from './lab.ts'
-import { lockedVariantStore } from './locked-code.ts'
+import { lockedVariantStore } from './locked-variant.ts'
+import { noticeStore, setRpcClient } from './rpc-client-and-notices.ts'
 import { listCodeFiles, listDifferingFiles, listServiceFiles } from './variant-files.ts'
 
 const pattern = { 'order.ts': 'order', 'lib/retry.ts': 'retry' }

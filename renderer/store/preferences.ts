@@ -1,7 +1,7 @@
 /** Preferences that persist between launches. The main process stores them as one JSON object. */
 import type { ApiParams } from '../../app/contract/api.ts'
 import { createStore, useStore } from '../create-store.ts'
-import { getRpcClient, showError } from './client.ts'
+import { getRpcClient, showError } from './rpc-client-and-notices.ts'
 import { isTimelineThumbnail, type TimelineThumbnail } from './timeline-thumbnail.ts'
 
 export type ColorTheme = 'dark' | 'light' | 'system'

@@ -2,7 +2,7 @@
 import type { LabContents } from '../../app/contract/api.ts'
 import { createStore } from '../create-store.ts'
 import { labStore, replaceLabContents, showVariant } from './lab.ts'
-import { lockedVariantStore } from './locked-code.ts'
+import { lockedVariantStore } from './locked-variant.ts'
 import type { FileTextsByName } from './variant-files.ts'
 
 export const replayVariantName = 'replay'

@@ -1,6 +1,7 @@
 /** Saves the user's own note on a lab shortly after the last keystroke. */
-import { getRpcClient, showError } from './client.ts'
-import { FileDraftTracker } from './drafts.ts'
+
+import { FileDraftTracker } from './file-drafts.ts'
+import { getRpcClient, showError } from './rpc-client-and-notices.ts'
 
 const saveAfterMs = 400
 let saveTimer: ReturnType<typeof setTimeout> | undefined

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import type { StudyCard } from '../../app/contract/study.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { getStudyCardKey } from '../../app/study/schedule.ts'
+import { getStudyCardKey } from '../../app/study/spaced-repetition.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'

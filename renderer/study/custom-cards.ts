@@ -1,14 +1,14 @@
 /** Creates and removes custom cards. Each one stores the settings that reproduce a failed run. */
 import type { CardFailingRun, StudyCard } from '../../app/contract/study.ts'
-import type { CheckResult } from '../../app/protocol/run.ts'
-import { locateFailedChecks } from '../current-run/failures.ts'
+import type { CheckResult } from '../../app/protocol/run-types.ts'
+import { locateFailedChecks } from '../current-run/locate-failed-checks.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { getNotReproducibleMessage } from '../run-settings/threads-notice.ts'
-import { getRpcClient, showError, showNotice } from '../store/client.ts'
+import { getNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
 import { findOpenLabScenario } from '../store/lab.ts'
+import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 import { patternVariantName, userVariant } from '../store/variant-files.ts'
-import { windowViewStore } from '../store/view.ts'
+import { windowViewStore } from '../store/window-view.ts'
 import { flashcardStore, loadCardsAndReviews } from './flashcard-store.ts'
 
 /**

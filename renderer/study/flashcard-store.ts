@@ -7,14 +7,14 @@ import {
   getStudyCardKey,
   type ReviewGrade,
   selectDueCards,
-} from '../../app/study/schedule.ts'
+} from '../../app/study/spaced-repetition.ts'
 import { createStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/follow-mode.ts'
+import { followModeStore } from '../current-run/lesson-follow-mode.ts'
 import { t } from '../i18n/translate.ts'
 import { showLessonTab } from '../note/note-navigation.ts'
-import { getRpcClient, showError, showNotice } from '../store/client.ts'
 import { catalogueStore, labStore, openLab } from '../store/lab.ts'
 import { preferencesStore } from '../store/preferences.ts'
+import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
 export interface CardReviewRound {
   /** Null once all cards have been answered. */

@@ -2,7 +2,7 @@ import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { windowViewStore } from '../store/view.ts'
+import { windowViewStore } from '../store/window-view.ts'
 import { sweepStore } from './sweep-store.ts'
 
 /** Opens the sweep dialog and shows the progress of a running sweep. */

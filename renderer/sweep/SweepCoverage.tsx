@@ -4,7 +4,7 @@ import type {
   SweepMode,
   SweepResult,
   SweepSkipReason,
-} from '../../app/protocol/sweep.ts'
+} from '../../app/protocol/sweep-types.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { t } from '../i18n/translate.ts'
 

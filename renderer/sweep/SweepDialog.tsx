@@ -4,18 +4,18 @@ import type {
   SweepMode,
   SweepResult,
   SweepViolation,
-} from '../../app/protocol/sweep.ts'
+} from '../../app/protocol/sweep-types.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
 import { SegmentedControl } from '../controls/SegmentedControl.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { getNextRunRequest } from '../run-settings/actions.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
-import { formatFaultDescription } from '../run-settings/fault-text.ts'
+import { formatFaultDescription } from '../run-settings/fault-descriptions.ts'
+import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
-import { runSettingsStore } from '../store/settings.ts'
+import { runSettingsStore } from '../store/run-settings.ts'
 import { SweepCoverageReport } from './SweepCoverage.tsx'
 import { formatSweepProgressText, formatSweepSummary } from './status-text.ts'
 import {

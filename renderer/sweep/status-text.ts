@@ -1,4 +1,4 @@
-import type { SweepMode, SweepProgress, SweepResult } from '../../app/protocol/sweep.ts'
+import type { SweepMode, SweepProgress, SweepResult } from '../../app/protocol/sweep-types.ts'
 import { t } from '../i18n/translate.ts'
 
 /** Formats the completed runs, the rate, and the number of failures. */

@@ -7,13 +7,13 @@ import type {
   SweepProgress,
   SweepResult,
   SweepViolation,
-} from '../../app/protocol/sweep.ts'
+} from '../../app/protocol/sweep-types.ts'
 import { createStore } from '../create-store.ts'
-import { getNextRunRequest, startRunAndSeek } from '../run-settings/actions.ts'
-import { getRpcClient } from '../store/client.ts'
+import { getNextRunRequest, startRunAndSeek } from '../run-settings/start-and-stop-run.ts'
 import { flushEdits } from '../store/lab.ts'
-import { runCacheKey } from '../store/settings.ts'
-import { windowViewStore } from '../store/view.ts'
+import { getRpcClient } from '../store/rpc-client-and-notices.ts'
+import { runCacheKey } from '../store/run-settings.ts'
+import { windowViewStore } from '../store/window-view.ts'
 
 export interface SweepFormOptions {
   mode: SweepMode

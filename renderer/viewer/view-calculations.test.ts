@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { MetricSeries } from '../../app/trace/format.ts'
 import { TableHistory } from '../../app/trace/indexes/table-history.ts'
-import { createRunTimeScale } from '../../app/trace/time-map.ts'
+import { createRunTimeScale } from '../../app/trace/timeline-scale.ts'
 import { computeFirstVisibleRow } from '../controls/virtual-scroll.ts'
 import { buildMetricCharts, overlayComparedCharts } from './charts/build-charts.ts'
 import {
@@ -15,8 +15,8 @@ import {
   formatTableCell,
   selectVisibleTableRows,
 } from './tables/visible-rows.ts'
-import { buildDensityStripPath, smoothDensityCounts } from './timeline/density-strips.ts'
 import { spreadOverlappingMarkers } from './timeline/dimensions.ts'
+import { buildDensityStripPath, smoothDensityCounts } from './timeline/event-density-strips.ts'
 import { computeTimelineTicks } from './timeline/ticks.ts'
 
 test('spaces five lanes comfortably, and narrows many lanes until they overflow', () => {

@@ -10,7 +10,7 @@ import type { ApiMethodName, ApiParams, ApiResult } from '../../app/contract/api
 import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
 import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { startBackend } from '../../main/create-app.ts'
+import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { buildWorkers, runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'

@@ -5,8 +5,8 @@
  */
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
 import { defaultLimits } from '../../app/protocol/run-limits.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import { computeLabDigest } from '../../app/replay/lab-digest.ts'
 import { databasesOf } from '../../app/runtime/realm-api.ts'
 import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'

@@ -7,8 +7,8 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import { places, ways } from './configurations.mjs'
 import { buildProgram, fingerprints } from './program.mjs'
-import { places, ways } from './ways.mjs'
 
 const file = fileURLToPath(new URL('golden.json', import.meta.url))
 /** @type {import('./runs.ts').FingerprintsByLab} */

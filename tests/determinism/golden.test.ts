@@ -10,10 +10,10 @@ import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { getCachedTestResult, getLabCodeFiles } from '../support/result-cache.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { places } from './configurations.mjs'
 import written from './golden.json' with { type: 'json' }
 import { buildProgram, fingerprints } from './program.mjs'
 import { describeFingerprintChanges, type FingerprintsByLab, goldenSeeds } from './runs.ts'
-import { places } from './ways.mjs'
 
 const timeout = 600_000
 const golden: FingerprintsByLab = written

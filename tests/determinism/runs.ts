@@ -1,6 +1,6 @@
 /** Selects the runs in the golden file and reports differences from it. */
 import { listVariantNames } from '../../app/lab/lab-files.ts'
-import type { LabFiles } from '../../app/protocol/run.ts'
+import type { LabFiles } from '../../app/protocol/run-types.ts'
 import type { LabSpec } from '../../app/sdk/orrery.d.ts'
 
 export interface GoldenRun {

@@ -3,10 +3,10 @@
  * few runs of each lab. `npm run test:determinism` covers all runs.
  */
 import { beforeAll, expect, test } from 'vitest'
+import { ways } from './configurations.mjs'
 import golden from './golden.json' with { type: 'json' }
 import { buildProgram, fingerprints, jitless } from './program.mjs'
 import { describeFingerprintChanges } from './runs.ts'
-import { ways } from './ways.mjs'
 
 const timeout = 600_000
 const every = Number(process.env.ORRERY_EVERY ?? 20)

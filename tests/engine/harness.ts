@@ -4,10 +4,10 @@
  */
 import { createHash } from 'node:crypto'
 import type { LogTopicConfig } from '../../app/engine/broker/partitioned-log.ts'
-import type { DatabasePort } from '../../app/engine/database-port.ts'
+import type { DatabasePort } from '../../app/engine/database-interface.ts'
 import type { ServiceInstance } from '../../app/engine/instances/instance.ts'
 import { TraceRecorder } from '../../app/engine/recording/recorder.ts'
-import type { IncrementalHash } from '../../app/engine/recording/recorder-types.ts'
+import type { IncrementalHash } from '../../app/engine/recording/trace-recorder-types.ts'
 import { Simulation } from '../../app/engine/simulation.ts'
 import type { SimulationConfig } from '../../app/engine/simulation-config.ts'
 import type { SimulationContext } from '../../app/engine/simulation-context.ts'

@@ -1,5 +1,5 @@
 /** Serializes values for channels between worlds and processes that carry only strings. */
-import { decodeMessageFrame, encodeMessageFrame } from '../../app/contract/codec.ts'
+import { decodeMessageFrame, encodeMessageFrame } from '../../app/contract/message-codec.ts'
 
 const chunkSize = 0x8000
 

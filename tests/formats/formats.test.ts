@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { writeChromeTrace } from '../../app/formats/chrome.ts'
+import { writeChromeTrace } from '../../app/formats/chrome-trace.ts'
 import { type CsvCell, writeCsvChunks } from '../../app/formats/csv.ts'
 import { writeOtlpLogs } from '../../app/formats/otlp-logs.ts'
 import { writeOtlpMetrics } from '../../app/formats/otlp-metrics.ts'
@@ -17,7 +17,7 @@ import {
   type ExportableRun,
   traceExportFormats,
   writeTraceExport,
-} from '../../app/formats/trace-files.ts'
+} from '../../app/formats/trace-export.ts'
 import { createZipArchive } from '../../app/formats/zip.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { createOutboxRun } from '../fixtures/outbox-run.ts'

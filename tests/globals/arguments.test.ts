@@ -3,7 +3,7 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { SeededRandom } from '../../app/engine/random.ts'
-import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

@@ -6,7 +6,7 @@ import { diffBuiltinsWithAllowlist } from '../../app/runtime/globals/language-al
 import { ambientServiceNames } from '../../app/runtime/load-module.ts'
 import { compilerOptions as editorOptions } from '../../renderer/editor/typescript/compiler-options.ts'
 import { partiallySupportedGlobals } from '../../workers/compile/unavailable-globals.ts'
-import { createSimulationRealm } from '../../workers/simulation/realm.ts'
+import { createSimulationRealm } from '../../workers/simulation/create-sandbox-realm.ts'
 import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 

@@ -6,7 +6,7 @@ import {
   partiallySupportedGlobals,
   unavailableGlobalAdvice,
 } from '../../workers/compile/unavailable-globals.ts'
-import { createSimulationRealm } from '../../workers/simulation/realm.ts'
+import { createSimulationRealm } from '../../workers/simulation/create-sandbox-realm.ts'
 import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 

@@ -1,5 +1,5 @@
 /** A test helper that runs service code and returns its log output. */
-import type { LabFiles, RunProblem, RunWarning } from '../../app/protocol/run.ts'
+import type { LabFiles, RunProblem, RunWarning } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

@@ -1,6 +1,6 @@
 /** Tests HTTP requests and aborted calls under faults, and what checks and exports see of them. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { RunSpec } from '../../app/protocol/run.ts'
+import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'

@@ -1,5 +1,5 @@
 /** Runs a small lab in which `client` sends HTTP requests to `server`. */
-import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

@@ -1,7 +1,7 @@
 /** Verifies that the service SDK behaves the same in the simulation and on real threads. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { RunSpec } from '../../app/protocol/run.ts'
+import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

@@ -1,6 +1,6 @@
 /** Tests a lab's comparisons, from its files to the measured value of each run. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import { runParallelSweep } from '../../app/supervisor/parallel-sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'

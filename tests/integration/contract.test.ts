@@ -11,8 +11,8 @@ import {
   type LabSummary,
 } from '../../app/contract/api.ts'
 import { type ApiClient, createApiClient } from '../../app/contract/client.ts'
+import { generateApiReference } from '../../app/contract/generate-reference.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
-import { generateApiReference } from '../../app/contract/reference.ts'
 import { startLoopbackServer } from '../../main/web/http-server.ts'
 import { createSocketTransport } from '../../renderer/transport.ts'
 import { createFakeTracePart, startTestOrrery, type TestOrrery } from '../fixtures/test-backend.ts'

@@ -1,8 +1,8 @@
 /** A crash sweep reaches every instance, database, and the broker, and reports what it skipped. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { RunSpec } from '../../app/protocol/run.ts'
-import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/protocol/sweep.ts'
+import type { RunSpec } from '../../app/protocol/run-types.ts'
+import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/protocol/sweep-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../../app/supervisor/sweep-and-shrink.ts'
 import { sampleGroups } from '../../app/sweep/sampling.ts'

@@ -1,7 +1,7 @@
 /** Services observe PostgreSQL's behavior on both database backends, in real lab processes. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { sqlWarningMessages } from '../../app/postgres/sql/sql-warnings.ts'
-import type { RunSpec } from '../../app/protocol/run.ts'
+import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

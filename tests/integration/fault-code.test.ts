@@ -4,7 +4,10 @@ import { expect, test } from 'vitest'
 import { faultSchema } from '../../app/protocol/schemas.ts'
 import { labBuilders } from '../../app/runtime/sdk/lab-builders.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { formatFaultAsCode, formatFaultListAsCode } from '../../renderer/run-settings/fault-code.ts'
+import {
+  formatFaultAsCode,
+  formatFaultListAsCode,
+} from '../../renderer/run-settings/format-fault-as-code.ts'
 
 const name = fc.oneof(
   fc.constantFrom('order', 'server#2', '*', 'broker', "o'brien", 'a\\b', 'a"b', 'a\nb', '$x'),

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import { applyExerciseEdits } from '../../app/exercise/edits.ts'
+import { applyExerciseEdits } from '../../app/exercise/apply-edits.ts'
 import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { Edit } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'

@@ -13,7 +13,7 @@ let data: string
 const started: ChildProcess[] = []
 
 beforeAll(async () => {
-  program = await bundleTestProgram('main/web/node.ts')
+  program = await bundleTestProgram('main/web/node-entry-point.ts')
   data = path.join(program.root, 'data')
   mkdirSync(path.join(program.root, 'out/renderer'), { recursive: true })
   writeFileSync(path.join(program.root, 'out/renderer/index.html'), '<!doctype html>')

@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run-types.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../../app/protocol/sql-query.ts'
 import { createSupervisor, type Supervisor } from '../../app/supervisor/supervisor.ts'
 import { TableHistory } from '../../app/trace/indexes/table-history.ts'

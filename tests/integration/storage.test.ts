@@ -1,6 +1,6 @@
 /** Tests database failures and per-instance disks with real lab processes. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run-types.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'

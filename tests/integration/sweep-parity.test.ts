@@ -1,7 +1,7 @@
 /** For every lab with a database, a sweep produces the same traces and verdicts as single runs. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import { databasesOf } from '../../app/runtime/realm-api.ts'
 import { EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'

@@ -12,7 +12,7 @@ import {
   countCombinations,
   listMessageFaults,
 } from '../../app/sweep/message-faults.ts'
-import { shrinkSchedule } from '../../app/sweep/shrink.ts'
+import { shrinkSchedule } from '../../app/sweep/shrink-failing-schedule.ts'
 import { listSimplerFaults } from '../../app/sweep/simplify-fault.ts'
 import {
   advanceToEnd,

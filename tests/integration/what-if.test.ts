@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { findFirstDivergence } from '../../app/compare/divergence.ts'
-import { LinkMessageIndex } from '../../app/trace/indexes/link-messages.ts'
+import { LinkMessageIndex } from '../../app/trace/indexes/network-link-messages.ts'
 import { OutageIndex } from '../../app/trace/indexes/outages.ts'
 import {
   listWhatIfOptions,
   type WhatIfContext,
   type WhatIfOption,
-} from '../../renderer/run-history/what-if.ts'
-import { formatFaultDescription } from '../../renderer/run-settings/fault-text.ts'
+} from '../../renderer/run-history/what-if-options.ts'
+import { formatFaultDescription } from '../../renderer/run-settings/fault-descriptions.ts'
 import { runTestSimulation, type TestRunResult, type TestRunSetup } from '../engine/harness.ts'
 import { crash, drop, partition, pause } from '../engine/lab-builders.ts'
 

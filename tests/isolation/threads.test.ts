@@ -4,7 +4,7 @@
  * durations.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

@@ -1,8 +1,8 @@
 /** Verifies that the UI can render each lesson's diagrams and distinguish its questions. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
-import { getQuestionText } from '../../app/note/questions.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
+import { getQuestionText } from '../../app/note/prediction-questions.ts'
 import { columnPx, layOutDiagram } from '../../renderer/note/diagram/layout.ts'
 import { parseMermaidDiagram } from '../../renderer/note/diagram/parse.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'

@@ -4,7 +4,7 @@
  */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'

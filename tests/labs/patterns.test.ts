@@ -1,20 +1,20 @@
 /** Verifies the requirements that apply to every lab. Labs are discovered from the folder. */
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { parseCards } from '../../app/lab/cards.ts'
 import {
   listServiceFileNames,
   listVariantNames,
   resolveVariantFiles,
   validateLabFolder,
 } from '../../app/lab/lab-files.ts'
+import { parseCards } from '../../app/lab/parse-flashcards.ts'
 import { findCodeFootnotes, type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
-import { parseCardMarkdown } from '../../app/note/parse-blocks.ts'
+import { parseCardMarkdown } from '../../app/note/parse-markdown-blocks.ts'
 import { createCachedLessonRunner, type LessonRunner } from '../../app/note/run-cache.ts'
 import { type NoteAssertion, verifyCardLinks, verifyNoteLinks } from '../../app/note/verify-note.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { type CheckResult, isCheckViolated, type RunSpec } from '../../app/protocol/run.ts'
-import type { SweepResult, SweepSpec } from '../../app/protocol/sweep.ts'
+import { type CheckResult, isCheckViolated, type RunSpec } from '../../app/protocol/run-types.ts'
+import type { SweepResult, SweepSpec } from '../../app/protocol/sweep-types.ts'
 import type { LabSpec } from '../../app/sdk/orrery.d.ts'
 import { runParallelSweep } from '../../app/supervisor/parallel-sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'

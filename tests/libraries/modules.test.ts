@@ -1,6 +1,6 @@
 /** Verifies that services can import modules and libraries, and use enums and namespaces. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { RunSpec } from '../../app/protocol/run.ts'
+import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { buildWorkers, createRealSupervisor } from '../support/build.ts'

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
-import type { Replay } from '../../app/replay/replay.ts'
+import type { Replay } from '../../app/replay/replay-format.ts'
 import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
 import { buildWorkers, runOrreryCli } from '../support/build.ts'
 

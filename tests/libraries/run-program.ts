@@ -1,5 +1,5 @@
 /** Runs a small lab whose service `app` is called three times, and returns what it logged. */
-import type { LabFiles, RunResult, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunResult, RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'

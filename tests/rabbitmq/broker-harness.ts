@@ -3,15 +3,15 @@
 import { BrokerCore } from '../../app/engine/broker/broker-core.ts'
 import { BrokerError } from '../../app/engine/broker/broker-error.ts'
 import { deadLetterQueueSuffix } from '../../app/engine/broker/consumer-dispatch.ts'
-import {
-  applyBrokerDeclaration,
-  type BrokerDeclaration,
-} from '../../app/engine/broker/declarations.ts'
 import type {
   MessageDelivery,
   QueueConsumer,
   QueuedMessage,
 } from '../../app/engine/broker/queue-types.ts'
+import {
+  applyBrokerDeclaration,
+  type BrokerDeclaration,
+} from '../../app/engine/broker/topology-declarations.ts'
 
 const noLimit = Number.POSITIVE_INFINITY
 

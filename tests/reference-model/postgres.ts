@@ -1,4 +1,4 @@
-import type { DatabasePort } from '../../app/engine/database-port.ts'
+import type { DatabasePort } from '../../app/engine/database-interface.ts'
 import type { SimulationContext } from '../../app/engine/simulation-context.ts'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import { SimulatedDatabases } from '../../app/postgres/simulated-databases.ts'

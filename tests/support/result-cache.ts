@@ -18,7 +18,7 @@ import { availableParallelism, homedir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import type { LabFiles } from '../../app/protocol/run.ts'
+import type { LabFiles } from '../../app/protocol/run-types.ts'
 import { repositoryRoot } from './source-files.ts'
 
 /** True under `npm run test:deep`, which tests all seeds and crash points without a time limit. */

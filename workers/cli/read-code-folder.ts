@@ -7,8 +7,8 @@ import {
   listServiceFileNames,
   resolveVariantFiles,
 } from '../../app/lab/lab-files.ts'
-import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/suggestions.ts'
-import type { LabFiles } from '../../app/protocol/run.ts'
+import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/name-suggestions.ts'
+import type { LabFiles } from '../../app/protocol/run-types.ts'
 import { UsageError } from './args/usage-error.ts'
 import { isTestOrDeclaration, listRelativeImports, readModules } from './read-modules.ts'
 

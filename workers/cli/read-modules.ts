@@ -8,7 +8,7 @@ import {
   maxModuleDepth,
   moduleNameRule,
 } from '../../app/lab/lab-files.ts'
-import { formatList } from '../../app/lab/suggestions.ts'
+import { formatList } from '../../app/lab/name-suggestions.ts'
 
 const maxListedFiles = 3
 

@@ -7,7 +7,7 @@ import type {
   CompileResult,
   ModuleLink,
 } from '../../app/protocol/compiled-module.ts'
-import type { RunProblem } from '../../app/protocol/run.ts'
+import type { RunProblem } from '../../app/protocol/run-types.ts'
 import { createCompileProblem } from './source-file.ts'
 
 export interface ProgramSources {

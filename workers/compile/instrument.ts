@@ -20,13 +20,13 @@ import {
   platformMethods,
 } from '../../app/protocol/compiled-module.ts'
 import { type FunctionNode, forEachAstChild, getStatementRange, isFunctionNode } from './ast.ts'
-import { unreservedVariants } from './check-names.ts'
+import { unreservedVariants } from './check-identifiers.ts'
 import {
   type CoroutineNodes,
   findCoroutineHandlers,
   rewriteArrowAsGenerator,
 } from './coroutines.ts'
-import { findWrittenObjectNodes } from './find-writes.ts'
+import { findWrittenObjectNodes } from './find-property-writes.ts'
 import type { ServiceSdkBindings } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
 

@@ -12,7 +12,7 @@ import {
   listPackageSpecifiers,
   simulatedPackages,
 } from '../../app/sdk/libraries.ts'
-import { findTypeofOperands } from './check-names.ts'
+import { findTypeofOperands } from './check-identifiers.ts'
 import { getModuleExportName, isEmptyImport } from './modules.ts'
 import type { ScopeAnalysis } from './scopes.ts'
 import type { SourceFile } from './source-file.ts'

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { serviceLinkedGlobals } from '../../app/protocol/builtin-modules.ts'
 import type { CompileResult } from '../../app/protocol/compiled-module.ts'
-import type { RunProblem } from '../../app/protocol/run.ts'
+import type { RunProblem } from '../../app/protocol/run-types.ts'
 import { compileLab, compileService } from '../compile.ts'
-import { compilerReservedNames } from './check-names.ts'
+import { compilerReservedNames } from './check-identifiers.ts'
 import {
   serviceOnlyGlobalAdvice,
   serviceOnlyMemberAdvice,

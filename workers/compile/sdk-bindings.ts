@@ -1,5 +1,5 @@
 import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
-import { findQueryableBindings } from './queryables.ts'
+import { findQueryableBindings } from './find-database-variables.ts'
 import type { ScopeAnalysis, VariableBinding } from './scopes.ts'
 
 /** The bindings in a service that refer to the SDK. */

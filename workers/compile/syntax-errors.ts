@@ -3,8 +3,12 @@
  * fix.
  */
 import { tokenizer } from 'acorn'
-import type { RunProblem } from '../../app/protocol/run.ts'
-import { explainPastedCharacter, findMarkdownFence, markdownFenceMessage } from './paste-errors.ts'
+import type { RunProblem } from '../../app/protocol/run-types.ts'
+import {
+  explainPastedCharacter,
+  findMarkdownFence,
+  markdownFenceMessage,
+} from './pasted-code-errors.ts'
 import { createCompileProblem, SourceLineIndex } from './source-file.ts'
 
 /** TypeScript syntax that is neither erased nor compiled, and the message for each case. */

@@ -5,8 +5,8 @@ import {
   lineTrackedDbMethods,
   lineTrackedFunctionNames,
 } from '../../app/protocol/compiled-module.ts'
-import type { RunProblem } from '../../app/protocol/run.ts'
-import { createSdkCoroutineVariants } from '../../app/runtime/sdk/generator-adapter.ts'
+import type { RunProblem } from '../../app/protocol/run-types.ts'
+import { createSdkCoroutineVariants } from '../../app/runtime/sdk/coroutine-variants.ts'
 import { compileService } from '../compile.ts'
 
 /** A recorded call to the line-tracking variant of an SDK function. */

@@ -4,7 +4,7 @@ import { getServiceSchema, quoteSqlIdentifier } from '../../app/postgres/sql/rol
 import { PgMessageWriter } from '../../app/postgres/wire/message-writer.ts'
 import { executeSqlAsText, type TextQueryResult } from '../../app/postgres/wire/text-result.ts'
 import type { EmbeddedDatabase } from './embedded/database.ts'
-import type { PglitePort } from './embedded/port.ts'
+import type { PglitePort } from './embedded/pglite-transport.ts'
 import { executeInternalSql } from './internal-query.ts'
 
 /** A table with all its rows. */

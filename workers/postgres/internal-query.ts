@@ -2,7 +2,7 @@
 
 import { PgMessageWriter, pgMessageTypes } from '../../app/postgres/wire/message-writer.ts'
 import { parsePgErrorAt } from '../../app/postgres/wire/response-parser.ts'
-import type { PglitePort } from './embedded/port.ts'
+import type { PglitePort } from './embedded/pglite-transport.ts'
 
 /** Executes a statement and ignores its rows. Throws if the statement fails. */
 export function executeInternalSql(port: PglitePort, sql: string): void {

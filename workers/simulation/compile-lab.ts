@@ -9,14 +9,14 @@ import {
   resolveVariantFiles,
 } from '../../app/lab/lab-files.ts'
 import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
-import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run.ts'
 import { defaultLimits } from '../../app/protocol/run-limits.ts'
+import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import { assignModuleLines } from '../../app/trace/source-lines.ts'
 import { buildLinkedProgram } from '../compile/build-program.ts'
 import { compileImportedModule, compileLab, compileService } from '../compile.ts'
-import type { SimulationRealm } from './realm.ts'
+import type { SimulationRealm } from './create-sandbox-realm.ts'
 
 /** Compiled files and definitions are cached by their source text. */
 const moduleCache = new Map<string, CompiledModule | RunProblem>()

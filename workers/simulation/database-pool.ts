@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
-import type { RunProblem } from '../../app/protocol/run.ts'
+import type { RunProblem } from '../../app/protocol/run-types.ts'
 import type * as api from '../../app/runtime/realm-api.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
 import {
@@ -13,7 +13,7 @@ import {
 import { bootPostgres, type EmbeddedDatabase } from '../postgres/embedded/database.ts'
 import { PostgresServerPool, type ServerMigrationOptions } from '../postgres/server/server-pool.ts'
 import type { ArchivedDatabaseWithoutTables } from '../sql/archived-run.ts'
-import { DatabaseRequestLog } from '../sql/wire-log.ts'
+import { DatabaseRequestLog } from '../sql/database-request-log.ts'
 import type { SimulationThreadData } from './messages.ts'
 
 interface PoolEntry {

@@ -1,15 +1,15 @@
 /** Grades an exercise submission by executing runs until one fails or all pass. */
 import type { CrashPointSite } from '../../app/engine/faults/crash.ts'
-import { findExerciseFailure, getSuspendedChecks } from '../../app/exercise/failure.ts'
-import { pickWorseMeasurements } from '../../app/exercise/targets.ts'
-import { type PlannedTrial, planTrials } from '../../app/exercise/trials.ts'
+import { findExerciseFailure, getSuspendedChecks } from '../../app/exercise/find-grading-failure.ts'
+import { pickWorseMeasurements } from '../../app/exercise/metric-targets.ts'
+import { type PlannedTrial, planTrials } from '../../app/exercise/plan-grading-runs.ts'
 import type {
   ExerciseSubmission,
   ExerciseVerdict,
   FailedExerciseRun,
   TargetMeasurement,
-} from '../../app/protocol/exercise.ts'
-import type { RunProblem, RunSpec } from '../../app/protocol/run.ts'
+} from '../../app/protocol/exercise-types.ts'
+import type { RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { Exercise, Fault } from '../../app/sdk/orrery.d.ts'

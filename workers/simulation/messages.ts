@@ -1,4 +1,4 @@
-import type { LabProcessReport } from '../../app/protocol/messages.ts'
+import type { LabProcessReport } from '../../app/protocol/lab-process-messages.ts'
 import type { SharedTraceMemory } from '../../app/threads/trace-memory.ts'
 import type { TraceLane } from '../../app/trace/format.ts'
 import type { ServerPoolOptions } from '../postgres/server/server-pool.ts'

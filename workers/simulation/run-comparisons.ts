@@ -2,7 +2,7 @@
  * Executes and measures the runs that a lab's comparisons refer to, and evaluates the comparisons.
  */
 
-import type { RunProblem, RunSpec } from '../../app/protocol/run.ts'
+import type { RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import type {
   ComparisonResult,
   ComparisonRun,
@@ -10,10 +10,10 @@ import type {
   SweepSpec,
   SweepViolation,
   UnfinishedSchedules,
-} from '../../app/protocol/sweep.ts'
+} from '../../app/protocol/sweep-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { ComparedRun, NamedComparison } from '../../app/sdk/orrery.d.ts'
-import { mergeComparisonResults } from '../../app/sweep/comparisons.ts'
+import { mergeComparisonResults } from '../../app/sweep/merge-comparison-results.ts'
 import { isProblem, loadLabDefinition } from './compile-lab.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import type { SimulationRunner } from './simulation-runner.ts'

@@ -1,17 +1,21 @@
 import { createHash } from 'node:crypto'
-import type { IncrementalHash } from '../../app/engine/recording/recorder-types.ts'
+import type { IncrementalHash } from '../../app/engine/recording/trace-recorder-types.ts'
 import type { PreparedDatabase, ServiceMigration } from '../../app/postgres/prepared-database.ts'
-import type { RunActivity, RunProblem, RunSpec } from '../../app/protocol/run.ts'
+import type { RunActivity, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import { type DatabasePlan, databasesOf, type ReadyRun } from '../../app/runtime/realm-api.ts'
 import type { RunInputs, TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../app/runtime/run-session.ts'
-import { findSqlCheckIdentifiers, type SqlCheckOptions, SqlCheckRunner } from '../sql/checks.ts'
+import {
+  findSqlCheckIdentifiers,
+  type SqlCheckOptions,
+  SqlCheckRunner,
+} from '../sql/sql-check-runner.ts'
 import { buildRunInputs, isProblem, reevaluateLabDefinition } from './compile-lab.ts'
+import { createSimulationRealm, type SimulationRealm } from './create-sandbox-realm.ts'
 import { DatabasePool } from './database-pool.ts'
 import { withMicrotaskDrain } from './drain-microtasks.ts'
 import type { SimulationThreadData } from './messages.ts'
-import { createSimulationRealm, type SimulationRealm } from './realm.ts'
 import { readsTransactionIds } from './sweep/detect-transaction-ids.ts'
 
 /**

@@ -3,8 +3,9 @@
  * the result.
  */
 
-import type { RecorderOptions } from '../../app/engine/recording/recorder-types.ts'
+import type { RecorderOptions } from '../../app/engine/recording/trace-recorder-types.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
+import { defaultLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
 import type {
   RunActivity,
   RunDoneReport,
@@ -12,8 +13,7 @@ import type {
   RunProgress,
   RunResult,
   RunSpec,
-} from '../../app/protocol/run.ts'
-import { defaultLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
+} from '../../app/protocol/run-types.ts'
 import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { TableDefinition } from '../../app/trace/format.ts'

@@ -1,5 +1,5 @@
 import { progressHeaderFields } from '../../app/engine/simulation-config.ts'
-import type { RunPosition } from '../../app/protocol/run.ts'
+import type { RunPosition } from '../../app/protocol/run-types.ts'
 import type { TracePart } from '../../app/trace/format.ts'
 import {
   createTraceChunkViews,
@@ -11,7 +11,7 @@ import {
 import { findResolvableRowsEnd, packTraceRows, TraceReader } from '../../app/trace/reader.ts'
 import { decodePositionLine } from '../../app/trace/source-lines.ts'
 import type { ArchivedTrace } from '../sql/archived-run.ts'
-import { locateStalledHandler, type StallLocation } from './locate-stall.ts'
+import { locateStalledHandler, type StallLocation } from './locate-stalled-handler.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 
 /** After this many heartbeats without an event, the trace is searched for the stall location. */

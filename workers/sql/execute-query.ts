@@ -4,13 +4,13 @@
  */
 
 import { PgMessageWriter } from '../../app/postgres/wire/message-writer.ts'
-import type { PostgresPort } from '../../app/postgres/wire/port.ts'
 import type { DatabaseErrorFields } from '../../app/postgres/wire/response-parser.ts'
 import {
   executeSqlAsText,
   type TextQueryResult,
   type TextResultColumn,
 } from '../../app/postgres/wire/text-result.ts'
+import type { PostgresPort } from '../../app/postgres/wire/transport-interface.ts'
 import type { SqlProblem, SqlQueryResult } from '../../app/protocol/sql-query.ts'
 
 /** The size limit for all cells of a result together. */

@@ -1,6 +1,6 @@
 /** Converts cells from PostgreSQL's text format to JSON and CSV. */
 import { formatCsvRecord } from '../../app/formats/csv.ts'
-import { parseLosslessJson } from '../../app/formats/json.ts'
+import { parseLosslessJson } from '../../app/formats/lossless-json.ts'
 
 const numericTypePattern = /^(smallint|integer|real|double precision)$/
 

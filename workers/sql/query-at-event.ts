@@ -1,6 +1,6 @@
 import type { SqlQueryRequest, SqlQueryResult } from '../../app/protocol/sql-query.ts'
-import type { RunTableSource } from '../../app/runtime/checks/copy-format.ts'
-import { getServiceOfInstance } from '../../app/trace/target-names.ts'
+import type { RunTableSource } from '../../app/runtime/checks/postgres-copy-format.ts'
+import { getServiceOfInstance } from '../../app/trace/fault-target-names.ts'
 import { type CopiedTable, copyTablesOut } from '../postgres/copy-tables.ts'
 import { ReplayServer } from '../postgres/server/replay-server.ts'
 import {

@@ -11,7 +11,7 @@ import {
 import type { PostgresSnapshot, PostgresSnapshotManager } from '../postgres/embedded/snapshots.ts'
 import { executeInternalSql, readTransactionStatus } from '../postgres/internal-query.ts'
 import type { ArchivedEmbeddedDatabase } from './archived-run.ts'
-import { countLoggedMessagesUpTo } from './wire-log.ts'
+import { countLoggedMessagesUpTo } from './database-request-log.ts'
 
 /** The maximum number of checkpoints in addition to the initial one. Each uses 2.5 to 3 MB. */
 const maxCheckpoints = 16

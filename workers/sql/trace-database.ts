@@ -2,7 +2,10 @@
  * The database that holds a run's trace tables, and views that show only what was known at a given
  * event. Service tables are copied into it when a query names them.
  */
-import { formatTableForCopy, type RunTableSource } from '../../app/runtime/checks/copy-format.ts'
+import {
+  formatTableForCopy,
+  type RunTableSource,
+} from '../../app/runtime/checks/postgres-copy-format.ts'
 import { type RunSqlTable, runSqlTables, wholeRunTableNames } from '../../app/trace/sql-schema.ts'
 import {
   type CopiedTable,

@@ -6,15 +6,15 @@ import { readFileSync } from 'node:fs'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import { prepareDatabase } from '../../app/runtime/realm-api.ts'
-import { ControlFlags } from '../../app/threads/control-flags.ts'
 import { DatabaseThreadRuntime } from '../../app/threads/database-runtime.ts'
 import { RealTimeScheduler } from '../../app/threads/real-time-simulation.ts'
+import { ControlFlags } from '../../app/threads/shared-fault-flags.ts'
 import { SharedTraceRecorder } from '../../app/threads/shared-recorder.ts'
 import { SharedTrace } from '../../app/threads/trace-memory.ts'
 import { copyFinalTables } from '../postgres/copy-tables.ts'
 import { bootPostgres } from '../postgres/embedded/database.ts'
 import { createRunWallClock } from './clock.ts'
-import type { DatabaseWorkerCommand, DatabaseWorkerData } from './thread-data.ts'
+import type { DatabaseWorkerCommand, DatabaseWorkerData } from './worker-data-types.ts'
 
 const port = parentPort!
 const data = workerData as DatabaseWorkerData

@@ -3,10 +3,10 @@
  * SDK.
  */
 import { parentPort, workerData } from 'node:worker_threads'
+import { createSimulationRealm } from '../simulation/create-sandbox-realm.ts'
 import { withMicrotaskDrain } from '../simulation/drain-microtasks.ts'
-import { createSimulationRealm } from '../simulation/realm.ts'
 import { createRunWallClock } from './clock.ts'
-import type { ServiceWorkerData } from './thread-data.ts'
+import type { ServiceWorkerData } from './worker-data-types.ts'
 
 /** The thread yields to receive messages at least this often. */
 const sliceMs = 10

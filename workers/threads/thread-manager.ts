@@ -1,21 +1,21 @@
 import { MessageChannel, Worker } from 'node:worker_threads'
 import type { ServiceMigration } from '../../app/postgres/prepared-database.ts'
 import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
-import type { RunProblem } from '../../app/protocol/run.ts'
+import type { RunProblem } from '../../app/protocol/run-types.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
-import type { ControlFlags } from '../../app/threads/control-flags.ts'
 import type { InstanceThreadHost, InstanceThreadSpec } from '../../app/threads/coordinator.ts'
-import type { InstanceThreadProxy } from '../../app/threads/instance-proxy.ts'
+import type { InstanceThreadProxy } from '../../app/threads/instance-thread-proxy.ts'
+import type { ControlFlags } from '../../app/threads/shared-fault-flags.ts'
 import { maxRunThreads, type SharedTrace } from '../../app/threads/trace-memory.ts'
+import { getServiceFileStem, getServiceOfInstance } from '../../app/trace/fault-target-names.ts'
 import { decodeSourceLine, type ModuleLineRange } from '../../app/trace/source-lines.ts'
-import { getServiceFileStem, getServiceOfInstance } from '../../app/trace/target-names.ts'
 import type {
   DatabaseWorkerCommand,
   DatabaseWorkerData,
   DatabaseWorkerResult,
   ServiceWorkerData,
   SharedThreadData,
-} from './thread-data.ts'
+} from './worker-data-types.ts'
 
 type Utilisation = ReturnType<typeof performance.eventLoopUtilization>
 

@@ -10,18 +10,18 @@ import {
   type SendOutcome,
 } from '../network/retransmission.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
 import { Deque } from '../scheduler/deque.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { ActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import { BrokerConnection, type PendingSubscription } from './connection.ts'
 import { ConsumerGroupWarnings } from './consumer-group-warnings.ts'
+import type { BrokerSubscriber } from './subscriber.ts'
 import {
   applyAndRecordDeclaration,
   type BrokerEndpoint,
   type PendingDeclaration,
-} from './declarations.ts'
-import type { BrokerSubscriber } from './subscriber.ts'
+} from './topology-declarations.ts'
 
 export class BrokerConnectionManager {
   readonly groupWarnings = new ConsumerGroupWarnings()

@@ -1,6 +1,6 @@
 import type { ServiceInstance } from '../instances/instance.ts'
-import type { PendingDeclaration } from './declarations.ts'
 import type { BrokerQueue, QueueConsumer } from './queue-types.ts'
+import type { PendingDeclaration } from './topology-declarations.ts'
 
 /** A request to consume from a queue. The consumer is created when its channel opens. */
 export interface PendingSubscription {

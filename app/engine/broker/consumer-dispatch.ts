@@ -3,7 +3,7 @@
  * RabbitMQ, a requeued message returns to its original position, and a consumer that does not
  * acknowledge in time loses its channel and every delivery on that channel.
  */
-import type { BrokerHost } from './broker-host.ts'
+import type { BrokerHost } from './broker-host-interface.ts'
 import { listOrphanedDeliveries, selectNextConsumer } from './consumer-selection.ts'
 import type {
   BrokerQueue,

@@ -1,5 +1,5 @@
 /** Warnings about consumer groups, each reported once at the line that subscribed. */
-import type { RunWarning } from '../../protocol/run.ts'
+import type { RunWarning } from '../../protocol/run-types.ts'
 import { pluralize } from '../../trace/text/format-value.ts'
 import type { PendingSubscription } from './connection.ts'
 import type { ConsumerGroup, QueueSubscription } from './queue-types.ts'

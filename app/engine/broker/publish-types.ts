@@ -1,6 +1,6 @@
 import type { ServiceInstance } from '../instances/instance.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import type { DeadlineHolder } from '../scheduler/event.ts'
+import type { DeadlineHolder } from '../scheduler/scheduled-event.ts'
 import type { MessageHeaders } from './binding-match.ts'
 import type { BrokerConnection } from './connection.ts'
 

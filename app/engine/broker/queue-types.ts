@@ -1,4 +1,4 @@
-import type { DeadlineHolder } from '../scheduler/event.ts'
+import type { DeadlineHolder } from '../scheduler/scheduled-event.ts'
 import type { MessageHeaders } from './binding-match.ts'
 import type { ReadyQueue } from './ready-queue.ts'
 

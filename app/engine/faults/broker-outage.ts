@@ -1,7 +1,7 @@
 /** Crashes and restarts the broker. A crash loses everything that is not durable. */
 import { EventKind } from '../../trace/format.ts'
 import type { BrokerConnectionManager } from '../broker/connection-manager.ts'
-import type { BrokerEndpoint } from '../broker/declarations.ts'
+import type { BrokerEndpoint } from '../broker/topology-declarations.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /** The parts of a simulation that a broker outage affects. */

@@ -1,8 +1,8 @@
 /** Applies crash, restart, pause, and slowdown faults to databases. */
 import type { Fault } from '../../sdk/orrery.d.ts'
+import { parseDatabaseTarget } from '../../trace/fault-target-names.ts'
 import { EventKind } from '../../trace/format.ts'
-import { parseDatabaseTarget } from '../../trace/target-names.ts'
-import type { DatabaseFaultState, DatabasePort } from '../database-port.ts'
+import type { DatabaseFaultState, DatabasePort } from '../database-interface.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /** The parts of a simulation that a database fault affects. */

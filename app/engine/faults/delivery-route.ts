@@ -1,9 +1,9 @@
 import type { MessageDelivery } from '../broker/queue-types.ts'
 import type { BrokerSubscriber } from '../broker/subscriber.ts'
-import { getInstanceDatabaseName } from '../database-port.ts'
+import { getInstanceDatabaseName } from '../database-interface.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { ActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 
 /** The destination of a delivery and the connection that carries it. */
 export interface DeliveryRoute {

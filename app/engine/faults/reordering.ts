@@ -9,11 +9,11 @@
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 import { msToUs } from '../instances/timers.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
 import { Deque } from '../scheduler/deque.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { ActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import { DeliveryOrderLog, type DueDelivery } from './delivery-log.ts'
+import { DeliveryOrderLog, type DueDelivery } from './delivery-order-log.ts'
 import { type DeliveryRoute, getDeliveryRoute } from './delivery-route.ts'
 
 /** The default time that an overtaken delivery waits for later deliveries, in virtual ms. */

@@ -1,4 +1,8 @@
-import { getServiceOfInstance, matchesTarget, placeTargetPrefix } from '../../trace/target-names.ts'
+import {
+  getServiceOfInstance,
+  matchesTarget,
+  placeTargetPrefix,
+} from '../../trace/fault-target-names.ts'
 import type { DeployedService, Replica } from './instance.ts'
 
 /** Holds a run's services and replicas and resolves names to them. */

@@ -2,7 +2,7 @@
  * A service has replicas, and each replica runs as a sequence of instances, one per start or
  * restart.
  */
-import { getServiceFileStem } from '../../trace/target-names.ts'
+import { getServiceFileStem } from '../../trace/fault-target-names.ts'
 import type { MetricDistribution } from '../metrics/metrics.ts'
 import { randomStreamIds, SeededRandom } from '../random.ts'
 import type {
@@ -12,7 +12,7 @@ import type {
   RequestRetransmission,
 } from '../rpc/call-types.ts'
 import { Deque } from '../scheduler/deque.ts'
-import type { DeadlineHolder, DeferredEvent, ScheduledEvent } from '../scheduler/event.ts'
+import type { DeadlineHolder, DeferredEvent, ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import { SimulatedCpu } from './cpu.ts'
 
 /** A method handler that an instance has registered. */

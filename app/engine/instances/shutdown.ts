@@ -3,8 +3,8 @@
  */
 import { EventKind } from '../../trace/format.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { ActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import type { PlatformRequest, Replica, ServiceInstance } from './instance.ts'
 

@@ -1,8 +1,8 @@
 /** Implements `sleep`, `work`, and timers in virtual time. */
 import { EventKind } from '../../trace/format.ts'
-import { type CoroutineContext, wakeContinuation } from '../rpc/wake.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { type CoroutineContext, wakeContinuation } from '../rpc/resume-continuation.ts'
+import { ActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import type { Continuation, ServiceInstance } from './instance.ts'
 

@@ -7,8 +7,8 @@ import type { RunRecorder } from '../recording/recorder.ts'
 import type { CallFailure, LoadCaller } from '../rpc/call-types.ts'
 import { receiveRequest } from '../rpc/handle-request.ts'
 import { type RpcContext, scheduleCallTimeout, sendRpcRequest } from '../rpc/send-request.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { ActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 
 /** The parts of a simulation that load generators use. */
 interface LoadContext extends RpcContext {

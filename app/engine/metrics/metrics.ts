@@ -2,7 +2,7 @@
  * Collects metrics per step of virtual time and in total. Latencies are stored in µs and reported
  * in ms.
  */
-import type { MetricTotal } from '../../protocol/run.ts'
+import type { MetricTotal } from '../../protocol/run-types.ts'
 import type { MetricSeries } from '../../trace/format.ts'
 import { Histogram } from './histogram.ts'
 

@@ -4,8 +4,8 @@
  * message count only.
  */
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
+import { matchesTarget } from '../../trace/fault-target-names.ts'
 import type { TraceLane } from '../../trace/format.ts'
-import { matchesTarget } from '../../trace/target-names.ts'
 
 /** The two endpoint names of a link, a link fault, or a partition. */
 export type EndpointNamePair = readonly [one: string, other: string]

@@ -3,9 +3,9 @@
  * trace. The log is separate from the trace and is not part of the fingerprint.
  */
 import { EventKind } from '../../trace/format.ts'
-import { messageLogFieldCount } from '../../trace/indexes/link-messages.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { messageLogFieldCount } from '../../trace/indexes/network-link-messages.ts'
+import { ActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
+import { matchesTarget, placeTargetPrefix } from '../../trace/fault-target-names.ts'
 import type { TraceLane } from '../../trace/format.ts'
-import { matchesTarget, placeTargetPrefix } from '../../trace/target-names.ts'
 import type { SeededRandom } from '../random.ts'
 import { ConstantLatencyLinks } from './constant-latency-links.ts'
 import { type LinkFault, NetworkLink } from './link.ts'

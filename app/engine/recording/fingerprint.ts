@@ -1,5 +1,5 @@
 import { type TraceChunk, traceColumns } from '../../trace/format.ts'
-import type { IncrementalHash } from './recorder-types.ts'
+import type { IncrementalHash } from './trace-recorder-types.ts'
 
 /**
  * The fingerprint excludes payload offsets and source lines, because they do not describe behavior.

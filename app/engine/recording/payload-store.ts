@@ -1,6 +1,6 @@
 import { payloadChunkBytes } from '../../trace/format.ts'
 import { PayloadWriter } from '../../trace/payload.ts'
-import type { IncrementalHash } from './recorder-types.ts'
+import type { IncrementalHash } from './trace-recorder-types.ts'
 
 /**
  * Stores trace payloads in chunks and hashes them. After the size limit is reached, payloads are

@@ -9,7 +9,7 @@ import { PayloadWriter } from '../../trace/payload.ts'
 import { createEmptyLane } from '../../trace/source-lines.ts'
 import { hashRows } from './fingerprint.ts'
 import { PayloadStore } from './payload-store.ts'
-import type { RecorderOptions, RecorderPorts } from './recorder-types.ts'
+import type { RecorderOptions, RecorderPorts } from './trace-recorder-types.ts'
 
 /** The number of rows that are hashed together. It must divide {@link traceChunkRows}. */
 const batchRows = 1024

@@ -1,6 +1,6 @@
 /** Ends a call early because the caller's `AbortSignal` was aborted. */
 import type { RpcCall } from '../instances/instance.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
+import { ActionCode } from '../scheduler/event-action-codes.ts'
 import type { CallFailure } from './call-types.ts'
 import { markCallSettled, type RpcContext } from './send-request.ts'
 

@@ -5,9 +5,9 @@
  */
 
 import type { RpcCall } from '../instances/instance.ts'
+import { wakeContinuation } from './resume-continuation.ts'
 import type { RpcContext } from './send-request.ts'
 import { failCall, finishCall } from './send-response.ts'
-import { wakeContinuation } from './wake.ts'
 
 /** Cached because every instance has its own generator prototype, which makes the lookup slow. */
 const { next } = Object.getPrototypeOf(function* () {}).prototype as Generator

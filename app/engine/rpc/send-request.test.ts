@@ -6,7 +6,7 @@ import {
 } from '../../../tests/engine/harness.ts'
 import { crash, drop, duplicate, pause } from '../../../tests/engine/lab-builders.ts'
 import { EventKind } from '../../trace/format.ts'
-import { LinkMessageIndex } from '../../trace/indexes/link-messages.ts'
+import { LinkMessageIndex } from '../../trace/indexes/network-link-messages.ts'
 
 const links = [{ from: '*', to: '*', latencyMs: 2 }]
 

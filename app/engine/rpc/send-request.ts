@@ -1,15 +1,15 @@
 /** Sends RPC requests from a load generator or an instance, and schedules their failures. */
 
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
-import type { UntracedRequestLog } from '../load/untraced-requests.ts'
+import type { UntracedRequestLog } from '../load/requests-after-trace-limit.ts'
 import { clonePayload } from '../network/clone-payload.ts'
 import type { MessageLog } from '../network/message-log.ts'
 import { connectionTimeoutUs } from '../network/retransmission.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
-import type { CallPool } from './call-pool.ts'
+import { ActionCode } from '../scheduler/event-action-codes.ts'
+import type { CallPool } from './call-object-pool.ts'
 import type { CallFailure, FailureCode } from './call-types.ts'
-import { startRetransmission } from './pending-requests.ts'
-import type { CoroutineContext } from './wake.ts'
+import { startRetransmission } from './request-retransmission.ts'
+import type { CoroutineContext } from './resume-continuation.ts'
 
 /** The parts of a simulation that RPC calls use. */
 export interface RpcContext extends CoroutineContext {

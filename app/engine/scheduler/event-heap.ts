@@ -1,5 +1,5 @@
 /** A binary min-heap of events, ordered by time and then by scheduling order. */
-import type { ScheduledEvent } from './event.ts'
+import type { ScheduledEvent } from './scheduled-event.ts'
 
 export function heapPush(heap: ScheduledEvent[], event: ScheduledEvent): void {
   const { time, order } = event

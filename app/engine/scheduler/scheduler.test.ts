@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Deque } from './deque.ts'
-import type { DeadlineHolder } from './event.ts'
+import type { DeadlineHolder } from './scheduled-event.ts'
 import { EventScheduler } from './scheduler.ts'
 
 /** A random script. A number adds an event with that delay, and null takes an event. */

@@ -1,13 +1,13 @@
+import { prefetchBatchSize, prefetchEvents } from './cpu-cache-prefetch.ts'
 import { Deque } from './deque.ts'
+import { heapPush, heapReplaceTop } from './event-heap.ts'
 import {
   type DeadlineHolder,
   type DeadlineQueue,
   EqualDelayQueue,
   getDeadlineQueue,
   ScheduledEvent,
-} from './event.ts'
-import { heapPush, heapReplaceTop } from './event-heap.ts'
-import { prefetchBatchSize, prefetchEvents } from './prefetch.ts'
+} from './scheduled-event.ts'
 
 /** The number of pending events at which equal-delay queues become worthwhile. */
 const delayQueueThreshold = 24

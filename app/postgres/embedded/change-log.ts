@@ -10,8 +10,8 @@ import type { CommittedRowChange } from '../session-types.ts'
 import { infoNoticeCodes } from '../sql/bootstrap-sql.ts'
 import { parsePgRowText } from '../wire/decode-values.ts'
 import type { RowChangeNotice } from '../wire/response-parser.ts'
+import type { SqlStatementInfo } from './classify-statement.ts'
 import type { TableLocation, TableTextSnapshot } from './read-tables.ts'
-import type { SqlStatementInfo } from './statement-info.ts'
 
 /** Maps the text of each row in a table to its number of occurrences. */
 type RowCounts = Map<string, number>

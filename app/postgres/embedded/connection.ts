@@ -9,6 +9,7 @@ import {
   installHistorySql,
   removeHistoryTriggersFromPlan,
 } from '../sql/bootstrap-sql.ts'
+import { inferSessionEffects, type SqlSessionEffects } from '../sql/infer-session-effects.ts'
 import {
   assertInternalSqlSucceeded,
   discardTempTablesError,
@@ -16,18 +17,17 @@ import {
   getStatementRejection,
 } from '../sql/rejected-statements.ts'
 import { buildCreateRoleSql } from '../sql/roles.ts'
-import { inferSessionEffects, type SqlSessionEffects } from '../sql/session-effects.ts'
 import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
 import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-values.ts'
 import type { EncodedParams } from '../wire/encode-params.ts'
-import type { PostgresPort } from '../wire/port.ts'
 import {
   type DriverResult,
   type PgResponseParser,
   PgTransactionStatus,
 } from '../wire/response-parser.ts'
-import { SessionMultiplexer, type SessionMultiplexerState } from './sessions.ts'
-import { classifyStatement, type SqlStatementInfo } from './statement-info.ts'
+import type { PostgresPort } from '../wire/transport-interface.ts'
+import { classifyStatement, type SqlStatementInfo } from './classify-statement.ts'
+import { SessionMultiplexer, type SessionMultiplexerState } from './session-multiplexer.ts'
 import { EmbeddedChannel } from './wire-channel.ts'
 
 export interface EmbeddedConnectionOptions {

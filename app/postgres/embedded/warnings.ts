@@ -2,8 +2,8 @@
  * Warns when the single connection made a run behave differently than it would on a real server.
  */
 
-import type { RunWarning } from '../../protocol/run.ts'
-import { getServiceOfInstance } from '../../trace/target-names.ts'
+import type { RunWarning } from '../../protocol/run-types.ts'
+import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import type { DatabaseJob, DbTransaction } from '../session-types.ts'
 
 /** Shorter waits are ordinary database latency and are not reported. */

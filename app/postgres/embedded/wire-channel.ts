@@ -6,7 +6,6 @@ import {
 import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-values.ts'
 import { AmbiguousJsonParam, type EncodedParams } from '../wire/encode-params.ts'
 import { PgMessageWriter } from '../wire/message-writer.ts'
-import type { PostgresPort } from '../wire/port.ts'
 import {
   createEmptyPgDescription,
   type DriverResult,
@@ -14,6 +13,7 @@ import {
   type PgStatementDescription,
   PgTransactionStatus,
 } from '../wire/response-parser.ts'
+import type { PostgresPort } from '../wire/transport-interface.ts'
 
 /**
  * Exchanges wire protocol messages with the embedded backend. {@link answer} holds the latest

@@ -1,9 +1,9 @@
 /** The connection pool of one instance, and the warning for a pool that is exhausted. */
 
-import type { RunWarning } from '../../protocol/run.ts'
+import type { RunWarning } from '../../protocol/run-types.ts'
 import type { DatabaseJob, DbSession } from '../session-types.ts'
 import type { FifoQueue } from '../statement-queue.ts'
-import type { ActiveConnection } from './active-connection.ts'
+import type { ActiveConnection } from './pooled-connection.ts'
 
 /** The connections of one instance, and the jobs that wait for one of them to become free. */
 export interface InstanceConnectionPool<J extends DatabaseJob> {

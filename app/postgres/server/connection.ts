@@ -1,4 +1,4 @@
-import { classifyStatement, type SqlStatementInfo } from '../embedded/statement-info.ts'
+import { classifyStatement, type SqlStatementInfo } from '../embedded/classify-statement.ts'
 import type { DbTransaction } from '../session-types.ts'
 import {
   formatPlanCells,
@@ -27,7 +27,7 @@ import {
   PgResponseParser,
   PgTransactionStatus,
 } from '../wire/response-parser.ts'
-import type { ConnectionPort } from './port.ts'
+import type { ConnectionPort } from './server-interface.ts'
 import { needsTransactionProbe, transactionProbeSql } from './transaction-probe.ts'
 
 /**

@@ -1,14 +1,14 @@
 /** Applies a lab's migrations to a server before its runs, each under its service's own login. */
 
-import { DatabaseActor, type DatabaseActorState } from '../embedded/actor.ts'
-import { getMigrationKey } from '../embedded/execution.ts'
+import { getMigrationKey } from '../embedded/job-executor.ts'
+import { DatabaseActor, type DatabaseActorState } from '../embedded/simulated-database.ts'
 import type { ServiceMigration } from '../prepared-database.ts'
 import { type DatabaseJob, type DatabaseJobKind, DbSession } from '../session-types.ts'
 import { buildSessionSetupSql } from '../sql/roles.ts'
-import { migrationTimeUs, type PostgresPort } from '../wire/port.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
-import { ServerDatabaseActor } from './actor.ts'
-import type { PostgresServerPort } from './port.ts'
+import { migrationTimeUs, type PostgresPort } from '../wire/transport-interface.ts'
+import type { PostgresServerPort } from './server-interface.ts'
+import { ServerDatabaseActor } from './simulated-database.ts'
 
 export interface ServerMigrations {
   readonly services: readonly string[]

@@ -1,5 +1,5 @@
 /** An internal statement that follows a service's statement in the same transaction. */
-import type { SqlStatementInfo } from '../embedded/statement-info.ts'
+import type { SqlStatementInfo } from '../embedded/classify-statement.ts'
 
 /** The SQLSTATEs of the notices that the probe sends. */
 export const transactionProbeCodes = {

@@ -3,15 +3,15 @@
  * ordering.
  */
 
-import type { RunWarning } from '../../protocol/run.ts'
-import { getServiceOfInstance } from '../../trace/target-names.ts'
+import type { RunWarning } from '../../protocol/run-types.ts'
+import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import {
   createOpenTransactionWarning,
   EmbeddedWarningCollector as Heard,
 } from '../embedded/warnings.ts'
 import type { DatabaseJob } from '../session-types.ts'
 import { findSqlWarnings } from '../sql/sql-warnings.ts'
-import type { ActiveConnection } from './active-connection.ts'
+import type { ActiveConnection } from './pooled-connection.ts'
 
 /** A wait or transaction that has lasted this long at the end of a run is considered stuck. */
 const stuckUs = 1_000_000

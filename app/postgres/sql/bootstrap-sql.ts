@@ -3,7 +3,7 @@
  * report each changed row. Both report through INFO messages, which do not modify the database.
  */
 
-import { sessionFunctionsSql } from './session-sql.ts'
+import { sessionFunctionsSql } from './save-restore-session.ts'
 
 /** The SQLSTATE of each kind of INFO message. */
 export const infoNoticeCodes = {

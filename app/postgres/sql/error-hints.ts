@@ -1,4 +1,4 @@
-import { findInvisibleCharacter } from '../../formats/pasted-code.ts'
+import { findInvisibleCharacter } from '../../formats/clean-pasted-code.ts'
 import { getExtensionHint } from '../embedded/extensions.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 

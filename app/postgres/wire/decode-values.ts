@@ -1,6 +1,6 @@
 /** Decodes values from PostgreSQL's text format into values of the services' realm. */
-import { parseLosslessJson } from '../../formats/json.ts'
-import type { PostgresPort } from './port.ts'
+import { parseLosslessJson } from '../../formats/lossless-json.ts'
+import type { PostgresPort } from './transport-interface.ts'
 
 /** The `Date` constructor of the run's realm. */
 export type RealmDateConstructor = new (ms: number) => unknown

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { AmbiguousJsonParam } from './encode-params.ts'
 import { PgMessageWriter } from './message-writer.ts'
-import type { PostgresPort } from './port.ts'
+import type { PostgresPort } from './transport-interface.ts'
 
 /** Creates a port that records each request as text, with nonprintable bytes in hex. */
 function createRecordingPort(bytes: number): PostgresPort & { sent: string[] } {

@@ -2,7 +2,7 @@
 
 import type { EncodedParams } from './encode-params.ts'
 import { AmbiguousJsonParam, isJsonType } from './encode-params.ts'
-import type { PostgresPort } from './port.ts'
+import type { PostgresPort } from './transport-interface.ts'
 
 /** The type byte of each protocol message. */
 export const pgMessageTypes = {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { PostgresPort } from './port.ts'
 import {
   PgResponseParser,
   type PgStatementDescription,
   PgTransactionStatus,
 } from './response-parser.ts'
+import type { PostgresPort } from './transport-interface.ts'
 
 const utf8 = new TextEncoder()
 const int16 = (value: number) => [(value >> 8) & 255, value & 255]

@@ -8,7 +8,7 @@ import {
   type TimestampConstructor,
 } from './decode-values.ts'
 import { pgMessageTypes } from './message-writer.ts'
-import type { PostgresPort } from './port.ts'
+import type { PostgresPort } from './transport-interface.ts'
 
 /** The fields of a PostgreSQL error response. */
 export interface DatabaseErrorFields {

@@ -1,8 +1,8 @@
 /** Executes a statement for display, returning its column names, types, and cells as text. */
 
 import { type PgMessageWriter, pgMessageTypes } from './message-writer.ts'
-import type { PostgresPort } from './port.ts'
 import { type DatabaseErrorFields, parsePgErrorAt } from './response-parser.ts'
+import type { PostgresPort } from './transport-interface.ts'
 
 /** A column's name, type OID, and type modifier. */
 export interface TextResultColumn {

@@ -1,7 +1,7 @@
 /** Reconstructs the calls of a finished run, with their parents and outcomes, for use in checks. */
 import type { CallView } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
-import { HandlerIndex } from '../../trace/indexes/handlers.ts'
+import { HandlerIndex } from '../../trace/indexes/handler-by-row.ts'
 import { hasMessageFault } from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 import { createHttpCallView } from './http-view.ts'

@@ -1,6 +1,6 @@
 /** Tests the possible results of a check: passed, failed, not applicable, and not evaluated. */
 import { expect, test } from 'vitest'
-import { UntracedRequestLog } from '../../engine/load/untraced-requests.ts'
+import { UntracedRequestLog } from '../../engine/load/requests-after-trace-limit.ts'
 import type { always as Always, Run, sql as Sql } from '../../sdk/orrery.d.ts'
 import { TraceReader } from '../../trace/reader.ts'
 import { labBuilders } from '../sdk/lab-builders.ts'

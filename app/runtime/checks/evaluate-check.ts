@@ -3,14 +3,14 @@
  * evaluated.
  */
 
-import type { CheckResult } from '../../protocol/run.ts'
+import type { CheckResult } from '../../protocol/run-types.ts'
 import type { Check, MissingRow, Run, Witness } from '../../sdk/orrery.d.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 import { formatCount, formatTime } from '../../trace/text/format-value.ts'
 import { findErrorSourceLocation } from '../locate-error.ts'
 import { resetLabLoopBudget } from '../loop-budget.ts'
+import type { TruncatedTraceRemainder } from './merge-untraced-requests.ts'
 import { type CheckQueryExecutor, evaluateSqlCheck, queryReadsTraceTables } from './sql-check.ts'
-import type { TruncatedTraceRemainder } from './untraced-request.ts'
 
 /** A finished run with the data that is needed to evaluate its checks. */
 export interface CheckEvaluationContext {

@@ -2,7 +2,7 @@
  * Builds the view of a finished run that checks receive: its calls, messages, events, and tables.
  */
 
-import type { MetricTotal } from '../../protocol/run.ts'
+import type { MetricTotal } from '../../protocol/run-types.ts'
 import type {
   CallView,
   EventView,
@@ -11,13 +11,13 @@ import type {
   MetricView,
   Run,
 } from '../../sdk/orrery.d.ts'
+import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import { EventKind, eventKindNames, type MetricSeries } from '../../trace/format.ts'
 import type { TraceReader } from '../../trace/reader.ts'
-import { getServiceOfInstance } from '../../trace/target-names.ts'
 import { CallViewIndex } from './call-views.ts'
+import { mergeUntracedRequests, type TruncatedTraceRemainder } from './merge-untraced-requests.ts'
 import { findRowsOfKind, groupMessageViewsByName } from './message-views.ts'
 import { findStateChangeRows, reconstructInstanceState } from './state-view.ts'
-import { mergeUntracedRequests, type TruncatedTraceRemainder } from './untraced-request.ts'
 
 type Tables = Readonly<Record<string, Readonly<Record<string, readonly unknown[]>> | undefined>>
 

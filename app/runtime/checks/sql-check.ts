@@ -1,6 +1,6 @@
 /** Evaluates SQL checks. Each row that the query returns is a witness. */
 
-import type { CheckResult } from '../../protocol/run.ts'
+import type { CheckResult } from '../../protocol/run-types.ts'
 import type { SqlQueryResult } from '../../protocol/sql-query.ts'
 import type { Check } from '../../sdk/orrery.d.ts'
 import { runSqlTables, wholeRunTableNames } from '../../trace/sql-schema.ts'

@@ -1,5 +1,5 @@
 /** Implements the standard `AbortController` and `AbortSignal` with timeouts in virtual time. */
-import { DOMException, Event, EventTarget } from './events.ts'
+import { DOMException, Event, EventTarget } from './event-target.ts'
 import { assertUint32Argument, createNodeArgumentTypeError } from './node-errors.ts'
 
 /** Runs a task after a delay in virtual milliseconds. */

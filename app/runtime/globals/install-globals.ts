@@ -18,7 +18,7 @@ import type { HostFunctions } from './host-functions.ts'
 import { removeUnlistedBuiltins } from './language-allowlist.ts'
 import { installFixedLocale } from './locale.ts'
 import { installPolyfills } from './polyfills.ts'
-import { installStackTraceFormatter } from './stack.ts'
+import { installStackTraceFormatter } from './stack-traces.ts'
 import { installWebGlobals } from './web-globals.ts'
 
 /** The active simulation. A realm runs one simulation at a time. */

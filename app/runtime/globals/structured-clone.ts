@@ -1,5 +1,5 @@
 /** Implements `structuredClone`, including support for circular references. */
-import { DOMException } from './events.ts'
+import { DOMException } from './event-target.ts'
 
 /** Throws a `DataCloneError` for functions, symbols, promises, and weak collections. */
 export function structuredClone(value: unknown): unknown {

@@ -1,5 +1,5 @@
 /** Implements `crypto.subtle` and `CryptoKey`. Only digests and HMAC are supported. */
-import { DOMException } from './events.ts'
+import { DOMException } from './event-target.ts'
 import type { HostFunctions } from './host-functions.ts'
 import { decodeBase64, encodeBase64 } from './installed-globals.ts'
 import { createNodeArgumentTypeError } from './node-errors.ts'

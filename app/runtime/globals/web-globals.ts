@@ -8,7 +8,7 @@ import {
   setAbortTimeoutScheduler,
   type VirtualTimeoutScheduler,
 } from './abort.ts'
-import { CustomEvent, DOMException, Event, EventTarget } from './events.ts'
+import { CustomEvent, DOMException, Event, EventTarget } from './event-target.ts'
 import { Headers } from './headers.ts'
 import type { HostFunctions } from './host-functions.ts'
 import { assertCallbackArgument } from './node-errors.ts'

@@ -10,7 +10,7 @@ import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/respo
 import type { GroupBindings } from '../../sdk/manifest.ts'
 import { describeValue, warnAtCallSite } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
-import { pendingForever, withoutSourceLine } from './source-line.ts'
+import { pendingForever, withoutSourceLine } from './source-line-tracking.ts'
 import { checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 interface Tx {

@@ -1,5 +1,5 @@
 /** Turns the `http` option of a load into a function that returns each request's payload. */
-import { findClosestName } from '../../lab/suggestions.ts'
+import { findClosestName } from '../../lab/name-suggestions.ts'
 import type { Chance, HttpLoadRequest, LoadBase } from '../../sdk/orrery.d.ts'
 import { type HttpRequestMessage, httpProtocol } from '../../trace/http.ts'
 import { Headers } from '../globals/headers.ts'
@@ -18,7 +18,11 @@ function fillRoute(route: string, params: HttpLoadRequest['params']): string {
   })
 }
 
-function createMessage(method: string, route: string, request: HttpLoadRequest): HttpRequestMessage {
+function createMessage(
+  method: string,
+  route: string,
+  request: HttpLoadRequest,
+): HttpRequestMessage {
   if (!isRecord(request)) {
     throw new TypeError('http must be an object, such as {}, or a function that returns one.')
   }

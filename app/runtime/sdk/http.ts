@@ -5,7 +5,7 @@ import type { GroupBindings } from '../../sdk/manifest.ts'
 import { createFetch } from './fetch.ts'
 import type { CallFunction } from './rpc.ts'
 import { createServe, type HandleFunction } from './serve.ts'
-import { withoutSourceLine } from './source-line.ts'
+import { withoutSourceLine } from './source-line-tracking.ts'
 
 export function createHttpBindings(
   sim: Simulation,

@@ -8,7 +8,7 @@ import type { SdkCallSite } from './call-site.ts'
 import { createServiceConsole } from './console.ts'
 import { formatLogArgs } from './format-log-value.ts'
 import { metricCountOptionRules } from './option-schemas.ts'
-import { withoutSourceLine } from './source-line.ts'
+import { withoutSourceLine } from './source-line-tracking.ts'
 import {
   type ArgumentRule,
   checkArgument,

@@ -2,10 +2,14 @@
  * Implements the messaging functions of the SDK, whether the broker is local or on another thread.
  */
 
-import type { BindingSpec, BrokerDeclaration, QueueSpec } from '../../engine/broker/declarations.ts'
 import type { ExchangeSpec } from '../../engine/broker/exchanges.ts'
 import type { PublishRequest } from '../../engine/broker/publish-types.ts'
 import type { BrokerSubscriber, MessageInfo } from '../../engine/broker/subscriber.ts'
+import type {
+  BindingSpec,
+  BrokerDeclaration,
+  QueueSpec,
+} from '../../engine/broker/topology-declarations.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import { clonePayload, NotPlainDataError } from '../../engine/network/clone-payload.ts'
@@ -21,7 +25,7 @@ import {
   queueOptionRules,
   subscribeOptionRules,
 } from './option-schemas.ts'
-import { pendingForever, withoutSourceLine } from './source-line.ts'
+import { pendingForever, withoutSourceLine } from './source-line-tracking.ts'
 import {
   checkArgument,
   checkOptions,

@@ -17,9 +17,9 @@ import type { Simulation } from '../../engine/simulation.ts'
 import type { CoroutineBindings, GroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import { type AbortSignal, isTimeoutSignal } from '../globals/abort.ts'
-import { createDeferredPromise, latestResolvers } from './deferred.ts'
+import { createDeferredPromise, latestResolvers } from './deferred-promise.ts'
 import { CallError } from './errors.ts'
-import { withoutSourceLine } from './source-line.ts'
+import { withoutSourceLine } from './source-line-tracking.ts'
 import { explainCopyError } from './validate-arguments.ts'
 import {
   type CallSettings,

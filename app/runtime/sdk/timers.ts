@@ -10,7 +10,7 @@ import {
   type SdkCallSite,
   warnAtCallSite,
 } from './call-site.ts'
-import { withoutSourceLine } from './source-line.ts'
+import { withoutSourceLine } from './source-line-tracking.ts'
 import { toTimerDelay } from './timer-delay.ts'
 import { checkArgument, commonArgumentRules, numberRule } from './validate-arguments.ts'
 

@@ -7,7 +7,7 @@ import type { Simulation } from '../../engine/simulation.ts'
 import type { GroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import { formatTraceparent, parseTraceparent } from '../../trace/traceparent.ts'
-import { withoutSourceLine } from './source-line.ts'
+import { withoutSourceLine } from './source-line-tracking.ts'
 import { type ArgumentRule, checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 const contextRule: ArgumentRule = {

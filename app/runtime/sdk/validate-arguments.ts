@@ -4,7 +4,7 @@
  */
 
 import { clonePayload, NotPlainDataError } from '../../engine/network/clone-payload.ts'
-import { findClosestName, formatList } from '../../lab/suggestions.ts'
+import { findClosestName, formatList } from '../../lab/name-suggestions.ts'
 import { safeToString } from '../../trace/text/safe-to-string.ts'
 import {
   createArgumentError,

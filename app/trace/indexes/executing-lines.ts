@@ -1,7 +1,8 @@
 /** Finds the source line that each service is executing or awaiting at a given row. */
+
+import { getServiceFileStem, initialServiceVersion } from '../fault-target-names.ts'
 import { EventKind, terminatesInstance } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
-import { getServiceFileStem, initialServiceVersion } from '../target-names.ts'
 import { Uint32List } from '../uint32-list.ts'
 
 /** The current source location of an instance. */

@@ -1,18 +1,18 @@
 /** Maintains all indexes that the UI queries, and updates them in slices as the trace grows. */
 
 import { TraceReader } from '../reader.ts'
-import { ExchangeBindingIndex } from './bindings.ts'
-import { EventDensityIndex } from './density.ts'
+import { EventDensityIndex } from './event-density.ts'
 import { EventTimeMetricIndex } from './event-time-metrics.ts'
+import { ExchangeBindingIndex } from './exchange-bindings.ts'
 import { ExecutingLineIndex } from './executing-lines.ts'
-import { HandlerIndex } from './handlers.ts'
-import { InFlightIndex } from './in-flight.ts'
+import { HandlerIndex } from './handler-by-row.ts'
+import { InFlightIndex } from './in-flight-messages.ts'
 import { LaneOrderIndex } from './lane-order.ts'
+import { LogPartitionIndex } from './log-partitions.ts'
 import { OutageIndex } from './outages.ts'
-import { LogPartitionIndex } from './partitions.ts'
 import { type SequenceStepFilter, SequenceStepIndex } from './sequence-steps.ts'
 import { StateHistoryIndex } from './state-history.ts'
-import { TrafficIndex } from './traffic.ts'
+import { TrafficIndex } from './traffic-routes.ts'
 
 /** The number of rows to index between deadline checks. A slice takes well under a millisecond. */
 const rowsPerSlice = 1_024

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseTestTrace } from '../../../tests/fixtures/trace.ts'
 import type { TraceReader } from '../reader.ts'
-import { HandlerIndex } from './handlers.ts'
+import { HandlerIndex } from './handler-by-row.ts'
 import {
   defaultStepFilterFlags,
   type SequenceStepFilter,

@@ -10,7 +10,7 @@ import { EventKind, eventKindNames } from '../format.ts'
 import { findDepartureRow, findRequestRow, getRejectionCode } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
-import type { HandlerIndex } from './handlers.ts'
+import type { HandlerIndex } from './handler-by-row.ts'
 
 /** How a step is drawn. */
 export const SequenceStepShape = {

@@ -1,5 +1,5 @@
 /** Converts the visible boxes, text, and inline SVG of the DOM to SVG, in paint order. */
-import { drawCssBoxAsSvg, parseCssLength } from './boxes.ts'
+import { drawCssBoxAsSvg, parseCssLength } from './draw-css-boxes.ts'
 import { copyInlineSvg, defineSvgClipPath } from './inline-svg.ts'
 import { serializeSvgElement, svgOpeningTag } from './markup.ts'
 import type { SvgDocument } from './svg-document.ts'

@@ -1,6 +1,7 @@
 /** Converts DOM text to SVG, placing each line where the browser laid it out. */
-import { parseCssLength } from './boxes.ts'
+
 import { getSvgPaintAttributes } from './colour.ts'
+import { parseCssLength } from './draw-css-boxes.ts'
 import { escapeXmlText, roundSvgPixels, serializeSvgElement } from './markup.ts'
 import type { SvgDocument } from './svg-document.ts'
 

@@ -22,7 +22,7 @@ import {
 } from './build-charts.ts'
 import { ChartDataTable } from './ChartTable.tsx'
 import { LatencyDistributionCharts } from './Distributions.tsx'
-import { limitChartToCursor } from './known-at-cursor.ts'
+import { limitChartToCursor } from './limit-chart-to-cursor.ts'
 import { chartPlotInsets, comparedRunDash, MetricLineChart } from './MetricLineChart.tsx'
 import { StateTimelineChart } from './StateTimelineChart.tsx'
 import './charts.css'

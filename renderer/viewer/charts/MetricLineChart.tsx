@@ -1,8 +1,8 @@
 import { memo, useMemo } from 'react'
 import { CartesianGrid, Line, LineChart, ResponsiveContainer, XAxis, YAxis } from 'recharts'
 import { roundUpToTickStep } from '../timeline/ticks.ts'
+import { computeAxisTicks } from './axis-ticks.ts'
 import type { MetricChart } from './build-charts.ts'
-import { computeAxisTicks } from './scales.ts'
 
 const axisPx = 44
 const marginPx = { top: 6, right: 12, bottom: 0, left: 0 }

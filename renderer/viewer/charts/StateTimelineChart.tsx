@@ -3,7 +3,7 @@ import { formatDuration } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { getRunEndUs } from '../timeline/use-time-window.ts'
-import { useDisplayedLanes } from '../use-lanes.ts'
+import { useDisplayedLanes } from '../use-displayed-lanes.ts'
 import { buildStateTimelines } from './state-timelines.ts'
 
 /**

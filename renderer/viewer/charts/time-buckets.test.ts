@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { buildMetricCharts } from './build-charts.ts'
-import { limitChartToCursor } from './known-at-cursor.ts'
+import { limitChartToCursor } from './limit-chart-to-cursor.ts'
 
 test('adds a late event to its window only after it has been reported', () => {
   const votes = { name: 'stream.votes', kind: 'count' as const, stepMs: 10, points: [] }

@@ -2,14 +2,14 @@ import {
   type CheckResult,
   getCheckResultLabel,
   isCheckViolated,
-} from '../../../app/protocol/run.ts'
+} from '../../../app/protocol/run-types.ts'
 import { formatShortcut } from '../../commands/command-registry.ts'
 import { EmptyState } from '../../controls/EmptyState.tsx'
 import { Icon } from '../../controls/Icon.tsx'
 import { describeCheckOutcome, getCheckIcon } from '../../current-run/check-labels.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { formatCheckSummary } from '../../run-history/tree.ts'
+import { formatCheckSummary } from '../../run-history/branch-tree.ts'
 import { CrossRunChecks } from './CrossRunChecks.tsx'
 import './checks.css'
 

@@ -1,10 +1,10 @@
 import type { ApiParams } from '../../../app/contract/api.ts'
-import type { ComparisonResult, ComparisonRun } from '../../../app/protocol/sweep.ts'
+import type { ComparisonResult, ComparisonRun } from '../../../app/protocol/sweep-types.ts'
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { useStore } from '../../create-store.ts'
 import { t } from '../../i18n/translate.ts'
-import { startRunAndSeek } from '../../run-settings/actions.ts'
+import { startRunAndSeek } from '../../run-settings/start-and-stop-run.ts'
 import { labStore } from '../../store/lab.ts'
 import {
   createMeasuredRunRequest,

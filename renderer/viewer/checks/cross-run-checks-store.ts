@@ -2,9 +2,9 @@
 import type { ApiParams } from '../../../app/contract/api.ts'
 import type { ApiClient } from '../../../app/contract/client.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
-import type { ComparisonResult, ComparisonRun } from '../../../app/protocol/sweep.ts'
+import type { ComparisonResult, ComparisonRun } from '../../../app/protocol/sweep-types.ts'
 import { createStore } from '../../create-store.ts'
-import { getRpcClient } from '../../store/client.ts'
+import { getRpcClient } from '../../store/rpc-client-and-notices.ts'
 import { patternVariantName, userVariant } from '../../store/variant-files.ts'
 
 type RunRequest = ApiParams<'startRun'>

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 import { useRun } from '../../current-run/use-run.ts'
-import { useLaneColours } from '../use-lanes.ts'
+import { useLaneColours } from '../use-displayed-lanes.ts'
 import type { LanesByMapNode } from './build-topology.ts'
 import type { MapLayout } from './layout/layout-types.ts'
 import { findMessagePath } from './layout/message-path.ts'

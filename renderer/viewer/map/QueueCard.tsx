@@ -4,7 +4,7 @@ import { t } from '../../i18n/translate.ts'
 import { getQueueNodeId } from './build-topology.ts'
 import { getMapCardStyle } from './card-position.ts'
 import type { MapCardProps } from './card-props.ts'
-import { LogPartitionRows } from './PartitionRows.tsx'
+import { LogPartitionRows } from './LogPartitionRows.tsx'
 
 /** The number of waiting messages to draw individually. */
 const visibleSlots = 5

@@ -1,18 +1,17 @@
 import { useMemo } from 'react'
+import { initialServiceVersion } from '../../../app/trace/fault-target-names.ts'
 import { readHttpResponse } from '../../../app/trace/http-rows.ts'
 import type { InstanceStateValue } from '../../../app/trace/indexes/state-history.ts'
-import { initialServiceVersion } from '../../../app/trace/target-names.ts'
 import { formatValue } from '../../../app/trace/text/format-value.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { showLabFile } from '../../store/lab.ts'
 import { showRunView } from '../../store/panes.ts'
-import { showWindowView } from '../../store/view.ts'
-import { useLaneColours } from '../use-lanes.ts'
+import { showWindowView } from '../../store/window-view.ts'
+import { useLaneColours } from '../use-displayed-lanes.ts'
 import { getMapCardStyle } from './card-position.ts'
 import type { MapCardProps } from './card-props.ts'
-import { useSourceLineLookup } from './code-line.ts'
 import {
   getInstanceActivity,
   getInstanceSnapshot,
@@ -20,6 +19,7 @@ import {
   type InstanceSnapshot,
 } from './map-state.ts'
 import { ServiceDatabasePreview } from './ServiceDatabasePreview.tsx'
+import { useSourceLineLookup } from './source-line-lookup.ts'
 
 /** The card for one instance of a service, or for all instances if they share a card. */
 export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) {

@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react'
+import { getServiceOfInstance } from '../../../app/trace/fault-target-names.ts'
 import { listTraceServices } from '../../../app/trace/indexes/lane-order.ts'
-import { getServiceOfInstance } from '../../../app/trace/target-names.ts'
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'

@@ -1,11 +1,11 @@
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { getQueueNodeId, type LanesByMapNode } from './build-topology.ts'
-import { useSourceLineLookup } from './code-line.ts'
 import type { MapLayout } from './layout/layout-types.ts'
 import { findEndpointCard, findMessagePath } from './layout/message-path.ts'
 import { measureSvgPath } from './layout/path-sampling.ts'
 import { findUnsentMessage, getInstanceActivity, getInstanceSnapshot } from './map-state.ts'
+import { useSourceLineLookup } from './source-line-lookup.ts'
 
 /** The minimum path length for showing the caption below the message. */
 const minCaptionPathPx = 60

@@ -11,8 +11,8 @@ import {
   sequenceTimeColumnPx,
   truncateLabelToWidth,
 } from './columns.ts'
-import { getSequenceLabelClass } from './label-class.ts'
-import { describeMessageArrow } from './marks.ts'
+import { describeMessageArrow } from './event-marks.ts'
+import { getSequenceLabelClass } from './label-css-class.ts'
 
 /** The position and appearance of a mark in the sequence diagram. */
 export interface SequenceMarkProps {

@@ -1,4 +1,4 @@
-import { findCausalChain } from '../../../app/trace/causes.ts'
+import { findCausalChain } from '../../../app/trace/causal-chain.ts'
 import { EventKind } from '../../../app/trace/format.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import {
@@ -16,9 +16,9 @@ import { EmptyState } from '../../controls/EmptyState.tsx'
 import { runStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { openWhatIfMenu } from '../../run-history/branch.ts'
-import { useLaneColours } from '../use-lanes.ts'
-import { findOwningRequest } from './marks.ts'
+import { openWhatIfMenu } from '../../run-history/branch-run.ts'
+import { useLaneColours } from '../use-displayed-lanes.ts'
+import { findOwningRequest } from './event-marks.ts'
 import { formatPayloadIndented } from './payload-text.ts'
 import './detail.css'
 

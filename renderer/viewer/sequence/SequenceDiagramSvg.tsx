@@ -1,12 +1,12 @@
 import { memo } from 'react'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { type SequenceStep, SequenceStepShape } from '../../../app/trace/indexes/sequence-steps.ts'
-import { DowntimeHatchPattern } from '../timeline/Hatch.tsx'
-import type { DisplayedLane } from '../use-lanes.ts'
+import { DowntimeHatchPattern } from '../timeline/DowntimeHatchPattern.tsx'
+import type { DisplayedLane } from '../use-displayed-lanes.ts'
 import { SequenceMessageArrow } from './Arrow.tsx'
 import { getLifelineX, type SequenceColumnLayout, sequenceStepHeightPx } from './columns.ts'
-import { LifelineEventMark, SqlStatementMark } from './LaneMark.tsx'
-import { getStepLanes } from './marks.ts'
+import { getStepLanes } from './event-marks.ts'
+import { LifelineEventMark, SqlStatementMark } from './LifelineEventMark.tsx'
 
 interface DrawingProps {
   readings: IndexedTrace

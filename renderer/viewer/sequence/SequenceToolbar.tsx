@@ -3,12 +3,12 @@ import { formatShortcut, runCommand } from '../../commands/command-registry.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Menu, MenuCheckboxItem, MenuSeparator } from '../../controls/Menu.tsx'
 import { useStore } from '../../create-store.ts'
-import { RequestFilterChip } from '../../current-run/RequestChip.tsx'
+import { RequestFilterChip } from '../../current-run/RequestFilterChip.tsx'
 import { runStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { panesStore } from '../../store/panes.ts'
-import { findOwningRequest } from './marks.ts'
+import { findOwningRequest } from './event-marks.ts'
 
 const getFilterOptions = () =>
   [

@@ -1,7 +1,7 @@
 import { type CSSProperties, memo, useState } from 'react'
+import { getServiceOfInstance } from '../../../app/trace/fault-target-names.ts'
 import { listTraceServices } from '../../../app/trace/indexes/lane-order.ts'
 import type { TableSnapshot } from '../../../app/trace/indexes/table-history.ts'
-import { getServiceOfInstance } from '../../../app/trace/target-names.ts'
 import { formatShortcut } from '../../commands/command-registry.ts'
 import { EmptyState } from '../../controls/EmptyState.tsx'
 import { useRun } from '../../current-run/use-run.ts'

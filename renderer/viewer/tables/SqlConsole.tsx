@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { formatKeyChord } from '../../commands/chord.ts'
 import { isMacOS } from '../../commands/command-registry.ts'
+import { formatKeyChord } from '../../commands/key-chord.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Menu, MenuItem } from '../../controls/Menu.tsx'
 import { Select } from '../../controls/Select.tsx'

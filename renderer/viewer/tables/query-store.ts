@@ -1,7 +1,7 @@
 /** The state of the SQL console: the query, the tables that it targets, and its result. */
 import type { SqlQueryResult } from '../../../app/protocol/sql-query.ts'
 import { createStore } from '../../create-store.ts'
-import { getRpcClient } from '../../store/client.ts'
+import { getRpcClient } from '../../store/rpc-client-and-notices.ts'
 
 /** The scope that selects the run's trace tables instead of a service's tables. */
 export const runTablesScope = ''

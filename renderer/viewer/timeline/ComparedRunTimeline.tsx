@@ -4,11 +4,11 @@ import type { RunDiff } from '../../compare/compute-comparison.ts'
 import { browserFrameScheduler } from '../../current-run/frame-scheduler.ts'
 import { RunStore } from '../../current-run/run-store.ts'
 import { RunContext, useRun } from '../../current-run/use-run.ts'
-import { getRpcClient } from '../../store/client.ts'
+import { getRpcClient } from '../../store/rpc-client-and-notices.ts'
 import { layOutTimelineLanes, minimapHeightPx, timeToTimelineX } from './dimensions.ts'
 import { TimelineLanes } from './Lanes.tsx'
 import type { TimelineWindow } from './use-time-window.ts'
-import { useTimelineTracks } from './use-tracks.ts'
+import { useTimelineTracks } from './use-timeline-tracks.ts'
 
 interface Props {
   readonly time: TimelineWindow

@@ -1,10 +1,11 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
-import type { TimelineScale } from '../../../app/trace/time-map.ts'
+import type { TimelineScale } from '../../../app/trace/timeline-scale.ts'
 import { runCommand } from '../../commands/command-registry.ts'
 import { WithTooltip } from '../../controls/Tooltip.tsx'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
+import { formatFaultDescription } from '../../run-settings/fault-descriptions.ts'
 import {
   faultUndoStore,
   listPlannedFaults,
@@ -12,8 +13,7 @@ import {
   removeFault,
   replaceFault,
 } from '../../run-settings/fault-plan.ts'
-import { formatFaultDescription } from '../../run-settings/fault-text.ts'
-import { runSettingsStore } from '../../store/settings.ts'
+import { runSettingsStore } from '../../store/run-settings.ts'
 import { timelineMarginsPx, timeToTimelineX } from './dimensions.ts'
 import {
   isTimedFault,

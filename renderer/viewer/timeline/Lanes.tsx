@@ -1,18 +1,18 @@
 import { memo, useMemo } from 'react'
 import { formatDuration } from '../../../app/trace/text/format-value.ts'
-import type { TimelineScale } from '../../../app/trace/time-map.ts'
+import type { TimelineScale } from '../../../app/trace/timeline-scale.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { buildDensityStripPath, smoothDensityCounts } from './density-strips.ts'
 import {
   layOutTimelineLanes,
   minimapHeightPx,
   timelineMarginsPx,
   timeToTimelineX,
 } from './dimensions.ts'
+import { buildDensityStripPath, smoothDensityCounts } from './event-density-strips.ts'
+import { getActivityInRange, type TimelineActivity } from './lane-activity.ts'
 import { computeTimelineTicks } from './ticks.ts'
-import { getActivityInRange, type TimelineActivity } from './tracks.ts'
-import type { TimelineTrack } from './use-tracks.ts'
+import type { TimelineTrack } from './use-timeline-tracks.ts'
 
 interface Props {
   readonly map: TimelineScale

@@ -1,10 +1,10 @@
 import { memo, useMemo } from 'react'
-import { TimelineScale } from '../../../app/trace/time-map.ts'
-import { locateFailedChecks } from '../../current-run/failures.ts'
+import { TimelineScale } from '../../../app/trace/timeline-scale.ts'
+import { locateFailedChecks } from '../../current-run/locate-failed-checks.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { buildDensityStripPath, smoothDensityCounts } from './density-strips.ts'
 import { minimapHeightPx, spreadOverlappingMarkers, timelineMarginsPx } from './dimensions.ts'
+import { buildDensityStripPath, smoothDensityCounts } from './event-density-strips.ts'
 import type { TimelineWindow } from './use-time-window.ts'
 
 const columnPx = 4

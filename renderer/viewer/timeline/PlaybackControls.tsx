@@ -1,4 +1,4 @@
-import { isCheckViolated } from '../../../app/protocol/run.ts'
+import { isCheckViolated } from '../../../app/protocol/run-types.ts'
 import { formatCount, formatTime } from '../../../app/trace/text/format-value.ts'
 import { formatShortcut, runCommand, useCommandHandlers } from '../../commands/command-registry.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'

@@ -2,11 +2,12 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react'
 import { formatTime } from '../../../app/trace/text/format-value.ts'
 import { ComparedRunHeader } from '../../compare/ComparedRunHeader.tsx'
 import { useRunDiff } from '../../compare/use-run-diff.ts'
-import { useElementSize } from '../../controls/use-size.ts'
+import { useElementSize } from '../../controls/use-element-size.ts'
 import { type RunStore, runStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { ComparedRunTimeline } from './ComparedRunTimeline.tsx'
+import { DowntimeHatchPattern } from './DowntimeHatchPattern.tsx'
 import {
   layOutTimelineLanes,
   minimapHeightPx,
@@ -14,12 +15,11 @@ import {
   timeToTimelineX,
 } from './dimensions.ts'
 import { TimelineFaultMarkers } from './FaultMarks.tsx'
-import { DowntimeHatchPattern } from './Hatch.tsx'
 import { TimelineLanes } from './Lanes.tsx'
 import { TimelineMinimap } from './Minimap.tsx'
 import { panTimeRange, type TimeRangeUs, zoomTimeRange } from './time-window.ts'
 import { type TimelineWindow, useTimeWindow } from './use-time-window.ts'
-import { useTimelineTracks } from './use-tracks.ts'
+import { useTimelineTracks } from './use-timeline-tracks.ts'
 import './timeline.css'
 
 /** The part of the timeline that the pointer is dragging. */

@@ -1,9 +1,9 @@
 /** Locates the next run's faults in the displayed run, and moves them. */
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
-import type { LinkMessageIndex } from '../../../app/trace/indexes/link-messages.ts'
+import type { LinkMessageIndex } from '../../../app/trace/indexes/network-link-messages.ts'
 import type { OutageIndex } from '../../../app/trace/indexes/outages.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { formatCrashFaultReason } from '../../run-history/what-if.ts'
+import { formatCrashFaultReason } from '../../run-history/what-if-options.ts'
 
 /** The parts of the displayed run that are needed to locate a fault. */
 export interface FaultLookupContext {

@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from 'react'
-import type { TimelineScale } from '../../../app/trace/time-map.ts'
+import type { TimelineScale } from '../../../app/trace/timeline-scale.ts'
 import { useCommandHandlers } from '../../commands/command-registry.ts'
 import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../current-run/run-state.ts'

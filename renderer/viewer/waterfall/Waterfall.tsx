@@ -12,10 +12,10 @@ import { EmptyState } from '../../controls/EmptyState.tsx'
 import { useVirtualList } from '../../controls/use-virtual-list.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { createWhatIfMenuHandler } from '../../run-history/branch.ts'
+import { createWhatIfMenuHandler } from '../../run-history/branch-run.ts'
 import { EmptyRunHint } from '../EmptyRunHint.tsx'
-import { findOwningRequest } from '../sequence/marks.ts'
-import { useLaneColours } from '../use-lanes.ts'
+import { findOwningRequest } from '../sequence/event-marks.ts'
+import { useLaneColours } from '../use-displayed-lanes.ts'
 import './waterfall.css'
 
 const rowPx = 22

@@ -1,4 +1,4 @@
-import { formatList, suggestAlternatives } from '../../../app/lab/suggestions.ts'
+import { formatList, suggestAlternatives } from '../../../app/lab/name-suggestions.ts'
 import { faultSchema } from '../../../app/protocol/schemas.ts'
 import { faultKinds } from '../../../app/sdk/fault-kinds.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'

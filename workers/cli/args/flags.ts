@@ -1,7 +1,7 @@
 /** Defines the flags of each command. Both the parser and the usage text read these tables. */
-import { traceExportFormats } from '../../../app/formats/trace-files.ts'
-import type { FlagTable } from './flag-type.ts'
-import type { CliRequest } from './request.ts'
+import { traceExportFormats } from '../../../app/formats/trace-export.ts'
+import type { FlagTable } from './flag-definition.ts'
+import type { CliRequest } from './parsed-command-types.ts'
 import { sweepFlags } from './sweep.ts'
 
 export type CommandName = Exclude<CliRequest['command'], 'help'>

@@ -1,10 +1,10 @@
 /** Parses the command-line arguments. Unknown and ambiguous arguments are errors. */
-import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
+import { suggestAlternatives } from '../../../app/lab/name-suggestions.ts'
 import { parseCompareFileArgs } from './compare.ts'
 import { parseExerciseArgs } from './exercise.ts'
 import { parseFaultArg } from './fault.ts'
 import { flagsByCommand } from './flags.ts'
-import type { CliRequest, RunArgs } from './request.ts'
+import type { CliRequest, RunArgs } from './parsed-command-types.ts'
 import { splitArguments } from './split-arguments.ts'
 import { parseSweepArgs } from './sweep.ts'
 import { parseTraceOutputArgs } from './trace.ts'

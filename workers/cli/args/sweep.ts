@@ -1,6 +1,6 @@
-import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
-import type { CrashSet, SweepMode } from '../../../app/protocol/sweep.ts'
-import type { FlagTable } from './flag-type.ts'
+import { suggestAlternatives } from '../../../app/lab/name-suggestions.ts'
+import type { CrashSet, SweepMode } from '../../../app/protocol/sweep-types.ts'
+import type { FlagTable } from './flag-definition.ts'
 import { type CliFlagValues, parseIntegerFlag, UsageError } from './usage-error.ts'
 
 /** The arguments that are specific to the `sweep` command. */

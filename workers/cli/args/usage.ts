@@ -1,6 +1,6 @@
 /** Generates the usage text from the flag tables. */
 import { cliCommandPrefix, openAppCommand } from '../program-name.ts'
-import type { CliFlagDefinition } from './flag-type.ts'
+import type { CliFlagDefinition } from './flag-definition.ts'
 import {
   type CommandName,
   failOnViolationFlag,

@@ -1,20 +1,20 @@
 /** The `compare` command shows where two runs of one schedule diverge and what each one costs. */
 
 import path from 'node:path'
-import { alignRuns } from '../../../app/compare/alignment.ts'
+import { alignRuns } from '../../../app/compare/align-runs.ts'
 import { buildCostTable } from '../../../app/compare/cost-table.ts'
-import { computeRunCosts } from '../../../app/compare/costs.ts'
 import { findFirstDivergence } from '../../../app/compare/divergence.ts'
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
-import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
-import type { LabProcessReport } from '../../../app/protocol/messages.ts'
-import type { RunProgress, RunSpec } from '../../../app/protocol/run.ts'
-import { labHasChanged, type Replay, replayToRunSpec } from '../../../app/replay/replay.ts'
+import { computeRunCosts } from '../../../app/compare/run-costs.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import { suggestAlternatives } from '../../../app/lab/name-suggestions.ts'
+import type { LabProcessReport } from '../../../app/protocol/lab-process-messages.ts'
+import type { RunProgress, RunSpec } from '../../../app/protocol/run-types.ts'
+import { labHasChanged, type Replay, replayToRunSpec } from '../../../app/replay/replay-format.ts'
 import type { TracePart } from '../../../app/trace/format.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
 import { formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
-import type { CliRequest, RunArgs } from '../args/request.ts'
+import type { CliRequest, RunArgs } from '../args/parsed-command-types.ts'
 import { loadReplayLab } from '../load-lab.ts'
 import {
   type ComparedRun,
@@ -23,7 +23,11 @@ import {
 } from '../output/diff-report.ts'
 import { formatProblemLine, formatReplayCommand, formatRerunCommand } from '../output/run-report.ts'
 import { formatElapsedMs, groupDigits } from '../output/table.ts'
-import { type CommandContext, getDefaultScenarioId, resolveCliRun } from '../resolve-run.ts'
+import {
+  type CommandContext,
+  getDefaultScenarioId,
+  resolveCliRun,
+} from '../resolve-run-arguments.ts'
 import { readReplayFile, unwrapOrThrowUsageError, warnAboutReplayCode } from './replay.ts'
 
 type CompareRequest = Extract<CliRequest, { command: 'compare' }>

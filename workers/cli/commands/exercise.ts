@@ -1,14 +1,14 @@
 /** The `exercise` command shows a lab's exercises and grades submissions. */
 
 import { type DiffHunk, diffExerciseEdits } from '../../../app/exercise/solution-diff.ts'
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import { resolveVariantFiles } from '../../../app/lab/lab-files.ts'
-import type { ExerciseSolution, ExerciseVerdict } from '../../../app/protocol/exercise.ts'
+import type { ExerciseSolution, ExerciseVerdict } from '../../../app/protocol/exercise-types.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
-import type { LabFiles } from '../../../app/protocol/run.ts'
-import type { SweepProgress } from '../../../app/protocol/sweep.ts'
+import type { LabFiles } from '../../../app/protocol/run-types.ts'
+import type { SweepProgress } from '../../../app/protocol/sweep-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import type { CliRequest } from '../args/request.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { loadLab } from '../load-lab.ts'
 import { formatLabArgument, formatProblemLine, formatRerunCommand } from '../output/run-report.ts'
@@ -16,7 +16,7 @@ import { groupDigits, wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { readCodeFolder } from '../read-code-folder.ts'
-import { assertKnownName, type CommandContext, InvalidLabError } from '../resolve-run.ts'
+import { assertKnownName, type CommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
 
 type Exercise = LabDescription['exercises'][number]
 type ExerciseRequest = Extract<CliRequest, { command: 'exercise' }>

@@ -1,6 +1,6 @@
 /** The `list` command prints every lab with its variants, scenarios, knobs, and checks. */
 
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { Supervisor } from '../../../app/supervisor/supervisor.ts'
 import { type ParsedLabFiles, readLabLibrary } from '../../read-labs.ts'

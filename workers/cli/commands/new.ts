@@ -1,15 +1,15 @@
 /** The `new` command creates a lab in a folder, and the `types` command updates its SDK types. */
 import { lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
-import { formatList } from '../../../app/lab/suggestions.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import { formatList } from '../../../app/lab/name-suggestions.ts'
 import { readLabFiles } from '../../read-labs.ts'
-import type { CliRequest } from '../args/request.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { declarationFiles, declarationsFolder, tsconfigText } from '../lab-folder/editor-types.ts'
 import { joinFolderPath, normalizeFolderArgument, statIfPresent } from '../lab-folder/paths.ts'
 import { cliCommandPrefix } from '../program-name.ts'
-import type { CommandContext } from '../resolve-run.ts'
+import type { CommandContext } from '../resolve-run-arguments.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
 
 type FolderRequest = Extract<CliRequest, { command: 'new' | 'types' }>

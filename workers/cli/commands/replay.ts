@@ -4,31 +4,31 @@
  */
 import { readFileSync, statSync } from 'node:fs'
 import { decodeTextFile } from '../../../app/formats/decode-text.ts'
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
-import type { RunResult } from '../../../app/protocol/run.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import type { RunResult } from '../../../app/protocol/run-types.ts'
 import { parseReplay } from '../../../app/replay/parse-replay.ts'
 import {
   labHasChanged,
   maxReplayCharacters,
   type Replay,
   replayToRunSpec,
-} from '../../../app/replay/replay.ts'
+} from '../../../app/replay/replay-format.ts'
 import { decodeReplayRows } from '../../../app/replay/rows-codec.ts'
 import {
   computeReplayVerdict,
   formatReplayVerdict,
   type ReplayVerdict,
-} from '../../../app/replay/verdict.ts'
+} from '../../../app/replay/verify-replay.ts'
 import { explainVersionDivergence } from '../../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
-import type { CliRequest } from '../args/request.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
 import { loadReplayLab } from '../load-lab.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import type { CommandContext } from '../resolve-run.ts'
+import type { CommandContext } from '../resolve-run-arguments.ts'
 import { runWithProgress } from './run.ts'
 
 /** The number of rows shown before the divergence, and for each side from the divergence onward. */

@@ -1,13 +1,13 @@
 /** The `run` command executes one run and prints it as a report, as JSON, or as a live trace. */
 
-import { formatStallMessage } from '../../../app/contract/stall-message.ts'
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
-import type { LabProcessReport } from '../../../app/protocol/messages.ts'
-import type { RunProgress, RunSpec } from '../../../app/protocol/run.ts'
+import { formatStallMessage } from '../../../app/contract/stalled-run-message.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import type { LabProcessReport } from '../../../app/protocol/lab-process-messages.ts'
+import type { RunProgress, RunSpec } from '../../../app/protocol/run-types.ts'
 import type { TracePart } from '../../../app/trace/format.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
-import type { CliRequest } from '../args/request.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
 import {
   evaluateLabComparisons,
   formatComparisonResults,
@@ -36,7 +36,7 @@ import {
   type CommandContext,
   type ResolvedCliRun,
   resolveCliRun,
-} from '../resolve-run.ts'
+} from '../resolve-run-arguments.ts'
 
 /** Returns the exit code. */
 export async function executeRunCommand(

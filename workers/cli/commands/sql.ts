@@ -1,19 +1,19 @@
 /** The `sql` command executes one run and then a SQL query against its tables. */
 
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import { listServiceFileNames, resolveVariantFiles } from '../../../app/lab/lab-files.ts'
-import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
+import { suggestAlternatives } from '../../../app/lab/name-suggestions.ts'
 import type { SqlQueryResult } from '../../../app/protocol/sql-query.ts'
+import { getServiceOfInstance } from '../../../app/trace/fault-target-names.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { getServiceOfInstance } from '../../../app/trace/target-names.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import { convertSqlCellToJson, formatCsvLine } from '../../sql/format-cells.ts'
 import { UsageError } from '../args/parse.ts'
-import type { CliRequest } from '../args/request.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type CommandContext, resolveCliRun } from '../resolve-run.ts'
+import { type CommandContext, resolveCliRun } from '../resolve-run-arguments.ts'
 import { runWithProgress } from './run.ts'
 
 type SqlRequest = Extract<CliRequest, { command: 'sql' }>

@@ -3,8 +3,8 @@
  * schedule.
  */
 import { availableParallelism } from 'node:os'
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
-import type { LabProcessReport } from '../../../app/protocol/messages.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import type { LabProcessReport } from '../../../app/protocol/lab-process-messages.ts'
 import type {
   ShrunkViolation,
   SweepMode,
@@ -12,10 +12,10 @@ import type {
   SweepResult,
   SweepSpec,
   SweepViolation,
-} from '../../../app/protocol/sweep.ts'
+} from '../../../app/protocol/sweep-types.ts'
 import { sweepAndShrink } from '../../../app/supervisor/sweep-and-shrink.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import type { CliRequest } from '../args/request.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { formatComparisonResults } from '../output/comparisons-report.ts'
 import { formatFaultForTerminal } from '../output/format-fault.ts'
@@ -31,7 +31,11 @@ import {
 } from '../output/table.ts'
 import { evaluateSweep, reportVerdict } from '../output/verdict.ts'
 import { assertWritableFile } from '../output/write-file.ts'
-import { type CommandContext, type ResolvedCliRun, resolveCliRun } from '../resolve-run.ts'
+import {
+  type CommandContext,
+  type ResolvedCliRun,
+  resolveCliRun,
+} from '../resolve-run-arguments.ts'
 import { runWithProgress } from './run.ts'
 
 /**

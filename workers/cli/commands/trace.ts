@@ -1,11 +1,11 @@
 /** The `trace` command executes one run and exports its trace for other tools. */
-import { writeTraceExport } from '../../../app/formats/trace-files.ts'
-import type { CliRequest } from '../args/request.ts'
+import { writeTraceExport } from '../../../app/formats/trace-export.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import { evaluateRun, reportVerdict } from '../output/verdict.ts'
 import { assertWritableFile, writeFileFromPieces } from '../output/write-file.ts'
-import { type CommandContext, resolveCliRun } from '../resolve-run.ts'
+import { type CommandContext, resolveCliRun } from '../resolve-run-arguments.ts'
 import { runWithProgress } from './run.ts'
 
 /** Returns the exit code. If the run aborts, its partial trace is still written. */

@@ -7,9 +7,9 @@ import {
   isModuleFile,
   patternVariant,
 } from '../../../app/lab/lab-files.ts'
+import { findClosestName } from '../../../app/lab/name-suggestions.ts'
 import { normalizeText } from '../../../app/lab/normalize-text.ts'
-import { findClosestName } from '../../../app/lab/suggestions.ts'
-import type { LabFiles } from '../../../app/protocol/run.ts'
+import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { deriveLabId, joinFolderPath, statIfPresent } from './paths.ts'

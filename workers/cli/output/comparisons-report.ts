@@ -1,9 +1,9 @@
 /** Runs and formats a lab's comparisons across several runs. */
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
-import type { LabFiles, RunSpec } from '../../../app/protocol/run.ts'
-import type { ComparisonResult, SweepResult } from '../../../app/protocol/sweep.ts'
+import type { LabFiles, RunSpec } from '../../../app/protocol/run-types.ts'
+import type { ComparisonResult, SweepResult } from '../../../app/protocol/sweep-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import type { CommandContext } from '../resolve-run.ts'
+import type { CommandContext } from '../resolve-run-arguments.ts'
 import { checkResultWidth, formatRerunCommand } from './run-report.ts'
 import { formatSignificantDigits, groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'

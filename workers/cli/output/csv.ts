@@ -5,7 +5,7 @@ import {
   writeMetricSeriesCsv,
   writeMetricTotalsCsv,
 } from '../../../app/formats/run-csv.ts'
-import type { RunDoneReport } from '../../../app/protocol/run.ts'
+import type { RunDoneReport } from '../../../app/protocol/run-types.ts'
 import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import { writeFileFromPieces } from './write-file.ts'

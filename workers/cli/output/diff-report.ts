@@ -1,6 +1,6 @@
 /** Formats the output of the `compare` command. */
 
-import { AlignmentMatch, type RunAlignment } from '../../../app/compare/alignment.ts'
+import { AlignmentMatch, type RunAlignment } from '../../../app/compare/align-runs.ts'
 import { getCostDisplayName } from '../../../app/compare/cost-labels.ts'
 import type { CostTableRow } from '../../../app/compare/cost-table.ts'
 import type { RunDivergence } from '../../../app/compare/divergence.ts'
@@ -16,7 +16,11 @@ import {
   formatAlignmentCounts,
   formatRowDifferences,
 } from '../../../app/compare/format-diff.ts'
-import { isCheckViolated, type RunDoneReport, type RunSpec } from '../../../app/protocol/run.ts'
+import {
+  isCheckViolated,
+  type RunDoneReport,
+  type RunSpec,
+} from '../../../app/protocol/run-types.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { formatDuration } from '../../../app/trace/text/format-value.ts'

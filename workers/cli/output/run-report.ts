@@ -9,7 +9,7 @@ import {
   type RunDoneReport,
   type RunProblem,
   type RunSpec,
-} from '../../../app/protocol/run.ts'
+} from '../../../app/protocol/run-types.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'

@@ -1,5 +1,5 @@
-import type { RunDoneReport, RunSpec } from '../../../app/protocol/run.ts'
-import { createReplay, serializeReplay } from '../../../app/replay/replay.ts'
+import type { RunDoneReport, RunSpec } from '../../../app/protocol/run-types.ts'
+import { createReplay, serializeReplay } from '../../../app/replay/replay-format.ts'
 import { encodeReplayRows } from '../../../app/replay/rows-codec.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { formatReplayCommand } from './run-report.ts'

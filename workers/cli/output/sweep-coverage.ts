@@ -4,7 +4,7 @@ import type {
   SweepMode,
   SweepResult,
   SweepSkipReason,
-} from '../../../app/protocol/sweep.ts'
+} from '../../../app/protocol/sweep-types.ts'
 import { groupBy } from '../../../app/sweep/sampling.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import { formatTextTable, groupDigits, wrapText } from './table.ts'

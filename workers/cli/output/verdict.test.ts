@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { CheckResult } from '../../../app/protocol/run.ts'
-import type { SweepAudit, SweepResult, SweepSpec } from '../../../app/protocol/sweep.ts'
+import type { CheckResult } from '../../../app/protocol/run-types.ts'
+import type { SweepAudit, SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
 import { auditRun, mergeAudits } from '../../../app/sweep/audit.ts'
 import { evaluateRun, evaluateSweep } from './verdict.ts'
 

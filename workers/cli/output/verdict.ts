@@ -1,6 +1,6 @@
 /** Decides the exit code for `--fail-on-violation`, so that an untested lab cannot pass. */
-import { isCheckViolated, type RunResult } from '../../../app/protocol/run.ts'
-import type { ComparisonResult, SweepResult, SweepSpec } from '../../../app/protocol/sweep.ts'
+import { isCheckViolated, type RunResult } from '../../../app/protocol/run-types.ts'
+import type { ComparisonResult, SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import { formatFaultForTerminal } from './format-fault.ts'
 import type { Terminal } from './terminal.ts'

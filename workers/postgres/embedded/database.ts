@@ -7,11 +7,11 @@ import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
 import { PgResponseParser } from '../../../app/postgres/wire/response-parser.ts'
 import { DeterministicEnv } from './deterministic-env.ts'
 import { unpackExtension } from './extensions.ts'
-import { enableFileCopyOnWrite } from './file-tracking.ts'
 import { loadPostgresImage } from './image-format.ts'
 import { createEmptyPgliteInstance, type PgliteInstance } from './pglite-module.ts'
-import { PglitePort } from './port.ts'
+import { PglitePort } from './pglite-transport.ts'
 import { type PostgresSnapshot, PostgresSnapshotManager } from './snapshots.ts'
+import { enableFileCopyOnWrite } from './track-file-changes.ts'
 
 /** WebAssembly memory never shrinks, so a larger instance is replaced instead of restored. */
 const maxMemoryBytes = 256 << 20

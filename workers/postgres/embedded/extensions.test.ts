@@ -4,11 +4,11 @@ import { readdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
 import {
   extensionBundles,
   findExtensionBundles,
 } from '../../../app/postgres/embedded/extensions.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { allowExtensionsSql } from '../../../app/postgres/sql/roles.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'

@@ -8,7 +8,6 @@
  */
 
 import type { DeterministicEnv } from './deterministic-env.ts'
-import { listAllFileNodes } from './file-tracking.ts'
 import { wasmConstantsEndAddress, wasmStackFloorAddress } from './memory-layout.ts'
 import {
   isZeroMemoryChunk,
@@ -18,6 +17,7 @@ import {
 } from './memory-snapshot.ts'
 import type { PgliteInstance, StartedPgliteInstance } from './pglite-module.ts'
 import type { EmscriptenFileNode, EmscriptenFileSystem, PostgresModule } from './pglite-types.ts'
+import { listAllFileNodes } from './track-file-changes.ts'
 
 /** A file or directory. It is listed after its parent directory. */
 interface FrozenNode {

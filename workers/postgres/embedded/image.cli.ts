@@ -1,6 +1,6 @@
 /** Writes the PostgreSQL image: `node image.cli.js <file>`. */
 import { writeFileSync } from 'node:fs'
-import { buildImage } from './image.ts'
+import { buildImage } from './build-startup-image.ts'
 
 const [, , file] = process.argv
 if (file === undefined) {

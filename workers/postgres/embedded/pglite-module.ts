@@ -14,11 +14,6 @@ import {
   installDeterministicImports,
 } from './deterministic-env.ts'
 import {
-  createReadOnlyFileWriter,
-  enableFileGrowthByDoubling,
-  optimizeMissingFileLookups,
-} from './file-tracking.ts'
-import {
   type EmscriptenSystemCalls,
   type PostgresModule,
   type WasmImports,
@@ -26,6 +21,11 @@ import {
   type WasmModule,
   webAssemblyApi,
 } from './pglite-types.ts'
+import {
+  createReadOnlyFileWriter,
+  enableFileGrowthByDoubling,
+  optimizeMissingFileLookups,
+} from './track-file-changes.ts'
 
 /** The assets that all databases in a process share. They are compiled and read once. */
 interface SharedAssets {

@@ -6,15 +6,16 @@
  *
  * Memory changes are found by comparison (`memory-snapshot.ts`), and file changes by hooks.
  */
+
+import { type WasmMemorySnapshot, WasmMemorySnapshotter } from './memory-snapshot.ts'
+import type { EmscriptenFileNode, EmscriptenFileStream, PostgresModule } from './pglite-types.ts'
 import {
   filePageBits,
   listAllFileNodes,
   watchDirectoryChanges,
   watchFileAttributes,
   watchFileWrites,
-} from './file-tracking.ts'
-import { type WasmMemorySnapshot, WasmMemorySnapshotter } from './memory-snapshot.ts'
-import type { EmscriptenFileNode, EmscriptenFileStream, PostgresModule } from './pglite-types.ts'
+} from './track-file-changes.ts'
 
 const noPages: ReadonlyMap<number, Uint8Array> = new Map()
 

@@ -8,8 +8,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
+import { buildImage } from './build-startup-image.ts'
 import type { EmbeddedDatabase } from './database.ts'
-import { buildImage } from './image.ts'
 import type { EmscriptenFileNode } from './pglite-types.ts'
 
 /**
@@ -22,7 +22,7 @@ export async function loadTestPostgresImage(): Promise<Uint8Array> {
     'image-format.ts',
     'pglite-module.ts',
     'data-directory.ts',
-    'file-tracking.ts',
+    'track-file-changes.ts',
     'deterministic-env.ts',
   ]) {
     hash.update(readFileSync(new URL(name, import.meta.url)))

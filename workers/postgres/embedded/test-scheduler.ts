@@ -2,7 +2,7 @@ import {
   DatabaseActor,
   type DatabaseActorOptions,
   type DatabaseActorState,
-} from '../../../app/postgres/embedded/actor.ts'
+} from '../../../app/postgres/embedded/simulated-database.ts'
 import {
   type CommittedRowChange,
   type DatabaseActorHost,

@@ -1,6 +1,6 @@
 /** PostgreSQL's timeouts on the embedded database, in virtual time. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { sqlWarningMessages } from '../../../app/postgres/sql/sql-warnings.ts'
 import { formatTimeout, parseTimeoutMs } from '../../../app/postgres/timeouts.ts'

@@ -1,4 +1,4 @@
-import type { ConnectionPort } from '../../../app/postgres/server/port.ts'
+import type { ConnectionPort } from '../../../app/postgres/server/server-interface.ts'
 import { WireBuffers } from '../embedded/wire-buffers.ts'
 
 const initialBufferBytes = 1 << 14

@@ -3,10 +3,12 @@
  * between runs.
  */
 
-import type { ConnectionPort, PostgresServerPort } from '../../../app/postgres/server/port.ts'
+import type {
+  ConnectionPort,
+  PostgresServerPort,
+} from '../../../app/postgres/server/server-interface.ts'
 import { getServiceLogin } from '../../../app/postgres/sql/roles.ts'
 import { type DatabaseTenants, maintenanceRoleName } from './accounts.ts'
-import { rewriteMessagesForVirtualTime } from './clock.ts'
 import { encodeSimpleQuery } from './connection.ts'
 import { ServerConnectionBuffers, type ServerConnectionId } from './connection-buffers.ts'
 import type { PostgresLaunchOptions } from './launch.ts'
@@ -18,6 +20,7 @@ import {
 import type { ServerOperation } from './operation-log.ts'
 import { backUpTableRows, readDdlChangeCount, tryExecuteSqlScript } from './reset-tables.ts'
 import { ServerEnded, SyncPostgresServerClient } from './sync-client.ts'
+import { rewriteMessagesForVirtualTime } from './virtual-clock.ts'
 
 export interface ServerDatabaseOptions {
   readonly tenants: DatabaseTenants

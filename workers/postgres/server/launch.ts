@@ -21,10 +21,10 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { postgresSuperuserName, serverAccountsSql } from './accounts.ts'
-import { buildVirtualClockSql } from './clock.ts'
 import { type PostgresAddress, SocketConnection } from './connection.ts'
+import { restoreDataDirectoryTemplate, storeDataDirectoryTemplate } from './data-directory-cache.ts'
 import { type PostgresBinaries, postgresProcessEnv } from './find-binaries.ts'
-import { restoreDataDirectoryTemplate, storeDataDirectoryTemplate } from './template-cache.ts'
+import { buildVirtualClockSql } from './virtual-clock.ts'
 
 const isWindows = process.platform === 'win32'
 /** PostgreSQL does not run as root, so root starts it as `nobody`, which needs no new account. */

@@ -2,12 +2,12 @@
 
 import { internalSchemaName } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
-import type { PostgresPort } from '../../../app/postgres/wire/port.ts'
 import {
   createEmptyPgDescription,
   PgResponseParser,
 } from '../../../app/postgres/wire/response-parser.ts'
 import { executeSqlAsText } from '../../../app/postgres/wire/text-result.ts'
+import type { PostgresPort } from '../../../app/postgres/wire/transport-interface.ts'
 
 const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }
 

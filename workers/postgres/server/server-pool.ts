@@ -1,16 +1,16 @@
 import type { PreparedDatabase } from '../../../app/postgres/prepared-database.ts'
-import type { RunProblem } from '../../../app/protocol/run.ts'
+import type { RunProblem } from '../../../app/protocol/run-types.ts'
 import type * as api from '../../../app/runtime/realm-api.ts'
 import type { DatabasePlan, MigrationOptions } from '../../../app/runtime/realm-api.ts'
 import type { MachineInfo } from '../../../app/supervisor/machine-info.ts'
 import type { CopiedTable } from '../copy-tables.ts'
 import { copyServerTables } from './copy-tables.ts'
+import { findCacheFolder } from './data-directory-cache.ts'
 import { ServerDatabase } from './database.ts'
 import { findPostgresBinaries, formatMissingPostgresMessage } from './find-binaries.ts'
 import type { PostgresLaunchOptions } from './launch.ts'
 import { ServerOperationLog, type ServerRunRecording } from './operation-log.ts'
 import { ServerEnded } from './sync-client.ts'
-import { findCacheFolder } from './template-cache.ts'
 
 export interface ServerPoolOptions {
   /** The URL of the worker that communicates with a PostgreSQL server. */

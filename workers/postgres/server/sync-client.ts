@@ -1,7 +1,10 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
-import type { PostgresServerOperations, PostgresServerWorkerData } from '../../server.worker.ts'
+import type {
+  PostgresServerOperations,
+  PostgresServerWorkerData,
+} from '../../postgres-server.worker.ts'
+import { BlockingThreadSignal } from './blocking-thread-signal.ts'
 import type { PostgresLaunchOptions } from './launch.ts'
-import { BlockingThreadSignal } from './signal.ts'
 
 /** The server terminated or failed to perform an operation, for the reason in `message`. */
 export class ServerEnded extends Error {
@@ -15,7 +18,7 @@ export class SyncPostgresServerClient {
   readonly #port: MessagePort
   readonly #worker: Worker
 
-  /** `program` is the built `server.worker.js`. */
+  /** `program` is the built `postgres-server.worker.js`. */
   constructor(program: URL, place: PostgresLaunchOptions) {
     const { port1, port2 } = new MessageChannel()
     const data: PostgresServerWorkerData = {

@@ -1,11 +1,11 @@
 /** Runs one schedule of a sweep on restored databases. */
 
-import type { RunProblem, RunSpec } from '../../../app/protocol/run.ts'
+import type { RunProblem, RunSpec } from '../../../app/protocol/run-types.ts'
 import type { ReadyRun } from '../../../app/runtime/realm-api.ts'
 import type { RunInputs, TraceRecordingSetup } from '../../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../../app/runtime/run-session.ts'
-import type { SweepSchedule } from '../../../app/sweep/schedule.ts'
+import type { SweepSchedule } from '../../../app/sweep/fault-schedule.ts'
 import { isProblem } from '../compile-lab.ts'
 import { createTraceHash, type PreparedRun, type SimulationRunner } from '../simulation-runner.ts'
 import { getTraceLimits } from '../single-run.ts'

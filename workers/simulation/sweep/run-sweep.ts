@@ -3,20 +3,24 @@
  * fingerprints.
  */
 
-import type { RunProblem } from '../../../app/protocol/run.ts'
-import type { SweepResult, SweepSpec } from '../../../app/protocol/sweep.ts'
+import type { RunProblem } from '../../../app/protocol/run-types.ts'
+import type { SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
 import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
 import { auditRun, mergeAudits } from '../../../app/sweep/audit.ts'
 import { CoverageRecorder } from '../../../app/sweep/coverage.ts'
-import { SweepFindings } from '../../../app/sweep/findings.ts'
-import type { FaultPlanSource, SweepPartition, SweepSchedule } from '../../../app/sweep/schedule.ts'
 import {
   createFaultPlanSource,
   doPartsShareSeeds,
   getBaselineRequirement,
   getMaxSchedules,
   type SweepBaselineRun,
-} from '../../../app/sweep/schedule-sources.ts'
+} from '../../../app/sweep/create-fault-plan-source.ts'
+import type {
+  FaultPlanSource,
+  SweepPartition,
+  SweepSchedule,
+} from '../../../app/sweep/fault-schedule.ts'
+import { SweepFindings } from '../../../app/sweep/violation-collector.ts'
 import { isProblem } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import { runLabComparisons } from '../run-comparisons.ts'

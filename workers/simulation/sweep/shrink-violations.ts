@@ -1,8 +1,12 @@
 /** Shrinks each violation of a sweep to the smallest schedule that fails the same check. */
 
-import type { RunProblem, RunSpec } from '../../../app/protocol/run.ts'
-import type { ShrunkViolation, SweepSpec, SweepViolation } from '../../../app/protocol/sweep.ts'
-import { type ShrinkCandidate, shrinkSchedule } from '../../../app/sweep/shrink.ts'
+import type { RunProblem, RunSpec } from '../../../app/protocol/run-types.ts'
+import type {
+  ShrunkViolation,
+  SweepSpec,
+  SweepViolation,
+} from '../../../app/protocol/sweep-types.ts'
+import { type ShrinkCandidate, shrinkSchedule } from '../../../app/sweep/shrink-failing-schedule.ts'
 import { isProblem } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'

@@ -2,7 +2,7 @@
 import type { ServiceInstance } from '../../../engine/instances/instance.ts'
 import type { Simulation } from '../../../engine/simulation.ts'
 import type { ConnectionLossListener, DatabaseDriverPort } from '../../../postgres/driver-port.ts'
-import { transactionMisuseErrors } from '../../../postgres/embedded/execution.ts'
+import { transactionMisuseErrors } from '../../../postgres/embedded/job-executor.ts'
 import type { StatementRequest } from '../../../postgres/pending-statement.ts'
 import type { DbSession, DbTransaction } from '../../../postgres/session-types.ts'
 import {

@@ -10,7 +10,7 @@ import {
   roundCoordinate,
 } from './layout-types.ts'
 import { canWrapVertically, type MapLayoutCandidate } from './positions.ts'
-import { type ReplicaRail, ReplicaRailRegistry } from './rails.ts'
+import { type ReplicaRail, ReplicaRailRegistry } from './replica-edge-bundles.ts'
 import { getEdgePortY } from './vertical-positions.ts'
 
 type Point = readonly [x: number, y: number]

@@ -1,8 +1,8 @@
 /** Determines which columns each edge passes through and which side of a card it attaches to. */
 
-import { countInnerReplicaEdges, getLayoutNodeRanks } from './cost.ts'
 import type { LayoutColumnEntry } from './crossing-reduction.ts'
 import type { LayoutEdge, LayoutNode } from './graph.ts'
+import { countInnerReplicaEdges, getLayoutNodeRanks } from './layout-penalties.ts'
 import type { MapLayoutCandidate } from './positions.ts'
 import { getEdgePortY } from './vertical-positions.ts'
 

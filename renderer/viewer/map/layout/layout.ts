@@ -14,7 +14,7 @@ import {
   type MapLayoutCandidate,
   positionLayoutCards,
 } from './positions.ts'
-import { searchBestMapLayout } from './search.ts'
+import { searchBestMapLayout } from './search-best-layout.ts'
 import type { MapViewportSize, SystemTopology } from './topology.ts'
 
 /** More spare rows would make a database look empty at the start of a run. */

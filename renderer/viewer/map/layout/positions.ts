@@ -1,15 +1,16 @@
 /** Computes the sizes, positions, and cost of a candidate layout. */
+
+import { countReplicaChipsPerRow, layoutPenalties, mapDimensionsPx } from './constants.ts'
+import { type LayoutColumnEntry, type LayoutLayers, scoreLayerOrder } from './crossing-reduction.ts'
+import type { LayoutNode, MapLayoutGraph } from './graph.ts'
+import { addPositionPenalties } from './layout-penalties.ts'
 import type {
   CardExtraRows,
   LayoutBandHeights,
   LayoutPenaltyCounts,
   LayoutSlotBox,
   PlacedLayoutLayer,
-} from './boxes.ts'
-import { countReplicaChipsPerRow, layoutPenalties, mapDimensionsPx } from './constants.ts'
-import { addPositionPenalties } from './cost.ts'
-import { type LayoutColumnEntry, type LayoutLayers, scoreLayerOrder } from './crossing-reduction.ts'
-import type { LayoutNode, MapLayoutGraph } from './graph.ts'
+} from './slot-box-types.ts'
 import type { MapViewportSize } from './topology.ts'
 import { assignVerticalPositions, getGapBelowSlot } from './vertical-positions.ts'
 

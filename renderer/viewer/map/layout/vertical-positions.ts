@@ -1,7 +1,8 @@
 /** Assigns vertical positions that keep lines as straight as the order of each column allows. */
-import type { LayoutBandHeights, LayoutSlotBox, PlacedLayoutLayer } from './boxes.ts'
+
 import { mapDimensionsPx } from './constants.ts'
 import type { LayoutColumnEntry } from './crossing-reduction.ts'
+import type { LayoutBandHeights, LayoutSlotBox, PlacedLayoutLayer } from './slot-box-types.ts'
 
 /** Returns the gap below an item, which is larger if a line connects it to the next item. */
 export function getGapBelowSlot(items: readonly LayoutColumnEntry[], i: number): number {

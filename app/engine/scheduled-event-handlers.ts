@@ -1,0 +1,126 @@
+/**
+ * Maps each action code in `scheduler/event-action-codes.ts` to the function that handles the
+ * event.
+ */
+
+import type { BrokerConnection } from './broker/connection.ts'
+import type { TopicLog } from './broker/partitioned-log.ts'
+import type { MessageDelivery } from './broker/queue-types.ts'
+import type { SimulatedBroker } from './broker/simulated-broker.ts'
+import { onCrash } from './faults/crash.ts'
+import type { DeliveryReorderer } from './faults/reordering.ts'
+import {
+  type FaultContext,
+  onFaultIntervalBoundary,
+  onPartitionTimeout,
+  onStartFault,
+  onStopFault,
+} from './faults/schedule-faults.ts'
+import { onDrainFinished, onReplicaLaunched } from './instances/launch-and-drain.ts'
+import { onInstanceBoot, onRestart } from './instances/lifecycle.ts'
+import { onPlatformResponse } from './instances/shutdown.ts'
+import { onCpuWorkFinished, onSleepFinished, onTimerFired } from './instances/timers.ts'
+import { onLoadArrival } from './load/load-generator.ts'
+import { onMessageLost } from './network/message-log.ts'
+import type { CallFailure } from './rpc/call-types.ts'
+import { onEarlyCallDispatch, onQueuedCallStart, onRequestReceived } from './rpc/handle-request.ts'
+import { onCallAborted, onCallTimeout, onResponseReceived } from './rpc/send-response.ts'
+import { ActionCode } from './scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from './scheduler/scheduled-event.ts'
+import type { PlainError } from './simulation-context.ts'
+
+/** The parts of a simulation that event handlers use. */
+interface ActionContext extends FaultContext {
+  readonly messaging: SimulatedBroker
+  readonly orders: DeliveryReorderer | null
+}
+
+/** Handles an event. Returns true if service code may have run. */
+export type ActionHandler = (sim: ActionContext, event: ScheduledEvent) => boolean
+
+type ActionName = keyof typeof ActionCode
+
+const handlersByName: Readonly<Record<ActionName, ActionHandler>> = {
+  boot: onInstanceBoot,
+  arrival: onLoadArrival,
+  receive: onRequestReceived,
+  begin: onQueuedCallStart,
+  dispatch: onEarlyCallDispatch,
+  settle: onResponseReceived,
+  timeout: onCallTimeout,
+  abort: onCallAborted,
+  wake: onSleepFinished,
+  fire: onTimerFired,
+  worked: onCpuWorkFinished,
+  accept: (sim, event) => {
+    sim.messaging.accept(event)
+    return false
+  },
+  confirm: (sim, event) => sim.messaging.confirm(event),
+  publishTimeout: (sim, event) => sim.messaging.timedOut(event),
+  deliver: (sim, event) => sim.messaging.deliveries.arrive(event),
+  acknowledge: (sim, event) => {
+    const { core } = sim.messaging
+    const delivery = event.subject as MessageDelivery
+    const thrown = event.value as PlainError | null
+    if (thrown === null) core.acknowledge(delivery)
+    else core.reject(delivery, thrown.message, thrown.name === 'Nack')
+    return false
+  },
+  takeUp: (sim, event) => sim.messaging.deliveries.arrive(event),
+  forget: (sim, event) => {
+    sim.messaging.core.deleteExpiredRecords(
+      event.subject as TopicLog,
+      event.value as number,
+      sim.now,
+    )
+    return false
+  },
+  expire: (sim, event) => {
+    sim.messaging.core.expire(event.subject as MessageDelivery)
+    return false
+  },
+  retry: (sim, event) => {
+    sim.messaging.core.retry(event.subject as MessageDelivery)
+    return false
+  },
+  closeSession: (sim, event) => {
+    sim.messaging.connections.close(event.subject as BrokerConnection | null)
+    return false
+  },
+  crash: onCrash,
+  restart: onRestart,
+  start: onStartFault,
+  stop: onStopFault,
+  launched: onReplicaLaunched,
+  leave: onDrainFinished,
+  obeyed: onPlatformResponse,
+  cut: onFaultIntervalBoundary,
+  heal: onFaultIntervalBoundary,
+  pause: onFaultIntervalBoundary,
+  unpause: onFaultIntervalBoundary,
+  slow: onFaultIntervalBoundary,
+  unslow: onFaultIntervalBoundary,
+  silence: onPartitionTimeout,
+  lapse: onMessageLost,
+  giveUp: (sim, event) => {
+    sim.messaging.connections.disconnect(event.subject as BrokerConnection, event.span)
+    return false
+  },
+  unconfirmed: (sim, event) => sim.messaging.failed(event, event.value as CallFailure),
+  connect: (sim, event) => sim.messaging.connections.connect(event),
+  patience: (sim, event) => {
+    sim.orders!.releaseOnTimeout(event)
+    return false
+  },
+  statement: (sim, event) => sim.databases!.onStatement(event),
+  finished: (sim, event) => sim.databases!.onFinished(event),
+  answer: (sim, event) => sim.databases!.onAnswer(event),
+  gone: (sim, event) => sim.databases!.onGone(event),
+}
+
+/** The handlers, indexed by action code. */
+export const actionHandlers: ActionHandler[] = []
+for (const name of Object.keys(ActionCode) as ActionName[]) {
+  actionHandlers[ActionCode[name]] = handlersByName[name]
+}

@@ -1,0 +1,74 @@
+/** Determines from the check results of one run why a submission fails. */
+import { type CheckResult, isCheckViolated } from '../protocol/run-types.ts'
+import type { Exercise } from '../sdk/orrery.d.ts'
+import { isSingleRunExercise } from './plan-grading-runs.ts'
+
+/** A check that a submission fails in one run. */
+export interface ExerciseFailure {
+  readonly check: string
+  readonly because: string
+  /** The trace row that shows the failure, or 0 if there is none. */
+  readonly event: number
+}
+
+/**
+ * Returns the lab checks that a submission may violate: those suspended by this exercise or by an
+ * earlier one. Users keep editing the same code, so it may still contain earlier solutions.
+ */
+export function getSuspendedChecks(
+  exercises: readonly Exercise[],
+  exercise: Exercise,
+): ReadonlySet<string> {
+  const until = exercises.indexOf(exercise) + 1
+  return new Set(exercises.slice(0, until).flatMap(({ suspends = [] }) => suspends))
+}
+
+/**
+ * Returns the first failed check. The exercise's own check comes first and must have been
+ * evaluated, followed by the lab checks that are not suspended. `checks` must come from a run that
+ * included the exercise.
+ */
+export function findExerciseFailure(
+  exercise: Exercise,
+  suspended: ReadonlySet<string>,
+  scenario: string,
+  checks: readonly CheckResult[],
+): ExerciseFailure | null {
+  const { check } = exercise
+  const appliesToScenario = check.scenarios?.includes(scenario) ?? true
+  const own = appliesToScenario ? checks.find(({ name }) => name === check.name) : undefined
+  if (appliesToScenario && own === undefined) {
+    return {
+      check: check.name,
+      because: 'The check was not evaluated because its precondition did not occur in this run.',
+      event: 0,
+    }
+  }
+  if (own !== undefined && !own.held) return { ...toFailure(own), because: explainFailure(own) }
+  if (isSingleRunExercise(exercise)) return null
+  const broken = checks.find((result) => {
+    return (
+      result !== own && !suspended.has(result.name) && (isCheckViolated(result) || !result.judged)
+    )
+  })
+  return broken === undefined ? null : toFailure(broken)
+}
+
+function toFailure(result: CheckResult): ExerciseFailure {
+  const { event = 0, because = 'The expected event was not observed.' } = result.witness ?? {}
+  return { check: result.name, because, event }
+}
+
+/**
+ * Until a submission produces the values that the task requires, its check compares against
+ * `undefined` or `NaN`. Such a message is replaced with a hint, but a JavaScript error message that
+ * mentions those values is kept.
+ */
+function explainFailure(own: CheckResult): string {
+  const { because } = toFailure(own)
+  const hasMissingValue =
+    /\b(undefined|NaN)\b/.test(because) && !/Cannot |is not (a|def|iter)/.test(because)
+  return hasMissingValue
+    ? 'A value that this check reads is missing. Use the names that the task specifies.'
+    : because
+}

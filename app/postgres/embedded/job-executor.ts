@@ -1,0 +1,367 @@
+import {
+  type CommittedRowChange,
+  type DatabaseCostsUs,
+  type DatabaseJob,
+  type DbSession,
+  type DbTransaction,
+  getBeginSql,
+} from '../session-types.ts'
+import { addPgErrorHint } from '../sql/error-hints.ts'
+import { sessionNoticeCodes } from '../sql/save-restore-session.ts'
+import { sqlWarningMessages } from '../sql/sql-warnings.ts'
+import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
+import {
+  abortTransactionSql,
+  canRunInTransactionBlock,
+  failAtDeadline,
+  missesDeadline,
+  needsAutocommit,
+  type SqlTimeoutDeadline,
+} from '../timeouts.ts'
+import {
+  createDriverResult,
+  createPgError,
+  type DatabaseErrorFields,
+} from '../wire/response-parser.ts'
+import type { PostgresPort } from '../wire/transport-interface.ts'
+import type { RowChangeLog } from './change-log.ts'
+import { classifyStatement, type SqlStatementInfo } from './classify-statement.ts'
+import type { EmbeddedConnection } from './connection.ts'
+import { PageAccessCounter } from './page-access-counter.ts'
+import { SessionTimeouts } from './session-timeouts.ts'
+
+export interface SqlExecutionOptions {
+  readonly costs: DatabaseCostsUs
+  /** Maps each table in the run to the service that owns it, for error hints. */
+  readonly owners: ReadonlyMap<string, string>
+}
+
+/** What the execution of one job needs to know about the run. */
+export interface DatabaseJobContext {
+  nowUs(): number
+  slownessOf(job: DatabaseJob): number
+  /** Reports a warning at the line of the job. */
+  warn(job: DatabaseJob, message: string): void
+}
+
+/** Errors for misuse of transactions that PostgreSQL itself would handle differently. */
+export const transactionMisuseErrors = {
+  over: createPgError(
+    '25P01',
+    'the transaction has already ended: await every statement inside the db.transaction callback',
+  ),
+  rolledBack: createPgError(
+    '25P02',
+    'the transaction was rolled back instead of committed because one of its statements failed',
+  ),
+  endedInside: createPgError(
+    '2D000',
+    'the transaction was ended by a SQL statement inside the db.transaction callback',
+  ),
+  begunAlone: createPgError(
+    '0A000',
+    'a SQL statement started a transaction: use db.transaction instead',
+  ),
+  leftOpen: createPgError(
+    '0A000',
+    'db.migrate left a transaction open: remove BEGIN and COMMIT from the migration',
+  ),
+} as const
+const writeTagPattern = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
+
+/**
+ * Whether a statement is a write command. Any other statement counts as a write if PostgreSQL
+ * assigned a transaction ID to it.
+ */
+export const isWriteCommand = (statement: SqlStatementInfo | null, tag: string): boolean =>
+  statement !== null && (statement.kind === 'schema' || writeTagPattern.test(tag))
+
+/** Returns the key that identifies a migration in {@link EmbeddedJobExecutor.applied}. */
+export const getMigrationKey = (service: string, sql: string): string => `${service}\0${sql}`
+
+/**
+ * Executes jobs one at a time on the connection, computes their virtual cost, and tracks the open
+ * transaction.
+ */
+export class EmbeddedJobExecutor {
+  /** The {@link getMigrationKey} of each applied migration. */
+  readonly applied = new Set<string>()
+  /** The open transaction. */
+  holder: DbTransaction | null = null
+  /** Whether the last job released an advisory lock. */
+  hasUnlocked = false
+  readonly timeouts: SessionTimeouts
+  readonly #context: DatabaseJobContext
+  readonly #connection: EmbeddedConnection
+  readonly #port: PostgresPort
+  readonly #history: RowChangeLog | null
+  readonly #options: SqlExecutionOptions
+  /** Whether the last statement changed only session settings. */
+  #wasSetting = false
+  /** Whether the last statement wrote. */
+  #hasWritten = false
+  /** The deadline of the current job, until the job has been checked against it. */
+  #deadline: SqlTimeoutDeadline | null = null
+  /** The page counter, or null if page accesses have no cost. */
+  readonly #pages: PageAccessCounter | null
+
+  constructor(
+    connection: EmbeddedConnection,
+    port: PostgresPort,
+    history: RowChangeLog | null,
+    options: SqlExecutionOptions,
+    context: DatabaseJobContext,
+  ) {
+    this.#context = context
+    this.timeouts = new SessionTimeouts(connection)
+    this.#connection = connection
+    this.#port = port
+    this.#history = history
+    this.#options = options
+    this.#pages = options.costs.pageUs ? new PageAccessCounter(connection) : null
+  }
+
+  /** Starts a run on a database to which these migrations have been applied. */
+  reset(applied: Iterable<string>): void {
+    this.holder = null
+    this.applied.clear()
+    for (const key of applied) this.applied.add(key)
+    this.#pages?.reset()
+    this.timeouts.reset(this.applied)
+  }
+
+  /**
+   * Executes a job and returns the row changes that it made visible. `startedUs` is earlier than
+   * the current time if the job has waited for an advisory lock.
+   */
+  execute(job: DatabaseJob, startedUs: number): readonly CommittedRowChange[] {
+    const { session, control, transaction } = job
+    this.hasUnlocked = false
+    job.result = null
+    job.error = null
+    job.costUs = this.#options.costs.statementUs
+    if (transaction !== null && control !== 'begin' && transaction !== this.holder) {
+      this.#fail(job, transaction.terminatedBy ?? transactionMisuseErrors.over)
+      return []
+    }
+    if (this.#pages !== null) job.pages = 0
+    this.#pages?.begin(session)
+    const nowUs = this.#context.nowUs()
+    const timeouts = this.timeouts.before(job, nowUs)
+    const isLimited = control === 'none' || control === 'migrate'
+    this.#deadline = (isLimited && timeouts?.forStatement(startedUs)) || null
+    const changes = this.#execute(job)
+    this.#chargePages(job)
+    if (timeouts === undefined) return changes
+    if (this.#missesDeadline(job)) this.#context.warn(job, sqlWarningMessages.notCanceled)
+    const wasIdleLimited = timeouts.valueUs('idle_session_timeout') > 0
+    this.timeouts.read(session, nowUs)
+    if (!wasIdleLimited && timeouts.valueUs('idle_session_timeout') > 0) {
+      this.#context.warn(job, sqlWarningMessages.idleSession)
+    }
+    return changes
+  }
+
+  /** Discards the state of a session whose connection a timeout has closed. */
+  resetSession(session: DbSession): void {
+    const { sessions, fatal } = this.#connection
+    if (fatal === null) sessions.enter(null)
+    sessions.end(session)
+    this.timeouts.forget(session)
+  }
+
+  #chargePages(job: DatabaseJob): void {
+    // SET TRANSACTION must precede the first query of a transaction, so the counters are not read
+    // yet.
+    const shouldSkip = job.control === 'begin' || job.control === 'gone' || this.#wasSetting
+    if (this.#pages === null || shouldSkip) return
+    const pages = this.#pages.since(job.session)
+    job.pages = (job.pages ?? 0) + pages
+    job.costUs += Math.round(pages * this.#options.costs.pageUs!)
+  }
+
+  #missesDeadline(job: DatabaseJob): boolean {
+    // A job that must wait for an advisory lock runs again later.
+    if (this.#deadline === null || job.error?.code === sessionNoticeCodes.taken) return false
+    const context = this.#context
+    return missesDeadline(job, this.#deadline, context.nowUs(), context.slownessOf(job))
+  }
+
+  /** Makes the job fail if it took too long, and returns whether it did. */
+  #enforceDeadline(job: DatabaseJob): boolean {
+    const deadline = this.#deadline
+    if (deadline === null) return false
+    this.#chargePages(job)
+    const isLate = this.#missesDeadline(job)
+    this.#deadline = null
+    if (isLate) failAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
+    return isLate
+  }
+
+  #execute(job: DatabaseJob): readonly CommittedRowChange[] {
+    const { control, transaction } = job
+    this.#wasSetting = false
+    switch (control) {
+      case 'begin':
+        return this.#begin(job, transaction!)
+      case 'commit':
+      case 'rollback':
+        return this.#end(job, transaction!)
+      case 'gone':
+        return this.#end(job, this.holder!)
+      case 'migrate':
+        return this.#migrate(job)
+      default:
+        return transaction === null
+          ? this.#executeStandalone(job)
+          : this.#executeInTransaction(job, transaction)
+    }
+  }
+
+  #begin(job: DatabaseJob, transaction: DbTransaction): readonly CommittedRowChange[] {
+    this.#connection.execute(job.session, getBeginSql(job), [], true)
+    this.#copyResponse(job)
+    if (job.error !== null) {
+      transaction.state = 'over'
+      return []
+    }
+    transaction.state = 'open'
+    this.holder = transaction
+    return []
+  }
+
+  #end(job: DatabaseJob, transaction: DbTransaction): readonly CommittedRowChange[] {
+    const { session } = job
+    const command = job.control === 'commit' ? 'commit' : 'rollback'
+    this.#connection.execute(session, command, [], true)
+    this.#copyResponse(job)
+    const { tag, told: rowNotices } = this.#connection.answer
+    // Deferred triggers change rows during the commit.
+    this.#history?.add(rowNotices)
+    if (!this.#connection.isIdle) this.#connection.execute(session, 'rollback', [], true)
+    this.#release(transaction)
+    const isCommitted = command === 'commit' && job.error === null && tag === 'COMMIT'
+    if (isCommitted && transaction.wrote) job.costUs += this.#options.costs.commitUs
+    if (command === 'commit' && job.error === null && !isCommitted)
+      this.#fail(job, transactionMisuseErrors.rolledBack)
+    return this.#history?.end(isCommitted) ?? []
+  }
+
+  #executeInTransaction(
+    job: DatabaseJob,
+    transaction: DbTransaction,
+  ): readonly CommittedRowChange[] {
+    const statement = this.#executeStatement(job)
+    if (this.#enforceDeadline(job))
+      this.#connection.execute(job.session, abortTransactionSql, [], true)
+    if (job.error === null && statement !== null) {
+      this.#history?.recordStatement(statement, this.#connection.answer.told)
+    }
+    transaction.wrote ||= this.#hasWritten
+    if (this.#connection.isIdle) {
+      // A procedure ended the transaction, or the backend terminated.
+      this.#release(transaction)
+      if (job.error === null) this.#fail(job, transactionMisuseErrors.endedInside)
+      return this.#history?.end(false) ?? []
+    }
+    return []
+  }
+
+  #executeStandalone(job: DatabaseJob): readonly CommittedRowChange[] {
+    const { session } = job
+    if (this.#deadline !== null && canRunInTransactionBlock(classifyStatement(job.sql))) {
+      const changes = this.#executeInBlock(job)
+      if (changes !== null) return changes
+    }
+    if (mentionsVacuum(job.sql)) this.#connection.queryInSession(session, flushWalSql)
+    this.#executeStatement(job)
+    const { answer } = this.#connection
+    this.#history?.add(answer.told)
+    if (!this.#connection.isIdle) {
+      this.#connection.execute(session, 'rollback', [], true)
+      this.#fail(job, transactionMisuseErrors.begunAlone)
+    }
+    if (job.error === null && this.#hasWritten) job.costUs += this.#options.costs.commitUs
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
+  #executeInBlock(job: DatabaseJob): readonly CommittedRowChange[] | null {
+    const { session } = job
+    const connection = this.#connection
+    const { answer } = connection
+    connection.execute(session, 'begin', [], true)
+    this.#executeStatement(job)
+    if (needsAutocommit(job.error)) {
+      connection.execute(session, 'rollback', [], true)
+      job.costUs = this.#options.costs.statementUs
+      return null
+    }
+    this.#history?.add(answer.told)
+    this.#enforceDeadline(job)
+    connection.execute(session, job.error === null ? 'commit' : 'rollback', [], true)
+    this.#history?.add(answer.told)
+    if (answer.error !== null) this.#fail(job, answer.error)
+    if (job.error === null && this.#hasWritten) job.costUs += this.#options.costs.commitUs
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  #migrate(job: DatabaseJob): readonly CommittedRowChange[] {
+    const { session } = job
+    const key = getMigrationKey(session.service, job.sql)
+    if (this.applied.has(key)) {
+      job.result = { rows: [], rowCount: 0 }
+      return []
+    }
+    if (mentionsVacuum(job.sql)) this.#connection.queryInSession(session, flushWalSql)
+    this.#connection.executeScript(session, job.sql)
+    this.#copyResponse(job)
+    this.#history?.add(this.#connection.answer.told)
+    if (!this.#connection.isIdle) {
+      this.#connection.execute(session, 'rollback', [], true)
+      this.#fail(job, transactionMisuseErrors.leftOpen)
+    }
+    if (job.error === null) this.applied.add(key)
+    job.costUs += this.#options.costs.commitUs
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  #executeStatement(job: DatabaseJob): SqlStatementInfo | null {
+    const connection = this.#connection
+    // Switching sessions can write to the catalog, which must not count as the statement's write.
+    if (connection.isIdle && connection.fatal === null) connection.sessions.enter(job.session)
+    const transactionId = this.#port.nextTransactionId
+    const driver = createDriverResult(job.session)
+    const statement = connection.execute(job.session, job.sql, job.params ?? [], false, driver)
+    this.#copyResponse(job)
+    if (driver !== null && job.result !== null) job.result.driver = driver
+    this.#hasWritten =
+      isWriteCommand(statement, connection.answer.tag) ||
+      this.#port.nextTransactionId !== transactionId
+    this.#wasSetting = statement?.kind === 'session'
+    return statement
+  }
+
+  /** Copies the connection's response and its cost to the job. */
+  #copyResponse(job: DatabaseJob): void {
+    const { answer } = this.#connection
+    job.error =
+      answer.error && addPgErrorHint(answer.error, job.session.service, this.#options.owners)
+    job.costUs += answer.sleptUs + this.#port.waitedUs
+    this.hasUnlocked ||= answer.session.some(({ code }) => code === sessionNoticeCodes.unlock)
+    if (answer.error !== null) return
+    const { rows, rowCount } = answer
+    job.result = { rows, rowCount }
+    job.costUs += rowCount * this.#options.costs.rowUs
+  }
+
+  #release(transaction: DbTransaction): void {
+    transaction.state = 'over'
+    this.holder = null
+  }
+
+  #fail(job: DatabaseJob, error: DatabaseErrorFields): void {
+    job.result = null
+    job.error = error
+  }
+}

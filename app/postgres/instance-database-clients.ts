@@ -1,0 +1,185 @@
+import { getInstanceDatabaseName, getTableOwnerName } from '../engine/database-interface.ts'
+import type { ServiceInstance } from '../engine/instances/instance.ts'
+import type { SimulationContext } from '../engine/simulation-context.ts'
+import type { DatabaseHealth } from './database-fault-state.ts'
+import { type ConnectionLossListener, connectionLossName } from './driver-port.ts'
+import type { AnyDatabaseActor, PendingStatement, StatementRequest } from './pending-statement.ts'
+import { DbSession } from './session-types.ts'
+import type { DatabaseErrorFields } from './wire/response-parser.ts'
+
+/** A database of the run, together with its fault state. */
+export interface DatabaseEntry {
+  readonly actor: AnyDatabaseActor
+  readonly health: DatabaseHealth
+}
+
+const disconnectRequest: StatementRequest = {
+  control: 'gone',
+  sql: '',
+  params: null,
+  shown: undefined,
+  transaction: null,
+  line: 0,
+}
+const noop = () => {}
+
+/**
+ * Tracks each instance's database sessions and pending statements. The session for `db` is created
+ * on first use, and each `pg` client adds another.
+ */
+export class DatabaseClients {
+  readonly #sim: SimulationContext
+  readonly #databases: ReadonlyMap<string, DatabaseEntry>
+  readonly #sessions = new Map<ServiceInstance, DbSession>()
+  readonly #pending = new Map<ServiceInstance, Set<PendingStatement>>()
+  /** The sessions of `pg` clients. The listener is null if the client has closed its session. */
+  readonly #driverSessions = new Map<
+    ServiceInstance,
+    Map<DbSession, ConnectionLossListener | null>
+  >()
+
+  constructor(sim: SimulationContext, databases: ReadonlyMap<string, DatabaseEntry>) {
+    this.#sim = sim
+    this.#databases = databases
+  }
+
+  session(instance: ServiceInstance): DbSession {
+    let session = this.#sessions.get(instance)
+    if (session === undefined) {
+      session = new DbSession(getTableOwnerName(instance), instance.name)
+      this.#sessions.set(instance, session)
+      instance.connected = true
+    }
+    return session
+  }
+
+  openDriverSession(instance: ServiceInstance, onLost: ConnectionLossListener): DbSession {
+    const { service } = this.session(instance)
+    const session = new DbSession(service, instance.name, true)
+    const sessions = this.#driverSessions.get(instance) ?? new Map()
+    this.#driverSessions.set(instance, sessions.set(session, onLost))
+    return session
+  }
+
+  /** Returns the sessions of an instance's `pg` clients that the database considers open. */
+  listDriverSessions(instance: ServiceInstance): DbSession[] {
+    return [...(this.#driverSessions.get(instance)?.keys() ?? [])]
+  }
+
+  /** Returns the job that closes a client's session. The client receives no further notice. */
+  closeDriverSession(instance: ServiceInstance, session: DbSession, row: number): PendingStatement {
+    const sessions = this.#driverSessions.get(instance)
+    if (sessions?.has(session)) sessions.set(session, null)
+    const nameId = this.#sim.recorder.nameOf('rollback')
+    const request = { ...disconnectRequest, session }
+    return this.#createStatement(instance, request, nameId, row, noop, noop)
+  }
+
+  /** Forgets the session of a `gone` job that has reached the database. */
+  forgetDriverSession({ instance, session }: PendingStatement): void {
+    this.#driverSessions.get(instance)?.delete(session)
+  }
+
+  /** Creates the response that reports a closed connection, or null if no client is listening. */
+  createLossNotice(
+    instance: ServiceInstance,
+    session: DbSession,
+    error: DatabaseErrorFields,
+    row: number,
+  ): PendingStatement | null {
+    const onLost = this.#driverSessions.get(instance)?.get(session)
+    if (!onLost) return null
+    const nameId = this.#sim.recorder.nameOf(connectionLossName)
+    const request = { ...disconnectRequest, session }
+    const notice = this.#createStatement(instance, request, nameId, row, noop, onLost)
+    return { ...notice, error, request: 0 }
+  }
+
+  /** Creates a statement, which stays pending until it is passed to {@link markAnswered}. */
+  addPending(
+    instance: ServiceInstance,
+    statementRequest: StatementRequest,
+    nameId: number,
+    row: number,
+    resolve: PendingStatement['resolve'],
+    reject: PendingStatement['reject'],
+  ): PendingStatement {
+    const job = this.#createStatement(instance, statementRequest, nameId, row, resolve, reject)
+    let waiting = this.#pending.get(instance)
+    if (waiting === undefined) {
+      waiting = new Set()
+      this.#pending.set(instance, waiting)
+    }
+    waiting.add(job)
+    return job
+  }
+
+  #createStatement(
+    instance: ServiceInstance,
+    { control, sql, params, transaction, line, session: driverSession }: StatementRequest,
+    nameId: number,
+    row: number,
+    resolve: PendingStatement['resolve'],
+    reject: PendingStatement['reject'],
+  ): PendingStatement {
+    const { actor: database, health } = this.#databases.get(getInstanceDatabaseName(instance)!)!
+    const { request } = this.#sim
+    const outcome = { result: null, error: null, costUs: 0, isAnswered: false }
+    const session = driverSession ?? this.session(instance)
+    return {
+      session,
+      control,
+      sql,
+      params,
+      transaction,
+      line,
+      ...outcome,
+      instance,
+      database,
+      health,
+      nameId,
+      row,
+      request,
+      resolve,
+      reject,
+    }
+  }
+
+  markAnswered(job: PendingStatement): void {
+    this.#pending.get(job.instance)?.delete(job)
+  }
+
+  waiting(instance: ServiceInstance): Iterable<PendingStatement> {
+    return this.#pending.get(instance) ?? []
+  }
+
+  /**
+   * Forgets the pending statements of a crashed instance, and returns the job that disconnects it.
+   */
+  leave(instance: ServiceInstance, row: number): PendingStatement {
+    this.#pending.delete(instance)
+    return this.#createDisconnect(instance, row)
+  }
+
+  /**
+   * Returns the job that closes an instance's session. The instance can open a new session later.
+   */
+  closeSession(instance: ServiceInstance, row: number): PendingStatement {
+    const disconnect = this.#createDisconnect(instance, row)
+    this.#sessions.delete(instance)
+    return disconnect
+  }
+
+  #createDisconnect(instance: ServiceInstance, row: number): PendingStatement {
+    const nameId = this.#sim.recorder.nameOf('rollback')
+    return this.#createStatement(instance, disconnectRequest, nameId, row, noop, noop)
+  }
+
+  /** Returns the instances that are connected to a database. */
+  listConnected(database: AnyDatabaseActor): ServiceInstance[] {
+    return [...this.#sessions].flatMap(([instance, session]) => {
+      const { actor } = this.#databases.get(getInstanceDatabaseName(instance)!)!
+      return actor === database && session.isOpen ? [instance] : []
+    })
+  }
+}

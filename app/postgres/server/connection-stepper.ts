@@ -1,0 +1,226 @@
+/**
+ * Executes the jobs of several connections, each at its virtual time. One message is sent at a
+ * time, and any connection that it unblocks resumes at the same virtual time.
+ */
+
+import { type CommittedRows, RowChangeLog } from '../embedded/change-log.ts'
+import {
+  createTableLocator,
+  type TableLocation,
+  type TableTextSnapshot,
+} from '../embedded/read-tables.ts'
+import type { DatabaseActorOptions } from '../embedded/simulated-database.ts'
+import type {
+  CommittedRowChange,
+  DatabaseActorHost,
+  DatabaseJob,
+  DbSession,
+} from '../session-types.ts'
+import { buildHistorySettingSql } from '../sql/bootstrap-sql.ts'
+import { createBackendTerminatedError } from '../sql/rejected-statements.ts'
+import { buildSessionSetupSql } from '../sql/roles.ts'
+import { ReferencedTimeoutSettings } from '../timeouts.ts'
+import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
+import { deadlockSqlState, type SharedServerDatabaseState } from './job-executor.ts'
+import { ActiveConnection } from './pooled-connection.ts'
+import type { ConnectionPort, PostgresServerPort } from './server-interface.ts'
+import type { ServerWarningCollector } from './warnings.ts'
+
+export class ServerConnectionStepper<J extends DatabaseJob> {
+  /** The reason the server terminated, or null while it is running. */
+  fatal: string | null = null
+  readonly locateTable: (schema: string, table: string) => TableLocation
+  readonly #server: PostgresServerPort
+  readonly #host: DatabaseActorHost<J>
+  readonly #options: DatabaseActorOptions
+  readonly #warnings: ServerWarningCollector<J>
+  readonly #committed: CommittedRows = new Map()
+  readonly #context: SharedServerDatabaseState
+  readonly #connections = new Map<ConnectionPort, ActiveConnection<J>>()
+
+  constructor(
+    server: PostgresServerPort,
+    host: DatabaseActorHost<J>,
+    options: DatabaseActorOptions,
+    warnings: ServerWarningCollector<J>,
+    { applied, tables }: { applied: ReadonlySet<string>; tables: readonly TableTextSnapshot[] },
+  ) {
+    this.#server = server
+    this.#host = host
+    this.#options = options
+    this.#warnings = warnings
+    this.locateTable = createTableLocator(options.services, options.isShared)
+    const usedTimeouts = new ReferencedTimeoutSettings()
+    for (const migration of applied) usedTimeouts.addFromText(migration)
+    this.#context = {
+      ...options,
+      applied: new Set(applied),
+      usedTimeouts,
+      normalizeError: (error) => this.#normalizeError(error),
+      nowUs: () => host.nowUs(),
+      slownessOf: (job) => host.timers?.slownessOf(job as J) ?? 1,
+      warn: (job, message) => warnings.warn(job, message),
+    }
+    this.#createChangeLog()?.start(tables)
+  }
+
+  #createChangeLog(): RowChangeLog | null {
+    return this.#options.history ? new RowChangeLog(this.locateTable, this.#committed) : null
+  }
+
+  /** All open connections. */
+  get connections(): ActiveConnection<J>[] {
+    return [...this.#connections.values()]
+  }
+
+  /** Returns the connection whose current job this is. */
+  findConnection(job: J): ActiveConnection<J> | undefined {
+    return this.connections.find((active) => active.job === job)
+  }
+
+  /** Opens a connection for an instance. Returns undefined if the server has terminated. */
+  open({ service, instance }: DbSession): ActiveConnection<J> | undefined {
+    const { history, isShared } = this.#options
+    const setupSql = `${buildSessionSetupSql(service, isShared)}; ${buildHistorySettingSql(history)}`
+    const line = this.#attempt(() => this.#server.open(service, setupSql))
+    if (line === undefined) return undefined
+    const active = new ActiveConnection<J>(
+      line,
+      instance,
+      this.#server,
+      this.#createChangeLog(),
+      this.#context,
+    )
+    active.connection.setupSql = setupSql
+    this.#connections.set(line, active)
+    return active
+  }
+
+  /** Closes an idle connection. */
+  close(active: ActiveConnection<J>): void {
+    this.#connections.delete(active.port)
+    this.#attempt(() => this.#server.leave(active.port))
+    this.#resume(this.#settle() ?? [], 0)
+  }
+
+  /** Executes a job until it completes or blocks. The engine is notified when it completes. */
+  run(active: ActiveConnection<J>, job: J): void {
+    active.begin(job, this.#host.nowUs())
+    this.#advance(active)
+  }
+
+  /** Cancels the statement with which a connection is waiting for a lock. */
+  cancel(active: ActiveConnection<J>, error: DatabaseErrorFields): void {
+    active.cancelError = error
+    this.#attempt(() => this.#server.cancel(active.port))
+    const settled = this.#settle()
+    if (settled === undefined) this.#failTerminated(active)
+    else this.#resume(settled, 0)
+  }
+
+  /** Fails a job without sending it to the server. */
+  reject(job: J, error: DatabaseErrorFields = createBackendTerminatedError(this.fatal)): void {
+    job.result = null
+    job.error = error
+    job.costUs = this.#options.costs.statementUs
+    this.#host.executed(job)
+    this.#host.finishAfter(job.costUs, job)
+  }
+
+  /** Resumes a job whose last message has been answered, until it completes or blocks. */
+  #advance(active: ActiveConnection<J>): void {
+    const unblocked: ActiveConnection<J>[] = []
+    for (;;) {
+      const step = this.#attempt(() => active.work!.next())
+      const settled = step?.done === false ? this.#settle() : []
+      if (step === undefined || settled === undefined) {
+        this.#failTerminated(active)
+        return
+      }
+      if (step.done) {
+        this.#complete(active, step.value)
+        break
+      }
+      unblocked.push(...settled.filter((other) => other !== active))
+      if (!settled.includes(active)) {
+        this.#startLockWait(active)
+        break
+      }
+    }
+    this.#resume(unblocked, active.work === null ? active.job!.costUs : 0)
+  }
+
+  #startLockWait(active: ActiveConnection<J>): void {
+    const nowUs = this.#host.nowUs()
+    active.wait(nowUs)
+    this.#warnings.waits(active.job!)
+    if (active.deadline === null) return
+    this.#host.timers?.expireAfter(Math.max(0, active.deadline.atUs - nowUs), active.job!)
+  }
+
+  /**
+   * Resumes unblocked connections. `heldUs` delays them until the job that unblocked them has
+   * finished.
+   */
+  #resume(unblocked: readonly ActiveConnection<J>[], heldUs: number): void {
+    for (const active of unblocked) {
+      active.waitsSinceUs = null
+      active.deadline = null
+      active.heldUs += heldUs
+      this.#advance(active)
+    }
+  }
+
+  /** Returns the connections that have responded, or undefined if the server has terminated. */
+  #settle(): ActiveConnection<J>[] | undefined {
+    const ports = this.#attempt(() => this.#server.settle())
+    return ports?.flatMap((line) => this.#connections.get(line) ?? [])
+  }
+
+  #complete(active: ActiveConnection<J>, changes: readonly CommittedRowChange[]): void {
+    const job = active.job!
+    active.work = null
+    job.costUs += active.heldUs
+    this.#warnings.executed(job)
+    this.#host.executed(job)
+    if (changes.length > 0) this.#host.changed(changes, job)
+    this.#host.finishAfter(job.costUs, job)
+  }
+
+  /** Fails the current job because the server has terminated. */
+  #failTerminated(active: ActiveConnection<J>): void {
+    active.work = null
+    this.reject(active.job!)
+  }
+
+  /**
+   * Runs an operation. Returns undefined if the server has terminated or a statement never
+   * finished.
+   */
+  #attempt<T>(operation: () => T): T | undefined {
+    if (this.fatal !== null) return undefined
+    try {
+      return operation()
+    } catch (thrown) {
+      const { message, isServerEnd } = thrown as { message?: string; isServerEnd?: boolean }
+      if (isServerEnd !== true) throw thrown
+      this.fatal = message ?? 'no reason was reported'
+      return undefined
+    }
+  }
+
+  /**
+   * Removes process IDs and transaction IDs from a deadlock error, because they differ between
+   * runs.
+   */
+  #normalizeError(error: DatabaseErrorFields): DatabaseErrorFields {
+    if (error.code !== deadlockSqlState || error.detail === undefined) return error
+    const findInstanceName = (process: string) =>
+      this.connections.find(({ port: line }) => line.process === Number(process))?.instance ??
+      'another'
+    const detail = error.detail
+      .replaceAll(/process (\d+)/gi, (_, process: string) => findInstanceName(process))
+      .replaceAll(/ on transaction \d+/g, ' on a transaction')
+    return { ...createPgError(error.code, error.message), detail }
+  }
+}

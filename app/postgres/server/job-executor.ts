@@ -1,0 +1,261 @@
+import type { RowChangeLog } from '../embedded/change-log.ts'
+import { classifyStatement, type SqlStatementInfo } from '../embedded/classify-statement.ts'
+import {
+  type DatabaseJobContext,
+  getMigrationKey,
+  isWriteCommand,
+  type SqlExecutionOptions,
+  transactionMisuseErrors,
+} from '../embedded/job-executor.ts'
+import {
+  type CommittedRowChange,
+  type DatabaseJob,
+  type DbTransaction,
+  getBeginSql,
+} from '../session-types.ts'
+import { addPgErrorHint } from '../sql/error-hints.ts'
+import { sqlWarningMessages } from '../sql/sql-warnings.ts'
+import {
+  canRunInTransactionBlock,
+  failAtDeadline,
+  missesDeadline,
+  needsAutocommit,
+  type ReferencedTimeoutSettings,
+  type SqlTimeoutDeadline,
+} from '../timeouts.ts'
+import { createDriverResult, type DatabaseErrorFields } from '../wire/response-parser.ts'
+import type { ServerConnection, ServerExchange } from './connection.ts'
+import { transactionProbeCodes } from './transaction-probe.ts'
+
+/** The default `deadlock_timeout`: PostgreSQL looks for a deadlock after this wait, in µs. */
+const deadlockUs = 1_000_000
+export const deadlockSqlState = '40P01'
+
+/** The state that all connections to one database share. */
+export interface SharedServerDatabaseState extends SqlExecutionOptions, DatabaseJobContext {
+  readonly usedTimeouts: ReferencedTimeoutSettings
+  /** The applied migrations, identified by `getMigrationKey`. */
+  readonly applied: Set<string>
+  /** Rewrites an error so that it does not depend on the server's process IDs or real clock. */
+  readonly normalizeError: (error: DatabaseErrorFields) => DatabaseErrorFields
+}
+
+/** Executes the jobs of one server connection and computes their virtual cost. */
+export class ServerJobExecutor {
+  readonly #connection: ServerConnection
+  readonly #history: RowChangeLog | null
+  readonly #context: SharedServerDatabaseState
+  /** Whether the last statement wrote. */
+  #hasWritten = false
+  /** The deadline of the current job, until the job has been checked against it. */
+  #deadline: SqlTimeoutDeadline | null = null
+
+  constructor(
+    connection: ServerConnection,
+    history: RowChangeLog | null,
+    context: SharedServerDatabaseState,
+  ) {
+    this.#connection = connection
+    this.#history = history
+    this.#context = context
+  }
+
+  /** Executes a job, which may block on locks, and returns the row changes that it made visible. */
+  *execute(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
+    const context = this.#context
+    const { timeouts } = this.#connection
+    context.usedTimeouts.addFromJob(job)
+    const isLimited = job.control === 'none' || job.control === 'migrate'
+    const startedUs = context.nowUs()
+    this.#deadline = isLimited ? timeouts.forStatement(startedUs) : null
+    const changes = yield* this.#execute(job)
+    if (job.error?.code === deadlockSqlState) {
+      job.costUs += deadlockUs
+      // A timeout that is shorter than the wait for the deadlock check expires first.
+      this.#deadline = timeouts.forLockWait(startedUs, context.nowUs())
+      this.#enforceDeadline(job)
+    }
+    const { names } = context.usedTimeouts
+    if (names.size === 0) return changes
+    if (job.error === null && this.#missesDeadline(job))
+      context.warn(job, sqlWarningMessages.notCanceled)
+    const wasIdleLimited = timeouts.valueUs('idle_session_timeout') > 0
+    yield* this.#connection.readTimeouts(names, context.nowUs())
+    if (!wasIdleLimited && timeouts.valueUs('idle_session_timeout') > 0) {
+      context.warn(job, sqlWarningMessages.idleSession)
+    }
+    return changes
+  }
+
+  #missesDeadline(job: DatabaseJob): boolean {
+    if (this.#deadline === null) return false
+    return missesDeadline(job, this.#deadline, this.#context.nowUs(), this.#context.slownessOf(job))
+  }
+
+  /** Makes the job fail if it took too long, and returns whether it did. */
+  #enforceDeadline(job: DatabaseJob): boolean {
+    const deadline = this.#missesDeadline(job) ? this.#deadline : null
+    this.#deadline = null
+    if (deadline === null) return false
+    failAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
+    return true
+  }
+
+  *#execute(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
+    job.result = null
+    job.error = null
+    job.costUs = this.#context.costs.statementUs
+    switch (job.control) {
+      case 'begin':
+        return yield* this.#begin(job, job.transaction!)
+      case 'commit':
+      case 'rollback':
+        return yield* this.#end(job, job.control, this.#connection.transaction!)
+      case 'gone':
+        return yield* this.#end(job, 'rollback', this.#connection.transaction!)
+      case 'migrate':
+        return yield* this.#migrate(job)
+      default:
+        if (job.transaction === null) return yield* this.#executeStandalone(job)
+        return yield* this.#executeInTransaction(job, job.transaction)
+    }
+  }
+
+  *#begin(
+    job: DatabaseJob,
+    transaction: DbTransaction,
+  ): ServerExchange<readonly CommittedRowChange[]> {
+    yield* this.#connection.control(getBeginSql(job))
+    this.#copyResponse(job)
+    transaction.state = job.error === null ? 'open' : 'over'
+    this.#connection.transaction = job.error === null ? transaction : null
+    return []
+  }
+
+  *#end(
+    job: DatabaseJob,
+    command: 'commit' | 'rollback',
+    transaction: DbTransaction,
+  ): ServerExchange<readonly CommittedRowChange[]> {
+    const connection = this.#connection
+    yield* connection.control(command)
+    this.#copyResponse(job)
+    const { tag, told: rowNotices } = connection.answer
+    // Deferred triggers change rows during the commit.
+    this.#history?.add(rowNotices)
+    if (!connection.isIdle) yield* connection.control('rollback')
+    this.#release(transaction)
+    const isCommitted = command === 'commit' && job.error === null && tag === 'COMMIT'
+    if (isCommitted && transaction.wrote) job.costUs += this.#context.costs.commitUs
+    if (command === 'commit' && job.error === null && !isCommitted)
+      fail(job, transactionMisuseErrors.rolledBack)
+    return this.#history?.end(isCommitted) ?? []
+  }
+
+  *#executeInTransaction(
+    job: DatabaseJob,
+    transaction: DbTransaction,
+  ): ServerExchange<readonly CommittedRowChange[]> {
+    const statement = yield* this.#executeStatement(job)
+    if (this.#enforceDeadline(job)) yield* this.#connection.abort()
+    if (job.error === null && statement !== null) {
+      this.#history?.recordStatement(statement, this.#connection.answer.told)
+    }
+    transaction.wrote ||= this.#hasWritten
+    if (!this.#connection.isIdle) return []
+    // A procedure ended the transaction.
+    this.#release(transaction)
+    if (job.error === null) fail(job, transactionMisuseErrors.endedInside)
+    return this.#history?.end(false) ?? []
+  }
+
+  *#executeStandalone(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
+    if (this.#deadline !== null && canRunInTransactionBlock(classifyStatement(job.sql))) {
+      const changes = yield* this.#executeInBlock(job)
+      if (changes !== null) return changes
+    }
+    yield* this.#executeStatement(job)
+    this.#history?.add(this.#connection.answer.told)
+    if (!this.#connection.isIdle) {
+      yield* this.#connection.control('rollback')
+      fail(job, transactionMisuseErrors.begunAlone)
+    }
+    if (job.error === null && this.#hasWritten) job.costUs += this.#context.costs.commitUs
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
+  *#executeInBlock(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[] | null> {
+    const connection = this.#connection
+    const { answer } = connection
+    const { costs, normalizeError: told } = this.#context
+    yield* connection.control('begin')
+    yield* this.#executeStatement(job)
+    if (needsAutocommit(job.error)) {
+      yield* connection.control('rollback')
+      job.costUs = costs.statementUs
+      return null
+    }
+    this.#history?.add(answer.told)
+    this.#enforceDeadline(job)
+    yield* connection.control(job.error === null ? 'commit' : 'rollback')
+    this.#history?.add(answer.told)
+    if (answer.error !== null) fail(job, told(answer.error))
+    if (job.error === null && this.#hasWritten) job.costUs += costs.commitUs
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  *#migrate(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
+    const { applied, costs } = this.#context
+    const key = getMigrationKey(job.session.service, job.sql)
+    if (applied.has(key)) {
+      job.result = { rows: [], rowCount: 0 }
+      return []
+    }
+    yield* this.#connection.script(job.sql)
+    this.#copyResponse(job)
+    this.#history?.add(this.#connection.answer.told)
+    if (!this.#connection.isIdle) {
+      yield* this.#connection.control('rollback')
+      fail(job, transactionMisuseErrors.leftOpen)
+    }
+    if (job.error === null) applied.add(key)
+    job.costUs += costs.commitUs
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  *#executeStatement(job: DatabaseJob): ServerExchange<SqlStatementInfo | null> {
+    const driver = createDriverResult(job.session)
+    const statement = yield* this.#connection.execute(job.sql, job.params ?? [], driver)
+    this.#copyResponse(job)
+    if (driver !== null && job.result !== null) job.result.driver = driver
+    const { tag, session } = this.#connection.answer
+    const hasNotice = (code: string) => session.some((notice) => notice.code === code)
+    this.#hasWritten = isWriteCommand(statement, tag) || hasNotice(transactionProbeCodes.wrote)
+    if (hasNotice(transactionProbeCodes.realTimeout))
+      this.#context.warn(job, sqlWarningMessages.computedTimeout)
+    return statement
+  }
+
+  /** Copies the connection's response and its cost to the job. */
+  #copyResponse(job: DatabaseJob): void {
+    const { answer } = this.#connection
+    const { costs, normalizeError: told, owners } = this.#context
+    job.error = answer.error && addPgErrorHint(told(answer.error), job.session.service, owners)
+    job.costUs += answer.sleptUs
+    if (answer.error !== null) return
+    const { rows, rowCount } = answer
+    job.result = { rows, rowCount }
+    job.costUs += rowCount * costs.rowUs
+  }
+
+  #release(transaction: DbTransaction): void {
+    transaction.state = 'over'
+    this.#connection.transaction = null
+  }
+}
+
+function fail(job: DatabaseJob, error: DatabaseErrorFields): void {
+  job.result = null
+  job.error = error
+}

@@ -1,0 +1,90 @@
+/** The request and result types of exercise grading. */
+import type { Edit, Fault } from '../sdk/orrery.d.ts'
+import type { RunLimits } from './run-limits.ts'
+import type { LabFiles, RunProblem } from './run-types.ts'
+
+/** The service files that a user submits for an exercise. */
+export interface ExerciseSubmission {
+  readonly lab: LabFiles
+  /** The exercise's ID. */
+  readonly exercise: string
+  /** Edited service files by name, such as `order.ts`. They override the files of `variant`. */
+  readonly code: Readonly<Record<string, string>>
+  /** Defaults to the variant that the exercise starts from. */
+  readonly variant?: string
+  /**
+   * The number of seeds for the exercise's own scenario. Defaults to 5, or to 1 for an exercise
+   * that predates trials.
+   */
+  readonly seeds?: number
+  readonly limits?: Partial<RunLimits>
+  /**
+   * Once all runs together have this many events, each remaining trial uses only one seed. By
+   * default, there is no limit.
+   */
+  readonly enoughEvents?: number
+}
+
+/** The result of measuring a submission against one of the exercise's targets. */
+export interface TargetMeasurement {
+  readonly title: string
+  readonly unit: string
+  readonly value: number
+  readonly atMost?: number
+  readonly atLeast?: number
+}
+
+/** A run that a submission fails, with the settings that reproduce it. */
+export interface FailedExerciseRun {
+  readonly scenario: string
+  readonly seed: number
+  readonly knobs: Readonly<Record<string, number | string>>
+  /** Faults in addition to those of the scenario. */
+  readonly faults: readonly Fault[]
+  readonly withoutScenarioFaults: boolean
+  /** The failed check, or null if the run aborted before any check was evaluated. */
+  readonly check: string | null
+  /** The failure message. */
+  readonly because: string
+  /** The trace row that shows the failure. */
+  readonly event: number
+  /** The reason why the run aborted, or an uncaught error that may have caused the failure. */
+  readonly problem: RunProblem | null
+}
+
+/** The result of grading: either the first failed run, or that all runs passed. */
+export interface ExerciseVerdict {
+  readonly lab: string
+  readonly exercise: string
+  /** The variant whose files the submission overrides. */
+  readonly variant: string
+  readonly solved: boolean
+  /** The number of runs that were executed. */
+  readonly runs: number
+  /** The number of seeds requested for the exercise's own scenario. */
+  readonly seeds: number
+  /** The worst measurement of each target in the runs of the exercise's own scenario. */
+  readonly measured: readonly TargetMeasurement[]
+  readonly failed: FailedExerciseRun | null
+  /**
+   * The reason why grading did not finish: the code does not compile or hangs, or the user stopped
+   * it.
+   */
+  readonly error: RunProblem | null
+}
+
+/** The final report of a grading job. */
+export interface GradingDoneReport {
+  readonly type: 'judged'
+  readonly run: number
+  readonly verdict: ExerciseVerdict
+}
+
+/** The reference solution of an exercise and the answer to its question. */
+export interface ExerciseSolution {
+  readonly exercise: string
+  /** Edits to the files that the exercise starts from. */
+  readonly edits: readonly Edit[]
+  /** Markdown text, which is empty if the exercise has no answer. */
+  readonly answer: string
+}

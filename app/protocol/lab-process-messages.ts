@@ -1,0 +1,40 @@
+/**
+ * The messages to and from a lab process. They are plain data, so they can cross any process
+ * boundary.
+ */
+import type { TracePart } from '../trace/format.ts'
+import type { ExerciseSubmission, GradingDoneReport } from './exercise-types.ts'
+import type { LabDescribedReport } from './lab-description.ts'
+import type { LabFiles, RunDoneReport, RunPosition, RunProgress, RunSpec } from './run-types.ts'
+import type { SqlQueryCommand, SqlQueryDoneReport } from './sql-query.ts'
+import type { SweepDoneReport, SweepProgress, SweepSpec } from './sweep-types.ts'
+
+/** A message to a lab process. */
+export type LabProcessCommand =
+  | { readonly type: 'run'; readonly run: number; readonly spec: RunSpec }
+  | { readonly type: 'sweep'; readonly run: number; readonly spec: SweepSpec }
+  | { readonly type: 'judge'; readonly run: number; readonly spec: ExerciseSubmission }
+  | { readonly type: 'stop'; readonly run: number }
+  | { readonly type: 'describe'; readonly run: number; readonly lab: LabFiles }
+  | SqlQueryCommand
+
+/** A message from a lab process. `alive` is its heartbeat and includes its resident memory. */
+export type LabProcessReport =
+  | { readonly type: 'ready' }
+  | {
+      readonly type: 'alive'
+      readonly memoryMb: number
+      /** The CPU time that the process has used so far. */
+      readonly cpuMs?: number
+      readonly at: RunPosition | null
+      /** The CPU time since the last sign of progress. The supervisor adds this field. */
+      readonly stillMs?: number
+    }
+  | TracePart
+  | RunProgress
+  | RunDoneReport
+  | SweepProgress
+  | SweepDoneReport
+  | GradingDoneReport
+  | LabDescribedReport
+  | SqlQueryDoneReport

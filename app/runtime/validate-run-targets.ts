@@ -1,0 +1,132 @@
+/**
+ * Validates the targets of a run's loads, links, and faults, because an unknown target would
+ * silently have no effect.
+ */
+
+import { validateLaunchOptions } from '../engine/instances/launch-and-drain.ts'
+import type { SimulationConfig } from '../engine/simulation-config.ts'
+import {
+  databaseTargetPrefix,
+  getServiceOfInstance,
+  listInitialInstanceNames,
+  parseDatabaseTarget,
+  placeTargetPrefix,
+} from '../trace/fault-target-names.ts'
+import { LabError } from './lab-definition.ts'
+
+/**
+ * The number of instances beyond the declared replicas that a fault can target, because the
+ * platform can start more.
+ */
+const maxExtraInstances = 16
+
+/** Returns the names that faults can use to target the databases of a run. */
+const listDatabaseTargets = (services: SimulationConfig['services']): string[] => {
+  const names = services.flatMap(({ name, database, replicas, hasOwnDisks }) => {
+    if (hasOwnDisks) return listInitialInstanceNames(name, replicas)
+    return database === null ? [] : [database, name]
+  })
+  return [...new Set(names)].map((name) => `${databaseTargetPrefix}${name}`)
+}
+
+/** Throws a {@link LabError} for the first invalid target. */
+export function validateRunTargets(lab: string, plan: SimulationConfig, onThreads: boolean): void {
+  const { loads, faults, services, links } = plan
+  const file = `${lab}/lab.ts`
+  const serviceNames = services.map(({ name }) => name)
+  const places = [
+    ...services.flatMap((service) => service.places),
+    ...loads.flatMap(({ place }) => place ?? []),
+  ]
+  const placeTargets = [...new Set(places)].map((place) => `${placeTargetPrefix}${place}`)
+  const faultTargets = [
+    ...serviceNames,
+    'broker',
+    ...placeTargets,
+    ...listDatabaseTargets(services),
+  ]
+  const names = ['broker', 'database', '*', ...serviceNames]
+  const isInstance = (name: string) =>
+    services.some((service) => {
+      const number = name.startsWith(`${service.name}#`) ? name.slice(service.name.length + 1) : ''
+      // A service that declares a start time is meant to scale, and a sweep crashes every instance.
+      const maxNumber =
+        service.startUs > 0 ? Number.POSITIVE_INFINITY : service.replicas + maxExtraInstances
+      return /^[1-9]\d*$/.test(number) && Number(number) <= maxNumber
+    })
+  const requireTarget = (name: string, subject: string, validNames = names) => {
+    if (validNames.includes(name) || isInstance(name)) return
+    const known = validNames.join(', ')
+    throw new LabError(
+      file,
+      `${subject} refers to '${name}', which is not in this lab. Valid names: ${known}.`,
+    )
+  }
+  for (const load of loads) requireTarget(load.to, `The load for '${load.method}'`)
+  for (const load of loads) names.push(load.from ?? 'clients')
+  names.push(...placeTargets)
+  for (const side of links.flatMap(({ from, to }) => [from, to])) {
+    if (side.startsWith(placeTargetPrefix)) requireTarget(side, 'A link', placeTargets)
+  }
+  for (const fault of faults) {
+    if (onThreads && 'when' in fault && 'event' in fault.when) {
+      const advice = 'Trigger it at a time or at an SDK call, or use the simulation host.'
+      throw new LabError(
+        file,
+        `A crash cannot be triggered by an event number on real threads, because the order of events is not repeatable. ${advice}`,
+      )
+    }
+    const subject = `A ${fault.kind} fault`
+    switch (fault.kind) {
+      case 'crash':
+      case 'restart':
+      case 'stop':
+      case 'pause':
+      case 'slow':
+        requireTarget(fault.target, subject, faultTargets)
+        break
+      case 'start':
+        requireTarget(fault.service, subject, serviceNames)
+        break
+      case 'partition':
+        for (const side of [fault.a, fault.b]) requireTarget(side, 'A partition')
+        break
+      case 'drop':
+      case 'duplicate':
+      case 'delay':
+      case 'deliver':
+        for (const side of [fault.from, fault.to]) requireTarget(side, subject)
+        break
+      case 'overtake':
+        // The part before the slash is `broker`, `database`, or an instance.
+        requireTarget(fault.to.split('/')[0]!, 'An overtake fault')
+        break
+      default:
+        fault satisfies never
+    }
+    const losesDisk = fault.kind === 'crash' && fault.losesDisk
+    const targetsDatabase = 'target' in fault && parseDatabaseTarget(fault.target) !== null
+    if (onThreads && (losesDisk || targetsDatabase)) {
+      throw new LabError(
+        file,
+        'Database and disk faults are not supported on real threads. Use the simulation host.',
+      )
+    }
+    if (losesDisk && !targetsDatabase) {
+      const service = services.find(({ name }) => name === getServiceOfInstance(fault.target))
+      if (!service?.hasOwnDisks) {
+        const advice = "Target a database, or set database: { each: 'instance' } for the service."
+        throw new LabError(
+          file,
+          `losesDisk cannot be used because ${fault.target} has no dedicated disk. ${advice}`,
+        )
+      }
+    }
+    if (fault.kind !== 'start') continue
+    try {
+      validateLaunchOptions(services.find(({ name }) => name === fault.service)!, fault)
+    } catch (error) {
+      throw new LabError(file, (error as TypeError).message)
+    }
+  }
+}

@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest'
+import {
+  type CardReview,
+  computeCardMemoryStates,
+  computeReviewIntervals,
+  formatReviewInterval,
+  type ReviewGrade,
+  selectDueCards,
+} from './spaced-repetition.ts'
+
+const noon = new Date(2026, 4, 4, 12).getTime()
+const day = 86_400_000
+const card = (question: string, lab = 'retry') => ({ lab, question })
+const createReview = (question: string, grade: ReviewGrade, atMs: number): CardReview => ({
+  ...card(question),
+  grade,
+  at: new Date(atMs).toISOString(),
+})
+const listDue = (
+  cards: ReturnType<typeof card>[],
+  reviews: CardReview[],
+  nowMs = noon,
+  limit = 20,
+) => selectDueCards(cards, reviews, { nowMs, most: limit }).map(({ question }) => question)
+
+test('schedules a forgotten card within minutes and an easy card after days', () => {
+  const next = computeReviewIntervals(undefined, noon)
+  expect(next[1]).toBeLessThan(10 * 60_000)
+  expect(next[1]).toBeLessThan(next[2])
+  expect(next[2]).toBeLessThan(next[3])
+  expect(next[4]).toBeGreaterThan(5 * day)
+})
+
+test("keeps a card's history when a link is added to its question", () => {
+  const old = [createReview('What when it dies?', 4, noon - day)]
+  const linked = card('What when [it dies](@crash/naive/crash:shop "tables")?')
+  expect(listDue([linked], old)).toEqual([])
+  expect(listDue([card('What when it sleeps?')], old)).toHaveLength(1)
+})
+
+test('increases the interval after each good review', () => {
+  const reviews: CardReview[] = []
+  const intervalsMs: number[] = []
+  let now = noon
+  for (let i = 0; i < 5; i++) {
+    reviews.push(createReview('a', 3, now))
+    const due = computeCardMemoryStates(reviews).get('retry a')!.due.getTime()
+    intervalsMs.push(due - now)
+    now = due
+  }
+  expect(intervalsMs).toEqual([...intervalsMs].sort((a, b) => a - b))
+  expect(intervalsMs.at(-1)).toBeGreaterThan(30 * day)
+})
+
+test('lists the most overdue cards first and new cards last', () => {
+  const cards = ['new', 'late', 'later', 'known'].map((question) => card(question))
+  const reviews = [
+    createReview('late', 4, noon - 40 * day),
+    createReview('later', 4, noon - 60 * day),
+    createReview('known', 4, noon - day),
+  ]
+  expect(listDue(cards, reviews)).toEqual(['later', 'late', 'new'])
+  expect(listDue(cards, reviews, noon, 1)).toEqual(['later'])
+})
+
+test('applies a daily limit that does not reset at midnight', () => {
+  const cards = ['a', 'b', 'c', 'd'].map((question) => card(question))
+  const reviews = [createReview('a', 4, noon), createReview('b', 1, noon + 1_000)]
+  // A forgotten card is repeated regardless of the daily limit.
+  expect(listDue(cards, reviews, noon + 3_600_000, 2)).toEqual(['b'])
+  const lateNight = new Date(2026, 4, 5, 2).getTime()
+  expect(listDue(cards, reviews, lateNight, 2)).toEqual(['b'])
+  const morning = new Date(2026, 4, 5, 8).getTime()
+  expect(listDue(cards, reviews, morning, 2)).toEqual(['b', 'c'])
+})
+
+test('formats an interval', () => {
+  expect(
+    [60_000, 600_000, 2 * 3_600_000, day, 8 * day, 61 * day, 800 * day].map(formatReviewInterval),
+  ).toEqual(['1 min', '10 min', '2 h', '1 day', '8 days', '2 months', '2 years'])
+})
+
+test.each([
+  ['one minute later, across midnight UTC', Date.UTC(2026, 4, 4, 23, 59, 30), 60_000],
+  ['tomorrow', noon, day],
+  ['ten years from now', noon, 3_650 * day],
+])('schedules correctly after a review dated %s', (_, nowMs, aheadMs) => {
+  const reviews = [createReview('a', 4, nowMs + aheadMs)]
+  const preview = computeReviewIntervals(computeCardMemoryStates(reviews).get('retry a'), nowMs)
+  expect(preview[1]).toBeGreaterThan(0)
+  expect(preview[1]).toBeLessThan(3_600_000)
+
+  reviews.push(createReview('a', 1, nowMs))
+  expect(listDue([card('a')], reviews, nowMs)).toEqual([])
+  expect(listDue([card('a')], reviews, nowMs + preview[1])).toEqual(['a'])
+})
+
+test('does not count future reviews toward the daily limit', () => {
+  const reviews = [createReview('a', 3, noon + 30 * day)]
+  expect(listDue([card('a'), card('b')], reviews, noon, 1)).toEqual(['b'])
+})

@@ -1,0 +1,58 @@
+import { type CheckResult, isCheckViolated, type RunProblem } from '../protocol/run-types.ts'
+import type { SweepViolation, UnfinishedSchedules } from '../protocol/sweep-types.ts'
+import type { SweepSchedule } from './fault-schedule.ts'
+
+/**
+ * Collects the counts of a sweep and the first violation of each check. Schedules can be added in
+ * any order.
+ */
+export class SweepFindings {
+  schedules = 0
+  violations = 0
+  /** The violation with the lowest schedule index. */
+  first: SweepViolation | null = null
+  readonly byCheck = new Map<string, number>()
+  unfinished: UnfinishedSchedules | null = null
+  readonly #examples = new Map<string, SweepViolation>()
+
+  /** The first violation of each check, ordered by schedule index. */
+  get examples(): SweepViolation[] {
+    return [...this.#examples.values()].sort((a, b) => a.schedule - b.schedule)
+  }
+
+  /** Counts a schedule whose run aborted. */
+  addUnfinished(schedule: SweepSchedule, { message }: RunProblem): void {
+    this.schedules++
+    this.#recordUnfinished(schedule, message)
+  }
+
+  #recordUnfinished({ place }: SweepSchedule, message: string): void {
+    const known = this.unfinished
+    const count = (known?.count ?? 0) + 1
+    const isFirst = known === null || place < known.schedule
+    this.unfinished = isFirst ? { count, schedule: place, because: message } : { ...known, count }
+  }
+
+  add(schedule: SweepSchedule, checks: readonly CheckResult[]): void {
+    const { place, seed, faults } = schedule
+    this.schedules++
+    const unevaluated = checks.find(({ judged }) => !judged)
+    if (unevaluated !== undefined)
+      this.#recordUnfinished(schedule, `${unevaluated.name}: ${unevaluated.witness?.because}`)
+    let hasViolation = false
+    for (const check of checks) {
+      // A `sometimes` check must be observed in the shipped scenario, but not in every schedule.
+      if (!isCheckViolated(check)) continue
+      const { name, witness } = check
+      hasViolation = true
+      this.byCheck.set(name, (this.byCheck.get(name) ?? 0) + 1)
+      const because = witness?.because ?? ''
+      const event = witness?.event ?? 0
+      const violation = { seed, faults, check: name, because, event, schedule: place }
+      if (this.first === null || place < this.first.schedule) this.first = violation
+      const known = this.#examples.get(name)
+      if (known === undefined || place < known.schedule) this.#examples.set(name, violation)
+    }
+    if (hasViolation) this.violations++
+  }
+}

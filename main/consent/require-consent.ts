@@ -1,0 +1,59 @@
+/**
+ * The consent check in front of the lab processes. The main process evaluates no code itself, so
+ * wrapping the supervisor covers every feature that runs code.
+ */
+
+import { createError, type OrreryError } from '../../app/contract/errors.ts'
+import { formatList } from '../../app/lab/name-suggestions.ts'
+import type { RunSpec } from '../../app/protocol/run-types.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import type { ConsentManager } from './consent.ts'
+
+const maxNamedFiles = 3
+
+export function createConsentError(files: readonly string[]): OrreryError {
+  const others = files.length - maxNamedFiles
+  const names = others > 0 ? [...files.slice(0, maxNamedFiles), `${others} more`] : files
+  return createError(
+    'consent',
+    `The code in ${formatList(names)} came from a replay or an import and has not been approved. ` +
+      'Review and approve it first.',
+  )
+}
+
+export function guardSupervisorWithConsent(
+  supervisor: Supervisor,
+  consent: ConsentManager,
+): Supervisor {
+  const check = ({ lab, code }: Pick<RunSpec, 'lab' | 'code'>): void => {
+    const pending = consent.admit(lab, code)
+    if (pending.length > 0) throw createConsentError(pending)
+  }
+  return {
+    run: (spec, listener) => {
+      check(spec)
+      return supervisor.run(spec, listener)
+    },
+    sweep: (spec, listener) => {
+      check(spec.base)
+      return supervisor.sweep(spec, listener)
+    },
+    judge: (attempt, listener) => {
+      check(attempt)
+      return supervisor.judge(attempt, listener)
+    },
+    // A query repeats its run if the process that held the run is gone.
+    query: async (run, spec, question) => {
+      check(spec)
+      return supervisor.query(run, spec, question)
+    },
+    // The catalog lists a pending lab with this problem instead of a description.
+    describe: async (lab) => {
+      const pending = consent.admit(lab)
+      if (pending.length === 0) return supervisor.describe(lab)
+      const { message } = createConsentError(pending)
+      return { type: 'described', run: 0, lab: null, error: { code: 'lab', message } }
+    },
+    close: () => supervisor.close(),
+  }
+}

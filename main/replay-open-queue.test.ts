@@ -1,0 +1,46 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
+import { isReplayPath, PendingReplays } from './replay-open-queue.ts'
+
+let folder: string
+beforeEach(() => {
+  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-given-'))
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+test('delivers each file to one window in order and reports unreadable files', async () => {
+  const events: unknown[] = []
+  const pending = new PendingReplays(
+    ((event, payload) => void events.push([event, payload])) as EmitApiEvent,
+  )
+  const file = (name: string, bytes: string | Buffer) => {
+    writeFileSync(path.join(folder, name), bytes)
+    return path.join(folder, name)
+  }
+  const missing = path.join(folder, 'gone.orrery')
+  const image = file('picture.orrery', Buffer.from([0x89, 0x50, 0xff, 0xfe]))
+  await pending.open([file('a.orrery', 'A'), missing, image, file('b.orrery', 'B')])
+  expect(events).toEqual([
+    [
+      'notice',
+      { message: expect.stringMatching(/^gone\.orrery could not be read: /), detail: missing },
+    ],
+    ['notice', { message: 'picture.orrery is not a replay file.', detail: image }],
+    ['replayGiven', {}],
+  ])
+  expect(pending.take()).toEqual({ name: 'a.orrery', text: 'A' })
+  expect(pending.take()).toEqual({ name: 'b.orrery', text: 'B' })
+  expect(pending.take()).toBeNull()
+})
+
+test('recognizes a replay path by its extension and ignores options', () => {
+  expect(['a.orrery', '/r/B.ORRERY', '--x.orrery', 'outbox'].map(isReplayPath)).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ])
+})

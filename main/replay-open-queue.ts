@@ -1,0 +1,46 @@
+import { readFile, stat } from 'node:fs/promises'
+import path from 'node:path'
+import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
+import type { OpenedReplayFile } from '../app/contract/replays.ts'
+import { decodeTextFile } from '../app/formats/decode-text.ts'
+import { maxReplayCharacters } from '../app/replay/replay-format.ts'
+import { describeFsError } from './storage/fs-errors.ts'
+
+export const isReplayPath = (arg: string): boolean => /^[^-].*\.orrery$/i.test(arg)
+
+/**
+ * Queues replay files that are opened by double-click or from the command line until a window
+ * requests them. Each file is delivered to exactly one window.
+ */
+export class PendingReplays {
+  readonly #broadcast: EmitApiEvent
+  readonly #queue: OpenedReplayFile[] = []
+
+  constructor(broadcast: EmitApiEvent) {
+    this.#broadcast = broadcast
+  }
+
+  /** Queues the files and emits `replayGiven`. An unreadable file emits a `notice` instead. */
+  async open(files: readonly string[]): Promise<void> {
+    for (const file of files) {
+      const name = path.basename(file)
+      try {
+        const { size } = await stat(file)
+        const text = size > 2 * maxReplayCharacters ? null : decodeTextFile(await readFile(file))
+        if (text !== null) this.#queue.push({ name, text })
+        else this.#reportError(`${name} is not a replay file.`, file)
+      } catch (error) {
+        this.#reportError(`${name} could not be read: ${describeFsError(error)}.`, file)
+      }
+    }
+    if (this.#queue.length > 0) this.#broadcast('replayGiven', {})
+  }
+
+  take(): OpenedReplayFile | null {
+    return this.#queue.shift() ?? null
+  }
+
+  #reportError(message: string, detail: string): void {
+    this.#broadcast('notice', { message, detail })
+  }
+}

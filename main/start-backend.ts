@@ -1,0 +1,106 @@
+/**
+ * Wires together the catalogue, storage, lab processes, and handlers, independently of any window.
+ */
+import path from 'node:path'
+import { type ApiServer, createApiDispatcher } from '../app/contract/dispatcher.ts'
+import type { LabProcess } from '../app/supervisor/lab-process-interface.ts'
+import { createSupervisor } from '../app/supervisor/supervisor.ts'
+import { systemClock } from '../workers/fork-lab-process.ts'
+import { ConsentManager } from './consent/consent.ts'
+import { guardSupervisorWithConsent } from './consent/require-consent.ts'
+import { createApiHandlers } from './handlers/create-handlers.ts'
+import { CustomLabStore } from './labs/custom-labs.ts'
+import { LabRepository } from './labs/lab-repository.ts'
+import { PendingReplays } from './replay-open-queue.ts'
+import { StudyStore } from './storage/flashcard-store.ts'
+import { ReplayStore } from './storage/replays.ts'
+import { RunHistoryStore } from './storage/run-history.ts'
+import { UserFiles } from './storage/user-files.ts'
+
+export interface BackendOptions {
+  readonly version: string
+  readonly host: 'electron' | 'node'
+  readonly dataFolder: string
+  readonly patternsFolder: string
+  /** The lab descriptions that the build precomputed. */
+  readonly descriptionsFile?: string
+  readonly fork: () => LabProcess
+}
+
+/** The backend that all windows share. */
+export interface OrreryBackend {
+  readonly host: ApiServer
+  /** Returns the user's theme, which is `dark`, `light`, or `system`. */
+  theme(): string
+  /** Queues replay files for a window, including one that has not opened yet. */
+  open(files: readonly string[]): void
+  /** Stops the lab processes and resolves when all changes are on disk. */
+  close(): Promise<void>
+  /** Writes all changes synchronously. */
+  saveNow(): void
+}
+
+/** Starts the backend. It starts even if the data folder is read-only or unreadable. */
+export function startBackend(options: BackendOptions): OrreryBackend {
+  const { dataFolder } = options
+  const dispatcher = createApiDispatcher()
+  const unguarded = createSupervisor({ fork: options.fork, clock: systemClock })
+  const files = new UserFiles(dataFolder, dispatcher.broadcast)
+  const customLabs = new CustomLabStore(dataFolder, undefined, dispatcher.broadcast)
+  const replays = new ReplayStore(dataFolder)
+  const notify = (message: string, detail: string) =>
+    dispatcher.broadcast('notice', { message, detail })
+  const history = new RunHistoryStore(dataFolder, undefined, notify)
+  const study = new StudyStore(dataFolder, undefined, notify)
+  const stores = [files, customLabs, replays, history, study]
+  const pendingReplays = new PendingReplays(dispatcher.broadcast)
+  const catalogue: LabRepository = new LabRepository(
+    options.patternsFolder,
+    path.join(dataFolder, 'cache', 'descriptions.json'),
+    (lab) => supervisor.describe(lab),
+    customLabs,
+  )
+  const shippedLabs = {
+    all: () => catalogue.allShipped().map((lab) => lab.files),
+    has: (id: string) => catalogue.shipped(id) !== null,
+  }
+  const consent = new ConsentManager(dataFolder, shippedLabs, dispatcher.broadcast)
+  const supervisor = guardSupervisorWithConsent(unguarded, consent)
+  if (options.descriptionsFile !== undefined)
+    catalogue.loadPrebuiltDescriptions(options.descriptionsFile)
+  catalogue.preload()
+  const about = {
+    version: options.version,
+    dataFolder,
+    platform: `${process.platform} ${process.arch}`,
+    host: options.host,
+  }
+  const { broadcast } = dispatcher
+  const handlers = createApiHandlers({
+    ...{
+      catalogue,
+      files,
+      ownLabs: customLabs,
+      replays,
+      history,
+      given: pendingReplays,
+      study,
+      supervisor,
+      about,
+      broadcast,
+    },
+    consent,
+  })
+  return {
+    host: dispatcher.serve(handlers),
+    theme: () => files.preferences.read().theme ?? 'system',
+    open: (files) => void pendingReplays.open(files),
+    close: async () => {
+      supervisor.close()
+      await Promise.all([...stores, catalogue].map((store) => store.flush()))
+    },
+    saveNow: () => {
+      for (const store of stores) store.flushNow()
+    },
+  }
+}

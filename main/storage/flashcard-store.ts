@@ -1,0 +1,41 @@
+import path from 'node:path'
+import { type ExerciseResult, isExerciseResult } from '../../app/contract/exercises.ts'
+import { isCardReview, isStudyCard, type StudyCard } from '../../app/contract/study.ts'
+import type { CardReview } from '../../app/study/spaced-repetition.ts'
+import { AtomicWriter } from './atomic-writer.ts'
+import type { NotifyUser } from './json-file.ts'
+import { type JsonLinesEntryType, JsonLinesFile } from './jsonl-file.ts'
+
+/** Stores card reviews, custom cards, and exercise results in JSON Lines files. */
+export class StudyStore {
+  readonly reviews: JsonLinesFile<CardReview>
+  readonly cards: JsonLinesFile<StudyCard>
+  readonly results: JsonLinesFile<ExerciseResult>
+
+  readonly #writer: AtomicWriter
+
+  constructor(folder: string, writer = new AtomicWriter(), notify?: NotifyUser) {
+    const openFile = <Value extends object>(file: string, entryType: JsonLinesEntryType<Value>) =>
+      new JsonLinesFile(path.join(folder, file), entryType, writer, notify)
+    this.#writer = writer
+    this.reviews = openFile('reviews.jsonl', {
+      label: 'Your card reviews',
+      isValid: isCardReview,
+    })
+    this.cards = openFile('cards.jsonl', { label: 'Your custom cards', isValid: isStudyCard })
+    this.results = openFile('results.jsonl', {
+      label: 'Your exercise results',
+      isValid: isExerciseResult,
+    })
+  }
+
+  /** Resolves when every pending write has completed or failed. */
+  flush(): Promise<void> {
+    return this.#writer.flush()
+  }
+
+  /** Writes all pending changes synchronously. */
+  flushNow(): void {
+    this.#writer.flushNow()
+  }
+}

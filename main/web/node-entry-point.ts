@@ -1,0 +1,140 @@
+/**
+ * The Node.js entry point, which serves the app to the user's browser over loopback without
+ * Electron.
+ */
+import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { parseArgs } from 'node:util'
+import { version } from '../../package.json' with { type: 'json' }
+import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
+import { type AcquiredInstanceLock, acquireInstanceLock } from '../instance-lock.ts'
+import { isReplayPath } from '../replay-open-queue.ts'
+import { type OrreryBackend, startBackend } from '../start-backend.ts'
+import { indexStaticAssets } from '../static-assets.ts'
+import { defaultDataFolder, resolveInstallPaths } from '../storage/paths.ts'
+import {
+  type LoopbackServer,
+  type LoopbackServerOptions,
+  startLoopbackServer,
+} from './http-server.ts'
+import { readLastServerAddress, saveLastServerAddress } from './last-server-address.ts'
+import { openBrowser } from './open-browser.ts'
+
+const usage = `Usage: npm start -- [--web] [--port N] [--data DIR] [--no-open] [FILE.orrery]
+  --port N    Listen on this port of 127.0.0.1 (default: the last port used, or any free port)
+  --data DIR  Store edits, notes, and progress in this folder
+  --no-open   Do not open the browser
+  FILE        Open this replay file
+`
+/** Saving normally takes milliseconds. This timeout stops a stalled disk from blocking the exit. */
+const closeTimeoutMs = 2_000
+
+interface Settings {
+  /** Null selects the previous port, or any free port. */
+  readonly port: number | null
+  readonly dataFolder: string
+  readonly opens: boolean
+  /** The replay files to open at startup. */
+  readonly files: readonly string[]
+}
+
+function parseSettings(args: string[]): Settings {
+  const { values, positionals } = parseArgs({
+    args,
+    options: {
+      web: { type: 'boolean' },
+      port: { type: 'string' },
+      data: { type: 'string' },
+      'no-open': { type: 'boolean' },
+    },
+    allowPositionals: true,
+  })
+  const unknown = positionals.find((arg) => !isReplayPath(arg))
+  if (unknown !== undefined) throw new TypeError(`${unknown} is not an .orrery file.`)
+  const port = Number(values.port ?? 0)
+  if (!Number.isInteger(port) || port < 0 || port > 65_535) {
+    throw new TypeError(`--port must be an integer from 0 to 65535, not "${values.port}".`)
+  }
+  const dataFolder = path.resolve(values.data ?? defaultDataFolder())
+  const files = positionals.map((file) => path.resolve(file))
+  const opens = values['no-open'] !== true
+  return { port: values.port === undefined ? null : port, dataFolder, opens, files }
+}
+
+async function start(settings: Settings): Promise<void> {
+  const lock = await acquireInstanceLock(settings.dataFolder, settings.files)
+  if (!lock.held) {
+    console.log(lock.url === null ? 'Orrery is open in its window.' : `Orrery is at ${lock.url}`)
+    return
+  }
+  const paths = resolveInstallPaths(path.dirname(fileURLToPath(import.meta.url)))
+  const app = startBackend({
+    version,
+    host: 'node',
+    dataFolder: settings.dataFolder,
+    patternsFolder: paths.patterns,
+    descriptionsFile: paths.descriptions,
+    fork: createLabProcessForker(paths.labProcess, process.env.ORRERY_COLD ? 'cold' : 'warm'),
+  })
+  const assets = indexStaticAssets(paths.renderer, app.theme)
+  const loopback = await serve(settings, { assets, host: app.host })
+  const show = () => void (settings.opens && openBrowser(loopback.ticket()))
+  app.open(settings.files)
+  lock.ready(loopback.url, show, app.open)
+  closeOnSignals(app, loopback, lock)
+  console.log(`Orrery is at ${loopback.url}`)
+  show()
+}
+
+/** Reuses the previous port if possible, so that open tabs can reconnect. */
+async function serve(
+  { port, dataFolder }: Settings,
+  options: LoopbackServerOptions,
+): Promise<LoopbackServer> {
+  const { port: lastPort, key } = readLastServerAddress(dataFolder)
+  const listenOn = (port: number) => startLoopbackServer({ ...options, port, key })
+  const loopback = await (port === null
+    ? listenOn(lastPort).catch(() => listenOn(0))
+    : listenOn(port))
+  saveLastServerAddress(dataFolder, { port: Number(new URL(loopback.url).port), key })
+  return loopback
+}
+
+function closeOnSignals(
+  app: OrreryBackend,
+  loopback: LoopbackServer,
+  lock: AcquiredInstanceLock,
+): void {
+  let isClosing = false
+  const close = (code: number) => {
+    if (isClosing) return
+    isClosing = true
+    setTimeout(() => process.exit(code), closeTimeoutMs).unref()
+    // The server closes last so that windows still receive their save confirmations.
+    void app
+      .close()
+      .then(() => loopback.close())
+      .then(() => {
+        lock.release()
+        process.exit(code)
+      })
+  }
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => close(0))
+  // The parent process may close stdout, which must not crash the app and lose an edit.
+  process.stdout.on('error', () => {})
+  process.on('exit', () => app.saveNow())
+}
+
+let settings: Settings | null = null
+try {
+  settings = parseSettings(process.argv.slice(2))
+} catch (error) {
+  process.stderr.write(`${(error as Error).message}\n\n${usage}`)
+  process.exitCode = 2
+}
+if (settings !== null) {
+  start(settings).catch((error: Error) => {
+    process.stderr.write(`Orrery could not start: ${error.message}\n`)
+    process.exit(1)
+  })
+}

@@ -1,0 +1,29 @@
+import type { ApiParams } from '../../app/contract/api.ts'
+import { t } from '../i18n/translate.ts'
+import { formatFaultDescription } from '../run-settings/fault-descriptions.ts'
+import { labStore } from '../store/lab.ts'
+
+/**
+ * Returns a run's default title, such as `naive · seed 42 · rate 150 · <fault> · <scenario>`. The
+ * parts that distinguish runs come first, because narrow lists truncate the rest.
+ */
+export function formatRunTitle(spec: ApiParams<'startRun'>): string {
+  const { contents } = labStore.get()
+  const scenarios = contents?.summary.description?.scenarios ?? []
+  const scenario = scenarios.find(({ id }) => id === spec.scenario)
+  const faults = spec.faults ?? []
+  return [
+    spec.variant,
+    t('runs.seed', { seed: spec.seed }),
+    ...Object.entries(spec.knobs ?? {}).map(([id, value]) => `${id} ${value}`),
+    ...(spec.withoutScenarioFaults ? [t('runs.withoutTheScenariosFaults')] : []),
+    ...(faults.length > 1
+      ? [t('runs.faults', { count: faults.length })]
+      : faults.map(formatFaultDescription)),
+    scenario?.title ?? spec.scenario,
+  ].join(' · ')
+}
+
+/** Removes the leading variant from a title, for lists that have a variant column. */
+export const stripVariantFromTitle = (title: string, variant: string): string =>
+  title.startsWith(`${variant} · `) ? title.slice(variant.length + 3) : title

@@ -1,0 +1,95 @@
+import { useCommandHandlers } from '../commands/command-registry.ts'
+import { stepPlaybackSpeed } from '../current-run/playback.ts'
+import { runStore } from '../current-run/run-store.ts'
+import { exportUserData, startUserDataImport } from '../export/import-export.ts'
+import { t } from '../i18n/translate.ts'
+import { startNextRun, stopCurrentRun } from '../run-settings/start-and-stop-run.ts'
+import { preferencesStore, updatePreferences } from '../store/preferences.ts'
+import { showNotice } from '../store/rpc-client-and-notices.ts'
+import { randomizeSeed } from '../store/run-settings.ts'
+import {
+  type DialogId,
+  showWindowView,
+  type WindowViewId,
+  windowViewIds,
+  windowViewStore,
+} from '../store/window-view.ts'
+import { exportCardsToAnki } from '../study/anki-export.ts'
+import { startReviewRound } from '../study/flashcard-store.ts'
+import type { WindowLayout } from './layout.ts'
+
+/** Registers the global commands and the playback commands. */
+export function useGlobalCommands(layout: WindowLayout): void {
+  const open = (dialog: DialogId) => () => windowViewStore.set({ dialog })
+  useCommandHandlers({
+    palette: open('palette'),
+    keys: open('keys'),
+    tour: open('tour'),
+    about: open('about'),
+    'simulation-page': open('simulation-page'),
+    search: open('search'),
+    catalogue: open('labs'),
+    cards: () => void startReviewRound(),
+    'save-anki': () => void exportCardsToAnki(),
+    'save-data': () => void exportUserData(),
+    'restore-data': startUserDataImport,
+    'next-pane': () => focusAdjacentPane(1, layout),
+    'previous-pane': () => focusAdjacentPane(-1, layout),
+    'theme-dark': () => updatePreferences({ theme: 'dark' }),
+    'theme-light': () => updatePreferences({ theme: 'light' }),
+    'theme-system': () => updatePreferences({ theme: 'system' }),
+    density: () =>
+      updatePreferences({
+        density: preferencesStore.get().density === 'compact' ? 'normal' : 'compact',
+      }),
+    'reset-layout': resetLayout,
+  })
+  useCommandHandlers({
+    run: startNextRun,
+    stop: stopCurrentRun,
+    'new-seed': randomizeSeed,
+    play: () => runStore.togglePlay(),
+    forward: () => runStore.step(1),
+    back: () => runStore.step(-1),
+    'forward-change': () => runStore.stepChange(1),
+    'back-change': () => runStore.stepChange(-1),
+    first: () => runStore.first(),
+    last: () => runStore.last(),
+    'next-failed': () => runStore.nextFailed(),
+    faster: () => runStore.setSpeed(stepPlaybackSpeed(runStore.state.speed, -1)),
+    slower: () => runStore.setSpeed(stepPlaybackSpeed(runStore.state.speed, 1)),
+  })
+}
+
+/** Restores the default pane sizes and offers to undo that. */
+function resetLayout(): void {
+  const { sizes } = preferencesStore.get()
+  updatePreferences({ sizes: {} })
+  showNotice(t('app.theLayoutIsAs'), {
+    action: { label: t('app.undo'), run: () => updatePreferences({ sizes }) },
+  })
+}
+
+/**
+ * Moves the focus to the next or previous pane. In the single-view layout, switches views instead.
+ */
+function focusAdjacentPane(by: 1 | -1, layout: WindowLayout): void {
+  if (layout.columns === 'one') {
+    const at = windowViewIds.indexOf(windowViewStore.get().view)
+    showWindowView(
+      windowViewIds[(at + by + windowViewIds.length) % windowViewIds.length] as WindowViewId,
+    )
+    return
+  }
+  const targets = [...document.querySelectorAll<HTMLElement>('[data-pane]')].flatMap((pane) => {
+    const inside = [...pane.querySelectorAll<HTMLElement>(focusable)]
+    const target = pane.tabIndex >= 0 ? pane : inside.find((element) => element.checkVisibility())
+    return target ? [{ pane, goal: target }] : []
+  })
+  if (targets.length === 0) return
+  // The code pane is nested in the simulation view, so the innermost pane is the current one.
+  const at = targets.findLastIndex(({ pane }) => pane.contains(document.activeElement))
+  targets[(at + by + targets.length) % targets.length]!.goal.focus()
+}
+
+const focusable = '.native-edit-context, textarea, [tabindex="0"], button:not(:disabled)'

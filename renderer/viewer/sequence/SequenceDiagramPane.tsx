@@ -1,0 +1,166 @@
+import { type KeyboardEvent, useId, useMemo } from 'react'
+import { formatShortcut } from '../../commands/command-registry.ts'
+import { EmptyState } from '../../controls/EmptyState.tsx'
+import { useVirtualList } from '../../controls/use-virtual-list.ts'
+import type { RunStore } from '../../current-run/run-store.ts'
+import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { t } from '../../i18n/translate.ts'
+import { createWhatIfMenuHandler } from '../../run-history/branch-run.ts'
+import { panesStore } from '../../store/panes.ts'
+import { type DisplayedLane, useDisplayedLanes } from '../use-displayed-lanes.ts'
+import {
+  formatLaneHeader,
+  getDescriptionHeaderX,
+  getLifelineX,
+  layOutSequenceColumns,
+  maxRenderedSteps,
+  type SequenceColumnLayout,
+  sequenceStepHeightPx,
+} from './columns.ts'
+import { SequenceDiagramSvg } from './SequenceDiagramSvg.tsx'
+import { SequenceStepRow } from './SequenceStepRow.tsx'
+import './sequence.css'
+
+/** A sequence diagram of the run. Time runs downward, and each instance has a lifeline. */
+export function SequenceDiagramPane() {
+  const rows = useRun((run) => run.rows)
+  const lanes = useDisplayedLanes()
+  const isRunning = useRun(({ phase }) => phase === 'starting' || phase === 'running')
+  // The list stays mounted while the next run starts, so that it does not lose focus.
+  if (rows === 0 && !isRunning) {
+    return (
+      <EmptyState>
+        <p>{t('sequence.eachMessageStatementAnd')}</p>
+        <p>{t('sequence.pressRunThen', { keys: formatShortcut('run') ?? '' })}</p>
+      </EmptyState>
+    )
+  }
+  return <StepList lanes={lanes} />
+}
+
+function StepList({ lanes }: { lanes: readonly DisplayedLane[] }) {
+  const store = useRunStore()
+  const readings = useRun((run) => run.readings)
+  const cursorRow = useRun((run) => run.cursorRow)
+  // Steps change when rows arrive and when the filter changes, so both must trigger a render.
+  const rows = useRun((run) => run.rows)
+  useRun((run) => run.filter)
+  const { steps, trace } = readings
+  const cursor = steps.indexAt(cursorRow)
+  const id = useId()
+  const list = useVirtualList(steps.count, sequenceStepHeightPx, cursor, maxRenderedSteps)
+  const columns = useMemo(
+    () => layOutSequenceColumns(list.widthPx, lanes.length),
+    [list.widthPx, lanes.length],
+  )
+  const visibleIndexes = Array.from({ length: list.shown }, (_, i) => list.top + i)
+  return (
+    <div className="seq">
+      {rows > 0 && <LaneHeaders lanes={lanes} columns={columns} />}
+      <div
+        ref={list.ref}
+        onScroll={list.onScroll}
+        className="seq-body scroll"
+        tabIndex={0}
+        role="listbox"
+        aria-label={t('sequence.stepsOfTheRun')}
+        aria-activedescendant={cursor >= 0 ? `${id}${cursor}` : undefined}
+        onKeyDown={(event) => handleKeyDown(event, store, Math.max(1, list.shown - 2))}
+        onContextMenu={createWhatIfMenuHandler(store)}
+      >
+        {rows === 0 && <EmptyState>{t('sequence.itIsStartingThe')}</EmptyState>}
+        <div role="presentation" style={{ height: list.spacerPx, width: columns.whole }}>
+          <div className="seq-view" role="presentation" style={{ height: list.heightPx }}>
+            {visibleIndexes.map((index) => (
+              <SequenceStepRow
+                // A line keeps its element while it scrolls through the pane.
+                key={index % list.slots}
+                id={`${id}${index}`}
+                trace={trace}
+                step={steps.at(index)}
+                before={index === 0 ? 0 : steps.at(index - 1).row}
+                count={steps.count}
+                top={(index - list.top) * sequenceStepHeightPx - list.offsetPx}
+                words={columns.words}
+                place={index === cursor ? 'now' : index > cursor ? 'later' : 'past'}
+                onSeek={(row) => {
+                  list.hold()
+                  store.pause()
+                  store.seek(row)
+                }}
+              />
+            ))}
+            <SequenceDiagramSvg
+              readings={readings}
+              lanes={lanes}
+              columns={columns}
+              top={list.top}
+              count={list.shown}
+              slots={list.slots}
+              offsetPx={list.offsetPx}
+              heightPx={list.heightPx}
+              cursor={cursor}
+              cursorRow={cursorRow}
+            />
+          </div>
+        </div>
+      </div>
+    </div>
+  )
+}
+
+/** Shows each lane's name above its lifeline. */
+function LaneHeaders({
+  lanes,
+  columns,
+}: {
+  lanes: readonly DisplayedLane[]
+  columns: SequenceColumnLayout
+}) {
+  const names = lanes.map(({ lane }) => lane.name)
+  return (
+    <div className="seq-head" aria-hidden="true">
+      <span className="seq-th">{t('sequence.at')}</span>
+      {lanes.map(({ number, lane, colour }, laneIndex) => (
+        <span
+          key={number}
+          className="seq-lane"
+          style={{ left: getLifelineX(columns, laneIndex) - 4.5, maxWidth: columns.pitch - 6 }}
+          title={lane.name}
+        >
+          <i style={{ background: colour, borderRadius: lane.kind === 'service' ? 2 : 6 }} />
+          <span className="cut">{formatLaneHeader(lane.name, columns.pitch)}</span>
+        </span>
+      ))}
+      <span className="seq-th" style={{ left: getDescriptionHeaderX(columns, names) }}>
+        {t('sequence.whatHappened')}
+      </span>
+    </div>
+  )
+}
+
+/**
+ * Up and Down move by step, and Left and Right move by event. Enter toggles the details of the
+ * event at the cursor.
+ */
+function handleKeyDown(event: KeyboardEvent, store: RunStore, page: number): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return
+  const { readings, cursorRow } = store.state
+  const moveBySteps = (steps: number) => {
+    const target = readings.steps.indexAt(cursorRow) + steps
+    const last = readings.steps.count - 1
+    if (last >= 0) store.seek(readings.steps.at(Math.max(0, Math.min(last, target))).row)
+  }
+  const isShiftHeld = event.shiftKey
+  if (event.key === 'ArrowDown') store.stepChange(1)
+  else if (event.key === 'ArrowUp') store.stepChange(-1)
+  else if (event.key === 'ArrowRight') isShiftHeld ? store.stepChange(1) : store.step(1)
+  else if (event.key === 'ArrowLeft') isShiftHeld ? store.stepChange(-1) : store.step(-1)
+  else if (event.key === 'PageDown') moveBySteps(page)
+  else if (event.key === 'PageUp') moveBySteps(-page)
+  else if (event.key === 'Home') store.first()
+  else if (event.key === 'End') store.last()
+  else if (event.key === 'Enter') panesStore.set(({ detail }) => ({ detail: !detail }))
+  else return
+  event.preventDefault()
+}

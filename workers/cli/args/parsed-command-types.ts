@@ -1,0 +1,107 @@
+import type { TraceExportFormat } from '../../../app/formats/trace-export.ts'
+import type { Fault } from '../../../app/sdk/orrery.d.ts'
+import type { ExerciseArgs } from './exercise.ts'
+import type { SweepArgs } from './sweep.ts'
+
+/** The arguments that select a run. The lab supplies defaults for omitted values. */
+export interface RunArgs {
+  /** A lab ID or the path of a folder. */
+  readonly lab: string
+  readonly variant: string
+  readonly scenario: string | null
+  readonly seed: number | null
+  /** Unparsed values, because the lab defines their types and ranges. */
+  readonly knobs: ReadonlyMap<string, string>
+  readonly faults: readonly Fault[]
+  /** Omits the scenario's own faults. */
+  readonly withoutScenarioFaults: boolean
+  /** The folder that contains edited service files. */
+  readonly code: string | null
+  /** Whether the run uses virtual time or real threads on this machine. */
+  readonly host: 'simulation' | 'threads'
+}
+
+/** A parsed command. */
+export type CliRequest =
+  | { readonly command: 'help' }
+  | { readonly command: 'list'; readonly json: boolean }
+  | { readonly command: 'new' | 'types'; readonly folder: string; readonly json: boolean }
+  | {
+      readonly command: 'note'
+      readonly lab: string
+      readonly json: boolean
+      /** Writes each run's current number into the lesson. */
+      readonly write: boolean
+      /** The number of other seeds on which event links are checked. */
+      readonly seeds: number
+    }
+  | {
+      readonly command: 'run'
+      readonly run: RunArgs
+      readonly output: 'text' | 'json' | 'watch'
+      /** The folder to which metrics and tables are written as CSV. */
+      readonly csv?: string
+      /** The file to which the run is saved as a replay. */
+      readonly save?: string
+      /** An exercise whose check is also evaluated. */
+      readonly exercise?: string
+      /** Also evaluates the lab's comparisons, each with its own runs. */
+      readonly comparisons?: true
+      /** Makes the exit code depend on the checks. */
+      readonly failOnViolation?: true
+    }
+  | ({ readonly command: 'exercise' } & ExerciseArgs)
+  | {
+      readonly command: 'replay'
+      /** The path of a replay file. */
+      readonly file: string
+      /** The folder of the lab, if it is not a shipped lab. */
+      readonly lab?: string
+      readonly json: boolean
+    }
+  | {
+      readonly command: 'sweep'
+      readonly run: RunArgs
+      readonly sweep: SweepArgs
+      /** Makes the exit code depend on the checks. */
+      readonly failOnViolation?: true
+      readonly json: boolean
+    }
+  | {
+      readonly command: 'trace'
+      readonly run: RunArgs
+      readonly format: TraceExportFormat
+      /** Makes the exit code depend on the checks. */
+      readonly failOnViolation?: true
+      readonly file: string
+    }
+  | {
+      readonly command: 'compare'
+      /** Two replay files, whose runs are repeated. */
+      readonly files: readonly [a: string, b: string]
+      /** The folder of the lab, if it is not a shipped lab. */
+      readonly lab?: string
+      readonly json: boolean
+    }
+  | {
+      readonly command: 'compare'
+      readonly run: RunArgs
+      /** The settings in which the second run differs. A null value is taken from {@link run}. */
+      readonly with: {
+        readonly variant: string | null
+        readonly code: string | null
+        /** These override the knobs of {@link run}. */
+        readonly knobs: ReadonlyMap<string, string>
+      }
+      readonly json: boolean
+    }
+  | {
+      readonly command: 'sql'
+      readonly run: RunArgs
+      readonly sql: string
+      /** Null selects the tables that describe the run. */
+      readonly service: string | null
+      /** A trace row (`1204`), a virtual time (`300ms`), or null for the end of the run. */
+      readonly at: string | null
+      readonly output: 'text' | 'json' | 'csv'
+    }

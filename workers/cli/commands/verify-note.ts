@@ -1,0 +1,143 @@
+/**
+ * The `note` command verifies the links and numbers in a lab's lesson and cards against its runs.
+ */
+import { writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import { describeMissingLabFile } from '../../../app/lab/lab-files.ts'
+import { parseCards } from '../../../app/lab/parse-flashcards.ts'
+import { parseNote } from '../../../app/lab/parse-note.ts'
+import { formatResolvedRun } from '../../../app/note/resolve-run-reference.ts'
+import { createCachedLessonRunner, type LessonRunner } from '../../../app/note/run-cache.ts'
+import {
+  findLinksMissingOnSeeds,
+  type NoteAssertion,
+  updateLiveNumbers,
+  verifyCardLinks,
+  verifyNoteLinks,
+} from '../../../app/note/verify-note.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import type { LabFiles } from '../../../app/protocol/run-types.ts'
+import { pluralize } from '../../../app/trace/text/format-value.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
+import { joinFolderPath } from '../lab-folder/paths.ts'
+import { loadLab } from '../load-lab.ts'
+import { groupDigits } from '../output/table.ts'
+import type { Terminal } from '../output/terminal.ts'
+import { type CommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
+
+type NoteRequest = Extract<CliRequest, { command: 'note' }>
+
+/** A file of a lab that refers to runs. */
+interface LinkedFile {
+  readonly file: 'note.md' | 'cards.md'
+  readonly text: string
+  prove(makeRun: LessonRunner, what?: 'instants'): Promise<readonly NoteAssertion[]>
+}
+
+/** Returns the exit code, which is 1 if any link or number is wrong. */
+export async function executeNoteCommand(
+  context: CommandContext,
+  request: NoteRequest,
+): Promise<number> {
+  const { terminal, supervisor, folder } = context
+  const { json, write, seeds } = request
+  const lab = loadLab(context, request.lab)
+  const id = lab.folder?.path ?? lab.id
+  const labFolder = lab.folder?.path ?? path.join(folder, id)
+  const problems = findParseErrors(lab)
+  for (const problem of problems) terminal.printError(`${id}/${problem}`)
+  if (problems.length > 0) return 1
+  const end = terminal.progress(() => `Verifying the lesson of ${id} …`, json ? 'never' : 'once')
+  const described = await supervisor.describe(lab)
+  if (described.lab === null) throw new InvalidLabError(described.error!, lab)
+  const makeRuns = () => createCachedLessonRunner(supervisor, lab)
+  const makeRun = makeRuns()
+  const others = Array.from({ length: seeds }, (_, index) => index + 1)
+  const results: AssertionResult[] = []
+  for (const { file, text, prove } of listLinkedFiles(lab, described.lab)) {
+    const assertions = await prove(makeRun)
+    const missing = await findLinksMissingOnSeeds(
+      others,
+      (make) => prove(make, 'instants'),
+      makeRuns,
+    )
+    const corrected = write ? updateLiveNumbers(text, assertions) : text
+    if (corrected !== text) writeFileSync(joinFolderPath(labFolder, file), corrected)
+    results.push(
+      ...assertions.map((assertion) => ({
+        file,
+        ...assertion,
+        missingOn: missing.get(assertion.at) ?? [],
+      })),
+    )
+  }
+  end()
+  const isWrong = (assertion: NoteAssertion) =>
+    assertion.problem !== null && !isWritten(assertion, write)
+  if (json) await terminal.print(stringifyLosslessJson(results))
+  else {
+    for (const file of new Set(results.map((assertion) => assertion.file))) {
+      const own = results.filter((assertion) => assertion.file === file)
+      await terminal.print(
+        ...own.flatMap((assertion) => formatAssertion(terminal, assertion, request)),
+      )
+      const sum = `${pluralize(own.length, 'link')} in ${id}/${file}, ${own.filter(isWrong).length} wrong`
+      await terminal.print(terminal.style('dim', `${sum}.`))
+    }
+  }
+  return results.some(isWrong) ? 1 : 0
+}
+
+/** Returns the parse errors of the lesson and the cards. */
+function findParseErrors({ files }: LabFiles): readonly string[] {
+  const read = { 'note.md': parseNote, 'cards.md': parseCards }
+  return Object.entries(read).flatMap(([file, parse]) => {
+    if (files[file] === undefined) return describeMissingLabFile(files, file)
+    const parsed = parse(files[file])
+    return parsed.ok ? [] : parsed.problems.map((problem) => `${file}: ${problem}`)
+  })
+}
+
+function listLinkedFiles({ files }: LabFiles, lab: LabDescription): readonly LinkedFile[] {
+  const [note, cards] = [files['note.md'] ?? '', files['cards.md'] ?? '']
+  const head = parseNote(note)
+  const figures = head.ok ? head.value.figures : {}
+  return [
+    { file: 'note.md', text: note, prove: (make, what) => verifyNoteLinks(note, lab, make, what) },
+    {
+      file: 'cards.md',
+      text: cards,
+      prove: (make, what) => verifyCardLinks(cards, figures, lab, make, what),
+    },
+  ]
+}
+
+type AssertionResult = NoteAssertion & {
+  readonly file: LinkedFile['file']
+  readonly missingOn: readonly number[]
+}
+
+/** Returns whether `--write` replaced the number with the run's value. */
+const isWritten = ({ address, found }: NoteAssertion, write: boolean) =>
+  write && address.startsWith('=') && found !== null
+
+function formatAssertion(
+  terminal: Terminal,
+  assertion: AssertionResult,
+  { write, seeds }: NoteRequest,
+): string[] {
+  const { line, text, address, run, found, event, problem, missingOn: missing } = assertion
+  const where = run === null ? '' : terminal.style('dim', `  ${formatResolvedRun(run)}`)
+  const lines = [`${String(line).padStart(4)}  [${text}](${address})${where}`]
+  const add = (style: 'dim' | 'green' | 'red' | 'yellow', message: string) =>
+    lines.push(terminal.style(style, `      ${message}`))
+  if (problem !== null) {
+    if (isWritten(assertion, write)) add('green', `updated to ${found}`)
+    else add('red', problem)
+  } else if (event !== null) add('dim', `event ${groupDigits(event)}  ${found}`)
+  if (missing.length > 0) {
+    add('yellow', `missing on ${missing.length} of ${seeds} seeds: ${missing.join(', ')}`)
+  }
+  return lines
+}

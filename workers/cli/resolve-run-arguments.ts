@@ -1,0 +1,157 @@
+/**
+ * Resolves command-line arguments to a run by loading the lab and validating the arguments against
+ * it.
+ */
+import { isModuleFile, resolveVariantFiles } from '../../app/lab/lab-files.ts'
+import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/name-suggestions.ts'
+import { parseNote } from '../../app/lab/parse-note.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
+import type { JobHandle, Supervisor } from '../../app/supervisor/supervisor.ts'
+import type { RunArgs } from './args/parsed-command-types.ts'
+import { UsageError } from './args/usage-error.ts'
+import { resolveSourcePath } from './lab-folder/source-paths.ts'
+import { loadLab } from './load-lab.ts'
+import type { Terminal } from './output/terminal.ts'
+import { readCodeFolder } from './read-code-folder.ts'
+
+/** The dependencies that every command receives. */
+export interface CommandContext {
+  readonly terminal: Terminal
+  readonly supervisor: Supervisor
+  /** The folder that contains the shipped labs. */
+  readonly folder: string
+  /** Registers the job that Ctrl-C stops. */
+  setActiveJob(work: JobHandle<unknown>): void
+}
+
+/** Thrown if a lab's definition files cannot be loaded. */
+export class InvalidLabError extends Error {
+  override readonly name = 'BrokenLab'
+  readonly problem: RunProblem
+  readonly lab: LabFiles
+
+  constructor(problem: RunProblem, lab: LabFiles) {
+    super(problem.message)
+    this.problem = problem
+    this.lab = lab
+  }
+}
+
+/** A validated run with its lab's title and description. */
+export interface ResolvedCliRun {
+  readonly spec: RunSpec
+  readonly title: string
+  readonly description: LabDescription
+}
+
+type Knob = LabDescription['knobs'][number]
+
+/**
+ * Throws a {@link UsageError} if an argument does not match the lab, or an {@link InvalidLabError}
+ * if the lab cannot be loaded.
+ */
+export async function resolveCliRun(
+  { terminal, supervisor, folder }: CommandContext,
+  args: RunArgs,
+): Promise<ResolvedCliRun> {
+  const lab = loadLab({ terminal, folder }, args.lab)
+  const end = terminal.progress(() => `Starting ${lab.id} …`, 'never')
+  const described = await supervisor.describe(lab)
+  end()
+  if (described.lab === null) throw new InvalidLabError(described.error!, lab)
+  const description = described.lab
+  const variant = args.variant || 'pattern'
+  assertKnownName('variant', variant, description.variants)
+  const scenario = args.scenario ?? getDefaultScenarioId(description, variant)
+  const scenarios = description.scenarios.map((candidate) => candidate.id)
+  assertKnownName('scenario', scenario, scenarios)
+  const own = description.scenarios.find((candidate) => candidate.id === scenario)
+  const warn = (line: string) => terminal.printError(line)
+  const spec: RunSpec = {
+    lab,
+    variant,
+    scenario,
+    seed: args.seed ?? own?.seed ?? 1,
+    knobs: parseKnobs(args.knobs, description.knobs),
+    ...(args.code === null ? {} : { code: readCodeFolder(args.code, lab, variant, warn) }),
+    ...(args.faults.length === 0 ? {} : { faults: args.faults }),
+    ...(args.host === 'threads' ? { host: args.host } : {}),
+    ...(args.withoutScenarioFaults ? { withoutScenarioFaults: true } : {}),
+  }
+  if (lab.folder !== undefined) warnAboutUndeclaredServices(terminal, spec, description)
+  const note = parseNote(lab.files['note.md'] ?? '')
+  return { spec, title: note.ok ? note.value.title : lab.id, description }
+}
+
+/** Reports each service file in a lab folder that never runs because `lab.ts` omits its service. */
+function warnAboutUndeclaredServices(
+  terminal: Terminal,
+  spec: RunSpec,
+  { services }: LabDescription,
+): void {
+  for (const [file, text] of Object.entries(resolveVariantFiles(spec.lab.files, spec.variant)!)) {
+    const service = file.replace(/(@.*)?\.ts$/, '')
+    // A file without this import might only declare types.
+    if (isModuleFile(file) || services.includes(service) || !/^import (?!type )/m.test(text))
+      continue
+    terminal.warnOnce(
+      `${resolveSourcePath(spec, file)} does not run as "${service}" because lab.ts declares no such service. ` +
+        'Declare it, or move the file to a subfolder such as services/lib/ if it is a module.',
+    )
+  }
+}
+
+/**
+ * Returns the first scenario that is designed for the variant, or otherwise the lab's first
+ * scenario.
+ */
+export function getDefaultScenarioId(description: LabDescription, variant: string): string {
+  const { scenarios } = description
+  const own =
+    variant === 'pattern' ? undefined : scenarios.find((candidate) => candidate.variant === variant)
+  return (own ?? scenarios[0])!.id
+}
+
+/** Throws a {@link UsageError} if `name` is not among the valid names. */
+export function assertKnownName(what: string, name: string, valid: readonly string[]): void {
+  if (valid.includes(name)) return
+  throw new UsageError(`Unknown ${what} "${name}": ${suggestAlternatives(name, valid)}`)
+}
+
+function parseKnobs(
+  written: ReadonlyMap<string, string>,
+  knobs: readonly Knob[],
+): Record<string, number | string> {
+  const ids = knobs.map((knob) => knob.id)
+  const values: Record<string, number | string> = {}
+  for (const [id, text] of written) {
+    assertKnownName('parameter', id, ids)
+    values[id] = parseKnobValue(knobs.find((knob) => knob.id === id)!, text)
+  }
+  return values
+}
+
+function parseKnobValue(knob: Knob, text: string): number | string {
+  if (knob.options !== null) {
+    if (knob.options.includes(text)) return text
+    const closest = findClosestName(text, knob.options)
+    const suggestion = closest === undefined ? '' : ` Did you mean ${closest}?`
+    throw new UsageError(
+      `${knob.id} must be ${formatChoices(knob.options)}, but it is "${text}".${suggestion}`,
+    )
+  }
+  const value = Number(text)
+  const min = knob.min ?? Number.NEGATIVE_INFINITY
+  const max = knob.max ?? Number.POSITIVE_INFINITY
+  if (text.trim() === '' || !Number.isFinite(value) || value < min || value > max) {
+    const unit = knob.unit === '' ? '' : ` ${knob.unit}`
+    throw new UsageError(
+      `${knob.id} must be a number from ${min} to ${max}${unit}, but it is "${text}".`,
+    )
+  }
+  return value
+}
+
+const formatChoices = (options: readonly string[]) =>
+  formatList(options).replace(/ and (?=[^ ]*$)/, ' or ')

@@ -1,0 +1,106 @@
+/**
+ * Builds the image from which every embedded database boots: a running PostgreSQL instance. The
+ * image must be byte-identical wherever it is built, or runs on two machines could differ.
+ */
+
+import { createRequire } from 'node:module'
+import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
+import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
+import { runEpochMs } from '../../../app/protocol/run-epoch.ts'
+import { DeterministicEnv, installDeterministicImports } from './deterministic-env.ts'
+import { serializePostgresImage } from './image-format.ts'
+import { type StartedPgliteInstance, startPostgres } from './pglite-module.ts'
+import { PglitePort } from './pglite-transport.ts'
+import { type WasmImports, webAssemblyApi } from './pglite-types.ts'
+
+/** WAL segments are 1 MB instead of 16 MB, because they are stored in memory. */
+const initdbParameters = ['--wal-segsize=1', '-c', 'min_wal_size=2MB', '-c', 'max_wal_size=2MB']
+
+/** Nothing connects to the template databases, and each takes a quarter of the image. */
+const dropTemplatesSql = [
+  'alter database template1 is_template false',
+  'alter database template0 is_template false',
+  'drop database template1',
+  'drop database template0',
+]
+
+/**
+ * The WebAssembly C library has no locales and always sorts by code point. The bundled ICU supports
+ * English, so the en_US collations use it.
+ */
+const englishCollationSql = `
+  update pg_collation set collprovider = 'i', colllocale = 'en-US', collcollate = null, collctype = null
+  where collname like 'en_US%'`
+
+/**
+ * Builds the image, which takes a few seconds. The process's clock is frozen while `initdb` runs.
+ */
+export async function buildImage(): Promise<Uint8Array> {
+  const env = new DeterministicEnv()
+  return serializePostgresImage(await startPostgresForImage(env), env)
+}
+
+/** Starts the PostgreSQL instance that the image contains. */
+export async function startPostgresForImage(env: DeterministicEnv): Promise<StartedPgliteInstance> {
+  const started = await startPostgres(await buildDataDirectory(), env)
+  const port = new PglitePort(started.module, env)
+  // Restoring a snapshot would only partly undo a library that was loaded after it.
+  for (const name of ['dict_snowball', 'plpgsql']) {
+    const wire = new PgMessageWriter(port)
+    wire.query(`load '${name}'`)
+    wire.send()
+  }
+  return started
+}
+
+/** Builds the data directory as a tar archive. */
+async function buildDataDirectory(): Promise<Uint8Array> {
+  const first = await withDeterministicGlobals(initialize)
+  const { pg } = await startPostgres(first, new DeterministicEnv())
+  await pg.exec(englishCollationSql)
+  for (const statement of dropTemplatesSql) await pg.exec(statement)
+  await pg.exec(imageBootstrapSql)
+  // The first checkpoint makes the earlier WAL obsolete, and the second removes it.
+  await pg.exec('checkpoint')
+  await pg.exec('checkpoint')
+  return dump(pg)
+}
+
+async function initialize(): Promise<Uint8Array> {
+  const { PGlite } = await import('@electric-sql/pglite')
+  return dump(await PGlite.create({ initDbStartParams: initdbParameters }))
+}
+
+async function dump(pg: { dumpDataDir(how: 'none'): Promise<Blob> }): Promise<Uint8Array> {
+  return new Uint8Array(await (await pg.dumpDataDir('none')).arrayBuffer())
+}
+
+/**
+ * Runs `work` with this process's clock and randomness replaced. PGlite's initialization starts its
+ * own instance, which cannot be configured through an extension as in `startPostgres`.
+ */
+async function withDeterministicGlobals<T>(work: () => Promise<T>): Promise<T> {
+  const env = new DeterministicEnv()
+  const crypto = createRequire(import.meta.url)('node:crypto') as {
+    randomFillSync(bytes: Uint8Array): Uint8Array
+  }
+  const { instantiate } = webAssemblyApi
+  const { now } = Date
+  const { randomFillSync } = crypto
+  webAssemblyApi.instantiate = (module, imports: WasmImports) => {
+    if (imports?.env?._dlopen_js !== undefined) installDeterministicImports(imports, env)
+    return instantiate.call(webAssemblyApi, module, imports)
+  }
+  Date.now = () => runEpochMs
+  crypto.randomFillSync = (bytes) => {
+    env.fill(bytes)
+    return bytes
+  }
+  try {
+    return await work()
+  } finally {
+    webAssemblyApi.instantiate = instantiate
+    Date.now = now
+    crypto.randomFillSync = randomFillSync
+  }
+}

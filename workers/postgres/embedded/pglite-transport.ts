@@ -1,0 +1,144 @@
+/**
+ * A synchronous byte channel to PGlite's module, which is five to ten times as fast as PGlite's
+ * API.
+ */
+import type { PostgresPort } from '../../../app/postgres/wire/transport-interface.ts'
+import type { DeterministicEnv } from './deterministic-env.ts'
+import { readCatalogInvalidationCount, readNextTransactionId } from './memory-layout.ts'
+import type { PostgresModule } from './pglite-types.ts'
+import { WireBuffers } from './wire-buffers.ts'
+
+/**
+ * The backend terminated, for the reason in `message`. It must be restored from a snapshot or
+ * started again.
+ */
+class BackendEnded extends Error {}
+
+/**
+ * The status of the exception that PGlite's build throws to leave its main loop and handle an
+ * error.
+ */
+const longJumpStatus = 100
+const initialBufferBytes = 1 << 20
+
+/** A port to one instance. The instance can be replaced without affecting users of the port. */
+export class PglitePort extends WireBuffers implements PostgresPort {
+  /** The reason the backend terminated, or null while it is running. */
+  ended: string | null = null
+  /**
+   * Called with every request before it is executed. `isTimed` is true for the first request after
+   * the clock was set.
+   */
+  watch: ((timeUs: number, bytes: Uint8Array, isTimed: boolean) => void) | null = null
+  /** Set by the owner of the snapshot from which runs start. */
+  rewind: (timeUs: number) => boolean = () => false
+  readonly env: DeterministicEnv
+  #module: PostgresModule | null = null
+  #isTimed = false
+  #length = 0
+  #read = 0
+  #written = 0
+
+  constructor(module: PostgresModule, env: DeterministicEnv) {
+    super(initialBufferBytes, initialBufferBytes)
+    this.env = env
+    this.attach(module)
+  }
+
+  /** Connects the port to an instance. */
+  attach(module: PostgresModule): void {
+    this.#module = module
+    this.ended = null
+    const read = module.addFunction((at, capacity) => this.#toPostgres(at, capacity), 'ipi')
+    const write = module.addFunction((at, length) => this.#fromPostgres(at, length), 'ipi')
+    module._pgl_set_rw_cbs(read, write)
+  }
+
+  /** Releases the instance so that its memory can be freed. */
+  detach(): void {
+    this.#module = null
+  }
+
+  /**
+   * Replays a request that {@link watch} recorded, at its original time, and returns the length of
+   * the response.
+   */
+  repeat(timeUs: number, bytes: Uint8Array, isTimed = true): number {
+    if (isTimed) this.clock(timeUs)
+    this.grow(bytes.length)
+    this.out.set(bytes)
+    return this.exec(bytes.length)
+  }
+
+  get waitedUs(): number {
+    return this.env.waitedUs
+  }
+
+  get catalogueMark(): number {
+    return readCatalogInvalidationCount(this.#module!)
+  }
+
+  get nextTransactionId(): number {
+    return this.#module === null ? 0 : readNextTransactionId(this.#module)
+  }
+
+  clock(timeUs: number): void {
+    this.#isTimed = true
+    this.env.setClock(timeUs)
+  }
+
+  exec(length: number): number {
+    const module = this.#module
+    if (this.ended !== null || module === null) throw new BackendEnded(this.ended ?? 'closed')
+    this.watch?.(this.env.timeUs, this.out.subarray(0, length), this.#isTimed)
+    this.#isTimed = false
+    this.#length = length
+    this.#read = 0
+    this.#written = 0
+    try {
+      // A buffer may contain several messages, and the main loop returns after each one.
+      while (this.#read < length || module._pq_buffer_remaining_data() > 0) runMainLoopOnce(module)
+      module._PostgresSendReadyForQueryIfNecessary()
+      module._pgl_pq_flush()
+    } catch (thrown) {
+      // Emscripten's exceptions are not `Error` objects, but they have a message.
+      this.ended = String((thrown as { message?: unknown } | null)?.message ?? thrown)
+      throw new BackendEnded(this.ended)
+    }
+    return this.#written
+  }
+
+  #toPostgres(at: number, capacity: number): number {
+    const count = Math.min(this.#length - this.#read, capacity)
+    this.#module!.HEAPU8.set(this.out.subarray(this.#read, this.#read + count), at)
+    this.#read += count
+    return count
+  }
+
+  #fromPostgres(at: number, length: number): number {
+    const end = this.#written + length
+    if (end > this.answer.length) {
+      const larger = Buffer.allocUnsafe(Math.max(end, 2 * this.answer.length))
+      larger.set(this.answer.subarray(0, this.#written))
+      this.answer = larger
+    }
+    this.answer.set(this.#module!.HEAPU8.subarray(at, at + length), this.#written)
+    this.#written = end
+    return length
+  }
+}
+
+/**
+ * Processes one message. A PostgreSQL error leaves the main loop as an exception and is handled
+ * separately.
+ */
+function runMainLoopOnce(module: PostgresModule): void {
+  const stack = module.stackSave()
+  try {
+    module._PostgresMainLoopOnce()
+  } catch (thrown) {
+    module.stackRestore(stack)
+    if ((thrown as { status?: number } | null)?.status !== longJumpStatus) throw thrown
+    module._PostgresMainLongJmp()
+  }
+}

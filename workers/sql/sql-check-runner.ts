@@ -1,0 +1,73 @@
+/** Evaluates a lab's SQL checks on the run that has just ended, in the simulation thread. */
+
+import type { CheckQueryExecutor } from '../../app/runtime/checks/sql-check.ts'
+import type { RunSession } from '../../app/runtime/run-session.ts'
+import type { CopiedTable } from '../postgres/copy-tables.ts'
+import type { EmbeddedDatabase } from '../postgres/embedded/database.ts'
+import { SqlCheckDatabase } from './database-for-checks.ts'
+import { findSqlIdentifiers } from './trace-database.ts'
+
+const listQueries = (session: RunSession, exercise?: string): string[] =>
+  session.sim.problem === null
+    ? session.listApplicableChecks(exercise).flatMap(({ sql }) => sql ?? [])
+    : []
+
+/**
+ * Returns the identifiers that a run's SQL checks may reference. The set is empty if there are no
+ * SQL checks.
+ */
+export function findSqlCheckIdentifiers(
+  session: RunSession,
+  exercise?: string,
+): ReadonlySet<string> {
+  return findSqlIdentifiers(listQueries(session, exercise).join('\n'))
+}
+
+/** Returns an empty database. */
+type StartDatabase = () => Promise<EmbeddedDatabase>
+
+export interface SqlCheckOptions {
+  /** The ID of an exercise whose check is also evaluated. */
+  readonly exercise?: string | undefined
+  /** Overrides how a database is obtained if one is needed. */
+  readonly start?: StartDatabase
+}
+
+/**
+ * Manages the database for SQL checks. It starts with the first run that has such a check, so other
+ * runs pay nothing.
+ */
+export class SqlCheckRunner {
+  readonly #start: StartDatabase
+  #database: SqlCheckDatabase | null = null
+
+  constructor(start: StartDatabase) {
+    this.#start = start
+  }
+
+  /** Releases the database. The next SQL check starts a new one. */
+  close(): void {
+    this.#database?.close()
+    this.#database = null
+  }
+
+  /**
+   * Returns a function that queries a finished run, or undefined if it has no SQL checks. `tables`
+   * are the final service tables named by {@link findSqlCheckIdentifiers}.
+   */
+  async prepare(
+    session: RunSession,
+    tables: readonly CopiedTable[],
+    { exercise, start = this.#start }: SqlCheckOptions,
+  ): Promise<CheckQueryExecutor | undefined> {
+    const queries = listQueries(session, exercise)
+    if (queries.length === 0) return undefined
+    if (this.#database?.isReusable === false) this.close()
+    this.#database ??= new SqlCheckDatabase(await start())
+    const readsMetrics = findSqlCheckIdentifiers(session, exercise).has('metrics')
+    if (readsMetrics) session.noteMetricsRead()
+    const metrics = readsMetrics ? session.totals() : {}
+    const source = { reader: session.reader(session.sim.recorder.shown), checks: [], metrics }
+    return this.#database.loadRun({ source, queries, tables, timeUs: session.sim.now })
+  }
+}

@@ -1,0 +1,206 @@
+/** Executes one run on real threads, from the lab's files to the result. */
+
+import { defaultLimits } from '../../app/protocol/run-limits.ts'
+import type { RunDoneReport, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
+import type { RunInputs } from '../../app/runtime/run-inputs.ts'
+import type { InstanceThreadHost } from '../../app/threads/coordinator.ts'
+import type { ThreadsRun } from '../../app/threads/realm-api.ts'
+import { ControlFlags } from '../../app/threads/shared-fault-flags.ts'
+import { allocateSharedTrace, SharedTrace } from '../../app/threads/trace-memory.ts'
+import type { TraceLane } from '../../app/trace/format.ts'
+import { resolveModuleLocation } from '../../app/trace/source-lines.ts'
+import { buildRunInputs, isProblem } from '../simulation/compile-lab.ts'
+import type { SimulationThreadMessage } from '../simulation/messages.ts'
+import type { SimulationRunner } from '../simulation/simulation-runner.ts'
+import {
+  buildRunResult,
+  buildStartFailureReport,
+  createSharedRecording,
+  reportRunPhase,
+} from '../simulation/single-run.ts'
+import { findSqlCheckIdentifiers } from '../sql/sql-check-runner.ts'
+import { allocateRunClockOrigin, createRunWallClock, startRunClock } from './clock.ts'
+import { ThreadsRunLoop } from './run-loop.ts'
+import { ThreadManager } from './thread-manager.ts'
+
+type PostMessage = (message: SimulationThreadMessage) => void
+type RunOutcome = Omit<RunDoneReport, 'type' | 'run'>
+
+/**
+ * How long to wait for a database's final tables. The wait is shorter after a problem such as a
+ * hang.
+ */
+const tableTimeoutsMs = { usually: 60_000, afterProblem: 5_000 }
+
+/** Executes a run and reports its result. Failures are reported as part of the result. */
+export async function runOnThreads(
+  host: SimulationRunner,
+  run: number,
+  spec: RunSpec,
+  post: PostMessage,
+): Promise<void> {
+  const startedAt = performance.now()
+  reportRunPhase(post, run, 'booting')
+  const parts = buildRunInputs(host.realm, spec)
+  const ending = isProblem(parts)
+    ? buildStartFailureReport(spec, parts, startedAt)
+    : await runParts(host, run, spec, parts, post)
+  host.current = null
+  post({ type: 'report', report: { type: 'done', run, ...ending } })
+}
+
+async function runParts(
+  host: SimulationRunner,
+  run: number,
+  spec: RunSpec,
+  parts: RunInputs,
+  post: PostMessage,
+): Promise<RunOutcome> {
+  const startedAt = performance.now()
+  if (parts.definition.spec.database?.sessions !== undefined) {
+    const message =
+      'This lab requires a PostgreSQL server, which is not supported on real threads. Run the lab in the simulation instead.'
+    return buildStartFailureReport(spec, { code: 'lab', message }, startedAt)
+  }
+  const plans = host.planDatabases(parts)
+  if (isProblem(plans)) return buildStartFailureReport(spec, plans, startedAt)
+  // As in the simulation, migrations are applied before the clock starts.
+  const recording = createSharedRecording(spec, run, post)
+  const migrations = plans.length === 0 ? [] : await host.discoverMigrations(parts, recording)
+  if (isProblem(migrations)) return buildStartFailureReport(spec, migrations, startedAt)
+  const limits = { ...defaultLimits, ...spec.limits }
+  const memory = allocateSharedTrace(limits.traceRows, limits.payloadBytes)
+  const origin = allocateRunClockOrigin()
+  post({ type: 'share', run, memory })
+  const deferred = createDeferredThreads()
+  const drain = await host.drain()
+  const { api } = host.realm
+  const joined = (lane: TraceLane) => post({ type: 'lane', lane: { ...lane } })
+  const options = {
+    memory,
+    clock: createRunWallClock(origin),
+    drain,
+    threads: deferred.threads,
+    joined,
+  }
+  let threadsRun: ThreadsRun
+  try {
+    threadsRun = api.createThreadsRun(parts, options)
+  } catch (error) {
+    return buildStartFailureReport(spec, api.labProblem(error, `${spec.lab.id}/lab.ts`), startedAt)
+  }
+  const { session, hub: coordinator } = threadsRun
+  host.current = session
+  const driver = new ThreadsRunLoop(host, limits.stillMs)
+  const trace = new SharedTrace(memory, 0)
+  const { park: threadManager, isBroken } = createThreadManager({
+    host,
+    spec,
+    parts,
+    made: threadsRun,
+    memory,
+    origin,
+    trace,
+    driver,
+  })
+  deferred.are(threadManager)
+  reportRunPhase(post, run, 'loading')
+  await Promise.race([threadManager.openDatabases(plans, migrations), isBroken])
+  await Promise.race([coordinator.load(), isBroken])
+  startRunClock(origin)
+  await driver.drive(coordinator, threadManager, trace, () =>
+    reportRunPhase(post, run, 'running', { sim: coordinator }),
+  )
+  if (host.stopping) coordinator.end({ code: 'stopped', message: 'The run was stopped.' })
+  coordinator.finished = true
+  reportRunPhase(post, run, 'checking', { sim: coordinator })
+  coordinator.close()
+  await threadManager.endInstances()
+  const names = findSqlCheckIdentifiers(session, spec.exercise)
+  const timeoutMs = tableTimeoutsMs[coordinator.problem === null ? 'usually' : 'afterProblem']
+  const { tables, shown, shapes, changes, remarks, copied } = await threadManager.results(
+    timeoutMs,
+    names,
+  )
+  await threadManager.close()
+  trace.finalize()
+  const ask = await host.checks.prepare(session, copied, { exercise: spec.exercise })
+  const judging = { exercise: spec.exercise, ask }
+  const finished = session.finish(tables, judging)
+  const databaseWarnings = remarks.map((warning) =>
+    resolveModuleLocation(parts.moduleLines, warning),
+  )
+  const outcome = { ...finished, remarks: [...finished.remarks, ...databaseWarnings] }
+  const result = buildRunResult(spec, outcome, '', session.knobs, shown, startedAt)
+  return { result, series: outcome.series, shapes, changes }
+}
+
+interface ThreadManagerInputs {
+  readonly host: SimulationRunner
+  readonly spec: RunSpec
+  readonly parts: RunInputs
+  readonly made: ThreadsRun
+  readonly memory: ReturnType<typeof allocateSharedTrace>
+  readonly origin: SharedArrayBuffer
+  readonly trace: SharedTrace
+  readonly driver: ThreadsRunLoop
+}
+
+/** Creates the thread manager and a promise that resolves if a thread fails. */
+function createThreadManager({
+  host,
+  spec,
+  parts,
+  made: threadsRun,
+  memory,
+  origin,
+  trace,
+  driver,
+}: ThreadManagerInputs) {
+  const { hub: coordinator, levers: flagMemory, endMs, session } = threadsRun
+  let signalFailure: () => void = () => {}
+  const isBroken = new Promise<void>((resolve) => {
+    signalFailure = resolve
+  })
+  const threadManager = new ThreadManager({
+    shared: { memory, levers: flagMemory, origin },
+    trace,
+    levers: new ControlFlags(flagMemory),
+    files: host.files,
+    modules: parts.services,
+    moduleLines: parts.moduleLines,
+    seed: parts.seed,
+    endMs,
+    knobs: session.knobs,
+    history: spec.history === true,
+    onBatch: () => driver.wake(),
+    onWorkerError: (problem: RunProblem) => {
+      coordinator.end(problem)
+      signalFailure()
+      driver.wake()
+    },
+  })
+  return { park: threadManager, isBroken }
+}
+
+/**
+ * The coordinator is created before the thread manager, but does not start threads until it is
+ * loaded.
+ */
+function createDeferredThreads(): {
+  threads: InstanceThreadHost
+  are(threadManager: ThreadManager): void
+} {
+  let threadManager: ThreadManager | null = null
+  return {
+    are: (threadsRun) => {
+      threadManager = threadsRun
+    },
+    threads: {
+      start: (life, remote) => threadManager!.start(life, remote),
+      end: (lane, row) => threadManager!.end(lane, row),
+      utilisation: (lane) => threadManager!.utilisation(lane),
+      header: (lane) => threadManager!.header(lane),
+    },
+  }
+}
