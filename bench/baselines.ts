@@ -13,21 +13,21 @@ export interface BenchmarkMeasurement {
 }
 
 /** Each round trip of the reference job consists of four simjs events. */
-export const referenceJobEventCount = 4 * benchmarkCustomerCount
+export const baselineJobEventCount = 4 * benchmarkCustomerCount
 
 let referenceJob: (() => void) | undefined
 
 /** Runs the reference job, the request/response queue in simjs, and returns its CPU time in ms. */
-export function timeReferenceJob(): Promise<number> {
+export function timeBaselineJob(): Promise<number> {
   referenceJob ??= createSimjsMessagingJob(loadSimjs())
   return measureCpuMs(async () => referenceJob!())
 }
 
 /** Returns the median time of the reference job in ms, on the clock that the row itself uses. */
-export async function measureReferenceJob(clock: 'cpu' | 'wall'): Promise<BenchmarkMeasurement> {
+export async function measureBaselineJob(clock: 'cpu' | 'wall'): Promise<BenchmarkMeasurement> {
   const job = async () => {
     const startMs = performance.now()
-    const usedMs = await timeReferenceJob()
+    const usedMs = await timeBaselineJob()
     return clock === 'cpu' ? usedMs : performance.now() - startMs
   }
   const amount = (await measureInterleaved({ job })).median('job')
@@ -42,7 +42,7 @@ export function measureEmptyProcess(): BenchmarkMeasurement {
 }
 
 /** Creates a row for a cost, which may be at most `limit` times its baseline. */
-export function createCostFigure(
+export function createCostBenchmarkResult(
   what: string,
   cost: BenchmarkMeasurement,
   baseline: BenchmarkMeasurement,
@@ -54,7 +54,7 @@ export function createCostFigure(
 }
 
 /** Creates a row for a rate, which must be at least `limit` times its baseline. */
-export function createRateFigure(
+export function createRateBenchmarkResult(
   what: string,
   rate: BenchmarkMeasurement,
   baseline: BenchmarkMeasurement,

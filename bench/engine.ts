@@ -1,6 +1,6 @@
 /** Engine benchmarks: the same queue modeled in simjs and as services that use the SDK. */
 
-import { defaultLimits } from '../app/protocol/run-limits.ts'
+import { defaultRunLimits } from '../app/protocol/run-limits.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
 import { createTraceHash } from '../workers/simulation/simulation-runner.ts'
 import {
@@ -56,7 +56,7 @@ export async function benchmarkEngine(): Promise<BenchmarkResult[]> {
   const runFacility = createSimjsFacilityJob(simjs)
   const runMessages = createSimjsMessagingJob(simjs)
   const host = await createBenchmarkRunner()
-  const limits = { ...defaultLimits, traceRows: 4_000_000, payloadBytes: 1 << 29 }
+  const limits = { ...defaultRunLimits, traceRows: 4_000_000, payloadBytes: 1 << 29 }
   const run = (to: 'server' | 'client', rows: number) => () =>
     measureRunCpuMs(host, createQueueLab(to), 'queue', { rows, hash: createTraceHash(), limits })
   const rate = await measureInterleaved<Variant>({

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import type { LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import { createLabProcessForker } from '../workers/fork-lab-process.ts'
-import { createCostFigure, measureReferenceJob } from './baselines.ts'
+import { createCostBenchmarkResult, measureBaselineJob } from './baselines.ts'
 import {
   type BenchmarkResult,
   benchmarkRepoRoot,
@@ -83,7 +83,12 @@ export async function benchmarkFirstRun(): Promise<BenchmarkResult[]> {
     const ms = getMedian('waitMs')
     const start = isImmediate ? ` after a ${getMedian('startMs').toFixed(0)} ms startup` : ''
     const text = `${ms.toFixed(0)} ms (${getMedian('cpuMs').toFixed(0)} ms CPU)${start}`
-    return createCostFigure(what, { amount: ms, text }, await measureReferenceJob('wall'), limit)
+    return createCostBenchmarkResult(
+      what,
+      { amount: ms, text },
+      await measureBaselineJob('wall'),
+      limit,
+    )
   }
   return [
     await measure('first run of transactional-outbox, after warm-up', false),

@@ -1,14 +1,14 @@
 /** Benchmarks of whole labs: SQL in simulation, simulation speed, and sweeps. */
 import type { LabFiles } from '../app/protocol/run-types.ts'
 import type { SweepResult } from '../app/protocol/sweep-types.ts'
-import { isProblem } from '../workers/simulation/compile-lab.ts'
+import { isRunProblem } from '../workers/simulation/compile-lab.ts'
 import { createTraceHash, type SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 import { executeSweep } from '../workers/simulation/sweep/run-sweep.ts'
 import {
-  createCostFigure,
-  createRateFigure,
-  referenceJobEventCount,
-  timeReferenceJob,
+  baselineJobEventCount,
+  createCostBenchmarkResult,
+  createRateBenchmarkResult,
+  timeBaselineJob,
 } from './baselines.ts'
 import {
   type BenchmarkResult,
@@ -68,8 +68,8 @@ async function measureSpeedup(host: SimulationRunner): Promise<BenchmarkResult> 
   const virtualMs = 20_000
   const run = () =>
     measureRunCpuMs(host, lab, 'server-dies', { rows: maxTraceRows, hash: createTraceHash() })
-  const ms = await measureInterleaved({ run, reference: timeReferenceJob })
-  return createCostFigure(
+  const ms = await measureInterleaved({ run, reference: timeBaselineJob })
+  return createCostBenchmarkResult(
     'load-balancer at 1,000 requests/s, with trace',
     { amount: ms.median('run'), text: `${Math.round(virtualMs / ms.median('run'))}× real time` },
     {
@@ -114,7 +114,7 @@ const createSpec = (lab: LabFiles, scenario: string) => ({
 
 async function measureSql(host: SimulationRunner): Promise<BenchmarkResult[]> {
   const prepared = await host.prepare(createSpec(sqlLab, 'steady'))
-  if (isProblem(prepared)) throw new Error(prepared.message)
+  if (isRunProblem(prepared)) throw new Error(prepared.message)
   const straight = await recordSqlReplayBaseline(host, prepared, () =>
     measureRunCpuMs(host, sqlLab, 'steady', { rows: 0, hash: null }),
   )
@@ -149,7 +149,7 @@ async function measureSql(host: SimulationRunner): Promise<BenchmarkResult[]> {
       budget: '≥ 0.6×',
       met: ratio >= 0.6,
     },
-    createCostFigure(
+    createCostBenchmarkResult(
       'restoring a database between schedules',
       getTiming('restore'),
       getTiming('copy', ' to copy 24 MB'),
@@ -192,7 +192,7 @@ export async function benchmarkOutboxSweep(): Promise<BenchmarkResult[]> {
   const [lab, seeds, limit] = [readOutboxLab(), 40, 0.3]
   const scenario = findFirstScenario(lab)
   const prepared = await host.prepare(createSpec(lab, scenario))
-  if (isProblem(prepared)) throw new Error(prepared.message)
+  if (isRunProblem(prepared)) throw new Error(prepared.message)
   const straight = await recordSqlReplayBaseline(host, prepared, () =>
     measureSweepRate(host, lab, scenario, 1),
   )
@@ -241,7 +241,7 @@ async function measureScheduleCosts(host: SimulationRunner): Promise<BenchmarkRe
   const us = await measureInterleaved({
     small: async () => 1e6 / (await measureSweepRate(host, smallLab, 'outage', 400)),
     large: async () => 1e6 / (await measureSweepRate(host, largeLab, 'outage', 400)),
-    simjsEvent: async () => (1_000 * (await timeReferenceJob())) / referenceJobEventCount,
+    simjsEvent: async () => (1_000 * (await timeBaselineJob())) / baselineJobEventCount,
   })
   const eventUs = (us.median('large') - us.median('small')) / (largeEvents - smallEvents)
   const fixedUs = us.median('small') - smallEvents * eventUs
@@ -252,14 +252,19 @@ async function measureScheduleCosts(host: SimulationRunner): Promise<BenchmarkRe
   })
   const simjsRate = eventRate(simjsUs, ' in simjs')
   return [
-    createRateFigure('sweep without SQL, per core: events', eventRate(eventUs), simjsRate, 0.85),
-    createCostFigure(
+    createRateBenchmarkResult(
+      'sweep without SQL, per core: events',
+      eventRate(eventUs),
+      simjsRate,
+      0.85,
+    ),
+    createCostBenchmarkResult(
       'sweep without SQL: fixed cost per schedule',
       { amount: fixedUs, text: `${fixedUs.toFixed(0)} µs` },
       { amount: simjsUs, text: `${simjsUs.toFixed(2)} µs for one simjs event` },
       350,
     ),
-    createCostFigure(
+    createCostBenchmarkResult(
       `sweep without SQL: 100 requests, ${largeEvents} events each`,
       { amount: us.median('large'), text: `${(1e6 / us.median('large')).toFixed(0)} schedules/s` },
       { amount: simjsUs, text: `${simjsUs.toFixed(2)} µs for one simjs event` },

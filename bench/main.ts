@@ -1,6 +1,6 @@
 /** Runs one benchmark suite and prints its results as JSON. */
 
-import { createCostFigure, measureReferenceJob } from './baselines.ts'
+import { createCostBenchmarkResult, measureBaselineJob } from './baselines.ts'
 import { benchmarkEngine } from './engine.ts'
 import { benchmarkFirstRun } from './first-run.ts'
 import { benchmarkLabs, benchmarkOutboxSweep } from './labs.ts'
@@ -12,9 +12,9 @@ import { benchmarkThreads } from './threads.ts'
 import { benchmarkTraceOpening } from './trace-open.ts'
 
 async function benchmarkTrace(): Promise<BenchmarkResult[]> {
-  const reference = await measureReferenceJob('wall')
+  const reference = await measureBaselineJob('wall')
   return benchmarkTraceOpening().figures.map(({ what, ms, limit }) =>
-    createCostFigure(what, { amount: ms, text: `${ms.toFixed(1)} ms` }, reference, limit),
+    createCostBenchmarkResult(what, { amount: ms, text: `${ms.toFixed(1)} ms` }, reference, limit),
   )
 }
 

@@ -4,9 +4,9 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { IncrementalHash } from '../app/engine/recording/trace-recorder-types.ts'
-import { defaultLimits, type RunLimits } from '../app/protocol/run-limits.ts'
+import { defaultRunLimits, type RunLimits } from '../app/protocol/run-limits.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
-import { isProblem } from '../workers/simulation/compile-lab.ts'
+import { isRunProblem } from '../workers/simulation/compile-lab.ts'
 import { SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 
 /** One row of the benchmark report. */
@@ -74,7 +74,7 @@ export async function measureRunWithEventCount(
   host: SimulationRunner,
   lab: LabFiles,
   scenario: string,
-  { rows, hash, limits = defaultLimits, seed = 1 }: BenchmarkRunSettings,
+  { rows, hash, limits = defaultRunLimits, seed = 1 }: BenchmarkRunSettings,
 ): Promise<{ ms: number; events: number }> {
   const prepared = await host.prepare({
     lab,
@@ -84,7 +84,7 @@ export async function measureRunWithEventCount(
     knobs: {},
     limits,
   })
-  if (isProblem(prepared)) throw new Error(prepared.message)
+  if (isRunProblem(prepared)) throw new Error(prepared.message)
   const ready = await host.begin(prepared, {
     options: { rows, payloadBytes: limits.payloadBytes, hash },
     ports: {
@@ -95,7 +95,7 @@ export async function measureRunWithEventCount(
     header: new Float64Array(new SharedArrayBuffer(64)),
     history: false,
   })
-  if (isProblem(ready)) throw new Error(ready.message)
+  if (isRunProblem(ready)) throw new Error(ready.message)
   const { sim } = ready.session
   const ms = await measureCpuMs(async () => {
     await host.advance(ready.session)

@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
 import { createLabProcessForker } from '../workers/fork-lab-process.ts'
-import { createCostFigure, measureEmptyProcess } from './baselines.ts'
+import { createCostBenchmarkResult, measureEmptyProcess } from './baselines.ts'
 import { type BenchmarkResult, benchmarkRepoRoot, median } from './measure.ts'
 
 /** Creates a lab whose services each have a database and write one row per request. */
@@ -70,7 +70,7 @@ export async function benchmarkMemory(): Promise<BenchmarkResult[]> {
   const additionalMb = (median(quadrupleSamples) - singleMb) / 3
   const empty = measureEmptyProcess()
   const figure = (what: string, mb: number, limit: number): BenchmarkResult =>
-    createCostFigure(what, { amount: mb, text: `${mb.toFixed(0)} MB` }, empty, limit)
+    createCostBenchmarkResult(what, { amount: mb, text: `${mb.toFixed(0)} MB` }, empty, limit)
   return [
     figure('a lab process with one database, after a run', singleMb, 9),
     figure('each additional database', additionalMb, 1.5),

@@ -2,7 +2,7 @@
  * The baseline for SQL benchmarks: the messages that a run sent to its databases, replayed in a
  * plain loop.
  */
-import type { PglitePort } from '../workers/postgres/embedded/pglite-transport.ts'
+import type { PgliteTransport } from '../workers/postgres/embedded/pglite-transport.ts'
 import type { PreparedRun, SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 import { measureCpuMs } from './measure.ts'
 
@@ -15,8 +15,8 @@ export async function recordSqlReplayBaseline(
   { databases }: PreparedRun,
   run: () => Promise<unknown>,
 ): Promise<() => Promise<number>> {
-  const ports = databases.map(({ port }) => port as PglitePort)
-  const messages: { port: PglitePort; timeUs: number; bytes: Uint8Array }[] = []
+  const ports = databases.map(({ port }) => port as PgliteTransport)
+  const messages: { port: PgliteTransport; timeUs: number; bytes: Uint8Array }[] = []
   for (const port of ports) {
     port.watch = (timeUs, bytes) => messages.push({ port, timeUs, bytes: bytes.slice() })
   }

@@ -3,8 +3,8 @@
  * The `orrery` executable. It opens the app, or runs the CLI if it is given a command such as
  * `run`.
  */
-import { build } from './launcher/build-if-stale.mjs'
-import { start } from './launcher/start.mjs'
+import { buildIfStale } from './launcher/build-if-stale.mjs'
+import { launchApp } from './launcher/start.mjs'
 
 const program = new URL('../out/workers/cli.js', import.meta.url).href
 const args = process.argv.slice(2)
@@ -12,8 +12,8 @@ const opensApp = args.every((arg, i) => {
   const isValue = /^--(port|data)$/.test(args[i - 1] ?? '')
   return isValue || /^[^-].*\.orrery$/i.test(arg) || /^--(web|port|data|no-open)(=|$)/.test(arg)
 })
-if (opensApp) process.exitCode = await start(args)
+if (opensApp) process.exitCode = await launchApp(args)
 else {
-  process.exitCode = await build('workers')
+  process.exitCode = await buildIfStale('workers')
   if (process.exitCode === 0) await import(program)
 }

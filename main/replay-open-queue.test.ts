@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
-import { isReplayPath, PendingReplays } from './replay-open-queue.ts'
+import { isReplayPath, ReplayOpenQueue } from './replay-open-queue.ts'
 
 let folder: string
 beforeEach(() => {
@@ -13,7 +13,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 test('delivers each file to one window in order and reports unreadable files', async () => {
   const events: unknown[] = []
-  const pending = new PendingReplays(
+  const pending = new ReplayOpenQueue(
     ((event, payload) => void events.push([event, payload])) as EmitApiEvent,
   )
   const file = (name: string, bytes: string | Buffer) => {

@@ -12,7 +12,7 @@ export const isReplayPath = (arg: string): boolean => /^[^-].*\.orrery$/i.test(a
  * Queues replay files that are opened by double-click or from the command line until a window
  * requests them. Each file is delivered to exactly one window.
  */
-export class PendingReplays {
+export class ReplayOpenQueue {
   readonly #broadcast: EmitApiEvent
   readonly #queue: OpenedReplayFile[] = []
 

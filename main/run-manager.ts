@@ -1,13 +1,13 @@
 import { availableParallelism } from 'node:os'
-import type { CallingWindow } from '../app/contract/dispatcher.ts'
-import { createError } from '../app/contract/errors.ts'
+import type { ApiCallerWindow } from '../app/contract/dispatcher.ts'
+import { createOrreryError } from '../app/contract/errors.ts'
 import type { ExerciseSubmission, ExerciseVerdict } from '../app/protocol/exercise-types.ts'
 import type { LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import type { RunDoneReport, RunSpec } from '../app/protocol/run-types.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../app/protocol/sql-query.ts'
 import type { SweepSpec } from '../app/protocol/sweep-types.ts'
 import type { ReplayedRunOutcome } from '../app/replay/replay-format.ts'
-import type { JobHandle, Supervisor } from '../app/supervisor/supervisor.ts'
+import type { LabProcessJobHandle, Supervisor } from '../app/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../app/supervisor/sweep-and-shrink.ts'
 
 /** Each run is a process that can use one core and one gigabyte of memory. */
@@ -31,14 +31,14 @@ const getSweepProcessCount = () => Math.max(1, Math.min(8, availableParallelism(
 /** Starts and stops runs and forwards each run's reports to the window that started it. */
 export class RunManager {
   readonly #supervisor: Supervisor
-  readonly #jobs = new Map<number, JobHandle<unknown>>()
+  readonly #jobs = new Map<number, LabProcessJobHandle<unknown>>()
   readonly #stopping = new Set<number>()
   /** Finished runs and the windows that started them. */
   readonly #finished = new Map<
     number,
-    { spec: RunSpec; caller: CallingWindow; known: ReplayedRunOutcome }
+    { spec: RunSpec; caller: ApiCallerWindow; known: ReplayedRunOutcome }
   >()
-  readonly #runsByCaller = new WeakMap<CallingWindow, Set<number>>()
+  readonly #runsByCaller = new WeakMap<ApiCallerWindow, Set<number>>()
 
   constructor(supervisor: Supervisor) {
     this.#supervisor = supervisor
@@ -47,7 +47,7 @@ export class RunManager {
   /** Starts a run. `onCompleted` is called if the run finishes without an error. */
   start(
     spec: RunSpec,
-    caller: CallingWindow,
+    caller: ApiCallerWindow,
     onCompleted: (done: RunDoneReport) => void,
   ): { run: number } {
     this.#checkCapacity()
@@ -64,7 +64,7 @@ export class RunManager {
   /** Grades a submission. `onVerdict` is called before the window receives the verdict. */
   judge(
     spec: ExerciseSubmission,
-    caller: CallingWindow,
+    caller: ApiCallerWindow,
     onVerdict: (verdict: ExerciseVerdict) => void,
   ): { run: number } {
     this.#checkCapacity()
@@ -79,7 +79,7 @@ export class RunManager {
   }
 
   /** Starts a sweep, leaving one core free for the UI. */
-  startSweep(spec: SweepSpec, caller: CallingWindow): { run: number } {
+  startSweep(spec: SweepSpec, caller: ApiCallerWindow): { run: number } {
     this.#checkCapacity()
     const job = sweepAndShrink(this.#supervisor, spec, getSweepProcessCount(), (report) => {
       if (report.type === 'sweep-progress') caller.emit('sweepProgress', report)
@@ -90,7 +90,7 @@ export class RunManager {
     return this.#trackJob(job, caller)
   }
 
-  #trackJob(job: JobHandle<unknown>, caller: CallingWindow): { run: number } {
+  #trackJob(job: LabProcessJobHandle<unknown>, caller: ApiCallerWindow): { run: number } {
     this.#jobs.set(job.id, job)
     this.#assignToCaller(job.id, caller)
     return { run: job.id }
@@ -98,10 +98,10 @@ export class RunManager {
 
   #checkCapacity(): void {
     if (this.#stopping.size >= maxStopping) {
-      throw createError('invalid', 'Earlier runs are still stopping. Try again in a moment.')
+      throw createOrreryError('invalid', 'Earlier runs are still stopping. Try again in a moment.')
     }
     if (this.#jobs.size - this.#stopping.size >= maxRuns) {
-      throw createError(
+      throw createOrreryError(
         'invalid',
         `${maxRuns} runs are already in progress. Stop one of them first.`,
       )
@@ -120,31 +120,40 @@ export class RunManager {
   query(
     run: number,
     query: Omit<SqlQueryRequest, 'rows'>,
-    caller: CallingWindow,
+    caller: ApiCallerWindow,
   ): Promise<SqlQueryResult> {
     if (this.#jobs.has(run)) {
-      throw createError(
+      throw createOrreryError(
         'invalid',
         'The run is still in progress. You can query its tables after it ends.',
       )
     }
     const existing = this.#finished.get(run)
     if (existing === undefined || existing.caller !== caller) {
-      throw createError('not-found', 'This run is no longer available. Run it again to query it.')
+      throw createOrreryError(
+        'not-found',
+        'This run is no longer available. Run it again to query it.',
+      )
     }
     return this.#supervisor.query(run, existing.spec, { ...query, rows: maxQueryRows })
   }
 
   /** Returns the specification and identity of a finished run of the calling window. */
-  getFinishedRun(run: number, caller: CallingWindow): { spec: RunSpec; known: ReplayedRunOutcome } {
+  getFinishedRun(
+    run: number,
+    caller: ApiCallerWindow,
+  ): { spec: RunSpec; known: ReplayedRunOutcome } {
     const existing = this.#finished.get(run)
     if (existing === undefined || existing.caller !== caller) {
-      throw createError('not-found', 'This run is no longer available. Run it again to save it.')
+      throw createOrreryError(
+        'not-found',
+        'This run is no longer available. Run it again to save it.',
+      )
     }
     return existing
   }
 
-  #untrackJob(run: number, caller: CallingWindow): void {
+  #untrackJob(run: number, caller: ApiCallerWindow): void {
     this.#jobs.delete(run)
     this.#stopping.delete(run)
     this.#runsByCaller.get(caller)?.delete(run)
@@ -153,7 +162,7 @@ export class RunManager {
   #recordFinished(
     run: number,
     spec: RunSpec,
-    caller: CallingWindow,
+    caller: ApiCallerWindow,
     { result, batches }: RunDoneReport,
   ): void {
     this.#untrackJob(run, caller)
@@ -168,7 +177,7 @@ export class RunManager {
   }
 
   /** Associates a run with its window so that the run stops when the window closes. */
-  #assignToCaller(run: number, caller: CallingWindow): void {
+  #assignToCaller(run: number, caller: ApiCallerWindow): void {
     const existing = this.#runsByCaller.get(caller)
     const runs = existing ?? new Set<number>()
     this.#runsByCaller.set(caller, runs.add(run))
@@ -181,7 +190,7 @@ export class RunManager {
   }
 }
 
-function forwardReport(report: LabProcessReport, run: number, { emit }: CallingWindow): void {
+function forwardReport(report: LabProcessReport, run: number, { emit }: ApiCallerWindow): void {
   if (report.type === 'trace') emit('trace', report)
   else if (report.type === 'progress') emit('progress', report)
   else if (report.type === 'alive') {

@@ -11,7 +11,7 @@ import { guardSupervisorWithConsent } from './consent/require-consent.ts'
 import { createApiHandlers } from './handlers/create-handlers.ts'
 import { CustomLabStore } from './labs/custom-labs.ts'
 import { LabRepository } from './labs/lab-repository.ts'
-import { PendingReplays } from './replay-open-queue.ts'
+import { ReplayOpenQueue } from './replay-open-queue.ts'
 import { StudyStore } from './storage/flashcard-store.ts'
 import { ReplayStore } from './storage/replays.ts'
 import { RunHistoryStore } from './storage/run-history.ts'
@@ -53,7 +53,7 @@ export function startBackend(options: BackendOptions): OrreryBackend {
   const history = new RunHistoryStore(dataFolder, undefined, notify)
   const study = new StudyStore(dataFolder, undefined, notify)
   const stores = [files, customLabs, replays, history, study]
-  const pendingReplays = new PendingReplays(dispatcher.broadcast)
+  const pendingReplays = new ReplayOpenQueue(dispatcher.broadcast)
   const catalogue: LabRepository = new LabRepository(
     options.patternsFolder,
     path.join(dataFolder, 'cache', 'descriptions.json'),

@@ -65,7 +65,7 @@ function removeStaleLock(folder, owner) {
  * Waits for the lock on an output folder and returns a function that releases it.
  * @param {string} out
  */
-export async function acquireLock(out) {
+export async function acquireBuildLock(out) {
   const folder = path.join(out, '.lock')
   mkdirSync(out, { recursive: true })
   let waitedMs = 0

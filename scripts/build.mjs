@@ -19,7 +19,7 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { acquireLock } from './build-lock.mjs'
+import { acquireBuildLock } from './build-lock.mjs'
 import { getErrorCode } from './error-code.mjs'
 import { appendLicences } from './licences.mjs'
 
@@ -324,7 +324,7 @@ async function main(args) {
   // The app also needs the workers, because they generate the lab descriptions.
   const selected = targets.filter((target) => requested !== 'workers' || target.name === requested)
   if (selected.every(isFresh)) return 0
-  unlock = await acquireLock(out)
+  unlock = await acquireBuildLock(out)
   for (const target of selected) {
     if (isFresh(target)) continue
     const startedMs = Date.now()

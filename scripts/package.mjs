@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { writeRelease } from './release.mjs'
+import { writeReleasePage } from './release.mjs'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const dist = path.join(root, 'dist')
@@ -26,7 +26,7 @@ if (run('npm', 'pack', '--pack-destination', 'dist') !== 0) process.exit(1)
 const builderArgs = ['--yes', 'electron-builder@26.18.1', '--publish', 'never']
 const hasInstallers = run('npx', ...builderArgs, ...process.argv.slice(2)) === 0
 
-process.stdout.write(`\ndist/\n${writeRelease(dist)}`)
+process.stdout.write(`\ndist/\n${writeReleasePage(dist)}`)
 if (!hasInstallers) {
   process.stderr.write(
     'Could not build the installers; see the errors above. The npm package is in dist/.\n',

@@ -41,7 +41,7 @@ function listDownloads(folder) {
  * Writes both files and returns the checksums in the format of `sha256sum`.
  * @param {string} folder
  */
-export function writeRelease(folder) {
+export function writeReleasePage(folder) {
   const { version, description } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'))
   const files = listDownloads(folder)
   const sums = files.map(({ name, sum }) => `${sum}  ${name}\n`).join('')
@@ -70,5 +70,5 @@ ${sums}\`\`\`
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  process.stdout.write(writeRelease(path.resolve(process.argv[2] ?? path.join(root, 'dist'))))
+  process.stdout.write(writeReleasePage(path.resolve(process.argv[2] ?? path.join(root, 'dist'))))
 }

@@ -1,6 +1,6 @@
 /** The entry point of the command line (`npm run orrery -- …`). */
 import { fileURLToPath } from 'node:url'
-import { createSupervisor, type JobHandle } from '../app/supervisor/supervisor.ts'
+import { createSupervisor, type LabProcessJobHandle } from '../app/supervisor/supervisor.ts'
 import { parseCliArguments, UsageError } from './cli/args/parse.ts'
 import { cliHelpText } from './cli/args/usage.ts'
 import { executeCompareCommand } from './cli/commands/compare.ts'
@@ -12,10 +12,10 @@ import { executeRunCommand } from './cli/commands/run.ts'
 import { executeSqlCommand } from './cli/commands/sql.ts'
 import { executeSweepCommand } from './cli/commands/sweep.ts'
 import { executeTraceCommand } from './cli/commands/trace.ts'
-import { executeNoteCommand } from './cli/commands/verify-note.ts'
+import { executeVerifyNoteCommand } from './cli/commands/verify-note.ts'
 import { formatProblemLine } from './cli/output/run-report.ts'
 import { Terminal } from './cli/output/terminal.ts'
-import { type CommandContext, InvalidLabError } from './cli/resolve-run-arguments.ts'
+import { type CliCommandContext, InvalidLabError } from './cli/resolve-run-arguments.ts'
 import { createLabProcessForker, systemClock } from './fork-lab-process.ts'
 
 // Paths are relative to the built file, out/workers/cli.js.
@@ -26,8 +26,8 @@ async function main(args: readonly string[]): Promise<number> {
   const fork = createLabProcessForker(resolveBuiltPath('lab.process.js'), 'cold')
   // A command needs only one process, so no spare is started.
   const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
-  const current: { work: JobHandle<unknown> | null } = { work: null }
-  const context: CommandContext = {
+  const current: { work: LabProcessJobHandle<unknown> | null } = { work: null }
+  const context: CliCommandContext = {
     terminal,
     supervisor,
     folder: resolveBuiltPath('../../patterns'),
@@ -45,7 +45,7 @@ async function main(args: readonly string[]): Promise<number> {
   }
 }
 
-async function dispatch(context: CommandContext, args: readonly string[]): Promise<number> {
+async function dispatch(context: CliCommandContext, args: readonly string[]): Promise<number> {
   const request = parseCliArguments(args)
   switch (request.command) {
     case 'help':
@@ -62,7 +62,7 @@ async function dispatch(context: CommandContext, args: readonly string[]): Promi
     case 'exercise':
       return executeExerciseCommand(context, request)
     case 'note':
-      return executeNoteCommand(context, request)
+      return executeVerifyNoteCommand(context, request)
     case 'replay':
       return executeReplayCommand(context, request)
     case 'sweep':
@@ -79,7 +79,7 @@ async function dispatch(context: CommandContext, args: readonly string[]): Promi
 let interrupts = 0
 
 /** The first Ctrl-C stops the job and shows its partial result. The second exits immediately. */
-function interrupt(work: JobHandle<unknown> | null): void {
+function interrupt(work: LabProcessJobHandle<unknown> | null): void {
   interrupts++
   if (work === null || interrupts > 1) process.exit(1)
   work.stop()

@@ -15,6 +15,6 @@ function canGenerateCode(): boolean {
  * forwards V8 flags through Chromium, so if the flag is missing, it is set here once. Call this
  * before the first worker thread starts, because the flag applies only to contexts created later.
  */
-export function requireNoCodeGeneration(): void {
+export function requireEvalDisabled(): void {
   if (canGenerateCode()) setFlagsFromString(noCodeGenerationFlag)
 }

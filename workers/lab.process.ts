@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import type { LabProcessCommand, LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import { parseMachineInfoArg } from '../app/supervisor/machine-info.ts'
-import { requireNoCodeGeneration } from './forbid-eval.ts'
+import { requireEvalDisabled } from './forbid-eval.ts'
 import type { SimulationThreadData, SimulationThreadMessage } from './simulation/messages.ts'
 import { TraceForwarder } from './simulation/trace-forwarder.ts'
 import { SqlQueryService } from './sql/query-service.ts'
@@ -15,7 +15,7 @@ import { SharedTraceForwarder } from './threads/trace-forwarder.ts'
 
 /** The machine's time zone must not affect a run. */
 process.env.TZ = 'UTC'
-requireNoCodeGeneration()
+requireEvalDisabled()
 
 const heartbeatMs = 50
 

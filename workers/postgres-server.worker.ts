@@ -10,7 +10,7 @@ import {
   type PostgresLaunchOptions,
   type RunningPostgresServer,
 } from './postgres/server/launch.ts'
-import { LockstepConnections } from './postgres/server/lockstep-connections.ts'
+import { LockstepPgConnections } from './postgres/server/lockstep-connections.ts'
 
 export interface PostgresServerWorkerData {
   readonly place: PostgresLaunchOptions
@@ -25,14 +25,14 @@ export type PostgresServerOperations = typeof operations
 const { place, answered, port } = workerData as PostgresServerWorkerData
 const signal = new BlockingThreadSignal(answered)
 let server: RunningPostgresServer | null = null
-let cluster: LockstepConnections | null = null
+let cluster: LockstepPgConnections | null = null
 
 const operations = {
   /** Replaces the current server with one that has an empty database. */
   async start(tenants: DatabaseTenants): Promise<void> {
     await operations.stop()
     server = await launchPostgresServer(place)
-    cluster = await LockstepConnections.open(server.address, tenants)
+    cluster = await LockstepPgConnections.open(server.address, tenants)
   },
   async stop(): Promise<void> {
     cluster?.close()
@@ -41,7 +41,7 @@ const operations = {
     server = null
   },
   connect: (user: string) => cluster!.connect(user),
-  step: (...args: Parameters<LockstepConnections['step']>) => cluster!.step(...args),
+  step: (...args: Parameters<LockstepPgConnections['step']>) => cluster!.step(...args),
   cancel: (line: number) => cluster!.cancel(line),
   blockersOf: (line: number) => cluster!.blockersOf(line),
   rest: () => cluster!.rest(),

@@ -5,7 +5,7 @@ import { decodeTextFile } from '../app/formats/decode-text.ts'
 import { type GlossaryTerm, parseGlossary } from '../app/lab/glossary.ts'
 import { expandSharedServiceFiles, validateLabFolder } from '../app/lab/lab-files.ts'
 import { normalizeText } from '../app/lab/normalize-text.ts'
-import { type AuthoredFlashcard, parseCards } from '../app/lab/parse-flashcards.ts'
+import { type AuthoredFlashcard, parseFlashcards } from '../app/lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../app/lab/parse-note.ts'
 import type { ParseResult } from '../app/lab/parse-result.ts'
 import {
@@ -65,7 +65,7 @@ export function readLabLibrary(folder: string): ParseResult<LabLibrary> {
     const layoutProblems = validateLabFolder(files)
     problems.push(...layoutProblems.map((problem) => `${id}: ${problem}`))
     const note = parseFile(`${id}/note.md`, files['note.md'], parseNote, problems)
-    const cards = parseFile(`${id}/cards.md`, files['cards.md'], parseCards, problems)
+    const cards = parseFile(`${id}/cards.md`, files['cards.md'], parseFlashcards, problems)
     if (note !== null && cards !== null) labs.push({ id, files, note, cards })
   }
   const text = readText(path.join(folder, 'glossary.md'))

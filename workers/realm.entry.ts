@@ -1,2 +1,2 @@
 export * from '../app/runtime/realm-api.ts'
-export { createInstanceRuntime, createThreadsRun } from '../app/threads/realm-api.ts'
+export { createInstanceRuntime, createMultithreadedRun } from '../app/threads/realm-api.ts'

@@ -2,7 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { listVariantNames } from '../app/lab/lab-files.ts'
 import type { LabProcessCommand, LabProcessReport } from '../app/protocol/lab-process-messages.ts'
-import { isProblem, loadLabDefinition } from './simulation/compile-lab.ts'
+import { isRunProblem, loadLabDefinition } from './simulation/compile-lab.ts'
 import { gradeExerciseSubmission } from './simulation/grade-exercise.ts'
 import type { SimulationThreadData, SimulationThreadMessage } from './simulation/messages.ts'
 import { SimulationRunner } from './simulation/simulation-runner.ts'
@@ -40,7 +40,7 @@ async function handleCommand(command: Exclude<LabProcessCommand, { type: 'stop' 
     case 'describe': {
       const { run, lab } = command
       const definition = loadLabDefinition(runner.realm, lab)
-      if (isProblem(definition)) report({ type: 'described', run, lab: null, error: definition })
+      if (isRunProblem(definition)) report({ type: 'described', run, lab: null, error: definition })
       else {
         const description = runner.realm.api.describeLab(definition, listVariantNames(lab.files))
         const solutions = definition.exercises.map(({ id, solution, answer = '' }) => {

@@ -1,18 +1,18 @@
 /** Aligns the rows of two runs for a side-by-side diff. */
 import type { TraceReader } from '../trace/reader.ts'
 import { countSortedAtMost } from './binary-search.ts'
-import { runToCompletion } from './drain-generator.ts'
+import { drainGenerator } from './drain-generator.ts'
 import {
-  computeDifferenceBits,
-  decodeDifferenceBits,
-  type RowDifference,
-  timeOnlyDifference,
+  computeRowDifferenceBits,
+  decodeRowDifferenceBits,
+  type TraceRowDifference,
+  timeOnlyDifferenceBits,
 } from './event-differences.ts'
-import { matchRunRows, type RowMatches } from './match-events.ts'
-import { type MergedLines, mergeRunRows } from './merge-event-order.ts'
+import { matchRunRows, type TraceRowMatches } from './match-events.ts'
+import { type MergedRunDiffLines, mergeRunRows } from './merge-event-order.ts'
 
 /** Classifies a line of an alignment. The values are numbers so that they fit in a typed array. */
-export const AlignmentMatch = {
+export const RunAlignmentMatchKind = {
   /** The two rows are identical. */
   same: 0,
   /** The two rows differ only in time. */
@@ -28,10 +28,11 @@ export const AlignmentMatch = {
   /** A row of B whose match is on a separate line. */
   apartB: 6,
 } as const
-export type AlignmentMatchCode = (typeof AlignmentMatch)[keyof typeof AlignmentMatch]
+export type RunAlignmentMatchCode =
+  (typeof RunAlignmentMatchKind)[keyof typeof RunAlignmentMatchKind]
 
 /** The number of lines of each kind. */
-export interface AlignmentCounts {
+export interface RunAlignmentCounts {
   readonly same: number
   readonly moved: number
   readonly changed: number
@@ -55,7 +56,7 @@ export function* alignRunsIncrementally(
   for (let line = 0; line < lines.count; line++) {
     const rowA = lines.a[line]!
     const rowB = lines.b[line]!
-    if (rowA !== 0 && rowB !== 0) differences[line] = computeDifferenceBits(a, rowA, b, rowB)
+    if (rowA !== 0 && rowB !== 0) differences[line] = computeRowDifferenceBits(a, rowA, b, rowB)
     if (line % linesPerYield === 0) yield
   }
   return new RunAlignment(a, b, rowMatches, lines, differences)
@@ -63,16 +64,16 @@ export function* alignRunsIncrementally(
 
 /** Aligns two runs synchronously. */
 export function alignRuns(a: TraceReader, b: TraceReader): RunAlignment {
-  return runToCompletion(alignRunsIncrementally(a, b))
+  return drainGenerator(alignRunsIncrementally(a, b))
 }
 
 /** The alignment of two runs. Lines are numbered from 0 and rows from 1. Row 0 means no row. */
 export class RunAlignment {
   readonly a: TraceReader
   readonly b: TraceReader
-  readonly counts: AlignmentCounts
-  readonly #lines: MergedLines
-  readonly #rowMatches: RowMatches
+  readonly counts: RunAlignmentCounts
+  readonly #lines: MergedRunDiffLines
+  readonly #rowMatches: TraceRowMatches
   readonly #matches: Uint8Array
   readonly #differences: Uint8Array
   readonly #lineOfA: Int32Array
@@ -83,8 +84,8 @@ export class RunAlignment {
   constructor(
     a: TraceReader,
     b: TraceReader,
-    rowMatches: RowMatches,
-    lines: MergedLines,
+    rowMatches: TraceRowMatches,
+    lines: MergedRunDiffLines,
     differences: Uint8Array,
   ) {
     this.a = a
@@ -103,27 +104,32 @@ export class RunAlignment {
       const match = this.#classify(rowA, rowB, differences[line]!)
       this.#matches[line] = match
       counts[match]!++
-      if (match > AlignmentMatch.moved && match < AlignmentMatch.apartA) differingLines.push(line)
+      if (match > RunAlignmentMatchKind.moved && match < RunAlignmentMatchKind.apartA)
+        differingLines.push(line)
       if (rowA !== 0) this.#lineOfA[rowA] = line
       if (rowB !== 0) this.#lineOfB[rowB] = line
     }
     this.#differingLines = Int32Array.from(differingLines)
-    const countOf = (match: AlignmentMatchCode) => counts[match]!
+    const countOf = (match: RunAlignmentMatchCode) => counts[match]!
     this.counts = {
-      same: countOf(AlignmentMatch.same),
-      moved: countOf(AlignmentMatch.moved),
-      changed: countOf(AlignmentMatch.changed),
-      onlyA: countOf(AlignmentMatch.onlyA),
-      onlyB: countOf(AlignmentMatch.onlyB),
-      apart: countOf(AlignmentMatch.apartA),
+      same: countOf(RunAlignmentMatchKind.same),
+      moved: countOf(RunAlignmentMatchKind.moved),
+      changed: countOf(RunAlignmentMatchKind.changed),
+      onlyA: countOf(RunAlignmentMatchKind.onlyA),
+      onlyB: countOf(RunAlignmentMatchKind.onlyB),
+      apart: countOf(RunAlignmentMatchKind.apartA),
     }
   }
 
-  #classify(rowA: number, rowB: number, differences: number): AlignmentMatchCode {
-    if (rowB === 0) return this.matchOfA(rowA) === 0 ? AlignmentMatch.onlyA : AlignmentMatch.apartA
-    if (rowA === 0) return this.matchOfB(rowB) === 0 ? AlignmentMatch.onlyB : AlignmentMatch.apartB
-    if (differences === 0) return AlignmentMatch.same
-    return differences === timeOnlyDifference ? AlignmentMatch.moved : AlignmentMatch.changed
+  #classify(rowA: number, rowB: number, differences: number): RunAlignmentMatchCode {
+    if (rowB === 0)
+      return this.matchOfA(rowA) === 0 ? RunAlignmentMatchKind.onlyA : RunAlignmentMatchKind.apartA
+    if (rowA === 0)
+      return this.matchOfB(rowB) === 0 ? RunAlignmentMatchKind.onlyB : RunAlignmentMatchKind.apartB
+    if (differences === 0) return RunAlignmentMatchKind.same
+    return differences === timeOnlyDifferenceBits
+      ? RunAlignmentMatchKind.moved
+      : RunAlignmentMatchKind.changed
   }
 
   /** The number of lines. */
@@ -138,12 +144,12 @@ export class RunAlignment {
   rowB(line: number): number {
     return this.#lines.b[line]!
   }
-  match(line: number): AlignmentMatchCode {
-    return this.#matches[line]! as AlignmentMatchCode
+  match(line: number): RunAlignmentMatchCode {
+    return this.#matches[line]! as RunAlignmentMatchCode
   }
   /** Returns the fields in which the two rows of a line differ. */
-  differences(line: number): readonly RowDifference[] {
-    return decodeDifferenceBits(this.#differences[line]!)
+  differences(line: number): readonly TraceRowDifference[] {
+    return decodeRowDifferenceBits(this.#differences[line]!)
   }
   lineOfA(row: number): number {
     return this.#lineOfA[row]!

@@ -1,6 +1,6 @@
 /** Builds the table that compares the costs of two runs. */
 import type { MetricTotal } from '../protocol/run-types.ts'
-import type { CostCounter, RunCosts } from './run-costs.ts'
+import type { RunCostCounter, RunCosts } from './run-costs.ts'
 
 export interface CostTableRow {
   readonly group: CostTableGroup
@@ -16,25 +16,28 @@ export interface CostTableRow {
 /** A section of the table. */
 export type CostTableGroup = 'Messages' | 'Database' | 'Trouble' | 'Seen by loads' | 'Run'
 
-const countRows: readonly (readonly [group: CostTableGroup, count: CostCounter, label: string])[] =
-  [
-    ['Messages', 'requests', 'Requests of loads'],
-    ['Messages', 'calls', 'Calls'],
-    ['Messages', 'publishes', 'Messages published'],
-    ['Messages', 'deliveries', 'Messages delivered'],
-    ['Database', 'statements', 'SQL statements'],
-    ['Database', 'rows', 'Rows read or written'],
-    ['Database', 'transactions', 'Transactions begun'],
-    ['Trouble', 'retries', 'Calls made again'],
-    ['Trouble', 'redeliveries', 'Messages delivered again'],
-    ['Trouble', 'timeouts', 'Calls timed out'],
-    ['Trouble', 'failedCalls', 'Calls refused, lost or failed'],
-    ['Trouble', 'thrown', 'Handlers that threw'],
-    ['Trouble', 'refused', 'Statements refused'],
-    ['Trouble', 'deadLetters', 'Messages put aside'],
-    ['Trouble', 'lost', 'Messages lost under way'],
-    ['Trouble', 'crashes', 'Crashes'],
-  ]
+const countRows: readonly (readonly [
+  group: CostTableGroup,
+  count: RunCostCounter,
+  label: string,
+])[] = [
+  ['Messages', 'requests', 'Requests of loads'],
+  ['Messages', 'calls', 'Calls'],
+  ['Messages', 'publishes', 'Messages published'],
+  ['Messages', 'deliveries', 'Messages delivered'],
+  ['Database', 'statements', 'SQL statements'],
+  ['Database', 'rows', 'Rows read or written'],
+  ['Database', 'transactions', 'Transactions begun'],
+  ['Trouble', 'retries', 'Calls made again'],
+  ['Trouble', 'redeliveries', 'Messages delivered again'],
+  ['Trouble', 'timeouts', 'Calls timed out'],
+  ['Trouble', 'failedCalls', 'Calls refused, lost or failed'],
+  ['Trouble', 'thrown', 'Handlers that threw'],
+  ['Trouble', 'refused', 'Statements refused'],
+  ['Trouble', 'deadLetters', 'Messages put aside'],
+  ['Trouble', 'lost', 'Messages lost under way'],
+  ['Trouble', 'crashes', 'Crashes'],
+]
 
 type LoadMetric = keyof MetricTotal | 'failed'
 const loadMetricRows: readonly (readonly [

@@ -1,5 +1,5 @@
 /** Runs an incremental computation to its end without pausing, and returns its result. */
-export function runToCompletion<Result>(work: Generator<undefined, Result>): Result {
+export function drainGenerator<Result>(work: Generator<undefined, Result>): Result {
   for (;;) {
     const step = work.next()
     if (step.done) return step.value

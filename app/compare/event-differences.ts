@@ -7,10 +7,10 @@ import { rowPayloadsEqual } from './payload-equality.ts'
 /** One bit for each field that can differ. */
 const bits = { time: 1, kind: 2, place: 4, name: 8, value: 16, payload: 32 } as const
 /** `place` means a different instance of the service, and `name` means an edited SQL statement. */
-export type RowDifference = keyof typeof bits
+export type TraceRowDifference = keyof typeof bits
 
 /** The difference bits of two rows that differ only in time. */
-export const timeOnlyDifference: number = bits.time
+export const timeOnlyDifferenceBits: number = bits.time
 
 /** Event kinds whose value is a quantity rather than a row number. */
 const quantityKinds = new Set<number>([
@@ -29,7 +29,7 @@ const quantityKinds = new Set<number>([
 ])
 
 /** Returns the differences as a bit set. Source lines and row numbers are ignored. */
-export function computeDifferenceBits(
+export function computeRowDifferenceBits(
   a: TraceReader,
   rowA: number,
   b: TraceReader,
@@ -50,7 +50,7 @@ export function computeDifferenceBits(
   return mask
 }
 
-export function decodeDifferenceBits(mask: number): readonly RowDifference[] {
-  const names = Object.keys(bits) as RowDifference[]
+export function decodeRowDifferenceBits(mask: number): readonly TraceRowDifference[] {
+  const names = Object.keys(bits) as TraceRowDifference[]
   return names.filter((name) => (mask & bits[name]) !== 0)
 }

@@ -14,7 +14,7 @@
  */
 
 import { EventKind } from '../trace/format.ts'
-import { HandlerIndex } from '../trace/indexes/handler-by-row.ts'
+import { HandlerByRowIndex } from '../trace/indexes/handler-by-row.ts'
 import { findRequestRow } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { findStatementRow } from '../trace/text/describe-event.ts'
@@ -118,7 +118,7 @@ export function* computeEventIdentities(
   interner: LabelInterner,
 ): Generator<undefined, EventIdentities> {
   const { count } = trace
-  const handlers = new HandlerIndex(trace)
+  const handlers = new HandlerByRowIndex(trace)
   const labels = new Labels(trace, interner)
   const incarnations = new Incarnations(trace, interner)
   const scopes = new Int32Array(count + 1)
@@ -138,7 +138,7 @@ export function* computeEventIdentities(
 function findScope(
   trace: TraceReader,
   row: number,
-  handlers: HandlerIndex,
+  handlers: HandlerByRowIndex,
   incarnations: Incarnations,
 ): number {
   const kind = trace.kind(row)

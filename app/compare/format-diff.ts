@@ -2,19 +2,23 @@
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatCount, formatTime, pluralize } from '../trace/text/format-value.ts'
-import { AlignmentMatch, type AlignmentMatchCode, type RunAlignment } from './align-runs.ts'
+import {
+  type RunAlignment,
+  type RunAlignmentMatchCode,
+  RunAlignmentMatchKind,
+} from './align-runs.ts'
 import type { RunDivergence, TraceRowField } from './divergence.ts'
-import type { RowDifference } from './event-differences.ts'
+import type { TraceRowDifference } from './event-differences.ts'
 
 /** The marker that precedes each line of a diff, so that color is never the only signal. */
-export const diffLineMarkers: Readonly<Record<AlignmentMatchCode, string>> = {
-  [AlignmentMatch.same]: ' ',
-  [AlignmentMatch.moved]: '~',
-  [AlignmentMatch.changed]: '≠',
-  [AlignmentMatch.onlyA]: '−',
-  [AlignmentMatch.onlyB]: '+',
-  [AlignmentMatch.apartA]: '↕',
-  [AlignmentMatch.apartB]: '↕',
+export const diffLineMarkers: Readonly<Record<RunAlignmentMatchCode, string>> = {
+  [RunAlignmentMatchKind.same]: ' ',
+  [RunAlignmentMatchKind.moved]: '~',
+  [RunAlignmentMatchKind.changed]: '≠',
+  [RunAlignmentMatchKind.onlyA]: '−',
+  [RunAlignmentMatchKind.onlyB]: '+',
+  [RunAlignmentMatchKind.apartA]: '↕',
+  [RunAlignmentMatchKind.apartB]: '↕',
 }
 
 const fieldLabels: Readonly<Record<TraceRowField, string>> = {
@@ -28,7 +32,7 @@ const fieldLabels: Readonly<Record<TraceRowField, string>> = {
   request: 'request',
   payload: 'payload',
 }
-const differenceLabels: Readonly<Record<RowDifference, string>> = {
+const differenceLabels: Readonly<Record<TraceRowDifference, string>> = {
   time: 'different time',
   kind: 'different outcome',
   place: 'different instance',
@@ -38,7 +42,7 @@ const differenceLabels: Readonly<Record<RowDifference, string>> = {
 }
 
 /** Lists how two matched rows differ. The time is mentioned only if nothing else differs. */
-export function formatRowDifferences(differences: readonly RowDifference[]): string {
+export function formatRowDifferences(differences: readonly TraceRowDifference[]): string {
   const significant = differences.filter((difference) => difference !== 'time')
   return (significant.length > 0 ? significant : differences)
     .map((difference) => differenceLabels[difference])

@@ -16,7 +16,7 @@ import type { TraceReader } from '../trace/reader.ts'
 import { computeEventIdentities, type EventIdentities, LabelInterner } from './event-identity.ts'
 
 /** For each row, the matching row in the other run, or 0 if there is none. */
-export interface RowMatches {
+export interface TraceRowMatches {
   readonly ofA: Int32Array
   readonly ofB: Int32Array
 }
@@ -27,11 +27,14 @@ const rowsPerYield = 4_096
 const maxLabels = 2 ** 21
 
 /** Matches the rows of two runs, and yields periodically so that the caller can stay responsive. */
-export function* matchRunRows(a: TraceReader, b: TraceReader): Generator<undefined, RowMatches> {
+export function* matchRunRows(
+  a: TraceReader,
+  b: TraceReader,
+): Generator<undefined, TraceRowMatches> {
   const interner = new LabelInterner()
   const identitiesA = yield* computeEventIdentities(a, interner)
   const identitiesB = yield* computeEventIdentities(b, interner)
-  const matches: RowMatches = {
+  const matches: TraceRowMatches = {
     ofA: new Int32Array(a.count + 1),
     ofB: new Int32Array(b.count + 1),
   }
@@ -45,7 +48,7 @@ function* matchByLabel(
   a: EventIdentities,
   b: EventIdentities,
   by: 'exact' | 'wide',
-  { ofA, ofB }: RowMatches,
+  { ofA, ofB }: TraceRowMatches,
 ): Generator<undefined, void> {
   const countA = ofA.length - 1
   const countB = ofB.length - 1
@@ -76,7 +79,7 @@ function* matchByLabel(
 }
 
 /** Matches messages that are published from different scopes. Returns true if it matched any. */
-function matchMessages(a: TraceReader, b: TraceReader, { ofA, ofB }: RowMatches): boolean {
+function matchMessages(a: TraceReader, b: TraceReader, { ofA, ofB }: TraceRowMatches): boolean {
   const publishesA = findUnmatchedPublishes(a, ofA)
   const publishesB = findUnmatchedPublishes(b, ofB)
   let found = false

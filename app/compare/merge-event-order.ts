@@ -12,10 +12,10 @@
  * rows.
  */
 import type { TraceReader } from '../trace/reader.ts'
-import type { RowMatches } from './match-events.ts'
+import type { TraceRowMatches } from './match-events.ts'
 
 /** The row of each run on each line, or 0 if the line has none. */
-export interface MergedLines {
+export interface MergedRunDiffLines {
   readonly count: number
   readonly a: Int32Array
   readonly b: Int32Array
@@ -30,8 +30,8 @@ const maxSearchRows = 256
 export function* mergeRunRows(
   a: TraceReader,
   b: TraceReader,
-  mates: RowMatches,
-): Generator<undefined, MergedLines> {
+  mates: TraceRowMatches,
+): Generator<undefined, MergedRunDiffLines> {
   const merger = new RowMerger(new RunGraph(a, mates.ofA), new RunGraph(b, mates.ofB))
   while (merger.takeOne()) if (merger.count % linesPerYield === 0) yield
   return merger.lines()
@@ -158,7 +158,7 @@ class RowMerger {
     }
   }
 
-  lines(): MergedLines {
+  lines(): MergedRunDiffLines {
     const { count } = this
     return { count, a: this.#lineA.slice(0, count), b: this.#lineB.slice(0, count) }
   }

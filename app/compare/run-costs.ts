@@ -3,17 +3,17 @@
  */
 import type { MetricTotal, RunResult } from '../protocol/run-types.ts'
 import { EventKind } from '../trace/format.ts'
-import { HandlerIndex } from '../trace/indexes/handler-by-row.ts'
+import { HandlerByRowIndex } from '../trace/indexes/handler-by-row.ts'
 import {
   findRequestRow,
   getMessageEndpoints,
   getRejectionCode,
 } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
-import { runToCompletion } from './drain-generator.ts'
+import { drainGenerator } from './drain-generator.ts'
 
 /** A counter derived from the trace. Each event counts toward the service on which it occurred. */
-export type CostCounter =
+export type RunCostCounter =
   | 'requests'
   | 'calls'
   | 'publishes'
@@ -33,7 +33,7 @@ export type CostCounter =
 
 export interface RunCosts {
   /** Maps each counter to its value per service or load. */
-  readonly counts: ReadonlyMap<CostCounter, ReadonlyMap<string, number>>
+  readonly counts: ReadonlyMap<RunCostCounter, ReadonlyMap<string, number>>
   /** Maps a link, such as `order → broker`, to its number of calls, publishes, and deliveries. */
   readonly links: ReadonlyMap<string, number>
   /**
@@ -81,20 +81,20 @@ export function* computeCostsIncrementally(
 
 /** Computes the costs of a run synchronously. */
 export function computeRunCosts(trace: TraceReader, result: RunResult): RunCosts {
-  return runToCompletion(computeCostsIncrementally(trace, result))
+  return drainGenerator(computeCostsIncrementally(trace, result))
 }
 
 class CostTally {
-  readonly counts = new Map<CostCounter, Map<string, number>>()
+  readonly counts = new Map<RunCostCounter, Map<string, number>>()
   readonly links = new Map<string, number>()
   readonly #trace: TraceReader
-  readonly #handlers: HandlerIndex
+  readonly #handlers: HandlerByRowIndex
   /** The keys of failed calls. A later call with the same key is a retry. */
   readonly #failed = new Set<string>()
 
   constructor(trace: TraceReader) {
     this.#trace = trace
-    this.#handlers = new HandlerIndex(trace)
+    this.#handlers = new HandlerByRowIndex(trace)
   }
 
   add(row: number): void {
@@ -177,7 +177,7 @@ class CostTally {
     this.links.set(name, (this.links.get(name) ?? 0) + 1)
   }
 
-  #count(counter: CostCounter, row: number, amount = 1): void {
+  #count(counter: RunCostCounter, row: number, amount = 1): void {
     if (amount === 0) return
     let services = this.counts.get(counter)
     if (services === undefined) {

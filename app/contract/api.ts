@@ -14,16 +14,16 @@ import type {
   RunProgress,
 } from '../protocol/run-types.ts'
 import {
-  baseHashSchema,
   codeFileNameSchema,
+  createTitledObjectSchema,
+  createUnvalidatedSchema,
+  editBaseHashSchema,
   exerciseIdSchema,
   labIdSchema,
   labProgressSchema,
   runRequestFields,
   sourceTextSchema,
   textHashSchema,
-  titledObjectSchema,
-  uncheckedSchema,
 } from '../protocol/schemas.ts'
 import type { SqlQueryResult } from '../protocol/sql-query.ts'
 import type { TracePart } from '../trace/format.ts'
@@ -42,7 +42,7 @@ export type { LabProgress } from '../protocol/schemas.ts'
 
 const files = z.record(z.string(), z.string())
 
-const labSummary = titledObjectSchema('LabSummary', {
+const labSummary = createTitledObjectSchema('LabSummary', {
   id: z.string(),
   title: z.string(),
   chapter: z.string(),
@@ -52,9 +52,9 @@ const labSummary = titledObjectSchema('LabSummary', {
   /** The IDs of the prerequisite labs. */
   after: z.array(z.string()),
   /** Null until the description has been computed. A `labChanged` event then delivers it. */
-  description: z.nullable(uncheckedSchema<LabDescription>('LabDescription')),
+  description: z.nullable(createUnvalidatedSchema<LabDescription>('LabDescription')),
   /** The error in the lab's files that prevents it from being described. */
-  problem: z.nullable(uncheckedSchema<Problem>('Problem')),
+  problem: z.nullable(createUnvalidatedSchema<Problem>('Problem')),
   progress: labProgressSchema,
   /** The IDs of the exercises that the user has solved. */
   solved: z.array(z.string()),
@@ -65,14 +65,14 @@ const labSummary = titledObjectSchema('LabSummary', {
 })
 export type LabSummary = z.infer<typeof labSummary>
 
-const catalogue = titledObjectSchema('Catalogue', {
+const catalogue = createTitledObjectSchema('Catalogue', {
   /** The chapters and their lab IDs, in reading order. */
   chapters: z.array(z.object({ title: z.string(), labs: z.array(z.string()) })),
   labs: z.array(labSummary),
 })
 export type LabCatalogue = z.infer<typeof catalogue>
 
-const labContents = titledObjectSchema('LabContents', {
+const labContents = createTitledObjectSchema('LabContents', {
   /** The description is null here only if `problem` is set. */
   summary: labSummary,
   note: z.object({
@@ -144,7 +144,7 @@ export const apiMethods = {
       lab: labIdSchema,
       file: codeFileNameSchema,
       text: sourceTextSchema,
-      baseHash: baseHashSchema,
+      baseHash: editBaseHashSchema,
     }),
     result: emptyResult,
     says: 'Saves an edited service file or a module and returns when it is on disk. It can be called on every keystroke.',
@@ -159,7 +159,11 @@ export const apiMethods = {
     says: 'Removes one edited file, or all edits of a lab, and returns their text so that the reset can be undone.',
   },
   saveNote: {
-    params: z.strictObject({ lab: labIdSchema, text: sourceTextSchema, baseHash: baseHashSchema }),
+    params: z.strictObject({
+      lab: labIdSchema,
+      text: sourceTextSchema,
+      baseHash: editBaseHashSchema,
+    }),
     result: emptyResult,
     says: 'Saves the user’s note for a lab. Empty text deletes the note.',
   },
@@ -200,7 +204,7 @@ export const apiMethods = {
       at: z.int().nonnegative().nullable(),
       sql: z.string().max(100_000),
     }),
-    result: uncheckedSchema<SqlQueryResult>('SqlAnswer'),
+    result: createUnvalidatedSchema<SqlQueryResult>('SqlAnswer'),
     says: 'Runs a SQL query against a finished run of this window. Changes that the query makes are discarded.',
   },
   ...replayMethods,
@@ -232,7 +236,7 @@ export interface FileSavedEvent {
   readonly kind?: 'note' | 'lab'
 }
 /** A save replaced a version that its author had not seen. */
-export interface FileConflictEvent extends FileSavedEvent {
+export interface FileSaveConflictEvent extends FileSavedEvent {
   /** The path of the copy that holds the replaced version. */
   readonly copy: string
 }
@@ -249,37 +253,37 @@ export interface ApiConnectionState {
 /** The payload and description of each event. Payloads are trusted and not validated at runtime. */
 export const apiEvents = {
   trace: {
-    payload: uncheckedSchema<TracePart>('TracePart'),
+    payload: createUnvalidatedSchema<TracePart>('TracePart'),
     says: 'Carries new trace rows to the window that started the run.',
   },
   progress: {
-    payload: uncheckedSchema<RunProgress>('Progress'),
+    payload: createUnvalidatedSchema<RunProgress>('Progress'),
     says: 'Reports the progress of a run to the window that started it, several times per second.',
   },
   done: {
-    payload: uncheckedSchema<RunDoneReport>('Done'),
+    payload: createUnvalidatedSchema<RunDoneReport>('Done'),
     says: 'Reports that a run has ended, with or without an error. It is always the last event of a run.',
   },
   runProblem: {
-    payload: uncheckedSchema<RunProblem>('RunProblem'),
+    payload: createUnvalidatedSchema<RunProblem>('RunProblem'),
     says: 'Reports why a run did not complete as soon as the cause is known. The `done` event follows and also includes it.',
   },
   ...sweepEvents,
   ...exerciseEvents,
   alive: {
-    payload: uncheckedSchema<RunHeartbeat>('Alive'),
+    payload: createUnvalidatedSchema<RunHeartbeat>('Alive'),
     says: 'Reports a run’s memory use and its current event, handler, and source line as a heartbeat.',
   },
   fileSaved: {
-    payload: uncheckedSchema<FileSavedEvent>('FileSaved'),
+    payload: createUnvalidatedSchema<FileSavedEvent>('FileSaved'),
     says: 'Notifies every window that a service edit, a note, or a file of a custom lab was saved or removed.',
   },
   fileConflict: {
-    payload: uncheckedSchema<FileConflictEvent>('FileConflict'),
+    payload: createUnvalidatedSchema<FileSaveConflictEvent>('FileConflict'),
     says: 'Notifies every window that a save replaced a version other than its `baseHash`. That version is kept in `copy`.',
   },
   labChanged: {
-    payload: uncheckedSchema<LabSummary>('LabSummary'),
+    payload: createUnvalidatedSchema<LabSummary>('LabSummary'),
     says: 'Reports that a lab’s summary changed because the lab was described, edited, or reset, or its progress changed.',
   },
   replayGiven: {
@@ -287,11 +291,11 @@ export const apiEvents = {
     says: 'Reports that a replay file was opened from outside the app. The first window to call `takeReplay` receives it.',
   },
   notice: {
-    payload: uncheckedSchema<ApiNotice>('Notice'),
+    payload: createUnvalidatedSchema<ApiNotice>('Notice'),
     says: 'Carries a message for the user, such as a report of a damaged file or a full disk.',
   },
   connection: {
-    payload: uncheckedSchema<ApiConnectionState>('Connection'),
+    payload: createUnvalidatedSchema<ApiConnectionState>('Connection'),
     says: 'Reports whether the main process is reachable. The window generates it, and a new listener receives the latest state.',
   },
 } satisfies Record<string, { payload: z.ZodType; says: string }>

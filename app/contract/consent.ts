@@ -1,15 +1,15 @@
 /** Methods for reviewing and approving code that came from a replay or an import. */
 import { z } from 'zod'
 import {
+  createTitledObjectSchema,
   labIdSchema,
   runRequestFields,
-  titledObjectSchema,
   variantIdSchema,
 } from '../protocol/schemas.ts'
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/)
 
-const pendingFile = titledObjectSchema('PendingFile', {
+const pendingFile = createTitledObjectSchema('PendingFile', {
   /** Whether the file belongs to the lab, to the user's workspace, or to the run in the request. */
   origin: z.enum(['lab', 'workspace', 'run']),
   file: z.string(),

@@ -1,8 +1,8 @@
 /** Methods for custom labs, which the user creates by copying another lab. */
 import { z } from 'zod'
 import {
-  baseHashSchema,
   codeFileNameSchema,
+  editBaseHashSchema,
   labIdSchema,
   sourceTextSchema,
 } from '../protocol/schemas.ts'
@@ -31,7 +31,7 @@ export const customLabMethods = {
       file: labFilePath,
       /** Null removes the service or module from the lab. */
       text: sourceTextSchema.nullable(),
-      baseHash: baseHashSchema,
+      baseHash: editBaseHashSchema,
     }),
     result: z.object({}),
     says: 'Saves a file of a custom lab. A `labChanged` event then delivers the new description.',

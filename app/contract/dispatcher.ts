@@ -11,23 +11,23 @@ import {
   apiMethods,
 } from './api.ts'
 import type { ApiResponse } from './client.ts'
-import { createError, toApiFailure } from './errors.ts'
+import { createOrreryError, toApiFailure } from './errors.ts'
 
 export type EmitApiEvent = <E extends ApiEventName>(event: E, payload: ApiEventPayload<E>) => void
 
 /** The window that made a call. */
-export interface CallingWindow {
+export interface ApiCallerWindow {
   /** Sends an event to this window only. */
   readonly emit: EmitApiEvent
   /** Runs `task` when the window disconnects. */
   onDisconnect(task: () => void): void
 }
 
-/** One handler for each method. Handlers report expected failures with `createError`. */
+/** One handler for each method. Handlers report expected failures with `createOrreryError`. */
 export type ApiHandlers = {
   [M in ApiMethodName]: (
     params: z.output<(typeof apiMethods)[M]['params']>,
-    caller: CallingWindow,
+    caller: ApiCallerWindow,
   ) => ApiResult<M> | Promise<ApiResult<M>>
 }
 
@@ -64,7 +64,7 @@ export function createApiDispatcher(): ApiDispatcher {
     serve: (handlers) => ({
       connect: (emit) => {
         const disconnectTasks: (() => void)[] = []
-        const caller: CallingWindow = {
+        const caller: ApiCallerWindow = {
           emit,
           onDisconnect: (task) => void disconnectTasks.push(task),
         }
@@ -89,22 +89,22 @@ async function dispatchCall(
   handlers: ApiHandlers,
   method: unknown,
   params: unknown,
-  caller: CallingWindow,
+  caller: ApiCallerWindow,
 ): Promise<ApiResponse> {
   try {
     const methodName = apiMethodNames.find((name) => name === method)
     if (methodName === undefined)
-      throw createError('invalid', `There is no method ${formatForError(method)}.`)
+      throw createOrreryError('invalid', `There is no method ${formatForError(method)}.`)
     const checked = apiMethods[methodName].params.safeParse(params)
     if (!checked.success) {
-      throw createError(
+      throw createOrreryError(
         'invalid',
         `${methodName} was called with ${describeFirstIssue(checked.error)}.`,
         formatForError(params),
       )
     }
     // The parameters match this method, but the compiler cannot correlate them with its name.
-    const handle = handlers[methodName] as (params: unknown, caller: CallingWindow) => unknown
+    const handle = handlers[methodName] as (params: unknown, caller: ApiCallerWindow) => unknown
     const result = apiMethods[methodName].result.safeParse(await handle(checked.data, caller))
     if (!result.success)
       throw new Error(`${methodName} returned ${describeFirstIssue(result.error)}`)

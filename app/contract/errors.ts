@@ -29,7 +29,11 @@ export class OrreryError extends Error {
   }
 }
 
-export function createError(code: ApiFailure['code'], message: string, detail = ''): OrreryError {
+export function createOrreryError(
+  code: ApiFailure['code'],
+  message: string,
+  detail = '',
+): OrreryError {
   return new OrreryError({ code, message, detail })
 }
 

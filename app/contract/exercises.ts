@@ -4,18 +4,18 @@ import type { DiffHunk } from '../exercise/solution-diff.ts'
 import type { GradingDoneReport } from '../protocol/exercise-types.ts'
 import {
   codeFileNameSchema,
+  createTitledObjectSchema,
+  createUnvalidatedSchema,
   exerciseIdSchema,
   labIdSchema,
   labProgressSchema,
   sourceTextSchema,
-  titledObjectSchema,
-  uncheckedSchema,
 } from '../protocol/schemas.ts'
 import type { SweepProgress } from '../protocol/sweep-types.ts'
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }
 
-const result = titledObjectSchema('ExerciseResult', {
+const result = createTitledObjectSchema('ExerciseResult', {
   ...exerciseKey,
   at: z.iso.datetime(),
   solved: z.boolean(),
@@ -57,7 +57,7 @@ export const exerciseMethods = {
   exerciseSolution: {
     params: z.strictObject(exerciseKey),
     result: z.object({
-      changes: z.array(uncheckedSchema<DiffHunk>('Change')),
+      changes: z.array(createUnvalidatedSchema<DiffHunk>('Change')),
       /** The Markdown answer to the task's closing question, or an empty string. */
       answer: z.string(),
     }),
@@ -72,11 +72,11 @@ export const exerciseMethods = {
 
 export const exerciseEvents = {
   judging: {
-    payload: uncheckedSchema<SweepProgress>('SweepProgress'),
+    payload: createUnvalidatedSchema<SweepProgress>('SweepProgress'),
     says: 'Reports grading progress to the window that requested it, several times per second.',
   },
   judged: {
-    payload: uncheckedSchema<GradingDoneReport>('Judged'),
+    payload: createUnvalidatedSchema<GradingDoneReport>('Judged'),
     says: 'Reports the verdict on a submission and the failing run, if any. It is always the last event of grading.',
   },
 }

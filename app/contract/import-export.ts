@@ -1,6 +1,6 @@
 /** The methods that export and import the user's data. */
 import { z } from 'zod'
-import { titledObjectSchema } from '../protocol/schemas.ts'
+import { createTitledObjectSchema } from '../protocol/schemas.ts'
 import { findDataPathProblem } from './data-folder-paths.ts'
 
 /** Returns whether an export contains this path and an import accepts it. */
@@ -31,7 +31,7 @@ const skipReason = z.enum([
 /** Why a file is not exported or not imported. */
 export type FileSkipReason = z.infer<typeof skipReason>
 
-const skippedFile = titledObjectSchema('SkippedFile', {
+const skippedFile = createTitledObjectSchema('SkippedFile', {
   file: z.string(),
   reason: skipReason,
   /** The colliding path or the file system's error. It is empty for the other reasons. */
@@ -39,7 +39,7 @@ const skippedFile = titledObjectSchema('SkippedFile', {
 })
 export type SkippedFile = z.infer<typeof skippedFile>
 
-const importedFile = titledObjectSchema('FileChange', {
+const importedFile = createTitledObjectSchema('FileChange', {
   file: z.string(),
   action: z.enum(['added', 'merged', 'replaced', 'unchanged']),
   /** The import brings code into this file. */

@@ -1,6 +1,6 @@
 /** Methods for replay files, both in the data folder and opened from elsewhere. */
 import { z } from 'zod'
-import { titledObjectSchema, uncheckedSchema } from '../protocol/schemas.ts'
+import { createTitledObjectSchema, createUnvalidatedSchema } from '../protocol/schemas.ts'
 import { maxReplayCharacters, type Replay } from '../replay/replay-format.ts'
 import { runTimestampSchema } from './run-history.ts'
 
@@ -13,7 +13,7 @@ const text = z.string().max(maxReplayCharacters)
 
 export const isReplayFileName = (name: string): boolean => file.safeParse(name).success
 
-const savedReplay = titledObjectSchema('KeptReplay', {
+const savedReplay = createTitledObjectSchema('KeptReplay', {
   file,
   lab: z.string(),
   variant: z.string(),
@@ -28,7 +28,7 @@ const savedReplay = titledObjectSchema('KeptReplay', {
 })
 export type SavedReplaySummary = z.infer<typeof savedReplay>
 
-const openedReplay = titledObjectSchema('GivenReplay', { name: z.string(), text: z.string() })
+const openedReplay = createTitledObjectSchema('GivenReplay', { name: z.string(), text: z.string() })
 /** A replay file that was opened from the operating system or the command line. */
 export type OpenedReplayFile = z.infer<typeof openedReplay>
 
@@ -54,7 +54,10 @@ export const replayMethods = {
       z.strictObject({ file }),
       z.strictObject({ at: runTimestampSchema }),
     ]),
-    result: z.object({ replay: uncheckedSchema<Replay>('Replay'), labChanged: z.boolean() }),
+    result: z.object({
+      replay: createUnvalidatedSchema<Replay>('Replay'),
+      labChanged: z.boolean(),
+    }),
     says: 'Reads a replay file or a history entry and validates it against the lab. It fails with the reason if it cannot be run.',
   },
   takeReplay: {

@@ -1,6 +1,6 @@
 /** Methods for the run history. Each entry stores the inputs that reproduce a run. */
 import { z } from 'zod'
-import { labIdSchema, titledObjectSchema } from '../protocol/schemas.ts'
+import { createTitledObjectSchema, labIdSchema } from '../protocol/schemas.ts'
 
 const summaryFields = {
   /** The title that the UI displayed for the run. */
@@ -14,7 +14,7 @@ const summaryFields = {
 /** The time at which a run ended, which is its unique key in the history. */
 export const runTimestampSchema = z.iso.datetime()
 
-const pastRun = titledObjectSchema('PastRun', {
+const pastRun = createTitledObjectSchema('PastRun', {
   at: runTimestampSchema,
   ...summaryFields,
   lab: z.string(),

@@ -1,6 +1,6 @@
 /** The full-text search method. */
 import { z } from 'zod'
-import { labIdSchema, uncheckedSchema, variantIdSchema } from '../protocol/schemas.ts'
+import { createUnvalidatedSchema, labIdSchema, variantIdSchema } from '../protocol/schemas.ts'
 import type { SearchHitLocation } from '../search/lab-documents.ts'
 import type { SearchHit } from '../search/search-index.ts'
 
@@ -14,7 +14,7 @@ export const searchMethods = {
       shown: z.strictObject({ variant: variantIdSchema, file: z.string().max(200) }).optional(),
     }),
     result: z.object({
-      hits: z.array(uncheckedSchema<SearchHit<SearchHitLocation>>('Hit')),
+      hits: z.array(createUnvalidatedSchema<SearchHit<SearchHitLocation>>('Hit')),
       /** False while labs are still being indexed after startup. The caller should retry. */
       isWhole: z.boolean(),
     }),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatStallMessage } from './stalled-run-message.ts'
+import { formatStalledRunMessage } from './stalled-run-message.ts'
 
 test('reports the source line of a run that has spent a long time on one event', () => {
   const at = {
@@ -11,10 +11,12 @@ test('reports the source line of a run that has spent a long time on one event',
     handler: 'placeOrder',
     line: 31,
   }
-  expect(formatStallMessage(at, 2_999)).toBe('')
-  expect(formatStallMessage(at, 5_900)).toBe('order.ts:31 has been processing one event for 5 s')
-  expect(formatStallMessage({ ...at, line: 0 }, 3_000)).toBe(
+  expect(formatStalledRunMessage(at, 2_999)).toBe('')
+  expect(formatStalledRunMessage(at, 5_900)).toBe(
+    'order.ts:31 has been processing one event for 5 s',
+  )
+  expect(formatStalledRunMessage({ ...at, line: 0 }, 3_000)).toBe(
     'order.ts has been processing one event for 3 s',
   )
-  expect(formatStallMessage({ ...at, instance: '' }, 60_000)).toBe('')
+  expect(formatStalledRunMessage({ ...at, instance: '' }, 60_000)).toBe('')
 })

@@ -8,7 +8,7 @@ const stallThresholdMs = 3_000
  * Returns a clause that names the stalled source line, or an empty string while the run makes
  * progress. `stillMs` is the CPU time since the last progress.
  */
-export function formatStallMessage(position: RunPosition | null, stillMs: number): string {
+export function formatStalledRunMessage(position: RunPosition | null, stillMs: number): string {
   if (position === null || position.instance === '' || stillMs < stallThresholdMs) return ''
   const file = position.module ?? `${position.instance.split('#')[0]}.ts`
   const location = position.line > 0 ? `${file}:${position.line}` : file

@@ -1,14 +1,14 @@
 /** Methods for flashcards and for the prediction questions in lessons. */
 import { z } from 'zod'
 import {
+  createTitledObjectSchema,
   exerciseIdSchema,
   labIdSchema,
   runRequestFields,
-  titledObjectSchema,
 } from '../protocol/schemas.ts'
 
 const { lab: _, base: __, ...schedule } = runRequestFields
-const brokenRun = titledObjectSchema('BrokenRun', {
+const brokenRun = createTitledObjectSchema('BrokenRun', {
   /** The variant, scenario, seed, knobs, faults, and user code that reproduce the run. */
   ...schedule,
   exercise: exerciseIdSchema.optional(),
@@ -18,16 +18,16 @@ const brokenRun = titledObjectSchema('BrokenRun', {
   check: z.string().max(1_000),
 })
 /** A failing run that is attached to a card. */
-export type CardFailingRun = z.infer<typeof brokenRun>
+export type FlashcardFailingRun = z.infer<typeof brokenRun>
 
-const review = titledObjectSchema('Review', {
+const review = createTitledObjectSchema('Review', {
   lab: labIdSchema,
   question: z.string().min(1).max(1_000),
   grade: z.union([z.literal(1), z.literal(2), z.literal(3), z.literal(4)]),
   at: z.iso.datetime(),
 })
 const question = z.string().min(1).max(1_000)
-const card = titledObjectSchema('StudyCard', {
+const card = createTitledObjectSchema('StudyCard', {
   lab: labIdSchema,
   question,
   /** The answer in Markdown. */
@@ -44,7 +44,7 @@ export const isStudyCard = (value: unknown): value is StudyCard => card.safePars
 
 const answerText = z.string().min(1).max(2_000)
 /** Answers are stored by their text. */
-export const lessonAnswerSchema = titledObjectSchema('LessonAnswer', {
+export const lessonAnswerSchema = createTitledObjectSchema('LessonAnswer', {
   /** The user's answer, or null if the user skipped the question. */
   said: answerText.nullable(),
   /** The answer that the run confirmed, or null if it confirmed none. */

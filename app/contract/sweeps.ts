@@ -1,6 +1,6 @@
 /** Methods for sweeps, which search for a schedule that makes a check fail. */
 import { z } from 'zod'
-import { runRequestFields, uncheckedSchema } from '../protocol/schemas.ts'
+import { createUnvalidatedSchema, runRequestFields } from '../protocol/schemas.ts'
 import type { SweepDoneReport, SweepProgress } from '../protocol/sweep-types.ts'
 
 const smallCount = z.int().min(1).max(8)
@@ -31,11 +31,11 @@ export const sweepMethods = {
 
 export const sweepEvents = {
   sweepProgress: {
-    payload: uncheckedSchema<SweepProgress>('SweepProgress'),
+    payload: createUnvalidatedSchema<SweepProgress>('SweepProgress'),
     says: 'Reports the progress of a sweep to the window that started it, several times per second.',
   },
   sweepDone: {
-    payload: uncheckedSchema<SweepDoneReport>('SweepDone'),
+    payload: createUnvalidatedSchema<SweepDoneReport>('SweepDone'),
     says: 'Reports the result of a sweep, even if it was stopped. It is always the last event of a sweep.',
   },
 }

@@ -1,7 +1,7 @@
 /** The interface between the engine and a run's databases. It is implemented in `app/postgres`. */
 import type { RunWarning } from '../protocol/run-types.ts'
 import type { ServiceInstance } from './instances/instance.ts'
-import type { DeferredEvent, ScheduledEvent } from './scheduler/scheduled-event.ts'
+import type { EventDeferredByPause, ScheduledEvent } from './scheduler/scheduled-event.ts'
 
 /**
  * Returns the owner of an instance's tables: the instance if it has its own disk, or its service.
@@ -26,11 +26,11 @@ export interface DatabaseFaultState {
   /** The faults that are currently pausing the database. */
   readonly pausedBy: Set<unknown>
   /** The events to process when the database resumes. */
-  readonly held: DeferredEvent[]
+  readonly held: EventDeferredByPause[]
 }
 
 /** Handles database events and the effects of crashes on databases. */
-export interface DatabasePort {
+export interface SimulationDatabaseApi {
   /** Handles a statement's arrival at its database. */
   onStatement(event: ScheduledEvent): boolean
   /** Handles the completion of a statement. */

@@ -4,13 +4,13 @@ import { EventKind } from '../trace/format.ts'
 import { formatCount } from '../trace/text/format-value.ts'
 import { countWaitingMessages } from './broker/routing.ts'
 import type { SimulatedBroker } from './broker/simulated-broker.ts'
-import type { CallPool } from './rpc/call-object-pool.ts'
+import type { RpcCallObjectPool } from './rpc/call-object-pool.ts'
 import type { SimulationContext } from './simulation-context.ts'
 
 /** The parts of a simulation that can grow without bound. */
 type LimitContext = SimulationContext & {
   readonly messaging: SimulatedBroker
-  readonly calls: CallPool
+  readonly calls: RpcCallObjectPool
 }
 
 /**

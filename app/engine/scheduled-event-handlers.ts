@@ -7,45 +7,49 @@ import type { BrokerConnection } from './broker/connection.ts'
 import type { TopicLog } from './broker/partitioned-log.ts'
 import type { MessageDelivery } from './broker/queue-types.ts'
 import type { SimulatedBroker } from './broker/simulated-broker.ts'
-import { onCrash } from './faults/crash.ts'
+import { handleScheduledCrash } from './faults/crash.ts'
 import type { DeliveryReorderer } from './faults/reordering.ts'
 import {
-  type FaultContext,
-  onFaultIntervalBoundary,
-  onPartitionTimeout,
+  type FaultSchedulingContext,
+  handleFaultIntervalStartOrEnd,
+  handleNetworkPartitionTimeout,
   onStartFault,
   onStopFault,
 } from './faults/schedule-faults.ts'
-import { onDrainFinished, onReplicaLaunched } from './instances/launch-and-drain.ts'
-import { onInstanceBoot, onRestart } from './instances/lifecycle.ts'
-import { onPlatformResponse } from './instances/shutdown.ts'
+import { handleReplicaDrainFinished, onReplicaLaunched } from './instances/launch-and-drain.ts'
+import { handleScheduledRestart, onInstanceBoot } from './instances/lifecycle.ts'
+import { handleReplicaStartStopResponse } from './instances/shutdown.ts'
 import { onCpuWorkFinished, onSleepFinished, onTimerFired } from './instances/timers.ts'
-import { onLoadArrival } from './load/load-generator.ts'
+import { handleLoadGeneratorArrival } from './load/load-generator.ts'
 import { onMessageLost } from './network/message-log.ts'
 import type { CallFailure } from './rpc/call-types.ts'
-import { onEarlyCallDispatch, onQueuedCallStart, onRequestReceived } from './rpc/handle-request.ts'
+import {
+  dispatchCallQueuedDuringStartup,
+  onRequestReceived,
+  startCallQueuedByConcurrencyLimit,
+} from './rpc/handle-request.ts'
 import { onCallAborted, onCallTimeout, onResponseReceived } from './rpc/send-response.ts'
-import { ActionCode } from './scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from './scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from './scheduler/scheduled-event.ts'
-import type { PlainError } from './simulation-context.ts'
+import type { SerializedError } from './simulation-context.ts'
 
 /** The parts of a simulation that event handlers use. */
-interface ActionContext extends FaultContext {
+interface ActionContext extends FaultSchedulingContext {
   readonly messaging: SimulatedBroker
   readonly orders: DeliveryReorderer | null
 }
 
 /** Handles an event. Returns true if service code may have run. */
-export type ActionHandler = (sim: ActionContext, event: ScheduledEvent) => boolean
+export type ScheduledEventHandler = (sim: ActionContext, event: ScheduledEvent) => boolean
 
-type ActionName = keyof typeof ActionCode
+type ActionName = keyof typeof ScheduledActionCode
 
-const handlersByName: Readonly<Record<ActionName, ActionHandler>> = {
+const handlersByName: Readonly<Record<ActionName, ScheduledEventHandler>> = {
   boot: onInstanceBoot,
-  arrival: onLoadArrival,
+  arrival: handleLoadGeneratorArrival,
   receive: onRequestReceived,
-  begin: onQueuedCallStart,
-  dispatch: onEarlyCallDispatch,
+  begin: startCallQueuedByConcurrencyLimit,
+  dispatch: dispatchCallQueuedDuringStartup,
   settle: onResponseReceived,
   timeout: onCallTimeout,
   abort: onCallAborted,
@@ -62,7 +66,7 @@ const handlersByName: Readonly<Record<ActionName, ActionHandler>> = {
   acknowledge: (sim, event) => {
     const { core } = sim.messaging
     const delivery = event.subject as MessageDelivery
-    const thrown = event.value as PlainError | null
+    const thrown = event.value as SerializedError | null
     if (thrown === null) core.acknowledge(delivery)
     else core.reject(delivery, thrown.message, thrown.name === 'Nack')
     return false
@@ -88,20 +92,20 @@ const handlersByName: Readonly<Record<ActionName, ActionHandler>> = {
     sim.messaging.connections.close(event.subject as BrokerConnection | null)
     return false
   },
-  crash: onCrash,
-  restart: onRestart,
+  crash: handleScheduledCrash,
+  restart: handleScheduledRestart,
   start: onStartFault,
   stop: onStopFault,
   launched: onReplicaLaunched,
-  leave: onDrainFinished,
-  obeyed: onPlatformResponse,
-  cut: onFaultIntervalBoundary,
-  heal: onFaultIntervalBoundary,
-  pause: onFaultIntervalBoundary,
-  unpause: onFaultIntervalBoundary,
-  slow: onFaultIntervalBoundary,
-  unslow: onFaultIntervalBoundary,
-  silence: onPartitionTimeout,
+  leave: handleReplicaDrainFinished,
+  obeyed: handleReplicaStartStopResponse,
+  cut: handleFaultIntervalStartOrEnd,
+  heal: handleFaultIntervalStartOrEnd,
+  pause: handleFaultIntervalStartOrEnd,
+  unpause: handleFaultIntervalStartOrEnd,
+  slow: handleFaultIntervalStartOrEnd,
+  unslow: handleFaultIntervalStartOrEnd,
+  silence: handleNetworkPartitionTimeout,
   lapse: onMessageLost,
   giveUp: (sim, event) => {
     sim.messaging.connections.disconnect(event.subject as BrokerConnection, event.span)
@@ -120,7 +124,7 @@ const handlersByName: Readonly<Record<ActionName, ActionHandler>> = {
 }
 
 /** The handlers, indexed by action code. */
-export const actionHandlers: ActionHandler[] = []
-for (const name of Object.keys(ActionCode) as ActionName[]) {
-  actionHandlers[ActionCode[name]] = handlersByName[name]
+export const scheduledEventHandlers: ScheduledEventHandler[] = []
+for (const name of Object.keys(ScheduledActionCode) as ActionName[]) {
+  scheduledEventHandlers[ScheduledActionCode[name]] = handlersByName[name]
 }

@@ -5,13 +5,13 @@ import { EventKind } from '../trace/format.ts'
 import { safeToString } from '../trace/text/safe-to-string.ts'
 import { encodeLine } from './error-location.ts'
 import type { ServiceInstance } from './instances/instance.ts'
-import type { SimulationPorts } from './simulation-config.ts'
-import type { PlainError, SimulationContext } from './simulation-context.ts'
+import type { SimulationDependencies } from './simulation-config.ts'
+import type { SerializedError, SimulationContext } from './simulation-context.ts'
 
 /**
  * A problem and its number of occurrences. `thrown` is true if a handler threw it to its caller.
  */
-export type CountedProblem = RunProblem & { count: number; thrown: boolean }
+export type ProblemWithOccurrenceCount = RunProblem & { count: number; thrown: boolean }
 
 /** The maximum number of distinct problems to store. */
 const maxProblems = 100
@@ -29,11 +29,11 @@ interface ErrorContext
 /** Collects the errors that did not end the run. */
 export class ServiceErrorCollector {
   /** The first occurrence of each distinct problem, in order. */
-  readonly problems = new Map<string, CountedProblem>()
+  readonly problems = new Map<string, ProblemWithOccurrenceCount>()
   readonly #sim: ErrorContext
-  readonly #locate: SimulationPorts['locate']
+  readonly #locate: SimulationDependencies['locate']
 
-  constructor(sim: ErrorContext, locate: SimulationPorts['locate']) {
+  constructor(sim: ErrorContext, locate: SimulationDependencies['locate']) {
     this.#sim = sim
     this.#locate = locate
   }
@@ -56,7 +56,7 @@ export class ServiceErrorCollector {
   }
 
   /** Converts a handler's exception to plain data for its caller. */
-  thrown(error: unknown, instance: ServiceInstance, handler: string): PlainError {
+  thrown(error: unknown, instance: ServiceInstance, handler: string): SerializedError {
     // Reading a stack costs more than the rest of the event, so do it only for programming errors.
     if (isProgrammingError(error))
       this.#countProblem(this.#createProblem(error, instance, handler), true)
@@ -88,7 +88,7 @@ export class ServiceErrorCollector {
 }
 
 /** Extracts the name, the message, and the primitive own fields of a thrown value. */
-function toPlainError(error: unknown): PlainError {
+function toPlainError(error: unknown): SerializedError {
   if (error === null || typeof error !== 'object')
     return { name: 'Error', message: safeToString(error) }
   const { name, message } = error as Error
@@ -99,7 +99,7 @@ function toPlainError(error: unknown): PlainError {
   }
   fields.name = safeToString(name ?? 'Error')
   fields.message = safeToString(message ?? '')
-  return fields as unknown as PlainError
+  return fields as unknown as SerializedError
 }
 
 const programmingErrorNames = new Set([

@@ -1,7 +1,7 @@
 import type { RunLimits } from '../protocol/run-limits.ts'
 import type { Fault, LinkSpec, Load } from '../sdk/orrery.d.ts'
 import type { LogTopicConfig } from './broker/partitioned-log.ts'
-import type { DatabasePort } from './database-interface.ts'
+import type { SimulationDatabaseApi } from './database-interface.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { RunRecorder } from './recording/recorder.ts'
 import type { EventScheduler } from './scheduler/scheduler.ts'
@@ -37,20 +37,20 @@ export interface SimulationConfig {
   readonly budgets: { readonly turns: number; readonly awaits: number }
 }
 /** The dependencies that the host provides to a simulation. */
-export interface SimulationPorts {
+export interface SimulationDependencies {
   readonly recorder: RunRecorder
   /** Replaces the default scheduler, for a host with a different clock. */
   readonly agenda?: EventScheduler
-  /** The run's progress in shared memory. See {@link progressHeaderFields}. */
+  /** The run's progress in shared memory. See {@link sharedProgressHeaderFields}. */
   readonly header: Float64Array
   /** The realm's original `Promise.prototype.then`, before it was wrapped. */
   readonly nativeThen: typeof Promise.prototype.then
-  readonly databases: ((sim: SimulationContext) => DatabasePort) | null
+  readonly databases: ((sim: SimulationContext) => SimulationDatabaseApi) | null
   /** Finds the location of an error in the user's files. */
   readonly locate: (error: unknown) => { file?: string; line?: number }
 }
 /** The index of each field in the progress header. */
-export const progressHeaderFields = {
+export const sharedProgressHeaderFields = {
   events: 0,
   timeUs: 1,
   /**

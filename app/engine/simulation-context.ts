@@ -6,12 +6,12 @@ import type { Deployment } from './instances/deployment.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { MetricsCollector } from './metrics/metrics.ts'
 import type { SimulatedNetwork } from './network/network.ts'
-import type { ConnectionMode, SendOutcome } from './network/retransmission.ts'
+import type { NetworkConnectionMode, NetworkSendOutcome } from './network/retransmission.ts'
 import type { RunRecorder } from './recording/recorder.ts'
 import type { EventScheduler } from './scheduler/scheduler.ts'
 
 /** Records trace events at the current time. */
-export interface TraceJournal {
+export interface TraceEventWriter {
   /** The current virtual time in µs. */
   readonly now: number
   /**
@@ -35,13 +35,13 @@ export interface TraceJournal {
 }
 
 /** A thrown value as plain data. */
-export interface PlainError {
+export interface SerializedError {
   readonly name: string
   readonly message: string
 }
 
 /** The clock, trace, network, and deployment of a run. */
-export interface SimulationContext extends TraceJournal {
+export interface SimulationContext extends TraceEventWriter {
   readonly seed: number
   readonly agenda: EventScheduler
   readonly recorder: RunRecorder
@@ -58,9 +58,9 @@ export interface SimulationContext extends TraceJournal {
     name: number,
     span: number,
     request: number,
-    over?: ConnectionMode,
+    over?: NetworkConnectionMode,
     isConfirmation?: boolean,
-  ) => SendOutcome
+  ) => NetworkSendOutcome
   /** The instance whose code is running, or null. */
   current: ServiceInstance | null
   /** Sets the current instance, for events that have no owner when they are scheduled. */
@@ -72,5 +72,5 @@ export interface SimulationContext extends TraceJournal {
   /** Records an uncaught error. The run continues. */
   uncaught(error: unknown, instance: ServiceInstance | null, exitsNode?: boolean): RunProblem
   /** Converts a handler's exception to plain data for its caller. */
-  thrown(error: unknown, instance: ServiceInstance, handler: string): PlainError
+  thrown(error: unknown, instance: ServiceInstance, handler: string): SerializedError
 }

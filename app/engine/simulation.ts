@@ -8,7 +8,7 @@ import type { RunProblem } from '../protocol/run-types.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { setAsyncContext } from './async-context.ts'
 import { SimulatedBroker } from './broker/simulated-broker.ts'
-import type { DatabasePort } from './database-interface.ts'
+import type { SimulationDatabaseApi } from './database-interface.ts'
 import { enforceRunLimits, sampleEngineGauges } from './enforce-run-limits.ts'
 import { SdkCallCrashTriggers } from './faults/crash.ts'
 import { EventCrashTriggers } from './faults/crash-at-event.ts'
@@ -17,26 +17,26 @@ import { createNetwork, scheduleFaults } from './faults/schedule-faults.ts'
 import { Deployment } from './instances/deployment.ts'
 import type { RpcCall, ServiceInstance } from './instances/instance.ts'
 import { declareService, startInstance } from './instances/lifecycle.ts'
-import { createLoadLanes, LoadGenerator } from './load/load-generator.ts'
+import { createLoadGeneratorLanes, LoadGenerator } from './load/load-generator.ts'
 import { UntracedRequestLog } from './load/requests-after-trace-limit.ts'
 import { chooseMetricStepMs, MetricsCollector } from './metrics/metrics.ts'
 import { createMessageSender, MessageLog } from './network/message-log.ts'
 import type { SimulatedNetwork } from './network/network.ts'
 import type { RunRecorder } from './recording/recorder.ts'
-import { CallPool } from './rpc/call-object-pool.ts'
+import { RpcCallObjectPool } from './rpc/call-object-pool.ts'
 import { resumeCoroutine } from './rpc/coroutines.ts'
-import { createHandlerCallbacks } from './rpc/send-response.ts'
+import { createHandlerCompletionCallbacks } from './rpc/send-response.ts'
 import { RunWarningCollector } from './run-warning-collector.ts'
-import { actionHandlers } from './scheduled-event-handlers.ts'
+import { scheduledEventHandlers } from './scheduled-event-handlers.ts'
 import type { ScheduledEvent } from './scheduler/scheduled-event.ts'
 import { EventScheduler } from './scheduler/scheduler.ts'
 import { ServiceErrorCollector } from './service-error-collector.ts'
 import {
-  progressHeaderFields,
   type SimulationConfig,
-  type SimulationPorts,
+  type SimulationDependencies,
+  sharedProgressHeaderFields,
 } from './simulation-config.ts'
-import type { PlainError, SimulationContext } from './simulation-context.ts'
+import type { SerializedError, SimulationContext } from './simulation-context.ts'
 
 /**
  * Holds the state of a run and executes its events. See {@link SimulationContext} for shared
@@ -50,10 +50,10 @@ export class Simulation implements SimulationContext {
   readonly metrics: MetricsCollector
   readonly network: SimulatedNetwork
   readonly messaging: SimulatedBroker
-  readonly databases: DatabasePort | null
+  readonly databases: SimulationDatabaseApi | null
   readonly deployment = new Deployment()
   readonly nativeThen: typeof Promise.prototype.then
-  readonly calls: CallPool
+  readonly calls: RpcCallObjectPool
   readonly carry: SimulationContext['carry']
   readonly crashPoints: SdkCallCrashTriggers
   readonly crashRows: EventCrashTriggers
@@ -83,7 +83,7 @@ export class Simulation implements SimulationContext {
   readonly #header: Float64Array
   readonly #limits: RunLimits
 
-  constructor(plan: SimulationConfig, ports: SimulationPorts) {
+  constructor(plan: SimulationConfig, ports: SimulationDependencies) {
     this.seed = plan.seed
     this.endUs = plan.endMs * 1000
     this.agenda = ports.agenda ?? new EventScheduler()
@@ -96,7 +96,7 @@ export class Simulation implements SimulationContext {
     this.crashRows = new EventCrashTriggers(this)
     this.failures = new ServiceErrorCollector(this, ports.locate)
     this.orders = createDeliveryReorderer(this, plan.faults)
-    this.calls = new CallPool(createHandlerCallbacks(this))
+    this.calls = new RpcCallObjectPool(createHandlerCompletionCallbacks(this))
     this.metrics = new MetricsCollector(
       plan.isCharted ? chooseMetricStepMs(plan.endMs) : Number.POSITIVE_INFINITY,
     )
@@ -104,7 +104,7 @@ export class Simulation implements SimulationContext {
     this.network = createNetwork(plan, this.recorder.lanes)
     this.messageLog = plan.isCharted ? new MessageLog(this) : null
     this.carry = createMessageSender(this, this.messageLog)
-    const lanes = createLoadLanes(this.recorder, plan.loads)
+    const lanes = createLoadGeneratorLanes(this.recorder, plan.loads)
     this.databases = ports.databases === null ? null : ports.databases(this)
     for (const service of plan.services) declareService(this, service)
     this.messaging = new SimulatedBroker(this, plan.topics)
@@ -127,7 +127,7 @@ export class Simulation implements SimulationContext {
     const event = this.orders === null ? this.agenda.take() : this.orders.take()
     if (event === null || event.time > this.endUs) {
       this.finished = true
-      this.#header[progressHeaderFields.lane] = 0
+      this.#header[sharedProgressHeaderFields.lane] = 0
       return false
     }
     if (event.time >= this.metrics.nextStep) this.metrics.advance(event.time)
@@ -155,11 +155,11 @@ export class Simulation implements SimulationContext {
 
   #execute(event: ScheduledEvent): boolean {
     const header = this.#header
-    header[progressHeaderFields.events] = this.events
-    header[progressHeaderFields.timeUs] = event.time
-    header[progressHeaderFields.loop] = 0
-    if (this.current !== null) header[progressHeaderFields.lane] = this.current.lane
-    return actionHandlers[event.action]!(this, event)
+    header[sharedProgressHeaderFields.events] = this.events
+    header[sharedProgressHeaderFields.timeUs] = event.time
+    header[sharedProgressHeaderFields.loop] = 0
+    if (this.current !== null) header[sharedProgressHeaderFields.lane] = this.current.lane
+    return scheduledEventHandlers[event.action]!(this, event)
   }
 
   enter(instance: ServiceInstance, span: number, request: number): void {
@@ -167,12 +167,12 @@ export class Simulation implements SimulationContext {
     this.span = span
     this.request = request
     setAsyncContext(0, null)
-    this.#header[progressHeaderFields.lane] = instance.lane
+    this.#header[sharedProgressHeaderFields.lane] = instance.lane
   }
 
   /** Publishes the source line of a long-running loop in the progress header. */
   loops(line: number): void {
-    this.#header[progressHeaderFields.loop] = line
+    this.#header[sharedProgressHeaderFields.loop] = line
   }
 
   end(problem: RunProblem): void {
@@ -190,21 +190,21 @@ export class Simulation implements SimulationContext {
     request: number,
     value: number,
   ): number {
-    if (line !== 0) this.#header[progressHeaderFields.line] = line
+    if (line !== 0) this.#header[sharedProgressHeaderFields.line] = line
     const row = this.recorder.row(this.now, kind, lane, peer, name, line, parent, request, value)
-    this.#header[progressHeaderFields.rows] = row
+    this.#header[sharedProgressHeaderFields.rows] = row
     if (row === this.crashRows.next) this.crashRows.stopTargets()
     return row
   }
 
   begins(name: number, line: number): void {
-    this.#header[progressHeaderFields.name] = name
-    this.#header[progressHeaderFields.line] = line
+    this.#header[sharedProgressHeaderFields.name] = name
+    this.#header[sharedProgressHeaderFields.line] = line
   }
 
   payload(value: unknown): number {
     const bytes = this.recorder.payload(value)
-    this.#header[progressHeaderFields.payloads] = this.recorder.payloads.end
+    this.#header[sharedProgressHeaderFields.payloads] = this.recorder.payloads.end
     return bytes
   }
 
@@ -212,7 +212,7 @@ export class Simulation implements SimulationContext {
     return this.failures.uncaught(error, instance, exitsNode)
   }
 
-  thrown(error: unknown, instance: ServiceInstance, handler: string): PlainError {
+  thrown(error: unknown, instance: ServiceInstance, handler: string): SerializedError {
     return this.failures.thrown(error, instance, handler)
   }
 }

@@ -4,8 +4,8 @@ import type { CheckResult } from '../protocol/run-types.ts'
 import { createLabDefinition } from '../runtime/lab-definition.ts'
 import type { Check, Exercise, LabSpec } from '../sdk/orrery.d.ts'
 import { applyExerciseEdits } from './apply-edits.ts'
-import { findExerciseFailure, getSuspendedChecks } from './find-grading-failure.ts'
-import { planTrials } from './plan-grading-runs.ts'
+import { findExerciseFailure, getChecksSuspendedByExercise } from './find-grading-failure.ts'
+import { planGradingTrials } from './plan-grading-runs.ts'
 import { diffExerciseEdits } from './solution-diff.ts'
 
 const check = (name: string, overrides: Partial<Check> = {}): Check => {
@@ -24,7 +24,7 @@ const task: Exercise = {
 const planWith = (overrides: Partial<Exercise>) => {
   const exercise = { ...task, ...overrides }
   const files = { 'lab.ts': spec, 'checks.ts': [check('sold')], 'exercises.ts': [exercise] }
-  return planTrials(createLabDefinition('shop', files).spec, exercise)
+  return planGradingTrials(createLabDefinition('shop', files).spec, exercise)
 }
 
 test('grades a submission on five seeds of its scenario and then on its trials', () => {
@@ -59,7 +59,7 @@ const gradeChecks = (checks: readonly CheckResult[], overrides: Partial<Exercise
   const before: Exercise = { ...task, id: 'before', suspends: ['kept'] }
   const exercise = { ...task, wrong: [], ...overrides }
   const after: Exercise = { ...task, id: 'after', suspends: ['sold'] }
-  const suspended = getSuspendedChecks([before, exercise, after], exercise)
+  const suspended = getChecksSuspendedByExercise([before, exercise, after], exercise)
   return findExerciseFailure(exercise, suspended, 'calm', checks)?.because ?? 'solved'
 }
 

@@ -15,7 +15,7 @@ export interface ExerciseFailure {
  * Returns the lab checks that a submission may violate: those suspended by this exercise or by an
  * earlier one. Users keep editing the same code, so it may still contain earlier solutions.
  */
-export function getSuspendedChecks(
+export function getChecksSuspendedByExercise(
   exercises: readonly Exercise[],
   exercise: Exercise,
 ): ReadonlySet<string> {

@@ -3,8 +3,8 @@ import type { Exercise, Run } from '../sdk/orrery.d.ts'
 import {
   findBestMeasurement,
   isBetterMeasurement,
-  isTargetReached,
-  measureTargets,
+  isExerciseTargetReached,
+  measureExerciseTargets,
   pickWorseMeasurements,
 } from './metric-targets.ts'
 
@@ -15,7 +15,7 @@ const exercise = {
     { title: 'not there yet', measure: (run) => run.table('a', 'b').length },
   ],
 } as Partial<Exercise> as Exercise
-const measured = (endMs: number) => measureTargets(exercise, { endMs } as Run)
+const measured = (endMs: number) => measureExerciseTargets(exercise, { endMs } as Run)
 
 test('omits a target that cannot be measured yet', () => {
   expect(measured(4)).toEqual([
@@ -27,7 +27,7 @@ test('omits a target that cannot be measured yet', () => {
 test('keeps the worst result of several runs for both upper and lower limits', () => {
   const worst = [measured(4), measured(7), measured(5)].reduce(pickWorseMeasurements, [])
   expect(worst.map(({ value }) => value)).toEqual([7, 93])
-  expect(worst.map(isTargetReached)).toEqual([false, true])
+  expect(worst.map(isExerciseTargetReached)).toEqual([false, true])
   expect(isBetterMeasurement(measured(4)[1]!, measured(7)[1]!)).toBe(true)
 })
 

@@ -1,9 +1,12 @@
 /** Measures a submission against the numeric targets of an exercise. */
-import type { ExerciseVerdict, TargetMeasurement } from '../protocol/exercise-types.ts'
+import type { ExerciseTargetMeasurement, ExerciseVerdict } from '../protocol/exercise-types.ts'
 import type { Exercise, Run, Target } from '../sdk/orrery.d.ts'
 
 /** Measures a finished run. Targets that cannot be measured are omitted. */
-export function measureTargets({ targets = [] }: Exercise, run: Run): readonly TargetMeasurement[] {
+export function measureExerciseTargets(
+  { targets = [] }: Exercise,
+  run: Run,
+): readonly ExerciseTargetMeasurement[] {
   return targets.flatMap(({ measure, title, unit = '', ...limit }) => {
     const value = tryMeasure(measure, run)
     return value === null ? [] : [{ title, unit, value, ...limit }]
@@ -22,9 +25,9 @@ function tryMeasure(measure: Target['measure'], run: Run): number | null {
 
 /** Returns the worse of two measurements for each target. */
 export function pickWorseMeasurements(
-  first: readonly TargetMeasurement[],
-  second: readonly TargetMeasurement[],
-): readonly TargetMeasurement[] {
+  first: readonly ExerciseTargetMeasurement[],
+  second: readonly ExerciseTargetMeasurement[],
+): readonly ExerciseTargetMeasurement[] {
   const titles = new Set([...first, ...second].map(({ title }) => title))
   return [...titles].map((title) => {
     const [a, b] = [first, second].map((all) =>
@@ -39,7 +42,10 @@ export function pickWorseMeasurements(
  * Returns whether the first measurement is better: higher for an `atLeast` target, and lower
  * otherwise.
  */
-export function isBetterMeasurement(first: TargetMeasurement, second: TargetMeasurement): boolean {
+export function isBetterMeasurement(
+  first: ExerciseTargetMeasurement,
+  second: ExerciseTargetMeasurement,
+): boolean {
   return first.atLeast === undefined ? first.value < second.value : first.value > second.value
 }
 
@@ -51,12 +57,12 @@ export function isBetterMeasurement(first: TargetMeasurement, second: TargetMeas
 export function findBestMeasurement(
   answers: readonly Pick<ExerciseVerdict, 'solved' | 'measured'>[],
   title: string,
-): TargetMeasurement | null {
+): ExerciseTargetMeasurement | null {
   return answers
     .flatMap(({ solved, measured }) =>
       solved ? measured.filter((measurement) => measurement.title === title) : [],
     )
-    .reduce<TargetMeasurement | null>(
+    .reduce<ExerciseTargetMeasurement | null>(
       (best, measurement) =>
         best === null || isBetterMeasurement(measurement, best) ? measurement : best,
       null,
@@ -64,10 +70,10 @@ export function findBestMeasurement(
 }
 
 /** Returns whether a measurement is within its target's limits. */
-export function isTargetReached({
+export function isExerciseTargetReached({
   value,
   atMost = Number.POSITIVE_INFINITY,
   atLeast = Number.NEGATIVE_INFINITY,
-}: TargetMeasurement): boolean {
+}: ExerciseTargetMeasurement): boolean {
   return value <= atMost && value >= atLeast
 }

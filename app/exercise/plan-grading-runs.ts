@@ -5,7 +5,7 @@
 import type { Exercise, Fault, LabSpec, Trial } from '../sdk/orrery.d.ts'
 
 /** A group of runs that differ only in their seed or crash point. */
-export interface PlannedTrial {
+export interface PlannedGradingTrial {
   readonly scenario: string
   readonly knobs: Readonly<Record<string, number | string>>
   /** Faults in addition to those of the scenario. */
@@ -29,7 +29,11 @@ export const isSingleRunExercise = ({ trials, suspends, wrong }: Exercise): bool
   trials === undefined && suspends === undefined && wrong === undefined
 
 /** Returns the trials of an exercise in grading order. */
-export function planTrials(spec: LabSpec, exercise: Exercise, ownSeeds?: number): PlannedTrial[] {
+export function planGradingTrials(
+  spec: LabSpec,
+  exercise: Exercise,
+  ownSeeds?: number,
+): PlannedGradingTrial[] {
   const defaultSeeds = isSingleRunExercise(exercise) ? 1 : 5
   return [{ seeds: ownSeeds }, ...(exercise.trials ?? [])].map((trial: Trial) => {
     const { scenario = exercise.scenario, faults = [], crashPoints = false } = trial

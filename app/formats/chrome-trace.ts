@@ -5,7 +5,7 @@
  */
 
 import { EventKind, type TraceLane } from '../trace/format.ts'
-import { InFlightIndex } from '../trace/indexes/in-flight-messages.ts'
+import { InFlightMessageIndex } from '../trace/indexes/in-flight-messages.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { describeEventDetail } from '../trace/text/describe-event.ts'
 import { assignSpansToTracks, type SpanTrackLayout } from './assign-span-tracks.ts'
@@ -156,7 +156,7 @@ function* generateInstants(context: ExportContext): Generator<TraceEvent> {
  * Yields a counter event whenever the queued or active work of an instance or the broker changes.
  */
 function* generateCounters({ trace, spans, processes }: ExportContext): Generator<TraceEvent> {
-  const queues = new InFlightIndex(trace, spans.handlers)
+  const queues = new InFlightMessageIndex(trace, spans.handlers)
   queues.extend(trace.count)
   const last = new Map<string, string>()
   const broker = trace.lanes.findIndex(({ kind }) => kind === 'broker')

@@ -7,7 +7,7 @@
  */
 
 import { EventKind, terminatesInstance } from '../trace/format.ts'
-import { HandlerIndex } from '../trace/indexes/handler-by-row.ts'
+import { HandlerByRowIndex } from '../trace/indexes/handler-by-row.ts'
 import { findRequestRow } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
 
@@ -41,7 +41,7 @@ export interface ExportSpanIndex {
   /** The spans by start row. */
   readonly byRow: ReadonlyMap<number, ExportSpan>
   /** A handler index that covers the whole trace. */
-  readonly handlers: HandlerIndex
+  readonly handlers: HandlerByRowIndex
 }
 
 const endKinds = new Set<number>([
@@ -82,7 +82,7 @@ const roles: Partial<Record<number, ExportSpan['role']>> = {
  * row that its code produces.
  */
 export function buildExportSpans(trace: TraceReader): ExportSpanIndex {
-  const handlers = new HandlerIndex(trace)
+  const handlers = new HandlerByRowIndex(trace)
   handlers.extend(trace.count)
   const all: ExportSpan[] = []
   const byRow = new Map<number, ExportSpan>()
@@ -108,7 +108,7 @@ const hasNoEndEvent = (kind: number) => kind === EventKind.fire || kind === Even
 
 function startSpan(
   trace: TraceReader,
-  handlers: HandlerIndex,
+  handlers: HandlerByRowIndex,
   byRow: ReadonlyMap<number, ExportSpan>,
   row: number,
 ): ExportSpan | null {
@@ -145,7 +145,7 @@ function getSpanName(trace: TraceReader, row: number): string {
  * Returns the parent span of an arrival: the send or publish, or the handler that set the timer or
  * stored the work.
  */
-function findCausingSpan(trace: TraceReader, handlers: HandlerIndex, row: number): number {
+function findCausingSpan(trace: TraceReader, handlers: HandlerByRowIndex, row: number): number {
   let current = trace.parent(row)
   if (trace.kind(row) === EventKind.fire) return trace.request(row) === 0 ? 0 : handlers.of(current)
   if (trace.kind(row) === EventKind.rejoin) return handlers.of(trace.value(row))
@@ -158,7 +158,7 @@ function findCausingSpan(trace: TraceReader, handlers: HandlerIndex, row: number
 }
 
 /** Returns the start row of the span that `row` ends, or 0 if it is unknown. */
-function findStartRow(trace: TraceReader, handlers: HandlerIndex, row: number): number {
+function findStartRow(trace: TraceReader, handlers: HandlerByRowIndex, row: number): number {
   const parent = trace.parent(row)
   switch (trace.kind(row)) {
     case EventKind.reply:
@@ -212,7 +212,7 @@ function endSpan(
 /** Extends a span that has no end event to include this row. */
 function extendSpan(
   trace: TraceReader,
-  handlers: HandlerIndex,
+  handlers: HandlerByRowIndex,
   byRow: ReadonlyMap<number, ExportSpan>,
   row: number,
 ): void {

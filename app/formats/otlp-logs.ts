@@ -13,7 +13,7 @@ import {
   buildOtlpResource,
   type ExportedRunInfo,
   formatOtlpTraceId,
-  groupByLane,
+  groupByTraceLane,
   otlpInstrumentationScope,
   type RunWithTraceIdPrefix,
   toOtlpKeyValues,
@@ -28,7 +28,7 @@ export function* writeOtlpLogs(trace: TraceReader, head: ExportedRunInfo): Gener
   const spans = buildExportSpans(trace)
   yield '{"resourceLogs":['
   let separator = ''
-  for (const [lane, rows] of groupByLane(findLogRows(trace), (row) => trace.instance(row))) {
+  for (const [lane, rows] of groupByTraceLane(findLogRows(trace), (row) => trace.instance(row))) {
     yield `${separator}\n{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
     yield `"scopeLogs":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"logRecords":[`
     yield* writeJsonArrayItems(rows, (row) =>

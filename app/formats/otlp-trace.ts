@@ -14,7 +14,7 @@ import {
   buildOtlpResource,
   type ExportedRunInfo,
   formatOtlpTraceId,
-  groupByLane,
+  groupByTraceLane,
   type OtlpAttributes,
   otlpInstrumentationScope,
   type RunWithTraceIdPrefix,
@@ -51,7 +51,7 @@ export function* writeOtlpTrace(trace: TraceReader, run: ExportedRunInfo): Gener
   }
   yield '{"resourceSpans":['
   let separator = ''
-  for (const [lane, laneSpans] of groupByLane(spans.all, (span) => span.lane)) {
+  for (const [lane, laneSpans] of groupByTraceLane(spans.all, (span) => span.lane)) {
     yield `${separator}\n{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
     yield `"scopeSpans":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"spans":[`
     yield* writeJsonArrayItems(laneSpans, (span) => stringifyLosslessJson(buildSpan(context, span)))

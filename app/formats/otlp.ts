@@ -93,7 +93,7 @@ export function buildOtlpResource({ service, name, kind }: TraceLane, run: Expor
 export const otlpInstrumentationScope = { name: 'orrery' } as const
 
 /** Groups items by lane, in order of first appearance. */
-export function groupByLane<Item>(
+export function groupByTraceLane<Item>(
   items: Iterable<Item>,
   laneOf: (item: Item) => number,
 ): Map<number, Item[]> {

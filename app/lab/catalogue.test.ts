@@ -9,7 +9,7 @@ import {
   validateLabFolder,
 } from './lab-files.ts'
 import { findClosestName, formatList, suggestAlternatives } from './name-suggestions.ts'
-import { parseCards } from './parse-flashcards.ts'
+import { parseFlashcards } from './parse-flashcards.ts'
 import { groupLabsByChapter, sortLabsInReadingOrder } from './reading-order.ts'
 
 const files = {
@@ -82,14 +82,14 @@ test('reports missing and unexpected files', () => {
 })
 
 test('parses cards and reports their errors', () => {
-  expect(parseCards('# Cards\n\n## Why?\n\nBecause.\n\nAnd so.\n## What?\nThat.')).toEqual({
+  expect(parseFlashcards('# Cards\n\n## Why?\n\nBecause.\n\nAnd so.\n## What?\nThat.')).toEqual({
     ok: true,
     value: [
       { question: 'Why?', answer: 'Because.\n\nAnd so.' },
       { question: 'What?', answer: 'That.' },
     ],
   })
-  expect(parseCards('Hello\n## Why?\n## Why?\nSo.')).toEqual({
+  expect(parseFlashcards('Hello\n## Why?\n## Why?\nSo.')).toEqual({
     ok: false,
     problems: [
       'there is text before the first "## question" heading. Remove it or move it below a heading.',
@@ -97,7 +97,7 @@ test('parses cards and reports their errors', () => {
       'the question "Why?" appears more than once.',
     ],
   })
-  expect(parseCards('').ok).toBe(false)
+  expect(parseFlashcards('').ok).toBe(false)
 })
 
 test('parses glossary terms and definitions', () => {

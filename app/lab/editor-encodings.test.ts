@@ -7,7 +7,7 @@ import {
   resolveVariantFiles,
   validateLabFolder,
 } from './lab-files.ts'
-import { parseCards } from './parse-flashcards.ts'
+import { parseFlashcards } from './parse-flashcards.ts'
 import { parseNote } from './parse-note.ts'
 
 const note = `---
@@ -33,7 +33,7 @@ test.each<[string, (text: string) => string]>([
 ])('lessons, cards, and the glossary are read the same with %s', (_, save) => {
   for (const [parse, text] of [
     [parseNote, note],
-    [parseCards, cards],
+    [parseFlashcards, cards],
     [parseGlossary, cards],
   ] as const) {
     expect(parse(text).ok).toBe(true)

@@ -2,7 +2,7 @@
  * Parses the glossary, in which each `## ` heading is a term and the text below it is the
  * definition.
  */
-import { parseCards } from './parse-flashcards.ts'
+import { parseFlashcards } from './parse-flashcards.ts'
 import type { ParseResult } from './parse-result.ts'
 
 /** A term and its definition in Markdown. */
@@ -13,7 +13,7 @@ export interface GlossaryTerm {
 
 /** Returns the terms, or every error in the file. */
 export function parseGlossary(text: string): ParseResult<readonly GlossaryTerm[]> {
-  const cards = parseCards(text)
+  const cards = parseFlashcards(text)
   if (!cards.ok) {
     return {
       ok: false,

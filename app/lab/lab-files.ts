@@ -6,7 +6,7 @@ import { formatList } from './name-suggestions.ts'
 export type LabFileMap = Readonly<Record<string, string>>
 
 /** The variant that implements the pattern. Other variants are named after their folders. */
-export const patternVariant = 'pattern'
+export const patternVariantId = 'pattern'
 /** The files that every lab has in addition to its services and variants. */
 const requiredLabFiles = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'cards.md'] as const
 
@@ -96,7 +96,7 @@ export function listServiceVersions(
 export function listVariantNames(files: LabFileMap): readonly string[] {
   const folders = new Set(Object.keys(files).filter(isServiceCode).map(getTopFolder))
   folders.delete('services')
-  return [patternVariant, ...[...folders].sort()]
+  return [patternVariantId, ...[...folders].sort()]
 }
 
 /** Returns the service files and modules in one folder, sorted by name. */
@@ -118,7 +118,7 @@ export function resolveVariantFiles(
   edited: LabFileMap = {},
 ): LabFileMap | null {
   if (!listVariantNames(files).includes(variant)) return null
-  const overrides = variant === patternVariant ? {} : folder(files, variant)
+  const overrides = variant === patternVariantId ? {} : folder(files, variant)
   return { ...folder(files, 'services'), ...overrides, ...expandSharedServiceFiles(edited) }
 }
 

@@ -12,7 +12,7 @@ export interface AuthoredFlashcard {
 }
 
 /** Returns the cards, or every error in the file. */
-export function parseCards(text: string): ParseResult<readonly AuthoredFlashcard[]> {
+export function parseFlashcards(text: string): ParseResult<readonly AuthoredFlashcard[]> {
   const problems: string[] = []
   const [before, ...sections] = normalizeText(text).split(/^##[ \t\u00A0]+/m)
   if (before!.replace(/^# .*$/m, '').trim() !== '') {

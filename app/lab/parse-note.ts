@@ -11,7 +11,7 @@ export interface CourseSource {
 }
 
 /** A pane that is embedded in the lesson, such as `{run scenario="outage" show="latency"}`. */
-export interface LiveBlockDirective {
+export interface LessonLiveBlockDirective {
   readonly name: 'run' | 'topology' | 'sequence' | 'table'
   readonly settings: ReadonlyMap<string, string>
   /** The one-based line in the lesson file. */
@@ -31,7 +31,7 @@ export interface ParsedNote {
   readonly figures: Readonly<Record<string, string>>
   /** The lesson without its front matter. */
   readonly markdown: string
-  readonly blocks: readonly LiveBlockDirective[]
+  readonly blocks: readonly LessonLiveBlockDirective[]
   /** The distinct footnote numbers in the prose, in ascending order. */
   readonly footnotes: readonly number[]
   /** The number of words of prose, excluding code and live blocks. */
@@ -49,7 +49,7 @@ const keys = [
   'figures',
 ]
 /** The settings that each block accepts. */
-const blockSettings: Record<LiveBlockDirective['name'], readonly string[]> = {
+const blockSettings: Record<LessonLiveBlockDirective['name'], readonly string[]> = {
   run: ['scenario', 'variant', 'show', 'seed', 'knobs'],
   topology: ['scenario', 'variant', 'at'],
   sequence: ['scenario', 'variant', 'from', 'to', 'seed'],
@@ -169,8 +169,8 @@ function readBlocks(
   body: string,
   bodyLine: number,
   problems: string[],
-): readonly LiveBlockDirective[] {
-  const blocks: LiveBlockDirective[] = []
+): readonly LessonLiveBlockDirective[] {
+  const blocks: LessonLiveBlockDirective[] = []
   const names = Object.keys(blockSettings)
   for (const [line, index] of iterateProseLines(body)) {
     const match = /^\{(\w[\w-]*)(.*)\}$/.exec(line.trim())
@@ -181,7 +181,7 @@ function readBlocks(
       problems.push(`${location}: unknown block "${name}": ${suggestAlternatives(name, names)}`)
       continue
     }
-    const block = name as LiveBlockDirective['name']
+    const block = name as LessonLiveBlockDirective['name']
     const settings = new Map<string, string>()
     const pattern = /\s+([\w-]+)=(?:"([^"]*)"|([^\s"]+))/g
     for (const [, key, quoted, plain] of rest.matchAll(pattern))

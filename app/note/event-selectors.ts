@@ -156,7 +156,7 @@ export function createStateSelector(name: string): EventSelector {
 }
 
 /** The faults at which a link opens a run if it names no event. */
-export const entryFaultKinds: readonly EventKindCode[] = [
+export const defaultLinkTargetFaultKinds: readonly EventKindCode[] = [
   EventKind.crash,
   EventKind.partition,
   EventKind.slow,
@@ -166,7 +166,10 @@ export const entryFaultKinds: readonly EventKindCode[] = [
   EventKind.delay,
 ]
 /**
- * The fallback for {@link entryFaultKinds}. An external request takes precedence over an internal
- * one.
+ * The fallback for {@link defaultLinkTargetFaultKinds}. An external request takes precedence over
+ * an internal one.
  */
-export const entryRequestKinds: readonly EventKindCode[] = [EventKind.send, EventKind.arrive]
+export const defaultLinkTargetRequestKinds: readonly EventKindCode[] = [
+  EventKind.send,
+  EventKind.arrive,
+]

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { TestTraceWriter } from '../../tests/fixtures/trace.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import { iterateLessonLinks } from './find-lesson-links.ts'
-import { canRepresentValue, formatLiveNumber } from './number-format.ts'
+import { canNumberFormatRepresent, formatLiveNumber } from './number-format.ts'
 import { parseMarkdownBlocks } from './parse-markdown-blocks.ts'
-import { formatResolvedRun, type ResolvedRun } from './resolve-run-reference.ts'
+import { formatResolvedRunReference, type ResolvedRunReference } from './resolve-run-reference.ts'
 import type { LessonRunner } from './run-cache.ts'
 import { updateLiveNumbers, verifyNoteLinks } from './verify-note.ts'
 
@@ -75,8 +75,8 @@ test('formats a value with the precision and unit of the original text', () => {
   // A nonzero value is never rounded to zero.
   expect(format('1.2 s', 12)).toBe('0.012 s')
   expect(format('5', 0)).toBe('0')
-  expect(canRepresentValue('sixty', { value: 60, unit: '' })).toBe(false)
-  expect(canRepresentValue('about 60', { value: 60, unit: '' })).toBe(false)
+  expect(canNumberFormatRepresent('sixty', { value: 60, unit: '' })).toBe(false)
+  expect(canNumberFormatRepresent('about 60', { value: 60, unit: '' })).toBe(false)
 })
 
 const lab = {
@@ -115,12 +115,12 @@ const buildNote = (text: string, figures = '') =>
 
 async function verify(text: string, figures = ''): Promise<readonly string[]> {
   const file = buildNote(text, figures)
-  const requestedRuns: ResolvedRun[] = []
+  const requestedRuns: ResolvedRunReference[] = []
   const assertions = await verifyNoteLinks(file, lab, async (resolvedRun) => {
     requestedRuns.push(resolvedRun)
     return run
   })
-  expect(new Set(requestedRuns.map(formatResolvedRun)).size).toBeLessThanOrEqual(1)
+  expect(new Set(requestedRuns.map(formatResolvedRunReference)).size).toBeLessThanOrEqual(1)
   return assertions.map(({ line, problem }) => `${line}: ${problem ?? 'true'}`)
 }
 

@@ -33,7 +33,7 @@ function parseNumberFormat(text: string): NumberFormat | null {
 }
 
 /** Returns whether the text can represent the value. A numeric value requires numeric text. */
-export function canRepresentValue(text: string, { value: is }: LiveNumberValue): boolean {
+export function canNumberFormatRepresent(text: string, { value: is }: LiveNumberValue): boolean {
   return typeof is === 'string' || parseNumberFormat(text) !== null
 }
 

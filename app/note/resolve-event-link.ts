@@ -6,9 +6,9 @@ import { EventKind, type EventKindCode } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import {
   createStateSelector,
+  defaultLinkTargetFaultKinds,
+  defaultLinkTargetRequestKinds,
   type EventSelector,
-  entryFaultKinds,
-  entryRequestKinds,
   eventSelectors,
 } from './event-selectors.ts'
 import type { RunReference } from './link-syntax.ts'
@@ -117,7 +117,7 @@ function computeCursor(link: EventLink | null, lab: LabChecks, run: TracedRun): 
 
 /** Returns the request that an event belongs to. An external call is its own request. */
 function getRequestRow(trace: TraceReader, row: number): number {
-  return trace.request(row) || (entryRequestKinds.includes(trace.kind(row)) ? row : 0)
+  return trace.request(row) || (defaultLinkTargetRequestKinds.includes(trace.kind(row)) ? row : 0)
 }
 
 /** A selector and its target. A null target matches any name. */
@@ -175,10 +175,10 @@ function getRowsByKind(trace: TraceReader, kinds: readonly EventKindCode[]): rea
  * setup. Without such a fault, returns the deepest point of the first request.
  */
 function findEntryRow(trace: TraceReader): EventLinkResolution {
-  const requests = getRowsByKind(trace, entryRequestKinds)
+  const requests = getRowsByKind(trace, defaultLinkTargetRequestKinds)
   const fromOutside = requests.find((row) => trace.lane(trace.instance(row)).kind === 'load')
   const first = fromOutside ?? requests[0]
-  const faults = getRowsByKind(trace, entryFaultKinds)
+  const faults = getRowsByKind(trace, defaultLinkTargetFaultKinds)
   if (first === undefined) return faults[0] ?? 'This run has no fault or request to link to.'
   return faults.find((row) => row > first) ?? findDeepestRow(trace, first)
 }

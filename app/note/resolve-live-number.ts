@@ -10,7 +10,7 @@ import { slugify } from './link-syntax.ts'
 import type { LiveNumberValue } from './number-format.ts'
 
 /** The SQL queries from a lesson's front matter, by name. Each returns one value. */
-export type FigureQueries = Readonly<Record<string, string>>
+export type LiveNumberSqlQueries = Readonly<Record<string, string>>
 
 /** A finished run that can be queried with SQL. */
 export interface SqlQueryableRun {
@@ -26,7 +26,7 @@ const createProblem = (problem: string): LiveNumberResult => ({ problem })
 /** Reads a number from a run. A figure takes precedence over a knob with the same name. */
 export async function resolveLiveNumber(
   source: string,
-  figures: FigureQueries,
+  figures: LiveNumberSqlQueries,
   lab: LabKnobsAndChecks,
   run: SqlQueryableRun,
 ): Promise<LiveNumberResult> {

@@ -3,7 +3,7 @@ import type { LabDescription } from '../protocol/lab-description.ts'
 import type { RunReference } from './link-syntax.ts'
 
 /** A fully specified run of a lab's shipped code. */
-export interface ResolvedRun {
+export interface ResolvedRunReference {
   readonly scenario: string
   readonly variant: string
   readonly seed: number
@@ -13,7 +13,10 @@ export interface ResolvedRun {
 type LabRunOptions = Pick<LabDescription, 'scenarios' | 'variants' | 'knobs'>
 
 /** Fills in the lab's defaults, or returns an error message if the reference is invalid. */
-export function resolveRunReference(name: RunReference, lab: LabRunOptions): ResolvedRun | string {
+export function resolveRunReference(
+  name: RunReference,
+  lab: LabRunOptions,
+): ResolvedRunReference | string {
   const ids = lab.scenarios.map(({ id }) => id)
   const id = name.scenario ?? ids[0] ?? ''
   const scenario = lab.scenarios.find((candidate) => candidate.id === id)
@@ -50,7 +53,12 @@ function parseKnobValue(
 }
 
 /** Formats a run for a message, such as `outage, pattern, seed 1`. */
-export function formatResolvedRun({ scenario, variant, seed, knobs }: ResolvedRun): string {
+export function formatResolvedRunReference({
+  scenario,
+  variant,
+  seed,
+  knobs,
+}: ResolvedRunReference): string {
   const settings = Object.entries(knobs).map(([knob, value]) => `${knob} ${value}`)
   return [scenario, variant, ...settings, `seed ${seed}`].join(', ')
 }

@@ -6,14 +6,14 @@ import type { Supervisor } from '../supervisor/supervisor.ts'
 import { TraceReader } from '../trace/reader.ts'
 import type { TracedRun } from './resolve-event-link.ts'
 import type { SqlQueryableRun } from './resolve-live-number.ts'
-import type { ResolvedRun } from './resolve-run-reference.ts'
+import type { ResolvedRunReference } from './resolve-run-reference.ts'
 
 /** A figure must return one row. More rows are read only to report their count. */
 const maxRows = 1_000
 
 /** Executes a run. It may return a cached result for the same run. */
 export type LessonRunner = (
-  run: ResolvedRun,
+  run: ResolvedRunReference,
 ) => Promise<SqlQueryableRun & TracedRun & { readonly result: RunResult }>
 
 /** Creates a runner for a lab's shipped code. The runner throws if a run does not complete. */

@@ -1,7 +1,7 @@
 /** Verifies a lesson's live numbers and event links against its runs. */
 
 import { suggestAlternatives } from '../lab/name-suggestions.ts'
-import { parseCards } from '../lab/parse-flashcards.ts'
+import { parseFlashcards } from '../lab/parse-flashcards.ts'
 import { parseNote } from '../lab/parse-note.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import { formatTraceRow } from '../trace/text/format-trace.ts'
@@ -14,7 +14,7 @@ import {
   locateLessonLinks,
 } from './find-lesson-links.ts'
 import type { MarkdownInline } from './markdown-inline-types.ts'
-import { canRepresentValue, formatLiveNumber } from './number-format.ts'
+import { canNumberFormatRepresent, formatLiveNumber } from './number-format.ts'
 import {
   type MarkdownBlock,
   type ParsedPredictionQuestion,
@@ -23,10 +23,10 @@ import {
 } from './parse-markdown-blocks.ts'
 import { inlinesToPlainText } from './parse-markdown-inline.ts'
 import { type EventLink, resolveEventLink } from './resolve-event-link.ts'
-import { type FigureQueries, resolveLiveNumber } from './resolve-live-number.ts'
+import { type LiveNumberSqlQueries, resolveLiveNumber } from './resolve-live-number.ts'
 import {
-  formatResolvedRun,
-  type ResolvedRun,
+  formatResolvedRunReference,
+  type ResolvedRunReference,
   resolveRunReference,
 } from './resolve-run-reference.ts'
 import type { LessonRunner } from './run-cache.ts'
@@ -40,7 +40,7 @@ export interface NoteAssertion {
   /** An address such as `=stillOut` or `@crash:order`. */
   readonly address: string
   /** Null if the run could not be resolved. */
-  readonly run: ResolvedRun | null
+  readonly run: ResolvedRunReference | null
   /**
    * The actual number in the lesson's format, or a description of the event. Null if unresolved.
    */
@@ -53,7 +53,7 @@ export interface NoteAssertion {
 
 type Outcome = Pick<NoteAssertion, 'run' | 'found' | 'event' | 'problem'>
 const unresolved = { run: null, found: null, event: null }
-const createFailure = (problem: string, run: ResolvedRun | null = null): Outcome => ({
+const createFailure = (problem: string, run: ResolvedRunReference | null = null): Outcome => ({
   ...unresolved,
   run,
   problem,
@@ -86,12 +86,12 @@ export async function verifyNoteLinks(
  */
 export async function verifyCardLinks(
   file: string,
-  figures: FigureQueries,
+  figures: LiveNumberSqlQueries,
   lab: LabDescription,
   runner: LessonRunner,
   scope: VerifyScope = 'all',
 ): Promise<readonly NoteAssertion[]> {
-  const cards = parseCards(file)
+  const cards = parseFlashcards(file)
   if (!cards.ok) return []
   const parts = cards.value
     .map(parseCardMarkdown)
@@ -105,7 +105,7 @@ const sortByOffset = (assertions: readonly NoteAssertion[]) =>
 interface LessonDocument {
   readonly file: string
   readonly parts: readonly (MarkdownBlock | MarkdownInline)[]
-  readonly figures: FigureQueries
+  readonly figures: LiveNumberSqlQueries
 }
 
 async function verifyLinks(
@@ -170,7 +170,7 @@ export function updateLiveNumbers(file: string, assertions: readonly NoteAsserti
 async function verifyNumber(
   { text, source, run: name }: MarkdownInline & { kind: 'number' },
   lab: LabDescription,
-  figures: FigureQueries,
+  figures: LiveNumberSqlQueries,
   runner: LessonRunner,
 ): Promise<Outcome> {
   if (name === null) return createFailure(missingRunMessage)
@@ -180,8 +180,8 @@ async function verifyNumber(
   if ('problem' in reading) return createFailure(reading.problem, run)
   const found = formatLiveNumber(text, reading)
   if (found === text) return { run, found, event: null, problem: null }
-  const problem = canRepresentValue(text, reading)
-    ? `The lesson has ${text}, but the run produced ${found} (\`${source}\`, ${formatResolvedRun(run)}).`
+  const problem = canNumberFormatRepresent(text, reading)
+    ? `The lesson has ${text}, but the run produced ${found} (\`${source}\`, ${formatResolvedRunReference(run)}).`
     : `"${text}" is not a number. Write ${found}, and move any words outside the brackets.`
   return { run, found, event: null, problem }
 }
@@ -207,7 +207,8 @@ async function verifyEventLink(
   }
   const finishedRun = await runner(run)
   const event = resolveEventLink(link, lab, finishedRun)
-  if (typeof event === 'string') return createFailure(`${event} (${formatResolvedRun(run)})`, run)
+  if (typeof event === 'string')
+    return createFailure(`${event} (${formatResolvedRunReference(run)})`, run)
   return { run, found: formatTraceRow(finishedRun.trace, event, 0).trim(), event, problem: null }
 }
 
@@ -254,7 +255,7 @@ function verifyQuestion(
 function findUnusedFigures(
   file: string,
   links: readonly LocatedLessonLink[],
-  figures: FigureQueries,
+  figures: LiveNumberSqlQueries,
 ): readonly NoteAssertion[] {
   const used = new Set(links.map(({ address }) => address))
   return Object.keys(figures)

@@ -1,5 +1,5 @@
 import type { DatabaseFaultState as EngineHealth } from '../engine/database-interface.ts'
-import type { DeferredEvent, ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
+import type { EventDeferredByPause, ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import { createPgError } from './wire/response-parser.ts'
 
 /** The error for a statement that was in flight when the database crashed. */
@@ -32,7 +32,7 @@ export class DatabaseHealth implements EngineHealth {
   isDown = false
   slowness = 1
   readonly pausedBy = new Set<unknown>()
-  readonly held: DeferredEvent[] = []
+  readonly held: EventDeferredByPause[] = []
 
   /** Defers an event if the database is paused, and returns whether it did. */
   deferIfPaused({ action, subject, value, span, request }: ScheduledEvent): boolean {

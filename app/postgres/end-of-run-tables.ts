@@ -1,6 +1,6 @@
 import {
   combineLazyTables,
-  type FinalTables,
+  type EndOfRunTables,
   type LazyTableRows,
   type RowsByServiceTable,
   readAllLazyTables,
@@ -9,15 +9,15 @@ import {
 /** A database whose tables can be read unless its backend has terminated. */
 interface Source {
   readonly fatal: string | null
-  finalTables(): FinalTables
+  finalTables(): EndOfRunTables
 }
 
 /**
  * Lazily reads the final tables of all databases, once each. The data is valid until the databases
  * are restored.
  */
-export class FinalTableReader {
-  readonly #sources: { services: readonly string[]; source: Source; found?: FinalTables }[] = []
+export class EndOfRunTableReader {
+  readonly #sources: { services: readonly string[]; source: Source; found?: EndOfRunTables }[] = []
 
   /** Registers a database and the services whose tables it stores. */
   add(services: readonly string[], source: Source): void {

@@ -8,7 +8,7 @@ import { DbSession } from './session-types.ts'
 import type { DatabaseErrorFields } from './wire/response-parser.ts'
 
 /** A database of the run, together with its fault state. */
-export interface DatabaseEntry {
+export interface DatabaseWithFaultState {
   readonly actor: AnyDatabaseActor
   readonly health: DatabaseHealth
 }
@@ -29,7 +29,7 @@ const noop = () => {}
  */
 export class DatabaseClients {
   readonly #sim: SimulationContext
-  readonly #databases: ReadonlyMap<string, DatabaseEntry>
+  readonly #databases: ReadonlyMap<string, DatabaseWithFaultState>
   readonly #sessions = new Map<ServiceInstance, DbSession>()
   readonly #pending = new Map<ServiceInstance, Set<PendingStatement>>()
   /** The sessions of `pg` clients. The listener is null if the client has closed its session. */
@@ -38,7 +38,7 @@ export class DatabaseClients {
     Map<DbSession, ConnectionLossListener | null>
   >()
 
-  constructor(sim: SimulationContext, databases: ReadonlyMap<string, DatabaseEntry>) {
+  constructor(sim: SimulationContext, databases: ReadonlyMap<string, DatabaseWithFaultState>) {
     this.#sim = sim
     this.#databases = databases
   }

@@ -1,14 +1,14 @@
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { DatabaseHealth } from './database-fault-state.ts'
-import type { DatabaseActor } from './embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
 import type { ServerDatabaseActor } from './server/simulated-database.ts'
 import type { DatabaseJob, DatabaseJobKind, DbSession, DbTransaction } from './session-types.ts'
-import type { EncodedParams } from './wire/encode-params.ts'
+import type { EncodedSqlParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
 /** An embedded database with one connection, or a server database with several. */
 export type AnyDatabaseActor =
-  | DatabaseActor<PendingStatement>
+  | EmbeddedDatabaseActor<PendingStatement>
   | ServerDatabaseActor<PendingStatement>
 
 /** A statement in transit between an instance and its database, with the engine's bookkeeping. */
@@ -30,7 +30,7 @@ export interface PendingStatement extends DatabaseJob {
 export interface StatementRequest {
   readonly control: DatabaseJobKind
   readonly sql: string
-  readonly params: EncodedParams | null
+  readonly params: EncodedSqlParams | null
   /** The original parameters, for the trace. */
   readonly shown: unknown
   readonly transaction: DbTransaction | null

@@ -1,16 +1,16 @@
-import type { DatabaseActorState } from './embedded/simulated-database.ts'
-import type { PostgresServerPort } from './server/server-interface.ts'
-import type { PostgresPort } from './wire/transport-interface.ts'
+import type { EmbeddedDatabaseActorState } from './embedded/simulated-database.ts'
+import type { PostgresServerControl } from './server/server-interface.ts'
+import type { PostgresTransport } from './wire/transport-interface.ts'
 
 /** A database that has been restored to the snapshot from which runs start. */
 export interface PreparedDatabase {
   readonly name: string
-  readonly port: PostgresPort
-  readonly state: DatabaseActorState
+  readonly port: PostgresTransport
+  readonly state: EmbeddedDatabaseActorState
   readonly services: readonly string[]
   readonly isShared: boolean
   /** Set if the database runs on a real server. In that case, `port` is the owner's connection. */
-  readonly server?: PostgresServerPort | undefined
+  readonly server?: PostgresServerControl | undefined
 }
 
 /**

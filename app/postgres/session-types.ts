@@ -1,7 +1,7 @@
 /** The interface between the engine and a database. */
 import { locateLine } from '../engine/error-location.ts'
 import { getServiceOfInstance } from '../trace/fault-target-names.ts'
-import type { EncodedParams } from './wire/encode-params.ts'
+import type { EncodedSqlParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
 /**
@@ -85,7 +85,7 @@ export interface DatabaseJob {
   readonly control: DatabaseJobKind
   /** The statement, the script, or the transaction modes of a `begin`. Otherwise, it is empty. */
   readonly sql: string
-  readonly params: EncodedParams | null
+  readonly params: EncodedSqlParams | null
   readonly line: number
   /** Execution sets either `result` or `error`. */
   result: QueryResult | null

@@ -1,7 +1,7 @@
-import type { DatabasePort } from '../engine/database-interface.ts'
+import type { SimulationDatabaseApi } from '../engine/database-interface.ts'
 import { formatFileAndLine, locateLine } from '../engine/error-location.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
-import { ActionCode } from '../engine/scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../engine/scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
 import type { RunWarning } from '../protocol/run-types.ts'
@@ -18,9 +18,9 @@ import {
   createConnectResult,
   type DatabaseDriverPort,
 } from './driver-port.ts'
-import { DatabaseActor } from './embedded/simulated-database.ts'
-import { FinalTableReader } from './end-of-run-tables.ts'
-import { DatabaseClients, type DatabaseEntry } from './instance-database-clients.ts'
+import { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
+import { EndOfRunTableReader } from './end-of-run-tables.ts'
+import { DatabaseClients, type DatabaseWithFaultState } from './instance-database-clients.ts'
 import {
   getStatementName,
   type PendingStatement,
@@ -70,7 +70,7 @@ const maxTracedRows = 1_000
  */
 export class SimulatedDatabases
   implements
-    DatabasePort,
+    SimulationDatabaseApi,
     DatabaseDriverPort,
     DatabaseActorHost<PendingStatement>,
     DatabaseTimeoutHost<PendingStatement>
@@ -78,9 +78,9 @@ export class SimulatedDatabases
   readonly timers: DatabaseTimeoutHost<PendingStatement> = this
   readonly changes: TableRowChange[] = []
   readonly #sim: SimulationContext
-  readonly #databases = new Map<string, DatabaseEntry>()
+  readonly #databases = new Map<string, DatabaseWithFaultState>()
   /** The contents of the tables at the end of the run. */
-  readonly finalTables = new FinalTableReader()
+  readonly finalTables = new EndOfRunTableReader()
   readonly #clients: DatabaseClients
   readonly #linkUs: number
   readonly #prepared: readonly PreparedDatabase[]
@@ -95,9 +95,9 @@ export class SimulatedDatabases
       const actorOptions = { dates: Date, isShared, history, costs, owners, services }
       const actor =
         server === undefined
-          ? new DatabaseActor<PendingStatement>(port, this, actorOptions)
+          ? new EmbeddedDatabaseActor<PendingStatement>(port, this, actorOptions)
           : new ServerDatabaseActor<PendingStatement>(server, port, this, state, actorOptions)
-      if (actor instanceof DatabaseActor) actor.reset(state)
+      if (actor instanceof EmbeddedDatabaseActor) actor.reset(state)
       this.#databases.set(name, { actor, health: new DatabaseHealth() })
       this.finalTables.add(services, actor)
     }
@@ -116,7 +116,15 @@ export class SimulatedDatabases
     const row = sim.record(EventKind.query, lane, 0, nameId, request.line, sim.span, sim.request, 0)
     if (request.shown !== undefined) sim.payload(request.shown)
     const job = this.#clients.addPending(instance, request, nameId, row, resolve, reject)
-    sim.agenda.add(sim.now + this.#linkUs, ActionCode.statement, null, job, null, row, job.request)
+    sim.agenda.add(
+      sim.now + this.#linkUs,
+      ScheduledActionCode.statement,
+      null,
+      job,
+      null,
+      row,
+      job.request,
+    )
   }
 
   onStatement(event: ScheduledEvent): boolean {
@@ -128,7 +136,7 @@ export class SimulatedDatabases
     }
     // This event is the timeout of a wait, which may already have ended.
     if (event.value !== null) {
-      if (job.database instanceof DatabaseActor && job.database.blockedBy(job) !== null) {
+      if (job.database instanceof EmbeddedDatabaseActor && job.database.blockedBy(job) !== null) {
         job.database.failWaitingJob(job, event.value === 'own' ? activeTransaction : undefined)
       }
       return false
@@ -156,7 +164,7 @@ export class SimulatedDatabases
     const { now, agenda } = this.#sim
     const until = now + (isOwn ? ownLockTimeoutUs : lockTimeoutUs)
     const timerKind = isOwn ? 'own' : 'other'
-    agenda.add(until, ActionCode.statement, null, job, timerKind, job.row, job.request)
+    agenda.add(until, ScheduledActionCode.statement, null, job, timerKind, job.row, job.request)
     return false
   }
   readonly #openers = new WeakMap<DbTransaction, number>()
@@ -242,7 +250,15 @@ export class SimulatedDatabases
   #sendDisconnect(job: PendingStatement): void {
     // The disconnect has the same latency and is scheduled later, so it arrives after all earlier
     // statements.
-    this.#sim.agenda.add(this.#sim.now + this.#linkUs, ActionCode.gone, null, job, null, job.row, 0)
+    this.#sim.agenda.add(
+      this.#sim.now + this.#linkUs,
+      ScheduledActionCode.gone,
+      null,
+      job,
+      null,
+      job.row,
+      0,
+    )
   }
 
   /** Finds a database by its name, or by the name of a service that uses it. */
@@ -293,7 +309,7 @@ export class SimulatedDatabases
     this.abortConnections(name, row)
     const { port, state, name: databaseName } = this.#findDatabase(name)!
     const { actor } = this.#databases.get(databaseName)!
-    if (!(actor instanceof DatabaseActor) || !port.rewind(this.#sim.now)) {
+    if (!(actor instanceof EmbeddedDatabaseActor) || !port.rewind(this.#sim.now)) {
       const message = `Cannot simulate the loss of the disk of ${name}, because its database is too large to restore or runs on a PostgreSQL server. Use a smaller embedded database, or a crash that keeps the disk.`
       this.#sim.end({ code: 'database', message })
       return
@@ -355,7 +371,7 @@ export class SimulatedDatabases
     const us = Math.round(costUs * job.instance.slowness * job.health.slowness)
     sim.agenda.add(
       sim.now + us,
-      ActionCode.finished,
+      ScheduledActionCode.finished,
       null,
       job,
       null,
@@ -366,7 +382,15 @@ export class SimulatedDatabases
 
   expireAfter(us: number, job: PendingStatement): void {
     const { agenda, now } = this.#sim
-    agenda.add(now + us, ActionCode.statement, null, job, sessionTimer, job.row, job.request)
+    agenda.add(
+      now + us,
+      ScheduledActionCode.statement,
+      null,
+      job,
+      sessionTimer,
+      job.row,
+      job.request,
+    )
   }
 
   slownessOf({ instance, health }: PendingStatement): number {
@@ -385,7 +409,7 @@ export class SimulatedDatabases
     const { instance, request } = job
     sim.agenda.add(
       sim.now + this.#linkUs,
-      ActionCode.answer,
+      ScheduledActionCode.answer,
       instance,
       job,
       null,

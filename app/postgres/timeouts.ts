@@ -16,10 +16,10 @@ export const pgTimeoutSettingNames = [
   'idle_session_timeout',
 ] as const
 
-export type TimeoutName = (typeof pgTimeoutSettingNames)[number]
+export type PgTimeoutName = (typeof pgTimeoutSettingNames)[number]
 
 /** Timeouts in µs. A timeout that is absent or 0 is disabled. */
-export type TimeoutValues = ReadonlyMap<TimeoutName, number>
+export type PgTimeoutValues = ReadonlyMap<PgTimeoutName, number>
 
 /** The virtual time at which a timeout expires, and the error that it causes. */
 export interface SqlTimeoutDeadline {
@@ -46,17 +46,17 @@ export const isConnectionClosingTimeout = (error: DatabaseErrorFields | null): b
 
 /** The timeout settings of one connection. */
 export class ConnectionTimeouts {
-  #current: TimeoutValues = new Map()
+  #current: PgTimeoutValues = new Map()
   /** The values outside a transaction, which apply again when a transaction fails. */
-  #session: TimeoutValues = this.#current
+  #session: PgTimeoutValues = this.#current
   #transactionDeadline: SqlTimeoutDeadline | null = null
 
-  valueUs(name: TimeoutName): number {
+  valueUs(name: PgTimeoutName): number {
     return this.#current.get(name) ?? 0
   }
 
   /** Records the values after a statement. They are null if the transaction has failed. */
-  update(values: TimeoutValues | null, isInTransaction: boolean, nowUs: number): void {
+  update(values: PgTimeoutValues | null, isInTransaction: boolean, nowUs: number): void {
     this.#current = values ?? this.#session
     if (!isInTransaction) this.#session = this.#current
     const deadline = this.#after('transaction_timeout', nowUs)
@@ -95,7 +95,7 @@ const pickEarlier = (
   first === null || (second !== null && second.atUs < first.atUs) ? second : first
 
 /** Whether a job whose cost starts to elapse at `nowUs` would finish after the deadline. */
-export const missesDeadline = (
+export const wouldMissDeadline = (
   job: DatabaseJob,
   deadline: SqlTimeoutDeadline,
   nowUs: number,
@@ -103,7 +103,7 @@ export const missesDeadline = (
 ): boolean => nowUs + job.costUs * slowness > deadline.atUs
 
 /** Makes a job fail at its deadline. The caller rolls back the job's effects. */
-export function failAtDeadline(
+export function failJobAtDeadline(
   job: DatabaseJob,
   deadline: SqlTimeoutDeadline,
   nowUs: number,
@@ -135,11 +135,11 @@ const longestName = Math.max(...pgTimeoutSettingNames.map((name) => name.length)
 
 /** The timeouts that the SQL of a run has named so far. The others are never read back. */
 export class ReferencedTimeoutSettings {
-  readonly names = new Set<TimeoutName>()
+  readonly names = new Set<PgTimeoutName>()
 
   addFromText(text: string): void {
     if (!mentionsTimeout.test(text)) return
-    for (const [name] of text.matchAll(anyName)) this.names.add(name.toLowerCase() as TimeoutName)
+    for (const [name] of text.matchAll(anyName)) this.names.add(name.toLowerCase() as PgTimeoutName)
   }
 
   /** A name can also be a parameter, as in `set_config($1, $2, true)`. */

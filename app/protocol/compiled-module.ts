@@ -89,7 +89,7 @@ export const consoleMethods = [
   ...(['group', 'groupCollapsed', 'groupEnd', 'clear'] as const),
 ] as const
 /** The methods of `platform`. Each has a line-tracking `$` variant. */
-export const platformMethods = ['start', 'stop'] as const
+export const platformSdkMethodNames = ['start', 'stop'] as const
 /** The line-tracking methods of `db` and of the parameter of a `transaction` callback. */
 export const lineTrackedDbMethods = ['query', 'migrate', 'transaction'] as const
 
@@ -103,7 +103,7 @@ export const lineTrackedDbMethods = ['query', 'migrate', 'transaction'] as const
  * - `$t(line)` counts a loop iteration and throws a RangeError if the budget is exhausted.
  * - `$b(target)` records the target of a write, which may be a built-in object, and returns it.
  */
-export const guardNames = ['$g', '$r', '$s', '$w', '$t', '$b'] as const
+export const instrumentationHookNames = ['$g', '$r', '$s', '$w', '$t', '$b'] as const
 
 /**
  * The additional guards of modules, libraries, and the services that import them.

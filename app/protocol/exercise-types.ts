@@ -26,7 +26,7 @@ export interface ExerciseSubmission {
 }
 
 /** The result of measuring a submission against one of the exercise's targets. */
-export interface TargetMeasurement {
+export interface ExerciseTargetMeasurement {
   readonly title: string
   readonly unit: string
   readonly value: number
@@ -64,7 +64,7 @@ export interface ExerciseVerdict {
   /** The number of seeds requested for the exercise's own scenario. */
   readonly seeds: number
   /** The worst measurement of each target in the runs of the exercise's own scenario. */
-  readonly measured: readonly TargetMeasurement[]
+  readonly measured: readonly ExerciseTargetMeasurement[]
   readonly failed: FailedExerciseRun | null
   /**
    * The reason why grading did not finish: the code does not compile or hangs, or the user stopped

@@ -22,7 +22,7 @@ export interface RunLimits {
    */
   readonly memoryMb: number
 }
-export const defaultLimits: RunLimits = {
+export const defaultRunLimits: RunLimits = {
   events: 50_000_000,
   traceRows: 1_000_000,
   payloadBytes: 128 << 20,

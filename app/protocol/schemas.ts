@@ -35,7 +35,7 @@ export const sourceTextSchema = z.string().max(512 << 10)
 /** A version of a text file, as `hashText` computes it. */
 export const textHashSchema = z.string().regex(/^[0-9a-f]{16}$/)
 /** The version that an edit started from; null if the file did not exist. */
-export const baseHashSchema = textHashSchema.nullable().optional()
+export const editBaseHashSchema = textHashSchema.nullable().optional()
 /** A seed, which is an integer from 0 to 2⁵³ − 1. */
 export const seedSchema = z.int().nonnegative()
 /** Knob values by ID. */
@@ -143,12 +143,12 @@ export const jsonSchema: z.ZodType<Json, Json> = z.json()
  * Accepts any object without validating its contents. Use it for values that Orrery itself
  * produced, which may contain a million rows. `name` is the type name in the API reference.
  */
-export function uncheckedSchema<T>(name: string): z.ZodType<T, T> {
+export function createUnvalidatedSchema<T>(name: string): z.ZodType<T, T> {
   return z.custom<T>((value) => typeof value === 'object' && value !== null).meta({ title: name })
 }
 
 /** Creates an object schema with a title for the API reference. */
-export function titledObjectSchema<S extends z.core.$ZodLooseShape>(
+export function createTitledObjectSchema<S extends z.core.$ZodLooseShape>(
   name: string,
   fields: S,
 ): z.ZodObject<S> {

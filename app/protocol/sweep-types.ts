@@ -7,7 +7,7 @@ import type { RunProblem, RunSpec } from './run-types.ts'
 /**
  * What varies between the runs of a sweep in addition to the seed.
  * - `seeds`: nothing else.
- * - `crash-points`: a crash at each point of a `CrashSet`.
+ * - `crash-points`: a crash at each point of a `SweepCrashPointScope`.
  * - `messages`: dropped, duplicated, and delayed messages.
  * - `orders`: the delivery order.
  * - `mix`: a random combination of these faults.
@@ -20,7 +20,7 @@ export type SweepMode = 'seeds' | 'crash-points' | 'messages' | 'orders' | 'mix'
  * request or message that it handles, and while it is idle), every database, and the broker.
  * `calls` crashes instances only before and after their SDK calls, as exercise grading does.
  */
-export type CrashSet = 'all' | 'calls'
+export type SweepCrashPointScope = 'all' | 'calls'
 
 /** The inputs of a sweep, which runs each fault plan on each seed. */
 export interface SweepSpec {
@@ -41,7 +41,7 @@ export interface SweepSpec {
   /** Restricts faults to these services. Defaults to all services. */
   readonly services?: readonly string[]
   /** The crash points of `crash-points` and `mix`. The default is `all`. */
-  readonly crashes?: CrashSet
+  readonly crashes?: SweepCrashPointScope
   /**
    * Runs only every `of`-th schedule, starting at `index`. This divides a sweep among processes.
    */
@@ -88,7 +88,7 @@ export interface ShrunkViolation extends SweepViolation {
   readonly tries: number
 }
 /** The schedules that produced no verdict. `schedule` is the index of the first one. */
-export interface UnfinishedSchedules {
+export interface UnfinishedSweepSchedules {
   readonly count: number
   readonly schedule: number
   readonly because: string
@@ -139,7 +139,7 @@ export type SweepSkipReason =
   | 'limit'
   | 'stopped'
 /** What a sweep did to one instance, database, broker, link, or message destination. */
-export interface TargetCoverage {
+export interface SweepTargetCoverage {
   /** For example `shop#1`, `database/order`, `broker`, or the link `shop → bank`. */
   readonly target: string
   /** The number of single faults that apply to it, over all seeds; null if they are random. */
@@ -169,8 +169,11 @@ export interface SweepCoverage {
   /** Whether the runs included the faults that the scenario declares. */
   readonly scenarioFaults: boolean
   /** Null in modes that inject no crashes. */
-  readonly crashes: { readonly points: CrashSet; readonly restartAfterMs: number } | null
-  readonly targets: readonly TargetCoverage[]
+  readonly crashes: {
+    readonly points: SweepCrashPointScope
+    readonly restartAfterMs: number
+  } | null
+  readonly targets: readonly SweepTargetCoverage[]
   /** The trace reached its size limit, so later events contributed no crash points. */
   readonly isTraceTruncated: boolean
   /** A process ended without a report, so the counts leave out its runs. */
@@ -198,7 +201,7 @@ export interface SweepResult {
   /** The shrunk example for each failed check. Empty until shrinking has finished. */
   readonly shrunk: readonly ShrunkViolation[]
   /** The schedules whose run aborted or could not be evaluated, with the reason. */
-  readonly unfinished: UnfinishedSchedules | null
+  readonly unfinished: UnfinishedSweepSchedules | null
   readonly error: RunProblem | null
   /**
    * The result of `sweepAndShrink` always has this, but a single process may have reported none.

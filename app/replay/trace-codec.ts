@@ -11,7 +11,7 @@ import {
   traceChunkBytes,
   traceChunkRows,
 } from '../trace/format.ts'
-import { findPayloadEnd, PayloadWriter, readPayload } from '../trace/payload.ts'
+import { findPayloadEnd, readPayload, TracePayloadWriter } from '../trace/payload.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { createEmptyLane, type ModuleLineRange } from '../trace/source-lines.ts'
 import { maxReplayRows } from './replay-format.ts'
@@ -37,7 +37,7 @@ const columns = [
 export function packTrace(trace: TraceReader): Uint8Array {
   const output = new VarintWriter()
   output.number(trace.count)
-  const tables = new PayloadWriter(new Uint8Array(8 * payloadChunkBytes))
+  const tables = new TracePayloadWriter(new Uint8Array(8 * payloadChunkBytes))
   const lanes = trace.lanes.map(({ name, service, kind }) => [name, service, kind])
   const modules = trace
     .lane(0)

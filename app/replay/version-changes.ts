@@ -70,7 +70,7 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
  * Describes the changed libraries and the corrections that can explain the difference. Returns null
  * if there are none or the runs are identical. `recorded` is null if the file contains no events.
  */
-export function explainVersionDivergence(
+export function explainReplayVersionDivergence(
   { simulation, libraries }: Pick<Replay, 'simulation' | 'libraries'>,
   recorded: TraceReader | null,
   verdict: ReplayVerdict,

@@ -1,6 +1,6 @@
-import { type DatabasePort, getTableOwnerName } from '../engine/database-interface.ts'
+import { getTableOwnerName, type SimulationDatabaseApi } from '../engine/database-interface.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
-import type { RecorderPorts } from '../engine/recording/trace-recorder-types.ts'
+import type { TraceRecorderCallbacks } from '../engine/recording/trace-recorder-types.ts'
 import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import { createConnectResult } from '../postgres/driver-port.ts'
 import type { ServiceMigration } from '../postgres/prepared-database.ts'
@@ -8,7 +8,7 @@ import { decodePositionLine } from '../trace/source-lines.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
 import { RunSession } from './run-session.ts'
 
-const createNoopPorts = (bytes: (size: number) => ArrayBufferLike): RecorderPorts => ({
+const createNoopPorts = (bytes: (size: number) => ArrayBufferLike): TraceRecorderCallbacks => ({
   allocate: (_kind, size) => bytes(size),
   named: () => {},
   joined: () => {},
@@ -33,7 +33,7 @@ export function startMigrationDiscovery(
     header: recording?.header ?? new Float64Array(8),
     bootOnly: true,
     databases: () =>
-      new MigrationCollector(migrations, parts.moduleLines) as unknown as DatabasePort,
+      new MigrationCollector(migrations, parts.moduleLines) as unknown as SimulationDatabaseApi,
   })
   return { session, migrations }
 }

@@ -2,17 +2,17 @@
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
 import {
   coroutineFunctionNames,
-  guardNames,
+  instrumentationHookNames,
   lineTrackedFunctionNames,
   linkedGuardNames,
 } from '../protocol/compiled-module.ts'
 import { listSdkNames } from '../sdk/manifest.ts'
 
 /** The names that are available to every service without an import. */
-export const ambientServiceNames: readonly string[] = [
+export const serviceGlobalNames: readonly string[] = [
   ...lineTrackedFunctionNames.map((name) => `$${name}`),
   ...coroutineFunctionNames.map((name) => `$$${name}`),
-  ...guardNames,
+  ...instrumentationHookNames,
   ...listSdkNames({ scope: 'global' }),
 ]
 
@@ -42,7 +42,7 @@ export function loadServiceModule(
     const linkedAliases = (links ?? []).flatMap(({ bindings }) => bindings.map(({ as }) => as))
     const aliases = imports.map((binding) => binding.as)
     // An import can shadow a global, as in `import { setTimeout } from 'node:timers/promises'`.
-    const usedAmbient = [...ambientServiceNames, ...(links ? linkedGuardNames : [])].filter(
+    const usedAmbient = [...serviceGlobalNames, ...(links ? linkedGuardNames : [])].filter(
       (name) => isMentioned(name) && !linkedAliases.includes(name) && !aliases.includes(name),
     )
     const words = [...imports.map((binding) => binding.name), ...usedAmbient]

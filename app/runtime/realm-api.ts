@@ -3,12 +3,12 @@
  * boundary.
  */
 
-import { findExtensionBundles } from '../postgres/embedded/extensions.ts'
+import { findPgExtensionBundles } from '../postgres/embedded/extensions.ts'
 import type { LazyTableRows, RowsByServiceTable } from '../postgres/embedded/read-tables.ts'
-import { DatabaseActor } from '../postgres/embedded/simulated-database.ts'
+import { EmbeddedDatabaseActor } from '../postgres/embedded/simulated-database.ts'
 import type { PreparedDatabase, ServiceMigration } from '../postgres/prepared-database.ts'
-import { migrateServer } from '../postgres/server/migrations.ts'
-import type { PostgresServerPort } from '../postgres/server/server-interface.ts'
+import { migratePgServer } from '../postgres/server/migrations.ts'
+import type { PostgresServerControl } from '../postgres/server/server-interface.ts'
 import {
   DbSession as Connection,
   type DatabaseCostsUs,
@@ -18,7 +18,7 @@ import { SimulatedDatabases } from '../postgres/simulated-databases.ts'
 import { mentionsCurrvalOrLastval } from '../postgres/sql/infer-session-effects.ts'
 import { allowExtensionsSql } from '../postgres/sql/roles.ts'
 import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
-import { migrationTimeUs, type PostgresPort } from '../postgres/wire/transport-interface.ts'
+import { migrationTimeUs, type PostgresTransport } from '../postgres/wire/transport-interface.ts'
 import {
   type CompiledModule,
   getLearnerCode,
@@ -35,7 +35,7 @@ import { trackBuiltinWrite } from './globals/builtin-isolation.ts'
 import {
   guardHostFunction,
   guardHostFunctions,
-  guardPlatform,
+  guardWebHostFunctions,
 } from './globals/guard-host-functions.ts'
 import type { HostFunctions } from './globals/host-functions.ts'
 import {
@@ -44,7 +44,7 @@ import {
   leaveLabCode,
   setActiveSimulation,
 } from './globals/install-globals.ts'
-import { resetStackLimit } from './globals/stack-traces.ts'
+import { resetStackTraceLimit } from './globals/stack-traces.ts'
 import {
   createLabDefinition,
   createLabDescription,
@@ -57,14 +57,18 @@ import { countLabLoopIteration, resetLabLoopBudget } from './loop-budget.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
 import { RunSession } from './run-session.ts'
 import { CallError, DatabaseError } from './sdk/errors.ts'
-import { labBuilders } from './sdk/lab-builders.ts'
+import { labDefinitionBuilders } from './sdk/lab-builders.ts'
 import { hasPerInstanceDatabase, resolveServiceDatabase } from './service-resources.ts'
 
 export { evaluateComparisonForSeed, guardHostFunction, leaveLabCode, startMigrationDiscovery }
 
 /** Prepares this realm to run labs and services. The host calls it once. */
 export const installRealm = (platform: HostFunctions) =>
-  installDeterministicGlobals(guardPlatform(platform), [CallError, DatabaseError, labBuilders])
+  installDeterministicGlobals(guardWebHostFunctions(platform), [
+    CallError,
+    DatabaseError,
+    labDefinitionBuilders,
+  ])
 
 /**
  * Evaluates a lab's own files. An error in them is returned as a `Problem` instead of being thrown.
@@ -90,7 +94,7 @@ export function defineLab(
       const bindings = [
         countLabLoopIteration,
         trackBuiltinWrite,
-        ...module.imports.map((binding) => labBuilders[binding.name]),
+        ...module.imports.map((binding) => labDefinitionBuilders[binding.name]),
       ]
       const exported = makeFunction(module, names)(...bindings) as { default?: unknown }
       exports[file] = exported.default
@@ -98,14 +102,14 @@ export function defineLab(
     const checkSources = ['checks.ts', 'exercises.ts'].map((file) => modules[file]?.code ?? '')
     return Object.assign(definition, createLabDefinition(id, exports, checkSources.join('\n')))
   } catch (error) {
-    return labProblem(error, currentFile)
+    return convertLabErrorToProblem(error, currentFile)
   } finally {
     leaveLabCode()
   }
 }
 
 /** Converts an error from a lab's own files to a `Problem` with a source location. */
-export function labProblem(error: unknown, fallbackFile: string): RunProblem {
+export function convertLabErrorToProblem(error: unknown, fallbackFile: string): RunProblem {
   const file = error instanceof LabError ? error.file : fallbackFile
   const { message, stack } = error as { message?: string; stack?: string }
   const name = file.slice(file.lastIndexOf('/') + 1)
@@ -142,7 +146,7 @@ export interface DatabasePlan {
 }
 
 /** Lists the databases that a lab declares, with the features that its services need. */
-export function databasesOf(
+export function listLabDatabases(
   spec: LabSpec,
   code: Readonly<Record<string, Pick<CompiledModule, 'code' | 'program'>>> = {},
   knobs: Readonly<Record<string, number | string>> = {},
@@ -163,7 +167,7 @@ export function databasesOf(
     const usesDatabase = (program: string) => files.includes(program.replace(/@.*/, ''))
     const programs = Object.entries(code).filter(([program]) => usesDatabase(program))
     const text = programs.map(([, entry]) => getLearnerCode(entry)).join('\n')
-    const extensions = findExtensionBundles(text)
+    const extensions = findPgExtensionBundles(text)
     const sessions = spec.database?.sessions
     // If parameters select a service's database, its tables must have the same names in every case.
     const dependsOnKnobs = files.some(
@@ -195,7 +199,7 @@ export interface MigrationOptions {
  */
 export function prepareDatabase(
   plan: DatabasePlan,
-  port: PostgresPort,
+  port: PostgresTransport,
   { migrations, doing }: MigrationOptions,
 ): PreparedDatabase | RunProblem {
   let failure: { fields: DatabaseErrorFields; migration: ServiceMigration } | null = null
@@ -211,7 +215,7 @@ export function prepareDatabase(
   }
   const costs = { statementUs: 0, rowUs: 0, commitUs: 0 }
   const setUp = { dates: Date, history: false, costs, owners: new Map<string, string>() }
-  const actor = new DatabaseActor<DatabaseJob>(port, host, { ...setUp, ...plan })
+  const actor = new EmbeddedDatabaseActor<DatabaseJob>(port, host, { ...setUp, ...plan })
   actor.createRoles()
   if (plan.isShared && plan.extensions.length > 0) actor.connection.queryAsOwner(allowExtensionsSql)
   const sessions = new Map(plan.services.map((name) => [name, new Connection(name, name)]))
@@ -265,13 +269,13 @@ function createMigrationProblem({
 /** Like {@link prepareDatabase}, for a server on which the services' roles already exist. */
 export function prepareServerDatabase(
   { name, services, isShared }: DatabasePlan,
-  server: PostgresServerPort,
-  port: PostgresPort,
+  server: PostgresServerControl,
+  port: PostgresTransport,
   { migrations, doing }: MigrationOptions,
 ): PreparedDatabase | RunProblem {
   const onMigration = ({ line }: ServiceMigration, file: string) =>
     doing?.({ what: `the migration at ${file}:${line}`, file, line })
-  const state = migrateServer(server, port, { services, isShared, migrations, onMigration })
+  const state = migratePgServer(server, port, { services, isShared, migrations, onMigration })
   if ('fields' in state) return createMigrationProblem(state)
   return { name, port, server, state, services, isShared }
 }
@@ -287,7 +291,7 @@ function mapTableOwners(databases: readonly PreparedDatabase[]): Map<string, str
 }
 
 /** A run that is ready to start, with accessors for its results. */
-export interface ReadyRun {
+export interface StartableRun {
   readonly session: RunSession
   /**
    * Returns the tables for checks. Each table is read on first access, which must precede the next
@@ -300,14 +304,14 @@ export interface ReadyRun {
 }
 
 /** Creates a run on prepared databases that the host has restored and reseeded. */
-export function makeRun(
+export function createStartableRun(
   parts: RunInputs,
   databases: readonly PreparedDatabase[],
   recording: TraceRecordingSetup,
-): ReadyRun {
+): StartableRun {
   let createdDatabases: SimulatedDatabases | null = null
   const { spec } = parts.definition
-  resetStackLimit()
+  resetStackTraceLimit()
   const { hash } = recording.options
   const session = new RunSession({
     recording: { ...recording.options, hash: hash && guardHostFunctions(hash) },

@@ -1,4 +1,7 @@
-import type { RecorderOptions, RecorderPorts } from '../engine/recording/trace-recorder-types.ts'
+import type {
+  TraceRecorderCallbacks,
+  TraceRecorderOptions,
+} from '../engine/recording/trace-recorder-types.ts'
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
 import type { RunLimits } from '../protocol/run-limits.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
@@ -25,8 +28,8 @@ export interface RunInputs {
 
 /** The options and buffers for recording a run's trace. */
 export interface TraceRecordingSetup {
-  readonly options: RecorderOptions
-  readonly ports: RecorderPorts
+  readonly options: TraceRecorderOptions
+  readonly ports: TraceRecorderCallbacks
   readonly header: Float64Array
   readonly history: boolean
 }

@@ -1,4 +1,4 @@
-import type { TargetMeasurement } from '../protocol/exercise-types.ts'
+import type { ExerciseTargetMeasurement } from '../protocol/exercise-types.ts'
 import type {
   CheckResult,
   MetricTotal,
@@ -34,5 +34,5 @@ export interface FinishedRunOutcome {
   readonly idleFaults: readonly Fault[]
   readonly remarks: readonly RunWarning[]
   /** The measurements for the targets of the graded exercise. Absent if there are no targets. */
-  readonly measured?: readonly TargetMeasurement[]
+  readonly measured?: readonly ExerciseTargetMeasurement[]
 }

@@ -1,20 +1,23 @@
-import type { DatabasePort } from '../engine/database-interface.ts'
+import type { SimulationDatabaseApi } from '../engine/database-interface.ts'
 import { locateLine, setModuleLines } from '../engine/error-location.ts'
 import { enableDeliveryOrderLog } from '../engine/faults/reordering.ts'
 import { findUntriggeredFaults } from '../engine/faults/untriggered-faults.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import { TraceRecorder } from '../engine/recording/recorder.ts'
-import type { RecorderOptions, RecorderPorts } from '../engine/recording/trace-recorder-types.ts'
-import { explainQueuedCall } from '../engine/rpc/startup-error-hints.ts'
+import type {
+  TraceRecorderCallbacks,
+  TraceRecorderOptions,
+} from '../engine/recording/trace-recorder-types.ts'
+import { explainCallQueuedDuringStartup } from '../engine/rpc/startup-error-hints.ts'
 import { Simulation } from '../engine/simulation.ts'
 import type {
   SimulatedServiceConfig,
   SimulationConfig,
-  SimulationPorts,
+  SimulationDependencies,
 } from '../engine/simulation-config.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
-import { measureTargets } from '../exercise/metric-targets.ts'
+import { measureExerciseTargets } from '../exercise/metric-targets.ts'
 import { listServiceVersions } from '../lab/lab-files.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
 import type { Check, Fault, Load } from '../sdk/orrery.d.ts'
@@ -25,9 +28,9 @@ import {
   type CheckEvaluationContext,
   evaluateCheck,
   evaluateRunMeasurement,
-  formatTraceEnd,
+  formatTraceTruncationPoint,
 } from './checks/evaluate-check.ts'
-import type { TruncatedTraceRemainder } from './checks/merge-untraced-requests.ts'
+import type { DataBeyondTruncatedTrace } from './checks/merge-untraced-requests.ts'
 import { createRunView, type RunMetricData, type RunViewInput } from './checks/run-view.ts'
 import {
   enterLabContext,
@@ -52,25 +55,28 @@ import {
   resolveServiceCores,
   resolveServiceDatabase,
 } from './service-resources.ts'
-import { resolveTopicPlans } from './topic-config.ts'
+import { resolveTopicConfigs } from './topic-config.ts'
 import { validateRunTargets } from './validate-run-targets.ts'
 
 export interface RunSessionInput extends RunInputs {
-  readonly recording: RecorderOptions
-  readonly ports: RecorderPorts
+  readonly recording: TraceRecorderOptions
+  readonly ports: TraceRecorderCallbacks
   readonly header: Float64Array
-  readonly databases: ((sim: SimulationContext) => DatabasePort) | null
+  readonly databases: ((sim: SimulationContext) => SimulationDatabaseApi) | null
   /** Starts only the services, without load or faults. */
   readonly bootOnly?: boolean
   /** Creates the simulation when another host, such as the threads host, executes the run. */
-  readonly make?: (plan: SimulationConfig, ports: Omit<SimulationPorts, 'recorder'>) => Simulation
+  readonly make?: (
+    plan: SimulationConfig,
+    ports: Omit<SimulationDependencies, 'recorder'>,
+  ) => Simulation
 }
 
 /**
  * The number of loop iterations and awaits allowed per event, which take about one second of real
  * time. They are counted instead of timed so that the same code ends the same way on every machine.
  */
-export const perEventBudgets = { turns: 100_000_000, awaits: 1_000_000 }
+export const perEventExecutionLimits = { turns: 100_000_000, awaits: 1_000_000 }
 
 /**
  * One run inside the realm, from a lab definition and compiled services to check results and
@@ -109,12 +115,12 @@ export class RunSession {
         input.keepsMetrics === true ||
         definition.asksMetrics,
       services: this.#planServices(),
-      topics: resolveTopicPlans(definition, this.knobs),
+      topics: resolveTopicConfigs(definition, this.knobs),
       links: definition.spec.links ?? [],
       loads: input.bootOnly ? [] : this.#resolveList<Load>(scenario.load),
       faults: input.bootOnly ? [] : [...scenarioFaults, ...input.faults],
       limits,
-      budgets: perEventBudgets,
+      budgets: perEventExecutionLimits,
     }
     validateRunTargets(definition.id, plan, input.make !== undefined)
     this.faults = plan.faults
@@ -189,7 +195,8 @@ export class RunSession {
       if (line === 0 && instance.replica.lives > 1) continue
       if (this.sim.databases?.isStandby(instance)) continue
       const blocked =
-        this.sim.databases?.blockedBy(instance) || explainQueuedCall(this.sim.deployment, instance)
+        this.sim.databases?.blockedBy(instance) ||
+        explainCallQueuedDuringStartup(this.sim.deployment, instance)
       const explanation = blocked === '' ? '' : ` ${blocked}`
       const message = `${name} never became ready: the await at ${file}:${line} had not finished when the run ended.${explanation}`
       return { code: 'boot', message, file, line, service: service.name }
@@ -244,7 +251,7 @@ export class RunSession {
   ): CheckEvaluationContext {
     const { sim, knobs } = this
     const reader = this.reader()
-    const rest: TruncatedTraceRemainder = { requests: sim.lateRequests, isMissed: false }
+    const rest: DataBeyondTruncatedTrace = { requests: sim.lateRequests, isMissed: false }
     const view = createRunView({
       reader,
       tables,
@@ -258,8 +265,8 @@ export class RunSession {
       rest: sim.recorder.truncated ? rest : null,
     })
     const { count, shown, truncated, isShownWhole } = sim.recorder
-    const cut = truncated ? formatTraceEnd(reader, reader.count, count) : null
-    const cutForSql = isShownWhole ? null : formatTraceEnd(reader, shown, count)
+    const cut = truncated ? formatTraceTruncationPoint(reader, reader.count, count) : null
+    const cutForSql = isShownWhole ? null : formatTraceTruncationPoint(reader, shown, count)
     return { view, rest, lastEvent: reader.count, cut, cutForSql, ask }
   }
 
@@ -326,7 +333,7 @@ export class RunSession {
       (candidate) => candidate.id === id && candidate.targets !== undefined,
     )
     if (exercise === undefined || this.sim.problem !== null) return {}
-    return { measured: measureTargets(exercise, view) }
+    return { measured: measureExerciseTargets(exercise, view) }
   }
 
   /**

@@ -8,7 +8,7 @@ const maxPartitions = 64
  * Resolves the lab's log topics for a run's parameters. Throws a {@link LabError} for an invalid
  * value.
  */
-export function resolveTopicPlans(
+export function resolveTopicConfigs(
   { id, spec }: LabDefinition,
   knobs: Readonly<Record<string, number | string>>,
 ): LogTopicConfig[] {

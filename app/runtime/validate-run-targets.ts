@@ -3,14 +3,14 @@
  * silently have no effect.
  */
 
-import { validateLaunchOptions } from '../engine/instances/launch-and-drain.ts'
+import { validateReplicaLaunchOptions } from '../engine/instances/launch-and-drain.ts'
 import type { SimulationConfig } from '../engine/simulation-config.ts'
 import {
   databaseTargetPrefix,
   getServiceOfInstance,
   listInitialInstanceNames,
   parseDatabaseTarget,
-  placeTargetPrefix,
+  regionTargetPrefix,
 } from '../trace/fault-target-names.ts'
 import { LabError } from './lab-definition.ts'
 
@@ -38,7 +38,7 @@ export function validateRunTargets(lab: string, plan: SimulationConfig, onThread
     ...services.flatMap((service) => service.places),
     ...loads.flatMap(({ place }) => place ?? []),
   ]
-  const placeTargets = [...new Set(places)].map((place) => `${placeTargetPrefix}${place}`)
+  const placeTargets = [...new Set(places)].map((place) => `${regionTargetPrefix}${place}`)
   const faultTargets = [
     ...serviceNames,
     'broker',
@@ -66,7 +66,7 @@ export function validateRunTargets(lab: string, plan: SimulationConfig, onThread
   for (const load of loads) names.push(load.from ?? 'clients')
   names.push(...placeTargets)
   for (const side of links.flatMap(({ from, to }) => [from, to])) {
-    if (side.startsWith(placeTargetPrefix)) requireTarget(side, 'A link', placeTargets)
+    if (side.startsWith(regionTargetPrefix)) requireTarget(side, 'A link', placeTargets)
   }
   for (const fault of faults) {
     if (onThreads && 'when' in fault && 'event' in fault.when) {
@@ -124,7 +124,7 @@ export function validateRunTargets(lab: string, plan: SimulationConfig, onThread
     }
     if (fault.kind !== 'start') continue
     try {
-      validateLaunchOptions(services.find(({ name }) => name === fault.service)!, fault)
+      validateReplicaLaunchOptions(services.find(({ name }) => name === fault.service)!, fault)
     } catch (error) {
       throw new LabError(file, (error as TypeError).message)
     }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { runTestSimulation } from '../../tests/engine/harness.ts'
-import { ambientServiceNames } from '../runtime/load-module.ts'
-import { labBuilders } from '../runtime/sdk/lab-builders.ts'
+import { serviceGlobalNames } from '../runtime/load-module.ts'
+import { labDefinitionBuilders } from '../runtime/sdk/lab-builders.ts'
 import { listSdkNames } from './manifest.ts'
 
 test('the simulation creates every name that a service can use', async () => {
-  const names = [...listSdkNames({ scope: 'service' }), ...ambientServiceNames]
+  const names = [...listSdkNames({ scope: 'service' }), ...serviceGlobalNames]
   let missing = names
   await runTestSimulation({
     services: {
@@ -18,7 +18,9 @@ test('the simulation creates every name that a service can use', async () => {
 })
 
 test('lab files receive exactly the functions that they can import', () => {
-  expect(Object.keys(labBuilders).sort()).toEqual(listSdkNames({ scope: 'lab' }).toSorted())
+  expect(Object.keys(labDefinitionBuilders).sort()).toEqual(
+    listSdkNames({ scope: 'lab' }).toSorted(),
+  )
 })
 
 test('selects the names that match every property of the filter', () => {

@@ -97,7 +97,7 @@ export type SdkName<Filter> = {
 export type SdkGroup = Extract<Manifest[keyof Manifest], ServiceEntry>['group']
 
 /** The values that a host must create for a group, including the `$` variants. */
-export type GroupBindings<Group extends SdkGroup> = Record<
+export type SdkGroupBindings<Group extends SdkGroup> = Record<
   SdkName<{ group: Group }> | `$${SdkName<{ group: Group; tracksLine: true }>}`,
   unknown
 >

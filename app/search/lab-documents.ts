@@ -1,7 +1,7 @@
 /** Converts a lab's lesson, exercises, cards, and code into search documents. */
 
 import type { GlossaryTerm } from '../lab/glossary.ts'
-import { patternVariant } from '../lab/lab-files.ts'
+import { patternVariantId } from '../lab/lab-files.ts'
 import type { AuthoredFlashcard } from '../lab/parse-flashcards.ts'
 import type { ParsedNote } from '../lab/parse-note.ts'
 import type { MarkdownInline } from '../note/markdown-inline-types.ts'
@@ -128,7 +128,7 @@ function createCodeDocuments(lab: string, files: SearchableLab['files']): readon
   return Object.entries(files).flatMap(([path, text]): readonly LabDocument[] => {
     const [, folder, file] = /^([a-z0-9-]+)\/(.+\.ts)$/.exec(path) ?? []
     if (folder === undefined || file === undefined) return []
-    const variant = folder === 'services' ? patternVariant : folder
+    const variant = folder === 'services' ? patternVariantId : folder
     const place = { kind: 'code', lab, variant, file } as const
     return [{ kind: 'code', lab, title: file, text, place }]
   })

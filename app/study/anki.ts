@@ -8,7 +8,7 @@ import { parseCardMarkdown } from '../note/parse-markdown-blocks.ts'
 import { renderBlocksAsHtml, renderInlinesAsHtml } from '../note/render-html.ts'
 import { stripQuestionLinks } from './spaced-repetition.ts'
 
-export interface LabCard {
+export interface LabFlashcard {
   readonly lab: string
   readonly question: string
   readonly answer: string
@@ -28,7 +28,7 @@ const header = [
 
 /** Returns the file contents. Each lab becomes a subdeck of `Orrery`. */
 export function formatAnkiExport(
-  cards: readonly LabCard[],
+  cards: readonly LabFlashcard[],
   getLabTitle: (lab: string) => string,
 ): string {
   const questionsByGuid = new Map<string, string>()
@@ -58,7 +58,7 @@ const significantSymbol = /[^\p{L}\p{N}\s?!.,:;'"’“”…`*%/()-]|-\d/u
  * across exports. The slug alone is used where it identifies the question, because users have
  * already imported notes with those GUIDs. Otherwise, a hash of the question is appended.
  */
-function assignGuid(card: LabCard, questionsByGuid: Map<string, string>): string {
+function assignGuid(card: LabFlashcard, questionsByGuid: Map<string, string>): string {
   const question = stripQuestionLinks(card.question)
   const slug = slugify(question)
   const plain = `orrery-${card.lab}-${slug}`

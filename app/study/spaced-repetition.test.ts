@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import {
-  type CardReview,
   computeCardMemoryStates,
   computeReviewIntervals,
+  type FlashcardReview,
   formatReviewInterval,
   type ReviewGrade,
   selectDueCards,
@@ -11,14 +11,14 @@ import {
 const noon = new Date(2026, 4, 4, 12).getTime()
 const day = 86_400_000
 const card = (question: string, lab = 'retry') => ({ lab, question })
-const createReview = (question: string, grade: ReviewGrade, atMs: number): CardReview => ({
+const createReview = (question: string, grade: ReviewGrade, atMs: number): FlashcardReview => ({
   ...card(question),
   grade,
   at: new Date(atMs).toISOString(),
 })
 const listDue = (
   cards: ReturnType<typeof card>[],
-  reviews: CardReview[],
+  reviews: FlashcardReview[],
   nowMs = noon,
   limit = 20,
 ) => selectDueCards(cards, reviews, { nowMs, most: limit }).map(({ question }) => question)
@@ -39,7 +39,7 @@ test("keeps a card's history when a link is added to its question", () => {
 })
 
 test('increases the interval after each good review', () => {
-  const reviews: CardReview[] = []
+  const reviews: FlashcardReview[] = []
   const intervalsMs: number[] = []
   let now = noon
   for (let i = 0; i < 5; i++) {

@@ -4,7 +4,7 @@ import { createEmptyCard, fsrs, type Card as Memory, type Grade as Rating } from
 /** The grades are forgotten, hard, good, and easy. */
 export type ReviewGrade = 1 | 2 | 3 | 4
 
-export interface CardReview {
+export interface FlashcardReview {
   readonly lab: string
   readonly question: string
   readonly grade: ReviewGrade
@@ -26,7 +26,7 @@ export const getStudyCardKey = ({ lab, question }: { lab: string; question: stri
 
 /** Returns the FSRS state of each reviewed card, by card key. */
 export function computeCardMemoryStates(
-  reviews: readonly CardReview[],
+  reviews: readonly FlashcardReview[],
 ): ReadonlyMap<string, Memory> {
   const states = new Map<string, Memory>()
   for (const review of reviews) {
@@ -71,13 +71,13 @@ function getStudyDayStart(nowMs: number): number {
 
 /** Returns the keys of the cards that were reviewed on the day of `nowMs`. */
 export function findCardsReviewedToday(
-  reviews: readonly CardReview[],
+  reviews: readonly FlashcardReview[],
   nowMs: number,
 ): ReadonlySet<string> {
   const today = getStudyDayStart(nowMs)
   // A day with a daylight saving change has 23 or 25 hours.
   const tomorrow = getStudyDayStart(today + 1.5 * dayMs)
-  const isToday = ({ at }: CardReview) => Date.parse(at) >= today && Date.parse(at) < tomorrow
+  const isToday = ({ at }: FlashcardReview) => Date.parse(at) >= today && Date.parse(at) < tomorrow
   return new Set(reviews.filter(isToday).map(getStudyCardKey))
 }
 
@@ -87,7 +87,7 @@ export function findCardsReviewedToday(
  */
 export function selectDueCards<Card extends { lab: string; question: string }>(
   cards: readonly Card[],
-  reviews: readonly CardReview[],
+  reviews: readonly FlashcardReview[],
   { nowMs, most }: { nowMs: number; most: number },
 ): readonly Card[] {
   const states = computeCardMemoryStates(reviews)

@@ -9,7 +9,7 @@ import type { RunLimits } from '../protocol/run-limits.ts'
 import type { RunDoneReport, RunPosition, RunProblem, RunSpec } from '../protocol/run-types.ts'
 import type { SweepDoneReport, SweepSpec } from '../protocol/sweep-types.ts'
 import type { LabProcessExit } from './lab-process-interface.ts'
-import type { JobKind, JobWatchdog, WatchdogVerdict } from './watchdog.ts'
+import type { JobWatchdog, LabProcessJobKind, WatchdogVerdict } from './watchdog.ts'
 
 const groupDigits = (value: number) => String(value).replace(/\B(?=(\d{3})+$)/g, ',')
 const formatMs = (value: number) => String(Math.round(value * 1_000) / 1_000)
@@ -55,7 +55,7 @@ const jobNouns = {
 
 /** The parts of a job that its problem message needs. */
 interface WatchedJob {
-  readonly kind: JobKind
+  readonly kind: LabProcessJobKind
   readonly limits: RunLimits
   readonly watch: JobWatchdog
 }
@@ -100,7 +100,7 @@ export function createWatchdogProblem(
   }
 }
 
-function createHangProblem(kind: JobKind, where: string, watch: JobWatchdog): RunProblem {
+function createHangProblem(kind: LabProcessJobKind, where: string, watch: JobWatchdog): RunProblem {
   if (kind === 'describe') {
     return {
       code: 'hang',
@@ -155,7 +155,10 @@ export function createProcessExitProblem(
 }
 
 /** Returns the problem for a job that the user stopped. */
-export function createStoppedProblem(kind: JobKind, at: RunPosition | null): RunProblem {
+export function createUserStoppedProblem(
+  kind: LabProcessJobKind,
+  at: RunPosition | null,
+): RunProblem {
   return createLocatedProblem(
     'stopped',
     `The ${jobNouns[kind]} was stopped${describeCode(at)}${describeTime(at)}.`,

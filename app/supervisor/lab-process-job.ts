@@ -1,7 +1,7 @@
 import type { ExerciseSubmission, GradingDoneReport } from '../protocol/exercise-types.ts'
 import type { LabDescribedReport } from '../protocol/lab-description.ts'
 import type { LabProcessCommand, LabProcessReport } from '../protocol/lab-process-messages.ts'
-import { defaultLimits, type RunLimits } from '../protocol/run-limits.ts'
+import { defaultRunLimits, type RunLimits } from '../protocol/run-limits.ts'
 import type { LabFiles, RunDoneReport, RunProblem, RunSpec } from '../protocol/run-types.ts'
 import type { SweepDoneReport, SweepSpec } from '../protocol/sweep-types.ts'
 import {
@@ -10,7 +10,7 @@ import {
   createAbortedRunReport,
   createAbortedSweepReport,
 } from './aborted-job-reports.ts'
-import { type JobKind, JobWatchdog } from './watchdog.ts'
+import { JobWatchdog, type LabProcessJobKind } from './watchdog.ts'
 
 /** The report that ends a job. */
 export type FinalJobReport =
@@ -23,18 +23,18 @@ export const isFinalJobReport = (report: LabProcessReport): report is FinalJobRe
   /^(done|sweep-done|judged|described)$/.test(report.type)
 
 /** A command that starts a job. */
-export type JobCommand = Exclude<LabProcessCommand, { type: 'stop' | 'query' }>
+export type LabProcessJobCommand = Exclude<LabProcessCommand, { type: 'stop' | 'query' }>
 
 /** A job in a lab process, with its command, listener, and progress. */
 export class LabProcessJob {
   readonly run: number
-  readonly kind: JobKind
+  readonly kind: LabProcessJobKind
   readonly watch: JobWatchdog
   readonly limits: RunLimits
   readonly done: Promise<FinalJobReport>
   /** The reason for the stop request, or null if there is none. */
   stopping: RunProblem | null = null
-  readonly #command: JobCommand
+  readonly #command: LabProcessJobCommand
   #listener: (report: LabProcessReport) => void
   #resolve: (final: FinalJobReport) => void = () => {}
   #startedMs = 0
@@ -43,12 +43,12 @@ export class LabProcessJob {
   #ended = false
   #hasEmittedOutput = false
 
-  constructor(command: JobCommand, listener: (report: LabProcessReport) => void) {
+  constructor(command: LabProcessJobCommand, listener: (report: LabProcessReport) => void) {
     this.run = command.run
     this.kind = command.type
     this.#command = command
     this.#listener = listener
-    this.limits = { ...defaultLimits, ...getLimits(command) }
+    this.limits = { ...defaultRunLimits, ...getLimits(command) }
     this.watch = new JobWatchdog(command.type, this.limits)
     this.done = new Promise((resolve) => {
       this.#resolve = resolve

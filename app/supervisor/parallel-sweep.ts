@@ -10,12 +10,12 @@ import type {
   SweepResult,
   SweepSpec,
   SweepViolation,
-  UnfinishedSchedules,
+  UnfinishedSweepSchedules,
 } from '../protocol/sweep-types.ts'
 import { mergeAudits } from '../sweep/audit.ts'
 import { mergeSweepCoverage } from '../sweep/coverage.ts'
 import { mergeComparisonResults } from '../sweep/merge-comparison-results.ts'
-import type { JobHandle, Supervisor } from './supervisor.ts'
+import type { LabProcessJobHandle, Supervisor } from './supervisor.ts'
 
 /**
  * Runs a sweep in `parts` processes concurrently. The result does not depend on their number,
@@ -27,11 +27,11 @@ export function runParallelSweep(
   spec: SweepSpec,
   parts: number,
   listener: (report: LabProcessReport) => void = () => {},
-): JobHandle<SweepDoneReport> {
+): LabProcessJobHandle<SweepDoneReport> {
   if (parts <= 1) return supervisor.sweep(spec, listener)
   const latest: SweepProgress[] = []
   let failure: RunProblem | null = null
-  const jobs: JobHandle<SweepDoneReport>[] = Array.from({ length: parts }, (_, index) => {
+  const jobs: LabProcessJobHandle<SweepDoneReport>[] = Array.from({ length: parts }, (_, index) => {
     const job = supervisor.sweep({ ...spec, part: { index, of: parts } }, (report) => {
       if (report.type === 'sweep-progress') {
         latest[index] = report
@@ -110,7 +110,7 @@ function mergeResults(parts: readonly SweepResult[], failure: RunProblem | null)
   }
 }
 
-function mergeUnfinished(parts: readonly SweepResult[]): UnfinishedSchedules | null {
+function mergeUnfinished(parts: readonly SweepResult[]): UnfinishedSweepSchedules | null {
   const all = parts.flatMap(({ unfinished }) => unfinished ?? [])
   const [first] = all.sort((a, b) => a.schedule - b.schedule)
   return first === undefined

@@ -9,7 +9,7 @@ import type { SqlQueryDoneReport, SqlQueryRequest, SqlQueryResult } from '../pro
 import type { LabProcess } from './lab-process-interface.ts'
 
 /** The supervisor functions that the router needs. */
-export interface SqlQueryRouterPorts {
+export interface SqlQueryRouterDependencies {
   /** Returns a unique job ID. */
   readonly nextJobId: () => number
   /** Returns the process that executed a finished run, or null if it has exited. */
@@ -32,13 +32,13 @@ export function createSqlErrorResult(message: string, at = 0): SqlQueryResult {
 
 /** Tracks pending queries and the runs that replace lost ones. */
 export class SqlQueryRouter {
-  readonly #ports: SqlQueryRouterPorts
+  readonly #ports: SqlQueryRouterDependencies
   readonly #pending = new Map<number, PendingQuery>()
   /** Maps the ID of a run to the ID of its latest replacement. */
   readonly #replacements = new Map<number, number>()
   readonly #reruns = new Map<number, Promise<number>>()
 
-  constructor(ports: SqlQueryRouterPorts) {
+  constructor(ports: SqlQueryRouterDependencies) {
     this.#ports = ports
   }
 

@@ -12,7 +12,7 @@ import type { SqlQueryRequest, SqlQueryResult } from '../protocol/sql-query.ts'
 import type { SweepDoneReport, SweepSpec } from '../protocol/sweep-types.ts'
 import {
   createProcessExitProblem,
-  createStoppedProblem,
+  createUserStoppedProblem,
   createWatchdogProblem,
 } from './aborted-job-reports.ts'
 import type { LabProcess, LabProcessExit, SupervisorClock } from './lab-process-interface.ts'
@@ -20,8 +20,8 @@ import {
   didJobEndCleanly,
   type FinalJobReport,
   isFinalJobReport,
-  type JobCommand,
   LabProcessJob,
+  type LabProcessJobCommand,
 } from './lab-process-job.ts'
 import { createSqlErrorResult, SqlQueryRouter } from './sql-query-router.ts'
 import { type WatchdogVerdict, watchdogTickMs } from './watchdog.ts'
@@ -48,7 +48,7 @@ export interface SupervisorOptions {
 }
 
 /** A running job. `done` always resolves and never rejects. */
-export interface JobHandle<T> {
+export interface LabProcessJobHandle<T> {
   readonly id: number
   /** Asks the job to stop, and kills its process if it does not. */
   stop(): void
@@ -57,13 +57,19 @@ export interface JobHandle<T> {
 
 /** Runs labs in separate processes. */
 export interface Supervisor {
-  run(spec: RunSpec, listener?: (report: LabProcessReport) => void): JobHandle<RunDoneReport>
-  sweep(spec: SweepSpec, listener?: (report: LabProcessReport) => void): JobHandle<SweepDoneReport>
+  run(
+    spec: RunSpec,
+    listener?: (report: LabProcessReport) => void,
+  ): LabProcessJobHandle<RunDoneReport>
+  sweep(
+    spec: SweepSpec,
+    listener?: (report: LabProcessReport) => void,
+  ): LabProcessJobHandle<SweepDoneReport>
   /** Grades an exercise submission. Progress is reported as `sweep-progress`. */
   judge(
     spec: ExerciseSubmission,
     listener?: (report: LabProcessReport) => void,
-  ): JobHandle<GradingDoneReport>
+  ): LabProcessJobHandle<GradingDoneReport>
   describe(lab: LabFiles): Promise<LabDescribedReport>
   /** Queries finished run `of`, which was started with `spec`. The promise always resolves. */
   query(of: number, spec: RunSpec, question: SqlQueryRequest): Promise<SqlQueryResult>
@@ -113,31 +119,31 @@ class ProcessSupervisor implements Supervisor {
   run(
     spec: RunSpec,
     listener: (report: LabProcessReport) => void = () => {},
-  ): JobHandle<RunDoneReport> {
+  ): LabProcessJobHandle<RunDoneReport> {
     return this.#submit(
       { type: 'run', run: this.#nextRun++, spec },
       listener,
-    ) as JobHandle<RunDoneReport>
+    ) as LabProcessJobHandle<RunDoneReport>
   }
 
   sweep(
     spec: SweepSpec,
     listener: (report: LabProcessReport) => void = () => {},
-  ): JobHandle<SweepDoneReport> {
+  ): LabProcessJobHandle<SweepDoneReport> {
     return this.#submit(
       { type: 'sweep', run: this.#nextRun++, spec },
       listener,
-    ) as JobHandle<SweepDoneReport>
+    ) as LabProcessJobHandle<SweepDoneReport>
   }
 
   judge(
     spec: ExerciseSubmission,
     listener: (report: LabProcessReport) => void = () => {},
-  ): JobHandle<GradingDoneReport> {
+  ): LabProcessJobHandle<GradingDoneReport> {
     return this.#submit(
       { type: 'judge', run: this.#nextRun++, spec },
       listener,
-    ) as JobHandle<GradingDoneReport>
+    ) as LabProcessJobHandle<GradingDoneReport>
   }
 
   describe(lab: LabFiles): Promise<LabDescribedReport> {
@@ -156,24 +162,25 @@ class ProcessSupervisor implements Supervisor {
     for (const slot of [...this.#slots]) {
       this.#remove(slot)
       const { job } = slot
-      job?.abandon(createStoppedProblem(job.kind, job.watch.at), this.#options.clock.now())
+      job?.abandon(createUserStoppedProblem(job.kind, job.watch.at), this.#options.clock.now())
     }
   }
 
   #submit(
-    command: JobCommand,
+    command: LabProcessJobCommand,
     listener: (report: LabProcessReport) => void,
-  ): JobHandle<FinalJobReport> {
+  ): LabProcessJobHandle<FinalJobReport> {
     const job = new LabProcessJob(command, listener)
     if (this.#closed) {
       // Windows can still send requests while the app is closing.
-      job.abandon(createStoppedProblem(job.kind, null), this.#options.clock.now())
+      job.abandon(createUserStoppedProblem(job.kind, null), this.#options.clock.now())
       return { id: job.run, stop: () => {}, done: job.done }
     }
     this.#assign(job)
     const stop = () => {
       const slot = [...this.#slots].find((candidate) => candidate.job === job)
-      if (slot !== undefined) this.#stop(slot, job, createStoppedProblem(job.kind, job.watch.at))
+      if (slot !== undefined)
+        this.#stop(slot, job, createUserStoppedProblem(job.kind, job.watch.at))
     }
     return { id: job.run, stop, done: job.done }
   }

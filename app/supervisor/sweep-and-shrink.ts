@@ -2,7 +2,7 @@ import type { LabProcessReport } from '../protocol/lab-process-messages.ts'
 import type { SweepDoneReport, SweepSpec } from '../protocol/sweep-types.ts'
 import { mergeSweepCoverage } from '../sweep/coverage.ts'
 import { runParallelSweep } from './parallel-sweep.ts'
-import type { JobHandle, Supervisor } from './supervisor.ts'
+import type { LabProcessJobHandle, Supervisor } from './supervisor.ts'
 
 /**
  * Runs a sweep in `parts` processes, and then shrinks the example of each failed check in one
@@ -13,7 +13,7 @@ export function sweepAndShrink(
   spec: SweepSpec,
   parts: number,
   listener: (report: LabProcessReport) => void = () => {},
-): JobHandle<SweepDoneReport> {
+): LabProcessJobHandle<SweepDoneReport> {
   let stopped = false
   const sweepJob = runParallelSweep(supervisor, spec, parts, (report) => {
     if (report.type !== 'sweep-done') listener(report)

@@ -1,5 +1,5 @@
 /** The V8 flags that every lab process starts with, under Node.js and under Electron. */
-import { defaultLimits } from '../protocol/run-limits.ts'
+import { defaultRunLimits } from '../protocol/run-limits.ts'
 
 /**
  * Disables `eval` and the `Function` constructors in every context and thread of a process. Without
@@ -8,6 +8,6 @@ import { defaultLimits } from '../protocol/run-limits.ts'
 export const noCodeGenerationFlag = '--disallow-code-generation-from-strings'
 
 export const labProcessFlags: readonly string[] = [
-  `--max-old-space-size=${defaultLimits.memoryMb}`,
+  `--max-old-space-size=${defaultRunLimits.memoryMb}`,
   noCodeGenerationFlag,
 ]

@@ -4,7 +4,7 @@ import type { LabProcessReport } from '../protocol/lab-process-messages.ts'
 import type { RunLimits } from '../protocol/run-limits.ts'
 import type { RunActivity, RunPosition } from '../protocol/run-types.ts'
 
-export type JobKind = 'run' | 'sweep' | 'judge' | 'describe'
+export type LabProcessJobKind = 'run' | 'sweep' | 'judge' | 'describe'
 
 /**
  * The reason why a job is ended. `silent` means that the main thread has stopped sending
@@ -45,7 +45,7 @@ const maxTickMs = 250
  * process that waits forever without using the CPU is also detected, but later.
  */
 export class JobWatchdog {
-  readonly #kind: JobKind
+  readonly #kind: LabProcessJobKind
   readonly #limits: RunLimits
   #ready = false
   #totalMs = 0
@@ -80,7 +80,7 @@ export class JobWatchdog {
   #baseMb: number | null = null
   #memoryPhase: 'loading' | 'first' | 'running' = 'loading'
 
-  constructor(kind: JobKind, limits: RunLimits) {
+  constructor(kind: LabProcessJobKind, limits: RunLimits) {
     this.#kind = kind
     this.#limits = limits
   }

@@ -4,12 +4,12 @@ import type {
   SweepResult,
   SweepSkipReason,
   SweepSpec,
-  TargetCoverage,
+  SweepTargetCoverage,
 } from '../protocol/sweep-types.ts'
 import { selectFaultKinds } from '../sdk/fault-kinds.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { sweepRestartMs } from './crash-points.ts'
-import { doPartsShareSeeds, getMaxSchedules } from './create-fault-plan-source.ts'
+import { sweepCrashRestartDelayMs } from './crash-points.ts'
+import { doSweepProcessesShareSeeds, getMaxSweepSchedules } from './create-fault-plan-source.ts'
 import { getFaultTargetName, type SweepSchedule, type SweepSeedScope } from './fault-schedule.ts'
 
 /** The kinds of fault that some mode of a sweep injects. */
@@ -31,9 +31,9 @@ const sweptKinds = selectFaultKinds({
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
 /** Counts the planned and the finished schedules of one process of a sweep. */
-export class CoverageRecorder {
+export class SweepCoverageRecorder {
   readonly #spec: SweepSpec
-  readonly #targets = new Map<string, Mutable<TargetCoverage>>()
+  readonly #targets = new Map<string, Mutable<SweepTargetCoverage>>()
   readonly #kinds = new Set<Fault['kind']>()
   #seeds = 0
   #available: number | null = 0
@@ -63,7 +63,7 @@ export class CoverageRecorder {
     for (const target of new Set(faults.map(getFaultTargetName))) this.#entry(target).runs++
   }
 
-  #entry(target: string): Mutable<TargetCoverage> {
+  #entry(target: string): Mutable<SweepTargetCoverage> {
     const entry = this.#targets.get(target) ?? { target, points: 0, runs: 0, skipped: null }
     this.#targets.set(target, entry)
     return entry
@@ -94,12 +94,12 @@ export function mergeSweepCoverage(
 ): SweepCoverage {
   const reports = parts.flatMap(({ coverage }) => coverage ?? [])
   // Processes that share their seeds plan the same schedules, so the furthest one knows them all.
-  const isShared = doPartsShareSeeds(spec, parts.length)
+  const isShared = doSweepProcessesShareSeeds(spec, parts.length)
   const combine = (a: number | null, b: number | null): number | null =>
     isShared && a !== null && b !== null ? Math.max(a, b) : addCounts(a, b)
   const total = (countOf: (report: SweepCoverage) => number | null): number | null =>
     reports.map(countOf).reduce(combine, 0)
-  const targets = new Map<string, TargetCoverage>()
+  const targets = new Map<string, SweepTargetCoverage>()
   for (const entry of reports.flatMap((report) => report.targets)) {
     const known = targets.get(entry.target) ?? { ...entry, points: 0, runs: 0 }
     const points = combine(known.points, entry.points)
@@ -123,7 +123,7 @@ interface Counts {
   readonly available: number | null
   readonly planned: number | null
   readonly kinds: ReadonlySet<Fault['kind']>
-  readonly targets: readonly TargetCoverage[]
+  readonly targets: readonly SweepTargetCoverage[]
   readonly isTraceTruncated: boolean
   readonly isRecordIncomplete: boolean
 }
@@ -139,7 +139,7 @@ function summarize(
   const injectsFaults = !isSeeds && mode !== 'comparisons'
   const injectsCrashes = mode === 'crash-points' || mode === 'mix'
   const available = isSeeds ? spec.seeds : counts.available
-  const planned = isSeeds ? Math.min(spec.seeds, getMaxSchedules(spec)) : counts.planned
+  const planned = isSeeds ? Math.min(spec.seeds, getMaxSweepSchedules(spec)) : counts.planned
   const maxFaults = mode === 'crash-points' ? 1 : (bound ?? (mode === 'mix' ? 3 : 1))
   return {
     seeds: { first: base.seed, requested: spec.seeds, tried: isSeeds ? runs : counts.seeds },
@@ -155,7 +155,7 @@ function summarize(
     },
     faultsPerRun: injectsFaults ? maxFaults : 0,
     scenarioFaults: !injectsFaults && base.withoutScenarioFaults !== true,
-    crashes: injectsCrashes ? { points: crashes, restartAfterMs: sweepRestartMs } : null,
+    crashes: injectsCrashes ? { points: crashes, restartAfterMs: sweepCrashRestartDelayMs } : null,
     targets: counts.targets
       .map((entry) => ({ ...entry, skipped: getSkipReason(entry, endedEarly) }))
       .sort((a, b) => compareNames(a.target, b.target)),
@@ -164,7 +164,7 @@ function summarize(
   }
 }
 
-function getSkipReason(entry: TargetCoverage, endedEarly: boolean): SweepSkipReason | null {
+function getSkipReason(entry: SweepTargetCoverage, endedEarly: boolean): SweepSkipReason | null {
   if (entry.runs > 0) return null
   const { skipped, points } = entry
   // One seed can offer points on a target that another seed excludes.

@@ -4,7 +4,7 @@ import type { Replica } from '../engine/instances/instance.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
 /** The virtual time after which a crashed target restarts. */
-export const sweepRestartMs = 300
+export const sweepCrashRestartDelayMs = 300
 
 /** Returns one plan for each side of each SDK call that the replica made. */
 export function planCrashesAtCalls(target: string, { calls }: Replica): (readonly Fault[])[] {
@@ -21,7 +21,9 @@ export const getLegacyCrashTargetName = ({ name, service }: Replica): string =>
 
 const planCrashesAround = (target: string, call: number) =>
   (['before', 'after'] as const).map((side): readonly Fault[] => {
-    return [{ kind: 'crash', target, when: { side, call }, restartAfterMs: sweepRestartMs }]
+    return [
+      { kind: 'crash', target, when: { side, call }, restartAfterMs: sweepCrashRestartDelayMs },
+    ]
   })
 
 /**

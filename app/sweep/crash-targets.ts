@@ -7,9 +7,13 @@ import type { Replica } from '../engine/instances/instance.ts'
 import type { Simulation } from '../engine/simulation.ts'
 import type { SweepSkipReason, SweepSpec } from '../protocol/sweep-types.ts'
 import type { Fault, When } from '../sdk/orrery.d.ts'
-import { databaseTargetPrefix, getUniqueTargetName } from '../trace/fault-target-names.ts'
+import { databaseTargetPrefix, getUniqueFaultTargetName } from '../trace/fault-target-names.ts'
 import { EventKind, terminatesInstance, traceChunkRows } from '../trace/format.ts'
-import { getLegacyCrashTargetName, planCrashesAtCalls, sweepRestartMs } from './crash-points.ts'
+import {
+  getLegacyCrashTargetName,
+  planCrashesAtCalls,
+  sweepCrashRestartDelayMs,
+} from './crash-points.ts'
 
 /** A component and its crash points. */
 export interface CrashTarget {
@@ -63,7 +67,7 @@ export function findCrashTargets(
   for (const replica of replicas) {
     const target = callsOnly
       ? getLegacyCrashTargetName(replica)
-      : getUniqueTargetName(lanes[replica.lane]!, lanes)
+      : getUniqueFaultTargetName(lanes[replica.lane]!, lanes)
     const plans = planCrashesAtCalls(target, replica)
     const points = callsOnly ? [] : instancePoints(activity[replica.lane]!, sim.endUs)
     if (!isSelected(replica.service.name)) exclude(target, 'not-selected')
@@ -186,5 +190,7 @@ function atTime(timeUs: number): When {
 }
 
 function plansAt(target: string, points: readonly When[]): (readonly Fault[])[] {
-  return points.map((when) => [{ kind: 'crash', target, when, restartAfterMs: sweepRestartMs }])
+  return points.map((when) => [
+    { kind: 'crash', target, when, restartAfterMs: sweepCrashRestartDelayMs },
+  ])
 }

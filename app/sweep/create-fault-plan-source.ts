@@ -5,7 +5,7 @@ import type { Simulation } from '../engine/simulation.ts'
 import type { SweepMode, SweepSpec } from '../protocol/sweep-types.ts'
 import { findCrashTargets } from './crash-targets.ts'
 import { findDeliveryOrderChoices } from './delivery-order-choices.ts'
-import { DeliveryOrderSource } from './delivery-orders.ts'
+import { DeliveryOrderPlanSource } from './delivery-orders.ts'
 import {
   type FaultPlanSource,
   formatLinkName,
@@ -15,13 +15,13 @@ import {
   type SweepScopeTarget,
 } from './fault-schedule.ts'
 import {
-  combineAcrossGroups,
   countCombinations,
+  generateCombinationsAcrossGroups,
   listMessageFaults,
   type UsedNetworkLink,
 } from './message-faults.ts'
 import { generateMixedFaultPlans } from './mixed-fault-plans.ts'
-import { groupBy, interleave, sampleGroups } from './sampling.ts'
+import { groupBy, interleave, sampleEvenlyFromGroups } from './sampling.ts'
 
 /** The default delay of a message in virtual time. */
 const defaultMessageDelayMs = 250
@@ -37,12 +37,12 @@ export interface SweepBaselineRun {
  * Returns whether the mode needs a baseline run for each seed. `watched` means that the run must
  * log its deliveries.
  */
-export function getBaselineRequirement(mode: SweepMode): 'no' | 'yes' | 'watched' {
+export function getSweepBaselineRequirement(mode: SweepMode): 'no' | 'yes' | 'watched' {
   if (mode === 'seeds') return 'no'
   return mode === 'orders' || mode === 'mix' ? 'watched' : 'yes'
 }
 
-export function getMaxSchedules({ mode, max }: SweepSpec): number {
+export function getMaxSweepSchedules({ mode, max }: SweepSpec): number {
   const unbounded = mode === 'seeds' || mode === 'crash-points'
   return max ?? (unbounded ? Number.MAX_SAFE_INTEGER : defaultMaxSchedules)
 }
@@ -51,8 +51,8 @@ export function getMaxSchedules({ mode, max }: SweepSpec): number {
  * Returns whether all `parts` processes work on every seed instead of dividing the seeds among
  * them.
  */
-export function doPartsShareSeeds({ mode, seeds }: SweepSpec, parts: number): boolean {
-  return getBaselineRequirement(mode) !== 'no' && seeds < parts * 2
+export function doSweepProcessesShareSeeds({ mode, seeds }: SweepSpec, parts: number): boolean {
+  return getSweepBaselineRequirement(mode) !== 'no' && seeds < parts * 2
 }
 
 /** Returns the plans of one seed. `run` is its baseline run, or null if the mode needs none. */
@@ -69,7 +69,7 @@ export function createFaultPlanSource(
   if (spec.mode === 'mix') return createMixSource(spec, seed, sim, share)
   const within = spec.delayMs === undefined ? {} : { withinMs: spec.delayMs }
   const bounds = { bound: spec.bound ?? 1, concerns: createDestinationFilter(spec, sim), ...within }
-  return new DeliveryOrderSource(sim.orders!, bounds, share, seed)
+  return new DeliveryOrderPlanSource(sim.orders!, bounds, share, seed)
 }
 
 function createCrashSource(
@@ -80,7 +80,7 @@ function createCrashSource(
 ): FaultPlanSource {
   const found = findCrashTargets(sim, spec)
   const groups = found.map(({ plans }) => plans)
-  const sample = sampleGroups(groups, share.limit, seed)
+  const sample = sampleEvenlyFromGroups(groups, share.limit, seed)
   const callsOnly = spec.crashes === 'calls'
   const scope = {
     targets: found.map(({ target, plans, excluded }) => ({
@@ -111,10 +111,16 @@ function createMessageSource(
   }
   // Single faults come first, so every link is covered if all single faults fit within the limit.
   if (messages.length * 3 <= share.limit) {
-    return new StaticFaultPlanSource(combineAcrossGroups(messages, bound), scope, share)
+    return new StaticFaultPlanSource(
+      generateCombinationsAcrossGroups(messages, bound),
+      scope,
+      share,
+    )
   }
   const byLink = [...groupBy(messages.flat(), getFaultTargetName).values()]
-  const plans = interleave(sampleGroups(byLink, share.limit, seed)).map((fault) => [fault])
+  const plans = interleave(sampleEvenlyFromGroups(byLink, share.limit, seed)).map((fault) => [
+    fault,
+  ])
   return new StaticFaultPlanSource(plans, scope, share)
 }
 

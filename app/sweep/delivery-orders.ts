@@ -30,7 +30,7 @@ import {
   type SweepPartition,
   type SweepSeedScope,
 } from './fault-schedule.ts'
-import { groupBy, interleave, sampleGroups } from './sampling.ts'
+import { groupBy, interleave, sampleEvenlyFromGroups } from './sampling.ts'
 
 interface Node {
   readonly faults: readonly Fault[]
@@ -50,7 +50,7 @@ interface Branch {
 }
 
 /** Returns whether the sweep varies the order at this destination. */
-export type DestinationFilter = (to: string) => boolean
+export type DeliveryDestinationFilter = (to: string) => boolean
 
 export interface DeliveryOrderBounds {
   /** The maximum number of overtaken messages in one schedule. */
@@ -60,14 +60,14 @@ export interface DeliveryOrderBounds {
    * timeout.
    */
   readonly withinMs?: number
-  readonly concerns: DestinationFilter
+  readonly concerns: DeliveryDestinationFilter
 }
 
 /**
  * Enumerates the orders within a bound. Branches are independent, so the parts of a sweep need no
  * coordination.
  */
-export class DeliveryOrderSource implements FaultPlanSource {
+export class DeliveryOrderPlanSource implements FaultPlanSource {
   pruned = 0
   limited = false
   readonly scope: SweepSeedScope
@@ -95,7 +95,7 @@ export class DeliveryOrderSource implements FaultPlanSource {
     // The baseline order counts toward the limit.
     this.limited = all.length > limit - 1
     const nodes = this.limited
-      ? interleave(sampleGroups([...byTarget.values()], limit - 1, seed))
+      ? interleave(sampleEvenlyFromGroups([...byTarget.values()], limit - 1, seed))
       : all
     const destinations = new Set(baseline.log!.dues.map(({ way }) => way.to))
     this.scope = {

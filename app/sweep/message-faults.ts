@@ -29,7 +29,7 @@ export function listMessageFaults(
  * Yields all plans with one item, then all with two, and so on up to `bound`. A plan takes at most
  * one item from each group, because a message can have only one fault.
  */
-export function* combineAcrossGroups<T>(
+export function* generateCombinationsAcrossGroups<T>(
   groups: readonly (readonly T[])[],
   bound: number,
 ): Generator<readonly T[]> {
@@ -54,8 +54,8 @@ function* combineOfSize<T>(
 }
 
 /**
- * Returns the number of {@link combineAcrossGroups} results for groups of size `each`, capped at
- * 2⁵³ − 1.
+ * Returns the number of {@link generateCombinationsAcrossGroups} results for groups of size `each`,
+ * capped at 2⁵³ − 1.
  */
 export function countCombinations(groups: number, each: number, bound: number): number {
   let total = 0

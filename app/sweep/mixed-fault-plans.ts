@@ -1,7 +1,7 @@
 /** Generates random combinations of faults based on a baseline run. */
 import { SeededRandom } from '../engine/random.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { sweepRestartMs } from './crash-points.ts'
+import { sweepCrashRestartDelayMs } from './crash-points.ts'
 import type { DeliveryOrderChoice } from './delivery-order-choices.ts'
 
 /** The candidates from which faults are drawn. */
@@ -48,7 +48,7 @@ export function* generateMixedFaultPlans(
   }
   const window = (random: SeededRandom) => {
     const fromMs = random.below(Math.max(1, Math.round(endMs)))
-    return { fromMs, untilMs: fromMs + 1 + random.below(Math.max(1, sweepRestartMs)) }
+    return { fromMs, untilMs: fromMs + 1 + random.below(Math.max(1, sweepCrashRestartDelayMs)) }
   }
   if (instances.length > 0) {
     const target = (random: SeededRandom) => pick(random, instances)

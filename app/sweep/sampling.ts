@@ -9,7 +9,7 @@ const samplingStream = 1_999_999
  * the rest of its share on. Within a group, the sample is spread from the first item to the last.
  * The result depends only on the arguments, so every process of a sweep draws the same sample.
  */
-export function sampleGroups<T>(
+export function sampleEvenlyFromGroups<T>(
   groups: readonly (readonly T[])[],
   limit: number,
   seed: number,

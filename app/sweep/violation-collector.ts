@@ -1,18 +1,18 @@
 import { type CheckResult, isCheckViolated, type RunProblem } from '../protocol/run-types.ts'
-import type { SweepViolation, UnfinishedSchedules } from '../protocol/sweep-types.ts'
+import type { SweepViolation, UnfinishedSweepSchedules } from '../protocol/sweep-types.ts'
 import type { SweepSchedule } from './fault-schedule.ts'
 
 /**
  * Collects the counts of a sweep and the first violation of each check. Schedules can be added in
  * any order.
  */
-export class SweepFindings {
+export class SweepViolationCollector {
   schedules = 0
   violations = 0
   /** The violation with the lowest schedule index. */
   first: SweepViolation | null = null
   readonly byCheck = new Map<string, number>()
-  unfinished: UnfinishedSchedules | null = null
+  unfinished: UnfinishedSweepSchedules | null = null
   readonly #examples = new Map<string, SweepViolation>()
 
   /** The first violation of each check, ordered by schedule index. */

@@ -7,9 +7,9 @@ import { getInstanceDatabaseName } from '../engine/database-interface.ts'
 import { sampleEngineGauges } from '../engine/enforce-run-limits.ts'
 import type { DeployedService, Replica, ServiceInstance } from '../engine/instances/instance.ts'
 import {
-  progressHeaderFields,
   type SimulationConfig,
-  type SimulationPorts,
+  type SimulationDependencies,
+  sharedProgressHeaderFields,
 } from '../engine/simulation-config.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
 import { EventKind, type TraceLane } from '../trace/format.ts'
@@ -20,10 +20,10 @@ import {
   type RealTimeScheduler,
   RealTimeSimulation,
 } from './real-time-simulation.ts'
-import type { ControlFlags } from './shared-fault-flags.ts'
+import type { SharedFaultFlags } from './shared-fault-flags.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
 import { StubDatabases } from './stub-databases.ts'
-import { awaitLineHeaderIndex } from './trace-memory.ts'
+import { awaitSourceLineHeaderIndex } from './trace-memory.ts'
 
 /** The description of a service that is sent to instance threads. */
 export type DeployedServiceInfo = Pick<
@@ -61,11 +61,11 @@ export interface InstanceThreadHost {
 }
 
 /** The dependencies that a coordinator needs in addition to those of a simulation. */
-export interface CoordinatorOptions {
+export interface ThreadCoordinatorOptions {
   readonly recorder: SharedTraceRecorder
   readonly agenda: RealTimeScheduler
   readonly drain: DrainMicrotasks
-  readonly levers: ControlFlags
+  readonly levers: SharedFaultFlags
   readonly threads: InstanceThreadHost
 }
 
@@ -75,8 +75,8 @@ export interface CoordinatorOptions {
  */
 export function createThreadCoordinator(
   plan: SimulationConfig,
-  ports: Omit<SimulationPorts, 'recorder'>,
-  parts: CoordinatorOptions,
+  ports: Omit<SimulationDependencies, 'recorder'>,
+  parts: ThreadCoordinatorOptions,
 ): ThreadCoordinator {
   let coordinator: ThreadCoordinator | null = null
   const boot = (instance: ServiceInstance) => coordinator!.boot(instance)
@@ -87,7 +87,7 @@ export function createThreadCoordinator(
 
 /** A run in which each instance has its own thread. */
 export class ThreadCoordinator extends RealTimeSimulation {
-  readonly levers: ControlFlags
+  readonly levers: SharedFaultFlags
   /**
    * The number of messages from all instances since the last sample, for the `messages.rate`
    * metric.
@@ -99,8 +99,8 @@ export class ThreadCoordinator extends RealTimeSimulation {
 
   constructor(
     plan: SimulationConfig,
-    ports: Omit<SimulationPorts, 'recorder'>,
-    parts: CoordinatorOptions,
+    ports: Omit<SimulationDependencies, 'recorder'>,
+    parts: ThreadCoordinatorOptions,
   ) {
     super(plan, { ...ports, databases: () => new StubDatabases() }, parts)
     this.levers = parts.levers
@@ -167,7 +167,7 @@ export class ThreadCoordinator extends RealTimeSimulation {
   /** Advances the metrics and checks for the end of the run, even if no event has occurred. */
   tick(): void {
     const { now } = this
-    this.#header[progressHeaderFields.timeUs] = now
+    this.#header[sharedProgressHeaderFields.timeUs] = now
     if (now >= this.metrics.nextStep) this.metrics.advance(Math.min(now, this.endUs))
     if (now >= this.endUs) this.finished = true
   }
@@ -229,6 +229,6 @@ export class ThreadCoordinator extends RealTimeSimulation {
   /** Copies each thread's last awaited line when the run ends. */
   close(): void {
     for (const { instance, lane } of this.deployment.replicas.values())
-      instance.line = this.#threads.header(lane)[awaitLineHeaderIndex] ?? 0
+      instance.line = this.#threads.header(lane)[awaitSourceLineHeaderIndex] ?? 0
   }
 }

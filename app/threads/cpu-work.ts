@@ -5,8 +5,8 @@ import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import { Deque } from '../engine/scheduler/deque.ts'
 import { EventKind } from '../trace/format.ts'
-import type { InstanceContext } from './instance-context.ts'
-import type { ControlFlags } from './shared-fault-flags.ts'
+import type { InstanceThreadContext } from './instance-context.ts'
+import type { SharedFaultFlags } from './shared-fault-flags.ts'
 
 type Job = Omit<AnyJob<(value: undefined) => void>, 'next'>
 
@@ -19,13 +19,13 @@ const maxGapUs = 50
 
 /** Runs CPU jobs sequentially, in time slices. */
 export class ThreadCpuWorker {
-  readonly #context: InstanceContext
-  readonly #controlFlags: ControlFlags
+  readonly #context: InstanceThreadContext
+  readonly #controlFlags: SharedFaultFlags
   readonly #backlog = new Deque<Job>()
   #job: Job | null = null
   #remainingUs = 0
 
-  constructor(context: InstanceContext, controlFlags: ControlFlags) {
+  constructor(context: InstanceThreadContext, controlFlags: SharedFaultFlags) {
     this.#context = context
     this.#controlFlags = controlFlags
   }

@@ -3,7 +3,7 @@ import { SdkCallCrashTriggers } from '../engine/faults/crash.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import type { Simulation } from '../engine/simulation.ts'
-import type { ControlFlags } from './shared-fault-flags.ts'
+import type { SharedFaultFlags } from './shared-fault-flags.ts'
 
 /** The details of a crash that are reported to the coordinator. */
 export interface ThreadCrashReport {
@@ -14,13 +14,13 @@ export interface ThreadCrashReport {
 
 /** Counts the SDK calls of one instance, using counters that all threads share. */
 export class ThreadCrashPoints extends SdkCallCrashTriggers {
-  readonly #controlFlags: ControlFlags
+  readonly #controlFlags: SharedFaultFlags
   readonly #onCrash: (report: ThreadCrashReport) => void
   #pendingCrash: ThreadCrashReport | null = null
 
   constructor(
     sim: Simulation,
-    controlFlags: ControlFlags,
+    controlFlags: SharedFaultFlags,
     onCrash: (report: ThreadCrashReport) => void,
   ) {
     super(sim)

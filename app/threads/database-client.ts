@@ -8,10 +8,10 @@ import {
 } from '../postgres/driver-port.ts'
 import { getStatementName, type StatementRequest } from '../postgres/pending-statement.ts'
 import { DbSession, DbTransaction } from '../postgres/session-types.ts'
-import { AmbiguousJsonParam, type EncodedParams } from '../postgres/wire/encode-params.ts'
+import { AmbiguousJsonParam, type EncodedSqlParams } from '../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../postgres/wire/response-parser.ts'
 import { EventKind } from '../trace/format.ts'
-import type { InstanceContext } from './instance-context.ts'
+import type { InstanceThreadContext } from './instance-context.ts'
 import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
 import { StubDatabases } from './stub-databases.ts'
 
@@ -58,20 +58,22 @@ interface PendingStatement {
 /** The maximum number of result rows that are stored in the trace. */
 const maxRecordedRows = 1_000
 
-const serializeParams = (params: EncodedParams | null): readonly SentParam[] | null =>
+const serializeParams = (params: EncodedSqlParams | null): readonly SentParam[] | null =>
   params?.map((param) =>
     param instanceof AmbiguousJsonParam ? [param.text, param.json] : param,
   ) ?? null
 
 /** Restores parameters that were serialized for another thread. */
-export const deserializeSqlParams = (params: readonly SentParam[] | null): EncodedParams | null =>
+export const deserializeSqlParams = (
+  params: readonly SentParam[] | null,
+): EncodedSqlParams | null =>
   (params?.map((param) =>
     Array.isArray(param) ? new AmbiguousJsonParam(param[0], param[1]) : param,
-  ) as EncodedParams | null) ?? null
+  ) as EncodedSqlParams | null) ?? null
 
 /** One instance's connection to its database. */
 export class ThreadDatabaseClient extends StubDatabases implements DatabaseDriverPort {
-  readonly #context: InstanceContext
+  readonly #context: InstanceThreadContext
   readonly #outbox: ThreadMessageBatcher
   readonly #pending = new Map<number, PendingStatement>()
   readonly #transactions = new Map<DbTransaction, { number: number; opener: number }>()
@@ -80,7 +82,7 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
   #lastJobId = 0
   #lastTransactionId = 0
 
-  constructor(context: InstanceContext, post: PostToThread) {
+  constructor(context: InstanceThreadContext, post: PostToThread) {
     super()
     this.#context = context
     this.#outbox = new ThreadMessageBatcher(post)

@@ -4,8 +4,8 @@
  */
 import { createConnectResult } from '../postgres/driver-port.ts'
 import {
-  DatabaseActor,
-  type DatabaseActorOptions,
+  EmbeddedDatabaseActor,
+  type EmbeddedDatabaseActorOptions,
 } from '../postgres/embedded/simulated-database.ts'
 import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import {
@@ -22,7 +22,7 @@ import { EventKind, type TableDefinition, type TableRowChange } from '../trace/f
 import { type DatabaseThreadRequest, deserializeSqlParams } from './database-client.ts'
 import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
 import type { RealTimeScheduler } from './real-time-simulation.ts'
-import type { ControlFlags } from './shared-fault-flags.ts'
+import type { SharedFaultFlags } from './shared-fault-flags.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
 
 /** Identifies an instance's new connection. */
@@ -41,7 +41,7 @@ export interface DatabaseRuntimeOptions {
   readonly owns: (service: string, table: string) => void
   readonly recorder: SharedTraceRecorder
   readonly agenda: RealTimeScheduler
-  readonly levers: ControlFlags
+  readonly levers: SharedFaultFlags
   readonly header: Float64Array
   /** Schedules a task after a delay in milliseconds. */
   readonly later: (ms: number, task: () => void) => void
@@ -91,7 +91,7 @@ export class DatabaseThreadRuntime
   readonly timers: DatabaseTimeoutHost<RuntimeJob> = this
   readonly changes: TableRowChange[] = []
   readonly #options: DatabaseRuntimeOptions
-  readonly #actor: DatabaseActor<RuntimeJob>
+  readonly #actor: EmbeddedDatabaseActor<RuntimeJob>
   readonly #shapes: readonly TableDefinition[]
   readonly #clients = new Map<number, Client>()
   readonly #openers = new Map<DbTransaction, number>()
@@ -101,7 +101,7 @@ export class DatabaseThreadRuntime
     this.#options = parts
     const { prepared, history, owners, owns } = parts
     const { port, services, isShared, state } = prepared
-    const options: DatabaseActorOptions = {
+    const options: EmbeddedDatabaseActorOptions = {
       dates: Date,
       services,
       isShared,
@@ -109,7 +109,7 @@ export class DatabaseThreadRuntime
       owners,
       costs: zeroCosts,
     }
-    this.#actor = new DatabaseActor<RuntimeJob>(port, this, options)
+    this.#actor = new EmbeddedDatabaseActor<RuntimeJob>(port, this, options)
     for (const { service, table } of state.shapes) owns(service, table)
     this.#shapes = state.shapes
     this.#actor.reset(state)

@@ -19,7 +19,7 @@ export interface PendingCoordinatorRequest {
 }
 
 /** The engine state of one instance, which reaches other instances through messages. */
-export interface InstanceContext extends RealTimeSimulation {
+export interface InstanceThreadContext extends RealTimeSimulation {
   readonly crashPoints: ThreadCrashPoints
   readonly outbox: ThreadMessageBatcher
   readonly instance: ServiceInstance

@@ -3,20 +3,23 @@
 import { withSourceLocation } from '../engine/error-location.ts'
 import { type Replica, ServiceInstance } from '../engine/instances/instance.ts'
 import { clonePayload } from '../engine/network/clone-payload.ts'
-import { progressHeaderFields, type SimulationPorts } from '../engine/simulation-config.ts'
+import {
+  type SimulationDependencies,
+  sharedProgressHeaderFields,
+} from '../engine/simulation-config.ts'
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
-import { defaultLimits } from '../protocol/run-limits.ts'
+import { defaultRunLimits } from '../protocol/run-limits.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
 import { runLinkedProgram } from '../runtime/link-program.ts'
 import { loadServiceModule } from '../runtime/load-module.ts'
 import { findErrorSourceLocation } from '../runtime/locate-error.ts'
-import { perEventBudgets } from '../runtime/run-session.ts'
+import { perEventExecutionLimits } from '../runtime/run-session.ts'
 import type { InstanceThreadSpec } from './coordinator.ts'
 import { ThreadCpuWorker } from './cpu-work.ts'
 import { ThreadCrashPoints, type ThreadCrashReport } from './crash-points.ts'
 import { ThreadDatabaseClient } from './database-client.ts'
 import type {
-  InstanceContext,
+  InstanceThreadContext,
   PendingCoordinatorRequest,
   ThreadServiceHandler,
 } from './instance-context.ts'
@@ -28,9 +31,9 @@ import {
   type RealTimeScheduler,
   RealTimeSimulation,
 } from './real-time-simulation.ts'
-import type { ControlFlags } from './shared-fault-flags.ts'
+import type { SharedFaultFlags } from './shared-fault-flags.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
-import { awaitLineHeaderIndex } from './trace-memory.ts'
+import { awaitSourceLineHeaderIndex } from './trace-memory.ts'
 
 export interface InstanceRuntimeOptions {
   readonly life: InstanceThreadSpec
@@ -40,9 +43,9 @@ export interface InstanceRuntimeOptions {
   readonly module: CompiledModule
   readonly recorder: SharedTraceRecorder
   readonly agenda: RealTimeScheduler
-  readonly levers: ControlFlags
+  readonly levers: SharedFaultFlags
   readonly header: Float64Array
-  readonly nativeThen: SimulationPorts['nativeThen']
+  readonly nativeThen: SimulationDependencies['nativeThen']
   readonly drain: DrainMicrotasks
   /**
    * Sends to the coordinator. `askDatabase` sends to the database, and is null if the service has
@@ -58,7 +61,7 @@ export interface InstanceRuntimeOptions {
 const emptyPlan = { services: [], topics: [], links: [], loads: [], faults: [] }
 
 /** The engine for one instance. All other instances are reached through the coordinator. */
-export class InstanceThreadRuntime extends RealTimeSimulation implements InstanceContext {
+export class InstanceThreadRuntime extends RealTimeSimulation implements InstanceThreadContext {
   override readonly crashPoints: ThreadCrashPoints
   readonly outbox: ThreadMessageBatcher
   readonly instance: ServiceInstance
@@ -76,8 +79,8 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
       endMs,
       isCharted: false,
       ...emptyPlan,
-      limits: defaultLimits,
-      budgets: perEventBudgets,
+      limits: defaultRunLimits,
+      budgets: perEventExecutionLimits,
     }
     const { askDatabase } = parts
     const database = (sim: unknown) =>
@@ -93,7 +96,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
       this.#reportCrash(report),
     )
     this.processor = new ThreadCpuWorker(this, parts.levers)
-    header[awaitLineHeaderIndex] = 0
+    header[awaitSourceLineHeaderIndex] = 0
     this.outbox.push([coordinatorMessageKinds.loaded])
   }
 
@@ -189,7 +192,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
     this.awaits = 0
     this.turns = 0
     this.enter(this.instance, span, request)
-    header[progressHeaderFields.timeUs] = this.now
+    header[sharedProgressHeaderFields.timeUs] = this.now
     turn()
     try {
       run()
@@ -202,13 +205,13 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
   }
 
   override loops(line: number): void {
-    this.#options.header[progressHeaderFields.line] = line
+    this.#options.header[sharedProgressHeaderFields.line] = line
   }
 
   /** Sends the buffered messages when the instance becomes idle. */
   flushMessages(): void {
     const { header, levers: controlFlags } = this.#options
-    header[awaitLineHeaderIndex] = this.instance.line
+    header[awaitSourceLineHeaderIndex] = this.instance.line
     controlFlags.recordSent(this.instance.lane, this.outbox.count)
     // Statements go first, because the coordinator can terminate this thread as soon as it receives
     // a crash.

@@ -15,8 +15,8 @@ import { createDatabaseBindings } from '../runtime/sdk/database.ts'
 import { CallError, DatabaseError, Nack } from '../runtime/sdk/errors.ts'
 import { createHttpBindings } from '../runtime/sdk/http.ts'
 import {
-  createInstanceGuards,
-  createRequestContextGuards,
+  createInstanceInstrumentationHooks,
+  createRequestContextHooks,
 } from '../runtime/sdk/instrumentation-hooks.ts'
 import {
   createConsoleBindings,
@@ -28,30 +28,33 @@ import { type BrokerClient, createMessagingBindings } from '../runtime/sdk/messa
 import { createPlatformBindings, type PlatformClient } from '../runtime/sdk/replica-management.ts'
 import { reportDuplicateHandler } from '../runtime/sdk/rpc.ts'
 import { createSleepAndWorkBindings } from '../runtime/sdk/sleep-and-work.ts'
-import { pendingForever, withoutSourceLine } from '../runtime/sdk/source-line-tracking.ts'
+import {
+  createNeverSettlingPromise,
+  omitSourceLineArgument,
+} from '../runtime/sdk/source-line-tracking.ts'
 import { createTimerBindings } from '../runtime/sdk/timers.ts'
 import { createTraceContextBindings } from '../runtime/sdk/trace-context.ts'
 import { copyArgument } from '../runtime/sdk/validate-arguments.ts'
 import {
-  type CallSettings,
   checkCallArguments,
   checkHandleArguments,
-  type HandleSettings,
+  type RpcCallSettings,
+  type RpcHandlerSettings,
 } from '../runtime/sdk/validate-rpc-arguments.ts'
-import type { CoroutineBindings, GroupBindings, SdkGroup } from '../sdk/manifest.ts'
+import type { CoroutineBindings, SdkGroup, SdkGroupBindings } from '../sdk/manifest.ts'
 import type { ThreadCpuWorker } from './cpu-work.ts'
-import type { InstanceContext } from './instance-context.ts'
+import type { InstanceThreadContext } from './instance-context.ts'
 import { coordinatorMessageKinds } from './messages.ts'
 
 type Task = (payload: unknown, metadata: unknown) => unknown
 
 /** Returns all SDK functions for one incarnation of an instance. */
 export function createThreadSdk(
-  context: InstanceContext,
+  context: InstanceThreadContext,
   instance: ServiceInstance,
   knobs: Readonly<Record<string, unknown>>,
   work: ThreadCpuWorker['enqueue'],
-): GroupBindings<SdkGroup> & CoroutineBindings {
+): SdkGroupBindings<SdkGroup> & CoroutineBindings {
   const callSdk = createCallSdk(context, instance)
   const timeSdk = createSleepAndWorkBindings(context, instance, work)
   return {
@@ -66,8 +69,8 @@ export function createThreadSdk(
     ...createConsoleBindings(context, instance),
     ...createPlatformBindings(context, instance, createPlatformPort(context)),
     ...createDatabaseBindings(context, instance),
-    ...createRequestContextGuards(context),
-    ...createInstanceGuards(context, instance),
+    ...createRequestContextHooks(context),
+    ...createInstanceInstrumentationHooks(context, instance),
     ...createInstanceInfoBindings(context, instance, { ...knobs }),
     metric: createMetricApi(context, instance, createMetricSink(context)),
     CallError,
@@ -80,14 +83,14 @@ export function createThreadSdk(
  * Reserves a row and a timestamp for an outgoing message. The coordinator writes the row, because
  * it chooses the receiver.
  */
-function reserveRow(context: InstanceContext): [row: number, time: number] {
+function reserveRow(context: InstanceThreadContext): [row: number, time: number] {
   context.outbox.assertWithinLimit()
   return [context.rows.reserve(context.instance.lane), context.now]
 }
 
 /** Sends a request to the coordinator. A failure is attributed to the given source line. */
 function sendRequest(
-  context: InstanceContext,
+  context: InstanceThreadContext,
   line: number,
   submit: (id: number) => void,
 ): Promise<unknown> {
@@ -107,7 +110,7 @@ function sendRequest(
  * Asks the coordinator to abort a call when its signal is aborted. The response can already be on
  * its way to this thread, so any outcome after that is replaced with the signal's reason.
  */
-function followSignal(context: InstanceContext, id: number, signal: AbortSignal): void {
+function followSignal(context: InstanceThreadContext, id: number, signal: AbortSignal): void {
   const { resolve, reject, abort } = context.waiting.get(id)!
   const onAbort = () =>
     context.outbox.push([coordinatorMessageKinds.abort, id, isTimeoutSignal(signal)])
@@ -120,21 +123,24 @@ function followSignal(context: InstanceContext, id: number, signal: AbortSignal)
   context.waiting.set(id, { resolve: settleWith(resolve), reject: settleWith(reject) })
 }
 
-function createCallSdk(context: InstanceContext, instance: ServiceInstance): GroupBindings<'rpc'> {
+function createCallSdk(
+  context: InstanceThreadContext,
+  instance: ServiceInstance,
+): SdkGroupBindings<'rpc'> {
   const $call = (
     line: number,
     target: string,
     name: string,
     payload?: unknown,
-    settings?: CallSettings,
+    settings?: RpcCallSettings,
   ) => {
-    if (!instance.alive) return pendingForever()
+    if (!instance.alive) return createNeverSettlingPromise()
     const site = { sim: context, instance, name: 'call', line }
     const { method, options } = checkCallArguments(site, target, name, settings)
     const signal = options?.signal
     if (signal?.aborted) return Promise.reject(signal.reason)
     const side = context.crashPoints.countCall(instance, 'call', method, line)
-    if (side === 1) return pendingForever()
+    if (side === 1) return createNeverSettlingPromise()
     const { deployment, span, request, outbox } = context
     if (deployment.replica(target) === undefined) deployment.service(target)
     const sent = copyArgument(site, 'payload', payload)
@@ -150,7 +156,7 @@ function createCallSdk(context: InstanceContext, instance: ServiceInstance): Gro
     if (side === 2) context.crashPoints.crashAfterCall(instance)
     return promise
   }
-  const $handle = (line: number, name: string, run: Task, options?: HandleSettings) => {
+  const $handle = (line: number, name: string, run: Task, options?: RpcHandlerSettings) => {
     const site = { sim: context, instance, name: 'handle', line }
     const { method, concurrency } = checkHandleArguments(site, name, run, options)
     const first = context.methods.get(method)
@@ -159,11 +165,16 @@ function createCallSdk(context: InstanceContext, instance: ServiceInstance): Gro
     context.methods.set(method, { name: method, line, run })
     context.outbox.push([coordinatorMessageKinds.handle, method, concurrency ?? -1, line])
   }
-  return { $call, call: withoutSourceLine($call), $handle, handle: withoutSourceLine($handle) }
+  return {
+    $call,
+    call: omitSourceLineArgument($call),
+    $handle,
+    handle: omitSourceLineArgument($handle),
+  }
 }
 
 /** Forwards broker operations to the coordinator. */
-function createBrokerPort(context: InstanceContext): BrokerClient {
+function createBrokerPort(context: InstanceThreadContext): BrokerClient {
   const { outbox, consumers: takers } = context
   return {
     send(spec) {
@@ -198,7 +209,7 @@ function createBrokerPort(context: InstanceContext): BrokerClient {
 }
 
 /** Forwards platform operations to the coordinator. */
-function createPlatformPort(context: InstanceContext): PlatformClient {
+function createPlatformPort(context: InstanceThreadContext): PlatformClient {
   const submit = (kind: number, spec: readonly unknown[], line: number) => {
     const { span, request, outbox } = context
     return sendRequest(context, line, (id) =>
@@ -214,7 +225,7 @@ function createPlatformPort(context: InstanceContext): PlatformClient {
 
 /** Forwards a service's metric samples to the coordinator, which holds the run's metrics. */
 const createMetricSink =
-  ({ outbox }: InstanceContext): MetricValueRecorder =>
+  ({ outbox }: InstanceThreadContext): MetricValueRecorder =>
   (kind, name, value) => {
     outbox.push([coordinatorMessageKinds.metric, kind, name, value])
   }

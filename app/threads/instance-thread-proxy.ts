@@ -4,14 +4,18 @@
  */
 
 import type { PublishRequest } from '../engine/broker/publish-types.ts'
-import type { MessageInfo } from '../engine/broker/subscriber.ts'
+import type { ConsumedMessageInfo } from '../engine/broker/subscriber.ts'
 import type { BrokerDeclaration } from '../engine/broker/topology-declarations.ts'
 import { crashInstance } from '../engine/faults/crash.ts'
-import type { PlatformRequest, RpcCall, ServiceInstance } from '../engine/instances/instance.ts'
+import type {
+  ReplicaStartStopRequest,
+  RpcCall,
+  ServiceInstance,
+} from '../engine/instances/instance.ts'
 import {
   drainReplica,
-  type LaunchOptions,
   launchReplica,
+  type ReplicaLaunchOptions,
 } from '../engine/instances/launch-and-drain.ts'
 import { abortCall } from '../engine/rpc/abort-call.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
@@ -28,11 +32,11 @@ import {
   type SerializedThreadError,
 } from './messages.ts'
 import type { RealTimeSimulation } from './real-time-simulation.ts'
-import type { ControlFlags } from './shared-fault-flags.ts'
+import type { SharedFaultFlags } from './shared-fault-flags.ts'
 
 /** The part of the coordinator that a proxy uses. */
 interface CoordinatorContext extends RealTimeSimulation {
-  readonly levers: ControlFlags
+  readonly levers: SharedFaultFlags
   /** The number of messages from all instances since the last sample. */
   messages: number
   /** Collects a service error that its thread has already written to the trace. */
@@ -79,7 +83,7 @@ messageHandlers[coordinatorMessageKinds.start] = (proxy, [, id, service, wish, .
   launchReplica(
     coordinator,
     coordinator.deployment.service(service as string),
-    wish as LaunchOptions,
+    wish as ReplicaLaunchOptions,
     caller,
   )
 }
@@ -155,7 +159,7 @@ export class InstanceThreadProxy {
     this.#outbox.push([instanceMessageKinds.go, span])
   }
   /** Builds the caller context for a platform request from this instance. */
-  createPlatformCaller(id: unknown, at: readonly unknown[]): PlatformRequest {
+  createPlatformCaller(id: unknown, at: readonly unknown[]): ReplicaStartStopRequest {
     const [line, span, request, row, time] = at as number[]
     this.enter(span, request)
     this.coordinator.rows.useReservedRow(row!, time!)
@@ -251,7 +255,7 @@ export class InstanceThreadProxy {
   }
 
   take(spec: ConsumerRegistration, key: number): void {
-    const run = (payload: unknown, message: MessageInfo) =>
+    const run = (payload: unknown, message: ConsumedMessageInfo) =>
       this.#invoke(instanceMessageKinds.take, key, payload, message)
     registerLocalConsumer(this.coordinator, this.instance, { ...spec, run })
   }

@@ -1,5 +1,5 @@
 /** Encodes messages between threads and sends them in batches. */
-import { PayloadWriter, readPayloadSequence } from '../trace/payload.ts'
+import { readPayloadSequence, TracePayloadWriter } from '../trace/payload.ts'
 
 /** Sends bytes to another thread and transfers their ownership. */
 export type PostToThread = (bytes: Uint8Array<ArrayBuffer>) => void
@@ -15,7 +15,7 @@ const maxTurnBytes = 8 << 20
 export class ThreadMessageBatcher {
   readonly #post: PostToThread
   #bytes = new Uint8Array(initialBytes)
-  readonly #writer = new PayloadWriter(this.#bytes)
+  readonly #writer = new TracePayloadWriter(this.#bytes)
   #length = 0
   /** The number of buffered messages. */
   count = 0

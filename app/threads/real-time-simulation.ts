@@ -1,9 +1,9 @@
 /** Runs the engine on the wall clock. Events fire when they are due, and rows record real time. */
 
-import { type DeadlineHolder, ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
+import { type OperationWithDeadline, ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import { EventScheduler } from '../engine/scheduler/scheduler.ts'
 import { Simulation } from '../engine/simulation.ts'
-import type { SimulationConfig, SimulationPorts } from '../engine/simulation-config.ts'
+import type { SimulationConfig, SimulationDependencies } from '../engine/simulation-config.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
 
 /** Returns the fractional microseconds since the run started, or 0 before it starts. */
@@ -66,7 +66,7 @@ export class RealTimeScheduler extends EventScheduler {
     us: number,
     action: number,
     owner: unknown,
-    subject: DeadlineHolder,
+    subject: OperationWithDeadline,
     span: number,
     request: number,
   ): void {
@@ -112,7 +112,7 @@ export class RealTimeSimulation extends Simulation {
 
   constructor(
     plan: SimulationConfig,
-    ports: Omit<SimulationPorts, 'recorder' | 'agenda'>,
+    ports: Omit<SimulationDependencies, 'recorder' | 'agenda'>,
     options: { recorder: SharedTraceRecorder; agenda: RealTimeScheduler; drain: DrainMicrotasks },
   ) {
     super(plan, { ...ports, recorder: options.recorder, agenda: options.agenda })

@@ -21,7 +21,11 @@ import {
 import { InstanceThreadRuntime } from './instance-runtime.ts'
 import type { PostToThread } from './message-batcher.ts'
 import { type DrainMicrotasks, RealTimeScheduler, type WallClock } from './real-time-simulation.ts'
-import { allocateControlFlags, type ControlFlagMemory, ControlFlags } from './shared-fault-flags.ts'
+import {
+  allocateSharedFaultFlags,
+  type SharedFaultFlagMemory,
+  SharedFaultFlags,
+} from './shared-fault-flags.ts'
 import { SharedTraceRecorder } from './shared-recorder.ts'
 import { maxRunThreads, SharedTrace, type SharedTraceMemory } from './trace-memory.ts'
 
@@ -31,7 +35,7 @@ import { maxRunThreads, SharedTrace, type SharedTraceMemory } from './trace-memo
 export const maxThreadLanes = maxRunThreads - 32
 
 /** The resources that the host provides for a run. */
-export interface ThreadsRunOptions {
+export interface MultithreadedRunOptions {
   readonly memory: SharedTraceMemory
   readonly clock: WallClock
   readonly drain: DrainMicrotasks
@@ -39,10 +43,10 @@ export interface ThreadsRunOptions {
   readonly joined: (lane: TraceLane) => void
 }
 /** A run on real threads. The coordinator (`hub`) drives it, and the session evaluates it. */
-export interface ThreadsRun {
+export interface MultithreadedRun {
   readonly session: RunSession
   readonly hub: ThreadCoordinator
-  readonly levers: ControlFlagMemory
+  readonly levers: SharedFaultFlagMemory
   readonly endMs: number
 }
 
@@ -66,11 +70,14 @@ const supportedFaultKinds = selectFaultKinds({
  * Creates a run on real threads. Throws a {@link LabError} if the lab needs a simulation-only
  * feature.
  */
-export function createThreadsRun(parts: RunInputs, options: ThreadsRunOptions): ThreadsRun {
+export function createMultithreadedRun(
+  parts: RunInputs,
+  options: MultithreadedRunOptions,
+): MultithreadedRun {
   const { memory, clock, drain, threads, joined } = options
   const { definition } = parts
   let coordinator: ThreadCoordinator | null = null
-  let flagMemory: ControlFlagMemory | null = null
+  let flagMemory: SharedFaultFlagMemory | null = null
   let endMs = 0
   const session = new RunSession({
     ...parts,
@@ -81,13 +88,13 @@ export function createThreadsRun(parts: RunInputs, options: ThreadsRunOptions): 
     make: (plan, ports) => {
       assertSupported(definition.id, plan)
       endMs = plan.endMs
-      flagMemory = allocateControlFlags(plan.faults)
+      flagMemory = allocateSharedFaultFlags(plan.faults)
       const trace = new SharedTrace(memory, 0)
       trace.nameOf('')
       const recorder = new SharedTraceRecorder(trace, 0, [], joined)
       recorder.lane(createEmptyLane(parts.moduleLines))
       const agenda = new RealTimeScheduler(clock)
-      const controlFlags = new ControlFlags(flagMemory)
+      const controlFlags = new SharedFaultFlags(flagMemory)
       coordinator = createThreadCoordinator(plan, ports, {
         recorder,
         agenda,
@@ -128,7 +135,7 @@ export interface InstanceThreadOptions {
   readonly knobs: Readonly<Record<string, number | string>>
   readonly module: CompiledModule
   readonly memory: SharedTraceMemory
-  readonly levers: ControlFlagMemory
+  readonly levers: SharedFaultFlagMemory
   readonly clock: WallClock
   readonly drain: DrainMicrotasks
   readonly post: PostToThread
@@ -146,7 +153,7 @@ export function createInstanceRuntime(options: InstanceThreadOptions): InstanceT
     ...options,
     recorder: new SharedTraceRecorder(trace, lane, [...life.lanes]),
     agenda: new RealTimeScheduler(clock),
-    levers: new ControlFlags(options.levers),
+    levers: new SharedFaultFlags(options.levers),
     header: trace.header(lane),
     nativeThen: nativePromiseThen,
     turn: () => trace.turn(lane),

@@ -25,8 +25,10 @@ const countdownOffset = 4 * maxRunThreads
 
 type CrashFault = Extract<Fault, { kind: 'crash' }>
 
-/** The shared memory behind {@link ControlFlags}. `whole` holds the integer flags and counters. */
-export interface ControlFlagMemory {
+/**
+ * The shared memory behind {@link SharedFaultFlags}. `whole` holds the integer flags and counters.
+ */
+export interface SharedFaultFlagMemory {
   readonly whole: SharedArrayBuffer
   readonly slowness: SharedArrayBuffer
   /** The crashes that are bound to SDK calls. The coordinator schedules timed crashes itself. */
@@ -36,7 +38,7 @@ export interface ControlFlagMemory {
 /**
  * Allocates the flags for a run. Throws a RangeError if too many crashes are bound to SDK calls.
  */
-export function allocateControlFlags(faults: readonly Fault[]): ControlFlagMemory {
+export function allocateSharedFaultFlags(faults: readonly Fault[]): SharedFaultFlagMemory {
   const points = faults.filter(
     (fault): fault is CrashFault => fault.kind === 'crash' && !('atMs' in fault.when),
   )
@@ -54,12 +56,12 @@ export function allocateControlFlags(faults: readonly Fault[]): ControlFlagMemor
 }
 
 /** One thread's view of the shared control flags. */
-export class ControlFlags {
+export class SharedFaultFlags {
   readonly points: readonly CrashFault[]
   readonly #integers: Int32Array
   readonly #slowness: Float64Array
 
-  constructor(memory: ControlFlagMemory) {
+  constructor(memory: SharedFaultFlagMemory) {
     this.points = memory.points
     this.#integers = new Int32Array(memory.whole)
     this.#slowness = new Float64Array(memory.slowness)

@@ -6,7 +6,7 @@ import {
   type TraceLane,
   traceChunkRows,
 } from '../trace/format.ts'
-import { PayloadWriter } from '../trace/payload.ts'
+import { TracePayloadWriter } from '../trace/payload.ts'
 import type { SharedTrace } from './trace-memory.ts'
 
 const rowMask = traceChunkRows - 1
@@ -24,7 +24,7 @@ export class SharedTraceRecorder implements RunRecorder {
   #row = 0
   readonly #thread: number
   readonly #onLaneAdded: (lane: TraceLane) => void
-  readonly #writer = new PayloadWriter(new Uint8Array(0))
+  readonly #writer = new TracePayloadWriter(new Uint8Array(0))
   /** The current payload chunk, or -1 if none has been claimed or none is left. */
   #index = -1
   #offset = 0

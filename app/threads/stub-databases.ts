@@ -1,10 +1,10 @@
-import type { DatabasePort } from '../engine/database-interface.ts'
+import type { SimulationDatabaseApi } from '../engine/database-interface.ts'
 
 /**
  * A no-op implementation for the threads host, where statements bypass the engine and go directly
  * to the database thread.
  */
-export class StubDatabases implements DatabasePort {
+export class StubDatabases implements SimulationDatabaseApi {
   onStatement(): boolean {
     return false
   }

@@ -3,7 +3,7 @@
  * threads agree on the order and every effect follows its cause. The column layout is the same as
  * in any other trace.
  */
-import { progressHeaderFields } from '../engine/simulation-config.ts'
+import { sharedProgressHeaderFields } from '../engine/simulation-config.ts'
 import {
   createTraceChunkViews,
   EventKind,
@@ -29,7 +29,7 @@ const maxNameChars = 4 << 20
 /** The number of fields in a thread's header. See `headerFields`. */
 const threadHeaderLength = 8
 /** The index of the header field that holds the line of the thread's last await. */
-export const awaitLineHeaderIndex = 7
+export const awaitSourceLineHeaderIndex = 7
 
 const counterIndex = { rows: 0, payloadChunks: 1, nameLock: 2, names: 3, cut: 4 } as const
 const openRowsOffset = 8
@@ -145,7 +145,7 @@ export class SharedTrace {
    * counted.
    */
   getProgress(thread: number): number {
-    return this.getTurnCount(thread) + this.header(thread)[progressHeaderFields.events]!
+    return this.getTurnCount(thread) + this.header(thread)[sharedProgressHeaderFields.events]!
   }
 
   /** Claims a payload chunk for the calling thread. Returns -1 if none is left. */

@@ -17,7 +17,7 @@ export const listInitialInstanceNames = (service: string, count: number): string
   count === 1 ? [service] : Array.from({ length: count }, (_, i) => `${service}#${i + 1}`)
 
 /** The prefix of a target that matches every lane in a location, as in `place:eu`. */
-export const placeTargetPrefix = 'place:'
+export const regionTargetPrefix = 'place:'
 
 /** The prefix of a fault target that names a database. */
 export const databaseTargetPrefix = 'database/'
@@ -30,14 +30,15 @@ export const parseDatabaseTarget = (target: string): string | null =>
  * Returns whether a target matches a lane by wildcard, service, instance, or location. `order#1`
  * also matches a first instance that has no number.
  */
-export function matchesTarget(name: string, lane: Omit<TraceLane, 'kind'>): boolean {
+export function matchesFaultTarget(name: string, lane: Omit<TraceLane, 'kind'>): boolean {
   if (name === '*' || name === lane.service || name === lane.name) return true
-  if (name.startsWith(placeTargetPrefix)) return name.slice(placeTargetPrefix.length) === lane.place
+  if (name.startsWith(regionTargetPrefix))
+    return name.slice(regionTargetPrefix.length) === lane.place
   return name.endsWith('#1') && lane.name === lane.service && name.slice(0, -2) === lane.name
 }
 
 /** Returns a target name that matches only this instance among the lanes of a run. */
-export function getUniqueTargetName(
+export function getUniqueFaultTargetName(
   { name, service }: NamedLane,
   lanes: readonly NamedLane[],
 ): string {

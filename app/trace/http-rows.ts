@@ -7,7 +7,7 @@ import {
   isHttpCallName,
   isHttpRequest,
 } from './http.ts'
-import { findDepartureRow } from './message-endpoints.ts'
+import { findMessageSendRow } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'
 
 /** Returns the HTTP request that is sent or received at a row, or null. */
@@ -16,7 +16,7 @@ export function readHttpRequest(trace: TraceReader, row: number): HttpRequestMes
   const isRequest =
     kind === EventKind.send || kind === EventKind.arrive || kind === EventKind.receive
   if (!isRequest || !isHttpCallName(trace.name(row))) return null
-  const sentRow = kind === EventKind.receive ? findDepartureRow(trace, row) : row
+  const sentRow = kind === EventKind.receive ? findMessageSendRow(trace, row) : row
   const payload = sentRow === 0 ? undefined : trace.payload(sentRow)
   return isHttpRequest(payload) ? payload : null
 }
@@ -26,7 +26,7 @@ export function readHttpResponse(trace: TraceReader, row: number): HttpResponseM
   if (row <= 0) return null
   const kind = trace.kind(row)
   if (kind === EventKind.resume || kind === EventKind.reject) {
-    return readHttpResponse(trace, findDepartureRow(trace, row))
+    return readHttpResponse(trace, findMessageSendRow(trace, row))
   }
   const isResponse = kind === EventKind.reply || kind === EventKind.fail
   return isResponse && isHttpCallName(trace.name(row)) ? findHttpResponse(trace.payload(row)) : null

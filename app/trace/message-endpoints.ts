@@ -88,7 +88,7 @@ const departureKindsByArrival: ReadonlyMap<number, readonly number[]> = new Map<
 /**
  * Returns the row that sent the message that arrives or is lost at `row`, or 0 if there is none.
  */
-export function findDepartureRow(trace: TraceReader, row: number): number {
+export function findMessageSendRow(trace: TraceReader, row: number): number {
   const kinds = departureKindsByArrival.get(trace.kind(row))
   if (kinds === undefined) return 0
   const parent = trace.parent(row)

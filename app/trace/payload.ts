@@ -31,7 +31,7 @@ const maxDepth = 100
  * Encodes values into a byte array. `put` returns the end position, or -1 if the value does not
  * fit.
  */
-export class PayloadWriter {
+export class TracePayloadWriter {
   bytes: Uint8Array
   #position = 0
 

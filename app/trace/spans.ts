@@ -9,8 +9,8 @@
 
 import { EventKind } from './format.ts'
 import { readHttpResponse } from './http-rows.ts'
-import type { HandlerIndex } from './indexes/handler-by-row.ts'
-import { isDownOutage, type OutageIndex } from './indexes/outages.ts'
+import type { HandlerByRowIndex } from './indexes/handler-by-row.ts'
+import { isInstanceDownOutage, type OutageIndex } from './indexes/outages.ts'
 import { findRequestRow } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'
 import { findStatementRow } from './text/describe-event.ts'
@@ -60,7 +60,7 @@ export const maxSpansPerRequest = 2_000
 /** Returns the spans of one request in display order, with each parent before its children. */
 export function buildRequestSpans(
   trace: TraceReader,
-  handlers: HandlerIndex,
+  handlers: HandlerByRowIndex,
   outages: OutageIndex,
   request: number,
 ): { spans: RequestSpan[]; cut: boolean } {
@@ -90,7 +90,7 @@ export interface SpanWithParent extends RequestSpan {
 /** Returns the spans of a whole trace, with the roots in start order. */
 export function buildAllRequestSpans(
   trace: TraceReader,
-  handlers: HandlerIndex,
+  handlers: HandlerByRowIndex,
   outages: OutageIndex,
 ): SpanWithParent[] {
   const builder = new SpanBuilder(trace, handlers, Number.POSITIVE_INFINITY)
@@ -145,7 +145,7 @@ class SpanBuilder {
   readonly roots: SpanNode[] = []
   cut = false
   readonly #trace: TraceReader
-  readonly #handlers: HandlerIndex
+  readonly #handlers: HandlerByRowIndex
   readonly #maxSpans: number
   /**
    * The spans by start row. Handlers are separate, because one row can start both a call and its
@@ -154,7 +154,7 @@ class SpanBuilder {
   readonly #spans = new Map<number, SpanNode>()
   readonly #handling = new Map<number, SpanNode>()
 
-  constructor(trace: TraceReader, handlers: HandlerIndex, maxSpans: number) {
+  constructor(trace: TraceReader, handlers: HandlerByRowIndex, maxSpans: number) {
     this.#trace = trace
     this.#handlers = handlers
     this.#maxSpans = maxSpans
@@ -291,7 +291,7 @@ class SpanBuilder {
 
   /** Ends the open spans of each instance at its crash. */
   endCrashedSpans(outages: OutageIndex): void {
-    const crashes = outages.all.filter(({ kind }) => isDownOutage(kind))
+    const crashes = outages.all.filter(({ kind }) => isInstanceDownOutage(kind))
     if (crashes.length === 0) return
     for (const node of [...this.#spans.values(), ...this.#handling.values()]) {
       if (node.endRow !== 0) continue

@@ -60,11 +60,11 @@ export class TimelineScale {
  * Idle periods of at least the fraction `least` of the time range are collapsed to the fraction
  * `width` of the timeline.
  */
-export interface IdleFoldingOptions {
+export interface IdleTimeCompressionOptions {
   readonly least: number
   readonly width: number
 }
-const defaultFolding: IdleFoldingOptions = { least: minIdleFraction, width: foldedWidth }
+const defaultFolding: IdleTimeCompressionOptions = { least: minIdleFraction, width: foldedWidth }
 
 /**
  * Builds the scale from 0 to `endUs`. `occupied` reports whether a bin of `binUs` contains events.
@@ -73,7 +73,7 @@ export function createRunTimeScale(
   occupied: (bin: number) => boolean,
   binUs: number,
   endUs: number,
-  { least, width }: IdleFoldingOptions = defaultFolding,
+  { least, width }: IdleTimeCompressionOptions = defaultFolding,
 ): TimelineScale {
   return createRangeTimeScale(occupied, binUs, 0, endUs, { least, width })
 }
@@ -84,7 +84,7 @@ export function createRangeTimeScale(
   binUs: number,
   fromUs: number,
   toUs: number,
-  { least, width }: IdleFoldingOptions,
+  { least, width }: IdleTimeCompressionOptions,
 ): TimelineScale {
   const first = Math.floor(fromUs / binUs)
   const end = Math.max(first + 1, Math.ceil(toUs / binUs))

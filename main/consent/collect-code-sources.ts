@@ -6,7 +6,7 @@ import { parseNote } from '../../app/lab/parse-note.ts'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
 import { decodeStoredFileText } from '../transfer/data-import.ts'
 
-export interface CodeSource {
+export interface ConsentCodeSource {
   readonly text: string
   /** The lab or workspace file that holds it, or null if the user cannot edit it in place. */
   readonly location: string | null
@@ -17,7 +17,7 @@ export function getLabConsentLocation(lab: string): string {
   return `labs/${lab}`.toLowerCase()
 }
 
-export function getBinConsentLocation(lab: string): string {
+export function getDeletedLabConsentLocation(lab: string): string {
   return `bin/${lab}`.toLowerCase()
 }
 
@@ -43,7 +43,7 @@ function extractQueries(markdown: string): string {
 }
 
 /** Returns the code in one file, which is identified by its path in the data folder. */
-export function extractCodeSources(file: string, text: string): CodeSource[] {
+export function extractCodeSources(file: string, text: string): ConsentCodeSource[] {
   // The user can move a backup into place by hand, and its hash is then all that identifies it.
   const original = file.replace(/^(?:backups\/[^/]+\/)+/, '')
   if (original !== file) {
@@ -53,7 +53,7 @@ export function extractCodeSources(file: string, text: string): CodeSource[] {
   const inner = rest.join('/')
   if (top === 'workspace') return [{ text, location: getWorkspaceConsentLocation(lab, inner) }]
   if (top === 'labs' || top === 'bin') {
-    const location = top === 'labs' ? getLabConsentLocation(lab) : getBinConsentLocation(lab)
+    const location = top === 'labs' ? getLabConsentLocation(lab) : getDeletedLabConsentLocation(lab)
     return Object.values(extractLabCode({ [inner]: text })).map((text) => ({ text, location }))
   }
   return extractRunCode(top, text).map((text) => ({ text, location: null }))
@@ -79,7 +79,7 @@ function extractCodeFromLine(line: string): string[] {
 }
 
 /** Returns the code in the given top-level files and folders. Unreadable files are skipped. */
-export function readCodeSources(dataFolder: string, names: readonly string[]): CodeSource[] {
+export function readCodeSources(dataFolder: string, names: readonly string[]): ConsentCodeSource[] {
   return names
     .flatMap((name) => listFiles(dataFolder, name))
     .flatMap((file) => {

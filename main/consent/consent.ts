@@ -5,7 +5,7 @@
  */
 
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import type { LabFileMap } from '../../app/lab/lab-files.ts'
 import type { LabFiles } from '../../app/protocol/run-types.ts'
 import { describeFsError } from '../storage/fs-errors.ts'
@@ -19,10 +19,10 @@ import {
   writeConsentRecords,
 } from './approval-records.ts'
 import {
-  type CodeSource,
+  type ConsentCodeSource,
   extractCodeSources,
   extractLabCode,
-  getBinConsentLocation,
+  getDeletedLabConsentLocation,
   getLabConsentLocation,
   getWorkspaceConsentLocation,
   readCodeSources,
@@ -99,7 +99,7 @@ export class ConsentManager {
   }
 
   /** Returns whether any of the sources needs approval. */
-  #recordArrival(sources: readonly CodeSource[]): boolean {
+  #recordArrival(sources: readonly ConsentCodeSource[]): boolean {
     const unknown = sources.filter(({ text }) => !this.#isTrusted(text))
     if (unknown.length === 0) return false
     const own = readCodeSources(this.#dataFolder, userCodePaths).filter(
@@ -196,7 +196,7 @@ export class ConsentManager {
 
   /** Must be called before a lab moves into or out of the bin, so that its restriction follows. */
   beforeMoveLab(lab: string, to: 'bin' | 'labs'): void {
-    const [inLabs, inBin] = [getLabConsentLocation(lab), getBinConsentLocation(lab)]
+    const [inLabs, inBin] = [getLabConsentLocation(lab), getDeletedLabConsentLocation(lab)]
     const { restricted } = this.#records
     if (to === 'bin' && restricted.has(inLabs)) this.#add(restricted, inBin)
     if (to === 'labs' && restricted.has(inBin)) this.#add(restricted, inLabs)
@@ -204,20 +204,20 @@ export class ConsentManager {
   }
 
   afterRestoreLab(lab: string): void {
-    this.#release(getBinConsentLocation(lab))
+    this.#release(getDeletedLabConsentLocation(lab))
     this.#saveIfPossible()
   }
 
   /** Must be called for a new lab, whose ID may have belonged to a discarded one. */
   releaseLab(lab: string): void {
     this.#release(getLabConsentLocation(lab))
-    this.#release(getBinConsentLocation(lab))
+    this.#release(getDeletedLabConsentLocation(lab))
     this.#saveIfPossible()
   }
 
   // ---- Records -----------------------------------------------------------------------------
 
-  #isPending({ text, location }: CodeSource): boolean {
+  #isPending({ text, location }: ConsentCodeSource): boolean {
     const { pending, restricted } = this.#records
     const isRestricted = location !== null && restricted.has(location)
     return (isRestricted || pending.has(hashCodeForConsent(text))) && !this.#isTrusted(text)
@@ -235,7 +235,7 @@ export class ConsentManager {
     return this.#shippedHashes.has(hash)
   }
 
-  #markPending({ text, location }: CodeSource): void {
+  #markPending({ text, location }: ConsentCodeSource): void {
     this.#add(this.#records.pending, hashCodeForConsent(text))
     if (location !== null) this.#add(this.#records.restricted, location)
   }
@@ -261,7 +261,7 @@ export class ConsentManager {
       this.#isDirty = false
     } catch (error) {
       const cause = `the record of approved code could not be saved: ${describeFsError(error)}`
-      throw createError(
+      throw createOrreryError(
         'storage',
         `${consequence} because ${cause}.`,
         getConsentRecordsPath(this.#dataFolder),

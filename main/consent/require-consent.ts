@@ -3,7 +3,7 @@
  * wrapping the supervisor covers every feature that runs code.
  */
 
-import { createError, type OrreryError } from '../../app/contract/errors.ts'
+import { createOrreryError, type OrreryError } from '../../app/contract/errors.ts'
 import { formatList } from '../../app/lab/name-suggestions.ts'
 import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -14,7 +14,7 @@ const maxNamedFiles = 3
 export function createConsentError(files: readonly string[]): OrreryError {
   const others = files.length - maxNamedFiles
   const names = others > 0 ? [...files.slice(0, maxNamedFiles), `${others} more`] : files
-  return createError(
+  return createOrreryError(
     'consent',
     `The code in ${formatList(names)} came from a replay or an import and has not been approved. ` +
       'Review and approve it first.',

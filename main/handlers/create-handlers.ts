@@ -1,7 +1,7 @@
 /** Implements every method of the contract, for both the Electron and Node.js hosts. */
 import type { ApiResult } from '../../app/contract/api.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import { isModuleFile } from '../../app/lab/lab-files.ts'
 import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { SweepSpec } from '../../app/protocol/sweep-types.ts'
@@ -9,7 +9,7 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { CustomLabStore } from '../labs/custom-labs.ts'
 import { LabService, type LabServiceOptions } from '../labs/lab-service.ts'
 import { SearchService } from '../labs/search-service.ts'
-import type { PendingReplays } from '../replay-open-queue.ts'
+import type { ReplayOpenQueue } from '../replay-open-queue.ts'
 import { RunManager } from '../run-manager.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
@@ -27,7 +27,7 @@ export interface ApiHandlerOptions extends LabServiceOptions {
   readonly ownLabs: CustomLabStore
   readonly replays: ReplayStore
   readonly history: RunHistoryStore
-  readonly given: PendingReplays
+  readonly given: ReplayOpenQueue
   readonly study: StudyStore
   readonly supervisor: Supervisor
   readonly about: ApiResult<'about'>
@@ -100,7 +100,7 @@ const createWritingHandlers = (labService: LabService, files: UserFiles): Writin
     const { saved } = await labService.runSerially(async () => {
       const serviceFiles = await labService.serviceFiles(lab)
       if (!serviceFiles.has(file) && !isModuleFile(file))
-        throw createError('not-found', `${lab} has no service file ${file}.`)
+        throw createOrreryError('not-found', `${lab} has no service file ${file}.`)
       await labService.beforeSaveEdit(lab, file, text)
       const wasEdited = files.isEdited(lab)
       const saved = files.saveEdit(lab, file, text, baseHash)

@@ -1,6 +1,6 @@
 import type { customLabMethods } from '../../app/contract/custom-labs.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import type { CustomLabStore } from '../labs/custom-labs.ts'
 import type { LabService } from '../labs/lab-service.ts'
@@ -14,7 +14,7 @@ export function createCustomLabHandlers(
 ): Pick<ApiHandlers, keyof typeof customLabMethods> {
   const requireCustomLab = (id: string) => {
     if (customLabs.has(id)) return
-    throw createError(
+    throw createOrreryError(
       'invalid',
       `${id} is not a custom lab and cannot be changed. Copy it and edit the copy.`,
     )
@@ -37,7 +37,10 @@ export function createCustomLabHandlers(
     saveLabFile: async ({ lab, file, text, baseHash }) => {
       requireCustomLab(lab)
       if (text === null && !file.startsWith('services/')) {
-        throw createError('invalid', `${file} cannot be deleted because every lab requires it.`)
+        throw createOrreryError(
+          'invalid',
+          `${file} cannot be deleted because every lab requires it.`,
+        )
       }
       // Loading the lab restricts it if it holds pending code, so this change stays pending too.
       if (consent.hasPending) await labService.runSerially(() => labService.lab(lab))

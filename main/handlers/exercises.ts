@@ -1,5 +1,5 @@
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import type { exerciseMethods } from '../../app/contract/exercises.ts'
 import { diffExerciseEdits } from '../../app/exercise/solution-diff.ts'
 import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
@@ -19,7 +19,8 @@ export function createExerciseHandlers(
   const requireExercise = async (lab: string, exercise: string) => {
     labService.requireConsent(await labService.lab(lab))
     const found = (await labService.exercises(lab)).find(({ id }) => id === exercise)
-    if (found === undefined) throw createError('not-found', `${lab} has no exercise ${exercise}.`)
+    if (found === undefined)
+      throw createOrreryError('not-found', `${lab} has no exercise ${exercise}.`)
     return found
   }
   return {
@@ -46,7 +47,7 @@ export function createExerciseHandlers(
       const { solutions = [], error } = await supervisor.describe(shipped)
       const solution = solutions.find((item) => item.exercise === exercise)
       if (solution === undefined) {
-        throw createError('not-found', error?.message ?? `${exercise} has no solution.`)
+        throw createOrreryError('not-found', error?.message ?? `${exercise} has no solution.`)
       }
       const changes = diffExerciseEdits(
         resolveVariantFiles(shipped.files, variant)!,

@@ -1,11 +1,11 @@
 /** The handlers that export and import the user's data. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { ApiHandlers, CallingWindow } from '../../app/contract/dispatcher.ts'
-import { createError } from '../../app/contract/errors.ts'
+import type { ApiCallerWindow, ApiHandlers } from '../../app/contract/dispatcher.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import type { importExportMethods, SkippedFile } from '../../app/contract/import-export.ts'
 import type { AtomicWriter } from '../storage/atomic-writer.ts'
-import type { ImportHook } from '../transfer/before-import-hook.ts'
+import type { BeforeImportHook } from '../transfer/before-import-hook.ts'
 import { createDataExport, listDataFiles } from '../transfer/data-export.ts'
 import { DataImport, type ImportContext } from '../transfer/data-import.ts'
 import {
@@ -22,7 +22,7 @@ export function createImportExportHandlers(
   folder: string,
   writer: AtomicWriter,
   flush: () => Promise<unknown>,
-  beforeImport: ImportHook = () => {},
+  beforeImport: BeforeImportHook = () => {},
   afterBatch: () => void = () => {},
 ): Pick<ApiHandlers, keyof typeof importExportMethods> {
   const context = { folder, writer, flush, beforeImport, afterBatch }
@@ -72,14 +72,14 @@ function toFailure({ file, reason, detail }: SkippedFile): Error {
     'write-failed': `it could not be written (${detail})`,
   }[reason]
   const code = reason === 'unreadable' || reason === 'write-failed' ? 'storage' : 'invalid'
-  return createError(code, `${file} was not imported: ${explanation}.`)
+  return createOrreryError(code, `${file} was not imported: ${explanation}.`)
 }
 
 function createExportHandlers(
   context: ImportContext,
 ): Pick<ApiHandlers, 'startExport' | 'readExport'> {
   // A weak map releases the export of a window that closes during the download.
-  const downloads = new WeakMap<CallingWindow, Buffer>()
+  const downloads = new WeakMap<ApiCallerWindow, Buffer>()
   return {
     startExport: async (_, caller) => {
       await context.flush()
@@ -90,7 +90,7 @@ function createExportHandlers(
     readExport: ({ offset }, caller) => {
       const bytes = downloads.get(caller)
       if (bytes === undefined)
-        throw createError('not-found', 'The export was interrupted. Start it again.')
+        throw createOrreryError('not-found', 'The export was interrupted. Start it again.')
       if (offset + chunkBytes >= bytes.length) downloads.delete(caller)
       // Electron would send the whole underlying buffer of a view, so the chunk is a copy.
       return { bytes: new Uint8Array(bytes.subarray(offset, offset + chunkBytes)) }
@@ -106,10 +106,10 @@ interface Upload {
 function createImportHandlers(
   context: ImportContext,
 ): Pick<ApiHandlers, 'uploadImport' | 'previewImport' | 'applyImport' | 'closeImport'> {
-  const imports = new WeakMap<CallingWindow, Upload | DataImport>()
+  const imports = new WeakMap<ApiCallerWindow, Upload | DataImport>()
   const interrupted = () =>
-    createError('not-found', 'The import was interrupted. Choose the file again.')
-  const getUpload = (caller: CallingWindow): Upload => {
+    createOrreryError('not-found', 'The import was interrupted. Choose the file again.')
+  const getUpload = (caller: ApiCallerWindow): Upload => {
     const upload = imports.get(caller)
     if (upload === undefined || upload instanceof DataImport) throw interrupted()
     return upload

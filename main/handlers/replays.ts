@@ -1,5 +1,5 @@
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import type { replayMethods } from '../../app/contract/replays.ts'
 import type { runHistoryMethods } from '../../app/contract/run-history.ts'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
@@ -14,7 +14,7 @@ import {
 } from '../../app/replay/replay-format.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import type { LabService } from '../labs/lab-service.ts'
-import type { PendingReplays } from '../replay-open-queue.ts'
+import type { ReplayOpenQueue } from '../replay-open-queue.ts'
 import type { RunManager } from '../run-manager.ts'
 import type { ReplayStore } from '../storage/replays.ts'
 import type { RunHistoryStore } from '../storage/run-history.ts'
@@ -23,7 +23,7 @@ import type { UserFiles } from '../storage/user-files.ts'
 export interface ReplayHandlerOptions {
   readonly replays: ReplayStore
   readonly history: RunHistoryStore
-  readonly given: PendingReplays
+  readonly given: ReplayOpenQueue
   readonly files: UserFiles
   readonly consent: ConsentManager
 }
@@ -45,7 +45,7 @@ export function createReplayHandlers(
     replayText: ({ run, rows }, caller) => {
       const { spec, known: identity } = runs.getFinishedRun(run, caller)
       const replay = createReplay(spec, identity)
-      if (typeof replay === 'string') throw createError('invalid', replay)
+      if (typeof replay === 'string') throw createOrreryError('invalid', replay)
       consent.recordSavedRun(replay.code)
       const textWithRows = serializeReplay({ ...replay, rows })
       // Rows are optional, so they are omitted if they would make the file too large to read.
@@ -61,7 +61,7 @@ export function createReplayHandlers(
       )
       const { files } = await labService.lab(replay.lab)
       const spec = replayToRunSpec(replay, files)
-      if (typeof spec === 'string') throw createError('invalid', spec)
+      if (typeof spec === 'string') throw createOrreryError('invalid', spec)
       await recordCode(replay)
       return { replay, labChanged: labHasChanged(replay, files) }
     },

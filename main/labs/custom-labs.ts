@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import { labIdSchema } from '../../app/protocol/schemas.ts'
 import { AtomicWriter, temporaryFileSuffix } from '../storage/atomic-writer.ts'
 import { backUpUnlessUtf8 } from '../storage/backup-copies.ts'
@@ -98,7 +98,7 @@ export class CustomLabStore {
       await rename(tempFolder, folder)
     } catch (error) {
       rmSync(tempFolder, { recursive: true, force: true })
-      throw createError(
+      throw createOrreryError(
         'storage',
         `The lab could not be copied: ${describeFsError(error)}.`,
         folder,
@@ -126,12 +126,12 @@ export class CustomLabStore {
   /** Restores a lab from the bin. */
   async restore(id: string): Promise<void> {
     if (this.has(id))
-      throw createError(
+      throw createOrreryError(
         'invalid',
         `The lab cannot be restored because “${id}” already exists. Rename one of the two folders.`,
       )
     if (!existsSync(this.#getBinFolder(id)))
-      throw createError('not-found', `There is no lab “${id}” in the bin.`)
+      throw createOrreryError('not-found', `There is no lab “${id}” in the bin.`)
     await this.#move(this.#getBinFolder(id), this.#getLabFolder(id))
   }
 
@@ -150,7 +150,7 @@ export class CustomLabStore {
       await mkdir(path.dirname(to), { recursive: true, mode: 0o700 })
       await rename(from, to)
     } catch (error) {
-      throw createError(
+      throw createOrreryError(
         'storage',
         `${path.basename(from)} could not be moved: ${describeFsError(error)}.`,
         from,

@@ -4,7 +4,7 @@ import { setImmediate } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { isBackupName } from '../../app/contract/data-folder-paths.ts'
 import { expandSharedServiceFiles, validateLabFolder } from '../../app/lab/lab-files.ts'
-import { type AuthoredFlashcard, parseCards } from '../../app/lab/parse-flashcards.ts'
+import { type AuthoredFlashcard, parseFlashcards } from '../../app/lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
 import type { LabFiles } from '../../app/protocol/run-types.ts'
 import { labIdSchema } from '../../app/protocol/schemas.ts'
@@ -22,7 +22,7 @@ export interface LoadedLab {
 }
 
 /** The chapter that lists labs whose errors prevent them from being ordered. */
-export const invalidLabsChapter = 'Labs with errors'
+export const invalidLabsChapterName = 'Labs with errors'
 
 /**
  * Reads a lab's files on every request and parses them only if they have changed. The reads are
@@ -74,7 +74,7 @@ export class LabFolderReader {
 
 function parseLab({ id, files }: LabFiles, isCustom: boolean): LoadedLab {
   const note = parseNote(files['note.md'] ?? '')
-  const cards = parseCards(files['cards.md'] ?? '')
+  const cards = parseFlashcards(files['cards.md'] ?? '')
   const faults = [
     ...validateLabFolder(files),
     ...(note.ok || !('note.md' in files)
@@ -97,7 +97,7 @@ function parseLab({ id, files }: LabFiles, isCustom: boolean): LoadedLab {
 const blankNote: ParsedNote = {
   title: '',
   summary: 'This lab has errors.',
-  chapter: invalidLabsChapter,
+  chapter: invalidLabsChapterName,
   after: [],
   sources: [],
   models: [],

@@ -9,7 +9,7 @@ import type { LabDescribedReport, LabDescription } from '../../app/protocol/lab-
 import type { LabFiles, RunProblem } from '../../app/protocol/run-types.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { CustomLabStore } from './custom-labs.ts'
-import { invalidLabsChapter, LabFolderReader, type LoadedLab } from './lab-folders.ts'
+import { invalidLabsChapterName, LabFolderReader, type LoadedLab } from './lab-folders.ts'
 
 /** All labs, in reading order. */
 export interface OrderedLabList {
@@ -175,7 +175,7 @@ export class LabRepository {
  * lab.
  */
 function orderLabs(labs: readonly LoadedLab[]): OrderedLabList {
-  const broken = labs.filter((lab) => lab.note.chapter === invalidLabsChapter)
+  const broken = labs.filter((lab) => lab.note.chapter === invalidLabsChapterName)
   const brokenIds = new Set(broken.map((lab) => lab.id))
   const valid = labs.filter((lab) => !brokenIds.has(lab.id))
   const ordered = sortLabsInReadingOrder(
@@ -188,11 +188,11 @@ function orderLabs(labs: readonly LoadedLab[]): OrderedLabList {
   if (ordered.ok) {
     const chapters = [...groupLabsByChapter(ordered.value)]
     if (broken.length > 0)
-      chapters.push({ title: invalidLabsChapter, labs: broken.map((lab) => lab.id) })
+      chapters.push({ title: invalidLabsChapterName, labs: broken.map((lab) => lab.id) })
     return { chapters, labs: [...ordered.value.map(({ lab }) => lab), ...broken] }
   }
   return {
-    chapters: [{ title: invalidLabsChapter, labs: labs.map((lab) => lab.id) }],
+    chapters: [{ title: invalidLabsChapterName, labs: labs.map((lab) => lab.id) }],
     labs: labs.map((lab) => ({ ...lab, faults: [...lab.faults, ...ordered.problems] })),
   }
 }

@@ -1,7 +1,7 @@
 import type { ApiResult, LabContents, LabProgress, LabSummary } from '../../app/contract/api.ts'
 import { labDefinitionFiles } from '../../app/contract/custom-labs.ts'
 import type { ApiHandlers, EmitApiEvent } from '../../app/contract/dispatcher.ts'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import type { StudyCard } from '../../app/contract/study.ts'
 import {
   describeUnusedEdits,
@@ -68,7 +68,7 @@ export class LabService {
 
   async lab(id: string): Promise<LoadedLab> {
     const lab = await this.#catalogue.lab(id)
-    if (lab === null) throw createError('not-found', `There is no lab “${id}”.`)
+    if (lab === null) throw createOrreryError('not-found', `There is no lab “${id}”.`)
     this.#serviceFiles.set(
       id,
       new Set(Object.keys(resolveVariantFiles(lab.files.files, 'pattern') ?? {})),
@@ -113,7 +113,8 @@ export class LabService {
     const lab = await this.lab(params.lab)
     const variant = params.variant === userVariantId ? (params.base ?? 'pattern') : params.variant
     const services = resolveVariantFiles(lab.files.files, variant)
-    if (services === null) throw createError('not-found', `${lab.id} has no variant ${variant}.`)
+    if (services === null)
+      throw createOrreryError('not-found', `${lab.id} has no variant ${variant}.`)
     const edits = params.variant === userVariantId ? await this.#files.edits(lab.id) : {}
     this.requireConsent(lab, edits)
     const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = params

@@ -13,7 +13,7 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP']
  * @param {import('node:child_process').SpawnOptions} options
  * @returns {Promise<{ code: number, wasAsked: boolean }>}
  */
-export function run(program, args, options = {}) {
+export function runChildProcess(program, args, options = {}) {
   return new Promise((resolve) => {
     // On Windows, a detached process opens its own console, and any signal terminates it
     // immediately.

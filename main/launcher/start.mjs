@@ -4,9 +4,9 @@
  */
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { build } from './build-if-stale.mjs'
+import { buildIfStale } from './build-if-stale.mjs'
 import { findElectron } from './find-electron.mjs'
-import { run } from './run-child.mjs'
+import { runChildProcess } from './run-child.mjs'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
 /**
@@ -27,7 +27,7 @@ async function openWindow(args) {
   const { program, why } = await findElectron(path.join(root, 'out', '.electron'))
   if (program === undefined) return { why }
   const startedMs = Date.now()
-  const { code, wasAsked } = await run(program, [root, ...args])
+  const { code, wasAsked } = await runChildProcess(program, [root, ...args])
   const hasFailed = code !== 0 && !wasAsked && Date.now() - startedMs < startupFailureMs
   return hasFailed ? { why: 'Electron could not open a window' } : { code }
 }
@@ -36,8 +36,8 @@ async function openWindow(args) {
  * Opens the app and returns its exit code when it closes.
  * @param {readonly string[]} args
  */
-export async function start(args) {
-  const buildExitCode = await build('all')
+export async function launchApp(args) {
+  const buildExitCode = await buildIfStale('all')
   if (buildExitCode !== 0) return buildExitCode
   const isWeb = args.some((arg) => /^--(web|port|no-open)(=|$)/.test(arg))
   if (!isWeb) {
@@ -45,5 +45,6 @@ export async function start(args) {
     if (code !== undefined) return code
     process.stderr.write(`${why}. Orrery will open in your browser instead.\n`)
   }
-  return (await run(process.execPath, [path.join(root, 'out/main/node.js'), ...args])).code
+  return (await runChildProcess(process.execPath, [path.join(root, 'out/main/node.js'), ...args]))
+    .code
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { AtomicWriter, type WriterClock } from './atomic-writer.ts'
+import { AtomicWriter, type AtomicWriterClock } from './atomic-writer.ts'
 
 let folder: string
 let file: string
@@ -13,7 +13,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 /** A clock that the test advances manually. */
-class FakeClock implements WriterClock {
+class FakeClock implements AtomicWriterClock {
   nowMs = 0
   due: { atMs: number; task: () => void }[] = []
   now(): number {

@@ -14,7 +14,7 @@ import {
 } from 'node:fs'
 import { mkdir, open, rename, rm } from 'node:fs/promises'
 import path from 'node:path'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import { systemClock } from '../../workers/fork-lab-process.ts'
 import { describeFsError } from './fs-errors.ts'
 
@@ -32,13 +32,13 @@ const retryDelayMs = 5_000
 export const temporaryFileSuffix = '.writing'
 
 /** Called right before a file is replaced or removed. If it throws, the write fails. */
-export type BeforeReplaceHook = (text: string | null) => void
+export type BeforeFileReplaceHook = (text: string | null) => void
 
 /** A change that is not on disk yet. */
 interface PendingWrite {
   /** Null deletes the file. */
   text: string | null
-  beforeReplace?: BeforeReplaceHook | undefined
+  beforeReplace?: BeforeFileReplaceHook | undefined
   firstMs: number
   /** True if a write has failed and is being retried. */
   refused: boolean
@@ -47,7 +47,7 @@ interface PendingWrite {
 }
 
 /** The clock is injected so that tests do not have to wait. */
-export interface WriterClock {
+export interface AtomicWriterClock {
   now(): number
   after(ms: number, task: () => void): () => void
 }
@@ -62,12 +62,12 @@ export function hasUnsavedChanges(file: string): boolean {
 
 /** Debounces writes and performs them atomically. Writes to the same file never overlap. */
 export class AtomicWriter {
-  readonly #clock: WriterClock
+  readonly #clock: AtomicWriterClock
   readonly #pending = new Map<string, PendingWrite>()
   /** The writes in progress, which a later write to the same file waits for. */
   readonly #writing = new Map<string, Promise<void>>()
 
-  constructor(clock: WriterClock = systemClock) {
+  constructor(clock: AtomicWriterClock = systemClock) {
     this.#clock = clock
   }
 
@@ -75,7 +75,7 @@ export class AtomicWriter {
    * Schedules a write, or a deletion if `text` is null. Resolves when this text or a later one is
    * on disk. If the write fails, rejects with `storage`, keeps the text, and continues to retry.
    */
-  save(file: string, text: string | null, beforeReplace?: BeforeReplaceHook): Promise<void> {
+  save(file: string, text: string | null, beforeReplace?: BeforeFileReplaceHook): Promise<void> {
     const now = this.#clock.now()
     const pending = this.#pending.get(file) ?? createPendingWrite(now)
     pending.text = text
@@ -159,7 +159,7 @@ export class AtomicWriter {
       (error: Error) => {
         const message = `${path.basename(file)} could not be saved: ${describeFsError(error)}.`
         pending.refused = true
-        for (const { reject } of waiters) reject(createError('storage', message, file))
+        for (const { reject } of waiters) reject(createOrreryError('storage', message, file))
         // A change that was made during the write has its own timer.
         if (pending.waiting.length > 0) return
         pending.cancel = this.#clock.after(retryDelayMs, () => void this.#write(file))
@@ -185,7 +185,7 @@ const getTemporaryPath = (file: string, mode: 'later' | 'now') =>
 async function replace(
   file: string,
   text: string | null,
-  before?: BeforeReplaceHook,
+  before?: BeforeFileReplaceHook,
 ): Promise<void> {
   if (text === null) {
     before?.(text)

@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 
 /** Formats a time for use in a file name on every platform. */
@@ -10,7 +10,7 @@ export const formatFileNameTimestamp = (date: Date): string =>
   date.toISOString().replace(/[:.]/g, '-')
 
 /** Appends the current time to a path, and a counter if that path is already taken. */
-export function findUnusedPath(prefix: string): string {
+export function findUnusedFilePath(prefix: string): string {
   const first = `${prefix}${formatFileNameTimestamp(new Date())}`
   let candidate = first
   for (let count = 2; existsSync(candidate); count++) candidate = `${first}-${count}`
@@ -18,7 +18,7 @@ export function findUnusedPath(prefix: string): string {
 }
 
 /** Returns an unused path for a copy next to a file. */
-export const findBackupPath = (file: string): string => findUnusedPath(`${file}.as-it-was-`)
+export const findBackupPath = (file: string): string => findUnusedFilePath(`${file}.as-it-was-`)
 
 /** Copies a file's bytes next to it and returns the path of the copy. */
 export function backUpFile(file: string): string {
@@ -34,6 +34,10 @@ export function backUpUnlessUtf8(file: string): void {
   } catch (error) {
     if (isFileNotFoundError(error)) return
     const reason = `the existing file could not be backed up (${describeFsError(error)})`
-    throw createError('storage', `${path.basename(file)} could not be saved: ${reason}.`, file)
+    throw createOrreryError(
+      'storage',
+      `${path.basename(file)} could not be saved: ${reason}.`,
+      file,
+    )
   }
 }

@@ -11,7 +11,7 @@ import {
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { FileConflictEvent } from '../../app/contract/api.ts'
+import type { FileSaveConflictEvent } from '../../app/contract/api.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { CustomLabStore } from '../labs/custom-labs.ts'
@@ -22,13 +22,13 @@ let folder: string
 let writer: AtomicWriter
 let files: UserFiles
 let labs: CustomLabStore
-let conflicts: FileConflictEvent[]
+let conflicts: FileSaveConflictEvent[]
 
 beforeEach(() => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-conflicts-'))
   conflicts = []
   const broadcast: EmitApiEvent = (event, payload) => {
-    if (event === 'fileConflict') conflicts.push(payload as FileConflictEvent)
+    if (event === 'fileConflict') conflicts.push(payload as FileSaveConflictEvent)
   }
   // The clock never fires, so a write stays pending until the test flushes it.
   writer = new AtomicWriter({ now: () => 0, after: () => () => {} })

@@ -1,14 +1,14 @@
 import path from 'node:path'
 import { type ExerciseResult, isExerciseResult } from '../../app/contract/exercises.ts'
 import { isCardReview, isStudyCard, type StudyCard } from '../../app/contract/study.ts'
-import type { CardReview } from '../../app/study/spaced-repetition.ts'
+import type { FlashcardReview } from '../../app/study/spaced-repetition.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import type { NotifyUser } from './json-file.ts'
 import { type JsonLinesEntryType, JsonLinesFile } from './jsonl-file.ts'
 
 /** Stores card reviews, custom cards, and exercise results in JSON Lines files. */
 export class StudyStore {
-  readonly reviews: JsonLinesFile<CardReview>
+  readonly reviews: JsonLinesFile<FlashcardReview>
   readonly cards: JsonLinesFile<StudyCard>
   readonly results: JsonLinesFile<ExerciseResult>
 

@@ -4,7 +4,7 @@
  */
 import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
 import { decodeLooseJson, isJsonObject } from './decode-damaged-files.ts'
@@ -54,7 +54,7 @@ export class JsonObjectFile {
     }
     this.#entries = entries
     if (this.#readError !== null) {
-      throw createError(
+      throw createOrreryError(
         'storage',
         `${this.#name} could not be saved: ${this.#readError}.`,
         this.#file,
@@ -62,7 +62,7 @@ export class JsonObjectFile {
     }
     if (this.#needsBackup && this.#backUp() === null) {
       const reason = 'it is damaged, and a backup copy could not be written'
-      throw createError('storage', `${this.#name} could not be saved: ${reason}.`, this.#file)
+      throw createOrreryError('storage', `${this.#name} could not be saved: ${reason}.`, this.#file)
     }
     const text = `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`
     await this.#writer.save(this.#file, text)

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { CardReview } from '../../app/study/spaced-repetition.ts'
+import type { FlashcardReview } from '../../app/study/spaced-repetition.ts'
 import { StudyStore } from './flashcard-store.ts'
 
 let folder: string
@@ -14,7 +14,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const openReviews = () => new StudyStore(folder).reviews
-const createReview = (question: string): CardReview => ({
+const createReview = (question: string): FlashcardReview => ({
   ...{ lab: 'retry', question, grade: 3, at: '2026-05-04T12:00:00.000Z' },
 })
 

@@ -3,7 +3,7 @@
  */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { backUpFile } from './backup-copies.ts'
 import { decodeFileLines } from './decode-damaged-files.ts'
@@ -136,7 +136,7 @@ export class JsonLinesFile<Value extends object> {
       this.#notify(`The damaged ${name} was backed up as ${path.basename(copy)}.`, copy)
     } catch (error) {
       const reason = `it is damaged, and a backup copy could not be written (${describeFsError(error)})`
-      throw createError('storage', `${name} could not be saved: ${reason}.`, this.#file)
+      throw createOrreryError('storage', `${name} could not be saved: ${reason}.`, this.#file)
     }
   }
 
@@ -148,7 +148,7 @@ export class JsonLinesFile<Value extends object> {
     } catch (error) {
       if (!isFileNotFoundError(error)) {
         const message = `${this.#entryType.label} could not be read: ${describeFsError(error)}.`
-        throw createError('storage', message, this.#file)
+        throw createOrreryError('storage', message, this.#file)
       }
     }
     const lines = decodeFileLines(bytes)

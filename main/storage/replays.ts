@@ -1,7 +1,7 @@
 /** Stores saved runs as replay files, which the user can copy, share, and delete. */
 import { readdir, readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import { isReplayFileName, type SavedReplaySummary } from '../../app/contract/replays.ts'
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
@@ -48,7 +48,7 @@ export class ReplayStore {
       await this.#writer.save(path.join(this.#folder, file), serializeReplay(replay))
       return file
     }
-    throw createError(
+    throw createOrreryError(
       'storage',
       `${maxReplaysPerFingerprint} saved runs already have this fingerprint. Delete one of them first.`,
     )
@@ -84,7 +84,7 @@ export class ReplayStore {
     } catch (error) {
       // The folder does not exist until the first replay is saved.
       if (isFileNotFoundError(error)) return []
-      throw createError(
+      throw createOrreryError(
         'storage',
         `The saved runs could not be read: ${describeFsError(error)}.`,
         this.#folder,
@@ -116,7 +116,8 @@ export class ReplayStore {
 
   async #readRequired(file: string): Promise<string> {
     const text = await this.#readText(file)
-    if (text === null) throw createError('not-found', `${file} was not found in the saved runs.`)
+    if (text === null)
+      throw createOrreryError('not-found', `${file} was not found in the saved runs.`)
     return text
   }
 
@@ -130,13 +131,17 @@ export class ReplayStore {
       return decodeTextFile(await readFile(file)) ?? ''
     } catch (error) {
       if (isFileNotFoundError(error)) return null
-      throw createError('storage', `${name} could not be read: ${describeFsError(error)}.`, file)
+      throw createOrreryError(
+        'storage',
+        `${name} could not be read: ${describeFsError(error)}.`,
+        file,
+      )
     }
   }
 }
 
 function parseOrThrow(text: string): Replay {
   const replay = parseReplay(text)
-  if (typeof replay === 'string') throw createError('invalid', replay)
+  if (typeof replay === 'string') throw createOrreryError('invalid', replay)
   return replay
 }

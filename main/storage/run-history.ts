@@ -1,6 +1,6 @@
 /** Stores the inputs that reproduce each of the user's runs in `history.jsonl`. */
 import path from 'node:path'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import {
   isRunHistoryEntry,
   type PastRun,
@@ -56,7 +56,8 @@ export class RunHistoryStore {
   /** Returns the run with this timestamp as replay text. Throws `not-found`. */
   getReplayText(at: string): string {
     const entry = this.#lines.all().find((existing) => existing.at === at)
-    if (entry === undefined) throw createError('not-found', 'This run is no longer in the history.')
+    if (entry === undefined)
+      throw createOrreryError('not-found', 'This run is no longer in the history.')
     return JSON.stringify(entry.run)
   }
 

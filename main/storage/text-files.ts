@@ -4,7 +4,7 @@
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
@@ -83,7 +83,11 @@ export class TextFileStore {
         saveConflictCopy(file, current, options)
       } catch (error) {
         const reason = `it was changed elsewhere, and that version could not be copied: ${describeFsError(error)}`
-        throw createError('storage', `${path.basename(file)} could not be saved: ${reason}.`, file)
+        throw createOrreryError(
+          'storage',
+          `${path.basename(file)} could not be saved: ${reason}.`,
+          file,
+        )
       }
     }
     if (pending === undefined) this.#replaceable.set(file, [current?.hash])
@@ -121,7 +125,7 @@ export class TextFileStore {
     } catch (error) {
       const reason = `the existing file is unreadable and could not be renamed: ${describeFsError(error)}`
       if (!isFileNotFoundError(error))
-        throw createError('storage', `${name} could not be saved: ${reason}.`, file)
+        throw createOrreryError('storage', `${name} could not be saved: ${reason}.`, file)
     }
     this.#unreadable.delete(file)
   }

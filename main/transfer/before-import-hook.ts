@@ -15,4 +15,4 @@ export interface ImportedFile {
  * the hook before it writes anything, and writes nothing if the hook fails. A preview does not call
  * the hook.
  */
-export type ImportHook = (files: readonly ImportedFile[]) => void | Promise<void>
+export type BeforeImportHook = (files: readonly ImportedFile[]) => void | Promise<void>

@@ -6,7 +6,7 @@ import {
   findDataPathProblem,
   jsonObjectFiles,
 } from '../../app/contract/data-folder-paths.ts'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import type { FileSkipReason, SkippedFile } from '../../app/contract/import-export.ts'
 import { temporaryFileSuffix } from '../storage/atomic-writer.ts'
 import { formatFileNameTimestamp } from '../storage/backup-copies.ts'
@@ -56,7 +56,7 @@ export function listDataFiles(folder: string): { files: string[]; omitted: Skipp
   try {
     for (const name of readdirSync(folder)) visit([name])
   } catch (error) {
-    throw createError(
+    throw createOrreryError(
       'storage',
       `The data folder could not be read: ${describeFsError(error)}.`,
       folder,

@@ -10,11 +10,11 @@ import {
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
-import type { CallingWindow } from '../../app/contract/dispatcher.ts'
+import type { ApiCallerWindow } from '../../app/contract/dispatcher.ts'
 import type { ImportSummary } from '../../app/contract/import-export.ts'
 import { createImportExportHandlers } from '../handlers/import-export.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
-import type { ImportHook } from './before-import-hook.ts'
+import type { BeforeImportHook } from './before-import-hook.ts'
 
 type Files = Readonly<Record<string, string | Buffer>>
 
@@ -45,7 +45,7 @@ function readTree(folder: string): Record<string, Buffer> {
   )
 }
 
-function createFolder(files: Files = {}, hook?: ImportHook) {
+function createFolder(files: Files = {}, hook?: BeforeImportHook) {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-import-'))
   folders.push(folder)
   for (const [file, content] of Object.entries(files)) {
@@ -55,7 +55,7 @@ function createFolder(files: Files = {}, hook?: ImportHook) {
   // The timers of this writer never fire, so an import that waited for one would never finish.
   const writer = new AtomicWriter({ now: () => 0, after: () => () => {} })
   const handlers = createImportExportHandlers(folder, writer, () => writer.flush(), hook)
-  const caller: CallingWindow = { emit: () => {}, onDisconnect: () => {} }
+  const caller: ApiCallerWindow = { emit: () => {}, onDisconnect: () => {} }
   const preview = async (bytes: Buffer) => {
     await handlers.uploadImport({ offset: 0, bytes }, caller)
     return handlers.previewImport({}, caller)
@@ -254,7 +254,7 @@ test('import: the preview finds code in every kind of file that can hold it', as
 
 test('import: the hook sees every accepted file before anything is written', async () => {
   const existing = { 'notes/a.md': 'mine' }
-  const hook = vi.fn<ImportHook>(async () => {
+  const hook = vi.fn<BeforeImportHook>(async () => {
     await new Promise(setImmediate)
     throw new Error('The hook failed.')
   })

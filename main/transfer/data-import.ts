@@ -9,10 +9,10 @@ import type {
 } from '../../app/contract/import-export.ts'
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import { type AtomicWriter, hasUnsavedChanges } from '../storage/atomic-writer.ts'
-import { findBackupPath, findUnusedPath } from '../storage/backup-copies.ts'
+import { findBackupPath, findUnusedFilePath } from '../storage/backup-copies.ts'
 import { decodeIntactLines } from '../storage/decode-damaged-files.ts'
 import { describeFsError, isFileNotFoundError } from '../storage/fs-errors.ts'
-import type { ImportedFile, ImportHook } from './before-import-hook.ts'
+import type { BeforeImportHook, ImportedFile } from './before-import-hook.ts'
 import { type DataFiles, maxFileBytes } from './export-format.ts'
 import { type FileImportPlan, planFileImport } from './import-plan.ts'
 import { findFileNameCollisions } from './name-collisions.ts'
@@ -22,7 +22,7 @@ export interface ImportContext {
   readonly writer: AtomicWriter
   /** Writes the app's unsaved changes to the disk. */
   readonly flush: () => Promise<unknown>
-  readonly beforeImport: ImportHook
+  readonly beforeImport: BeforeImportHook
   /** Runs after each batch, so that the app can refresh what it has cached. */
   readonly afterBatch: () => void
 }
@@ -151,7 +151,8 @@ export class DataImport {
       writer.writeNow(findBackupPath(path.join(folder, file)), bytes)
       return
     }
-    const backupFolder = this.#backupFolder ?? findUnusedPath(path.join(folder, 'backups/import-'))
+    const backupFolder =
+      this.#backupFolder ?? findUnusedFilePath(path.join(folder, 'backups/import-'))
     writer.writeNow(path.join(backupFolder, file), bytes)
     this.#backupFolder = backupFolder
   }

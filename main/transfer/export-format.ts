@@ -1,6 +1,6 @@
 /** Writes and reads the export file, `orrery-data-….json`. `docs/files.md` describes the format. */
 import { jsonLinesFiles } from '../../app/contract/data-folder-paths.ts'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import { decodeTextFile, detectTextEncoding } from '../../app/formats/decode-text.ts'
 import { decodeIntactLines } from '../storage/decode-damaged-files.ts'
 import { JsonSyntaxError, type JsonValue, parseStrictJson } from './strict-json.ts'
@@ -51,7 +51,7 @@ export function encodeExport(files: DataFiles): Buffer {
 }
 
 export function createExportTooLargeError(): Error {
-  return createError(
+  return createOrreryError(
     'invalid',
     'An export cannot exceed 2 GB. Copy the data folder itself instead.',
   )
@@ -62,14 +62,14 @@ export function decodeExport(bytes: Buffer): DataFiles {
   const root = parse(bytes)
   if (!(root instanceof Map) || root.get('orrery') !== 'data') {
     const advice = 'Choose a file named orrery-data-….json that Orrery saved.'
-    throw createError('invalid', `This file is not an Orrery data export. ${advice}`)
+    throw createOrreryError('invalid', `This file is not an Orrery data export. ${advice}`)
   }
   const format = root.has('format') ? root.get('format') : formatVersion
   if (format !== formatVersion) {
     const found =
       typeof format === 'number' ? `format ${format}` : `${describe(format)} as its format`
     const problem = `This export has ${found}, but this version of Orrery reads only format ${formatVersion}.`
-    throw createError('invalid', `${problem} Update Orrery, or export the data again.`)
+    throw createOrreryError('invalid', `${problem} Update Orrery, or export the data again.`)
   }
   const files = new Map<string, Buffer>()
   for (const [file, text] of readSection('files', root.get('files'))) {
@@ -91,7 +91,7 @@ function parse(bytes: Buffer): JsonValue {
   } catch (error) {
     if (!(error instanceof JsonSyntaxError)) throw error
     const problem = `This file is not valid JSON at line ${error.line}, column ${error.column}`
-    throw createError(
+    throw createOrreryError(
       'invalid',
       `${problem}: ${error.message}. Repair the file, or export the data again.`,
     )
@@ -126,5 +126,5 @@ function describe(value: JsonValue | undefined): string {
 }
 
 function damaged(problem: string): Error {
-  return createError('invalid', `This export is damaged: ${problem}. Export the data again.`)
+  return createOrreryError('invalid', `This export is damaged: ${problem}. Export the data again.`)
 }

@@ -66,7 +66,7 @@ export function LabLinks(props: {
             className={bright ? (bright.has(lab.id) ? 'bright' : 'dimmed') : lab.progress}
             {...(lab.id === openLabId ? { 'aria-current': 'page' as const } : {})}
           >
-            <ProgressDot progress={lab.progress} />
+            <LabProgressDot progress={lab.progress} />
             <span>{lab.title}</span>
             {lab.edited && <EditedMark lab={lab} />}
           </a>
@@ -93,7 +93,7 @@ const getProgressLabels = (): Record<LabProgress, string> => ({
 })
 
 /** Shows progress as an empty circle, a half circle, or a full circle with a check mark. */
-export function ProgressDot({ progress }: { progress: LabProgress }) {
+export function LabProgressDot({ progress }: { progress: LabProgress }) {
   const done = progress === 'passed'
   const isStarted = progress === 'run'
   return (

@@ -3,7 +3,7 @@ import { t } from '../i18n/translate.ts'
 import { LabGrid } from './LabGrid.tsx'
 
 /** A dialog for switching to another lab. */
-export function LabsSheet({ open, onClose }: { open: boolean; onClose: () => void }) {
+export function LabSwitcherDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   return (
     <Dialog open={open} onClose={onClose} title={t('catalogue.labs')} className="labs-sheet">
       {open && <LabGrid onChoose={onClose} />}

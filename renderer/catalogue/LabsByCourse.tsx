@@ -7,12 +7,12 @@ import { catalogueStore } from '../store/lab.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import {
-  buildOutlineTree,
+  buildCourseOutlineTree,
+  type CourseOutlineLab,
+  type CourseOutlineNode,
   formatCourseName,
-  type OutlineLab,
-  type OutlineNode,
 } from './course-outline.ts'
-import { LabGrid, ProgressDot } from './LabGrid.tsx'
+import { LabGrid, LabProgressDot } from './LabGrid.tsx'
 import './course-outline.css'
 
 const byChapter = 'chapters'
@@ -65,7 +65,10 @@ export function LabsByCourse() {
 
 function Sections({ course }: { course: SourceCourse }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
-  const parts = useMemo(() => buildOutlineTree(course.outline, catalogue), [course, catalogue])
+  const parts = useMemo(
+    () => buildCourseOutlineTree(course.outline, catalogue),
+    [course, catalogue],
+  )
   return (
     <section className="outline" aria-label={course.title}>
       <p className="dim">
@@ -86,7 +89,7 @@ function Sections({ course }: { course: SourceCourse }) {
   )
 }
 
-function Subsections({ parts }: { parts: readonly OutlineNode[] }) {
+function Subsections({ parts }: { parts: readonly CourseOutlineNode[] }) {
   if (parts.length === 0) return null
   return (
     <ul>
@@ -101,14 +104,14 @@ function Subsections({ parts }: { parts: readonly OutlineNode[] }) {
   )
 }
 
-function SectionLabs({ labs }: { labs: readonly OutlineLab[] }) {
+function SectionLabs({ labs }: { labs: readonly CourseOutlineLab[] }) {
   if (labs.length === 0) return null
   return (
     <span className="held">
       {labs.map(({ id, summary }) =>
         summary ? (
           <a key={id} href={formatLabUrlHash({ lab: id })} title={summary.summary}>
-            <ProgressDot progress={summary.progress} />
+            <LabProgressDot progress={summary.progress} />
             {summary.title}
           </a>
         ) : (

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LabCatalogue, LabSummary } from '../../app/contract/api.ts'
 import { parseCourseOutline } from '../../patterns/courses.ts'
-import { buildOutlineTree, suggestNextLab } from './course-outline.ts'
+import { buildCourseOutlineTree, suggestNextLab } from './course-outline.ts'
 
 const lab = (id: string, progress: LabSummary['progress'], ...after: string[]): LabSummary => ({
   ...{ id, title: id, chapter: '', summary: '', order: 0, after, description: null },
@@ -11,13 +11,13 @@ const createCatalogue = (...labs: LabSummary[]): LabCatalogue => ({ chapters: []
 
 test('nests sections and lists labs only where they differ from the parent section', () => {
   const outline = parseCourseOutline('A > x, y\n  B\n    C > z\n  D > x\nE > y\n')
-  const summarize = (parts: ReturnType<typeof buildOutlineTree>): unknown =>
+  const summarize = (parts: ReturnType<typeof buildCourseOutlineTree>): unknown =>
     parts.map(({ heading, labs, parts }) => [
       [heading, ...labs.map(({ id, summary }) => (summary ? id : `${id}?`))].join(' '),
       ...(parts.length > 0 ? [summarize(parts)] : []),
     ])
   expect(
-    summarize(buildOutlineTree(outline, createCatalogue(lab('x', 'new'), lab('z', 'new')))),
+    summarize(buildCourseOutlineTree(outline, createCatalogue(lab('x', 'new'), lab('z', 'new')))),
   ).toEqual([['A x y?', [['B', [['C z']]], ['D x']]], ['E y?']])
 })
 

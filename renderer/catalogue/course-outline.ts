@@ -12,29 +12,33 @@ export function formatCourseName(id: string): string {
 }
 
 /** A lab that covers a section. `summary` is null if the lab does not exist yet. */
-export interface OutlineLab {
+export interface CourseOutlineLab {
   readonly id: string
   readonly summary: LabSummary | null
 }
 
-export interface OutlineNode {
+export interface CourseOutlineNode {
   readonly heading: string
   /** Empty if the labs are the same as those of the parent section. */
-  readonly labs: readonly OutlineLab[]
-  readonly parts: readonly OutlineNode[]
+  readonly labs: readonly CourseOutlineLab[]
+  readonly parts: readonly CourseOutlineNode[]
 }
 
 /**
  * Nests a flat outline by heading level. A section lists its labs only if they differ from its
  * parent's.
  */
-export function buildOutlineTree(
+export function buildCourseOutlineTree(
   outline: readonly CourseSection[],
   catalogue: LabCatalogue | null,
-): readonly OutlineNode[] {
+): readonly CourseOutlineNode[] {
   const byId = new Map(catalogue?.labs.map((lab) => [lab.id, lab]))
-  const buildLevel = (from: number, to: number, parentLabs: readonly string[]): OutlineNode[] => {
-    const parts: OutlineNode[] = []
+  const buildLevel = (
+    from: number,
+    to: number,
+    parentLabs: readonly string[],
+  ): CourseOutlineNode[] => {
+    const parts: CourseOutlineNode[] = []
     for (let at = from; at < to; ) {
       const { heading, level, labs } = outline[at]!
       const next = outline.findIndex((section, index) => index > at && section.level <= level)

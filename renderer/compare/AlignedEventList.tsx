@@ -1,8 +1,8 @@
 import { memo, useMemo, useState } from 'react'
 import {
-  AlignmentMatch,
-  type AlignmentMatchCode,
   type RunAlignment,
+  type RunAlignmentMatchCode,
+  RunAlignmentMatchKind,
 } from '../../app/compare/align-runs.ts'
 import { countSortedAtMost } from '../../app/compare/binary-search.ts'
 import { diffLineMarkers, formatRowDifferences } from '../../app/compare/format-diff.ts'
@@ -19,17 +19,17 @@ import { t } from '../i18n/translate.ts'
 import { getLaneColor } from '../theme/colours.ts'
 import { runComparison } from './comparison-store.ts'
 import type { RunDiff } from './compute-comparison.ts'
-import { filterAlignedLines } from './filter-aligned-lines.ts'
+import { filterRunDiffLines } from './filter-aligned-lines.ts'
 import type { ComparedRunNames } from './run-labels.ts'
 
-const getMatchLabels = (): Readonly<Record<AlignmentMatchCode, string>> => ({
-  [AlignmentMatch.same]: t('compare.theSame'),
-  [AlignmentMatch.moved]: t('compare.atAnotherTime'),
-  [AlignmentMatch.changed]: 'differs',
-  [AlignmentMatch.onlyA]: t('compare.onlyInA'),
-  [AlignmentMatch.onlyB]: t('compare.onlyInB'),
-  [AlignmentMatch.apartA]: t('compare.inAnotherOrder'),
-  [AlignmentMatch.apartB]: t('compare.inAnotherOrder'),
+const getMatchLabels = (): Readonly<Record<RunAlignmentMatchCode, string>> => ({
+  [RunAlignmentMatchKind.same]: t('compare.theSame'),
+  [RunAlignmentMatchKind.moved]: t('compare.atAnotherTime'),
+  [RunAlignmentMatchKind.changed]: 'differs',
+  [RunAlignmentMatchKind.onlyA]: t('compare.onlyInA'),
+  [RunAlignmentMatchKind.onlyB]: t('compare.onlyInB'),
+  [RunAlignmentMatchKind.apartA]: t('compare.inAnotherOrder'),
+  [RunAlignmentMatchKind.apartB]: t('compare.inAnotherOrder'),
 })
 
 /**
@@ -47,7 +47,7 @@ export function AlignedEventList({
   const request = useRun((run) => run.filter.request)
   const { alignment } = diff
   const lines = useMemo(
-    () => filterAlignedLines(alignment, { onlyDifferences, request }),
+    () => filterRunDiffLines(alignment, { onlyDifferences, request }),
     [alignment, onlyDifferences, request],
   )
   return (
@@ -157,7 +157,7 @@ function EventCell(props: {
 }
 
 function formatNoteA(alignment: RunAlignment, line: number): string {
-  if (alignment.match(line) !== AlignmentMatch.apartA) return ''
+  if (alignment.match(line) !== RunAlignmentMatchKind.apartA) return ''
   return t('compare.bEvent', { event: formatCount(alignment.matchOfA(alignment.rowA(line))) })
 }
 
@@ -166,13 +166,13 @@ function formatNoteB(alignment: RunAlignment, line: number): string {
   const rowA = alignment.rowA(line)
   const rowB = alignment.rowB(line)
   switch (alignment.match(line)) {
-    case AlignmentMatch.moved: {
+    case RunAlignmentMatchKind.moved: {
       const us = alignment.b.time(rowB) - alignment.a.time(rowA)
       return `${us > 0 ? '+' : '−'}${formatDuration(Math.abs(us))}`
     }
-    case AlignmentMatch.changed:
+    case RunAlignmentMatchKind.changed:
       return formatRowDifferences(alignment.differences(line))
-    case AlignmentMatch.apartB:
+    case RunAlignmentMatchKind.apartB:
       return t('compare.aEvent', { event: formatCount(alignment.matchOfB(rowB)) })
     default:
       return ''

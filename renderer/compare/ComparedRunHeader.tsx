@@ -1,4 +1,4 @@
-import type { CostCounter } from '../../app/compare/run-costs.ts'
+import type { RunCostCounter } from '../../app/compare/run-costs.ts'
 import { isCheckViolated } from '../../app/protocol/run-types.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../i18n/translate.ts'
@@ -12,7 +12,7 @@ export function ComparedRunHeader({ found: diff, of }: { found: RunDiff; of: 'a'
   const { checks } = diff[of].result
   const failed = checks.filter(isCheckViolated).map(({ name }) => name)
   const { counts } = diff.costsOf[of]
-  const sum = (count: CostCounter) =>
+  const sum = (count: RunCostCounter) =>
     [...(counts.get(count)?.values() ?? [])].reduce((a, b) => a + b, 0)
   const costs = [
     ['compare.statements', sum('statements')],

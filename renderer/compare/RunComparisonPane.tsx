@@ -8,12 +8,12 @@ import { SegmentedControl } from '../controls/SegmentedControl.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { getNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
+import { getRunNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
 import { AlignedEventList } from './AlignedEventList.tsx'
 import { CheckComparisonTable } from './CheckTable.tsx'
 import { CostComparisonTable } from './CostTable.tsx'
 import { runComparison } from './comparison-store.ts'
-import { listScheduleDifferences, type RunDiff } from './compute-comparison.ts'
+import { listRunSettingDifferences, type RunDiff } from './compute-comparison.ts'
 import { CompareWithVariantButtons, ComparisonTargetPicker } from './RunPicker.tsx'
 import { getComparedRunNames } from './run-labels.ts'
 import './compare.css'
@@ -70,7 +70,7 @@ function ComparisonPlaceholder() {
   if (isMeasured) {
     return (
       <EmptyState>
-        <p>{getNotReproducibleMessage()}</p>
+        <p>{getRunNotReproducibleMessage()}</p>
       </EmptyState>
     )
   }
@@ -172,7 +172,7 @@ function DivergenceSummary(props: { found: RunDiff; onGo: () => void; onRequest:
   const { found: diff, onGo, onRequest } = props
   const { alignment, divergence, requestParting, a, b } = diff
   const names = getComparedRunNames(diff)
-  const otherDifferences = listScheduleDifferences(a.spec, b.spec)
+  const otherDifferences = listRunSettingDifferences(a.spec, b.spec)
   return (
     <p className="compare-parting">
       {describeRunDivergence(alignment, divergence, names)}{' '}

@@ -6,9 +6,9 @@ import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { formatCheckSummary } from '../run-history/branch-tree.ts'
-import { finishedRuns, type RunRecord } from '../run-history/finished-runs.ts'
+import { finishedRunCache, type RunRecord } from '../run-history/finished-runs.ts'
 import { labStore } from '../store/lab.ts'
-import { runCacheKey } from '../store/run-settings.ts'
+import { getRunCacheKey } from '../store/run-settings.ts'
 import { listLabVariants, patternVariantName, userVariant } from '../store/variant-files.ts'
 import { type ComparisonTarget, replaceRunVariant, runComparison } from './comparison-store.ts'
 
@@ -21,17 +21,17 @@ function useVariants(): readonly string[] {
   const edits = useStore(labStore, (state) => state.edits)
   const spec = useRun((run) => run.spec)
   if (contents === null || spec === null || contents.summary.id !== spec.lab) return []
-  const currentKey = runCacheKey(spec)
+  const currentKey = getRunCacheKey(spec)
   const hasEdits = Object.keys(edits).length > 0
   const isOther = (variant: string, request: ApiParams<'startRun'>) =>
-    runCacheKey(replaceRunVariant(request, variant, edits)) !== currentKey
+    getRunCacheKey(replaceRunVariant(request, variant, edits)) !== currentKey
   // The most common comparison targets come first.
   const all = [...new Set([patternVariantName, userVariant, ...listLabVariants(contents)])]
   return all.filter((variant) => isOther(variant, spec) && (variant !== userVariant || hasEdits))
 }
 
 function useEarlierRuns(): readonly RunRecord[] {
-  const runs = useStore(finishedRuns.store, (state) => state.runs)
+  const runs = useStore(finishedRunCache.store, (state) => state.runs)
   const result = useRun((run) => run.result)
   // The events of a run on real threads cannot be aligned with another run.
   return runs.filter((run) => run.result !== result && run.result.host === 'simulation')

@@ -7,8 +7,8 @@ import { parseTestTrace, parseTestTraceToWriter } from '../../tests/fixtures/tra
 import { RunStore } from '../current-run/run-store.ts'
 import { FinishedRunCache } from '../run-history/finished-runs.ts'
 import { RunComparisonStore } from './comparison-store.ts'
-import { listScheduleDifferences } from './compute-comparison.ts'
-import { filterAlignedLines } from './filter-aligned-lines.ts'
+import { listRunSettingDifferences } from './compute-comparison.ts'
+import { filterRunDiffLines } from './filter-aligned-lines.ts'
 
 const createRequest = (variant: string, seed = 1) =>
   ({
@@ -205,7 +205,7 @@ test('keeps the shared cursor and the selected line in sync', async () => {
 test('filters aligned lines by difference and by request', () => {
   const alignment = alignRuns(parseTestTrace(naive), parseTestTrace(pattern))
   const lines = (onlyDifferences: boolean, request: number) => [
-    ...filterAlignedLines(alignment, { onlyDifferences, request }),
+    ...filterRunDiffLines(alignment, { onlyDifferences, request }),
   ]
   expect(lines(false, 0)).toEqual([0, 1, 2, 3, 4])
   expect(lines(true, 0)).toEqual([2])
@@ -215,14 +215,14 @@ test('filters aligned lines by difference and by request', () => {
 
 test('lists the schedule settings that differ between two runs', () => {
   const baseline = createRequest('naive')
-  expect(listScheduleDifferences(baseline, createRequest('pattern'))).toEqual([])
+  expect(listRunSettingDifferences(baseline, createRequest('pattern'))).toEqual([])
   const other = { ...createRequest('naive', 2), scenario: 'calm', knobs: { rate: 2 } }
-  expect(listScheduleDifferences(baseline, other)).toEqual([
+  expect(listRunSettingDifferences(baseline, other)).toEqual([
     'a different scenario',
     'a different seed',
     'different parameters',
   ])
-  expect(listScheduleDifferences(baseline, { ...baseline, withoutScenarioFaults: true })).toEqual([
-    'different faults',
-  ])
+  expect(listRunSettingDifferences(baseline, { ...baseline, withoutScenarioFaults: true })).toEqual(
+    ['different faults'],
+  )
 })

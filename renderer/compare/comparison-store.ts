@@ -9,11 +9,11 @@ import { browserFrameScheduler, type FrameScheduler } from '../current-run/frame
 import { toFinishedRun } from '../current-run/run-state.ts'
 import { RunStore, runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { type FinishedRunCache, finishedRuns } from '../run-history/finished-runs.ts'
-import { getNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
+import { type FinishedRunCache, finishedRunCache } from '../run-history/finished-runs.ts'
+import { getRunNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
 import { labStore } from '../store/lab.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
-import { runCacheKey } from '../store/run-settings.ts'
+import { getRunCacheKey } from '../store/run-settings.ts'
 import { type FileTextsByName, userVariant } from '../store/variant-files.ts'
 import { type ComparableRun, computeRunDiff, type RunDiff } from './compute-comparison.ts'
 
@@ -119,18 +119,18 @@ export class RunComparisonStore {
       return
     }
     if (a.result.host === 'threads') {
-      this.store.set({ phase: 'failed', ...emptyResult, problem: getNotReproducibleMessage() })
+      this.store.set({ phase: 'failed', ...emptyResult, problem: getRunNotReproducibleMessage() })
       return
     }
     const { kept: history } = this.#ports
     const request = choice.kind === 'variant' ? this.#createRequest(a, choice.variant) : null
     const b =
       request === null ? history.get((choice as { id: number }).id) : this.#findFinishedRun(request)
-    if (request !== null && runCacheKey(request) === runCacheKey(a.spec)) {
+    if (request !== null && getRunCacheKey(request) === getRunCacheKey(a.spec)) {
       // The current run is now the same as the comparison target.
       this.store.set({ phase: 'same', ...emptyResult })
     } else if (b?.result.host === 'threads') {
-      this.store.set({ phase: 'failed', ...emptyResult, problem: getNotReproducibleMessage() })
+      this.store.set({ phase: 'failed', ...emptyResult, problem: getRunNotReproducibleMessage() })
     } else if (b !== undefined) this.#compare(a, b)
     else if (request === null) this.store.set({ choice: null, phase: 'none', ...emptyResult })
     else this.#startOtherRun(request)
@@ -142,9 +142,9 @@ export class RunComparisonStore {
 
   /** Finds a finished run with the same code and schedule. */
   #findFinishedRun(request: ApiParams<'startRun'>): ComparableRun | undefined {
-    const cacheKey = runCacheKey(request)
+    const cacheKey = getRunCacheKey(request)
     return this.#ports.kept.state.runs.find(
-      ({ spec }) => runCacheKey(spec) === cacheKey && spec.exercise === request.exercise,
+      ({ spec }) => getRunCacheKey(spec) === cacheKey && spec.exercise === request.exercise,
     )
   }
 
@@ -257,7 +257,7 @@ export function replaceRunVariant(
 export const runComparison = new RunComparisonStore({
   runs: runStore,
   other: new RunStore({ client: getRpcClient, frames: browserFrameScheduler }),
-  kept: finishedRuns,
+  kept: finishedRunCache,
   frames: browserFrameScheduler,
   edits: () => labStore.get().edits,
 })

@@ -45,7 +45,7 @@ export function* computeRunDiff(a: ComparableRun, b: ComparableRun): Generator<u
  * Lists the schedule settings that differ. If any do, the code is not the only cause of
  * differences.
  */
-export function listScheduleDifferences(
+export function listRunSettingDifferences(
   a: ApiParams<'startRun'>,
   b: ApiParams<'startRun'>,
 ): string[] {

@@ -1,6 +1,6 @@
-import { AlignmentMatch, type RunAlignment } from '../../app/compare/align-runs.ts'
+import { type RunAlignment, RunAlignmentMatchKind } from '../../app/compare/align-runs.ts'
 
-export interface AlignedLineFilter {
+export interface RunDiffLineFilter {
   /** Omits events that are identical or that differ only in time or order. */
   readonly onlyDifferences: boolean
   /** The row in A of the only request to list, for both runs. 0 lists all requests. */
@@ -8,7 +8,7 @@ export interface AlignedLineFilter {
 }
 
 /** Returns the numbers of the lines that pass the filter, in ascending order. */
-export function filterAlignedLines(alignment: RunAlignment, filter: AlignedLineFilter): Int32Array {
+export function filterRunDiffLines(alignment: RunAlignment, filter: RunDiffLineFilter): Int32Array {
   const { a, b } = alignment
   const { onlyDifferences, request } = filter
   const requestB = request === 0 || request > a.count ? 0 : alignment.matchOfA(request)
@@ -31,8 +31,8 @@ export function filterAlignedLines(alignment: RunAlignment, filter: AlignedLineF
 
 function isDifference(match: number): boolean {
   return (
-    match === AlignmentMatch.changed ||
-    match === AlignmentMatch.onlyA ||
-    match === AlignmentMatch.onlyB
+    match === RunAlignmentMatchKind.changed ||
+    match === RunAlignmentMatchKind.onlyA ||
+    match === RunAlignmentMatchKind.onlyB
   )
 }

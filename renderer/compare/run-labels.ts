@@ -1,4 +1,4 @@
-import { finishedRuns, type RunRecord } from '../run-history/finished-runs.ts'
+import { finishedRunCache, type RunRecord } from '../run-history/finished-runs.ts'
 import { formatRunTitle } from '../run-history/run-title.ts'
 import type { ComparableRun, RunDiff } from './compute-comparison.ts'
 
@@ -17,5 +17,5 @@ export function getComparedRunNames({ a, b }: Pick<RunDiff, 'a' | 'b'>): Compare
 /** Returns a run's title in the list of finished runs, or derives one from its request. */
 function getFinishedRunTitle(run: ComparableRun): string {
   const isSameRun = (record: RunRecord) => record.result === run.result
-  return finishedRuns.state.runs.find(isSameRun)?.title ?? formatRunTitle(run.spec)
+  return finishedRunCache.state.runs.find(isSameRun)?.title ?? formatRunTitle(run.spec)
 }

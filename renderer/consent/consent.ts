@@ -2,7 +2,7 @@
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { FileAwaitingApproval } from '../../app/contract/consent.ts'
 import { createStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/lesson-follow-mode.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { removeCustomLab } from '../custom-labs/custom-lab-operations.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore, openLab } from '../store/lab.ts'
@@ -39,12 +39,12 @@ export function withdrawConsentRequest(kind: 'replay' | 'card'): void {
 }
 
 /** Calls `start` as soon as the code of a card's run is approved, which it usually already is. */
-export function whenCardApproved(run: ApiParams<'reviewCode'>, start: () => void): void {
+export function startAfterFlashcardConsent(run: ApiParams<'reviewCode'>, start: () => void): void {
   const { lab, variant, code = {}, definition = {} } = run
   const requestGeneration = ++generation
   const onApproved = () => {
     // A card shows its run only while the lesson controls the panes.
-    followModeStore.set({ isLeading: true })
+    lessonFollowModeStore.set({ isLeading: true })
     start()
   }
   getRpcClient()

@@ -5,7 +5,7 @@ import type { RunState } from './run-state.ts'
  * Navigates a run by event, visible step, time, or failed check. The subclass owns the cursor and
  * its limits.
  */
-export abstract class RunNavigator {
+export abstract class RunCursorNavigator {
   abstract get state(): RunState
   /** Moves the cursor to a row in every pane. */
   abstract seek(row: number): void

@@ -9,10 +9,10 @@ import { panesStore } from '../store/panes.ts'
 import { runStore } from './run-store.ts'
 
 /** `isLeading` is true while the lesson controls the simulation view. */
-export const followModeStore = createStore<{ isLeading: boolean }>({ isLeading: true })
+export const lessonFollowModeStore = createStore<{ isLeading: boolean }>({ isLeading: true })
 
 /** Gives the user control of the simulation view. */
-export const exitFollowMode = (): void => followModeStore.set({ isLeading: false })
+export const exitLessonFollowMode = (): void => lessonFollowModeStore.set({ isLeading: false })
 
 /** The labs that the user left while follow mode was on. */
 const labsLeftInFollowMode = new Set<string | null>()
@@ -32,7 +32,7 @@ let lessonRow = -1
  * Runs an action on behalf of the lesson without ending follow mode. `row` is where the action
  * leaves the cursor.
  */
-export function runAsLessonAction(row: number, action: () => void): void {
+export function runWithoutExitingFollowMode(row: number, action: () => void): void {
   isLessonAction = true
   lessonRow = row
   action()
@@ -43,12 +43,12 @@ export function runAsLessonAction(row: number, action: () => void): void {
 const ignoredKeys = /^(Tab|Escape|F6|Shift|Control|Alt|Meta)$/
 
 /** Installs the listeners that turn follow mode on and off. Call this once. */
-export function installFollowModeListeners(): void {
+export function installLessonFollowModeListeners(): void {
   const onInteraction = ({ target }: Event) => {
     const isInSimulationView =
       target instanceof Element && target.closest('[data-pane=run]') !== null
     if (isInSimulationView && !(target as Element).closest('[role=separator], [data-text]'))
-      exitFollowMode()
+      exitLessonFollowMode()
   }
   addEventListener('pointerdown', onInteraction, { capture: true })
   addEventListener(
@@ -68,19 +68,20 @@ export function installFollowModeListeners(): void {
     // Answering a prediction resumes playback, which does not count as the user moving the cursor.
     const isRevealing = last.cover?.isLifting === true
     const isMoved = state.phase === 'done' && state.cursorRow !== last.cursorRow
-    if (isNewRun || (isMoved && !isRevealing && state.cursorRow !== lessonRow)) exitFollowMode()
+    if (isNewRun || (isMoved && !isRevealing && state.cursorRow !== lessonRow))
+      exitLessonFollowMode()
   })
   // A lesson never opens a tool, so an open tool means that the user is configuring a run, possibly
   // by keyboard. Follow mode ends so that the next paragraph does not replace that run.
-  panesStore.subscribe(() => void (panesStore.get().tool !== null && exitFollowMode()))
+  panesStore.subscribe(() => void (panesStore.get().tool !== null && exitLessonFollowMode()))
   let { id } = labStore.get()
   labStore.subscribe(() => {
     if (labStore.get().id === id) return
-    if (followModeStore.get().isLeading) labsLeftInFollowMode.add(id)
+    if (lessonFollowModeStore.get().isLeading) labsLeftInFollowMode.add(id)
     else labsLeftInFollowMode.delete(id)
     id = labStore.get().id
     // The open tool was configuring a run of the previous lab.
     panesStore.set({ tool: null })
-    followModeStore.set({ isLeading: true })
+    lessonFollowModeStore.set({ isLeading: true })
   })
 }

@@ -11,7 +11,7 @@ import type { SequenceStepFilter } from '../../app/trace/indexes/sequence-steps.
 import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { createStore, type Store } from '../create-store.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
-import { RunNavigator } from './cursor-navigation.ts'
+import { RunCursorNavigator } from './cursor-navigation.ts'
 import { browserFrameScheduler } from './frame-scheduler.ts'
 import { locateFailedChecks } from './locate-failed-checks.ts'
 import {
@@ -45,7 +45,7 @@ import {
 const budgetMs = 6
 const changesPerSlice = 2_000
 
-export class RunStore extends RunNavigator {
+export class RunStore extends RunCursorNavigator {
   readonly #ports: RunStoreDependencies
   readonly store: Store<RunState> = createStore(createEmptyRunState())
   #pendingMessages: RunUpdateMessage[] = []

@@ -1,7 +1,7 @@
 /** The dependencies of the run store, and the messages that it receives. */
 
 import type { ApiClient } from '../../app/contract/client.ts'
-import { formatStallMessage } from '../../app/contract/stalled-run-message.ts'
+import { formatStalledRunMessage } from '../../app/contract/stalled-run-message.ts'
 import type { RunDoneReport, RunProblem, RunProgress } from '../../app/protocol/run-types.ts'
 import type { TracePart } from '../../app/trace/format.ts'
 import type { FrameScheduler } from './frame-scheduler.ts'
@@ -28,7 +28,7 @@ export function subscribeToRunUpdates(
   client.on('progress', onMessage)
   client.on('done', onMessage)
   client.on('alive', ({ run, at, stillMs = 0 }) => {
-    onMessage({ type: 'standing', run, standing: formatStallMessage(at, stillMs) })
+    onMessage({ type: 'standing', run, standing: formatStalledRunMessage(at, stillMs) })
   })
   client.on('runProblem', ({ run, problem }) => onMessage({ type: 'problem', run, problem }))
 }

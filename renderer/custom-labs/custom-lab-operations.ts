@@ -3,14 +3,20 @@
 import { t } from '../i18n/translate.ts'
 import { hashFileContent } from '../store/file-drafts.ts'
 import { reloadLabFiles } from '../store/file-sync.ts'
-import { catalogueStore, flushEdits, labStore, openLab, showLabFile } from '../store/lab.ts'
+import {
+  catalogueStore,
+  flushPendingCodeEdits,
+  labStore,
+  openLab,
+  showLabFile,
+} from '../store/lab.ts'
 import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
 /** Copies the open lab, including the user's edits, and opens the copy. */
-export async function copyOpenLab(): Promise<void> {
+export async function duplicateOpenLab(): Promise<void> {
   const { id } = labStore.get()
   if (id === null) return
-  await flushEdits()
+  await flushPendingCodeEdits()
   try {
     const { lab, folder } = await getRpcClient().copyLab({ lab: id })
     await reloadCatalogue()
@@ -38,7 +44,7 @@ export async function renameCustomLab(lab: string, title: string): Promise<void>
  * later recover the lab from its folder.
  */
 export async function removeCustomLab(lab: string, title: string): Promise<void> {
-  await flushEdits()
+  await flushPendingCodeEdits()
   try {
     const { folder } = await getRpcClient().removeLab({ lab })
     location.hash = '#/'
@@ -94,7 +100,7 @@ async function saveServiceFile(file: string, text: string | null): Promise<boole
   const { id, contents } = labStore.get()
   if (id === null) return false
   const baseHash = hashFileContent(contents?.variants.pattern?.[file])
-  await flushEdits()
+  await flushPendingCodeEdits()
   try {
     await getRpcClient().saveLabFile({ lab: id, file: `services/${file}`, text, baseHash })
     await reloadLabFiles()

@@ -4,9 +4,9 @@ import { useStore } from '../create-store.ts'
 import { editorPositionStore, revealSourceLocation } from '../store/editor-position.ts'
 import { monaco } from './monaco.ts'
 import { type CodeViewListener, type DisplayedFile, MonacoCodeView } from './monaco-code-view.ts'
-import { type FileRevision, switchModelsToLab, syncVariantModels } from './monaco-models.ts'
+import { type FileRevision, switchEditorModelsToLab, syncVariantModels } from './monaco-models.ts'
 import { typeProblemStore } from './problems.ts'
-import { parseModelUri } from './typescript/model-uri.ts'
+import { parseEditorModelUri } from './typescript/model-uri.ts'
 
 /** Edits one file. When `lab` changes, the models of the previous lab are disposed. */
 export function CodeEditor(props: {
@@ -33,7 +33,7 @@ export function CodeEditor(props: {
     return () => created.dispose()
   }, [])
   useEffect(() => {
-    switchModelsToLab(lab)
+    switchEditorModelsToLab(lab)
     // The view must be updated first. Otherwise, it would treat reloaded text in its model as user
     // input.
     view?.show(shown)
@@ -62,7 +62,7 @@ function useDefinitionOpener(): void {
   useEffect(() => {
     const opener = monaco.editor.registerEditorOpener({
       openCodeEditor(editor, uri, target) {
-        const source = parseModelUri(uri)
+        const source = parseEditorModelUri(uri)
         if (source === null || uri.path === editor.getModel()?.uri.path) return false
         const line = target && ('lineNumber' in target ? target.lineNumber : target.startLineNumber)
         revealSourceLocation({ file: source.file, line: line ?? 1 }, true)
@@ -79,7 +79,7 @@ function useTypeProblems(variant: string): void {
     const publish = () => {
       const markers = monaco.editor.getModelMarkers({ owner: 'typescript' })
       const problems = markers.flatMap((marker) => {
-        const source = parseModelUri(marker.resource)
+        const source = parseEditorModelUri(marker.resource)
         if (source?.variant !== variant || marker.severity !== monaco.MarkerSeverity.Error)
           return []
         const { startLineNumber: line, startColumn: column, message } = marker

@@ -10,12 +10,12 @@ import { showFootnoteInLesson } from '../note/note-navigation.ts'
 import {
   canEditCurrentFile,
   editFile,
-  flushEdits,
+  flushPendingCodeEdits,
   type LabState,
   labStore,
   resetUserEdits,
   showNextVariant,
-  undoReset,
+  undoUserEditsReset,
 } from '../store/lab.ts'
 import { isCodeLocked } from '../store/locked-variant.ts'
 import { showError, showNotice } from '../store/rpc-client-and-notices.ts'
@@ -27,7 +27,7 @@ import {
 } from '../store/variant-files.ts'
 import { windowViewStore } from '../store/window-view.ts'
 import { CodeProblemList } from './CodeProblemList.tsx'
-import { computeLineMarks } from './decorations.ts'
+import { computeEditorLineMarks } from './decorations.ts'
 import { useExecutionPosition } from './execution-position.ts'
 import { useEditorFollowsRun } from './follow-run-cursor.ts'
 import { useRunProblems } from './problems.ts'
@@ -99,7 +99,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
       revision,
       readOnly: editable ? null : getReadOnlyReason(definition, variant),
       isShipped: !definition && variant !== userVariant,
-      marks: computeLineMarks(file, text, footnotes, executing),
+      marks: computeEditorLineMarks(file, text, footnotes, executing),
       problems,
     }),
     [definition, variant, file, text, revision, editable, footnotes, executing, problems],
@@ -182,7 +182,7 @@ function useCodeCommands(state: LabState, contents: LabContents): void {
         ? void resetUserEdits(file).catch(showError)
         : showNotice(t('editor.isNotEditedThere', { file })),
     'reset-lab': () => void resetUserEdits().catch(showError),
-    'undo-reset': undoReset,
-    save: () => void flushEdits(),
+    'undo-reset': undoUserEditsReset,
+    save: () => void flushPendingCodeEdits(),
   })
 }

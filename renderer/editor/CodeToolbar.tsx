@@ -20,7 +20,7 @@ import {
   resetUserEdits,
   setComparedVariant,
   showLabFile,
-  undoReset,
+  undoUserEditsReset,
 } from '../store/lab.ts'
 import { isCodeLocked } from '../store/locked-variant.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
@@ -187,7 +187,7 @@ function EditActions({ state, contents }: { state: LabState; contents: LabConten
         >
           {t('editor.resetAllFiles')}
         </MenuItem>
-        <MenuItem disabled={!removed} onSelect={undoReset}>
+        <MenuItem disabled={!removed} onSelect={undoUserEditsReset}>
           {t('editor.undoTheReset')}
         </MenuItem>
         <MenuSeparator />

@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react'
-import { findExecutingAnnotation } from './decorations.ts'
+import { findExecutingLineAnnotation } from './decorations.ts'
 import { LineAnnotation } from './line-annotation.ts'
 import { editorOptions, monaco } from './monaco.ts'
 import { type DisplayedFile, toMonacoDecorations } from './monaco-code-view.ts'
 import {
   type FileRevision,
   getEditorModel,
-  setModelRevision,
-  switchModelsToLab,
+  setEditorModelRevision,
+  switchEditorModelsToLab,
   syncVariantModels,
 } from './monaco-models.ts'
 
@@ -31,13 +31,13 @@ export function InlineDiff(props: {
     const created = new InlineDiffView(element.current!, (text) => {
       const { variant, file } = latest.current.after
       if (!latest.current.editable) return
-      setModelRevision(variant, file, latest.current.onEdit(variant, file, text))
+      setEditorModelRevision(variant, file, latest.current.onEdit(variant, file, text))
     })
     setView(created)
     return () => created.dispose()
   }, [])
   useEffect(() => {
-    switchModelsToLab(lab)
+    switchEditorModelsToLab(lab)
     view?.show(before, after, editable)
     syncVariantModels(siblings)
   }, [view, lab, before, after, siblings, editable])
@@ -90,7 +90,7 @@ class InlineDiffView {
     }
     const marks = after.marks.filter(({ kind }) => kind !== 'footnote')
     this.#marks.set(marks.flatMap(toMonacoDecorations))
-    this.#note.show(findExecutingAnnotation(marks))
+    this.#note.show(findExecutingLineAnnotation(marks))
     const line = marks.find(({ kind }) => kind === 'executing')?.line ?? 0
     const isMoved = line !== this.#line
     this.#line = line

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import {
-  computeLineMarks,
+  computeEditorLineMarks,
   type ExecutionPosition,
   getServiceColorClass,
   locateProblems,
@@ -17,24 +17,27 @@ const executing: ExecutionPosition = {
 }
 
 test('marks a footnote only if the lesson refers to it', () => {
-  expect(computeLineMarks('order.ts', source, new Set([1]), null)).toEqual([
+  expect(computeEditorLineMarks('order.ts', source, new Set([1]), null)).toEqual([
     { line: 2, kind: 'footnote', hover: '[1] in the lesson' },
   ])
 })
 
 test('marks the executing line in its service color, or in the failure color if it failed', () => {
-  const marks = computeLineMarks('order.ts', source, new Set(), executing)
+  const marks = computeEditorLineMarks('order.ts', source, new Set(), executing)
   expect(marks).toEqual([
     { line: 3, kind: 'ran', colour: 's2' },
     { line: 4, kind: 'executing', colour: 's2', text: 'commit' },
   ])
-  const failed = computeLineMarks('order.ts', source, new Set(), { ...executing, failed: true })
+  const failed = computeEditorLineMarks('order.ts', source, new Set(), {
+    ...executing,
+    failed: true,
+  })
   expect(failed.map(({ colour }) => colour)).toEqual(['s2', 'fail'])
 })
 
 test('marks nothing in another file or past the end of edited code', () => {
-  expect(computeLineMarks('stock.ts', source, new Set(), executing)).toEqual([])
-  expect(computeLineMarks('order.ts', 'one line', new Set(), executing)).toEqual([])
+  expect(computeEditorLineMarks('stock.ts', source, new Set(), executing)).toEqual([])
+  expect(computeEditorLineMarks('order.ts', 'one line', new Set(), executing)).toEqual([])
 })
 
 test('reuses colors from the ninth service on, and uses gray for no service', () => {

@@ -32,7 +32,7 @@ export function getServiceColorClass(service: number): string {
 }
 
 /** `footnotes` contains the footnote numbers that the lesson refers to. */
-export function computeLineMarks(
+export function computeEditorLineMarks(
   file: string,
   source: string,
   footnotes: ReadonlySet<number>,
@@ -57,7 +57,7 @@ export function computeLineMarks(
 }
 
 /** Returns the annotation for the executing line, or null if there is none. */
-export function findExecutingAnnotation(
+export function findExecutingLineAnnotation(
   marks: readonly EditorLineMark[],
 ): { line: number; text: string; colour: string } | null {
   const mark = marks.find(({ kind, text }) => kind === 'executing' && text)

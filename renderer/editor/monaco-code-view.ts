@@ -1,15 +1,19 @@
 import { cleanPastedCode } from '../../app/formats/clean-pasted-code.ts'
 import { t } from '../i18n/translate.ts'
-import { type EditorLineMark, findExecutingAnnotation, type LocatedProblem } from './decorations.ts'
+import {
+  type EditorLineMark,
+  findExecutingLineAnnotation,
+  type LocatedProblem,
+} from './decorations.ts'
 import { LineAnnotation } from './line-annotation.ts'
 import { editorOptions, monaco } from './monaco.ts'
 import {
   type FileRevision,
   getEditorModel,
   getEditorViewState,
-  replaceModelText,
+  replaceEditorModelText,
   saveEditorViewState,
-  setModelRevision,
+  setEditorModelRevision,
 } from './monaco-models.ts'
 
 export interface DisplayedFile extends FileRevision {
@@ -80,7 +84,7 @@ export class MonacoCodeView {
       })
     }
     this.#marks.set(shown.marks.flatMap(toMonacoDecorations))
-    this.#note.show(findExecutingAnnotation(shown.marks))
+    this.#note.show(findExecutingLineAnnotation(shown.marks))
     monaco.editor.setModelMarkers(model, owner, shown.problems.map(toMarker))
   }
 
@@ -126,7 +130,11 @@ export class MonacoCodeView {
       this.#forkToUserVariant(shown, model, event)
     }
     const edited = shown.isShipped ? 'mine' : shown.variant
-    setModelRevision(edited, shown.file, this.#listener.onEdit(shown.variant, shown.file, text))
+    setEditorModelRevision(
+      edited,
+      shown.file,
+      this.#listener.onEdit(shown.variant, shown.file, text),
+    )
   }
 
   /** Moves an edit of built-in code to the user's copy and restores the built-in text. */
@@ -141,7 +149,7 @@ export class MonacoCodeView {
     // text.
     const text = isFirst ? shown.text : model.getValue()
     const userModel = getEditorModel({ ...shown, variant: 'mine', text })
-    replaceModelText(userModel, text)
+    replaceEditorModelText(userModel, text)
     if (isFirst) userModel.pushEditOperations([], [...changes], () => null)
     saveEditorViewState(userModel, this.#editor.saveViewState())
     // Deferred because Monaco is still notifying other listeners of this change.

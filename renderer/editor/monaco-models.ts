@@ -1,7 +1,7 @@
 /** Holds one Monaco model for each file of each variant of the open lab. */
 import { isModuleFile } from '../../app/lab/lab-files.ts'
 import { monaco } from './monaco.ts'
-import { createModelUri, parseModelUri } from './typescript/model-uri.ts'
+import { createModelUri, parseEditorModelUri } from './typescript/model-uri.ts'
 
 type Model = monaco.editor.ITextModel
 
@@ -12,7 +12,7 @@ let lab: string | null = null
 const getKey = (variant: string, file: string) => `${variant}/${file}`
 
 /** Disposes the previous lab's models. Call this before requesting a model for another lab. */
-export function switchModelsToLab(id: string): void {
+export function switchEditorModelsToLab(id: string): void {
   if (lab === id) return
   for (const { model } of models.values()) model.dispose()
   models.clear()
@@ -39,7 +39,7 @@ export function getEditorModel({ variant, file, text, revision }: FileRevision):
   const key = getKey(variant, file)
   const entry = models.get(key)
   if (entry) {
-    if (entry.revision !== revision) replaceModelText(entry.model, text)
+    if (entry.revision !== revision) replaceEditorModelText(entry.model, text)
     entry.revision = revision
     return entry.model
   }
@@ -62,7 +62,7 @@ export function syncVariantModels(files: readonly FileRevision[]): void {
  */
 function disposeRemovedModules(variant: string, files: readonly string[]): void {
   for (const [key, { model }] of models) {
-    const source = parseModelUri(model.uri)
+    const source = parseEditorModelUri(model.uri)
     if (source?.variant !== variant || !isModuleFile(source.file)) continue
     if (files.includes(source.file) || model.isAttachedToEditor()) continue
     viewStates.delete(model.uri.path)
@@ -72,13 +72,13 @@ function disposeRemovedModules(variant: string, files: readonly string[]): void 
 }
 
 /** Records that a model already contains the text of a revision. */
-export function setModelRevision(variant: string, file: string, revision: number): void {
+export function setEditorModelRevision(variant: string, file: string, revision: number): void {
   const entry = models.get(getKey(variant, file))
   if (entry) entry.revision = revision
 }
 
 /** Replaces the text as one undoable edit. Does nothing if the text is unchanged. */
-export function replaceModelText(model: Model, text: string): void {
+export function replaceEditorModelText(model: Model, text: string): void {
   if (model.getValue() === text) return
   model.pushStackElement()
   model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null)

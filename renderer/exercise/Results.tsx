@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { ExerciseResult } from '../../app/contract/exercises.ts'
-import { findBestMeasurement, isTargetReached } from '../../app/exercise/metric-targets.ts'
-import type { TargetMeasurement } from '../../app/protocol/exercise-types.ts'
+import { findBestMeasurement, isExerciseTargetReached } from '../../app/exercise/metric-targets.ts'
+import type { ExerciseTargetMeasurement } from '../../app/protocol/exercise-types.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
@@ -95,7 +95,7 @@ export function ExerciseResultsTable({ results }: { results: ExerciseResultsTabl
               <th>
                 {latest.title} <small>{formatLimits(latest)}</small>
               </th>
-              <td className={`num ${isTargetReached(latest) ? 'reached' : 'missed'}`}>
+              <td className={`num ${isExerciseTargetReached(latest) ? 'reached' : 'missed'}`}>
                 {formatMeasurement(latest)}
               </td>
               <td className="num">{best === null ? '–' : formatMeasurement(best)}</td>
@@ -109,9 +109,9 @@ export function ExerciseResultsTable({ results }: { results: ExerciseResultsTabl
 }
 
 const withUnit = (value: number, unit: string) => (unit === '' ? `${value}` : `${value} ${unit}`)
-const formatMeasurement = ({ value, unit }: TargetMeasurement) => withUnit(value, unit)
+const formatMeasurement = ({ value, unit }: ExerciseTargetMeasurement) => withUnit(value, unit)
 
-function formatLimits({ atMost, atLeast, unit }: TargetMeasurement): string {
+function formatLimits({ atMost, atLeast, unit }: ExerciseTargetMeasurement): string {
   const limits = [
     ...(atMost === undefined ? [] : [t('exercise.atMost', { value: withUnit(atMost, unit) })]),
     ...(atLeast === undefined ? [] : [t('exercise.atLeast', { value: withUnit(atLeast, unit) })]),

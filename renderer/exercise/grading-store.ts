@@ -4,7 +4,7 @@ import type { ApiClient } from '../../app/contract/client.ts'
 import { toApiFailure } from '../../app/contract/errors.ts'
 import { createStore } from '../create-store.ts'
 import { startRunAndSeek } from '../run-settings/start-and-stop-run.ts'
-import { flushEdits, labStore } from '../store/lab.ts'
+import { flushPendingCodeEdits, labStore } from '../store/lab.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
 import { type FileTextsByName, userVariant } from '../store/variant-files.ts'
 
@@ -71,7 +71,7 @@ export async function submitExercise(exercise: string, seeds?: number): Promise<
   const { id: lab, edits: code } = labStore.get()
   if (lab === null) return
   subscribeToGrading()
-  void flushEdits()
+  void flushPendingCodeEdits()
   const submitted: GradingAttempt = {
     lab,
     exercise,

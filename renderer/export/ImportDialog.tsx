@@ -12,21 +12,21 @@ import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import {
   applyImport,
-  closeDataTransferDialog,
-  type DataTransferStep,
-  dataTransferStore,
+  closeImportExportDialog,
+  type ImportExportStep,
   type ImportResult,
+  importExportStore,
 } from './import-export.ts'
 import './import-dialog.css'
 
-export function DataTransferDialog() {
-  const transfer = useStore(dataTransferStore, (state) => state.transfer)
-  const fileName = useStore(dataTransferStore, (state) => state.fileName)
+export function ImportExportDialog() {
+  const transfer = useStore(importExportStore, (state) => state.transfer)
+  const fileName = useStore(importExportStore, (state) => state.fileName)
   const title = transfer?.step === 'exported' ? t('data.exportTitle') : t('data.importTitle')
   return (
     <Dialog
       open={transfer !== null}
-      onClose={closeDataTransferDialog}
+      onClose={closeImportExportDialog}
       title={title}
       className="data-dialog"
     >
@@ -35,7 +35,7 @@ export function DataTransferDialog() {
   )
 }
 
-function Step({ transfer, fileName }: { transfer: DataTransferStep; fileName: string }) {
+function Step({ transfer, fileName }: { transfer: ImportExportStep; fileName: string }) {
   switch (transfer.step) {
     case 'reading':
     case 'writing': {
@@ -80,7 +80,7 @@ function Page(props: { closeLabel: string; action?: ReactNode; children: ReactNo
     <>
       <div className="data-body">{props.children}</div>
       <div className="data-actions">
-        <Button ref={close} data-first-focus onClick={closeDataTransferDialog}>
+        <Button ref={close} data-first-focus onClick={closeImportExportDialog}>
           {props.closeLabel}
         </Button>
         {props.action}

@@ -7,7 +7,7 @@ import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
 import { type ExportableView, findExportableElement, formatImageTitle } from './exportable-views.ts'
 import { buildExportFileName } from './file-name.ts'
-import { withFullHeightView } from './render-offscreen.tsx'
+import { withOffscreenFullHeightView } from './render-offscreen.tsx'
 import { createImageCaption } from './svg/caption.ts'
 import { type ExportedSvgImage, renderElementAsSvg } from './svg/svg-image.ts'
 import { rasterizeSvgToPng } from './svg/svg-to-png.ts'
@@ -29,7 +29,7 @@ export async function exportViewImage(
     showNotice(t('save.thereIsNothingTo'))
     return
   }
-  const pendingImage = withFullHeightView(view, element, store, async (fullElement) => {
+  const pendingImage = withOffscreenFullHeightView(view, element, store, async (fullElement) => {
     const title = formatImageTitle(view, fullElement, store.state)
     return renderElementAsSvg(
       fullElement,

@@ -5,7 +5,7 @@ import type { ImportSummary, SkippedFile } from '../../app/contract/import-expor
 import { chooseFile } from '../controls/choose-file.ts'
 import { downloadFile } from '../controls/download.ts'
 import { createStore } from '../create-store.ts'
-import { flushEdits } from '../store/lab.ts'
+import { flushPendingCodeEdits } from '../store/lab.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import { flushPendingSaves } from '../store/save-on-page-leave.ts'
 import { windowViewStore } from '../store/window-view.ts'
@@ -20,16 +20,16 @@ export interface ImportResult extends ImportSummary {
 }
 
 /** What the data dialog shows. */
-export type DataTransferStep =
+export type ImportExportStep =
   | { readonly step: 'reading' | 'writing'; readonly done: number; readonly total: number }
   | { readonly step: 'invalid'; readonly message: string }
   | ({ readonly step: 'preview' } & ImportSummary)
   | ImportResult
   | { readonly step: 'exported'; readonly omitted: readonly SkippedFile[] }
 
-export const dataTransferStore = createStore<{
+export const importExportStore = createStore<{
   fileName: string
-  transfer: DataTransferStep | null
+  transfer: ImportExportStep | null
 }>({
   fileName: '',
   transfer: null,
@@ -41,16 +41,16 @@ const chunkBytes = 2 << 20
 /** Cancels the upload or the writes that are in progress. */
 let cancellation = new AbortController()
 
-const show = (transfer: DataTransferStep | null) => dataTransferStore.set({ transfer })
+const show = (transfer: ImportExportStep | null) => importExportStore.set({ transfer })
 
-function openDialog(fileName: string, transfer: DataTransferStep): void {
+function openDialog(fileName: string, transfer: ImportExportStep): void {
   windowViewStore.set({ dialog: null })
-  dataTransferStore.set({ fileName, transfer })
+  importExportStore.set({ fileName, transfer })
 }
 
 /** Sends what the user has typed, so that an export contains it and an import backs it up. */
 async function saveTypedText(): Promise<void> {
-  await Promise.all([flushEdits(), flushPendingSaves()])
+  await Promise.all([flushPendingCodeEdits(), flushPendingSaves()])
 }
 
 /** Downloads the export, and names any files that it leaves out. */
@@ -129,8 +129,8 @@ export async function applyImport(preview: ImportSummary): Promise<void> {
 }
 
 /** Closes the dialog. During the writes, it stops the import and leaves the result to be shown. */
-export function closeDataTransferDialog(): void {
-  const { transfer } = dataTransferStore.get()
+export function closeImportExportDialog(): void {
+  const { transfer } = importExportStore.get()
   cancellation.abort()
   if (transfer?.step === 'writing') return
   if (transfer?.step === 'result') {

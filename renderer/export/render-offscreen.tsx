@@ -2,7 +2,7 @@ import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import type { RunStore } from '../current-run/run-store.ts'
 import { RunContext } from '../current-run/use-run.ts'
-import { maxRenderedSteps } from '../viewer/sequence/columns.ts'
+import { maxRenderedSequenceSteps } from '../viewer/sequence/columns.ts'
 import { SequenceDiagramPane } from '../viewer/sequence/SequenceDiagramPane.tsx'
 import { RequestWaterfall } from '../viewer/waterfall/Waterfall.tsx'
 import type { ExportableView } from './exportable-views.ts'
@@ -15,7 +15,7 @@ const linePx = 22
  * Renders the list for a single request offscreen at its full height and passes it to `use`. A list
  * that is too long or covers several requests is passed as it appears on screen.
  */
-export async function withFullHeightView<Result>(
+export async function withOffscreenFullHeightView<Result>(
   view: ExportableView,
   element: HTMLElement,
   store: RunStore,
@@ -26,7 +26,7 @@ export async function withFullHeightView<Result>(
   )
   const isSingleRequest =
     view === 'trace' || (view === 'sequence' && store.state.filter.request !== 0)
-  if (!isSingleRequest || lineCount > maxRenderedSteps) return use(element)
+  if (!isSingleRequest || lineCount > maxRenderedSequenceSteps) return use(element)
   const host = document.createElement('div')
   host.className = 'beside-window'
   host.style.width = `${element.getBoundingClientRect().width}px`

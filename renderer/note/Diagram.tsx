@@ -1,10 +1,10 @@
 import { useId, useMemo } from 'react'
 import { t } from '../i18n/translate.ts'
 import {
-  columnPx,
-  edgeLinePx,
+  diagramEdgeLineHeightPx,
+  diagramNodeLineHeightPx,
   layOutDiagram,
-  nodeLinePx,
+  narrowLessonColumnWidthPx,
   type PositionedDiagramNode,
 } from './diagram/layout.ts'
 import { parseMermaidDiagram } from './diagram/parse.ts'
@@ -20,7 +20,7 @@ export function MermaidDiagram({ source }: { source: string }) {
   }, [source])
   const id = useId()
   // A wide diagram scrolls, so it must be focusable.
-  const isWide = graph !== null && graph.width > columnPx
+  const isWide = graph !== null && graph.width > narrowLessonColumnWidthPx
   if (!graph) {
     return (
       <pre>
@@ -94,7 +94,7 @@ interface LabelProps {
 
 /** Renders lines of text that are centered on a point. */
 function Label({ kind, lines, x, y }: LabelProps) {
-  const linePx = kind === 'node' ? nodeLinePx : edgeLinePx
+  const linePx = kind === 'node' ? diagramNodeLineHeightPx : diagramEdgeLineHeightPx
   const firstBaseline = y + 4.5 - ((lines.length - 1) * linePx) / 2
   return lines.map((line, index) => (
     <text

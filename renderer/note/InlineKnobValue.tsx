@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { ResolvedRun } from '../../app/note/resolve-run-reference.ts'
+import type { ResolvedRunReference } from '../../app/note/resolve-run-reference.ts'
 import { Button } from '../controls/Button.tsx'
 import { Popover } from '../controls/Popover.tsx'
 import { t } from '../i18n/translate.ts'
@@ -13,7 +13,7 @@ import type { KnobDescription } from '../store/run-settings.ts'
  */
 export function InlineKnobValue(props: {
   knob: KnobDescription
-  meant: ResolvedRun
+  meant: ResolvedRunReference
   /** The value in the current run, or else in the run that the lesson refers to. */
   value: number | string
   /** The value that the lesson's run uses. */

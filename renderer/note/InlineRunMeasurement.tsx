@@ -3,7 +3,10 @@ import type { LabContents } from '../../app/contract/api.ts'
 import type { MarkdownInline } from '../../app/note/markdown-inline-types.ts'
 import { formatLiveNumber } from '../../app/note/number-format.ts'
 import { resolveLiveNumber } from '../../app/note/resolve-live-number.ts'
-import { formatResolvedRun, type ResolvedRun } from '../../app/note/resolve-run-reference.ts'
+import {
+  formatResolvedRunReference,
+  type ResolvedRunReference,
+} from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { WithTooltip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'
@@ -24,7 +27,13 @@ type NumberLink = MarkdownInline & { kind: 'number' }
  * Renders a number link, such as `[21](=stillOut)`. The value comes from the current run if that is
  * the lesson's run or a variation of it. Otherwise, the number in the lesson source is shown.
  */
-export function InlineRunValue({ part, contents }: { part: NumberLink; contents: LabContents }) {
+export function InlineRunMeasurement({
+  part,
+  contents,
+}: {
+  part: NumberLink
+  contents: LabContents
+}) {
   const { description, id } = contents.summary
   const target = useResolvedRun(part.run, description)
   const run = useMatchingRun(target, id)
@@ -48,7 +57,7 @@ export function InlineRunValue({ part, contents }: { part: NumberLink; contents:
   const isVariation = run !== null && shown !== undefined && !isExactLessonRun(run, target)
   if (!isVariation) {
     return (
-      <WithTooltip label={t('note.measured', { meant: formatResolvedRun(target) })}>
+      <WithTooltip label={t('note.measured', { meant: formatResolvedRunReference(target) })}>
         <span className="run-number">{shown ?? part.text}</span>
       </WithTooltip>
     )
@@ -106,12 +115,12 @@ function describeVariation(
   text: string,
   shown: string | null,
   run: QueryableRun,
-  target: ResolvedRun,
+  target: ResolvedRunReference,
 ): string {
   const difference = describeRunDifference(run, target)
   const prefix =
     shown === null
       ? t('note.notInThisRun', { whose: difference })
       : t('note.with', { whose: difference })
-  return t('note.theTextsRunHas', { own: prefix, meant: formatResolvedRun(target), text })
+  return t('note.theTextsRunHas', { own: prefix, meant: formatResolvedRunReference(target), text })
 }

@@ -5,7 +5,7 @@ import { IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
-import { extractCaptions } from './captions.ts'
+import { extractLessonCaptions } from './captions.ts'
 import { useLessonBlocks, useLessonContext } from './lesson-context.tsx'
 import { InlineMarkdown, MarkdownBlocks } from './MarkdownBlocks.tsx'
 import { findCurrentCaptionIndex, openLesson, readingPositionStore } from './reading-position.ts'
@@ -26,7 +26,7 @@ function CaptionLine({ contents }: { contents: LabContents }) {
     if (description !== null) openLesson(description, blocks)
   }, [description, blocks])
   const reading = useStore(readingPositionStore, (state) => state)
-  const captions = useMemo(() => extractCaptions(reading.moments), [reading.moments])
+  const captions = useMemo(() => extractLessonCaptions(reading.moments), [reading.moments])
   const at = findCurrentCaptionIndex(captions, reading)
   const caption = captions[at]
   if (captions.length === 0) return null

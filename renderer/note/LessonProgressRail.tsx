@@ -3,9 +3,13 @@ import type { MarkdownBlock } from '../../app/note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { computeRailStops, findRailStopForKey, type LessonRailStop } from './progress-rail-stops.ts'
+import {
+  computeProgressRailStops,
+  findProgressRailStopForKey,
+  type LessonProgressRailStop,
+} from './progress-rail-stops.ts'
 import { getQuestionKey, predictionAnswerStore } from './quiz-answers.ts'
-import { goToMoment, readingPositionStore } from './reading-position.ts'
+import { goToLessonRunAnchor, readingPositionStore } from './reading-position.ts'
 import './rail.css'
 
 /** A navigation rail next to the lesson, with one dot for each moment. */
@@ -16,11 +20,11 @@ export function LessonProgressRail({
   blocks: readonly MarkdownBlock[]
   lab: LabDescription
 }) {
-  const stops = useMemo(() => computeRailStops(blocks, lab), [blocks, lab])
+  const stops = useMemo(() => computeProgressRailStops(blocks, lab), [blocks, lab])
   const at = useStore(readingPositionStore, (state) => (state.lab?.id === lab.id ? state.at : -1))
   const answers = useStore(predictionAnswerStore, (state) => state.said)
   if (stops.length < 2) return null
-  const isWithheld = ({ after }: LessonRailStop) =>
+  const isWithheld = ({ after }: LessonProgressRailStop) =>
     after.some((question) => !answers.has(getQuestionKey(lab.id, question)))
   const formatLabel = (index: number) => {
     const position = t('note.momentOf', { at: index + 1, count: stops.length })
@@ -29,14 +33,14 @@ export function LessonProgressRail({
   }
   const handleKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return
-    const to = findRailStopForKey(event.key, at, stops, isWithheld)
+    const to = findProgressRailStopForKey(event.key, at, stops, isWithheld)
     if (to === undefined) return
     event.preventDefault()
-    if (to >= 0) goToMoment(to)
+    if (to >= 0) goToLessonRunAnchor(to)
   }
   // Clicking a hidden moment goes to the question that hides it.
   const choose = (index: number) =>
-    goToMoment(stops.findLastIndex((stop, before) => before <= index && !isWithheld(stop)))
+    goToLessonRunAnchor(stops.findLastIndex((stop, before) => before <= index && !isWithheld(stop)))
   return (
     <div
       className="rail"

@@ -35,19 +35,19 @@ export interface LessonContext {
 }
 
 /** The context for text that belongs to no lab and therefore has no code or runs. */
-export const plainLessonContext: LessonContext = {
+export const emptyLessonContext: LessonContext = {
   meanings: new Map(),
   footnotes: new Set(),
   moments: new Map(),
   onFootnote: () => {},
   number: ({ text }) => text,
   instant: (_at, children) => children,
-  question: (question, world) => <StaticQuestion question={question} world={world} />,
+  question: (question, world) => <StaticPredictionQuestion question={question} world={world} />,
   live: () => null,
 }
 
 /** Renders a question that no run can decide as an ordinary block quote. */
-export function StaticQuestion({
+export function StaticPredictionQuestion({
   question,
   world,
 }: {

@@ -3,13 +3,16 @@ import type { LabContents } from '../../app/contract/api.ts'
 import type { ParsedPredictionQuestion } from '../../app/note/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
 import { findCorrectAnswers } from '../../app/note/prediction-questions.ts'
-import { formatResolvedRun, type ResolvedRun } from '../../app/note/resolve-run-reference.ts'
+import {
+  formatResolvedRunReference,
+  type ResolvedRunReference,
+} from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/lesson-follow-mode.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
@@ -18,7 +21,7 @@ import {
   InlineMarkdown,
   type LessonContext,
   MarkdownBlocks,
-  StaticQuestion,
+  StaticPredictionQuestion,
 } from './MarkdownBlocks.tsx'
 import { describeRunDifference, isExactLessonRun } from './match-lesson-run.ts'
 import {
@@ -28,7 +31,11 @@ import {
   recordPredictionAnswer,
 } from './quiz-answers.ts'
 import { readingPositionStore, resetQuestion, skipQuestion } from './reading-position.ts'
-import { findLinkedCheck, playToAnswer, withRunForAnswer } from './seek-to-lesson-event.ts'
+import {
+  findLinkedCheck,
+  playRunToPredictionAnswer,
+  withLessonRunForAnswer,
+} from './seek-to-lesson-event.ts'
 import { findRunForQuestion } from './split-at-questions.ts'
 
 interface Props {
@@ -44,12 +51,12 @@ export function PredictionQuestion({ question, contents, world }: Props) {
   const { description } = contents.summary
   const target = useMemo(() => findRunForQuestion(question, description), [question, description])
   if (target === null || description === null)
-    return <StaticQuestion question={question} world={world} />
+    return <StaticPredictionQuestion question={question} world={world} />
   return <InteractiveQuestion {...{ question, world, meant: target }} lab={description} />
 }
 
 type InteractiveQuestionProps = Omit<Props, 'contents'> & {
-  meant: ResolvedRun
+  meant: ResolvedRunReference
   lab: LabDescription
 }
 
@@ -62,7 +69,7 @@ function InteractiveQuestion({ question, world, meant: target, lab }: Interactiv
   const choose = (chosen: string) => {
     if (isDeciding) return
     recordPredictionAnswer(lab.id, question, { chosen, verdict: null })
-    followModeStore.set({ isLeading: true })
+    lessonFollowModeStore.set({ isLeading: true })
     void evaluateAnswer(question, chosen, target, lab)
     // The buttons are about to be removed, which would lose the focus.
     box.current?.focus({ preventScroll: true })
@@ -155,10 +162,10 @@ export function useIsEvaluatingAnswer(keys: readonly string[]): boolean {
 async function evaluateAnswer(
   question: ParsedPredictionQuestion,
   chosen: string,
-  target: ResolvedRun,
+  target: ResolvedRunReference,
   lab: LabDescription,
 ): Promise<void> {
-  await withRunForAnswer(target, lab, (run) => {
+  await withLessonRunForAnswer(target, lab, (run) => {
     const difference = isExactLessonRun(run, target) ? '' : describeRunDifference(run, target)
     const right = findCorrectAnswers(question, lab, run).map((index) => question.answers[index]!)
     const answer = right.length === 1 ? right[0]!.at : null
@@ -172,7 +179,7 @@ async function evaluateAnswer(
       .get()
       .moments.find((candidate) => candidate.question === question)
     if (answer === null || moment === undefined) runStore.uncover()
-    else playToAnswer(moment, answer, run, lab)
+    else playRunToPredictionAnswer(moment, answer, run, lab)
   })
 }
 
@@ -208,7 +215,7 @@ function AnswerResult({
 /** Returns the status text for the state of an answer. */
 function formatStatus(
   answer: PredictionAnswer | 'passed' | undefined,
-  target: ResolvedRun,
+  target: ResolvedRunReference,
 ): string {
   if (answer === undefined) return t('note.chooseTheRunDecides')
   if (answer === 'passed') return t('note.youHaveReadOn')
@@ -216,7 +223,7 @@ function formatStatus(
   const { chosen, verdict } = answer
   const { right, difference, because } = verdict
   const runLabel =
-    difference === '' ? formatResolvedRun(target) : t('note.thisRunWith', { difference })
+    difference === '' ? formatResolvedRunReference(target) : t('note.thisRunWith', { difference })
   if (right.length !== 1) return t('note.hereWentAnotherWay', { which: runLabel })
   const evidence = because === '' ? runLabel : `${because.replace(/\.$/, '')} (${runLabel})`
   return right.includes(chosen)

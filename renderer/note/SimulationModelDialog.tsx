@@ -3,7 +3,7 @@ import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { t } from '../i18n/translate.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
-import { MarkdownBlocks, plainLessonContext } from './MarkdownBlocks.tsx'
+import { emptyLessonContext, MarkdownBlocks } from './MarkdownBlocks.tsx'
 
 const title = /^# (.*)\n/
 
@@ -22,7 +22,7 @@ export function SimulationModelDialog({ open, onClose }: { open: boolean; onClos
     <Dialog open={open} onClose={onClose} title={heading} className="page">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div className="prose" tabIndex={0}>
-        <MarkdownBlocks blocks={blocks} world={plainLessonContext} />
+        <MarkdownBlocks blocks={blocks} world={emptyLessonContext} />
       </div>
     </Dialog>
   )

@@ -3,15 +3,15 @@ import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
 import { updateCachedUserNote } from '../store/lab.ts'
-import { useSaveOnLeave } from '../store/save-on-page-leave.ts'
-import { editNote, flushNotes, noteDrafts } from '../store/user-note.ts'
-import { MarkdownBlocks, plainLessonContext } from './MarkdownBlocks.tsx'
+import { useSaveOnPageLeave } from '../store/save-on-page-leave.ts'
+import { editUserNote, flushPendingUserNotes, noteDrafts } from '../store/user-note.ts'
+import { emptyLessonContext, MarkdownBlocks } from './MarkdownBlocks.tsx'
 
 /** Edits the user's Markdown note on a lab and saves it automatically. */
 export function UserNoteEditor({ lab, text: savedText }: { lab: string; text: string }) {
   const [text, setText] = useState(savedText)
   const [isPreview, setPreview] = useState(false)
-  useSaveOnLeave(flushNotes)
+  useSaveOnPageLeave(flushPendingUserNotes)
   // `savedText` also changes when the note is reloaded from disk.
   useEffect(() => {
     if (!noteDrafts.hasUnsent(lab)) setText(savedText)
@@ -22,7 +22,7 @@ export function UserNoteEditor({ lab, text: savedText }: { lab: string; text: st
       <div className="own-note">
         {isPreview ? (
           <div className="own-note-text">
-            <MarkdownBlocks blocks={parseMarkdownBlocks(text)} world={plainLessonContext} />
+            <MarkdownBlocks blocks={parseMarkdownBlocks(text)} world={emptyLessonContext} />
           </div>
         ) : (
           <textarea
@@ -32,7 +32,7 @@ export function UserNoteEditor({ lab, text: savedText }: { lab: string; text: st
             placeholder={t('note.whatYouWantTo')}
             onChange={({ target: { value } }) => {
               setText(value)
-              editNote(lab, value, () => updateCachedUserNote(lab, value))
+              editUserNote(lab, value, () => updateCachedUserNote(lab, value))
             }}
           />
         )}

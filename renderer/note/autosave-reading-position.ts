@@ -2,14 +2,14 @@
 
 import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
 import { formatTime } from '../../app/trace/text/format-value.ts'
-import { followModeStore } from '../current-run/lesson-follow-mode.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
 import { type SavedReadingPosition, updatePreferences } from '../store/preferences.ts'
 import type { TimelineThumbnail } from '../store/timeline-thumbnail.ts'
 import { timeWindowStore } from '../viewer/timeline/time-window.ts'
 import { createTimelineThumbnail } from './create-timeline-thumbnail.ts'
-import type { LessonMoment } from './lesson-run-anchors.ts'
+import type { LessonRunAnchor } from './lesson-run-anchors.ts'
 import { readingPositionStore } from './reading-position.ts'
 
 /** The position is saved after it has been unchanged for this long. */
@@ -27,7 +27,7 @@ export function autosaveReadingPosition(): void {
     }, debounceMs)
   }
   readingPositionStore.subscribe(scheduleSave)
-  followModeStore.subscribe(scheduleSave)
+  lessonFollowModeStore.subscribe(scheduleSave)
   runStore.subscribe(scheduleSave)
 }
 
@@ -51,14 +51,14 @@ function capturePosition(): SavedReadingPosition | null {
         : excerpt,
     instant: phase === 'done' ? formatTime(nowUs) : '',
     // Outside follow mode, the full URL restores the view. In follow mode, the lesson restores it.
-    address: followModeStore.get().isLeading ? `#${id}` : location.hash,
+    address: lessonFollowModeStore.get().isLeading ? `#${id}` : location.hash,
   }
 }
 
 /**
  * Returns the excerpt from the source, because the lesson is not rendered when all panes are open.
  */
-function getExcerpt(moment: LessonMoment | undefined): string {
+function getExcerpt(moment: LessonRunAnchor | undefined): string {
   const block = moment?.question?.asked[0] ?? moment?.block
   return block?.kind === 'paragraph' ? inlinesToPlainText(block.inside) : ''
 }

@@ -3,7 +3,7 @@
 import { iterateLessonLinks } from '../../app/note/find-lesson-links.ts'
 import type { MarkdownInline } from '../../app/note/markdown-inline-types.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
-import type { LessonMoment } from './lesson-run-anchors.ts'
+import type { LessonRunAnchor } from './lesson-run-anchors.ts'
 
 export interface LessonCaption {
   /** The index of the caption's moment. */
@@ -17,7 +17,9 @@ export interface LessonCaption {
 }
 
 /** Returns the captions in reading order. Sentences without an event link are omitted. */
-export function extractCaptions(moments: readonly LessonMoment[]): readonly LessonCaption[] {
+export function extractLessonCaptions(
+  moments: readonly LessonRunAnchor[],
+): readonly LessonCaption[] {
   return moments.flatMap(({ block, instants }, at): readonly LessonCaption[] => {
     if (block.kind !== 'paragraph') return [{ at, instant: instants[0]!, inside: null }]
     return splitSentences(block.inside).flatMap((inside) => {

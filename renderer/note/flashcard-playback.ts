@@ -2,26 +2,26 @@
  * Controls the simulation view for a flashcard that refers to a run. The run pauses at the question
  * and resumes when the card is turned.
  */
-import type { CardFailingRun } from '../../app/contract/study.ts'
+import type { FlashcardFailingRun } from '../../app/contract/study.ts'
 import type { ParsedCardMarkdown } from '../../app/note/parse-markdown-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import { resolveRunReference } from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { whenCardApproved, withdrawConsentRequest } from '../consent/consent.ts'
-import { followModeStore } from '../current-run/lesson-follow-mode.ts'
+import { startAfterFlashcardConsent, withdrawConsentRequest } from '../consent/consent.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { showOnlyRunView } from '../store/panes.ts'
 import { showReplayCode } from '../store/replayed-code.ts'
-import { runCacheKey } from '../store/run-settings.ts'
+import { getRunCacheKey } from '../store/run-settings.ts'
 import { extractEventLinks, linksToSameRun } from './lesson-run-anchors.ts'
 import { getFinishedSimulatedRun, type QueryableRun } from './match-lesson-run.ts'
 import {
+  playRunToPredictionAnswer,
   playRunToRow,
-  playToAnswer,
-  seekAndHideAfter,
-  seekToMoment,
+  seekAndHideLaterEvents,
+  seekToLessonRunAnchor,
   withDisplayedRun,
-  withRunForAnswer,
+  withLessonRunForAnswer,
 } from './seek-to-lesson-event.ts'
 
 interface CardController {
@@ -41,7 +41,7 @@ let activeCard: { readonly stage: CardController; isTurned: boolean } | null = n
 export function openFlashcard(
   text: ParsedCardMarkdown,
   lab: LabDescription | null,
-  run: CardFailingRun | undefined,
+  run: FlashcardFailingRun | undefined,
 ): void {
   closeFlashcard()
   const controller =
@@ -51,7 +51,7 @@ export function openFlashcard(
       : createFailedRunController(run, lab))
   if (controller === null) return
   activeCard = { stage: controller, isTurned: false }
-  if (followModeStore.get().isLeading) seekToFlashcard()
+  if (lessonFollowModeStore.get().isLeading) seekToFlashcard()
 }
 
 /** Closes the card and reveals its whole run. Returns true if a card was open. */
@@ -67,7 +67,7 @@ export function closeFlashcard(): boolean {
 export function revealFlashcardAnswer(): void {
   if (activeCard === null || activeCard.isTurned) return
   activeCard.isTurned = true
-  if (followModeStore.get().isLeading) activeCard.stage.answer()
+  if (lessonFollowModeStore.get().isLeading) activeCard.stage.answer()
   else runStore.uncover()
 }
 
@@ -94,27 +94,29 @@ function createLinkedCardController(
   const target = last.run && resolveRunReference(last.run, lab)
   return {
     ask: (isCovered, chosen) =>
-      seekToMoment({ instants }, isCovered ? { instants } : null, lab, chosen),
+      seekToLessonRunAnchor({ instants }, isCovered ? { instants } : null, lab, chosen),
     answer: () => {
       if (target === null || typeof target === 'string') return
-      void withRunForAnswer(target, lab, (run) => playToAnswer({ instants }, goal, run, lab))
+      void withLessonRunForAnswer(target, lab, (run) =>
+        playRunToPredictionAnswer({ instants }, goal, run, lab),
+      )
     },
   }
 }
 
 /** Creates the controller for a card that the user made from a failed run. */
 function createFailedRunController(
-  { event, check, ...schedule }: CardFailingRun,
+  { event, check, ...schedule }: FlashcardFailingRun,
   { id: lab }: LabDescription,
 ) {
   const spec = { lab, history: true, ...schedule }
-  const cacheKey = runCacheKey(spec)
+  const cacheKey = getRunCacheKey(spec)
   const getCurrentRun = () => {
     const run = getFinishedSimulatedRun(runStore.state)
-    return run && runCacheKey(run.spec) === cacheKey ? run : null
+    return run && getRunCacheKey(run.spec) === cacheKey ? run : null
   }
   const withApprovedRun = (action: (run: QueryableRun, failureRow: number) => void) =>
-    whenCardApproved(spec, () => withRun(action))
+    startAfterFlashcardConsent(spec, () => withRun(action))
   const withRun = (action: (run: QueryableRun, failureRow: number) => void) =>
     void withDisplayedRun(spec, getCurrentRun, (run) => {
       const { variant, code = {} } = schedule
@@ -126,7 +128,7 @@ function createFailedRunController(
     ask: (isCovered) =>
       withApprovedRun((run, failureRow) => {
         const row = Math.min(event, failureRow - 1)
-        seekAndHideAfter(run, row, isCovered ? row : null)
+        seekAndHideLaterEvents(run, row, isCovered ? row : null)
         showOnlyRunView('code')
       }),
     answer: () =>

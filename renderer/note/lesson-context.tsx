@@ -11,7 +11,7 @@ import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
 import { getVariantFileText, listCodeFiles, listLabVariants } from '../store/variant-files.ts'
 import { findFootnoteLocation, parseCodeFootnotes } from './footnotes.ts'
-import { InlineRunValue } from './InlineRunMeasurement.tsx'
+import { InlineRunMeasurement } from './InlineRunMeasurement.tsx'
 import { LessonEventLink } from './LessonEventLink.tsx'
 import { LessonRunDirective } from './LessonRunDirective.tsx'
 import { removeRedundantDirectives } from './lesson-run-anchors.ts'
@@ -57,7 +57,7 @@ export function useLessonContext(contents: LabContents): LessonContext {
         if (location && listLabVariants(contents).includes(location.variant))
           revealSourceLocation(location)
       },
-      number: (part) => <InlineRunValue part={part} contents={contents} />,
+      number: (part) => <InlineRunMeasurement part={part} contents={contents} />,
       instant: (at, children) => (
         <LessonEventLink at={at} contents={contents}>
           {children}

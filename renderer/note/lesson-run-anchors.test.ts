@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
-import { extractCaptions } from './captions.ts'
+import { extractLessonCaptions } from './captions.ts'
 import {
-  extractLessonMoments,
+  extractLessonRunAnchors,
   findUpcomingQuestion,
   removeRedundantDirectives,
 } from './lesson-run-anchors.ts'
@@ -24,7 +24,7 @@ The cure [holds](@rush/pattern/end).
 `)
 
 test('extracts moments in reading order, each with the links of one run', () => {
-  const summary = extractLessonMoments(lesson).map(({ instants, question }) => [
+  const summary = extractLessonRunAnchors(lesson).map(({ instants, question }) => [
     ...instants.map(({ what }) => what),
     ...(question ? ['?'] : []),
   ])
@@ -38,7 +38,7 @@ test('extracts moments in reading order, each with the links of one run', () => 
 })
 
 test('finds an unanswered question from the first moment that refers to its run', () => {
-  const moments = extractLessonMoments(lesson)
+  const moments = extractLessonRunAnchors(lesson)
   const ahead = (at: number, open = true) => findUpcomingQuestion(moments, at, () => open)
   expect([0, 1, 2].map((at) => ahead(at))).toEqual([moments[2], moments[2], moments[2]])
   expect(ahead(3)).toBeNull()
@@ -58,7 +58,7 @@ test('creates a caption for each sentence that links to an event', () => {
   const text =
     parseMarkdownBlocks(`First [one call](@rush/naive/call:buy). It waits 1.5 s. Then [it ends](@end),
 and [another run](@quiet/naive) begins: "Well." Nothing [more](@end) is said.`)
-  const captions = extractCaptions(extractLessonMoments(text))
+  const captions = extractLessonCaptions(extractLessonRunAnchors(text))
   const sentences = captions.map(({ inside }) =>
     inlinesToPlainText(inside ?? []).replace(/\s+/g, ' '),
   )

@@ -11,7 +11,7 @@ import type {
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
 
 /** A block that links to events of one run or asks a question about it. */
-export interface LessonMoment {
+export interface LessonRunAnchor {
   readonly block: MarkdownBlock
   /** The links to that run, in text order. The view seeks to the first one whose event occurs. */
   readonly instants: readonly EventLink[]
@@ -21,8 +21,10 @@ export interface LessonMoment {
 }
 
 /** Returns the moments in reading order. */
-export function extractLessonMoments(blocks: readonly MarkdownBlock[]): readonly LessonMoment[] {
-  return blocks.flatMap((block): readonly LessonMoment[] => {
+export function extractLessonRunAnchors(
+  blocks: readonly MarkdownBlock[],
+): readonly LessonRunAnchor[] {
+  return blocks.flatMap((block): readonly LessonRunAnchor[] => {
     switch (block.kind) {
       case 'paragraph':
         return createMoment(block, extractEventLinks(block.inside), null)
@@ -34,9 +36,9 @@ export function extractLessonMoments(blocks: readonly MarkdownBlock[]): readonly
         return createMoment(block, links.length === 0 && start ? [start] : links, block)
       }
       case 'list':
-        return extractLessonMoments(block.items.flat())
+        return extractLessonRunAnchors(block.items.flat())
       case 'quote':
-        return extractLessonMoments(block.blocks)
+        return extractLessonRunAnchors(block.blocks)
       case 'live':
         return createMoment(block, [block.at], null)
       default:
@@ -53,7 +55,7 @@ export function removeRedundantDirectives(
   return blocks.filter((block) => {
     const isRepeat =
       block.kind === 'live' && linksToSameRun(last, block.at) && last?.pane === block.at.pane
-    last = extractLessonMoments([block]).at(-1)?.instants[0] ?? last
+    last = extractLessonRunAnchors([block]).at(-1)?.instants[0] ?? last
     return !isRepeat
   })
 }
@@ -63,10 +65,10 @@ export function removeRedundantDirectives(
  * first.
  */
 export function findUpcomingQuestion(
-  moments: readonly LessonMoment[],
+  moments: readonly LessonRunAnchor[],
   at: number,
   isOpen: (question: ParsedPredictionQuestion) => boolean,
-): LessonMoment | null {
+): LessonRunAnchor | null {
   for (const moment of moments.slice(at)) {
     if (!linksToSameRun(moment.instants[0], moments[at]!.instants[0])) return null
     if (moment.question !== null && isOpen(moment.question)) return moment
@@ -78,7 +80,7 @@ function createMoment(
   block: MarkdownBlock,
   instants: readonly EventLink[],
   question: ParsedPredictionQuestion | null,
-): readonly LessonMoment[] {
+): readonly LessonRunAnchor[] {
   const [first] = instants
   if (first === undefined) return []
   const sameRunLinks = instants.filter((link) => linksToSameRun(link, first))

@@ -9,7 +9,10 @@ import {
   type TracedRun,
 } from '../../app/note/resolve-event-link.ts'
 import type { SqlQueryableRun } from '../../app/note/resolve-live-number.ts'
-import { type ResolvedRun, resolveRunReference } from '../../app/note/resolve-run-reference.ts'
+import {
+  type ResolvedRunReference,
+  resolveRunReference,
+} from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { RunResult } from '../../app/protocol/run-types.ts'
 import type { RunState } from '../current-run/run-state.ts'
@@ -17,7 +20,7 @@ import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
-import { createRunRequest, runCacheKey } from '../store/run-settings.ts'
+import { createRunRequest, getRunCacheKey } from '../store/run-settings.ts'
 import { inferBaseVariant, userVariant } from '../store/variant-files.ts'
 
 /** A finished run that can be queried, together with the request that started it. */
@@ -35,7 +38,7 @@ export interface QueryableRun extends SqlQueryableRun, TracedRun {
 export function useResolvedRun(
   name: RunReference | null,
   lab: LabDescription | null,
-): ResolvedRun | null {
+): ResolvedRunReference | null {
   return useMemo(() => {
     const run = name && lab && resolveRunReference(name, lab)
     return typeof run === 'object' ? run : null
@@ -43,14 +46,17 @@ export function useResolvedRun(
 }
 
 /** Returns the current run if it has finished and is `target` or a variation of it. */
-export function useMatchingRun(target: ResolvedRun | null, lab: string): QueryableRun | null {
+export function useMatchingRun(
+  target: ResolvedRunReference | null,
+  lab: string,
+): QueryableRun | null {
   return useRun((state) => target && getMatchingRun(state, target, lab))
 }
 
 /** The non-hook form of `useMatchingRun`. */
 export function getMatchingRun(
   state: RunState,
-  target: ResolvedRun,
+  target: ResolvedRunReference,
   lab: string,
 ): QueryableRun | null {
   const run = getFinishedSimulatedRun(state)
@@ -72,7 +78,10 @@ export function findEventLinkRow(
 const rowCache = new WeakMap<QueryableRun, Map<EventLink, EventLinkResolution>>()
 
 /** Describes how a run differs from the lesson's run, for example `your code` or `seed 7`. */
-export function describeRunDifference({ spec }: QueryableRun, target: ResolvedRun): string {
+export function describeRunDifference(
+  { spec }: QueryableRun,
+  target: ResolvedRunReference,
+): string {
   if (spec.variant === userVariant || spec.code !== undefined) return t('note.yourCode')
   return spec.seed === target.seed ? t('note.yourSettings') : t('note.seed', { seed: spec.seed })
 }
@@ -80,13 +89,19 @@ export function describeRunDifference({ spec }: QueryableRun, target: ResolvedRu
 /**
  * Returns true if a run has exactly the code, knobs, faults, and seed that the lesson refers to.
  */
-export function isExactLessonRun({ spec }: QueryableRun, target: ResolvedRun): boolean {
+export function isExactLessonRun({ spec }: QueryableRun, target: ResolvedRunReference): boolean {
   const settings = { ...target, faults: [], withoutScenarioFaults: false }
-  return runCacheKey(spec) === runCacheKey(createRunRequest(spec.lab, target.variant, {}, settings))
+  return (
+    getRunCacheKey(spec) ===
+    getRunCacheKey(createRunRequest(spec.lab, target.variant, {}, settings))
+  )
 }
 
 /** A variation may differ in seed, code, faults, and any knob that the lesson does not specify. */
-function isVariationOf({ spec, result, origin }: QueryableRun, target: ResolvedRun): boolean {
+function isVariationOf(
+  { spec, result, origin }: QueryableRun,
+  target: ResolvedRunReference,
+): boolean {
   const named = Object.entries(target.knobs)
   return (
     spec.scenario === target.scenario &&

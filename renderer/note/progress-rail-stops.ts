@@ -6,11 +6,11 @@ import type {
 } from '../../app/note/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { extractLessonMoments } from './lesson-run-anchors.ts'
+import { extractLessonRunAnchors } from './lesson-run-anchors.ts'
 import { splitLessonAtQuestions } from './split-at-questions.ts'
 
 /** A moment on the rail. It omits the moment's text, which could reveal an answer. */
-export interface LessonRailStop {
+export interface LessonProgressRailStop {
   /** The preceding heading. Empty before the first heading. */
   readonly section: string
   /** True for the first moment after a heading. */
@@ -20,17 +20,17 @@ export interface LessonRailStop {
 }
 
 /** Returns one stop for each moment, in reading order. */
-export function computeRailStops(
+export function computeProgressRailStops(
   blocks: readonly MarkdownBlock[],
   lab: LabDescription | null,
-): readonly LessonRailStop[] {
-  const stops: LessonRailStop[] = []
+): readonly LessonProgressRailStop[] {
+  const stops: LessonProgressRailStop[] = []
   let section = ''
   let isFirst = false
   for (const { blocks: partBlocks, after } of splitLessonAtQuestions(blocks, lab)) {
     for (const block of partBlocks) {
       if (block.kind === 'heading') [section, isFirst] = [inlinesToPlainText(block.inside), true]
-      for (const _moment of extractLessonMoments([block])) {
+      for (const _moment of extractLessonRunAnchors([block])) {
         stops.push({ section, isFirst, after })
         isFirst = false
       }
@@ -43,11 +43,11 @@ export function computeRailStops(
  * Returns the stop that a key navigates to, skipping hidden stops, or undefined if the key is not
  * handled.
  */
-export function findRailStopForKey(
+export function findProgressRailStopForKey(
   key: string,
   at: number,
-  stops: readonly LessonRailStop[],
-  isWithheld: (stop: LessonRailStop) => boolean,
+  stops: readonly LessonProgressRailStop[],
+  isWithheld: (stop: LessonProgressRailStop) => boolean,
 ): number | undefined {
   const visible = stops.flatMap((stop, index) => (isWithheld(stop) ? [] : [index]))
   const sectionStarts = visible.filter((index) => stops[index]!.isFirst)

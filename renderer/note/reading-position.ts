@@ -9,16 +9,16 @@ import type {
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { createStore, useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/lesson-follow-mode.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
 import { showWindowView } from '../store/window-view.ts'
-import { extractCaptions, type LessonCaption } from './captions.ts'
+import { extractLessonCaptions, type LessonCaption } from './captions.ts'
 import { isFlashcardOpen, seekToFlashcard } from './flashcard-playback.ts'
 import {
-  extractLessonMoments,
+  extractLessonRunAnchors,
   findUpcomingQuestion,
-  type LessonMoment,
+  type LessonRunAnchor,
 } from './lesson-run-anchors.ts'
 import {
   isQuestionUnanswered,
@@ -26,7 +26,7 @@ import {
   recordPredictionAnswer,
 } from './quiz-answers.ts'
 import { computeReadingLinePx, computeScrollForReadingLine } from './reading-line-offset.ts'
-import { seekToMoment } from './seek-to-lesson-event.ts'
+import { seekToLessonRunAnchor } from './seek-to-lesson-event.ts'
 import { findRunForQuestion } from './split-at-questions.ts'
 
 /** The view updates only after scrolling has paused for this long. */
@@ -35,7 +35,7 @@ const debounceMs = 150
 export interface LessonReadingPosition {
   readonly lab: LabDescription | null
   /** The moments of the open lesson. */
-  readonly moments: readonly LessonMoment[]
+  readonly moments: readonly LessonRunAnchor[]
   /** The index of the current moment, or -1 before the first. */
   readonly at: number
   /** The event link that the user chose in that moment, if any. */
@@ -65,24 +65,24 @@ export function resumeLessonAt(lab: string, moment: number): void {
 }
 
 /** The question whose answer is currently hidden. */
-let coveredQuestion: LessonMoment | null = null
+let coveredQuestion: LessonRunAnchor | null = null
 
 /** Sets the current moment. In follow mode, the view seeks to it. */
 function setCurrentMoment(at: number): void {
   const { at: before } = readingPositionStore.get()
   readingPositionStore.set({ at, chosen: null })
-  if (at !== before && followModeStore.get().isLeading) showMoment(at)
+  if (at !== before && lessonFollowModeStore.get().isLeading) showMoment(at)
 }
 
 /** Turns follow mode back on. */
-export function resumeFollowMode(): void {
-  followModeStore.set({ isLeading: true })
+export function resumeLessonFollowMode(): void {
+  lessonFollowModeStore.set({ isLeading: true })
   if (!seekToFlashcard()) showMoment(readingPositionStore.get().at)
 }
 
 /** Returns the view to the lesson after a card closes, unless the user has left follow mode. */
 export function syncViewToLesson(): void {
-  if (followModeStore.get().isLeading) showMoment(readingPositionStore.get().at)
+  if (lessonFollowModeStore.get().isLeading) showMoment(readingPositionStore.get().at)
 }
 
 /** Seeks to an event link that the user chose. */
@@ -91,16 +91,16 @@ export function seekToEventLink(instant: EventLink): void {
   const { moments, at } = readingPositionStore.get()
   const momentIndex = moments.findIndex(({ links }) => links.includes(instant))
   readingPositionStore.set({ at: momentIndex < 0 ? at : momentIndex, chosen: instant })
-  followModeStore.set({ isLeading: true })
+  lessonFollowModeStore.set({ isLeading: true })
   if (momentIndex >= 0 || !seekToFlashcard(instant))
     showMoment(momentIndex < 0 ? at : momentIndex, instant)
   showWindowView('run')
 }
 
 /** Moves to the next or previous caption. Moving past a question skips it. */
-export function stepCaption(by: 1 | -1): void {
+export function goToAdjacentCaption(by: 1 | -1): void {
   const reading = readingPositionStore.get()
-  const captions = extractCaptions(reading.moments)
+  const captions = extractLessonCaptions(reading.moments)
   const next = captions[findCurrentCaptionIndex(captions, reading) + by]
   if (next === undefined) return
   for (const question of findUnanswered(Math.max(0, reading.at), next.at)) skipQuestion(question)
@@ -109,11 +109,11 @@ export function stepCaption(by: 1 | -1): void {
 }
 
 /** Scrolls a moment to the reading line and seeks to it. */
-export function goToMoment(at: number): void {
+export function goToLessonRunAnchor(at: number): void {
   if (scrollArea !== null) scrollToMoment(scrollArea, at)
   chosenPx = scrollArea?.scrollTop ?? -1
   readingPositionStore.set({ at, chosen: null })
-  resumeFollowMode()
+  resumeLessonFollowMode()
 }
 
 /** Returns the index of the current caption, or -1 before the first. */
@@ -131,7 +131,7 @@ export function openLesson(lab: LabDescription, blocks: readonly MarkdownBlock[]
   const isSame = before?.id === lab.id
   readingPositionStore.set({
     lab,
-    moments: extractLessonMoments(blocks),
+    moments: extractLessonRunAnchors(blocks),
     ...(isSame ? {} : { at: -1, chosen: null }),
   })
   // There is no scroll container when all panes are open.
@@ -164,11 +164,11 @@ export function resetQuestion(question: ParsedPredictionQuestion): void {
   recordPredictionAnswer(lab.id, question, null)
   const at = moments.findIndex((moment) => moment.question === question)
   readingPositionStore.set({ at, chosen: null })
-  resumeFollowMode()
+  resumeLessonFollowMode()
 }
 
 /** Skips the questions that hide an element of the lesson. */
-export function skipQuestionsHiding(element: HTMLElement): void {
+export function skipQuestionsHidingElement(element: HTMLElement): void {
   const after = element.closest<HTMLElement>('[data-after]')?.dataset.after ?? ''
   for (const at of after.split(' ')) {
     for (const question of findUnanswered(Number(at), Number(at) + 1)) skipQuestion(question)
@@ -191,13 +191,13 @@ function showMoment(at: number, chosen?: EventLink): void {
   if (lab === null || lab.id !== labStore.get().id) return
   const isInMoment = chosen === undefined || moment?.instants.includes(chosen)
   if (moment === undefined || !isInMoment) {
-    if (chosen !== undefined) seekToMoment({ instants: [chosen] }, null, lab, chosen)
+    if (chosen !== undefined) seekToLessonRunAnchor({ instants: [chosen] }, null, lab, chosen)
     return
   }
   coveredQuestion = findUpcomingQuestion(moments, at, (question) =>
     isQuestionUnanswered(lab.id, question),
   )
-  seekToMoment(moment, coveredQuestion, lab, chosen)
+  seekToLessonRunAnchor(moment, coveredQuestion, lab, chosen)
 }
 
 /** Updates the reading position as `area` scrolls, and highlights the current paragraph. */

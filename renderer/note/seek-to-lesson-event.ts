@@ -2,28 +2,34 @@
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import { findCheckByPrefix } from '../../app/note/resolve-live-number.ts'
-import { type ResolvedRun, resolveRunReference } from '../../app/note/resolve-run-reference.ts'
+import {
+  type ResolvedRunReference,
+  resolveRunReference,
+} from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { CheckResult } from '../../app/protocol/run-types.ts'
-import { followModeStore, runAsLessonAction } from '../current-run/lesson-follow-mode.ts'
+import {
+  lessonFollowModeStore,
+  runWithoutExitingFollowMode,
+} from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { getOrExecuteRun } from '../run-history/background-runs.ts'
-import { finishedRuns } from '../run-history/finished-runs.ts'
+import { finishedRunCache } from '../run-history/finished-runs.ts'
 import { applyRunSettings } from '../run-history/select-run.ts'
 import { showOnlyRunView } from '../store/panes.ts'
 import { createRunRequest } from '../store/run-settings.ts'
 import { resetTimelineZoom } from '../viewer/timeline/time-window.ts'
-import type { LessonMoment } from './lesson-run-anchors.ts'
+import type { LessonRunAnchor } from './lesson-run-anchors.ts'
 import { findEventLinkRow, getMatchingRun, type QueryableRun } from './match-lesson-run.ts'
 
-type MomentLinks = Pick<LessonMoment, 'instants'>
+type MomentLinks = Pick<LessonRunAnchor, 'instants'>
 
 /** Counts requests, so that only the latest one takes effect. */
 let latestRequestId = 0
 
 /** Calls `action` once the lesson's run is displayed. See `withDisplayedRun`. */
 export function withLessonRun(
-  target: ResolvedRun,
+  target: ResolvedRunReference,
   lab: LabDescription,
   action: (run: QueryableRun) => void,
 ): Promise<void> {
@@ -47,12 +53,12 @@ export async function withDisplayedRun(
   const shown = getCurrentRun()
   if (shown !== null) return action(shown)
   const record = await getOrExecuteRun(spec)
-  const isCurrent = requestId === latestRequestId && followModeStore.get().isLeading
-  if (record === null || !isCurrent || finishedRuns.get(record.id) === undefined) return
+  const isCurrent = requestId === latestRequestId && lessonFollowModeStore.get().isLeading
+  if (record === null || !isCurrent || finishedRunCache.get(record.id) === undefined) return
   const rows = record.readings.trace.count
-  runAsLessonAction(rows, () => {
+  runWithoutExitingFollowMode(rows, () => {
     applyRunSettings(record.spec)
-    finishedRuns.show(record.id, rows)
+    finishedRunCache.show(record.id, rows)
   })
   const run = getCurrentRun()
   if (run !== null) action(run)
@@ -65,7 +71,9 @@ export async function withDisplayedRun(
 let pendingAnswers = 0
 
 /** Like `withLessonRun`, but scrolling cannot supersede the request. */
-export async function withRunForAnswer(...args: Parameters<typeof withLessonRun>): Promise<void> {
+export async function withLessonRunForAnswer(
+  ...args: Parameters<typeof withLessonRun>
+): Promise<void> {
   pendingAnswers += 1
   try {
     await withLessonRun(...args)
@@ -78,7 +86,7 @@ export async function withRunForAnswer(...args: Parameters<typeof withLessonRun>
  * Seeks to `chosen`, or to the moment's first event that occurs. Events that would answer the
  * question `ahead` stay hidden.
  */
-export function seekToMoment(
+export function seekToLessonRunAnchor(
   moment: MomentLinks,
   ahead: MomentLinks | null,
   lab: LabDescription,
@@ -94,7 +102,7 @@ export function seekToMoment(
     // In the user's variation, none of the events may occur. The view is then left unchanged.
     if (shown === undefined) return
     const links = [...moment.instants, ...(ahead?.instants ?? [])]
-    seekAndHideAfter(
+    seekAndHideLaterEvents(
       run,
       findEventLinkRow(run, shown, lab) as number,
       ahead && findLastLinkedRow(links, run, lab),
@@ -114,8 +122,12 @@ function findLastLinkedRow(
 }
 
 /** Seeks to a row. Unless `covered` is null, the rows after `covered` are hidden. */
-export function seekAndHideAfter(run: QueryableRun, row: number, covered: number | null): void {
-  runAsLessonAction(row, () => {
+export function seekAndHideLaterEvents(
+  run: QueryableRun,
+  row: number,
+  covered: number | null,
+): void {
+  runWithoutExitingFollowMode(row, () => {
     runStore.pause()
     const { cover } = runStore.state
     if (covered === null || covered >= run.trace.count) runStore.uncover()
@@ -128,7 +140,7 @@ export function seekAndHideAfter(run: QueryableRun, row: number, covered: number
  * Reveals the answer to a question by playing the run from the question to the event that decides
  * it.
  */
-export function playToAnswer(
+export function playRunToPredictionAnswer(
   question: MomentLinks,
   answer: EventLink,
   run: QueryableRun,
@@ -151,8 +163,8 @@ export function playRunToRow(
   row: number,
   showPane: () => void,
 ): void {
-  if (runStore.state.cover === null) seekAndHideAfter(run, from, from)
-  runAsLessonAction(row, () => {
+  if (runStore.state.cover === null) seekAndHideLaterEvents(run, from, from)
+  runWithoutExitingFollowMode(row, () => {
     showPane()
     resetTimelineZoom()
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) {

@@ -7,7 +7,10 @@ import type {
   MarkdownBlock,
   ParsedPredictionQuestion,
 } from '../../app/note/parse-markdown-blocks.ts'
-import { type ResolvedRun, resolveRunReference } from '../../app/note/resolve-run-reference.ts'
+import {
+  type ResolvedRunReference,
+  resolveRunReference,
+} from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 
 /** Blocks that become visible once all questions in `after` are answered or skipped. */
@@ -21,7 +24,7 @@ type QuestionBlock = MarkdownBlock & { readonly kind: 'question' }
 export function findRunForQuestion(
   { answers }: ParsedPredictionQuestion,
   lab: LabDescription | null,
-): ResolvedRun | null {
+): ResolvedRunReference | null {
   const name = answers.find(({ at }) => at !== null)?.at?.run ?? null
   const run = name && lab && resolveRunReference(name, lab)
   return typeof run === 'object' ? run : null

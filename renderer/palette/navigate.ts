@@ -1,6 +1,6 @@
 import type { SearchHitLocation } from '../../app/search/lab-documents.ts'
 import { runCommand } from '../commands/command-registry.ts'
-import { exitFollowMode } from '../current-run/lesson-follow-mode.ts'
+import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { showLessonTab } from '../note/note-navigation.ts'
 import { chooseScenario } from '../run-settings/scenario.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
@@ -25,7 +25,7 @@ export async function openPaletteTarget(target: PaletteTarget, sentence: string)
     case 'variant':
       // Leaves follow mode, so that a lesson run that is still executing does not switch the
       // variant back.
-      exitFollowMode()
+      exitLessonFollowMode()
       showVariant(target.variant)
       showWindowView('code')
       return
@@ -54,7 +54,7 @@ async function openLocation(location: SearchHitLocation, sentence: string): Prom
       showLessonTab('own', { selector: '.own-note textarea, .own-note button', focus: true })
       return
     case 'code':
-      exitFollowMode()
+      exitLessonFollowMode()
       revealSourceLocation({ ...location, line: findLine(location, sentence) }, true)
   }
 }

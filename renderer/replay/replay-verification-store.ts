@@ -8,13 +8,13 @@ import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Replay } from '../../app/replay/replay-format.ts'
 import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
 import { computeReplayVerdict, type ReplayVerdict } from '../../app/replay/verify-replay.ts'
-import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
+import { explainReplayVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { showConsentRequest, withdrawConsentRequest } from '../consent/consent.ts'
 import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { getNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
+import { getRunNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
 import { labStore, openLab } from '../store/lab.ts'
 import { lockedVariantStore } from '../store/locked-variant.ts'
 import { replayCodeStore, showReplayCode } from '../store/replayed-code.ts'
@@ -186,7 +186,7 @@ function verifyWhenDone(
     const reason =
       typeof verdict === 'string'
         ? null
-        : explainVersionDivergence(replay, replaying.expected, verdict, result?.libraries)
+        : explainReplayVersionDivergence(replay, replaying.expected, verdict, result?.libraries)
     replayStore.set({ replaying: { ...replaying, verdict, actual: reader, reason } })
     if (typeof verdict !== 'string' && verdict.kind === 'diverged') runStore.seek(verdict.event)
   })
@@ -196,7 +196,7 @@ function verifyWhenDone(
 export async function verifyRunIsRepeatable(): Promise<void> {
   const { spec, result, reader, batches } = runStore.state
   if (result?.host === 'threads') {
-    showNotice(getNotReproducibleMessage())
+    showNotice(getRunNotReproducibleMessage())
     return
   }
   if (spec === null || result === null || result.fingerprint === '') {

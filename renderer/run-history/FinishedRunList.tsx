@@ -7,7 +7,7 @@ import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { userVariant } from '../store/variant-files.ts'
 import { flattenRunTree, type RunTreeRow } from './branch-tree.ts'
-import { type FinishedRunsState, finishedRuns, type RunRecord } from './finished-runs.ts'
+import { type FinishedRunsState, finishedRunCache, type RunRecord } from './finished-runs.ts'
 import { formatRunTimestamp, RunListColumns } from './RunListColumns.tsx'
 import { stripVariantFromTitle } from './run-title.ts'
 import { summarizeRunVerdict } from './saved-runs.ts'
@@ -16,7 +16,7 @@ import './runs.css'
 
 /** Lists the lab's finished runs, with branches below their parents. */
 export function FinishedRunList() {
-  const history = useStore(finishedRuns.store, (state) => state)
+  const history = useStore(finishedRunCache.store, (state) => state)
   if (history.runs.length === 0) {
     return (
       <EmptyState>
@@ -82,8 +82,8 @@ function RunList({ kept: history }: { kept: FinishedRunsState }) {
       </ul>
       <p className="dim small">
         {t('runs.walkEnterShows', {
-          runs: finishedRuns.limits.runs,
-          megabytes: finishedRuns.limits.bytes >> 20,
+          runs: finishedRunCache.limits.runs,
+          megabytes: finishedRunCache.limits.bytes >> 20,
         })}{' '}
         {evicted.length > 0 &&
           t('runs.noLongerKept', {
@@ -148,7 +148,7 @@ function RunRow(props: { run: RunRecord; shown: boolean; onRename: () => void })
 function NameField({ run, onEnd }: { run: RunRecord; onEnd: () => void }) {
   const [name, setName] = useState(run.title)
   const end = (shouldSave: boolean) => {
-    if (shouldSave) finishedRuns.rename(run.id, name)
+    if (shouldSave) finishedRunCache.rename(run.id, name)
     onEnd()
   }
   return (

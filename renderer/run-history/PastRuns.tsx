@@ -7,7 +7,7 @@ import { t } from '../i18n/translate.ts'
 import { catalogueStore } from '../store/lab.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import { userVariant } from '../store/variant-files.ts'
-import { finishedRuns } from './finished-runs.ts'
+import { finishedRunCache } from './finished-runs.ts'
 import { formatRunTimestamp, RunListColumns } from './RunListColumns.tsx'
 import { stripVariantFromTitle } from './run-title.ts'
 import { openPastRun } from './saved-runs.ts'
@@ -19,8 +19,8 @@ const initialCount = 20
  * Lists the open lab's saved runs that are not in memory, such as those from another day or window.
  */
 export function EarlierRunList() {
-  const { runs } = useStore(finishedRuns.store, (state) => state)
-  const past = usePastRuns(finishedRuns.lab, runs.length)
+  const { runs } = useStore(finishedRunCache.store, (state) => state)
+  const past = usePastRuns(finishedRunCache.lab, runs.length)
   const [shown, setShown] = useState(initialCount)
   const inMemory = new Set(runs.map(({ result }) => result.fingerprint))
   const earlier = past.filter(({ fingerprint }) => !inMemory.has(fingerprint))

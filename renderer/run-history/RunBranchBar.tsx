@@ -6,9 +6,9 @@ import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { formatEarlyDivergence } from './branch-run.ts'
+import { formatEarlyBranchDivergence } from './branch-run.ts'
 import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './branch-tree.ts'
-import { finishedRuns, type RunRecord } from './finished-runs.ts'
+import { finishedRunCache, type RunRecord } from './finished-runs.ts'
 import { showCachedRun, showRootRun } from './select-run.ts'
 import './runs.css'
 
@@ -16,7 +16,7 @@ import './runs.css'
  * Shows the current run's branches, each with its branch point, its change, and its check results.
  */
 export function RunBranchBar() {
-  const { runs, shown } = useStore(finishedRuns.store, (state) => state)
+  const { runs, shown } = useStore(finishedRunCache.store, (state) => state)
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
     const current = shown === null ? null : list.current?.querySelector('[aria-current]')
@@ -60,12 +60,12 @@ function BranchButton({
   shown: boolean
   original: boolean
 }) {
-  const parent = finishedRuns.get(run.branch?.parent ?? null)
+  const parent = finishedRunCache.get(run.branch?.parent ?? null)
   const { nowHeld, nowFailed } = diffCheckResults(
     run.result.checks,
     parent?.result.checks ?? run.result.checks,
   )
-  const warning = formatEarlyDivergence(run)
+  const warning = formatEarlyBranchDivergence(run)
   const verdict = run.result.error ? t('runs.brokeOff') : formatCheckSummary(run.result.checks)
   const failed = run.result.error !== null || run.result.checks.some(isCheckViolated)
   const tooltipLines = [

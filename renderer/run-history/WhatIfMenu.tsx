@@ -1,5 +1,5 @@
 import { Fragment } from 'react'
-import { isDownOutage } from '../../app/trace/indexes/outages.ts'
+import { isInstanceDownOutage } from '../../app/trace/indexes/outages.ts'
 import { formatCount } from '../../app/trace/text/format-value.ts'
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { ContextMenu, MenuHeading, MenuItem, MenuSeparator } from '../controls/Menu.tsx'
@@ -8,7 +8,7 @@ import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
 import {
-  listWhatIfsAtCursor,
+  listWhatIfOptionsAtCursor,
   openWhatIfMenu,
   startBranchRun,
   whatIfMenuStore,
@@ -28,7 +28,7 @@ export function WhatIfMenu() {
 
 function Choices() {
   const { cursorRow } = runStore.state
-  const options = listWhatIfsAtCursor()
+  const options = listWhatIfOptionsAtCursor()
   return (
     <>
       <MenuHeading>{t('runs.whatIfAtEvent', { event: formatCount(cursorRow) })}</MenuHeading>
@@ -54,7 +54,7 @@ function explainNoOptions(): string {
   const lane = reader.instance(cursorRow)
   const down = readings.outages
     .at(cursorRow)
-    .some((outage) => isDownOutage(outage.kind) && outage.lane === lane)
+    .some((outage) => isInstanceDownOutage(outage.kind) && outage.lane === lane)
   return down
     ? t('runs.isDownHereChoose', { name: reader.lane(lane).name })
     : t('runs.nothingCanGoOtherwise')

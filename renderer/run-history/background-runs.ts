@@ -3,8 +3,8 @@ import type { ApiParams } from '../../app/contract/api.ts'
 import { browserFrameScheduler } from '../current-run/frame-scheduler.ts'
 import { RunStore } from '../current-run/run-store.ts'
 import { getRpcClient, showNotice } from '../store/rpc-client-and-notices.ts'
-import { runCacheKey } from '../store/run-settings.ts'
-import { finishedRuns, type RunRecord } from './finished-runs.ts'
+import { getRunCacheKey } from '../store/run-settings.ts'
+import { finishedRunCache, type RunRecord } from './finished-runs.ts'
 
 /** Executes one background run at a time. */
 export const backgroundRunStore = new RunStore({
@@ -19,10 +19,10 @@ export const backgroundRunStore = new RunStore({
 export function getOrExecuteRun(
   spec: ApiParams<'startRun'>,
 ): RunRecord | Promise<RunRecord | null> {
-  const cacheKey = runCacheKey(spec)
-  const cached = finishedRuns.state.runs.find(
+  const cacheKey = getRunCacheKey(spec)
+  const cached = finishedRunCache.state.runs.find(
     (candidate) =>
-      candidate.spec.exercise === undefined && runCacheKey(candidate.spec) === cacheKey,
+      candidate.spec.exercise === undefined && getRunCacheKey(candidate.spec) === cacheKey,
   )
   return cached ?? executeRun(spec)
 }
@@ -35,7 +35,7 @@ function executeRun(spec: ApiParams<'startRun'>): Promise<RunRecord | null> {
       const isEnded = state.phase === 'done' || state.phase === 'failed'
       if (state.spec === spec && !isEnded) return
       unsubscribe()
-      const run = state.spec === spec ? finishedRuns.add(state) : null
+      const run = state.spec === spec ? finishedRunCache.add(state) : null
       const outcome = [state.refused, state].find((candidate) => candidate?.spec === spec)
       if (outcome?.problem) showNotice(outcome.problem.message)
       resolve(run)

@@ -7,7 +7,7 @@ import { type RunStore, runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { formatFaultDescription } from '../run-settings/fault-descriptions.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
-import { finishedRuns, type RunRecord } from './finished-runs.ts'
+import { finishedRunCache, type RunRecord } from './finished-runs.ts'
 import { applyRunSettings } from './select-run.ts'
 import { listWhatIfOptions, type WhatIfOption } from './what-if-options.ts'
 
@@ -32,7 +32,7 @@ export function createWhatIfMenuHandler(store: RunStore): (event: MouseEvent<HTM
 }
 
 /** Returns the what-if options at the cursor. There are none until the run has ended. */
-export function listWhatIfsAtCursor(): WhatIfOption[] {
+export function listWhatIfOptionsAtCursor(): WhatIfOption[] {
   const { reader, readings, messages, faults, cursorRow, result } = runStore.state
   // A run on real threads is not reproducible, so it cannot be branched.
   if (result === null || result.host === 'threads') return []
@@ -63,20 +63,20 @@ export function createBranchRequest(
 
 /** Runs a branch, stores it under its parent, and shows it at the branch point. */
 export async function startBranchRun({ change, event, faults }: WhatIfOption): Promise<void> {
-  const parent = finishedRuns.shown
+  const parent = finishedRunCache.shown
   if (parent === undefined) {
     showNotice(t('runs.onlyARunThat'))
     return
   }
   const spec = createBranchRequest(parent, faults)
   applyRunSettings(spec)
-  await finishedRuns.start(spec, { parent: parent.id, event, change })
+  await finishedRunCache.start(spec, { parent: parent.id, event, change })
 }
 
 /**
  * Returns a warning if a branch diverges from its parent too early, and otherwise an empty string.
  */
-export function formatEarlyDivergence({ branch }: RunRecord): string {
+export function formatEarlyBranchDivergence({ branch }: RunRecord): string {
   if (branch === null || branch.parted === null || branch.parted > branch.event) return ''
   const row = formatCount(branch.parted)
   return t('runs.differsAlreadyAtEvent', { row })

@@ -7,7 +7,7 @@ import { RunStore } from '../current-run/run-store.ts'
 import { createBranchRequest } from './branch-run.ts'
 import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './branch-tree.ts'
 import { FinishedRunCache } from './finished-runs.ts'
-import { evictRuns } from './run-cache-eviction.ts'
+import { evictCachedRuns } from './run-cache-eviction.ts'
 
 const spec = (seed: number) =>
   ({
@@ -173,10 +173,10 @@ test('enforces the size limit but never evicts the displayed run', () => {
   })
   const ids = (runs: { id: number }[]) => runs.map(({ id }) => id).join()
   const limits = { runs: 10, bytes: 100 }
-  const result = evictRuns([run(1, 40), run(2, 40), run(3, 40)], 1, limits)
+  const result = evictCachedRuns([run(1, 40), run(2, 40), run(3, 40)], 1, limits)
   expect([ids(result.keep), ids(result.letGo)]).toEqual(['1,3', '2'])
-  expect(ids(evictRuns([run(1, 40), run(2, 400)], 2, limits).keep)).toBe('2')
-  const orphan = evictRuns([run(1, 90), run(2, 40, 1)], 9, limits)
+  expect(ids(evictCachedRuns([run(1, 40), run(2, 400)], 2, limits).keep)).toBe('2')
+  const orphan = evictCachedRuns([run(1, 90), run(2, 40, 1)], 9, limits)
   expect(orphan.keep).toEqual([run(2, 40)])
 })
 

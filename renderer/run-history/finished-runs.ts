@@ -12,8 +12,8 @@ import { createStore, type Store } from '../create-store.ts'
 import { type FinishedRun, toFinishedRun } from '../current-run/run-state.ts'
 import { type RunStore, runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
-import { runCacheKey } from '../store/run-settings.ts'
-import { evictRuns, getTraceSizeBytes, runCacheLimits } from './run-cache-eviction.ts'
+import { getRunCacheKey } from '../store/run-settings.ts'
+import { evictCachedRuns, getTraceSizeBytes, runCacheLimits } from './run-cache-eviction.ts'
 import { formatRunTitle } from './run-title.ts'
 
 /** Describes how a run was branched from another. */
@@ -194,18 +194,18 @@ export class FinishedRunCache {
   #findIdentical(spec: ApiParams<'startRun'>, result: RunResult): RunRecord | undefined {
     // Runs on real threads are never identical.
     if (result.host === 'threads') return undefined
-    const cacheKey = runCacheKey(spec)
+    const cacheKey = getRunCacheKey(spec)
     return this.state.runs.find(
       (run) =>
         run.result.fingerprint === result.fingerprint &&
         run.spec.exercise === spec.exercise &&
-        runCacheKey(run.spec) === cacheKey,
+        getRunCacheKey(run.spec) === cacheKey,
     )
   }
 
   #applyLimits(runs: readonly RunRecord[], shown: number | null): void {
     // IDs start at 1, so 0 matches no run.
-    const { keep, letGo } = evictRuns(runs, shown ?? 0, this.limits)
+    const { keep, letGo } = evictCachedRuns(runs, shown ?? 0, this.limits)
     const evicted = letGo.map(({ title, spec: { lab } }) => ({ lab, title })).reverse()
     this.#evicted = [...evicted, ...this.#evicted].slice(0, 50)
     this.#publish(keep, shown)
@@ -280,15 +280,15 @@ export class FinishedRunCache {
 }
 
 /** The window's kept runs. */
-export const finishedRuns = new FinishedRunCache(runStore)
+export const finishedRunCache = new FinishedRunCache(runStore)
 
 /** Keeps the runs of each lab from now on, and tells of each that the reader made; call once. */
 export function startCachingRuns(onFinished: (run: RunRecord) => void): void {
   const syncLab = () => {
     const { id } = labStore.get()
-    if (id !== finishedRuns.lab) finishedRuns.open(id)
+    if (id !== finishedRunCache.lab) finishedRunCache.open(id)
   }
   syncLab()
   labStore.subscribe(syncLab)
-  finishedRuns.watch(onFinished)
+  finishedRunCache.watch(onFinished)
 }

@@ -21,7 +21,7 @@ interface Evictable {
  * Evicts the oldest runs until the limits are met. Ancestors of the displayed run are evicted last,
  * and the displayed run is never evicted.
  */
-export function evictRuns<Run extends Evictable>(
+export function evictCachedRuns<Run extends Evictable>(
   runs: readonly Run[],
   shown: number,
   limits: typeof runCacheLimits,

@@ -9,27 +9,27 @@ import { runSettingsStore } from '../store/run-settings.ts'
 import type { LabUrlState } from '../store/url-state.ts'
 import { listLabVariants } from '../store/variant-files.ts'
 import { findRootRun } from './branch-tree.ts'
-import { finishedRuns, type RunRecord } from './finished-runs.ts'
+import { finishedRunCache, type RunRecord } from './finished-runs.ts'
 
 /** Shows a cached run and applies its settings. The cursor position is preserved where possible. */
 export function showCachedRun(id: number): void {
-  const record = finishedRuns.get(id)
+  const record = finishedRunCache.get(id)
   if (record === undefined) return
   const row = chooseCursorRow(record)
   applyRunSettings(record.spec)
-  finishedRuns.show(id, row)
+  finishedRunCache.show(id, row)
 }
 
 /** Restores the run that the lab last displayed, unless the URL requests a different one. */
 export function restoreLastViewedRun({ variant, scenario, seed }: LabUrlState): void {
-  const { lastViewed: left } = finishedRuns
-  const record = finishedRuns.get(left?.id ?? null)
+  const { lastViewed: left } = finishedRunCache
+  const record = finishedRunCache.get(left?.id ?? null)
   if (left === undefined || record === undefined || runStore.state.phase !== 'idle') return
   const { spec } = record
   if ((variant ?? spec.variant) !== spec.variant) return
   if ((scenario ?? spec.scenario) !== spec.scenario || (seed ?? spec.seed) !== spec.seed) return
   applyRunSettings(spec)
-  finishedRuns.show(record.id, left.row)
+  finishedRunCache.show(record.id, left.row)
 }
 
 /**
@@ -38,8 +38,8 @@ export function restoreLastViewedRun({ variant, scenario, seed }: LabUrlState): 
  */
 function chooseCursorRow(to: RunRecord): number {
   const { cursorRow } = runStore.state
-  const { shown } = finishedRuns
-  const branchRow = shown && findLastSharedRow(finishedRuns.state.runs, shown, to)
+  const { shown } = finishedRunCache
+  const branchRow = shown && findLastSharedRow(finishedRunCache.state.runs, shown, to)
   if (branchRow !== undefined) return Math.min(cursorRow, branchRow)
   const rows = to.readings.trace.count
   return findNextFailureRow(locateFailedChecks(to.result.checks, rows), 0) || rows
@@ -95,7 +95,7 @@ export function applyRunSettings(spec: RunRecord['spec']): void {
 
 /** Shows the previous or next run, wrapping around at the ends. */
 export function showAdjacentRun(by: 1 | -1): void {
-  const { runs, shown } = finishedRuns.state
+  const { runs, shown } = finishedRunCache.state
   if (runs.length === 0) return
   const at = runs.findIndex(({ id }) => id === shown)
   const from = at < 0 ? (by === 1 ? -1 : 0) : at
@@ -104,7 +104,7 @@ export function showAdjacentRun(by: 1 | -1): void {
 
 /** Shows the root of the current run's tree. */
 export function showRootRun(): void {
-  const { shown, runs } = finishedRuns.state
+  const { shown, runs } = finishedRunCache.state
   const root = shown === null ? undefined : findRootRun(runs, shown)
   if (root === undefined || root.id === shown) return
   showCachedRun(root.id)
@@ -112,9 +112,9 @@ export function showRootRun(): void {
 
 /** Removes a cached run and shows a notice that offers to undo the removal. */
 export function removeCachedRun(id: number): void {
-  const record = finishedRuns.get(id)
+  const record = finishedRunCache.get(id)
   if (record === undefined) return
-  const restore = finishedRuns.remove(id)
+  const restore = finishedRunCache.remove(id)
   showNotice(t('runs.isRemoved', { title: record.title }), {
     action: { label: t('runs.undo'), run: restore },
   })

@@ -1,12 +1,12 @@
 /** Lists alternative outcomes for an event, each expressed as a change to the run's faults. */
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { getUniqueTargetName } from '../../app/trace/fault-target-names.ts'
+import { getUniqueFaultTargetName } from '../../app/trace/fault-target-names.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import type {
   LinkMessageIndex,
   SentLinkMessage,
 } from '../../app/trace/indexes/network-link-messages.ts'
-import { isDownOutage, type OutageIndex } from '../../app/trace/indexes/outages.ts'
+import { isInstanceDownOutage, type OutageIndex } from '../../app/trace/indexes/outages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { t } from '../i18n/translate.ts'
 import { formatFaultDuration } from '../run-settings/fault-descriptions.ts'
@@ -156,7 +156,7 @@ function listCallOptions(run: WhatIfContext, at: number): WhatIfOption[] {
   const row = trace.kind(at) === EventKind.execute ? trace.parent(at) : at
   const lane = trace.lane(trace.instance(row))
   if (lane.kind !== 'service' || !calls.has(trace.kind(row))) return []
-  const target = getUniqueTargetName(lane, trace.lanes)
+  const target = getUniqueFaultTargetName(lane, trace.lanes)
   const when = (side: 'before' | 'after') => toCrashPoint(trace, row, side)
   const createOption = (side: 'before' | 'after'): WhatIfOption => {
     const fault: Fault = { kind: 'crash', target, when: when(side) }
@@ -226,11 +226,11 @@ function escapeRegExp(text: string): string {
 function listInstanceOptions(run: WhatIfContext, row: number): WhatIfOption[] {
   const { trace, outages, faults, words: formatFault } = run
   const number = trace.instance(row)
-  const target = getUniqueTargetName(trace.lane(number), trace.lanes)
+  const target = getUniqueFaultTargetName(trace.lane(number), trace.lanes)
   if (trace.lane(number).kind !== 'service') return []
   const isUnavailable = outages
     .at(row)
-    .some(({ kind, lane }) => isDownOutage(kind) && lane === number)
+    .some(({ kind, lane }) => isInstanceDownOutage(kind) && lane === number)
   if (isUnavailable) return []
   const createOption = (label: string, fault: Fault): WhatIfOption => {
     const rest = { change: formatFault(fault), event: row, faults: [...faults, fault] }

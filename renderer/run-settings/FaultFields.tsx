@@ -1,7 +1,7 @@
 import {
   databaseTargetPrefix,
-  getUniqueTargetName,
-  placeTargetPrefix,
+  getUniqueFaultTargetName,
+  regionTargetPrefix,
 } from '../../app/trace/fault-target-names.ts'
 import { NumberField } from '../controls/NumberField.tsx'
 import { Select } from '../controls/Select.tsx'
@@ -22,9 +22,9 @@ export function useFaultTargets() {
   const named = lanes.flatMap(({ database }) => (database === undefined ? [] : [database]))
   const databases = [...new Set(named)].map((name) => `${databaseTargetPrefix}${name}`)
   const names = (kind: string) =>
-    lanes.filter((lane) => lane.kind === kind).map((lane) => getUniqueTargetName(lane, lanes))
+    lanes.filter((lane) => lane.kind === kind).map((lane) => getUniqueFaultTargetName(lane, lanes))
   const places = lanes.flatMap(({ place }) =>
-    place === undefined ? [] : `${placeTargetPrefix}${place}`,
+    place === undefined ? [] : `${regionTargetPrefix}${place}`,
   )
   const instances = [...new Set([...services, ...names('service'), ...places])]
   const parties = ['*', ...instances, 'broker', ...names('load')]

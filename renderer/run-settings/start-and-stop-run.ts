@@ -2,7 +2,7 @@
 import type { ApiParams } from '../../app/contract/api.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { findOpenLabScenario, flushEdits, labStore, showVariant } from '../store/lab.ts'
+import { findOpenLabScenario, flushPendingCodeEdits, labStore, showVariant } from '../store/lab.ts'
 import { replayCodeStore, replayVariantName } from '../store/replayed-code.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
 import { createRunRequest, type KnobValues, runSettingsStore } from '../store/run-settings.ts'
@@ -32,7 +32,7 @@ export function startNextRun(): void {
     return
   }
   // The run uses the code in the editor, so it does not wait for the save.
-  void flushEdits()
+  void flushPendingCodeEdits()
   void runStore.start(params)
 }
 

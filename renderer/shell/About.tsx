@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { ApiResult } from '../../app/contract/api.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
-import { DataTransferDialog } from '../export/ImportDialog.tsx'
+import { ImportExportDialog } from '../export/ImportDialog.tsx'
 import { exportUserData, startUserDataImport } from '../export/import-export.ts'
 import { t } from '../i18n/translate.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
@@ -12,7 +12,7 @@ export function AboutAndDataDialogs(props: { open: boolean; onClose: () => void 
   return (
     <>
       <AboutDialog {...props} />
-      <DataTransferDialog />
+      <ImportExportDialog />
     </>
   )
 }

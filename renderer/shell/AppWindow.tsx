@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { LabsSheet } from '../catalogue/LabSwitcherDialog.tsx'
+import { LabSwitcherDialog } from '../catalogue/LabSwitcherDialog.tsx'
 import { KeyboardShortcutsDialog } from '../commands/KeyboardShortcutsDialog.tsx'
 import { ConsentBar } from '../consent/ConsentBar.tsx'
 import { ErrorBoundary } from '../controls/ErrorBoundary.tsx'
@@ -182,7 +182,7 @@ function Dialogs() {
   return (
     <>
       <Palette open={dialog === 'palette'} onClose={close} />
-      <LabsSheet open={dialog === 'labs'} onClose={close} />
+      <LabSwitcherDialog open={dialog === 'labs'} onClose={close} />
       <KeyboardShortcutsDialog open={dialog === 'keys'} onClose={close} />
       <AboutAndDataDialogs open={dialog === 'about'} onClose={close} />
       <SavedReplaysDialog open={dialog === 'kept-replays'} onClose={close} />

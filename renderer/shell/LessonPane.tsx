@@ -6,14 +6,14 @@ import { Button } from '../controls/Button.tsx'
 import { EmptyState } from '../controls/EmptyState.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/lesson-follow-mode.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { ExerciseList } from '../exercise/ExerciseList.tsx'
 import { t } from '../i18n/translate.ts'
 import { LabScopeAndSources } from '../note/LabScopeAndSources.tsx'
 import { LessonProgressRail } from '../note/LessonProgressRail.tsx'
 import { LessonText } from '../note/LessonText.tsx'
 import { useLessonBlocks, useLessonContext } from '../note/lesson-context.tsx'
-import { extractLessonMoments } from '../note/lesson-run-anchors.ts'
+import { extractLessonRunAnchors } from '../note/lesson-run-anchors.ts'
 import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
 import {
   findScrollTarget,
@@ -22,8 +22,8 @@ import {
   lessonTabIds,
 } from '../note/note-navigation.ts'
 import {
-  resumeFollowMode,
-  skipQuestionsHiding,
+  resumeLessonFollowMode,
+  skipQuestionsHidingElement,
   useLessonScrollSync,
 } from '../note/reading-position.ts'
 import { UserNoteEditor } from '../note/UserNoteEditor.tsx'
@@ -97,10 +97,15 @@ const getTabTitles = (): Readonly<Record<LessonTabId, string>> => ({
 
 /** Appears outside follow mode and turns it back on. */
 function FollowButton() {
-  const isLeading = useStore(followModeStore, (state) => state.isLeading)
+  const isLeading = useStore(lessonFollowModeStore, (state) => state.isLeading)
   if (isLeading) return null
   return (
-    <Button weight="quiet" icon="jump" tip={t('note.theStageGoesWhere')} onClick={resumeFollowMode}>
+    <Button
+      weight="quiet"
+      icon="jump"
+      tip={t('note.theStageGoesWhere')}
+      onClick={resumeLessonFollowMode}
+    >
       {t('note.follow')}
     </Button>
   )
@@ -164,7 +169,7 @@ function Lesson(props: {
   const area = useRef<HTMLElement>(null)
   useLessonScrollSync(area, blocks, contents)
   const moments = useMemo(
-    () => new Map(extractLessonMoments(blocks).map(({ block }, at) => [block, at])),
+    () => new Map(extractLessonRunAnchors(blocks).map(({ block }, at) => [block, at])),
     [blocks],
   )
   return (
@@ -217,7 +222,7 @@ function useScrollToTarget(box: React.RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = target && box.current && findScrollTarget(box.current, target)
     if (!element) return
-    if (element.closest('[hidden]')) skipQuestionsHiding(element)
+    if (element.closest('[hidden]')) skipQuestionsHidingElement(element)
     element.scrollIntoView({ block: 'center' })
     if ('selector' in target && target.focus) element.focus()
     if ('text' in target) flash(element)

@@ -7,7 +7,7 @@ import { fetchReconnectKey, reconnectToRestartedServer } from './reconnect.ts'
 /** Tracks whether the main process is reachable. */
 export const connectionStore = createStore<{ lost: boolean }>({ lost: false })
 
-export function watchMainConnection(): void {
+export function watchMainProcessConnection(): void {
   getRpcClient().on('connection', ({ state }) => {
     connectionStore.set({ lost: state === 'lost' })
     // Only a browser tab can outlive its server. An Electron window closes with the main process.

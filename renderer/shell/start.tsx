@@ -9,9 +9,9 @@ import type { ApiClient } from '../../app/contract/client.ts'
 import { listenForShortcuts } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
 import {
-  exitFollowMode,
-  followModeStore,
-  installFollowModeListeners,
+  exitLessonFollowMode,
+  installLessonFollowModeListeners,
+  lessonFollowModeStore,
   wasLeftInFollowMode,
 } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
@@ -26,17 +26,17 @@ import { restoreLastViewedRun } from '../run-history/select-run.ts'
 import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 import { notifyOfUntriggeredFaults } from '../run-settings/untriggered-faults.ts'
 import { watchExternalFileChanges } from '../store/file-sync.ts'
-import { flushEdits, labStore, loadCatalogue, openLab } from '../store/lab.ts'
+import { flushPendingCodeEdits, labStore, loadCatalogue, openLab } from '../store/lab.ts'
 import { loadPreferences, preferencesStore } from '../store/preferences.ts'
 import { getRpcClient, setRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import { runSettingsStore } from '../store/run-settings.ts'
-import { flushPendingSaves, registerSaveOnLeave } from '../store/save-on-page-leave.ts'
+import { flushPendingSaves, registerSaveOnPageLeave } from '../store/save-on-page-leave.ts'
 import { type LabUrlState, parseLabUrlHash } from '../store/url-state.ts'
 import { userVariant } from '../store/variant-files.ts'
 import { windowViewStore } from '../store/window-view.ts'
 import { applyColorScheme } from '../theme/color-scheme.ts'
 import { AppWindow, preloadSimulationView } from './AppWindow.tsx'
-import { watchMainConnection } from './connection-status.ts'
+import { watchMainProcessConnection } from './connection-status.ts'
 import { createUrlWriter } from './url-sync.ts'
 import '../theme/fonts.css'
 import '../theme/tokens.css'
@@ -52,7 +52,7 @@ const maxStartupWaitMs = 250
 
 export async function startRenderer(client: ApiClient): Promise<void> {
   setRpcClient(client)
-  watchMainConnection()
+  watchMainProcessConnection()
   preferencesStore.subscribe(() => void applyAppearance())
   const preferences = loadPreferences().catch(showError)
   void loadCatalogue()
@@ -77,7 +77,7 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   startCachingRuns(saveRunToHistory)
   watchExternalFileChanges()
   dismissReplayOnNavigation()
-  installFollowModeListeners()
+  installLessonFollowModeListeners()
   loadSavedAnswersOnLabOpen()
   autosaveReadingPosition()
   notifyOfUntriggeredFaults()
@@ -87,7 +87,7 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   await preferences
   // A replay that was opened externally loads after the lab in the URL and replaces it.
   void syncWithUrl().then(openPendingReplays)
-  registerSaveOnLeave(flushEdits)
+  registerSaveOnPageLeave(flushPendingCodeEdits)
   window.addEventListener('pagehide', () => void flushPendingSaves())
   if (!preferencesStore.get().tourDone) offerTour()
 }
@@ -145,7 +145,7 @@ function syncWithUrl(): Promise<void> {
     if (address.lab !== labStore.get().id) return
     // Leaves follow mode if the URL specifies a run or the user has edited the code.
     if (address.scenario || address.variant || labStore.get().variant === userVariant)
-      exitFollowMode()
+      exitLessonFollowMode()
     if (address.event) rerunAndSeek(address.event)
     else if (!wasLeftInFollowMode(address.lab)) restoreLastViewedRun(address)
   }
@@ -156,7 +156,7 @@ function syncWithUrl(): Promise<void> {
     history.replaceState(null, '', hash)
   })
   window.addEventListener('hashchange', () => void read())
-  for (const store of [labStore, runSettingsStore, followModeStore]) store.subscribe(write)
+  for (const store of [labStore, runSettingsStore, lessonFollowModeStore]) store.subscribe(write)
   runStore.subscribe(write)
   written = 'nothing read yet'
   return read()
@@ -167,7 +167,7 @@ function getUrlState(): LabUrlState | null {
   const { id, contents, variant } = labStore.get()
   if (!contents) return null
   // In follow mode, the reading position determines the view.
-  if (followModeStore.get().isLeading) return { lab: id }
+  if (lessonFollowModeStore.get().isLeading) return { lab: id }
   const { scenario, seed } = runSettingsStore.get()
   const { cursorRow, spec, phase } = runStore.state
   // The event is included only if the URL reproduces exactly this run.

@@ -105,7 +105,7 @@ function Tools({ view }: { view: RunView }) {
 }
 
 /** Shows a single view with a heading instead of tabs. */
-export function TitledRunView({ id, tools }: { id: RunView; tools?: ReactNode }) {
+export function RunViewWithHeading({ id, tools }: { id: RunView; tools?: ReactNode }) {
   return (
     <div className="col">
       <div className="tabbar">

@@ -4,10 +4,10 @@ import { ControlToolbar } from '../controls/ControlToolbar.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/lesson-follow-mode.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { finishedRuns } from '../run-history/finished-runs.ts'
+import { finishedRunCache } from '../run-history/finished-runs.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
 import { chooseScenario } from '../run-settings/scenario.ts'
 import {
@@ -17,7 +17,11 @@ import {
 } from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
 import { panesStore, toggleToolPanel } from '../store/panes.ts'
-import { runCacheKey, runSettingsStore, type ScenarioDescription } from '../store/run-settings.ts'
+import {
+  getRunCacheKey,
+  runSettingsStore,
+  type ScenarioDescription,
+} from '../store/run-settings.ts'
 
 /** The toolbar with the Run button, the scenario menu, and the panel toggles. */
 export function SimulationToolbar() {
@@ -26,7 +30,7 @@ export function SimulationToolbar() {
   const chosen = useStore(runSettingsStore, (state) => state.scenario)
   const scenario = scenarios.find(({ id }) => id === chosen)
   const { tool, isWhole } = useStore(panesStore, (state) => state)
-  const runCount = useStore(finishedRuns.store, ({ runs }) => runs.length)
+  const runCount = useStore(finishedRunCache.store, ({ runs }) => runs.length)
   const toggleAllPanes = () => panesStore.set((state) => ({ isWhole: !state.isWhole }))
   useCommandHandlers({ whole: toggleAllPanes })
   return (
@@ -67,7 +71,7 @@ export function SimulationToolbar() {
 function RunButton({ ready }: { ready: boolean }) {
   const phase = useRun((state) => state.phase)
   const spec = useRun((state) => state.spec)
-  const isLeading = useStore(followModeStore, (state) => state.isLeading)
+  const isLeading = useStore(lessonFollowModeStore, (state) => state.isLeading)
   // Rerenders when the inputs of the next run change.
   useStore(runSettingsStore, (state) => state)
   useStore(labStore, (state) => state)
@@ -88,7 +92,7 @@ function RunButton({ ready }: { ready: boolean }) {
   // In follow mode, the lesson starts its own runs, so the button is not highlighted before the
   // first one.
   const isNew =
-    next !== null && (spec === null ? !isLeading : runCacheKey(next) !== runCacheKey(spec))
+    next !== null && (spec === null ? !isLeading : getRunCacheKey(next) !== getRunCacheKey(spec))
   return (
     <Button
       inBar

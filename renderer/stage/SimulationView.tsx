@@ -19,7 +19,7 @@ import { RunProgressBar } from '../viewer/timeline/RunProgress.tsx'
 import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
 import { ExperimentPanel } from './ExperimentPanel.tsx'
 import { RunHistoryPanel } from './RunHistoryPanel.tsx'
-import { RunViewTabs, TitledRunView } from './RunViewTabs.tsx'
+import { RunViewTabs, RunViewWithHeading } from './RunViewTabs.tsx'
 import { SimulationToolbar } from './SimulationToolbar.tsx'
 import { useSimulationViewCommands } from './simulation-view-commands.ts'
 import './stage.css'
@@ -241,14 +241,14 @@ function ThreePanes() {
           label: t('stage.tablesWidth'),
           size: 330,
           min: 200,
-          content: <TitledRunView id="tables" tools={<SqlConsoleToggle />} />,
+          content: <RunViewWithHeading id="tables" tools={<SqlConsoleToggle />} />,
         },
         {
           id: 'checks',
           label: t('stage.checksWidth'),
           size: 330,
           min: 180,
-          content: <TitledRunView id="checks" />,
+          content: <RunViewWithHeading id="checks" />,
         },
       ]}
     />

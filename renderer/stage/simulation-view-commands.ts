@@ -1,5 +1,9 @@
 import { useCommandHandlers } from '../commands/command-registry.ts'
-import { resumeFollowMode, skipQuestion, stepCaption } from '../note/reading-position.ts'
+import {
+  goToAdjacentCaption,
+  resumeLessonFollowMode,
+  skipQuestion,
+} from '../note/reading-position.ts'
 import { useReplayCommands } from '../replay/replay-actions.ts'
 import { useRunNavigationCommands } from '../run-history/FinishedRunList.tsx'
 import { toggleExecutionHost } from '../run-settings/ExecutionHostMenu.tsx'
@@ -22,10 +26,10 @@ export function useSimulationViewCommands(): void {
     'compare-runs': () => showRunView('compare'),
     uncover: skipQuestion,
     'make-card': () => draftCardFromFailure(),
-    'read-on': () => stepCaption(1),
-    'read-back': () => stepCaption(-1),
+    'read-on': () => goToAdjacentCaption(1),
+    'read-back': () => goToAdjacentCaption(-1),
     'follow-text': () => {
-      if (panesStore.get().tool === null) resumeFollowMode()
+      if (panesStore.get().tool === null) resumeLessonFollowMode()
       else panesStore.set({ tool: null })
     },
   })

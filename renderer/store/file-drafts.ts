@@ -3,11 +3,11 @@ import { OrreryError } from '../../app/contract/errors.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 
 /** Sends a text to the main process. `baseHash` is null if the file did not exist. */
-export type SendDraft = (baseHash: string | null) => Promise<unknown>
+export type SaveDraftCallback = (baseHash: string | null) => Promise<unknown>
 
 interface Draft {
   readonly text: string | null
-  readonly send: SendDraft
+  readonly send: SaveDraftCallback
 }
 
 interface FileState {
@@ -59,7 +59,7 @@ export class FileDraftTracker {
   }
 
   /** Replaces the unsent text of a file. A null text deletes the file. */
-  edit(key: string, text: string | null, send: SendDraft): void {
+  edit(key: string, text: string | null, send: SaveDraftCallback): void {
     const file = this.#file(key)
     file.unsent = { text, send }
     file.touchedAt = ++this.#counter

@@ -1,10 +1,10 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { reloadLabFiles } from './file-sync.ts'
-import { editFile, flushEdits, labStore, openLab } from './lab.ts'
+import { editFile, flushPendingCodeEdits, labStore, openLab } from './lab.ts'
 import { setRpcClient } from './rpc-client-and-notices.ts'
 
 let disk: Record<string, string>
@@ -48,7 +48,7 @@ test('applies external changes on reload but preserves unsaved edits and their b
   await reloadLabFiles()
   expect(labStore.get().edits).toEqual({ 'a.ts': 'typed', 'b.ts': 'external b' })
   editFile('b.ts', 'typed too')
-  await flushEdits()
+  await flushPendingCodeEdits()
   expect(bases).toEqual([hashText('a0'), hashText('external b')])
 })
 
@@ -59,7 +59,7 @@ test('does not let a slow reload undo an edit that was saved in the meantime', a
   })
   const reloading = reloadLabFiles()
   editFile('a.ts', 'typed')
-  await flushEdits()
+  await flushPendingCodeEdits()
   respond()
   await reloading
   expect(labStore.get().edits['a.ts']).toBe('typed')
@@ -67,17 +67,21 @@ test('does not let a slow reload undo an edit that was saved in the meantime', a
 
 test('bases a save on the previous one, even if that has no response yet', async () => {
   editFile('a.ts', 'a1')
-  const first = flushEdits()
+  const first = flushPendingCodeEdits()
   editFile('a.ts', 'a2')
-  await Promise.all([first, flushEdits()])
+  await Promise.all([first, flushPendingCodeEdits()])
   expect(bases).toEqual([hashText('a0'), hashText('a1')])
 })
 
 test('bases a retry on the failed text only if the main process retained it', async () => {
   editFile('a.ts', 'a1')
-  for (const next of [new Error('connection lost'), createError('storage', 'disk full'), null]) {
+  for (const next of [
+    new Error('connection lost'),
+    createOrreryError('storage', 'disk full'),
+    null,
+  ]) {
     failure = next
-    await flushEdits()
+    await flushPendingCodeEdits()
   }
   expect(bases).toEqual([hashText('a0'), hashText('a0'), hashText('a1')])
 })

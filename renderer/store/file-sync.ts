@@ -1,7 +1,7 @@
 /** Keeps the open lab up to date with changes made in other windows and in external editors. */
 import type { FileSavedEvent, LabContents } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
-import { codeDrafts, draftKey, labStore, nextRevision, updateLabFiles } from './lab.ts'
+import { codeDrafts, getFileDraftKey, getNextLabRevision, labStore, updateLabFiles } from './lab.ts'
 import { getRpcClient, showNotice } from './rpc-client-and-notices.ts'
 import { customLabDefinitionStore } from './run-settings.ts'
 import { noteDrafts } from './user-note.ts'
@@ -27,7 +27,9 @@ export function watchExternalFileChanges(): void {
 
 /** The event for a save arrives before the response to it, while the save is still in flight. */
 function isOwnSave({ lab, file, kind }: FileSavedEvent): boolean {
-  return kind === 'note' ? noteDrafts.isSaving(lab) : codeDrafts.isSaving(draftKey(lab, file))
+  return kind === 'note'
+    ? noteDrafts.isSaving(lab)
+    : codeDrafts.isSaving(getFileDraftKey(lab, file))
 }
 
 /** Reloads are numbered, so that a slow response cannot replace a newer one. */
@@ -63,7 +65,11 @@ export async function reloadLabFiles(): Promise<void> {
   if (merged.definition !== contents.definition) {
     customLabDefinitionStore.set({ lab, files: merged.definition })
   }
-  updateLabFiles({ contents: merged, edits, ...(hasNewCode ? { revision: nextRevision() } : {}) })
+  updateLabFiles({
+    contents: merged,
+    edits,
+    ...(hasNewCode ? { revision: getNextLabRevision() } : {}),
+  })
 }
 
 /** Returns `shown` itself if nothing has changed, so that nothing is rendered again. */
@@ -77,7 +83,8 @@ function mergeFiles(
   let hasChanged = false
   for (const file of new Set([...Object.keys(shown), ...Object.keys(fresh)])) {
     const text = fresh[file]
-    if (!codeDrafts.accept(draftKey(lab, file), text, readAt) || text === shown[file]) continue
+    if (!codeDrafts.accept(getFileDraftKey(lab, file), text, readAt) || text === shown[file])
+      continue
     hasChanged = true
     if (text === undefined) merged.delete(file)
     else merged.set(file, text)

@@ -4,13 +4,13 @@ import type { ApiClient } from '../../app/contract/client.ts'
 import {
   canEditCurrentFile,
   editFile,
-  flushEdits,
+  flushPendingCodeEdits,
   labStore,
   openLab,
   replaceLabContents,
   resetUserEdits,
   showLabFile,
-  undoReset,
+  undoUserEditsReset,
 } from './lab.ts'
 import { setRpcClient } from './rpc-client-and-notices.ts'
 import { createRunRequest, runSettingsStore } from './run-settings.ts'
@@ -62,7 +62,7 @@ beforeEach(async () => {
     markProgress: async () => ({ progress: 'opened' }),
     savePreferences: async () => ({}),
   } as unknown as ApiClient)
-  await flushEdits()
+  await flushPendingCodeEdits()
   disk.clear()
   await openLab({ lab: 'outbox' })
 })
@@ -119,7 +119,7 @@ test('retains and retries an edit that failed to save', async () => {
   await vi.advanceTimersByTimeAsync(150)
   expect(labStore.get().saving).toBe('failed')
   isDiskFull = false
-  await flushEdits()
+  await flushPendingCodeEdits()
   expect(disk.get('order.ts')).toBe('x')
   expect(labStore.get().saving).toBe('saved')
 })
@@ -129,17 +129,17 @@ test('never saves a failed edit into the next lab', async () => {
   editFile('order.ts', 'x')
   await openLab({ lab: 'saga' })
   isDiskFull = false
-  await flushEdits()
+  await flushPendingCodeEdits()
   expect([disk.get('order.ts'), labStore.get().saving]).toEqual(['x', 'saved'])
 })
 
 test('resets one file and can undo the reset', async () => {
   editFile('order.ts', 'x')
-  await flushEdits()
+  await flushPendingCodeEdits()
   await resetUserEdits('order.ts')
   expect(labStore.get().edits).toEqual({})
   expect(disk.size).toBe(0)
-  undoReset()
+  undoUserEditsReset()
   await vi.advanceTimersByTimeAsync(0)
   expect(labStore.get()).toMatchObject({ variant: 'mine', edits: { 'order.ts': 'x' } })
   expect(disk.get('order.ts')).toBe('x')
@@ -162,7 +162,7 @@ test('edits, saves, and runs lab.ts of a custom lab like a service file', async 
   const params = createRunRequest('outbox', 'naive', {}, runSettingsStore.get())
   expect(params.definition).toEqual({ 'lab.ts': 'another lab', 'checks.ts': 'checks' })
   expect(labStore.get()).toMatchObject({ variant: 'naive', edits: {}, saving: 'saving' })
-  await flushEdits()
+  await flushPendingCodeEdits()
   expect([[...savedFiles], labStore.get().saving]).toEqual([[['lab.ts', 'another lab']], 'saved'])
   expect(createRunRequest('retry', 'naive', {}, runSettingsStore.get()).definition).toBeUndefined()
 })

@@ -20,7 +20,7 @@ import {
   type ScenarioDescription,
 } from './run-settings.ts'
 import type { LabUrlState } from './url-state.ts'
-import { flushNotes, noteDrafts } from './user-note.ts'
+import { flushPendingUserNotes, noteDrafts } from './user-note.ts'
 import {
   copyVariantAsEdits,
   type FileTextsByName,
@@ -85,7 +85,7 @@ export const labStore = createStore<LabState>(closedState)
 
 let lastRevision = 0
 /** Returns a new value for {@link LabState.revision}. */
-export function nextRevision(): number {
+export function getNextLabRevision(): number {
   lastRevision += 1
   return lastRevision
 }
@@ -128,7 +128,7 @@ function replaceSummary(summary: LabSummary): void {
 export async function openLab(address: LabUrlState): Promise<void> {
   const { lab } = address
   if (lab === null) return labStore.set(closedState)
-  await Promise.all([flushEdits(), flushNotes()])
+  await Promise.all([flushPendingCodeEdits(), flushPendingUserNotes()])
   // A save that is still in flight would keep the loaded text from becoming the base of new edits.
   await Promise.all([codeDrafts.settled(), noteDrafts.settled()])
   if (labStore.get().id !== lab) dismissNoticesByTopic(labNoticeTopic)
@@ -152,7 +152,7 @@ export async function openLab(address: LabUrlState): Promise<void> {
     contents,
     edits: contents.edits,
     saving: contents.unsaved.length > 0 ? 'failed' : 'saved',
-    revision: nextRevision(),
+    revision: getNextLabRevision(),
     variant: listLabVariants(contents).includes(requested) ? requested : patternVariantName,
     file: listServiceFiles(contents)[0] ?? '',
   })
@@ -163,9 +163,9 @@ export async function openLab(address: LabUrlState): Promise<void> {
 /** Records the loaded texts as the versions that later edits start from. */
 function acceptAsBase(lab: string, contents: LabContents): void {
   for (const file of listCodeFiles(contents, contents.edits, userVariant))
-    codeDrafts.accept(draftKey(lab, file), contents.edits[file])
+    codeDrafts.accept(getFileDraftKey(lab, file), contents.edits[file])
   for (const [file, text] of Object.entries(contents.definition)) {
-    codeDrafts.accept(draftKey(lab, file), text)
+    codeDrafts.accept(getFileDraftKey(lab, file), text)
   }
   noteDrafts.accept(lab, contents.ownNote || null)
 }
@@ -192,7 +192,7 @@ export function updateLabFiles(change: Partial<LabState>): void {
  * exists, the first file is shown.
  */
 export function replaceLabContents(contents: LabContents): void {
-  updateLabFiles({ contents, revision: nextRevision() })
+  updateLabFiles({ contents, revision: getNextLabRevision() })
 }
 
 /** Stores the last saved text of the user's note, for use by search. */
@@ -250,13 +250,13 @@ export function setComparedVariant(against: string | null): void {
 export const codeDrafts = new FileDraftTracker()
 
 /** Identifies a file in {@link codeDrafts}. */
-export function draftKey(lab: string, file: string): string {
+export function getFileDraftKey(lab: string, file: string): string {
   return `${lab}/${file}`
 }
 
 function saveLater(lab: string, files: FileTextsByName): void {
   for (const [file, text] of Object.entries(files)) {
-    codeDrafts.edit(draftKey(lab, file), text, (baseHash) =>
+    codeDrafts.edit(getFileDraftKey(lab, file), text, (baseHash) =>
       getRpcClient().saveFile({ lab, file, text, baseHash }),
     )
   }
@@ -265,7 +265,7 @@ let saveTimer: ReturnType<typeof setTimeout> | undefined
 const saveAfterMs = 150
 function saveSoon(): void {
   clearTimeout(saveTimer)
-  saveTimer = setTimeout(() => void flushEdits(), saveAfterMs)
+  saveTimer = setTimeout(() => void flushPendingCodeEdits(), saveAfterMs)
 }
 
 /**
@@ -289,7 +289,7 @@ export function editFile(file: string, text: string): void {
     variant: userVariant,
     removed: null,
     saving: 'saving',
-    ...(variant === userVariant ? {} : { revision: nextRevision() }),
+    ...(variant === userVariant ? {} : { revision: getNextLabRevision() }),
   })
   saveLater(contents.summary.id, variant === userVariant ? { [file]: text } : changed)
   saveSoon()
@@ -314,11 +314,11 @@ export function createModule(file: string): void {
     file,
     against: null,
     removed: null,
-    revision: nextRevision(),
+    revision: getNextLabRevision(),
     saving: 'saving',
   })
   saveLater(contents.summary.id, added)
-  void flushEdits()
+  void flushPendingCodeEdits()
 }
 
 /** Returns whether {@link createModule} would overwrite a module. */
@@ -336,7 +336,7 @@ function editDefinition(contents: LabContents, file: string, text: string): void
   const definition = { ...contents.definition, [file]: text }
   labStore.set({ contents: { ...contents, definition }, saving: 'saving' })
   customLabDefinitionStore.set({ lab, files: definition })
-  codeDrafts.edit(draftKey(lab, file), text, (baseHash) =>
+  codeDrafts.edit(getFileDraftKey(lab, file), text, (baseHash) =>
     getRpcClient().saveLabFile({ lab, file, text, baseHash }),
   )
   saveSoon()
@@ -353,7 +353,7 @@ export function canEditCurrentFile(state: LabState): boolean {
 }
 
 /** Sends all unsaved edits. */
-export async function flushEdits(): Promise<void> {
+export async function flushPendingCodeEdits(): Promise<void> {
   clearTimeout(saveTimer)
   if (!codeDrafts.hasUnsent()) return
   try {
@@ -368,30 +368,30 @@ export async function flushEdits(): Promise<void> {
 
 /**
  * Discards the user's edits to one file or to the whole lab, which deletes the modules that the
- * user created. {@link undoReset} restores them.
+ * user created. {@link undoUserEditsReset} restores them.
  */
 export async function resetUserEdits(file?: string): Promise<void> {
   const { id, contents, edits } = labStore.get()
   if (id === null) return
-  await flushEdits()
+  await flushPendingCodeEdits()
   await codeDrafts.settled()
   const baseHashes = Object.fromEntries(
     Object.entries(edits).map(([name, text]) => [name, hashText(text)]),
   )
   const target = file === undefined ? { lab: id } : { lab: id, file }
   const { removed } = await getRpcClient().resetFile({ ...target, baseHashes })
-  for (const name of Object.keys(removed)) codeDrafts.accept(draftKey(id, name), null)
+  for (const name of Object.keys(removed)) codeDrafts.accept(getFileDraftKey(id, name), null)
   if (labStore.get().id !== id) return
   const remaining = Object.fromEntries(
     Object.entries(labStore.get().edits).filter(([name]) => file !== undefined && name !== file),
   )
-  updateLabFiles({ edits: remaining, removed, revision: nextRevision(), saving: 'saved' })
+  updateLabFiles({ edits: remaining, removed, revision: getNextLabRevision(), saving: 'saved' })
   const deleted = Object.keys(removed).filter(
     (name) => contents !== null && isUserModule(contents, removed, name),
   )
   showNotice(describeReset(file, deleted.length), {
     topic: labNoticeTopic,
-    action: { label: t('store.undo'), run: undoReset },
+    action: { label: t('store.undo'), run: undoUserEditsReset },
   })
 }
 
@@ -407,7 +407,7 @@ function describeReset(file: string | undefined, deletedCount: number): string {
 }
 
 /** Restores the edits that the last reset discarded. */
-export function undoReset(): void {
+export function undoUserEditsReset(): void {
   const { id, removed, edits } = labStore.get()
   if (!removed || Object.keys(removed).length === 0) return
   const [first, ...others] = Object.keys(removed)
@@ -417,9 +417,9 @@ export function undoReset(): void {
     edits: { ...edits, ...removed },
     removed: null,
     variant: userVariant,
-    revision: nextRevision(),
+    revision: getNextLabRevision(),
     saving: 'saving',
   })
   if (id !== null) saveLater(id, removed)
-  void flushEdits()
+  void flushPendingCodeEdits()
 }

@@ -11,7 +11,7 @@ import {
   setComparedVariant,
   showLabFile,
   showVariant,
-  undoReset,
+  undoUserEditsReset,
 } from './lab.ts'
 import { lockedVariantStore } from './locked-variant.ts'
 import { noticeStore, setRpcClient } from './rpc-client-and-notices.ts'
@@ -86,7 +86,7 @@ test('deleting a module shows a service, and undoing that restores the module', 
   expect(disk.size).toBe(0)
   expect(labStore.get().file).toBe('order.ts')
   expect(noticeStore.get().notices.at(-1)?.message).toBe('lib/jitter.ts was deleted.')
-  undoReset()
+  undoUserEditsReset()
   await codeDrafts.settled()
   expect(labStore.get().file).toBe('lib/jitter.ts')
   expect(disk.get('lib/jitter.ts')).toBe('jitter')

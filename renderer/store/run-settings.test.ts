@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import {
   createRunRequest,
+  getRunCacheKey,
   resolveKnobValue,
-  runCacheKey,
   type ScenarioDescription,
 } from './run-settings.ts'
 
@@ -49,10 +49,10 @@ test('computes a cache key that ignores key order but depends on the seed and co
   const request = createRunRequest('outbox', 'mine', { 'a.ts': '1', 'b.ts': '2' }, settings)
   const reordered = { ...settings, knobs: { mode: 'b', rate: 7 } }
   expect(
-    runCacheKey(createRunRequest('outbox', 'mine', { 'b.ts': '2', 'a.ts': '1' }, reordered)),
-  ).toBe(runCacheKey(request))
-  expect(runCacheKey({ ...request, seed: 43 })).not.toBe(runCacheKey(request))
-  expect(runCacheKey({ ...request, code: { 'a.ts': '1', 'b.ts': '3' } })).not.toBe(
-    runCacheKey(request),
+    getRunCacheKey(createRunRequest('outbox', 'mine', { 'b.ts': '2', 'a.ts': '1' }, reordered)),
+  ).toBe(getRunCacheKey(request))
+  expect(getRunCacheKey({ ...request, seed: 43 })).not.toBe(getRunCacheKey(request))
+  expect(getRunCacheKey({ ...request, code: { 'a.ts': '1', 'b.ts': '3' } })).not.toBe(
+    getRunCacheKey(request),
   )
 })

@@ -131,7 +131,7 @@ export function createRunRequest(
  * Serializes a run's settings and code. Equal keys produce identical simulated runs, so a cached
  * run can be reused.
  */
-export function runCacheKey(params: ApiParams<'startRun'>): string {
+export function getRunCacheKey(params: ApiParams<'startRun'>): string {
   const sorted = (record: Readonly<Record<string, unknown>>) =>
     Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1))
   const { lab, variant, scenario, seed, knobs, faults, code, definition } = params

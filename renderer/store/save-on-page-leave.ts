@@ -6,17 +6,17 @@ const savers = new Set<() => Promise<void>>()
 /**
  * Registers `save` to run when the user leaves the page. Returns a function that unregisters it.
  */
-export function registerSaveOnLeave(save: () => Promise<void>): () => void {
+export function registerSaveOnPageLeave(save: () => Promise<void>): () => void {
   savers.add(save)
   return () => savers.delete(save)
 }
 
 /** Registers `save` while a component is mounted, and also calls it on unmount. */
-export function useSaveOnLeave(save: () => Promise<void>): void {
+export function useSaveOnPageLeave(save: () => Promise<void>): void {
   const latest = useRef(save)
   latest.current = save
   useEffect(() => {
-    const unregister = registerSaveOnLeave(() => latest.current())
+    const unregister = registerSaveOnPageLeave(() => latest.current())
     return () => {
       unregister()
       void latest.current()

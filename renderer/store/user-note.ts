@@ -10,17 +10,17 @@ let saveTimer: ReturnType<typeof setTimeout> | undefined
 export const noteDrafts = new FileDraftTracker()
 
 /** Schedules a save. `onSend` is called when the text is sent. An empty note has no file. */
-export function editNote(lab: string, text: string, onSend: () => void): void {
+export function editUserNote(lab: string, text: string, onSend: () => void): void {
   noteDrafts.edit(lab, text || null, (baseHash) => {
     onSend()
     return getRpcClient().saveNote({ lab, text, baseHash })
   })
   clearTimeout(saveTimer)
-  saveTimer = setTimeout(() => void flushNotes(), saveAfterMs)
+  saveTimer = setTimeout(() => void flushPendingUserNotes(), saveAfterMs)
 }
 
 /** Sends all unsaved notes now. A note that fails is sent again with the next save. */
-export async function flushNotes(): Promise<void> {
+export async function flushPendingUserNotes(): Promise<void> {
   clearTimeout(saveTimer)
   await noteDrafts.flush().catch(showError)
 }

@@ -1,10 +1,10 @@
 /** Creates and removes custom cards. Each one stores the settings that reproduce a failed run. */
-import type { CardFailingRun, StudyCard } from '../../app/contract/study.ts'
+import type { FlashcardFailingRun, StudyCard } from '../../app/contract/study.ts'
 import type { CheckResult } from '../../app/protocol/run-types.ts'
 import { locateFailedChecks } from '../current-run/locate-failed-checks.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { getNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
+import { getRunNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
 import { findOpenLabScenario } from '../store/lab.ts'
 import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 import { patternVariantName, userVariant } from '../store/variant-files.ts'
@@ -23,7 +23,7 @@ export function draftCardFromFailure(failed?: CheckResult): void {
     return
   }
   if (result.host === 'threads') {
-    showNotice(getNotReproducibleMessage())
+    showNotice(getRunNotReproducibleMessage())
     return
   }
   flashcardStore.set({ draft: createDraft(check) })
@@ -50,7 +50,7 @@ function createDraft(check: CheckResult): StudyCard {
   } = spec
   const title = findOpenLabScenario(scenario)?.title ?? scenario
   const builtInVariant = variant === userVariant ? base : variant
-  const run: CardFailingRun = {
+  const run: FlashcardFailingRun = {
     ...rest,
     variant: builtInVariant,
     scenario,

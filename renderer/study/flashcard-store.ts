@@ -1,15 +1,15 @@
 /** Holds the flashcard state: the cards, their reviews, and the current round. */
 import type { StudyCard } from '../../app/contract/study.ts'
 import {
-  type CardReview,
   computeCardMemoryStates,
   computeReviewIntervals,
+  type FlashcardReview,
   getStudyCardKey,
   type ReviewGrade,
   selectDueCards,
 } from '../../app/study/spaced-repetition.ts'
 import { createStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/lesson-follow-mode.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { t } from '../i18n/translate.ts'
 import { showLessonTab } from '../note/note-navigation.ts'
 import { catalogueStore, labStore, openLab } from '../store/lab.ts'
@@ -30,7 +30,7 @@ export interface CardReviewRound {
 /** `cards` is null until it has loaded. */
 export const flashcardStore = createStore<{
   cards: readonly StudyCard[] | null
-  reviews: readonly CardReview[]
+  reviews: readonly FlashcardReview[]
   round: CardReviewRound | null
   /** The key of the card that is displayed outside a round. */
   shown: string | null
@@ -77,7 +77,7 @@ export async function startReviewRound(lab: string | null = null): Promise<void>
     return
   }
   // Follow mode lets the cards control the simulation view.
-  followModeStore.set({ isLeading: true })
+  lessonFollowModeStore.set({ isLeading: true })
   await showNextDueCard(lab, 0)
 }
 

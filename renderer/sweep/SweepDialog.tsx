@@ -19,7 +19,7 @@ import { runSettingsStore } from '../store/run-settings.ts'
 import { SweepCoverageReport } from './SweepCoverage.tsx'
 import { formatSweepProgressText, formatSweepSummary } from './status-text.ts'
 import {
-  openSweepFinding,
+  openSweepViolation,
   resetSweep,
   setSweepMode,
   startCurrentSweep,
@@ -259,7 +259,7 @@ function Finding(props: {
         <Button
           icon="play"
           aria-label={t('search.open', { check })}
-          onClick={() => openSweepFinding(found)}
+          onClick={() => openSweepViolation(found)}
         >
           {t('search.openIt')}
         </Button>

@@ -10,9 +10,9 @@ import type {
 } from '../../app/protocol/sweep-types.ts'
 import { createStore } from '../create-store.ts'
 import { getNextRunRequest, startRunAndSeek } from '../run-settings/start-and-stop-run.ts'
-import { flushEdits } from '../store/lab.ts'
+import { flushPendingCodeEdits } from '../store/lab.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
-import { runCacheKey } from '../store/run-settings.ts'
+import { getRunCacheKey } from '../store/run-settings.ts'
 import { windowViewStore } from '../store/window-view.ts'
 
 export interface SweepFormOptions {
@@ -122,7 +122,7 @@ export function sweepMatchesRun(
   next: ApiParams<'startRun'> | null,
 ): boolean {
   const varied = { seed: 0, faults: [], withoutScenarioFaults: false, host: undefined }
-  const getKey = (run: ApiParams<'startRun'>) => runCacheKey({ ...run, ...varied })
+  const getKey = (run: ApiParams<'startRun'>) => getRunCacheKey({ ...run, ...varied })
   return next !== null && getKey({ ...request, history: true }) === getKey(next)
 }
 
@@ -132,7 +132,7 @@ export async function startCurrentSweep(): Promise<void> {
   const { choices, phase } = sweepStore.get()
   if (run === null || phase === 'searching') return
   subscribeToSweeps()
-  void flushEdits()
+  void flushPendingCodeEdits()
   const request = createSweepRequest(run, choices)
   sweepStore.set({
     ...idleState,
@@ -160,7 +160,7 @@ export function stopCurrentSweep(): void {
 }
 
 /** Runs a finding's schedule with the code that the sweep used, and seeks to the failure. */
-export function openSweepFinding(finding: SweepViolation): void {
+export function openSweepViolation(finding: SweepViolation): void {
   const { asked: request } = sweepStore.get()
   if (request === null) return
   const { lab, variant, base, scenario, knobs, code } = request

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
 import { type Replay, replayToRunSpec, simulationVersion } from '../../app/replay/replay-format.ts'
 import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
-import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
+import { explainReplayVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { ReplayStore } from '../../main/storage/replays.ts'
 import { UserFiles } from '../../main/storage/user-files.ts'
@@ -102,9 +102,11 @@ test('shows the recorded events of a partitioned run and explains why it now div
   expect(lost.length).toBeGreaterThan(0)
   const event = lost[0]!
   const divergence = { kind: 'diverged', event, until: event, fields: ['kind'] } as const
-  expect(explainVersionDivergence(replay, rows, divergence)).toMatchInlineSnapshot(
+  expect(explainReplayVersionDivergence(replay, rows, divergence)).toMatchInlineSnapshot(
     `"When this run was recorded, a network partition dropped the messages that were sent across it. Now such messages arrive late, or the connection breaks and both ends are notified."`,
   )
   // A current replay that diverges at the same event does so for a different reason.
-  expect(explainVersionDivergence({ simulation: simulationVersion }, rows, divergence)).toBeNull()
+  expect(
+    explainReplayVersionDivergence({ simulation: simulationVersion }, rows, divergence),
+  ).toBeNull()
 })

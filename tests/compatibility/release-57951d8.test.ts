@@ -8,7 +8,7 @@ import path from 'node:path'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { ApiMethodName, ApiParams, ApiResult } from '../../app/contract/api.ts'
 import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
-import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
+import { explainReplayVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
@@ -154,7 +154,7 @@ test.each([
 
 test('57951d8: a differing replay without events lists the later corrections', () => {
   const verdict = { kind: 'diverged', event: 1, until: 1_024, fields: [] } as const
-  expect(explainVersionDivergence({ simulation: 2 }, null, verdict)).toMatch(
+  expect(explainReplayVersionDivergence({ simulation: 2 }, null, verdict)).toMatch(
     /^This run was recorded with simulation version 2\. Version 3 corrected timers/,
   )
 })

@@ -5,10 +5,10 @@
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { SeededRandom } from '../../app/engine/random.ts'
-import { defaultLimits } from '../../app/protocol/run-limits.ts'
+import { defaultRunLimits } from '../../app/protocol/run-limits.ts'
 import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { isProblem } from '../../workers/simulation/compile-lab.ts'
+import { isRunProblem } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
@@ -91,15 +91,15 @@ function createSpec(front: string, back: string, seed: number, faults: Fault[]):
 
 async function runSpec(spec: RunSpec) {
   const prepared = await host.prepare(spec)
-  if (isProblem(prepared)) throw new Error(prepared.message)
-  const { payloadBytes } = defaultLimits
+  if (isRunProblem(prepared)) throw new Error(prepared.message)
+  const { payloadBytes } = defaultRunLimits
   const ready = await host.begin(prepared, {
     options: { rows: 0, payloadBytes, hash: createTraceHash() },
     ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
     header: new Float64Array(8),
     history: false,
   })
-  if (isProblem(ready)) throw new Error(ready.message)
+  if (isRunProblem(ready)) throw new Error(ready.message)
   await host.advance(ready.session)
   const { recorder } = ready.session.sim
   const { code } = prepared.parts.services.front!

@@ -8,12 +8,12 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, beforeAll, expect, test, vi } from 'vitest'
-import { defaultLimits } from '../../app/protocol/run-limits.ts'
+import { defaultRunLimits } from '../../app/protocol/run-limits.ts'
 import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import { EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
-import { isProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
+import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { createTestServerOptions } from '../fixtures/postgres-server.ts'
 import { buildWorkers } from '../support/build.ts'
@@ -49,14 +49,14 @@ const formatCommand = ({ id, seed }: RunArgs) => `npm run orrery -- run ${id} --
 function createSpec({ id, seed }: RunArgs): RunSpec {
   const lab = labs.get(id)!
   const definition = loadLabDefinition(host.realm, lab)
-  if (isProblem(definition)) throw new Error(definition.message)
+  if (isRunProblem(definition)) throw new Error(definition.message)
   const [scenario] = Object.keys(definition.spec.scenarios)
   return { lab, variant: 'pattern', scenario: scenario!, seed, knobs: {} }
 }
 
 function recording(): TraceRecordingSetup {
   return {
-    options: { rows: 0, payloadBytes: defaultLimits.payloadBytes, hash: createTraceHash() },
+    options: { rows: 0, payloadBytes: defaultRunLimits.payloadBytes, hash: createTraceHash() },
     ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
     header: new Float64Array(8),
     history: false,
@@ -66,9 +66,9 @@ function recording(): TraceRecordingSetup {
 /** Returns the fingerprint of a run in this process. */
 async function fingerprint(run: RunArgs, runner: SimulationRunner = host): Promise<string> {
   const prepared = await runner.prepare(createSpec(run))
-  if (isProblem(prepared)) throw new Error(`${formatCommand(run)}: ${prepared.message}`)
+  if (isRunProblem(prepared)) throw new Error(`${formatCommand(run)}: ${prepared.message}`)
   const ready = await runner.begin(prepared, recording())
-  if (isProblem(ready)) throw new Error(`${formatCommand(run)}: ${ready.message}`)
+  if (isRunProblem(ready)) throw new Error(`${formatCommand(run)}: ${ready.message}`)
   await runner.advance(ready.session)
   return ready.session.sim.recorder.fingerprint()
 }

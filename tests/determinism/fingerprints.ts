@@ -5,13 +5,13 @@
  */
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { defaultLimits } from '../../app/protocol/run-limits.ts'
+import { defaultRunLimits } from '../../app/protocol/run-limits.ts'
 import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import { computeLabDigest } from '../../app/replay/lab-digest.ts'
-import { databasesOf } from '../../app/runtime/realm-api.ts'
+import { listLabDatabases } from '../../app/runtime/realm-api.ts'
 import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
-import { isProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
+import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { canRunLabOnThisMachine, createTestServerOptions } from '../fixtures/postgres-server.ts'
 import {
@@ -55,8 +55,8 @@ async function computeFingerprints(request: FingerprintRequest): Promise<Fingerp
     const lab = readLabFiles(patterns, id)
     if (!canRunLabOnThisMachine(lab)) continue
     const definition = loadLabDefinition(host.realm, lab)
-    if (isProblem(definition)) throw new Error(definition.message)
-    if (request.withoutDatabases && databasesOf(definition.spec).length > 0) continue
+    if (isRunProblem(definition)) throw new Error(definition.message)
+    if (request.withoutDatabases && listLabDatabases(definition.spec).length > 0) continue
     const goldenRuns = listGoldenRuns(lab, definition.spec.scenarios)
     const runs: Record<string, string> = {}
     for (const run of inRequestedOrder(
@@ -88,9 +88,9 @@ async function fingerprint(
   const spec: RunSpec = { lab, variant, scenario, seed, knobs: {} }
   const name = `${lab.id} ${formatGoldenRunKey(run)}`
   const prepared = await host.prepare(spec)
-  if (isProblem(prepared)) throw new Error(`${name}: ${prepared.message}`)
+  if (isRunProblem(prepared)) throw new Error(`${name}: ${prepared.message}`)
   const ready = await host.begin(prepared, createRecording(request))
-  if (isProblem(ready)) throw new Error(`${name}: ${ready.message}`)
+  if (isRunProblem(ready)) throw new Error(`${name}: ${ready.message}`)
   await host.advance(ready.session, request.collecting ? collect : () => {})
   if (request.collecting) collect()
   return ready.session.sim.recorder.fingerprint()
@@ -99,7 +99,7 @@ async function fingerprint(
 const collect = (globalThis as { gc?: () => void }).gc ?? (() => {})
 
 function createRecording({ otherwiseRecorded = false }: FingerprintRequest): TraceRecordingSetup {
-  const { traceRows, payloadBytes } = defaultLimits
+  const { traceRows, payloadBytes } = defaultRunLimits
   return {
     options: { rows: otherwiseRecorded ? 0 : traceRows, payloadBytes, hash: createTraceHash() },
     ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },

@@ -4,14 +4,14 @@
  */
 import { createHash } from 'node:crypto'
 import type { LogTopicConfig } from '../../app/engine/broker/partitioned-log.ts'
-import type { DatabasePort } from '../../app/engine/database-interface.ts'
+import type { SimulationDatabaseApi } from '../../app/engine/database-interface.ts'
 import type { ServiceInstance } from '../../app/engine/instances/instance.ts'
 import { TraceRecorder } from '../../app/engine/recording/recorder.ts'
 import type { IncrementalHash } from '../../app/engine/recording/trace-recorder-types.ts'
 import { Simulation } from '../../app/engine/simulation.ts'
 import type { SimulationConfig } from '../../app/engine/simulation-config.ts'
 import type { SimulationContext } from '../../app/engine/simulation-context.ts'
-import { defaultLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
+import { defaultRunLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
 import { allSdkBindingNames, createSdkBindingLookup } from '../../app/runtime/sdk/create-sdk.ts'
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
 import { EventKind, type EventKindName } from '../../app/trace/format.ts'
@@ -46,7 +46,7 @@ export interface TestRunSetup {
   readonly header?: Float64Array
   readonly budgets?: SimulationConfig['budgets']
   /** Creates the databases that the services use. By default, there are none. */
-  readonly databases?: ((sim: SimulationContext) => DatabasePort) | null
+  readonly databases?: ((sim: SimulationContext) => SimulationDatabaseApi) | null
 }
 /** A service's code and its deployment settings. */
 export interface TestServiceSetup {
@@ -112,7 +112,7 @@ export function createTestSimulation(setup: TestRunSetup): Simulation {
       links: setup.links ?? [],
       loads: setup.loads ?? [],
       faults: setup.faults ?? [],
-      limits: { ...defaultLimits, ...setup.limits },
+      limits: { ...defaultRunLimits, ...setup.limits },
       budgets: setup.budgets ?? { turns: 10_000_000, awaits: 100_000 },
     },
     {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { diffBuiltinsWithAllowlist } from '../../app/runtime/globals/language-allowlist.ts'
-import { ambientServiceNames } from '../../app/runtime/load-module.ts'
+import { serviceGlobalNames } from '../../app/runtime/load-module.ts'
 import { compilerOptions as editorOptions } from '../../renderer/editor/typescript/compiler-options.ts'
 import { partiallySupportedGlobals } from '../../workers/compile/unavailable-globals.ts'
 import { createSimulationRealm } from '../../workers/simulation/create-sandbox-realm.ts'
@@ -30,7 +30,7 @@ beforeAll(() => {
 })
 
 test('declares exactly the globals that the realm provides', () => {
-  const ambientGlobals = ambientServiceNames.filter((name) => !name.startsWith('$'))
+  const ambientGlobals = serviceGlobalNames.filter((name) => !name.startsWith('$'))
   const { unknown } = diffBuiltinsWithAllowlist(realm)
   const provided = unknown.filter((name) => !name.includes('.'))
   expect([...declarations.keys()].sort()).toEqual([...provided, ...ambientGlobals].sort())

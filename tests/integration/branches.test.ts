@@ -4,7 +4,7 @@
 import path from 'node:path'
 import { beforeAll, expect, test, vi } from 'vitest'
 import { findFirstDivergence } from '../../app/compare/divergence.ts'
-import { defaultLimits } from '../../app/protocol/run-limits.ts'
+import { defaultRunLimits } from '../../app/protocol/run-limits.ts'
 import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
@@ -12,7 +12,7 @@ import { EventKind } from '../../app/trace/format.ts'
 import { LinkMessageIndex } from '../../app/trace/indexes/network-link-messages.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { isProblem } from '../../workers/simulation/compile-lab.ts'
+import { isRunProblem } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
@@ -38,7 +38,7 @@ beforeAll(() => {
 })
 
 function recording(): TraceRecordingSetup {
-  const { traceRows: rows, payloadBytes } = defaultLimits
+  const { traceRows: rows, payloadBytes } = defaultRunLimits
   return {
     options: { rows, payloadBytes, hash: createTraceHash() },
     ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
@@ -50,9 +50,9 @@ function recording(): TraceRecordingSetup {
 /** Executes a run in this process. */
 async function execute(spec: RunSpec): Promise<{ trace: TraceReader; messages: LinkMessageIndex }> {
   const prepared = await host.prepare(spec)
-  if (isProblem(prepared)) throw new Error(prepared.message)
+  if (isRunProblem(prepared)) throw new Error(prepared.message)
   const ready = await host.begin(prepared, recording())
-  if (isProblem(ready)) throw new Error(ready.message)
+  if (isRunProblem(ready)) throw new Error(ready.message)
   await host.advance(ready.session)
   const trace = ready.session.reader()
   return { trace, messages: new LinkMessageIndex(trace, ready.session.sim.messageLog!.bytes()) }

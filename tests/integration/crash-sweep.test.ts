@@ -5,7 +5,7 @@ import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/protocol/sweep-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../../app/supervisor/sweep-and-shrink.ts'
-import { sampleGroups } from '../../app/sweep/sampling.ts'
+import { sampleEvenlyFromGroups } from '../../app/sweep/sampling.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { buildWorkers, createRealSupervisor, runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
@@ -150,7 +150,7 @@ test('the command line prints what was and was not tried', async () => {
 
 test('a sample gives the unused share of a small group to the others and spans each group', () => {
   const range = (length: number): number[] => Array.from({ length }, (_, index) => index)
-  const sample = sampleGroups([range(1_000), [], range(2), range(100)], 22, 1)
+  const sample = sampleEvenlyFromGroups([range(1_000), [], range(2), range(100)], 22, 1)
   expect(sample.map(({ length }) => length)).toEqual([10, 0, 2, 10])
   expect(sample[0]!.map((item) => Math.floor(item / 100))).toEqual(range(10))
 })

@@ -8,7 +8,7 @@ import { enableDeliveryOrderLog } from '../../app/engine/faults/reordering.ts'
 import { SeededRandom } from '../../app/engine/random.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
-import { DeliveryOrderSource } from '../../app/sweep/delivery-orders.ts'
+import { DeliveryOrderPlanSource } from '../../app/sweep/delivery-orders.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import {
   advanceToEnd,
@@ -97,7 +97,7 @@ describe('an overtaken message', () => {
 async function explore(run: Runner, bound: number, visit: (sim: Simulation) => void) {
   const root = await run([], true)
   const share = { index: 0, of: 1, limit: 1_000_000 }
-  const source = new DeliveryOrderSource(root.orders!, { bound, concerns: () => true }, share)
+  const source = new DeliveryOrderPlanSource(root.orders!, { bound, concerns: () => true }, share)
   let explored = 0
   for (let plan = source.next(); plan !== null; plan = source.next()) {
     const sim = await run(plan.faults, plan.watched)

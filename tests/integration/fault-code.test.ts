@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { faultSchema } from '../../app/protocol/schemas.ts'
-import { labBuilders } from '../../app/runtime/sdk/lab-builders.ts'
+import { labDefinitionBuilders } from '../../app/runtime/sdk/lab-builders.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import {
   formatFaultAsCode,
@@ -59,9 +59,9 @@ const byKind: Record<Fault['kind'], fc.Arbitrary<Fault>> = {
 
 /** Evaluates the code as `lab.ts` would. */
 function evaluateFaults(code: string): Fault[] {
-  const names = Object.keys(labBuilders)
+  const names = Object.keys(labDefinitionBuilders)
   const make = new Function(...names, `"use strict"; return { ${code} }.faults`)
-  return make(...names.map((builder) => labBuilders[builder]))
+  return make(...names.map((builder) => labDefinitionBuilders[builder]))
 }
 /** Removes differences that do not survive JSON serialization. */
 const plain = (fault: Fault) => JSON.parse(JSON.stringify(fault))

@@ -2,10 +2,10 @@
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
-import { databasesOf } from '../../app/runtime/realm-api.ts'
+import { listLabDatabases } from '../../app/runtime/realm-api.ts'
 import { EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
-import { isProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
+import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import {
@@ -40,7 +40,7 @@ afterAll(() => {
 
 function getLabSpec(lab: LabFiles) {
   const definition = loadLabDefinition(runHost.realm, lab)
-  if (isProblem(definition)) throw new Error(definition.message)
+  if (isRunProblem(definition)) throw new Error(definition.message)
   return definition.spec
 }
 
@@ -74,7 +74,7 @@ async function expectParity(base: RunSpec): Promise<void> {
 
 test('skips only labs that have no database', () => {
   const others = labs.filter((lab) => !declaresDatabase(lab))
-  expect(others.flatMap((lab) => databasesOf(getLabSpec(lab)))).toEqual([])
+  expect(others.flatMap((lab) => listLabDatabases(getLabSpec(lab)))).toEqual([])
 })
 
 test.each(labs.filter((lab) => declaresDatabase(lab) && canRunLabOnThisMachine(lab)))(

@@ -6,10 +6,10 @@ import { expect, test } from 'vitest'
 import { enableDeliveryOrderLog } from '../../app/engine/faults/reordering.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
 import type { Fault, LinkSpec } from '../../app/sdk/orrery.d.ts'
-import { DeliveryOrderSource } from '../../app/sweep/delivery-orders.ts'
+import { DeliveryOrderPlanSource } from '../../app/sweep/delivery-orders.ts'
 import {
-  combineAcrossGroups,
   countCombinations,
+  generateCombinationsAcrossGroups,
   listMessageFaults,
 } from '../../app/sweep/message-faults.ts'
 import { shrinkSchedule } from '../../app/sweep/shrink-failing-schedule.ts'
@@ -76,9 +76,10 @@ const used = [
 test('finds a bug that needs two message faults only at bound 2 and shrinks it to two faults', async () => {
   const program = twoCauses()
   const groups = listMessageFaults(used, 250)
-  for (const plan of combineAcrossGroups(groups, 1)) expect(await breaks(program, plan)).toBe(false)
+  for (const plan of generateCombinationsAcrossGroups(groups, 1))
+    expect(await breaks(program, plan)).toBe(false)
   const found: (readonly Fault[])[] = []
-  for (const plan of combineAcrossGroups(groups, 2))
+  for (const plan of generateCombinationsAcrossGroups(groups, 2))
     if (await breaks(program, plan)) found.push(plan)
   // Either audit record can be dropped, but a delayed one still arrives.
   expect(found.length).toBe(2)
@@ -137,7 +138,7 @@ test('finds a check-then-act race that the default message order hides', async (
   const baseline = await runProgram(program, [], true)
   expect(program.isBroken()).toBe(false)
   const share = { index: 0, of: 1, limit: 1_000 }
-  const source = new DeliveryOrderSource(
+  const source = new DeliveryOrderPlanSource(
     baseline.orders!,
     { bound: 1, concerns: () => true },
     share,
@@ -159,7 +160,7 @@ test('divides the orders among the parts without gaps or duplicates', async () =
   const baseline = await runProgram(program, [], true)
   const listPlans = async (index: number, of: number) => {
     const share = { index, of, limit: 50 }
-    const source = new DeliveryOrderSource(
+    const source = new DeliveryOrderPlanSource(
       baseline.orders!,
       { bound: 2, concerns: () => true },
       share,
@@ -185,7 +186,10 @@ test('counts as many combinations as it generates', () => {
     [5, 3],
   ] as const) {
     const generated = [
-      ...combineAcrossGroups(listMessageFaults([{ from: 'a', to: 'b', sent: groups }], 9), bound),
+      ...generateCombinationsAcrossGroups(
+        listMessageFaults([{ from: 'a', to: 'b', sent: groups }], 9),
+        bound,
+      ),
     ]
     expect(generated.length).toBe(countCombinations(groups, 3, bound))
   }

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { getQuestionText } from '../../app/note/prediction-questions.ts'
-import { columnPx, layOutDiagram } from '../../renderer/note/diagram/layout.ts'
+import { layOutDiagram, narrowLessonColumnWidthPx } from '../../renderer/note/diagram/layout.ts'
 import { parseMermaidDiagram } from '../../renderer/note/diagram/parse.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { repositoryRoot } from '../support/source-files.ts'
@@ -20,7 +20,8 @@ test.each(listLabIds(folder))('%s: every diagram is a flowchart or a state diagr
 })
 
 test.each(listLabIds(folder))('%s: every diagram fits the lesson column', (id) => {
-  const isTooWide = (source: string) => layOutDiagram(parseMermaidDiagram(source)!).width > columnPx
+  const isTooWide = (source: string) =>
+    layOutDiagram(parseMermaidDiagram(source)!).width > narrowLessonColumnWidthPx
   expect(readDiagrams(id).filter(isTooWide)).toEqual([])
 })
 

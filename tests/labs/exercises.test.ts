@@ -2,8 +2,11 @@
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { applyExerciseEdits } from '../../app/exercise/apply-edits.ts'
-import { findExerciseFailure, getSuspendedChecks } from '../../app/exercise/find-grading-failure.ts'
-import { isTargetReached } from '../../app/exercise/metric-targets.ts'
+import {
+  findExerciseFailure,
+  getChecksSuspendedByExercise,
+} from '../../app/exercise/find-grading-failure.ts'
+import { isExerciseTargetReached } from '../../app/exercise/metric-targets.ts'
 import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { ExerciseVerdict } from '../../app/protocol/exercise-types.ts'
 import type { Edit, Exercise } from '../../app/sdk/orrery.d.ts'
@@ -42,7 +45,7 @@ function formatVerdict({ solved, failed, error }: ExerciseVerdict): string {
 function findMissedTargets({ targets = [] }: Exercise, { measured }: ExerciseVerdict): string[] {
   return targets.flatMap(({ title }) => {
     const found = measured.find((item) => item.title === title)
-    return found && isTargetReached(found)
+    return found && isExerciseTargetReached(found)
       ? []
       : [`its solution misses “${title}”: ${found?.value}`]
   })
@@ -116,7 +119,7 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
       const { checks, error } = (await supervisor.run(spec).done).result
       const failure = findExerciseFailure(
         exercise,
-        getSuspendedChecks(exercises, exercise),
+        getChecksSuspendedByExercise(exercises, exercise),
         scenario,
         checks,
       )
@@ -147,7 +150,7 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
         if (verdict.solved) return findMissedTargets(exercise, verdict)
         const { measured } = verdict
         const meetsTargets =
-          measured.length === exercise.targets?.length && measured.every(isTargetReached)
+          measured.length === exercise.targets?.length && measured.every(isExerciseTargetReached)
         return edits.length === 0 && meetsTargets
           ? [`${exercise.id}: as shipped it is on target`]
           : []

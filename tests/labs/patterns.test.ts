@@ -7,7 +7,7 @@ import {
   resolveVariantFiles,
   validateLabFolder,
 } from '../../app/lab/lab-files.ts'
-import { parseCards } from '../../app/lab/parse-flashcards.ts'
+import { parseFlashcards } from '../../app/lab/parse-flashcards.ts'
 import { findCodeFootnotes, type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
 import { parseCardMarkdown } from '../../app/note/parse-markdown-blocks.ts'
 import { createCachedLessonRunner, type LessonRunner } from '../../app/note/run-cache.ts'
@@ -168,7 +168,7 @@ describe.each(runnable)('%s', (id) => {
   cachedTest('has a card that links to an event that occurs', inputs, async () => {
     const { figures } = parseLabNote(lab.files)
     const text = lab.files['cards.md']!
-    const cards = parseCards(text)
+    const cards = parseFlashcards(text)
     const asked = cards.ok ? cards.value.flatMap((card) => parseCardMarkdown(card).question) : []
     const hasEventLink = asked.some(({ kind }) => kind === 'instant')
     const problems = formatProblems(

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
 import type { Replay } from '../../app/replay/replay-format.ts'
-import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
+import { explainReplayVersionDivergence } from '../../app/replay/version-changes.ts'
 import { buildWorkers, runOrreryCli } from '../support/build.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-library-replay-'))
@@ -46,7 +46,7 @@ test('names the changed library only if the run diverges', async () => {
 test('distinguishes a different build from an unchanged or unrecorded library', () => {
   const verdict = { kind: 'diverged', event: 1, until: 1, fields: [] } as const
   const explain = (libraries: Replay['libraries']) =>
-    explainVersionDivergence({ ...saved, libraries }, null, verdict, saved.libraries)
+    explainReplayVersionDivergence({ ...saved, libraries }, null, verdict, saved.libraries)
   expect(explain({ opossum: { version, hash: '0'.repeat(16) } })).toBe(
     `This run was recorded with opossum ${version}, but this installation has a different build of that version.`,
   )

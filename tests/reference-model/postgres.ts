@@ -1,4 +1,4 @@
-import type { DatabasePort } from '../../app/engine/database-interface.ts'
+import type { SimulationDatabaseApi } from '../../app/engine/database-interface.ts'
 import type { SimulationContext } from '../../app/engine/simulation-context.ts'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import { SimulatedDatabases } from '../../app/postgres/simulated-databases.ts'
@@ -37,7 +37,7 @@ export class RandomProgramPostgres {
   }
 
   /** Restores the snapshot and returns the database factory for the next simulation. */
-  fresh(seed: number): (sim: SimulationContext) => DatabasePort {
+  fresh(seed: number): (sim: SimulationContext) => SimulationDatabaseApi {
     if (!this.#database.restore()) throw new Error('the database could not be restored')
     this.#database.reseed(seed)
     const { linkUs, ...costs } = referenceDatabaseCosts

@@ -9,7 +9,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { z } from 'zod'
-import { writeRelease } from '../../scripts/release.mjs'
+import { writeReleasePage } from '../../scripts/release.mjs'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 
 const [, version] =
@@ -43,7 +43,7 @@ test('the release page lists each file with its platform and checksum', () => {
     for (const name of ['Orrery.AppImage', 'orrery-0.1.0.tgz', 'builder-debug.yml']) {
       writeFileSync(path.join(folder, name), 'abc')
     }
-    const sums = writeRelease(folder)
+    const sums = writeReleasePage(folder)
     const abcChecksum = 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad'
     expect(sums).toBe(`${abcChecksum}  Orrery.AppImage\n${abcChecksum}  orrery-0.1.0.tgz\n`)
     const page = readFileSync(path.join(folder, 'release.md'), 'utf8')

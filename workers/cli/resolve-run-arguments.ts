@@ -7,7 +7,7 @@ import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/
 import { parseNote } from '../../app/lab/parse-note.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
-import type { JobHandle, Supervisor } from '../../app/supervisor/supervisor.ts'
+import type { LabProcessJobHandle, Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { RunArgs } from './args/parsed-command-types.ts'
 import { UsageError } from './args/usage-error.ts'
 import { resolveSourcePath } from './lab-folder/source-paths.ts'
@@ -16,13 +16,13 @@ import type { Terminal } from './output/terminal.ts'
 import { readCodeFolder } from './read-code-folder.ts'
 
 /** The dependencies that every command receives. */
-export interface CommandContext {
+export interface CliCommandContext {
   readonly terminal: Terminal
   readonly supervisor: Supervisor
   /** The folder that contains the shipped labs. */
   readonly folder: string
   /** Registers the job that Ctrl-C stops. */
-  setActiveJob(work: JobHandle<unknown>): void
+  setActiveJob(work: LabProcessJobHandle<unknown>): void
 }
 
 /** Thrown if a lab's definition files cannot be loaded. */
@@ -52,7 +52,7 @@ type Knob = LabDescription['knobs'][number]
  * if the lab cannot be loaded.
  */
 export async function resolveCliRun(
-  { terminal, supervisor, folder }: CommandContext,
+  { terminal, supervisor, folder }: CliCommandContext,
   args: RunArgs,
 ): Promise<ResolvedCliRun> {
   const lab = loadLab({ terminal, folder }, args.lab)

@@ -2,7 +2,7 @@
 import type { AnyNode, Identifier, MemberExpression } from 'acorn'
 import {
   coroutineFunctionNames,
-  guardNames,
+  instrumentationHookNames,
   lineTrackedDbMethods,
   lineTrackedFunctionNames,
   linkedGuardNames,
@@ -30,7 +30,7 @@ export const unreservedVariants: ReadonlySet<string> = new Set(['fetch', 'serve'
 export const compilerReservedNames: ReadonlySet<string> = new Set([
   '$c',
   '$default',
-  ...guardNames,
+  ...instrumentationHookNames,
   ...[...lineTrackedFunctionNames, ...lineTrackedDbMethods]
     .filter((word) => !unreservedVariants.has(word))
     .map((word) => `$${word}`),

@@ -14,7 +14,7 @@ type Argument = Expression | SpreadElement
  * functions that receive a connection in every call. A function that is used as a value is skipped,
  * because renaming its `query` calls could break a mock object.
  */
-export function findQueryableBindings(
+export function findDatabaseVariables(
   names: ScopeAnalysis,
   databases: ReadonlySet<VariableBinding>,
 ): Set<VariableBinding> {

@@ -6,7 +6,7 @@ import { forEachAstChild } from './ast.ts'
  * Returns the object expression of each property write, such as `order` in `order.status = …`,
  * `delete order.status`, and `[order.status] = …`.
  */
-export function findWrittenObjectNodes(tree: Program): Set<AnyNode> {
+export function findPropertyWriteTargets(tree: Program): Set<AnyNode> {
   const found = new Set<AnyNode>()
   const visitTarget = (node: AnyNode): void => {
     if (node.type === 'MemberExpression') {

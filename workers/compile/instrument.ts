@@ -17,7 +17,7 @@ import {
   consoleMethods,
   lineTrackedDbMethods,
   lineTrackedFunctionNames,
-  platformMethods,
+  platformSdkMethodNames,
 } from '../../app/protocol/compiled-module.ts'
 import { type FunctionNode, forEachAstChild, getStatementRange, isFunctionNode } from './ast.ts'
 import { unreservedVariants } from './check-identifiers.ts'
@@ -26,7 +26,7 @@ import {
   findCoroutineHandlers,
   rewriteArrowAsGenerator,
 } from './coroutines.ts'
-import { findWrittenObjectNodes } from './find-property-writes.ts'
+import { findPropertyWriteTargets } from './find-property-writes.ts'
 import type { ServiceSdkBindings } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
 
@@ -52,7 +52,7 @@ const promiseCombinators: ReadonlySet<string> = new Set(['all', 'allSettled', 'a
 const lineTrackedFunctions: ReadonlySet<string> = new Set(lineTrackedFunctionNames)
 const globals: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate', 'fetch'])
 const consoleMethodNames: ReadonlySet<string> = new Set(consoleMethods)
-const platformMethodNames: ReadonlySet<string> = new Set(platformMethods)
+const platformMethodNames: ReadonlySet<string> = new Set(platformSdkMethodNames)
 const methods: ReadonlySet<string> = new Set(lineTrackedDbMethods)
 
 /**
@@ -93,7 +93,7 @@ class InstrumentationPass {
     this.#role = role
     this.#sourceFile = sourceFile
     this.#bindings = bindings
-    this.#written = findWrittenObjectNodes(sourceFile.tree)
+    this.#written = findPropertyWriteTargets(sourceFile.tree)
     this.#free = new Set(bindings?.names.free)
     // A coroutine restores only the request, so a linked program does not use coroutines.
     this.#coroutines = bindings && !role ? findCoroutineHandlers(sourceFile.tree, bindings) : null

@@ -1,5 +1,5 @@
 import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
-import { findQueryableBindings } from './find-database-variables.ts'
+import { findDatabaseVariables } from './find-database-variables.ts'
 import type { ScopeAnalysis, VariableBinding } from './scopes.ts'
 
 /** The bindings in a service that refer to the SDK. */
@@ -23,5 +23,5 @@ export function resolveSdkBindings(
   }
   const databases = new Set<VariableBinding>()
   for (const [binding, sdkName] of words) if (sdkName === 'db') databases.add(binding)
-  return { names, sdkNames: words, databases, queryables: findQueryableBindings(names, databases) }
+  return { names, sdkNames: words, databases, queryables: findDatabaseVariables(names, databases) }
 }

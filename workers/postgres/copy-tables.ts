@@ -4,7 +4,7 @@ import { getServiceSchema, quoteSqlIdentifier } from '../../app/postgres/sql/rol
 import { PgMessageWriter } from '../../app/postgres/wire/message-writer.ts'
 import { executeSqlAsText, type TextQueryResult } from '../../app/postgres/wire/text-result.ts'
 import type { EmbeddedDatabase } from './embedded/database.ts'
-import type { PglitePort } from './embedded/pglite-transport.ts'
+import type { PgliteTransport } from './embedded/pglite-transport.ts'
 import { executeInternalSql } from './internal-query.ts'
 
 /** A table with all its rows. */
@@ -62,7 +62,7 @@ function clearCopyFile({ instance }: EmbeddedDatabase): void {
   instance!.module.FS.writeFile(file, new Uint8Array(0))
 }
 
-const listTables = (port: PglitePort): TextQueryResult['rows'] =>
+const listTables = (port: PgliteTransport): TextQueryResult['rows'] =>
   executeSqlAsText(port, new PgMessageWriter(port), listTableColumnsSql, limits).rows
 
 /** A table to copy, and its qualified name. */

@@ -2,10 +2,10 @@
 
 import { PgMessageWriter, pgMessageTypes } from '../../app/postgres/wire/message-writer.ts'
 import { parsePgErrorAt } from '../../app/postgres/wire/response-parser.ts'
-import type { PglitePort } from './embedded/pglite-transport.ts'
+import type { PgliteTransport } from './embedded/pglite-transport.ts'
 
 /** Executes a statement and ignores its rows. Throws if the statement fails. */
-export function executeInternalSql(port: PglitePort, sql: string): void {
+export function executeInternalSql(port: PgliteTransport, sql: string): void {
   const wire = new PgMessageWriter(port)
   wire.query(sql)
   const length = wire.send()
@@ -21,5 +21,5 @@ export function executeInternalSql(port: PglitePort, sql: string): void {
  * Returns the transaction status of the final ReadyForQuery, which is the last byte of the
  * response.
  */
-export const readTransactionStatus = (port: PglitePort, length: number): number =>
+export const readTransactionStatus = (port: PgliteTransport, length: number): number =>
   port.answer[length - 1]!

@@ -9,7 +9,7 @@ import {
   resolveVariantFiles,
 } from '../../app/lab/lab-files.ts'
 import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
-import { defaultLimits } from '../../app/protocol/run-limits.ts'
+import { defaultRunLimits } from '../../app/protocol/run-limits.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
@@ -49,7 +49,7 @@ function compileProgram(
   files: LabFileMap,
 ): CompiledModule | RunProblem {
   const service = compileCached(file, files[file]!, compileService)
-  if (isProblem(service) || service.links === undefined) return service
+  if (isRunProblem(service) || service.links === undefined) return service
   const modules = selectModules(files)
   // The line range of a module depends on the other modules, so all of them are part of the key.
   const key = JSON.stringify([files[file], Object.keys(files), modules])
@@ -65,7 +65,7 @@ function compileProgram(
 }
 
 /** Distinguishes a problem from a successful result. */
-export const isProblem = (value: object): value is RunProblem =>
+export const isRunProblem = (value: object): value is RunProblem =>
   'message' in value && 'code' in value && !('file' in value && 'imports' in value)
 
 /** Evaluates `lab.ts`, `checks.ts`, and `exercises.ts`. */
@@ -83,7 +83,7 @@ export function loadLabDefinition(
       return { code: 'lab', message, file: `${lab.id}/${file}` }
     }
     const module = compileCached(file, text, compileLab)
-    if (isProblem(module)) return module
+    if (isRunProblem(module)) return module
     modules[file] = module
     texts.push(text)
   }
@@ -91,7 +91,7 @@ export function loadLabDefinition(
   const cached = definitionCache.get(key)
   if (cached !== undefined) return cached
   const definition = realm.api.defineLab(lab.id, modules, realm.makeFunction)
-  if (isProblem(definition)) return definition
+  if (isRunProblem(definition)) return definition
   definitionCache.set(key, definition)
   modulesByDefinition.set(definition, modules)
   return definition
@@ -113,7 +113,7 @@ export function reevaluateLabDefinition(
 export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs | RunProblem {
   const { lab, variant, scenario, knobs, seed } = spec
   const definition = loadLabDefinition(realm, lab)
-  if (isProblem(definition)) return definition
+  if (isRunProblem(definition)) return definition
   const files = resolveVariantFiles(lab.files, variant, spec.code ?? {})
   if (files === null) {
     const names = listVariantNames(lab.files).join(', ')
@@ -125,17 +125,17 @@ export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs
     const name = file.replace(/\.ts$/, '')
     if (definition.spec.services[name.replace(/@.*/, '')] === undefined) continue
     const module = compileProgram(realm, file, files)
-    if (isProblem(module)) return module
+    if (isRunProblem(module)) return module
     services[name] = module
   }
-  const limits = { ...defaultLimits, ...spec.limits }
+  const limits = { ...defaultRunLimits, ...spec.limits }
   const faults = spec.faults ?? []
   const { makeFunction } = realm
   const withoutScenarioFaults = spec.withoutScenarioFaults ?? false
   try {
     realm.api.resolveKnobs(definition, scenario, knobs)
   } catch (error) {
-    return realm.api.labProblem(error, `${lab.id}/lab.ts`)
+    return realm.api.convertLabErrorToProblem(error, `${lab.id}/lab.ts`)
   }
   const settings = { scenario, knobs, seed, faults, withoutScenarioFaults, limits }
   const moduleLines = assignModuleLines(selectModules(files))

@@ -8,7 +8,7 @@ import type { CompiledModule, ModuleFunctionFactory } from '../../app/protocol/c
 import { moduleWrapperFunctionName } from '../../app/runtime/globals/stack-traces.ts'
 import type * as api from '../../app/runtime/realm-api.ts'
 import type * as threads from '../../app/threads/realm-api.ts'
-import { nodeWebPlatform } from './host-functions.ts'
+import { nodeHostFunctions } from './host-functions.ts'
 import { createLibraryFinder, type LibraryFinder } from './read-libraries.ts'
 
 /** Functions are cached by their code, so that a sweep compiles each one once. */
@@ -31,7 +31,7 @@ export function createSimulationRealm(file: string): SimulationRealm {
   const realm = vm.runInContext(script, context, {
     filename: 'orrery.js',
   }) as SimulationRealm['api']
-  realm.installRealm(nodeWebPlatform)
+  realm.installRealm(nodeHostFunctions)
   const cache = new Map<string, ReturnType<ModuleFunctionFactory>>()
   const makeFunction: ModuleFunctionFactory = (module, names) => {
     const key = `${module.file}\0${names.join()}\0${module.code}`

@@ -5,10 +5,10 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import { PgMessageWriter } from '../../app/postgres/wire/message-writer.ts'
 import { executeSqlAsText } from '../../app/postgres/wire/text-result.ts'
-import type { PostgresPort } from '../../app/postgres/wire/transport-interface.ts'
+import type { PostgresTransport } from '../../app/postgres/wire/transport-interface.ts'
 import * as realm from '../../app/runtime/realm-api.ts'
 import { loadTestPostgresImage } from '../postgres/embedded/test-fixtures.ts'
-import { isProblem } from './compile-lab.ts'
+import { isRunProblem } from './compile-lab.ts'
 import { DatabasePool } from './database-pool.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-pool-'))
@@ -23,7 +23,7 @@ test('reuses cached databases and supports runs that exceed the cache size', asy
   const run = async (...names: string[]) => {
     const plans = names.map((name) => ({ name, services: [name], isShared: false, extensions: [] }))
     const prepared = await pool.prepare(realm, plans, { migrations: [] })
-    if (isProblem(prepared)) throw new Error(prepared.message)
+    if (isRunProblem(prepared)) throw new Error(prepared.message)
     await pool.restore(prepared, 1)
     return prepared
   }
@@ -40,7 +40,7 @@ test('hands over an empty database and gives the next run a different one', asyn
   const plan = { name: 'order', services: ['order'], isShared: false, extensions: [] }
   const migrations = [{ service: 'order', sql: 'create table orders (id int)', line: 1 }]
   const limits = { rows: 9, bytes: 999, cellBytes: 99 }
-  const hasTable = (port: PostgresPort) =>
+  const hasTable = (port: PostgresTransport) =>
     executeSqlAsText(port, new PgMessageWriter(port), 'select * from public.orders', limits)
       .error === null
   const prepare = async () =>

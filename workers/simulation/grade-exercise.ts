@@ -1,23 +1,29 @@
 /** Grades an exercise submission by executing runs until one fails or all pass. */
 import type { CrashPointSite } from '../../app/engine/faults/crash.ts'
-import { findExerciseFailure, getSuspendedChecks } from '../../app/exercise/find-grading-failure.ts'
+import {
+  findExerciseFailure,
+  getChecksSuspendedByExercise,
+} from '../../app/exercise/find-grading-failure.ts'
 import { pickWorseMeasurements } from '../../app/exercise/metric-targets.ts'
-import { type PlannedTrial, planTrials } from '../../app/exercise/plan-grading-runs.ts'
+import {
+  type PlannedGradingTrial,
+  planGradingTrials,
+} from '../../app/exercise/plan-grading-runs.ts'
 import type {
   ExerciseSubmission,
+  ExerciseTargetMeasurement,
   ExerciseVerdict,
   FailedExerciseRun,
-  TargetMeasurement,
 } from '../../app/protocol/exercise-types.ts'
 import type { RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { Exercise, Fault } from '../../app/sdk/orrery.d.ts'
 import { planCrashesAtCallSites } from '../../app/sweep/crash-points.ts'
-import { isProblem, loadLabDefinition } from './compile-lab.ts'
+import { isRunProblem, loadLabDefinition } from './compile-lab.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import type { PreparedRun, SimulationRunner } from './simulation-runner.ts'
-import { getAbortProblem, runSchedule } from './sweep/run-schedule.ts'
+import { getRunAbortProblem, runSweepSchedule } from './sweep/run-schedule.ts'
 import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
 type PostMessage = (message: SimulationThreadMessage) => void
@@ -31,13 +37,13 @@ export async function gradeExerciseSubmission(
   post: PostMessage,
 ): Promise<void> {
   const definition = loadLabDefinition(runner.realm, spec.lab)
-  const exercise = isProblem(definition)
+  const exercise = isRunProblem(definition)
     ? definition
     : (definition.exercises.find(({ id }) => id === spec.exercise) ??
       createUnknownExerciseProblem(definition, spec))
   const base = { lab: spec.lab.id, exercise: spec.exercise }
   let verdict: ExerciseVerdict
-  if (isProblem(exercise)) {
+  if (isRunProblem(exercise)) {
     const variant = spec.variant ?? ''
     const empty = { variant, solved: false, runs: 0, seeds: 0, measured: [], failed: null }
     verdict = { ...base, ...empty, error: exercise }
@@ -48,10 +54,10 @@ export async function gradeExerciseSubmission(
       run,
       spec,
       exercise,
-      getSuspendedChecks(exercises, exercise),
+      getChecksSuspendedByExercise(exercises, exercise),
       post,
     )
-    const trials = planTrials((definition as LabDefinition).spec, exercise, spec.seeds)
+    const trials = planGradingTrials((definition as LabDefinition).spec, exercise, spec.seeds)
     const { failed, error } = await grader.all(trials)
     const { variant, runs, measured } = grader
     const solved = failed === null && error === null
@@ -79,7 +85,7 @@ const passed: GradingResult = { failed: null, error: null }
 
 class Grader {
   runs = 0
-  measured: readonly TargetMeasurement[] = []
+  measured: readonly ExerciseTargetMeasurement[] = []
   readonly variant: string
   readonly #runner: SimulationRunner
   readonly #run: number
@@ -111,7 +117,7 @@ class Grader {
     this.#post = post
   }
 
-  async all(trials: readonly PlannedTrial[]): Promise<GradingResult> {
+  async all(trials: readonly PlannedGradingTrial[]): Promise<GradingResult> {
     this.#total = trials.reduce((sum, { seeds }) => sum + seeds, 0)
     for (const trial of trials) {
       this.#isMainTrial = trial === trials[0]
@@ -121,13 +127,13 @@ class Grader {
     return passed
   }
 
-  async #runTrial(trial: PlannedTrial): Promise<GradingResult> {
+  async #runTrial(trial: PlannedGradingTrial): Promise<GradingResult> {
     const { scenario, seed, knobs, faults, crashPoints, seeds } = trial
     const { lab, code, limits = {}, enoughEvents = Number.POSITIVE_INFINITY } = this.#spec
     const settings = { scenario, seed, knobs, faults, withoutScenarioFaults: crashPoints }
     const base: RunSpec = { lab, variant: this.variant, code, limits, ...settings }
     const prepared = await this.#runner.prepare(base)
-    if (isProblem(prepared)) return { failed: null, error: prepared }
+    if (isRunProblem(prepared)) return { failed: null, error: prepared }
     const memory = new TraceBufferPool(this.#run, this.#post)
     for (let currentSeed = seed; currentSeed < seed + seeds; currentSeed++) {
       if (currentSeed > seed && this.#events >= enoughEvents) break
@@ -158,21 +164,27 @@ class Grader {
 
   async #runOnce(
     prepared: PreparedRun,
-    trial: PlannedTrial,
+    trial: PlannedGradingTrial,
     plan: readonly Fault[],
     memory: TraceBufferPool,
     sites: CrashPointSite[] | null,
   ): Promise<GradingResult> {
     const { seed, scenario } = trial
-    const completed = await runSchedule(this.#runner, prepared, { seed, faults: plan }, memory, {
-      exercise: this.#exercise.id,
-      watch: ({ sim }) => {
-        // A repeated run records its sites again.
-        sites?.splice(0)
-        sim.crashPoints.sites = sites
+    const completed = await runSweepSchedule(
+      this.#runner,
+      prepared,
+      { seed, faults: plan },
+      memory,
+      {
+        exercise: this.#exercise.id,
+        watch: ({ sim }) => {
+          // A repeated run records its sites again.
+          sites?.splice(0)
+          sim.crashPoints.sites = sites
+        },
       },
-    })
-    if (isProblem(completed)) return { failed: null, error: completed }
+    )
+    if (isRunProblem(completed)) return { failed: null, error: completed }
     if (this.#runner.stopping) return { failed: null, error: stoppedProblem }
     this.runs++
     this.#events += completed.outcome.events
@@ -182,7 +194,7 @@ class Grader {
     const { outcome } = completed
     if (this.#isMainTrial)
       this.measured = pickWorseMeasurements(this.measured, outcome.measured ?? [])
-    const abortProblem = getAbortProblem(outcome)
+    const abortProblem = getRunAbortProblem(outcome)
     if (abortProblem !== null) {
       return {
         failed: this.#createFailedRun(trial, plan, outcome, describeAbort(abortProblem)),
@@ -195,7 +207,7 @@ class Grader {
   }
 
   #createFailedRun(
-    { scenario, seed, knobs, faults, crashPoints }: PlannedTrial,
+    { scenario, seed, knobs, faults, crashPoints }: PlannedGradingTrial,
     plan: readonly Fault[],
     { error }: FinishedRunOutcome,
     failureDetails: Pick<FailedExerciseRun, 'check' | 'because' | 'event'>,

@@ -21,7 +21,7 @@ function attempt<T>(operation: () => T): T | null {
   }
 }
 
-export const nodeWebPlatform: HostFunctions = {
+export const nodeHostFunctions: HostFunctions = {
   nextTick: (task) => process.nextTick(task),
   url: (text, base, changed) =>
     attempt(() => {

@@ -1,12 +1,12 @@
 /** Uses the trace to find the handler in which a run has stalled. */
 import { EventKind, type TraceLane } from '../../app/trace/format.ts'
-import { HandlerIndex } from '../../app/trace/indexes/handler-by-row.ts'
+import { HandlerByRowIndex } from '../../app/trace/indexes/handler-by-row.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 
 /**
  * The name of a handler and the last encoded line that it is known to have reached, or 0.
  */
-export interface StallLocation {
+export interface StalledHandlerLocation {
   readonly handler: string
   readonly line: number
 }
@@ -16,10 +16,13 @@ export interface StallLocation {
  * instance interleave at their awaits, so the last one to start is not necessarily the one that is
  * running.
  */
-export function locateStalledHandler(trace: TraceReader, lane: TraceLane): StallLocation | null {
+export function locateStalledHandler(
+  trace: TraceReader,
+  lane: TraceLane,
+): StalledHandlerLocation | null {
   const last = findLastRow(trace, lane)
   if (last === 0) return null
-  const handlers = new HandlerIndex(trace)
+  const handlers = new HandlerByRowIndex(trace)
   handlers.extend(last)
   const handler = handlers.of(last)
   return {
@@ -45,7 +48,7 @@ function getHandlerName(trace: TraceReader, handler: number): string {
 
 function findLastLine(
   trace: TraceReader,
-  handlers: HandlerIndex,
+  handlers: HandlerByRowIndex,
   handler: number,
   last: number,
 ): number {

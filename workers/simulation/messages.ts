@@ -1,7 +1,7 @@
 import type { LabProcessReport } from '../../app/protocol/lab-process-messages.ts'
 import type { SharedTraceMemory } from '../../app/threads/trace-memory.ts'
 import type { TraceLane } from '../../app/trace/format.ts'
-import type { ServerPoolOptions } from '../postgres/server/server-pool.ts'
+import type { PgServerPoolOptions } from '../postgres/server/server-pool.ts'
 import type { ArchivedDatabase, ArchivedRunResult } from '../sql/archived-run.ts'
 
 /** A message from the simulation thread to its process. Reports are forwarded unchanged. */
@@ -30,7 +30,7 @@ export interface SimulationThreadData {
   readonly realm: string
   readonly image: string
   /** The worker that communicates with a PostgreSQL server, and the details of this machine. */
-  readonly servers?: ServerPoolOptions
+  readonly servers?: PgServerPoolOptions
   /** Whether to start PostgreSQL before a run needs it. */
   readonly isWarm: boolean
 }

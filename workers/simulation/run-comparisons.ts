@@ -9,12 +9,12 @@ import type {
   SweepResult,
   SweepSpec,
   SweepViolation,
-  UnfinishedSchedules,
+  UnfinishedSweepSchedules,
 } from '../../app/protocol/sweep-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { ComparedRun, NamedComparison } from '../../app/sdk/orrery.d.ts'
 import { mergeComparisonResults } from '../../app/sweep/merge-comparison-results.ts'
-import { isProblem, loadLabDefinition } from './compile-lab.ts'
+import { isRunProblem, loadLabDefinition } from './compile-lab.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import type { SimulationRunner } from './simulation-runner.ts'
 import { runWithFingerprint } from './sweep/run-schedule.ts'
@@ -38,7 +38,7 @@ export async function runLabComparisons(
   const startMs = performance.now()
   const definition = loadLabDefinition(runner.realm, spec.base.lab)
   const evaluator = new ComparisonEvaluator(runner, run, spec, post)
-  const error = isProblem(definition) ? definition : await evaluator.all(definition)
+  const error = isRunProblem(definition) ? definition : await evaluator.all(definition)
   const { made, violations } = evaluator
   const comparisons = mergeComparisonResults([evaluator.found])
   const failed = comparisons.filter((entry) => entry.failed > 0)
@@ -69,7 +69,7 @@ export async function runLabComparisons(
 function summarizeUnevaluated([
   first,
   ...others
-]: readonly ComparisonResult[]): UnfinishedSchedules | null {
+]: readonly ComparisonResult[]): UnfinishedSweepSchedules | null {
   if (first === undefined) return null
   const because = `${first.name}: ${first.because}`
   return { count: 1 + others.length, schedule: 0, because }
@@ -103,7 +103,7 @@ class ComparisonEvaluator {
       this.#cache.clear()
       for (const comparison of comparisons) {
         const entry = await this.#evaluate(comparison, seed, defaultScenario)
-        if (isProblem(entry)) return entry
+        if (isRunProblem(entry)) return entry
         this.found.push(entry)
         const { name: check, because, judged, held } = entry
         if (judged && !held) {
@@ -129,7 +129,7 @@ class ComparisonEvaluator {
       let fingerprint = ''
       for (let currentSeed = seed; currentSeed < seed + seeds; currentSeed++) {
         const measured = await this.#measure({ ...settings, seed: currentSeed })
-        if (isProblem(measured)) return measured
+        if (isRunProblem(measured)) return measured
         if (currentSeed === seed) fingerprint = measured.fingerprint
         const number = measured.numbers.get(name)!
         if (typeof number === 'string') missing ??= `${runName}: ${number}`
@@ -159,7 +159,7 @@ class ComparisonEvaluator {
       { lab, limits, ...request, ...edits },
       this.#memory,
     )
-    if (isProblem(completed)) return completed
+    if (isRunProblem(completed)) return completed
     const { session, tables } = completed
     const { problem } = session.sim
     if (problem !== null) return problem

@@ -2,7 +2,11 @@ import { createHash } from 'node:crypto'
 import type { IncrementalHash } from '../../app/engine/recording/trace-recorder-types.ts'
 import type { PreparedDatabase, ServiceMigration } from '../../app/postgres/prepared-database.ts'
 import type { RunActivity, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
-import { type DatabasePlan, databasesOf, type ReadyRun } from '../../app/runtime/realm-api.ts'
+import {
+  type DatabasePlan,
+  listLabDatabases,
+  type StartableRun,
+} from '../../app/runtime/realm-api.ts'
 import type { RunInputs, TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../app/runtime/run-session.ts'
@@ -11,7 +15,7 @@ import {
   type SqlCheckOptions,
   SqlCheckRunner,
 } from '../sql/sql-check-runner.ts'
-import { buildRunInputs, isProblem, reevaluateLabDefinition } from './compile-lab.ts'
+import { buildRunInputs, isRunProblem, reevaluateLabDefinition } from './compile-lab.ts'
 import { createSimulationRealm, type SimulationRealm } from './create-sandbox-realm.ts'
 import { DatabasePool } from './database-pool.ts'
 import { withMicrotaskDrain } from './drain-microtasks.ts'
@@ -89,24 +93,24 @@ export class SimulationRunner {
     loading: (doing?: RunActivity) => void = () => {},
   ): Promise<PreparedRun | RunProblem> {
     const parts = buildRunInputs(this.realm, spec)
-    if (isProblem(parts)) return parts
+    if (isRunProblem(parts)) return parts
     const plans = this.planDatabases(parts)
-    if (isProblem(plans)) return plans
+    if (isRunProblem(plans)) return plans
     if (plans.length === 0) return { parts, databases: [] }
     const migrations = await this.discoverMigrations(parts, recording)
-    if (isProblem(migrations)) return migrations
+    if (isRunProblem(migrations)) return migrations
     loading()
     const migrating = { migrations, doing: loading }
     const isExact = readsTransactionIds(parts)
     const databases = await this.pool.prepare(this.realm.api, plans, { ...migrating, isExact })
-    return isProblem(databases) ? databases : { parts, databases }
+    return isRunProblem(databases) ? databases : { parts, databases }
   }
 
   /** Returns the plans for a run's databases. */
   planDatabases(parts: RunInputs): DatabasePlan[] | RunProblem {
     const { definition, services, scenario, knobs } = parts
     return this.#catchLabErrors(parts, () =>
-      databasesOf(
+      listLabDatabases(
         definition.spec,
         services,
         this.realm.api.resolveKnobs(definition, scenario, knobs),
@@ -122,7 +126,7 @@ export class SimulationRunner {
     const rehearsal = this.#catchLabErrors(parts, () =>
       this.realm.api.startMigrationDiscovery(parts, recording),
     )
-    if (isProblem(rehearsal)) return rehearsal
+    if (isRunProblem(rehearsal)) return rehearsal
     const { session, migrations } = rehearsal
     let steps = 0
     await this.#loop(session, () => session.ready || ++steps > rehearsalEvents)
@@ -137,13 +141,15 @@ export class SimulationRunner {
   async begin(
     prepared: PreparedRun,
     recording: TraceRecordingSetup,
-  ): Promise<ReadyRun | RunProblem> {
+  ): Promise<StartableRun | RunProblem> {
     const { databases } = prepared
     await this.pool.restore(databases, prepared.parts.seed)
     const definition = reevaluateLabDefinition(this.realm, prepared.parts.definition)
-    if (isProblem(definition)) return definition
+    if (isRunProblem(definition)) return definition
     const parts = { ...prepared.parts, definition }
-    return this.#catchLabErrors(parts, () => this.realm.api.makeRun(parts, databases, recording))
+    return this.#catchLabErrors(parts, () =>
+      this.realm.api.createStartableRun(parts, databases, recording),
+    )
   }
 
   /**
@@ -152,7 +158,7 @@ export class SimulationRunner {
    */
   async finish(
     prepared: PreparedRun,
-    { session, tables, shownTables }: ReadyRun,
+    { session, tables, shownTables }: StartableRun,
     exercise: string | undefined,
     doing: (activity: RunActivity) => void,
   ) {
@@ -169,7 +175,7 @@ export class SimulationRunner {
    */
   async judge(
     prepared: PreparedRun,
-    { session, tables }: ReadyRun,
+    { session, tables }: StartableRun,
     exercise?: string,
   ): Promise<FinishedRunOutcome> {
     // Opening each service's tables removes its session settings, such as DateStyle, from the
@@ -191,7 +197,7 @@ export class SimulationRunner {
     try {
       return make()
     } catch (error) {
-      return this.realm.api.labProblem(error, `${parts.definition.id}/lab.ts`)
+      return this.realm.api.convertLabErrorToProblem(error, `${parts.definition.id}/lab.ts`)
     }
   }
 

@@ -3,9 +3,9 @@
  * the result.
  */
 
-import type { RecorderOptions } from '../../app/engine/recording/trace-recorder-types.ts'
+import type { TraceRecorderOptions } from '../../app/engine/recording/trace-recorder-types.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
-import { defaultLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
+import { defaultRunLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
 import type {
   RunActivity,
   RunDoneReport,
@@ -17,7 +17,7 @@ import type {
 import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { TableDefinition } from '../../app/trace/format.ts'
-import { isProblem } from './compile-lab.ts'
+import { isRunProblem } from './compile-lab.ts'
 import { collectLibraryVersions } from './library-versions.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import { createTraceHash, type SimulationRunner } from './simulation-runner.ts'
@@ -47,12 +47,12 @@ export async function executeSingleRun(
   reportRunPhase(post, run, 'booting')
   // The rehearsal has its own recording, because services can already hang when it starts them.
   const loading = (doing?: RunActivity) => reportRunPhase(post, run, 'loading', { doing })
-  const prepared = await runner.prepare(spec, createSharedRecording(spec, run, post), loading)
-  if (isProblem(prepared))
+  const prepared = await runner.prepare(spec, createSharedTraceRecording(spec, run, post), loading)
+  if (isRunProblem(prepared))
     return post(createDoneMessage(run, buildStartFailureReport(spec, prepared, startMs)))
-  const recording = createSharedRecording(spec, run, post)
+  const recording = createSharedTraceRecording(spec, run, post)
   const ready = await runner.begin(prepared, recording)
-  if (isProblem(ready))
+  if (isRunProblem(ready))
     return post(createDoneMessage(run, buildStartFailureReport(spec, ready, startMs)))
   const { session, changes } = ready
   const { recorder, metrics: runMetrics } = session.sim
@@ -128,7 +128,7 @@ export function reportRunPhase(
  * Returns the trace size limits. Checks depend on them, so single runs and sweeps both use this
  * function.
  */
-export function getTraceLimits(limits: RunLimits): Omit<RecorderOptions, 'hash'> {
+export function getTraceLimits(limits: RunLimits): Omit<TraceRecorderOptions, 'hash'> {
   const { traceRows, payloadBytes, checkedRows, checkedBytes } = limits
   return {
     rows: Math.max(traceRows, checkedRows),
@@ -138,7 +138,7 @@ export function getTraceLimits(limits: RunLimits): Omit<RecorderOptions, 'hash'>
 }
 
 /** Creates the shared-memory recording of a single-threaded run and announces it to the process. */
-export function createSharedRecording(
+export function createSharedTraceRecording(
   spec: RunSpec,
   run: number,
   post: PostMessage,
@@ -146,7 +146,10 @@ export function createSharedRecording(
   const header = new SharedArrayBuffer(headerFieldCount * 8)
   post({ type: 'begin', run, header })
   return {
-    options: { ...getTraceLimits({ ...defaultLimits, ...spec.limits }), hash: createTraceHash() },
+    options: {
+      ...getTraceLimits({ ...defaultRunLimits, ...spec.limits }),
+      hash: createTraceHash(),
+    },
     ports: {
       allocate: (kind, size) => {
         const bytes = new SharedArrayBuffer(size)

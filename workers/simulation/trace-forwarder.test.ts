@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { progressHeaderFields } from '../../app/engine/simulation-config.ts'
+import { sharedProgressHeaderFields } from '../../app/engine/simulation-config.ts'
 import {
   createTraceChunkViews,
   EventKind,
   payloadChunkBytes,
   traceChunkBytes,
 } from '../../app/trace/format.ts'
-import { PayloadWriter } from '../../app/trace/payload.ts'
+import { TracePayloadWriter } from '../../app/trace/payload.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { TraceForwarder } from './trace-forwarder.ts'
 
@@ -30,16 +30,16 @@ function createFakeThread() {
       chunk.kind[row - 1] = EventKind.log
       chunk.instance[row - 1] = lane
       chunk.name[row - 1] = name
-      header[progressHeaderFields.rows] = row
+      header[sharedProgressHeaderFields.rows] = row
     },
     /** Writes a payload without publishing the new payload length. */
     put(row: number, value: unknown) {
       const start = end
-      end = new PayloadWriter(new Uint8Array(payloads)).put(value, start)
+      end = new TracePayloadWriter(new Uint8Array(payloads)).put(value, start)
       chunk.payload[row - 1] = start + 1
     },
     say() {
-      header[progressHeaderFields.payloads] = end
+      header[sharedProgressHeaderFields.payloads] = end
     },
   }
 }

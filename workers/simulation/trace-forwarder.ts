@@ -1,4 +1,4 @@
-import { progressHeaderFields } from '../../app/engine/simulation-config.ts'
+import { sharedProgressHeaderFields } from '../../app/engine/simulation-config.ts'
 import type { RunPosition } from '../../app/protocol/run-types.ts'
 import type { TracePart } from '../../app/trace/format.ts'
 import {
@@ -11,7 +11,7 @@ import {
 import { findResolvableRowsEnd, packTraceRows, TraceReader } from '../../app/trace/reader.ts'
 import { decodePositionLine } from '../../app/trace/source-lines.ts'
 import type { ArchivedTrace } from '../sql/archived-run.ts'
-import { locateStalledHandler, type StallLocation } from './locate-stalled-handler.ts'
+import { locateStalledHandler, type StalledHandlerLocation } from './locate-stalled-handler.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 
 /** After this many heartbeats without an event, the trace is searched for the stall location. */
@@ -44,7 +44,7 @@ export class TraceForwarder {
    */
   #lastEventCount = -1
   #stalledHeartbeats = 0
-  #stallLocation: StallLocation | null = null
+  #stallLocation: StalledHandlerLocation | null = null
 
   constructor(send: (part: TracePart) => void) {
     this.#send = send
@@ -82,7 +82,7 @@ export class TraceForwarder {
 
   /** Returns the trace so far, backed by its shared memory. */
   archive(): ArchivedTrace {
-    const written = this.#header?.[progressHeaderFields.rows] ?? 0
+    const written = this.#header?.[sharedProgressHeaderFields.rows] ?? 0
     const count = Math.min(written, this.#capacity)
     return {
       rows: this.#chunks.map(({ time }) => time.buffer as SharedArrayBuffer),
@@ -98,14 +98,14 @@ export class TraceForwarder {
     const header = this.#header
     if (header === null) return
     // The last row may still receive its payload, unless the thread is stalled or done.
-    const written = header[progressHeaderFields.rows]!
+    const written = header[sharedProgressHeaderFields.rows]!
     const isStalled = isLast || written === this.#written
     this.#written = written
     // Rows beyond the trace limit are counted but not stored.
     const ready = Math.min(isStalled ? written : written - 1, this.#capacity)
     const known = { names: this.#names.length, lanes: this.#lanes.length }
     const rows = findResolvableRowsEnd(this.#chunks, this.#rows, ready, known)
-    const end = header[progressHeaderFields.payloads]!
+    const end = header[sharedProgressHeaderFields.payloads]!
     let late = this.#findLatePayload(end)
     let payloads = this.#readNewPayloads(end)
     while (this.#rows < rows || payloads.length > 0 || late !== null) {
@@ -176,27 +176,29 @@ export class TraceForwarder {
   position(): RunPosition | null {
     const header = this.#header
     if (header === null) return null
-    const events = header[progressHeaderFields.events]!
-    const lane = this.#lanes[header[progressHeaderFields.lane]!]
+    const events = header[sharedProgressHeaderFields.events]!
+    const lane = this.#lanes[header[sharedProgressHeaderFields.lane]!]
     const hasNoInstance = lane === undefined || lane.name === ''
     const stall = this.#detectStall(events, hasNoInstance ? null : lane)
     const line =
-      header[progressHeaderFields.loop] || stall?.line || header[progressHeaderFields.line]!
+      header[sharedProgressHeaderFields.loop] ||
+      stall?.line ||
+      header[sharedProgressHeaderFields.line]!
     return {
       run: this.#run,
       events,
-      row: header[progressHeaderFields.rows]!,
-      virtualMs: header[progressHeaderFields.timeUs]! / 1000,
+      row: header[sharedProgressHeaderFields.rows]!,
+      virtualMs: header[sharedProgressHeaderFields.timeUs]! / 1000,
       instance: lane?.name ?? '',
       handler: hasNoInstance
         ? ''
-        : (stall?.handler ?? this.#names[header[progressHeaderFields.name]!] ?? ''),
+        : (stall?.handler ?? this.#names[header[sharedProgressHeaderFields.name]!] ?? ''),
       ...decodePositionLine(this.#lanes[0]?.modules, hasNoInstance ? 0 : line),
     }
   }
 
   /** Returns the stall location of a run that has stopped making progress, or null. */
-  #detectStall(events: number, lane: TraceLane | null): StallLocation | null {
+  #detectStall(events: number, lane: TraceLane | null): StalledHandlerLocation | null {
     if (events !== this.#lastEventCount) {
       this.#lastEventCount = events
       this.#stalledHeartbeats = 0

@@ -3,7 +3,7 @@ import type { RunResult } from '../../app/protocol/run-types.ts'
 import { createTraceChunkViews, type TraceLane } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import type { DatabaseSetupStep } from '../postgres/embedded/database.ts'
-import type { ServerRunRecording } from '../postgres/server/operation-log.ts'
+import type { PgServerRunRecording } from '../postgres/server/operation-log.ts'
 import type { DatabaseRequestLogData } from './database-request-log.ts'
 
 interface ArchivedTables {
@@ -23,7 +23,7 @@ export interface ArchivedEmbeddedDatabase extends ArchivedTables {
 
 /** A server database of a run. */
 export interface ArchivedServerDatabase extends ArchivedTables {
-  readonly story: ServerRunRecording
+  readonly story: PgServerRunRecording
 }
 
 export type ArchivedDatabase = ArchivedEmbeddedDatabase | ArchivedServerDatabase

@@ -24,7 +24,7 @@ import {
   findSqlIdentifiers,
   loadTraceTable,
   readOnlyRoleName,
-  wholeRunSchemaName,
+  wholeRunSqlSchemaName,
 } from './trace-database.ts'
 
 /** The maximum number of witness rows read for one check. */
@@ -144,9 +144,9 @@ export class SqlCheckDatabase {
     const schemas = createCopiedTables(this.#database, tables, readOnlyRoleName)
     executeInternalSql(
       this.#database.port,
-      `set search_path to ${[wholeRunSchemaName, ...schemas].join(', ')}`,
+      `set search_path to ${[wholeRunSqlSchemaName, ...schemas].join(', ')}`,
     )
-    const traceTables = this.#selected.map(({ table }) => `${wholeRunSchemaName}.${table.name}`)
+    const traceTables = this.#selected.map(({ table }) => `${wholeRunSqlSchemaName}.${table.name}`)
     for (const tableName of [...traceTables, ...tables.map(getQualifiedTableName)]) {
       copyRowsIntoTable(this.#database, tableName, new Uint8Array(0))
     }

@@ -7,10 +7,10 @@ import { PgMessageWriter } from '../../app/postgres/wire/message-writer.ts'
 import type { DatabaseErrorFields } from '../../app/postgres/wire/response-parser.ts'
 import {
   executeSqlAsText,
+  type SqlTextResultColumn,
   type TextQueryResult,
-  type TextResultColumn,
 } from '../../app/postgres/wire/text-result.ts'
-import type { PostgresPort } from '../../app/postgres/wire/transport-interface.ts'
+import type { PostgresTransport } from '../../app/postgres/wire/transport-interface.ts'
 import type { SqlProblem, SqlQueryResult } from '../../app/protocol/sql-query.ts'
 
 /** The size limit for all cells of a result together. */
@@ -21,7 +21,7 @@ const cellBytes = 20_000
 const maxRetainedBytes = 8 << 20
 
 /** A connection on which users' queries run. */
-export interface SqlQueryPort extends PostgresPort {
+export interface SqlQueryTransport extends PostgresTransport {
   answer: Buffer
   /** The reason the backend terminated, or null while it is running. */
   readonly ended: string | null
@@ -35,7 +35,11 @@ export type SqlQueryOutcome = Pick<SqlQueryResult, 'columns' | 'rows' | 'tag' | 
 /**
  * Runs a query in the open transaction. If the backend terminates, that is returned as a problem.
  */
-export function executeUserQuery(port: SqlQueryPort, sql: string, rows: number): SqlQueryOutcome {
+export function executeUserQuery(
+  port: SqlQueryTransport,
+  sql: string,
+  rows: number,
+): SqlQueryOutcome {
   if (sql.trim() === '') return createFailedQueryOutcome({ message: 'There is no query to run.' })
   if (sql.includes('\0'))
     return createFailedQueryOutcome({
@@ -79,9 +83,9 @@ function describeTruncation({ cut, shortened }: TextQueryResult, rows: number): 
 
 /** Resolves the type name of each column with `format_type`. */
 function resolveColumnTypes(
-  port: SqlQueryPort,
+  port: SqlQueryTransport,
   wire: PgMessageWriter,
-  columns: readonly TextResultColumn[],
+  columns: readonly SqlTextResultColumn[],
 ) {
   if (columns.length === 0) return []
   const cachedTypes = columns.map((column) => typeNames.get(getTypeKey(column)))
@@ -102,7 +106,7 @@ function resolveColumnTypes(
 /** Built-in types have lower OIDs, and their names are the same in every database. */
 const firstUserTypeOid = 16_384
 const typeNames = new Map<string, string>()
-const getTypeKey = ({ type, modifier }: TextResultColumn) => `${type >>> 0} ${modifier}`
+const getTypeKey = ({ type, modifier }: SqlTextResultColumn) => `${type >>> 0} ${modifier}`
 
 const explanations: Readonly<Record<string, string>> = {
   '25006': 'Queries are read-only, because a finished run cannot be changed',

@@ -2,7 +2,7 @@ import type { SqlQueryRequest, SqlQueryResult } from '../../app/protocol/sql-que
 import type { RunTableSource } from '../../app/runtime/checks/postgres-copy-format.ts'
 import { getServiceOfInstance } from '../../app/trace/fault-target-names.ts'
 import { type CopiedTable, copyTablesOut } from '../postgres/copy-tables.ts'
-import { ReplayServer } from '../postgres/server/replay-server.ts'
+import { PgReplayServer } from '../postgres/server/replay-server.ts'
 import {
   type ArchivedEmbeddedDatabase,
   type ArchivedRun,
@@ -28,7 +28,7 @@ const openTransactionNote =
 export class ArchivedRunQueryExecutor {
   readonly #image: () => Uint8Array
   readonly #onQueryStart: () => void
-  readonly #server: ReplayServer
+  readonly #server: PgReplayServer
   /** Ordered from least to most recently used. */
   readonly #replayDatabases = new Map<string, ReplayDatabase>()
   #runDatabase: TraceDatabase | null = null
@@ -37,7 +37,7 @@ export class ArchivedRunQueryExecutor {
   /** `onQueryStart` is called when the database is ready and the query starts. */
   constructor(image: () => Uint8Array, server: URL, onQueryStart: () => void) {
     this.#image = image
-    this.#server = new ReplayServer(server)
+    this.#server = new PgReplayServer(server)
     this.#onQueryStart = onQueryStart
   }
 

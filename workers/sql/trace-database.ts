@@ -3,7 +3,7 @@
  * event. Service tables are copied into it when a query names them.
  */
 import {
-  formatTableForCopy,
+  formatTableForPgCopy,
   type RunTableSource,
 } from '../../app/runtime/checks/postgres-copy-format.ts'
 import { type RunSqlTable, runSqlTables, wholeRunTableNames } from '../../app/trace/sql-schema.ts'
@@ -20,7 +20,7 @@ import { executeUserQuery, type SqlQueryOutcome } from './execute-query.ts'
 
 // These schema names contain a space, so they cannot collide with a service name.
 /** The schema of the tables for the whole run. */
-export const wholeRunSchemaName = '"the run"'
+export const wholeRunSqlSchemaName = '"the run"'
 const atEventSchema = '"the instant"'
 /** The read-only role under which queries run. */
 export const readOnlyRoleName = 'orrery_reader'
@@ -28,7 +28,7 @@ export const readOnlyRoleName = 'orrery_reader'
 const maxMemoryBytes = 512 << 20
 
 /** Creates the read-only role and the schema for the whole run. */
-export const createReadOnlyRoleSql = `create role ${readOnlyRoleName}; create schema ${wholeRunSchemaName}; grant usage on schema ${wholeRunSchemaName} to ${readOnlyRoleName}`
+export const createReadOnlyRoleSql = `create role ${readOnlyRoleName}; create schema ${wholeRunSqlSchemaName}; grant usage on schema ${wholeRunSqlSchemaName} to ${readOnlyRoleName}`
 
 /**
  * Returns the SQL that creates an empty trace table and grants access to the given columns, or to
@@ -39,7 +39,7 @@ export function buildTraceTableSql(
   only?: readonly string[],
 ): string {
   const typed = columns.map((column) => `${column.name} ${column.type}`).join(', ')
-  const tableName = `${wholeRunSchemaName}.${name}`
+  const tableName = `${wholeRunSqlSchemaName}.${name}`
   const grant = `grant select ${formatColumnList(only)} on ${tableName} to ${readOnlyRoleName}`
   return `create unlogged table ${tableName} (${typed}); ${grant}`
 }
@@ -62,7 +62,7 @@ function buildViewSql({ name, columns }: RunSqlTable): string {
       ? column
       : `case when ${since} <= ${now} then ${column} else ${meanwhile} end as ${column}`,
   )
-  return `create view ${atEventSchema}.${name} as select ${expressions.join(', ')} from ${wholeRunSchemaName}.${name} where event <= ${now}`
+  return `create view ${atEventSchema}.${name} as select ${expressions.join(', ')} from ${wholeRunSqlSchemaName}.${name} where event <= ${now}`
 }
 
 /** A query on a run's trace tables. */
@@ -125,7 +125,8 @@ export class TraceDatabase {
     this.#loadTraceTables(findSqlIdentifiers(sql))
     try {
       const path = this.#loadServiceTables(tables)
-      const views = at === null ? wholeRunSchemaName : `${atEventSchema}, ${wholeRunSchemaName}`
+      const views =
+        at === null ? wholeRunSqlSchemaName : `${atEventSchema}, ${wholeRunSqlSchemaName}`
       port.clock(timeUs)
       executeInternalSql(port, `set orrery.at = '${at ?? 0}'`)
       executeInternalSql(
@@ -149,7 +150,7 @@ export class TraceDatabase {
     if (missing.length === 0) return
     for (const { name } of missing) {
       loadTraceTable(this.#database, name, this.#source!)
-      executeInternalSql(this.#database.port, `analyze ${wholeRunSchemaName}.${name}`)
+      executeInternalSql(this.#database.port, `analyze ${wholeRunSqlSchemaName}.${name}`)
       this.#loaded.add(name)
     }
     this.#state = this.#states.take()
@@ -181,8 +182,8 @@ export function loadTraceTable(
   const columnIndexes = only?.map((columnName) =>
     columns.findIndex((column) => column.name === columnName),
   )
-  const rows = Buffer.from(formatTableForCopy(name, source, columnIndexes))
-  copyRowsIntoTable(database, `${wholeRunSchemaName}.${name} ${formatColumnList(only)}`, rows)
+  const rows = Buffer.from(formatTableForPgCopy(name, source, columnIndexes))
+  copyRowsIntoTable(database, `${wholeRunSqlSchemaName}.${name} ${formatColumnList(only)}`, rows)
 }
 
 /**

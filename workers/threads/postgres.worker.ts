@@ -8,7 +8,7 @@ import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import { prepareDatabase } from '../../app/runtime/realm-api.ts'
 import { DatabaseThreadRuntime } from '../../app/threads/database-runtime.ts'
 import { RealTimeScheduler } from '../../app/threads/real-time-simulation.ts'
-import { ControlFlags } from '../../app/threads/shared-fault-flags.ts'
+import { SharedFaultFlags } from '../../app/threads/shared-fault-flags.ts'
 import { SharedTraceRecorder } from '../../app/threads/shared-recorder.ts'
 import { SharedTrace } from '../../app/threads/trace-memory.ts'
 import { copyFinalTables } from '../postgres/copy-tables.ts'
@@ -38,7 +38,7 @@ const runtime = new DatabaseThreadRuntime({
   owns: (service, table) => port.postMessage({ type: 'owns', service, table }),
   recorder: new SharedTraceRecorder(trace, thread, []),
   agenda: new RealTimeScheduler(createRunWallClock(origin)),
-  levers: new ControlFlags(flagMemory),
+  levers: new SharedFaultFlags(flagMemory),
   header: trace.header(thread),
   later: (ms, task) => {
     if (ms > 0) setTimeout(task, ms)

@@ -14,7 +14,7 @@ const checkIntervalMs = 50
 const maxSettleChecks = 200
 
 /** The event loop of one run. */
-export class ThreadsRunLoop {
+export class MultithreadedRunLoop {
   readonly #host: SimulationRunner
   readonly #turnMs: number
   #runIteration: () => void = () => {}

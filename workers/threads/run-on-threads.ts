@@ -1,26 +1,26 @@
 /** Executes one run on real threads, from the lab's files to the result. */
 
-import { defaultLimits } from '../../app/protocol/run-limits.ts'
+import { defaultRunLimits } from '../../app/protocol/run-limits.ts'
 import type { RunDoneReport, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import type { InstanceThreadHost } from '../../app/threads/coordinator.ts'
-import type { ThreadsRun } from '../../app/threads/realm-api.ts'
-import { ControlFlags } from '../../app/threads/shared-fault-flags.ts'
+import type { MultithreadedRun } from '../../app/threads/realm-api.ts'
+import { SharedFaultFlags } from '../../app/threads/shared-fault-flags.ts'
 import { allocateSharedTrace, SharedTrace } from '../../app/threads/trace-memory.ts'
 import type { TraceLane } from '../../app/trace/format.ts'
 import { resolveModuleLocation } from '../../app/trace/source-lines.ts'
-import { buildRunInputs, isProblem } from '../simulation/compile-lab.ts'
+import { buildRunInputs, isRunProblem } from '../simulation/compile-lab.ts'
 import type { SimulationThreadMessage } from '../simulation/messages.ts'
 import type { SimulationRunner } from '../simulation/simulation-runner.ts'
 import {
   buildRunResult,
   buildStartFailureReport,
-  createSharedRecording,
+  createSharedTraceRecording,
   reportRunPhase,
 } from '../simulation/single-run.ts'
 import { findSqlCheckIdentifiers } from '../sql/sql-check-runner.ts'
 import { allocateRunClockOrigin, createRunWallClock, startRunClock } from './clock.ts'
-import { ThreadsRunLoop } from './run-loop.ts'
+import { MultithreadedRunLoop } from './run-loop.ts'
 import { ThreadManager } from './thread-manager.ts'
 
 type PostMessage = (message: SimulationThreadMessage) => void
@@ -42,7 +42,7 @@ export async function runOnThreads(
   const startedAt = performance.now()
   reportRunPhase(post, run, 'booting')
   const parts = buildRunInputs(host.realm, spec)
-  const ending = isProblem(parts)
+  const ending = isRunProblem(parts)
     ? buildStartFailureReport(spec, parts, startedAt)
     : await runParts(host, run, spec, parts, post)
   host.current = null
@@ -63,12 +63,12 @@ async function runParts(
     return buildStartFailureReport(spec, { code: 'lab', message }, startedAt)
   }
   const plans = host.planDatabases(parts)
-  if (isProblem(plans)) return buildStartFailureReport(spec, plans, startedAt)
+  if (isRunProblem(plans)) return buildStartFailureReport(spec, plans, startedAt)
   // As in the simulation, migrations are applied before the clock starts.
-  const recording = createSharedRecording(spec, run, post)
+  const recording = createSharedTraceRecording(spec, run, post)
   const migrations = plans.length === 0 ? [] : await host.discoverMigrations(parts, recording)
-  if (isProblem(migrations)) return buildStartFailureReport(spec, migrations, startedAt)
-  const limits = { ...defaultLimits, ...spec.limits }
+  if (isRunProblem(migrations)) return buildStartFailureReport(spec, migrations, startedAt)
+  const limits = { ...defaultRunLimits, ...spec.limits }
   const memory = allocateSharedTrace(limits.traceRows, limits.payloadBytes)
   const origin = allocateRunClockOrigin()
   post({ type: 'share', run, memory })
@@ -83,15 +83,19 @@ async function runParts(
     threads: deferred.threads,
     joined,
   }
-  let threadsRun: ThreadsRun
+  let threadsRun: MultithreadedRun
   try {
-    threadsRun = api.createThreadsRun(parts, options)
+    threadsRun = api.createMultithreadedRun(parts, options)
   } catch (error) {
-    return buildStartFailureReport(spec, api.labProblem(error, `${spec.lab.id}/lab.ts`), startedAt)
+    return buildStartFailureReport(
+      spec,
+      api.convertLabErrorToProblem(error, `${spec.lab.id}/lab.ts`),
+      startedAt,
+    )
   }
   const { session, hub: coordinator } = threadsRun
   host.current = session
-  const driver = new ThreadsRunLoop(host, limits.stillMs)
+  const driver = new MultithreadedRunLoop(host, limits.stillMs)
   const trace = new SharedTrace(memory, 0)
   const { park: threadManager, isBroken } = createThreadManager({
     host,
@@ -139,11 +143,11 @@ interface ThreadManagerInputs {
   readonly host: SimulationRunner
   readonly spec: RunSpec
   readonly parts: RunInputs
-  readonly made: ThreadsRun
+  readonly made: MultithreadedRun
   readonly memory: ReturnType<typeof allocateSharedTrace>
   readonly origin: SharedArrayBuffer
   readonly trace: SharedTrace
-  readonly driver: ThreadsRunLoop
+  readonly driver: MultithreadedRunLoop
 }
 
 /** Creates the thread manager and a promise that resolves if a thread fails. */
@@ -165,7 +169,7 @@ function createThreadManager({
   const threadManager = new ThreadManager({
     shared: { memory, levers: flagMemory, origin },
     trace,
-    levers: new ControlFlags(flagMemory),
+    levers: new SharedFaultFlags(flagMemory),
     files: host.files,
     modules: parts.services,
     moduleLines: parts.moduleLines,

@@ -5,7 +5,7 @@ import type { RunProblem } from '../../app/protocol/run-types.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
 import type { InstanceThreadHost, InstanceThreadSpec } from '../../app/threads/coordinator.ts'
 import type { InstanceThreadProxy } from '../../app/threads/instance-thread-proxy.ts'
-import type { ControlFlags } from '../../app/threads/shared-fault-flags.ts'
+import type { SharedFaultFlags } from '../../app/threads/shared-fault-flags.ts'
 import { maxRunThreads, type SharedTrace } from '../../app/threads/trace-memory.ts'
 import { getServiceFileStem, getServiceOfInstance } from '../../app/trace/fault-target-names.ts'
 import { decodeSourceLine, type ModuleLineRange } from '../../app/trace/source-lines.ts'
@@ -39,7 +39,7 @@ interface DatabaseWorker {
 export interface ThreadManagerOptions {
   readonly shared: SharedThreadData
   readonly trace: SharedTrace
-  readonly levers: ControlFlags
+  readonly levers: SharedFaultFlags
   readonly files: { readonly realm: string; readonly image: string }
   readonly modules: Readonly<Record<string, CompiledModule>>
   readonly moduleLines: readonly ModuleLineRange[] | undefined

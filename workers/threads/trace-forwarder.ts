@@ -1,9 +1,9 @@
 /** Reads the shared trace of a run on real threads and forwards it in parts. */
 
-import { progressHeaderFields } from '../../app/engine/simulation-config.ts'
+import { sharedProgressHeaderFields } from '../../app/engine/simulation-config.ts'
 import type { RunPosition } from '../../app/protocol/run-types.ts'
 import {
-  awaitLineHeaderIndex,
+  awaitSourceLineHeaderIndex,
   maxRunThreads,
   SharedTrace,
   type SharedTraceMemory,
@@ -98,7 +98,7 @@ export class SharedTraceForwarder {
     for (let thread = 1; thread < this.#lanes.length; thread++) {
       const turnCount = trace.getTurnCount(thread)
       steps += trace.getProgress(thread)
-      const since = trace.header(thread)[progressHeaderFields.timeUs]!
+      const since = trace.header(thread)[sharedProgressHeaderFields.timeUs]!
       if (turnCount % 2 === 0 || since >= oldest) continue
       oldest = since
       busy = thread
@@ -111,10 +111,10 @@ export class SharedTraceForwarder {
       row: Math.min(trace.count, trace.capacity),
       virtualMs: timeUs / 1000,
       instance: busy === 0 ? '' : (this.#lanes[busy]?.name ?? ''),
-      handler: trace.names[header[progressHeaderFields.name]!] ?? '',
+      handler: trace.names[header[sharedProgressHeaderFields.name]!] ?? '',
       ...decodePositionLine(
         this.#lanes[0]?.modules,
-        header[progressHeaderFields.line] || header[awaitLineHeaderIndex]!,
+        header[sharedProgressHeaderFields.line] || header[awaitSourceLineHeaderIndex]!,
       ),
     }
   }

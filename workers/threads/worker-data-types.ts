@@ -6,14 +6,14 @@ import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
 import type { InstanceThreadSpec } from '../../app/threads/coordinator.ts'
 import type { DatabaseThreadResult } from '../../app/threads/database-runtime.ts'
-import type { ControlFlagMemory } from '../../app/threads/shared-fault-flags.ts'
+import type { SharedFaultFlagMemory } from '../../app/threads/shared-fault-flags.ts'
 import type { SharedTraceMemory } from '../../app/threads/trace-memory.ts'
 import type { CopiedTable } from '../postgres/copy-tables.ts'
 
 /** The memory that all threads of a run share. */
 export interface SharedThreadData {
   readonly memory: SharedTraceMemory
-  readonly levers: ControlFlagMemory
+  readonly levers: SharedFaultFlagMemory
   readonly origin: SharedArrayBuffer
 }
 /** The startup data of an instance thread. */

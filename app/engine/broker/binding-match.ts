@@ -2,9 +2,9 @@
 import { safeToString } from '../../trace/text/safe-to-string.ts'
 
 /** The value of a message header or of a binding's header condition. */
-export type HeaderValue = string | number | boolean | null
+export type MessageHeaderValue = string | number | boolean | null
 /** Message headers. `CC` and `BCC` contain additional routing keys. */
-export type MessageHeaders = Readonly<Record<string, HeaderValue | readonly string[]>>
+export type MessageHeaders = Readonly<Record<string, MessageHeaderValue | readonly string[]>>
 
 /** Splits a routing key into words. The empty key has no words, and `a..b` has three. */
 const splitKey = (key: string): string[] => (key === '' ? [] : key.split('.'))

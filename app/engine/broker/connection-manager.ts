@@ -6,12 +6,12 @@ import { EventKind } from '../../trace/format.ts'
 import type { ServiceInstance } from '../instances/instance.ts'
 import {
   connectionTimeoutUs,
-  type PartitionInterval,
-  type SendOutcome,
+  type NetworkPartitionInterval,
+  type NetworkSendOutcome,
 } from '../network/retransmission.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
 import { Deque } from '../scheduler/deque.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import { BrokerConnection, type PendingSubscription } from './connection.ts'
@@ -20,7 +20,7 @@ import type { BrokerSubscriber } from './subscriber.ts'
 import {
   applyAndRecordDeclaration,
   type BrokerEndpoint,
-  type PendingDeclaration,
+  type PendingBrokerDeclaration,
 } from './topology-declarations.ts'
 
 export class BrokerConnectionManager {
@@ -124,7 +124,7 @@ export class BrokerConnectionManager {
   }
 
   /** Sends a declaration to the broker now, or when the partition heals. */
-  declare(instance: ServiceInstance, declaration: PendingDeclaration): void {
+  declare(instance: ServiceInstance, declaration: PendingBrokerDeclaration): void {
     const connection = this.getOrCreate(instance)
     connection.declared.push(declaration)
     const partition = this.#findPartition(instance)
@@ -147,13 +147,13 @@ export class BrokerConnectionManager {
    */
   checkDelivery(
     connection: BrokerConnection,
-    { arrival, brokenAt }: SendOutcome,
+    { arrival, brokenAt }: NetworkSendOutcome,
     row: number,
   ): boolean {
     if (arrival >= 0) return true
     if (brokenAt >= 0 && brokenAt < connection.brokenAt) {
       connection.brokenAt = brokenAt
-      this.#sim.agenda.add(brokenAt, ActionCode.giveUp, null, connection, null, row, 0)
+      this.#sim.agenda.add(brokenAt, ScheduledActionCode.giveUp, null, connection, null, row, 0)
     }
     return false
   }
@@ -177,7 +177,7 @@ export class BrokerConnectionManager {
     const at = arrival < 0 ? brokenAt : arrival
     const connection = this.#open.get(instance) ?? null
     this.#open.delete(instance)
-    agenda.add(at, ActionCode.closeSession, null, connection, null, row, 0)
+    agenda.add(at, ScheduledActionCode.closeSession, null, connection, null, row, 0)
   }
 
   /** Handles the event in which the broker learns that a connection's instance has exited. */
@@ -222,7 +222,7 @@ export class BrokerConnectionManager {
     for (const outgoing of unconfirmed) {
       sim.agenda.add(
         sim.now,
-        ActionCode.unconfirmed,
+        ScheduledActionCode.unconfirmed,
         instance,
         outgoing,
         failure,
@@ -253,7 +253,15 @@ export class BrokerConnectionManager {
   }
 
   #scheduleConnect(connection: BrokerConnection, until: number, row: number): void {
-    this.#sim.agenda.add(until, ActionCode.connect, connection.instance, connection, null, row, 0)
+    this.#sim.agenda.add(
+      until,
+      ScheduledActionCode.connect,
+      connection.instance,
+      connection,
+      null,
+      row,
+      0,
+    )
   }
 
   /**
@@ -274,7 +282,7 @@ export class BrokerConnectionManager {
     return hasPendingDeclarations
   }
 
-  #findPartition({ lane }: ServiceInstance): PartitionInterval | null {
+  #findPartition({ lane }: ServiceInstance): NetworkPartitionInterval | null {
     return this.#sim.network
       .link(lane, this.#broker.lane)
       .transmission.findPartitionAt(this.#sim.now)

@@ -1,6 +1,6 @@
 import type { ServiceInstance } from '../instances/instance.ts'
 import type { BrokerQueue, QueueConsumer } from './queue-types.ts'
-import type { PendingDeclaration } from './topology-declarations.ts'
+import type { PendingBrokerDeclaration } from './topology-declarations.ts'
 
 /** A request to consume from a queue. The consumer is created when its channel opens. */
 export interface PendingSubscription {
@@ -14,7 +14,7 @@ export class BrokerConnection {
   /** False while the instance is waiting to connect. */
   isOpen: boolean
   /** The instance's declarations, saved so that they can be repeated after a reconnect. */
-  readonly declared: PendingDeclaration[] = []
+  readonly declared: PendingBrokerDeclaration[] = []
   /** The number of declarations that the broker has received on this connection. */
   appliedCount = 0
   /** Consumers that are waiting for a scheduled connection attempt. */

@@ -1,7 +1,7 @@
 import { EventKind } from '../../trace/format.ts'
-import { stopIfDrained } from '../instances/shutdown.ts'
+import { stopReplicaIfDrained } from '../instances/shutdown.ts'
 import { clonePayload } from '../network/clone-payload.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import type { BrokerHost } from './broker-host-interface.ts'
@@ -36,7 +36,7 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
     const { arrival, duplicateArrival: second } = outcome
     sim.agenda.add(
       arrival,
-      ActionCode.deliver,
+      ScheduledActionCode.deliver,
       instance,
       delivery,
       null,
@@ -46,7 +46,7 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
     if (second >= 0)
       sim.agenda.add(
         second,
-        ActionCode.deliver,
+        ScheduledActionCode.deliver,
         instance,
         delivery,
         null,
@@ -123,7 +123,7 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
     const { instance, nameId, session, closed } = subscriber
     if (!instance.alive) return
     instance.messageCount--
-    if (instance.isLeaving) stopIfDrained(sim, instance)
+    if (instance.isLeaving) stopReplicaIfDrained(sim, instance)
     this.#startNextPrefetched(subscriber)
     const { request } = delivery.message
     const kind = failed ? EventKind.nack : EventKind.ack
@@ -142,7 +142,15 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
     }
     const outcome = sim.carry(instance.lane, this.lane, 0, nameId, ackRow, request)
     if (!this.#connections.checkDelivery(session, outcome, ackRow)) return
-    sim.agenda.add(outcome.arrival, ActionCode.acknowledge, null, delivery, thrown, ackRow, request)
+    sim.agenda.add(
+      outcome.arrival,
+      ScheduledActionCode.acknowledge,
+      null,
+      delivery,
+      thrown,
+      ackRow,
+      request,
+    )
   }
 
   /** Releases a handler slot and schedules the next prefetched message, if there is one. */
@@ -152,11 +160,26 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
     if (next === undefined) return
     const { agenda } = this.#sim
     const { span, request } = next.message
-    agenda.add(agenda.now, ActionCode.takeUp, subscriber.instance, next, null, span, request)
+    agenda.add(
+      agenda.now,
+      ScheduledActionCode.takeUp,
+      subscriber.instance,
+      next,
+      null,
+      span,
+      request,
+    )
   }
 
   expireAfter(us: number, delivery: MessageDelivery): void {
-    this.#sim.agenda.addDeadline(us, ActionCode.expire, null, delivery, 0, delivery.message.request)
+    this.#sim.agenda.addDeadline(
+      us,
+      ScheduledActionCode.expire,
+      null,
+      delivery,
+      0,
+      delivery.message.request,
+    )
   }
 
   settled(delivery: MessageDelivery): void {
@@ -165,7 +188,15 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
 
   retryAfter(us: number, delivery: MessageDelivery): void {
     const { agenda } = this.#sim
-    agenda.add(agenda.now + us, ActionCode.retry, null, delivery, null, 0, delivery.message.request)
+    agenda.add(
+      agenda.now + us,
+      ScheduledActionCode.retry,
+      null,
+      delivery,
+      null,
+      0,
+      delivery.message.request,
+    )
   }
 
   reopen(subscription: QueueSubscription): void {
@@ -175,6 +206,6 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
   }
 
   scheduleRetention(time: number, log: TopicLog, partition: number): void {
-    this.#sim.agenda.add(time, ActionCode.forget, null, log, partition, 0, 0)
+    this.#sim.agenda.add(time, ScheduledActionCode.forget, null, log, partition, 0, 0)
   }
 }

@@ -24,21 +24,21 @@ export interface ExchangeSpec {
 }
 
 /** The destination of a binding. */
-export interface BindingTarget {
+export interface ExchangeBindingTarget {
   readonly kind: 'queue' | 'exchange'
   readonly name: string
 }
 
 /** Routes matching messages from an exchange to a destination. */
 export interface ExchangeBinding {
-  readonly to: BindingTarget
+  readonly to: ExchangeBindingTarget
   readonly key: string
   /** Header conditions. Fanout, direct, and topic exchanges ignore them. */
   readonly headers: MessageHeaders
 }
 
 /** The parts of a message that determine its route. */
-export interface RoutingAttributes {
+export interface MessageRoutingAttributes {
   readonly key: string
   readonly headers: MessageHeaders
 }
@@ -49,7 +49,7 @@ interface Exchange extends ExchangeSpec {
 
 const matchers: Record<
   ExchangeType,
-  (binding: ExchangeBinding, message: RoutingAttributes) => boolean
+  (binding: ExchangeBinding, message: MessageRoutingAttributes) => boolean
 > = {
   fanout: () => true,
   direct: ({ key }, message) => listRoutingKeys(message.key, message.headers).includes(key),
@@ -139,7 +139,7 @@ export class ExchangeRegistry {
    * it. A message that matches no binding goes to the alternate exchange. Each exchange is visited
    * only once, so cycles terminate.
    */
-  route(name: string, message: RoutingAttributes): ReadonlySet<string> {
+  route(name: string, message: MessageRoutingAttributes): ReadonlySet<string> {
     if (this.#getExchange(name).internal) {
       throw new BrokerError(403, `cannot publish to internal exchange '${name}'`)
     }

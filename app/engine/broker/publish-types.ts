@@ -1,6 +1,6 @@
 import type { ServiceInstance } from '../instances/instance.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import type { DeadlineHolder } from '../scheduler/scheduled-event.ts'
+import type { OperationWithDeadline } from '../scheduler/scheduled-event.ts'
 import type { MessageHeaders } from './binding-match.ts'
 import type { BrokerConnection } from './connection.ts'
 
@@ -22,7 +22,7 @@ export interface PublishRequest {
 }
 
 /** A message that has been sent to the broker and is waiting for confirmation. */
-export interface OutgoingBrokerMessage extends DeadlineHolder {
+export interface OutgoingBrokerMessage extends OperationWithDeadline {
   readonly instance: ServiceInstance
   readonly connection: BrokerConnection
   readonly lane: number

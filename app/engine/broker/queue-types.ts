@@ -1,4 +1,4 @@
-import type { DeadlineHolder } from '../scheduler/scheduled-event.ts'
+import type { OperationWithDeadline } from '../scheduler/scheduled-event.ts'
 import type { MessageHeaders } from './binding-match.ts'
 import type { ReadyQueue } from './ready-queue.ts'
 
@@ -54,7 +54,7 @@ export interface QueueConsumer {
 }
 
 /** A message that is in transit to a consumer or being processed by it. */
-export interface MessageDelivery extends DeadlineHolder {
+export interface MessageDelivery extends OperationWithDeadline {
   readonly message: QueuedMessage
   readonly queue: BrokerQueue
   readonly consumer: QueueConsumer

@@ -5,7 +5,7 @@ import type { ServiceInstance } from '../instances/instance.ts'
 import { msToUs } from '../instances/timers.ts'
 import { clonePayload } from '../network/clone-payload.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import { BrokerCore } from './broker-core.ts'
@@ -80,7 +80,7 @@ export class SimulatedBroker {
     }
     sim.agenda.addDeadline(
       msToUs(timeoutMs),
-      ActionCode.publishTimeout,
+      ScheduledActionCode.publishTimeout,
       instance,
       outgoing,
       row,
@@ -91,8 +91,9 @@ export class SimulatedBroker {
     const outcome = sim.carry(lane, this.lane, bytes, nameId, row, request, connectionState)
     if (!this.connections.checkDelivery(connection, outcome, row)) return
     const { arrival, duplicateArrival: second } = outcome
-    sim.agenda.add(arrival, ActionCode.accept, null, outgoing, null, row, request)
-    if (second >= 0) sim.agenda.add(second, ActionCode.accept, null, outgoing, null, row, request)
+    sim.agenda.add(arrival, ScheduledActionCode.accept, null, outgoing, null, row, request)
+    if (second >= 0)
+      sim.agenda.add(second, ScheduledActionCode.accept, null, outgoing, null, row, request)
   }
 
   /** Handles a message's arrival at the broker. */
@@ -160,7 +161,8 @@ export class SimulatedBroker {
       true,
     )
     if (!this.connections.checkDelivery(outgoing.connection, outcome, row)) return
-    const actionCode = failure === null ? ActionCode.confirm : ActionCode.unconfirmed
+    const actionCode =
+      failure === null ? ScheduledActionCode.confirm : ScheduledActionCode.unconfirmed
     sim.agenda.add(outcome.arrival, actionCode, outgoing.instance, outgoing, failure, row, request)
   }
 

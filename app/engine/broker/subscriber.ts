@@ -5,7 +5,7 @@ import type { BrokerConnection } from './connection.ts'
 import type { DeadLetterInfo, MessageDelivery, QueueConsumer } from './queue-types.ts'
 
 /** The metadata that is passed to a subscriber's handler. */
-export interface MessageInfo {
+export interface ConsumedMessageInfo {
   readonly id: string
   readonly key: string | undefined
   readonly headers: MessageHeaders | undefined
@@ -22,7 +22,7 @@ export interface BrokerSubscriber extends QueueConsumer {
   readonly nameId: number
   /** The source line that registered the handler. */
   readonly line: number
-  readonly run: (payload: unknown, message: MessageInfo) => unknown
+  readonly run: (payload: unknown, message: ConsumedMessageInfo) => unknown
   /** The maximum number of concurrent handler calls. `working` is the current number. */
   readonly maxHandlers: number
   working: number

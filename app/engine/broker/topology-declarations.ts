@@ -7,7 +7,7 @@ import type { SimulationContext } from '../simulation-context.ts'
 import type { MessageHeaders } from './binding-match.ts'
 import type { BrokerCore } from './broker-core.ts'
 import { BrokerError } from './broker-error.ts'
-import type { BindingTarget, ExchangeSpec } from './exchanges.ts'
+import type { ExchangeBindingTarget, ExchangeSpec } from './exchanges.ts'
 
 /** The options of a queue declaration. */
 export interface QueueSpec {
@@ -16,7 +16,7 @@ export interface QueueSpec {
   readonly autoDelete?: boolean
 }
 /** The routing key and header conditions of a binding. */
-export interface BindingSpec {
+export interface BrokerBindingSpec {
   readonly key?: string
   readonly headers?: MessageHeaders
 }
@@ -24,11 +24,11 @@ export interface BindingSpec {
 export type BrokerDeclaration =
   | { readonly name: string; readonly exchange: ExchangeSpec }
   | { readonly name: string; readonly queue: QueueSpec }
-  | { readonly name: string; readonly bind: string; readonly by: BindingSpec }
-  | { readonly name: string; readonly unbind: string; readonly by: BindingSpec }
+  | { readonly name: string; readonly bind: string; readonly by: BrokerBindingSpec }
+  | { readonly name: string; readonly unbind: string; readonly by: BrokerBindingSpec }
 
 /** A declaration, its source line, and the callbacks that settle the service's promise. */
-export interface PendingDeclaration {
+export interface PendingBrokerDeclaration {
   readonly asked: BrokerDeclaration
   readonly line: number
   readonly resolve: (value: undefined) => void
@@ -57,7 +57,7 @@ export function applyBrokerDeclaration(
   }
 }
 
-function resolveTarget(core: BrokerCore, session: unknown, name: string): BindingTarget {
+function resolveTarget(core: BrokerCore, session: unknown, name: string): ExchangeBindingTarget {
   const queue = core.queues.get(name)
   if (queue !== undefined) {
     core.assertAccess(queue, session)
@@ -81,7 +81,7 @@ export function applyAndRecordDeclaration(
   sim: SimulationContext,
   broker: BrokerEndpoint,
   connection: { readonly instance: ServiceInstance },
-  { asked: declaration, line, resolve, reject }: PendingDeclaration,
+  { asked: declaration, line, resolve, reject }: PendingBrokerDeclaration,
 ): void {
   const { name, ...details } = declaration
   let refused: string | undefined

@@ -4,7 +4,7 @@
  */
 import type { Fault } from '../../sdk/orrery.d.ts'
 import type { Replica, ServiceInstance } from '../instances/instance.ts'
-import { applyCrashFault, type CrashContext } from './crash.ts'
+import { applyCrashFault, type CrashFaultContext } from './crash.ts'
 
 type CrashFault = Extract<Fault, { kind: 'crash' }>
 
@@ -23,13 +23,13 @@ interface PendingCrash {
 }
 
 export class EventCrashTriggers {
-  readonly #sim: CrashContext
+  readonly #sim: CrashFaultContext
   readonly #waiting: RowFault[] = []
   #pending: PendingCrash[] = []
   /** The next row that triggers a crash, or Infinity if there is none. */
   next = Number.POSITIVE_INFINITY
 
-  constructor(sim: CrashContext) {
+  constructor(sim: CrashFaultContext) {
     this.#sim = sim
   }
 

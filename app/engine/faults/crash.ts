@@ -2,21 +2,21 @@
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { parseDatabaseTarget } from '../../trace/fault-target-names.ts'
 import { EventKind } from '../../trace/format.ts'
-import { type DatabasePort, getInstanceDatabaseName } from '../database-interface.ts'
+import { getInstanceDatabaseName, type SimulationDatabaseApi } from '../database-interface.ts'
 import { replicaMatchesTarget } from '../instances/deployment.ts'
 import type { Replica, ServiceInstance } from '../instances/instance.ts'
-import { markReplicaStopped, notifyPlatformCallers } from '../instances/shutdown.ts'
+import { markReplicaStopped, notifyReplicaRequesters } from '../instances/shutdown.ts'
 import { msToUs } from '../instances/timers.ts'
 import { abandonPendingRequest } from '../rpc/request-retransmission.ts'
 import { listUnsettledCalls, notifyCallFailure, type RpcContext } from '../rpc/send-request.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import { type BrokerOutageContext, crashBroker, isBrokerTarget } from './broker-outage.ts'
 import { crashDatabase } from './database-outage.ts'
 
 /** The parts of a simulation that an instance crash affects. */
-export interface CrashContext extends RpcContext, BrokerOutageContext {
-  readonly databases: DatabasePort | null
+export interface CrashFaultContext extends RpcContext, BrokerOutageContext {
+  readonly databases: SimulationDatabaseApi | null
   /** Faults that have changed the state of an instance, a database, the broker, or the network. */
   readonly triggeredFaults: Set<Fault>
 }
@@ -54,12 +54,12 @@ export interface CrashPointSite {
 export class SdkCallCrashTriggers {
   /** Records every SDK call when set, so that a search can group equivalent crash points. */
   sites: CrashPointSite[] | null = null
-  readonly #sim: CrashContext
+  readonly #sim: CrashFaultContext
   readonly #waiting: PointFault[] = []
   /** The crash to apply after the current call. */
   #pendingCrash: (PointFault & { line: number }) | null = null
 
-  constructor(sim: CrashContext) {
+  constructor(sim: CrashFaultContext) {
     this.#sim = sim
   }
 
@@ -131,7 +131,7 @@ export class SdkCallCrashTriggers {
  * line, or 0 if it is unknown.
  */
 export function crashInstance(
-  sim: CrashContext,
+  sim: CrashFaultContext,
   instance: ServiceInstance,
   because: string,
   restartAfterUs: number,
@@ -147,9 +147,9 @@ export function crashInstance(
   const delayUs = restartAfterUs >= 0 ? restartAfterUs : service.restartAfterUs
   if (instance.isLeaving) markReplicaStopped(sim, replica, row)
   else if (delayUs >= 0)
-    sim.agenda.add(sim.now + delayUs, ActionCode.restart, null, replica, null, row, 0)
+    sim.agenda.add(sim.now + delayUs, ScheduledActionCode.restart, null, replica, null, row, 0)
   else
-    notifyPlatformCallers(sim, replica, row, {
+    notifyReplicaRequesters(sim, replica, row, {
       code: 'failed',
       message: `${replica.name} died: ${because}`,
     })
@@ -157,7 +157,7 @@ export function crashInstance(
 
 /** Applies a crash fault and wipes the instance's disk if the fault specifies it. */
 export function applyCrashFault(
-  sim: CrashContext,
+  sim: CrashFaultContext,
   instance: ServiceInstance,
   fault: CrashFault,
   because: string,
@@ -172,7 +172,7 @@ export function applyCrashFault(
 
 /** Fails the calls and closes the connections of an instance that exited at `row`. */
 export function cleanUpExitedInstance(
-  sim: CrashContext,
+  sim: CrashFaultContext,
   instance: ServiceInstance,
   row: number,
   exitReason: string,
@@ -190,20 +190,21 @@ export function cleanUpExitedInstance(
 }
 
 /** Whether a fault's target is the broker or a database, and that target is down. */
-export function isBrokerOrDatabaseDown(sim: CrashContext, target: string): boolean {
+export function isBrokerOrDatabaseDown(sim: CrashFaultContext, target: string): boolean {
   if (isBrokerTarget(sim, target)) return sim.messaging.core.isDown
   const database = parseDatabaseTarget(target)
   return database !== null && sim.databases?.getHealth(database)?.isDown === true
 }
 
 /** Schedules the restart of the broker or a database, neither of which restarts automatically. */
-function restartLater(sim: CrashContext, fault: CrashFault): void {
+function restartLater(sim: CrashFaultContext, fault: CrashFault): void {
   const delayUs = getRestartDelayUs(fault)
-  if (delayUs >= 0) sim.agenda.add(sim.now + delayUs, ActionCode.restart, null, fault, null, 0, 0)
+  if (delayUs >= 0)
+    sim.agenda.add(sim.now + delayUs, ScheduledActionCode.restart, null, fault, null, 0, 0)
 }
 
 /** Handles a timed crash. */
-export function onCrash(sim: CrashContext, event: ScheduledEvent): boolean {
+export function handleScheduledCrash(sim: CrashFaultContext, event: ScheduledEvent): boolean {
   const fault = event.subject as CrashFault
   if (isBrokerTarget(sim, fault.target) || parseDatabaseTarget(fault.target) !== null) {
     const wasDown = isBrokerOrDatabaseDown(sim, fault.target)

@@ -2,12 +2,12 @@
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { parseDatabaseTarget } from '../../trace/fault-target-names.ts'
 import { EventKind } from '../../trace/format.ts'
-import type { DatabaseFaultState, DatabasePort } from '../database-interface.ts'
+import type { DatabaseFaultState, SimulationDatabaseApi } from '../database-interface.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /** The parts of a simulation that a database fault affects. */
 export interface DatabaseOutageContext extends SimulationContext {
-  readonly databases: DatabasePort | null
+  readonly databases: SimulationDatabaseApi | null
 }
 
 type PauseOrSlowFault = Extract<Fault, { kind: 'pause' | 'slow' }>

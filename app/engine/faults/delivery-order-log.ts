@@ -2,7 +2,7 @@ import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { DeliveryRoute } from './delivery-route.ts'
 
 /** A delivery at the time that it became due. */
-export interface DueDelivery {
+export interface DeliveryOrderLogEntry {
   readonly way: DeliveryRoute
   /** The delivery's position among those to the same destination, starting at 1. */
   readonly nth: number
@@ -27,7 +27,7 @@ export class DeliveryOrderLog {
    */
   readonly times: number[] = []
   readonly causes: number[] = []
-  readonly dues: DueDelivery[] = []
+  readonly dues: DeliveryOrderLogEntry[] = []
   /** The number of events that had been scheduled before each step. */
   readonly #scheduled: number[] = []
 

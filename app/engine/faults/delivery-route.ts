@@ -2,7 +2,7 @@ import type { MessageDelivery } from '../broker/queue-types.ts'
 import type { BrokerSubscriber } from '../broker/subscriber.ts'
 import { getInstanceDatabaseName } from '../database-interface.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 
 /** The destination of a delivery and the connection that carries it. */
@@ -26,35 +26,35 @@ export function getDeliveryRoute(
   broker: number,
 ): DeliveryRoute | null {
   switch (action) {
-    case ActionCode.receive: {
+    case ScheduledActionCode.receive: {
       const { to, fromLane, name } = subject as RpcCall
       return { to: to!.name, over: null, from: fromLane, at: to!.lane, name }
     }
-    case ActionCode.settle: {
+    case ScheduledActionCode.settle: {
       if (owner === null) return null
       const { to, fromLane, name } = subject as RpcCall
       const from = to?.lane ?? fromLane
       return { to: (owner as ServiceInstance).name, over: null, from, at: fromLane, name }
     }
-    case ActionCode.deliver: {
+    case ScheduledActionCode.deliver: {
       const { nameId } = (subject as MessageDelivery).consumer as BrokerSubscriber
       return createInboundRoute(owner as ServiceInstance, 'broker', broker, nameId)
     }
-    case ActionCode.confirm:
+    case ScheduledActionCode.confirm:
       return createInboundRoute(
         owner as ServiceInstance,
         'broker',
         broker,
         (subject as { nameId: number }).nameId,
       )
-    case ActionCode.answer:
+    case ScheduledActionCode.answer:
       return createInboundRoute(
         owner as ServiceInstance,
         'database',
         0,
         (subject as { nameId: number }).nameId,
       )
-    case ActionCode.accept: {
+    case ScheduledActionCode.accept: {
       const { name, nameId, instance } = subject as {
         name: string
         nameId: number
@@ -62,12 +62,12 @@ export function getDeliveryRoute(
       }
       return createOutboundRoute(instance, `broker/${name}`, broker, nameId)
     }
-    case ActionCode.acknowledge: {
+    case ScheduledActionCode.acknowledge: {
       const { message, consumer } = subject as MessageDelivery
       const { instance, nameId } = consumer as BrokerSubscriber
       return createOutboundRoute(instance, `broker/${message.name}`, broker, nameId)
     }
-    case ActionCode.statement: {
+    case ScheduledActionCode.statement: {
       if (value === 'timeout') return null
       const { instance, nameId } = subject as { instance: ServiceInstance; nameId: number }
       return createOutboundRoute(

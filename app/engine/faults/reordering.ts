@@ -10,10 +10,10 @@ import type { Fault } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 import { msToUs } from '../instances/timers.ts'
 import { Deque } from '../scheduler/deque.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import { DeliveryOrderLog, type DueDelivery } from './delivery-order-log.ts'
+import { DeliveryOrderLog, type DeliveryOrderLogEntry } from './delivery-order-log.ts'
 import { type DeliveryRoute, getDeliveryRoute } from './delivery-route.ts'
 
 /** The default time that an overtaken delivery waits for later deliveries, in virtual ms. */
@@ -22,7 +22,7 @@ export const defaultOvertakeTimeoutMs = 250
 interface HeldDelivery {
   readonly event: ScheduledEvent
   readonly way: DeliveryRoute
-  readonly due: DueDelivery | null
+  readonly due: DeliveryOrderLogEntry | null
   /** The delivery's position among those to the same destination. */
   readonly nth: number
   /** The number of later deliveries that must still be handled first. */
@@ -95,7 +95,7 @@ export class DeliveryReorderer {
   #beginStep(
     event: ScheduledEvent,
     route: DeliveryRoute | null,
-    due: DueDelivery | null,
+    due: DeliveryOrderLogEntry | null,
     nth: number,
   ): void {
     const step = this.log?.step(event, this.#sim.agenda.scheduled) ?? -1
@@ -151,7 +151,7 @@ export class DeliveryReorderer {
     this.#releaseReady(held)
   }
 
-  #recordDue(event: ScheduledEvent, route: DeliveryRoute): DueDelivery | null {
+  #recordDue(event: ScheduledEvent, route: DeliveryRoute): DeliveryOrderLogEntry | null {
     const { to } = route
     const nth = (this.#counts.get(to) ?? 0) + 1
     this.#counts.set(to, nth)
@@ -183,7 +183,11 @@ export class DeliveryReorderer {
    * Holds a delivery that is to be overtaken or that follows a held one. Returns true if it is
    * held.
    */
-  #tryHold(event: ScheduledEvent, route: DeliveryRoute, due: DueDelivery | null): boolean {
+  #tryHold(
+    event: ScheduledEvent,
+    route: DeliveryRoute,
+    due: DeliveryOrderLogEntry | null,
+  ): boolean {
     const { to } = route
     const nth = this.#counts.get(to)!
     const fault = this.#faults.get(`${to} ${nth}`)
@@ -194,7 +198,7 @@ export class DeliveryReorderer {
     const { agenda } = this.#sim
     agenda.now = event.time
     const until = event.time + msToUs(fault?.withinMs ?? defaultOvertakeTimeoutMs)
-    agenda.add(until, ActionCode.patience, null, held, null, event.span, event.request)
+    agenda.add(until, ScheduledActionCode.patience, null, held, null, event.span, event.request)
     const { from, at, name } = route
     this.#sim.record(EventKind.delay, from, at, name, 0, event.span, event.request, 0)
     this.#sim.payload(`fault: overtaken by the next ${left === 1 ? 'one' : left}`)

@@ -3,25 +3,33 @@
  */
 import { selectFaultKinds } from '../../sdk/fault-kinds.ts'
 import type { Fault } from '../../sdk/orrery.d.ts'
-import { matchesTarget, parseDatabaseTarget } from '../../trace/fault-target-names.ts'
+import { matchesFaultTarget, parseDatabaseTarget } from '../../trace/fault-target-names.ts'
 import { EventKind, type TraceLane } from '../../trace/format.ts'
 import type { ServiceInstance } from '../instances/instance.ts'
 import { drainReplica, launchReplica } from '../instances/launch-and-drain.ts'
 import { msToUs } from '../instances/timers.ts'
-import { type NamedLinkFault, type NamedPartition, SimulatedNetwork } from '../network/network.ts'
+import {
+  type NamedLinkFault,
+  type NamedNetworkPartition,
+  SimulatedNetwork,
+} from '../network/network.ts'
 import { connectionTimeoutUs } from '../network/retransmission.ts'
 import { randomStreamIds, SeededRandom } from '../random.ts'
 import { failCallAsLost, listUnsettledCalls } from '../rpc/send-request.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationConfig } from '../simulation-config.ts'
 import { isBrokerTarget } from './broker-outage.ts'
-import { type CrashContext, isBrokerOrDatabaseDown, type SdkCallCrashTriggers } from './crash.ts'
+import {
+  type CrashFaultContext,
+  isBrokerOrDatabaseDown,
+  type SdkCallCrashTriggers,
+} from './crash.ts'
 import type { EventCrashTriggers } from './crash-at-event.ts'
 import { applyDatabasePauseOrSlowdown } from './database-outage.ts'
 
 /** The parts of a simulation that faults affect. */
-export interface FaultContext extends CrashContext {
+export interface FaultSchedulingContext extends CrashFaultContext {
   readonly crashPoints: SdkCallCrashTriggers
   readonly crashRows: EventCrashTriggers
 }
@@ -37,7 +45,7 @@ function extractLinkFaults(faults: readonly Fault[]): NamedLinkFault[] {
 }
 
 /** Returns the network partitions, which the network needs to know in advance. */
-function extractPartitions(faults: readonly Fault[]): NamedPartition[] {
+function extractPartitions(faults: readonly Fault[]): NamedNetworkPartition[] {
   return faults.flatMap((fault) => {
     if (fault.kind !== 'partition') return []
     const { a, b, fromMs, untilMs } = fault
@@ -46,7 +54,7 @@ function extractPartitions(faults: readonly Fault[]): NamedPartition[] {
 }
 
 /** Registers faults with the scheduler or the crash triggers. */
-export function scheduleFaults(sim: FaultContext, faults: readonly Fault[]): void {
+export function scheduleFaults(sim: FaultSchedulingContext, faults: readonly Fault[]): void {
   for (const fault of faults) {
     if ('target' in fault && isBrokerTarget(sim, fault.target)) validateBrokerFault(fault)
     if ('target' in fault && parseDatabaseTarget(fault.target) !== null)
@@ -55,30 +63,30 @@ export function scheduleFaults(sim: FaultContext, faults: readonly Fault[]): voi
       sim.agenda.add(msToUs(ms), action, null, fault, null, 0, 0)
     switch (fault.kind) {
       case 'crash':
-        if ('atMs' in fault.when) schedule(fault.when.atMs, ActionCode.crash)
+        if ('atMs' in fault.when) schedule(fault.when.atMs, ScheduledActionCode.crash)
         else if ('event' in fault.when) sim.crashRows.add(fault)
         else sim.crashPoints.add(fault)
         break
       case 'restart':
-        schedule(fault.atMs, ActionCode.restart)
+        schedule(fault.atMs, ScheduledActionCode.restart)
         break
       case 'start':
-        schedule(fault.atMs, ActionCode.start)
+        schedule(fault.atMs, ScheduledActionCode.start)
         break
       case 'stop':
-        schedule(fault.atMs, ActionCode.stop)
+        schedule(fault.atMs, ScheduledActionCode.stop)
         break
       case 'pause':
-        schedule(fault.fromMs, ActionCode.pause)
-        schedule(fault.untilMs, ActionCode.unpause)
+        schedule(fault.fromMs, ScheduledActionCode.pause)
+        schedule(fault.untilMs, ScheduledActionCode.unpause)
         break
       case 'slow':
-        schedule(fault.fromMs, ActionCode.slow)
-        schedule(fault.untilMs, ActionCode.unslow)
+        schedule(fault.fromMs, ScheduledActionCode.slow)
+        schedule(fault.untilMs, ScheduledActionCode.unslow)
         break
       case 'partition':
-        schedule(fault.fromMs, ActionCode.cut)
-        schedule(fault.untilMs, ActionCode.heal)
+        schedule(fault.fromMs, ScheduledActionCode.cut)
+        schedule(fault.untilMs, ScheduledActionCode.heal)
         break
       case 'drop':
       case 'duplicate':
@@ -149,7 +157,7 @@ function validateDatabaseFault(fault: Fault): void {
 }
 
 /** Handles a `start` fault, which adds a replica. */
-export function onStartFault(sim: FaultContext, event: ScheduledEvent): boolean {
+export function onStartFault(sim: FaultSchedulingContext, event: ScheduledEvent): boolean {
   const fault = event.subject as Extract<Fault, { kind: 'start' }>
   const { service, version, place } = fault
   sim.triggeredFaults.add(fault)
@@ -158,7 +166,7 @@ export function onStartFault(sim: FaultContext, event: ScheduledEvent): boolean 
 }
 
 /** Handles a `stop` fault, which shuts down instances. */
-export function onStopFault(sim: FaultContext, event: ScheduledEvent): boolean {
+export function onStopFault(sim: FaultSchedulingContext, event: ScheduledEvent): boolean {
   const fault = event.subject as Extract<Fault, { kind: 'stop' }>
   for (const replica of sim.deployment.resolveTarget(fault.target)) {
     sim.triggeredFaults.add(fault)
@@ -170,19 +178,30 @@ export function onStopFault(sim: FaultContext, event: ScheduledEvent): boolean {
 type IntervalFault = Extract<Fault, { kind: 'pause' | 'slow' | 'partition' }>
 
 /** Handles the start or end of a pause, a slowdown, or a partition. */
-export function onFaultIntervalBoundary(sim: FaultContext, event: ScheduledEvent): boolean {
+export function handleFaultIntervalStartOrEnd(
+  sim: FaultSchedulingContext,
+  event: ScheduledEvent,
+): boolean {
   const fault = event.subject as IntervalFault
   const isStart =
-    event.action === ActionCode.pause ||
-    event.action === ActionCode.slow ||
-    event.action === ActionCode.cut
+    event.action === ScheduledActionCode.pause ||
+    event.action === ScheduledActionCode.slow ||
+    event.action === ScheduledActionCode.cut
   if (fault.kind === 'partition') {
     if (sim.network.separates(fault)) sim.triggeredFaults.add(fault)
     const kind = isStart ? EventKind.partition : EventKind.heal
     const row = sim.record(kind, findLane(sim, fault.a), findLane(sim, fault.b), 0, 0, 0, 0, 0)
     sim.payload(`${fault.a} – ${fault.b}`)
     if (isStart)
-      sim.agenda.add(sim.now + connectionTimeoutUs, ActionCode.silence, null, fault, null, row, 0)
+      sim.agenda.add(
+        sim.now + connectionTimeoutUs,
+        ScheduledActionCode.silence,
+        null,
+        fault,
+        null,
+        row,
+        0,
+      )
     return false
   }
   if (parseDatabaseTarget(fault.target) !== null) {
@@ -225,7 +244,10 @@ export function onFaultIntervalBoundary(sim: FaultContext, event: ScheduledEvent
 }
 
 /** Breaks the connections across a partition that has outlasted the connection timeout. */
-export function onPartitionTimeout(sim: FaultContext, event: ScheduledEvent): boolean {
+export function handleNetworkPartitionTimeout(
+  sim: FaultSchedulingContext,
+  event: ScheduledEvent,
+): boolean {
   const { network, messaging, deployment } = sim
   const from = msToUs((event.subject as IntervalFault).fromMs)
   const isBroken = (lane1: number, lane2: number) =>
@@ -241,22 +263,22 @@ export function onPartitionTimeout(sim: FaultContext, event: ScheduledEvent): bo
 }
 
 /** Reschedules the events that were deferred during the pause, in their original order. */
-function unpause(sim: FaultContext, instance: ServiceInstance): void {
+function unpause(sim: FaultSchedulingContext, instance: ServiceInstance): void {
   instance.paused = false
   const row = sim.record(EventKind.unpause, instance.lane, 0, 0, 0, 0, 0, 0)
   for (const { action, subject, value, span, request } of instance.held.splice(0)) {
-    const owner = action === ActionCode.receive ? null : instance
+    const owner = action === ScheduledActionCode.receive ? null : instance
     sim.agenda.add(sim.now, action, owner, subject, value, span || row, request)
   }
 }
 
 /** Returns the first lane that matches a name, or 0 (no lane) for `*` or no match. */
-function findLane(sim: FaultContext, name: string): number {
+function findLane(sim: FaultSchedulingContext, name: string): number {
   const { lanes } = sim.recorder
   if (name === '*') return 0
   return Math.max(
     0,
-    lanes.findIndex((lane) => matchesTarget(name, lane)),
+    lanes.findIndex((lane) => matchesFaultTarget(name, lane)),
   )
 }
 

@@ -3,10 +3,10 @@ import type { FaultKind } from '../../sdk/fault-kinds.ts'
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { msToUs } from '../instances/timers.ts'
 import type { DeliveryReorderer } from './reordering.ts'
-import type { FaultContext } from './schedule-faults.ts'
+import type { FaultSchedulingContext } from './schedule-faults.ts'
 
 /** The fault state of a finished run. */
-export interface FinishedFaultContext extends FaultContext {
+export interface UntriggeredFaultContext extends FaultSchedulingContext {
   readonly endUs: number
   readonly orders: DeliveryReorderer | null
 }
@@ -17,7 +17,7 @@ export interface FinishedFaultContext extends FaultContext {
  * Callers identify faults by value, so a fault is not listed if an equal one was triggered.
  */
 export function findUntriggeredFaults(
-  sim: FinishedFaultContext,
+  sim: UntriggeredFaultContext,
   faults: readonly Fault[],
 ): Fault[] {
   if (faults.length === 0) return []
@@ -29,7 +29,7 @@ export function findUntriggeredFaults(
 
 /** Returns a list that includes every triggered fault of one kind. */
 function listTriggeredFaults(
-  sim: FinishedFaultContext,
+  sim: UntriggeredFaultContext,
   kind: FaultKind,
   faults: readonly Fault[],
 ): object[] {
@@ -57,7 +57,7 @@ function listTriggeredFaults(
 }
 
 /** A partition also isolates instances that start after it begins. */
-function isOngoingPartition({ endUs, network }: FinishedFaultContext, fault: Fault): boolean {
+function isOngoingPartition({ endUs, network }: UntriggeredFaultContext, fault: Fault): boolean {
   if (fault.kind !== 'partition') return false
   return msToUs(fault.fromMs) <= endUs && endUs < msToUs(fault.untilMs) && network.separates(fault)
 }

@@ -1,7 +1,7 @@
 import {
   getServiceOfInstance,
-  matchesTarget,
-  placeTargetPrefix,
+  matchesFaultTarget,
+  regionTargetPrefix,
 } from '../../trace/fault-target-names.ts'
 import type { DeployedService, Replica } from './instance.ts'
 
@@ -42,7 +42,7 @@ export class Deployment {
    * parameters can change the number of replicas.
    */
   resolveTarget(name: string): readonly Replica[] {
-    if (!name.startsWith(placeTargetPrefix)) this.service(getServiceOfInstance(name))
+    if (!name.startsWith(regionTargetPrefix)) this.service(getServiceOfInstance(name))
     return [...this.replicas.values()].filter(
       (replica) => isPresent(replica) && replicaMatchesTarget(replica, name),
     )
@@ -52,7 +52,7 @@ export class Deployment {
 const isPresent = ({ standing }: Replica) => standing === 'deployed' || standing === 'leaving'
 
 export function replicaMatchesTarget({ name, service, place }: Replica, target: string): boolean {
-  return matchesTarget(target, { name, service: service.name, place })
+  return matchesFaultTarget(target, { name, service: service.name, place })
 }
 
 /** Selects the next live replica round robin. Returns null if all are down. */

@@ -7,16 +7,20 @@ import type { MetricDistribution } from '../metrics/metrics.ts'
 import { randomStreamIds, SeededRandom } from '../random.ts'
 import type {
   CallFailure,
-  HandlerCallbacks,
-  LoadCaller,
+  HandlerCompletionCallbacks,
+  LoadGeneratorCaller,
   RequestRetransmission,
 } from '../rpc/call-types.ts'
 import { Deque } from '../scheduler/deque.ts'
-import type { DeadlineHolder, DeferredEvent, ScheduledEvent } from '../scheduler/scheduled-event.ts'
+import type {
+  EventDeferredByPause,
+  OperationWithDeadline,
+  ScheduledEvent,
+} from '../scheduler/scheduled-event.ts'
 import { SimulatedCpu } from './cpu.ts'
 
 /** A method handler that an instance has registered. */
-export interface MethodHandler {
+export interface RpcMethodHandler {
   readonly method: string
   readonly name: number
   readonly line: number
@@ -78,7 +82,7 @@ export interface Replica {
   version: string
   standing: 'deployed' | 'starting' | 'leaving' | 'gone'
   /** The callers that are waiting for the platform to start or stop this replica. */
-  readonly platformRequests: PlatformRequest[]
+  readonly platformRequests: ReplicaStartStopRequest[]
   /** The trace row of the most recent launch by the platform. */
   launchedBy: number
   /** The `slow` faults that have been applied to this machine. They outlast a restart. */
@@ -91,7 +95,7 @@ export interface Replica {
 }
 
 /** An instance's pending request to the platform to start or stop a replica. */
-export interface PlatformRequest {
+export interface ReplicaStartStopRequest {
   readonly instance: ServiceInstance
   readonly line: number
   /**
@@ -115,9 +119,9 @@ export class ServiceInstance {
   /** The base name of the source file, such as `shop` or `shop@v2`. */
   readonly program: string
   readonly random: SeededRandom
-  readonly handlers = new Map<string, MethodHandler>()
+  readonly handlers = new Map<string, RpcMethodHandler>()
   /** Caches the most recently called handler. It is reset to null when the handlers change. */
-  lastHandler: MethodHandler | null = null
+  lastHandler: RpcMethodHandler | null = null
   /** Calls that arrived before the top-level code finished. */
   readonly early = new Deque<RpcCall>()
   /** A linked list of the calls that are being handled or are waiting at this instance. */
@@ -136,10 +140,10 @@ export class ServiceInstance {
   paused = false
   /** The faults that are pausing the instance. It resumes when all of them have ended. */
   readonly pausedBy = new Set<unknown>()
-  readonly held: DeferredEvent[] = []
+  readonly held: EventDeferredByPause[] = []
   /** The multiplier for the duration of `work` and of SQL statements. */
   slowness = 1
-  readonly processor: SimulatedCpu<Continuation>
+  readonly processor: SimulatedCpu<AwaitContinuation>
   /** The source line of the last `await`, used to report a startup that never finishes. */
   line = 0
 
@@ -160,15 +164,17 @@ export class ServiceInstance {
 }
 
 /** A callback that settles a promise, or the call whose coroutine is waiting. */
-export type Continuation = ((value: unknown) => void) | RpcCall
+export type AwaitContinuation = ((value: unknown) => void) | RpcCall
 
 const returnFailure = (_: RpcCall, failure: CallFailure): unknown => failure
 
-/** The state of one RPC call at both ends. Calls are pooled; see {@link CallPool.release}. */
-export class RpcCall implements DeadlineHolder {
+/**
+ * The state of one RPC call at both ends. Calls are pooled; see {@link RpcCallObjectPool.release}.
+ */
+export class RpcCall implements OperationWithDeadline {
   /** The caller, which is either an instance (`from`) or a load generator (`load`). */
   from: ServiceInstance | null = null
-  load: LoadCaller | null = null
+  load: LoadGeneratorCaller | null = null
   /**
    * Whether a load generator started the call inline, without the network. The reply then ends it.
    */
@@ -187,9 +193,9 @@ export class RpcCall implements DeadlineHolder {
   /** The trace row under which the callee's handler runs. */
   span = 0
   receivedAt = 0
-  handler: MethodHandler | null = null
-  resolve: Continuation | null = null
-  reject: Continuation | null = null
+  handler: RpcMethodHandler | null = null
+  resolve: AwaitContinuation | null = null
+  reject: AwaitContinuation | null = null
   /** Creates the error that the caller catches. */
   createError: (call: RpcCall, failure: CallFailure) => unknown = returnFailure
   /** Removes the listener from the caller's `AbortSignal`, if the call has one. */
@@ -219,7 +225,7 @@ export class RpcCall implements DeadlineHolder {
   /** The suspended handler, if it runs as a coroutine. */
   body: Generator | null = null
 
-  constructor({ finish, fail }: HandlerCallbacks<RpcCall>) {
+  constructor({ finish, fail }: HandlerCompletionCallbacks<RpcCall>) {
     this.onValue = (value) => finish(this, value)
     this.onError = (error) => fail(this, error)
   }

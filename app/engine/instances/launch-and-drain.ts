@@ -1,14 +1,19 @@
 /** The simulated platform, which starts and stops instances during a run. */
 import { EventKind } from '../../trace/format.ts'
-import { type CrashContext, cleanUpExitedInstance } from '../faults/crash.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { type CrashFaultContext, cleanUpExitedInstance } from '../faults/crash.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
-import type { DeployedService, PlatformRequest, Replica, ServiceInstance } from './instance.ts'
+import type {
+  DeployedService,
+  Replica,
+  ReplicaStartStopRequest,
+  ServiceInstance,
+} from './instance.ts'
 import { addReplica, startInstance } from './lifecycle.ts'
-import { markReplicaStopped, notifyPlatformCallers, stopIfDrained } from './shutdown.ts'
+import { markReplicaStopped, notifyReplicaRequesters, stopReplicaIfDrained } from './shutdown.ts'
 
 /** The options for a new instance. The platform chooses a value for any that are omitted. */
-export interface LaunchOptions {
+export interface ReplicaLaunchOptions {
   readonly version?: string | undefined
   readonly place?: string | undefined
 }
@@ -18,9 +23,9 @@ type LaunchableService = Pick<DeployedService, 'name' | 'versions' | 'places' | 
 /**
  * Throws a TypeError, which lists the valid values, if the service cannot start with these options.
  */
-export function validateLaunchOptions(
+export function validateReplicaLaunchOptions(
   service: LaunchableService,
-  { version, place }: LaunchOptions,
+  { version, place }: ReplicaLaunchOptions,
 ): void {
   const { name, versions, places, hasOwnDisks } = service
   if (hasOwnDisks) {
@@ -44,10 +49,10 @@ export function validateLaunchOptions(
  * be validated.
  */
 export function launchReplica(
-  sim: CrashContext,
+  sim: CrashFaultContext,
   service: DeployedService,
-  options: LaunchOptions,
-  requester: PlatformRequest | null,
+  options: ReplicaLaunchOptions,
+  requester: ReplicaStartStopRequest | null,
 ): void {
   const { startUs, versions } = service
   const { version = versions[0]!, place = findEmptiestPlace(sim, service) } = options
@@ -62,16 +67,16 @@ export function launchReplica(
   }
   replica.instance.alive = false
   const row = replica.launchedBy
-  sim.agenda.add(sim.now + startUs, ActionCode.launched, null, replica, null, row, 0)
+  sim.agenda.add(sim.now + startUs, ScheduledActionCode.launched, null, replica, null, row, 0)
 }
 
 /** Records a platform request in the trace and registers its caller for notification. */
 function recordPlatformRequest(
-  sim: CrashContext,
+  sim: CrashFaultContext,
   kind: number,
   replica: Replica,
   us: number,
-  requester: PlatformRequest | null,
+  requester: ReplicaStartStopRequest | null,
 ): number {
   if (requester === null) return sim.record(kind, 0, replica.lane, 0, 0, 0, 0, us)
   const { instance, line, span, request } = requester
@@ -81,7 +86,7 @@ function recordPlatformRequest(
 }
 
 /** Returns the region with the fewest instances. Ties go to the first region. */
-function findEmptiestPlace({ deployment }: CrashContext, service: DeployedService): string {
+function findEmptiestPlace({ deployment }: CrashFaultContext, service: DeployedService): string {
   const countInstances = (place: string) =>
     [...deployment.replicas.values()].filter(
       (replica) =>
@@ -91,7 +96,7 @@ function findEmptiestPlace({ deployment }: CrashContext, service: DeployedServic
 }
 
 /** Handles the end of the startup delay. The replica may have been stopped in the meantime. */
-export function onReplicaLaunched(sim: CrashContext, event: ScheduledEvent): boolean {
+export function onReplicaLaunched(sim: CrashFaultContext, event: ScheduledEvent): boolean {
   const replica = event.subject as Replica
   if (replica.standing === 'starting' && replica.launchedBy === event.span) {
     deployReplica(sim, replica, event.span)
@@ -100,7 +105,7 @@ export function onReplicaLaunched(sim: CrashContext, event: ScheduledEvent): boo
 }
 
 /** Starts the process and adds the replica to the service's round robin. */
-function deployReplica(sim: CrashContext, replica: Replica, cause: number): void {
+function deployReplica(sim: CrashFaultContext, replica: Replica, cause: number): void {
   const { service, lane } = replica
   const { replicas } = service
   const nextIndex = replicas.findIndex((other) => other.lane > lane)
@@ -111,15 +116,15 @@ function deployReplica(sim: CrashContext, replica: Replica, cause: number): void
 
 /** Stops routing new work to a replica and stops it when it is idle, or after at most `drainUs`. */
 export function drainReplica(
-  sim: CrashContext,
+  sim: CrashFaultContext,
   replica: Replica,
   drainUs: number,
-  requester: PlatformRequest | null,
+  requester: ReplicaStartStopRequest | null,
 ): void {
   const { instance, service, standing } = replica
   if (standing === 'starting') {
     const message = `${replica.name} was stopped before it had started`
-    notifyPlatformCallers(sim, replica, replica.launchedBy, { code: 'refused', message })
+    notifyReplicaRequesters(sim, replica, replica.launchedBy, { code: 'refused', message })
   }
   const row = recordPlatformRequest(sim, EventKind.drain, replica, drainUs, requester)
   if (standing === 'deployed') removeFromRotation(service, replica)
@@ -131,9 +136,9 @@ export function drainReplica(
   replica.standing = 'leaving'
   instance.isLeaving = true
   sim.messaging.connections.stopDeliveries(instance)
-  stopIfDrained(sim, instance)
+  stopReplicaIfDrained(sim, instance)
   if (drainUs === Number.POSITIVE_INFINITY) return
-  sim.agenda.add(sim.now + drainUs, ActionCode.leave, null, instance, 'late', row, 0)
+  sim.agenda.add(sim.now + drainUs, ScheduledActionCode.leave, null, instance, 'late', row, 0)
 }
 
 function removeFromRotation({ replicas }: DeployedService, replica: Replica): void {
@@ -141,7 +146,7 @@ function removeFromRotation({ replicas }: DeployedService, replica: Replica): vo
 }
 
 /** Stops a draining instance that has finished its work or reached its deadline. */
-export function onDrainFinished(sim: CrashContext, event: ScheduledEvent): boolean {
+export function handleReplicaDrainFinished(sim: CrashFaultContext, event: ScheduledEvent): boolean {
   const instance = event.subject as ServiceInstance
   const { replica, callCount, messageCount } = instance
   if (!instance.alive) return false
@@ -161,7 +166,12 @@ export function onDrainFinished(sim: CrashContext, event: ScheduledEvent): boole
   return false
 }
 
-function recordStop(sim: CrashContext, replica: Replica, cause: number, reason: string): number {
+function recordStop(
+  sim: CrashFaultContext,
+  replica: Replica,
+  cause: number,
+  reason: string,
+): number {
   const row = sim.record(EventKind.stop, replica.lane, 0, 0, 0, cause, 0, 0)
   sim.payload(reason)
   markReplicaStopped(sim, replica, row)

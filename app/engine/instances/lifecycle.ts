@@ -4,19 +4,19 @@ import { parseDatabaseTarget } from '../../trace/fault-target-names.ts'
 import { EventKind } from '../../trace/format.ts'
 import { getInstanceDatabaseName } from '../database-interface.ts'
 import { isBrokerTarget, restartBroker } from '../faults/broker-outage.ts'
-import { type CrashContext, crashInstance, isBrokerOrDatabaseDown } from '../faults/crash.ts'
+import { type CrashFaultContext, crashInstance, isBrokerOrDatabaseDown } from '../faults/crash.ts'
 import { restartDatabase } from '../faults/database-outage.ts'
 import { explainStartupFailure } from '../rpc/startup-error-hints.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulatedServiceConfig } from '../simulation-config.ts'
 import { type DeployedService, type Replica, ServiceInstance } from './instance.ts'
-import { notifyPlatformCallers } from './shutdown.ts'
+import { notifyReplicaRequesters } from './shutdown.ts'
 
 /**
  * Creates a service and its replicas. {@link startInstance} schedules the loading of their code.
  */
-export function declareService(sim: CrashContext, plan: SimulatedServiceConfig): void {
+export function declareService(sim: CrashFaultContext, plan: SimulatedServiceConfig): void {
   const { replicas } = plan
   // Spreading the plan would give each service its own V8 hidden class and slow down property
   // access.
@@ -53,7 +53,7 @@ const selectPlace = ({ places }: DeployedService, index: number) =>
  * replicas will be started.
  */
 export function addReplica(
-  sim: CrashContext,
+  sim: CrashFaultContext,
   service: DeployedService,
   place: string,
   version: string,
@@ -100,18 +100,18 @@ export function addReplica(
 }
 
 /** Schedules the boot of a replica whose latest instance is either new or dead. */
-export function startInstance(sim: CrashContext, replica: Replica, row: number): void {
+export function startInstance(sim: CrashFaultContext, replica: Replica, row: number): void {
   const { alive, slowness } = replica.instance
   if (!alive) {
     replica.instance = new ServiceInstance(replica, sim.seed)
     // A slowdown belongs to the machine, so it survives a restart.
     replica.instance.slowness = slowness
   }
-  sim.agenda.add(sim.now, ActionCode.boot, replica.instance, null, null, row, 0)
+  sim.agenda.add(sim.now, ScheduledActionCode.boot, replica.instance, null, null, row, 0)
 }
 
 /** Runs an instance's top-level code. */
-export function onInstanceBoot(sim: CrashContext, event: ScheduledEvent): boolean {
+export function onInstanceBoot(sim: CrashFaultContext, event: ScheduledEvent): boolean {
   const instance = event.owner as ServiceInstance
   sim.span = event.span
   sim.request = 0
@@ -132,7 +132,7 @@ export function onInstanceBoot(sim: CrashContext, event: ScheduledEvent): boolea
         message: hint ? `${problem.message}. ${hint}` : problem.message,
       })
     } else crashInstance(sim, instance, message, -1)
-    notifyPlatformCallers(sim, replica, sim.span, {
+    notifyReplicaRequesters(sim, replica, sim.span, {
       code: 'failed',
       message: `${replica.name}: ${message}`,
     })
@@ -148,17 +148,25 @@ export function onInstanceBoot(sim: CrashContext, event: ScheduledEvent): boolea
 }
 
 /** Marks the instance as ready and dispatches each call that arrived early in its own event. */
-function becomeReady(sim: CrashContext, instance: ServiceInstance): void {
+function becomeReady(sim: CrashFaultContext, instance: ServiceInstance): void {
   instance.ready = true
   sim.span = sim.record(EventKind.ready, instance.lane, 0, 0, 0, sim.span, 0, 0)
-  notifyPlatformCallers(sim, instance.replica, sim.span)
+  notifyReplicaRequesters(sim, instance.replica, sim.span)
   for (let call = instance.early.shift(); call !== undefined; call = instance.early.shift()) {
-    sim.agenda.add(sim.now, ActionCode.dispatch, instance, call, null, call.span, call.request)
+    sim.agenda.add(
+      sim.now,
+      ScheduledActionCode.dispatch,
+      instance,
+      call,
+      null,
+      call.span,
+      call.request,
+    )
   }
 }
 
 /** Restarts a crashed replica, a database, or the broker. */
-export function onRestart(sim: CrashContext, event: ScheduledEvent): boolean {
+export function handleScheduledRestart(sim: CrashFaultContext, event: ScheduledEvent): boolean {
   const subject = event.subject as Replica | Extract<Fault, { kind: 'restart' | 'crash' }>
   if ('target' in subject && isBrokerOrDatabaseDown(sim, subject.target))
     sim.triggeredFaults.add(subject)

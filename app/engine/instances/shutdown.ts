@@ -3,15 +3,15 @@
  */
 import { EventKind } from '../../trace/format.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import type { PlatformRequest, Replica, ServiceInstance } from './instance.ts'
+import type { Replica, ReplicaStartStopRequest, ServiceInstance } from './instance.ts'
 
 /**
  * Schedules a notification for each caller that is waiting for this replica. `row` is the cause.
  */
-export function notifyPlatformCallers(
+export function notifyReplicaRequesters(
   run: Pick<SimulationContext, 'agenda' | 'now'>,
   replica: Replica,
   row: number,
@@ -21,7 +21,7 @@ export function notifyPlatformCallers(
     const notification = { asker: requester, replica, failure }
     run.agenda.add(
       run.now,
-      ActionCode.obeyed,
+      ScheduledActionCode.obeyed,
       requester.instance,
       notification,
       null,
@@ -32,13 +32,16 @@ export function notifyPlatformCallers(
 }
 
 /** Settles one caller's platform request. */
-export function onPlatformResponse(run: SimulationContext, event: ScheduledEvent): boolean {
+export function handleReplicaStartStopResponse(
+  run: SimulationContext,
+  event: ScheduledEvent,
+): boolean {
   const {
     asker: requester,
     replica,
     failure,
   } = event.subject as {
-    asker: PlatformRequest
+    asker: ReplicaStartStopRequest
     replica: Replica
     failure: CallFailure | null
   }
@@ -56,14 +59,14 @@ export function onPlatformResponse(run: SimulationContext, event: ScheduledEvent
 /** Marks a replica as stopped and notifies the callers that are waiting for it. */
 export function markReplicaStopped(run: SimulationContext, replica: Replica, row: number): void {
   replica.standing = 'gone'
-  notifyPlatformCallers(run, replica, row)
+  notifyReplicaRequesters(run, replica, row)
 }
 
 /** Schedules the exit of a draining instance if it has no calls or messages in flight. */
-export function stopIfDrained(
+export function stopReplicaIfDrained(
   run: Pick<SimulationContext, 'agenda' | 'now' | 'span'>,
   instance: ServiceInstance,
 ): void {
   if (instance.callCount > 0 || instance.messageCount > 0) return
-  run.agenda.add(run.now, ActionCode.leave, null, instance, null, run.span, 0)
+  run.agenda.add(run.now, ScheduledActionCode.leave, null, instance, null, run.span, 0)
 }

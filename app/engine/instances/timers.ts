@@ -1,10 +1,10 @@
 /** Implements `sleep`, `work`, and timers in virtual time. */
 import { EventKind } from '../../trace/format.ts'
-import { type CoroutineContext, wakeContinuation } from '../rpc/resume-continuation.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { type CoroutineContext, resumeContinuation } from '../rpc/resume-continuation.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import type { Continuation, ServiceInstance } from './instance.ts'
+import type { AwaitContinuation, ServiceInstance } from './instance.ts'
 
 /** Converts milliseconds to whole microseconds. Negative values and NaN become 0. */
 export function msToUs(ms: number): number {
@@ -16,19 +16,19 @@ export function scheduleSleep(
   instance: ServiceInstance,
   ms: number,
   line: number,
-  waiter: Continuation,
+  waiter: AwaitContinuation,
 ): void {
   const us = msToUs(ms)
   const row = sim.record(EventKind.sleep, instance.lane, 0, 0, line, sim.span, sim.request, us)
   if (us === Number.POSITIVE_INFINITY) return
-  sim.agenda.add(sim.now + us, ActionCode.wake, instance, waiter, null, row, sim.request)
+  sim.agenda.add(sim.now + us, ScheduledActionCode.wake, instance, waiter, null, row, sim.request)
 }
 
 /** Handles the end of a sleep. */
 export function onSleepFinished(sim: CoroutineContext, event: ScheduledEvent): boolean {
   const { lane } = event.owner as ServiceInstance
   sim.span = sim.record(EventKind.wake, lane, 0, 0, 0, event.span, event.request, 0)
-  wakeContinuation(sim, event.subject as Continuation, undefined)
+  resumeContinuation(sim, event.subject as AwaitContinuation, undefined)
   return true
 }
 
@@ -41,7 +41,7 @@ export function scheduleCpuWork(
   instance: ServiceInstance,
   ms: number,
   line: number,
-  waiter: Continuation,
+  waiter: AwaitContinuation,
 ): void {
   const us = Math.min(msToUs(ms), maxWorkUs)
   const { request } = sim
@@ -58,13 +58,13 @@ function startJob(
   sim: SimulationContext,
   instance: ServiceInstance,
   fullSpeedUs: number,
-  waiter: Continuation,
+  waiter: AwaitContinuation,
   row: number,
   request: number,
 ): void {
   const us = Math.round(fullSpeedUs * instance.slowness)
   instance.processor.begin(us, sim.now + us)
-  sim.agenda.add(sim.now + us, ActionCode.worked, instance, waiter, null, row, request)
+  sim.agenda.add(sim.now + us, ScheduledActionCode.worked, instance, waiter, null, row, request)
 }
 
 /** Handles the end of a CPU job and starts the next one. */
@@ -75,7 +75,7 @@ export function onCpuWorkFinished(sim: CoroutineContext, event: ScheduledEvent):
   processor.finish()
   const next = processor.dequeue()
   if (next !== null) startJob(sim, instance, next.us, next.waiter, next.row, next.request)
-  wakeContinuation(sim, event.subject as Continuation, undefined)
+  resumeContinuation(sim, event.subject as AwaitContinuation, undefined)
   return true
 }
 
@@ -102,7 +102,7 @@ export function startTimer(
   const row = sim.record(EventKind.timer, instance.lane, 0, 0, line, sim.span, sim.request, us)
   sim.agenda.add(
     sim.now + us,
-    ActionCode.fire,
+    ScheduledActionCode.fire,
     instance,
     timer,
     null,
@@ -116,7 +116,8 @@ export function onTimerFired(sim: SimulationContext, event: ScheduledEvent): boo
   const instance = event.owner as ServiceInstance
   if (timer.stopped) return false
   const nextUs = sim.now + timer.everyUs
-  const repeat = () => sim.agenda.add(nextUs, ActionCode.fire, instance, timer, null, event.span, 0)
+  const repeat = () =>
+    sim.agenda.add(nextUs, ScheduledActionCode.fire, instance, timer, null, event.span, 0)
   if (timer.everyUs > 0 && timer.exclusive) {
     repeat()
     if (timer.running) return false

@@ -4,10 +4,10 @@ import type { MetricDistribution } from '../metrics/metrics.ts'
 import { clonePayload } from '../network/clone-payload.ts'
 import { randomStreamIds, SeededRandom } from '../random.ts'
 import type { RunRecorder } from '../recording/recorder.ts'
-import type { CallFailure, LoadCaller } from '../rpc/call-types.ts'
+import type { CallFailure, LoadGeneratorCaller } from '../rpc/call-types.ts'
 import { receiveRequest } from '../rpc/handle-request.ts'
 import { type RpcContext, scheduleCallTimeout, sendRpcRequest } from '../rpc/send-request.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 
 /** The parts of a simulation that load generators use. */
@@ -17,7 +17,7 @@ interface LoadContext extends RpcContext {
 }
 
 /** Generates the requests of one load and records their outcomes. */
-export class LoadGenerator implements LoadCaller {
+export class LoadGenerator implements LoadGeneratorCaller {
   readonly #run: LoadContext
   readonly spec: Load
   readonly lane: number
@@ -35,7 +35,7 @@ export class LoadGenerator implements LoadCaller {
     this.spec = spec
     this.lane = lane
     this.random = new SeededRandom(run.seed, randomStreamIds.load + index)
-    this.chance = createChance(this.random)
+    this.chance = createRandomChoiceApi(this.random)
     this.#latency = run.metrics.distribution(`${spec.from ?? 'clients'}.${spec.method}`, 'latency')
     this.#name = run.recorder.nameOf(spec.method)
     this.#startUs = Math.round((spec.startMs ?? 0) * 1000)
@@ -73,7 +73,7 @@ export class LoadGenerator implements LoadCaller {
 
   #scheduleAt(time: number): void {
     if (time <= this.#untilUs)
-      this.#run.agenda.add(time, ActionCode.arrival, null, this, null, 0, 0)
+      this.#run.agenda.add(time, ScheduledActionCode.arrival, null, this, null, 0, 0)
   }
 
   /** Handles an arrival and schedules the next one. */
@@ -90,7 +90,7 @@ export class LoadGenerator implements LoadCaller {
     // Each request in a burst gets its own event, so that microtasks drain between requests.
     const extraRequests = shape === 'burst' ? spec.size - 1 : 0
     for (let i = 0; i < extraRequests; i++) {
-      this.#run.agenda.add(this.#run.now, ActionCode.arrival, null, this, 'further', 0, 0)
+      this.#run.agenda.add(this.#run.now, ScheduledActionCode.arrival, null, this, 'further', 0, 0)
     }
     return this.sendOneRequest()
   }
@@ -147,7 +147,7 @@ export class LoadGenerator implements LoadCaller {
 }
 
 /** Creates a lane for each load. Loads with the same name share a lane. */
-export function createLoadLanes(recorder: RunRecorder, loads: readonly Load[]): number[] {
+export function createLoadGeneratorLanes(recorder: RunRecorder, loads: readonly Load[]): number[] {
   const lanes = new Map<string, number>()
   return loads.map((load) => {
     const name = load.from ?? 'clients'
@@ -162,13 +162,13 @@ export function createLoadLanes(recorder: RunRecorder, loads: readonly Load[]): 
 const getPlaceField = ({ place }: Load) => (place === undefined ? {} : { place })
 
 /** Handles a load's next arrival or an additional request in a burst. */
-export function onLoadArrival(_run: LoadContext, event: ScheduledEvent): boolean {
+export function handleLoadGeneratorArrival(_run: LoadContext, event: ScheduledEvent): boolean {
   const source = event.subject as LoadGenerator
   return event.value === 'further' ? source.sendOneRequest() : source.arrive()
 }
 
 /** Creates the `Chance` API that payload functions and services use. */
-export function createChance(random: SeededRandom): Chance {
+export function createRandomChoiceApi(random: SeededRandom): Chance {
   return {
     integer: (low, high) => low + random.below(high - low + 1),
     pick: (from) => from[random.below(from.length)]!,

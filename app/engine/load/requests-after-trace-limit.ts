@@ -4,7 +4,7 @@
  */
 
 import type { RpcCall } from '../instances/instance.ts'
-import type { FailureCode } from '../rpc/call-types.ts'
+import type { RpcFailureCode } from '../rpc/call-types.ts'
 
 /** An outcome is stored as its index in this list. */
 const outcomes = ['pending', 'ok', 'refused', 'failed', 'timeout', 'lost', 'aborted'] as const
@@ -36,7 +36,7 @@ export class UntracedRequestLog {
   }
 
   /** Records a request's outcome. `code` is null for a success. */
-  recordEnd(call: RpcCall, row: number, now: number, code: FailureCode | null): void {
+  recordEnd(call: RpcCall, row: number, now: number, code: RpcFailureCode | null): void {
     if (call.late === 0) this.recordStart(call)
     const page = this.#getPage(call.late - 1)
     const offset = ((call.late - 1) % requestsPerPage) * fieldsPerRequest

@@ -4,7 +4,7 @@
  * message count only.
  */
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
-import { matchesTarget } from '../../trace/fault-target-names.ts'
+import { matchesFaultTarget } from '../../trace/fault-target-names.ts'
 import type { TraceLane } from '../../trace/format.ts'
 
 /** The two endpoint names of a link, a link fault, or a partition. */
@@ -50,7 +50,7 @@ export class ConstantLatencyLinks {
 
   #assignGroup(lane: number): number {
     const { name, service, kind, place = '' } = this.#lanes[lane]!
-    const isSingle = this.#replicaNames.some((one) => matchesTarget(one, this.#lanes[lane]!))
+    const isSingle = this.#replicaNames.some((one) => matchesFaultTarget(one, this.#lanes[lane]!))
     const key = isSingle ? name : `${kind} ${service} ${place}`
     const group = this.#groups.get(key) ?? this.#groups.size
     this.#groups.set(key, group)
@@ -67,8 +67,8 @@ export class ConstantLatencyLinks {
       other.kind === 'broker' ||
       this.#faultyPairs.some(
         ([x, y]) =>
-          (matchesTarget(x, one) && matchesTarget(y, other)) ||
-          (matchesTarget(x, other) && matchesTarget(y, one)),
+          (matchesFaultTarget(x, one) && matchesFaultTarget(y, other)) ||
+          (matchesFaultTarget(x, other) && matchesFaultTarget(y, one)),
       )
     const us = needsFullModel ? -1 : this.#getLatency(one, other)
     this.#latencies[a]![b] = us

@@ -5,7 +5,7 @@ import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import { SeededRandom } from '../random.ts'
 import { type LinkFault, NetworkLink } from './link.ts'
 import { LinkModel } from './link-model.ts'
-import type { SendOutcome } from './retransmission.ts'
+import type { NetworkSendOutcome } from './retransmission.ts'
 
 const fixed = { seed: 20260101, numRuns: 200 }
 const seeds = fc.integer({ min: 0, max: 2 ** 31 - 1 })
@@ -35,7 +35,13 @@ function sendAll(
 ): Sent[] {
   const link = new NetworkLink(new LinkModel({ ...ends, ...spec }), faults)
   const random = new SeededRandom(seed, 1)
-  const out: SendOutcome = { arrival: 0, leaves: 0, duplicateArrival: -1, brokenAt: -1, reason: '' }
+  const out: NetworkSendOutcome = {
+    arrival: 0,
+    leaves: 0,
+    duplicateArrival: -1,
+    brokenAt: -1,
+    reason: '',
+  }
   let at = 0
   return sends.map(([wait, bytes]) => {
     at += wait

@@ -3,9 +3,15 @@ import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import { SeededRandom } from '../random.ts'
 import { type LinkFault, NetworkLink } from './link.ts'
 import { LinkModel } from './link-model.ts'
-import type { SendOutcome } from './retransmission.ts'
+import type { NetworkSendOutcome } from './retransmission.ts'
 
-const none: SendOutcome = { arrival: 0, leaves: 0, duplicateArrival: -1, brokenAt: -1, reason: '' }
+const none: NetworkSendOutcome = {
+  arrival: 0,
+  leaves: 0,
+  duplicateArrival: -1,
+  brokenAt: -1,
+  reason: '',
+}
 const createLink = (spec: Partial<LinkSpec>, faults: LinkFault[] = []) =>
   new NetworkLink(new LinkModel({ from: 'a', to: 'b', ...spec }), faults)
 

@@ -1,10 +1,10 @@
 import type { SeededRandom } from '../random.ts'
 import type { LinkModel } from './link-model.ts'
 import {
-  type ConnectionMode,
-  type PartitionInterval,
+  type NetworkConnectionMode,
+  type NetworkPartitionInterval,
+  type NetworkSendOutcome,
   RetransmissionState,
-  type SendOutcome,
 } from './retransmission.ts'
 
 /** A fault that applies to the nth message on a link, counting from 1. */
@@ -49,7 +49,7 @@ export class NetworkLink {
   constructor(
     model: LinkModel,
     faults: readonly LinkFault[],
-    partitions: readonly PartitionInterval[] = [],
+    partitions: readonly NetworkPartitionInterval[] = [],
     isShared = false,
   ) {
     this.#model = model
@@ -68,11 +68,11 @@ export class NetworkLink {
   /** Computes the outcome of a message that is sent at `now`, and writes it to `out`. */
   send(
     now: number,
-    connectionMode: ConnectionMode,
+    connectionMode: NetworkConnectionMode,
     bytes: number,
     random: SeededRandom,
-    out: SendOutcome,
-  ): SendOutcome {
+    out: NetworkSendOutcome,
+  ): NetworkSendOutcome {
     const nth = ++this.sent
     const fault = this.#faults.size === 0 ? undefined : this.#faults.get(nth)
     return this.#computeOutcome(now, connectionMode, bytes, random, out, fault)
@@ -99,18 +99,18 @@ export class NetworkLink {
    * Like {@link send}, but for a notification such as a process exit. A notification is not
    * counted, and link faults do not apply to it.
    */
-  sendNotification(now: number, random: SeededRandom, out: SendOutcome): SendOutcome {
+  sendNotification(now: number, random: SeededRandom, out: NetworkSendOutcome): NetworkSendOutcome {
     return this.#computeOutcome(now, 'open', 0, random, out, undefined)
   }
 
   #computeOutcome(
     now: number,
-    connectionMode: ConnectionMode,
+    connectionMode: NetworkConnectionMode,
     bytes: number,
     random: SeededRandom,
-    out: SendOutcome,
+    out: NetworkSendOutcome,
     fault: LinkFault | undefined,
-  ): SendOutcome {
+  ): NetworkSendOutcome {
     out.reason = ''
     out.leaves = now
     out.duplicateArrival = -1
@@ -150,9 +150,9 @@ export class NetworkLink {
   /** Applies drop, delay, and duplicate faults, as well as random duplication. */
   #applyDisruptions(
     random: SeededRandom,
-    out: SendOutcome,
+    out: NetworkSendOutcome,
     fault: LinkFault | undefined,
-  ): SendOutcome {
+  ): NetworkSendOutcome {
     if (fault?.kind === 'drop') {
       out.arrival = -1
       out.reason = `fault: message ${fault.nth} of this link`

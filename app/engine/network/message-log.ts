@@ -4,7 +4,7 @@
  */
 import { EventKind } from '../../trace/format.ts'
 import { messageLogFieldCount } from '../../trace/indexes/network-link-messages.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
@@ -134,7 +134,15 @@ export function createMessageSender(
     // An RPC request is handled by its call, which may time out first.
     if (outcome.brokenAt >= 0 && connectionMode !== 'own') {
       const undeliverable: UndeliverableMessage = { from, to, name }
-      sim.agenda.add(outcome.brokenAt, ActionCode.lapse, null, undeliverable, null, span, request)
+      sim.agenda.add(
+        outcome.brokenAt,
+        ScheduledActionCode.lapse,
+        null,
+        undeliverable,
+        null,
+        span,
+        request,
+      )
     }
     return outcome
   }

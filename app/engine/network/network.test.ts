@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import type { TraceLane } from '../../trace/format.ts'
 import { SeededRandom } from '../random.ts'
-import { type NamedPartition, SimulatedNetwork } from './network.ts'
+import { type NamedNetworkPartition, SimulatedNetwork } from './network.ts'
 
 const lanes: TraceLane[] = ['', 'clients', 'web', 'order#1', 'order#2', 'broker'].map((name) => ({
   name,
@@ -10,7 +10,7 @@ const lanes: TraceLane[] = ['', 'clients', 'web', 'order#1', 'order#2', 'broker'
   kind: name === 'broker' ? 'broker' : 'service',
 }))
 const lane = (name: string) => lanes.findIndex((entry) => entry.name === name)
-const createTestNetwork = (specs: LinkSpec[], cuts: NamedPartition[] = []) =>
+const createTestNetwork = (specs: LinkSpec[], cuts: NamedNetworkPartition[] = []) =>
   new SimulatedNetwork(specs, [], cuts, lanes, new SeededRandom(1, 1))
 
 /** Returns the latency between two lanes in ms. */

@@ -1,19 +1,19 @@
 import type { LinkSpec } from '../../sdk/orrery.d.ts'
-import { matchesTarget, placeTargetPrefix } from '../../trace/fault-target-names.ts'
+import { matchesFaultTarget, regionTargetPrefix } from '../../trace/fault-target-names.ts'
 import type { TraceLane } from '../../trace/format.ts'
 import type { SeededRandom } from '../random.ts'
 import { ConstantLatencyLinks } from './constant-latency-links.ts'
 import { type LinkFault, NetworkLink } from './link.ts'
 import { LinkModel } from './link-model.ts'
 import {
-  type ConnectionMode,
-  mergePartitions,
-  type PartitionInterval,
-  type SendOutcome,
+  mergeNetworkPartitions,
+  type NetworkConnectionMode,
+  type NetworkPartitionInterval,
+  type NetworkSendOutcome,
 } from './retransmission.ts'
 
 /** A network partition with the names of its two sides. */
-export interface NamedPartition extends PartitionInterval {
+export interface NamedNetworkPartition extends NetworkPartitionInterval {
   readonly a: string
   readonly b: string
 }
@@ -28,11 +28,11 @@ export interface NamedLinkFault extends LinkFault {
 export class SimulatedNetwork {
   readonly #specs: readonly LinkSpec[]
   readonly #faults: readonly NamedLinkFault[]
-  readonly #partitions: readonly NamedPartition[]
+  readonly #partitions: readonly NamedNetworkPartition[]
   readonly #lanes: readonly TraceLane[]
   readonly #random: SeededRandom
   readonly #models = new Map<LinkSpec | null, LinkModel>()
-  readonly #outcome: SendOutcome = {
+  readonly #outcome: NetworkSendOutcome = {
     arrival: 0,
     leaves: 0,
     duplicateArrival: -1,
@@ -46,7 +46,7 @@ export class SimulatedNetwork {
   constructor(
     specs: readonly LinkSpec[],
     faults: readonly NamedLinkFault[],
-    partitions: readonly NamedPartition[],
+    partitions: readonly NamedNetworkPartition[],
     lanes: readonly TraceLane[],
     random: SeededRandom,
   ) {
@@ -68,9 +68,9 @@ export class SimulatedNetwork {
     now: number,
     from: number,
     to: number,
-    connectionMode: ConnectionMode,
+    connectionMode: NetworkConnectionMode,
     bytes: number,
-  ): SendOutcome {
+  ): NetworkSendOutcome {
     const us = this.#constantLinks.latencyUs(from, to)
     if (us < 0)
       return this.link(from, to).send(now, connectionMode, bytes, this.#random, this.#outcome)
@@ -82,13 +82,13 @@ export class SimulatedNetwork {
    * Computes when the other end learns of an event that is not a message, such as a process exit.
    * It learns either from a notification or from a connection timeout.
    */
-  sendNotification(now: number, from: number, to: number): SendOutcome {
+  sendNotification(now: number, from: number, to: number): NetworkSendOutcome {
     const us = this.#constantLinks.latencyUs(from, to)
     if (us < 0) return this.link(from, to).sendNotification(now, this.#random, this.#outcome)
     return this.#deliverAfter(now, us)
   }
 
-  #deliverAfter(now: number, us: number): SendOutcome {
+  #deliverAfter(now: number, us: number): NetworkSendOutcome {
     const outcome = this.#outcome
     outcome.arrival = now + us
     outcome.leaves = now
@@ -128,9 +128,9 @@ export class SimulatedNetwork {
     const a = this.#lanes[from]!
     const b = this.#lanes[to]!
     const faults = this.#faults.filter(
-      (fault) => matchesTarget(fault.from, a) && matchesTarget(fault.to, b),
+      (fault) => matchesFaultTarget(fault.from, a) && matchesFaultTarget(fault.to, b),
     )
-    const partitions = mergePartitions(
+    const partitions = mergeNetworkPartitions(
       this.#partitions.filter((partition) => isBetween(partition, a, b)),
     )
     const isShared = a.kind === 'broker' || b.kind === 'broker'
@@ -159,9 +159,9 @@ export class SimulatedNetwork {
   }
 
   /** Whether a partition has a participant on each side, among those that have existed so far. */
-  separates(sides: Pick<NamedPartition, 'a' | 'b'>): boolean {
+  separates(sides: Pick<NamedNetworkPartition, 'a' | 'b'>): boolean {
     const findLanes = (name: string) =>
-      this.#lanes.filter((lane, index) => index > 0 && matchesTarget(name, lane))
+      this.#lanes.filter((lane, index) => index > 0 && matchesFaultTarget(name, lane))
     const others = findLanes(sides.b)
     return findLanes(sides.a).some((lane) => others.some((other) => isBetween(sides, lane, other)))
   }
@@ -178,9 +178,11 @@ export class SimulatedNetwork {
     let best: LinkSpec | null = null
     let bestRank = -1
     for (const spec of this.#specs) {
-      const matchesForward = matchesTarget(spec.from, a) && matchesTarget(spec.to, b)
+      const matchesForward = matchesFaultTarget(spec.from, a) && matchesFaultTarget(spec.to, b)
       const matchesBackward =
-        spec.bothWays !== false && matchesTarget(spec.from, b) && matchesTarget(spec.to, a)
+        spec.bothWays !== false &&
+        matchesFaultTarget(spec.from, b) &&
+        matchesFaultTarget(spec.to, a)
       if (!matchesForward && !matchesBackward) continue
       const rank = getSpecificity(spec.from) + getSpecificity(spec.to)
       if (rank < bestRank) continue
@@ -194,20 +196,21 @@ export class SimulatedNetwork {
 /** A name is more specific than a region, and a region is more specific than `*`. */
 function getSpecificity(name: string): number {
   if (name === '*') return 0
-  return name.startsWith(placeTargetPrefix) ? 1 : 2
+  return name.startsWith(regionTargetPrefix) ? 1 : 2
 }
 
 function isBetween(
-  { a, b }: Pick<NamedPartition, 'a' | 'b'>,
+  { a, b }: Pick<NamedNetworkPartition, 'a' | 'b'>,
   from: TraceLane,
   to: TraceLane,
 ): boolean {
   if (from.name === to.name) return false
   // Partitioning a region does not separate the lanes inside it.
-  const place = [a, b].find((name) => name.startsWith(placeTargetPrefix))
-  if (place !== undefined && matchesTarget(place, from) && matchesTarget(place, to)) return false
+  const place = [a, b].find((name) => name.startsWith(regionTargetPrefix))
+  if (place !== undefined && matchesFaultTarget(place, from) && matchesFaultTarget(place, to))
+    return false
   return (
-    (matchesTarget(a, from) && matchesTarget(b, to)) ||
-    (matchesTarget(a, to) && matchesTarget(b, from))
+    (matchesFaultTarget(a, from) && matchesFaultTarget(b, to)) ||
+    (matchesFaultTarget(a, to) && matchesFaultTarget(b, from))
   )
 }

@@ -4,10 +4,10 @@ import { SeededRandom } from '../random.ts'
 import { NetworkLink } from './link.ts'
 import { LinkModel } from './link-model.ts'
 import {
-  type ConnectionMode,
-  mergePartitions,
-  type PartitionInterval,
-  type SendOutcome,
+  mergeNetworkPartitions,
+  type NetworkConnectionMode,
+  type NetworkPartitionInterval,
+  type NetworkSendOutcome,
 } from './retransmission.ts'
 
 const second = 1_000_000
@@ -18,13 +18,19 @@ const ends = { from: 'a', to: 'b' }
  * connection breaks at 3,000 ms.
  */
 function getArrivals(
-  cuts: readonly PartitionInterval[],
+  cuts: readonly NetworkPartitionInterval[],
   sends: readonly number[],
-  { over = 'open' as ConnectionMode, isShared = true, loss = 0 } = {},
+  { over = 'open' as NetworkConnectionMode, isShared = true, loss = 0 } = {},
 ): (number | string)[] {
   const link = new NetworkLink(new LinkModel({ ...ends, latencyMs: 1, loss }), [], cuts, isShared)
   const random = new SeededRandom(1, 1)
-  const out: SendOutcome = { arrival: 0, leaves: 0, duplicateArrival: -1, brokenAt: -1, reason: '' }
+  const out: NetworkSendOutcome = {
+    arrival: 0,
+    leaves: 0,
+    duplicateArrival: -1,
+    brokenAt: -1,
+    reason: '',
+  }
   return sends.map((ms) => {
     const { arrival, brokenAt } = link.send(ms * 1000, over, 0, random, out)
     return arrival < 0 ? `given up ${brokenAt / 1000}` : arrival / 1000
@@ -63,12 +69,12 @@ test('breaks the connection after the fourth retransmission when every message i
 
 test('delivers messages in order and outside partitions for any set of partitions', () => {
   const ms = fc.nat(4_000)
-  const cut = fc.tuple(ms, fc.nat(2_500)).map(([from, durationMs]): PartitionInterval => {
+  const cut = fc.tuple(ms, fc.nat(2_500)).map(([from, durationMs]): NetworkPartitionInterval => {
     return { from: from * 1000, until: (from + durationMs) * 1000 }
   })
   fc.assert(
     fc.property(fc.array(cut, { maxLength: 4 }), fc.array(ms, { maxLength: 40 }), (raw, times) => {
-      const cuts = mergePartitions(raw)
+      const cuts = mergeNetworkPartitions(raw)
       const sends = times.toSorted((a, b) => a - b)
       const arrivals = getArrivals(cuts, sends).filter((arrival) => typeof arrival === 'number')
       expect(arrivals).toEqual(arrivals.toSorted((a, b) => a - b))

@@ -6,7 +6,7 @@
 import type { SeededRandom } from '../random.ts'
 
 /** A partition blocks messages from `from` up to, but not including, `until`, in virtual µs. */
-export interface PartitionInterval {
+export interface NetworkPartitionInterval {
   readonly from: number
   readonly until: number
 }
@@ -17,10 +17,10 @@ export interface PartitionInterval {
  * - `open`: an existing connection.
  * - `awaited`: a connection that opens as soon as there is no partition.
  */
-export type ConnectionMode = 'own' | 'open' | 'awaited'
+export type NetworkConnectionMode = 'own' | 'open' | 'awaited'
 
 /** The outcome of a send. The object is reused. `arrival` is −1 if the message does not arrive. */
-export interface SendOutcome {
+export interface NetworkSendOutcome {
   arrival: number
   /** The time of the transmission that gets through, in µs. */
   leaves: number
@@ -38,20 +38,20 @@ const firstRetryUs = 200_000
  */
 export const connectionTimeoutUs = 3_000_000
 
-const noPartition: PartitionInterval = {
+const noPartition: NetworkPartitionInterval = {
   from: Number.POSITIVE_INFINITY,
   until: Number.POSITIVE_INFINITY,
 }
 
 /** Whether the partition lasts long enough to break existing connections. */
-const breaksConnections = ({ from, until }: PartitionInterval): boolean =>
+const breaksConnections = ({ from, until }: NetworkPartitionInterval): boolean =>
   until - from > connectionTimeoutUs
 
 /** Sorts partitions and merges those that touch or overlap. */
-export function mergePartitions(
-  partitions: readonly PartitionInterval[],
-): readonly PartitionInterval[] {
-  const merged: PartitionInterval[] = []
+export function mergeNetworkPartitions(
+  partitions: readonly NetworkPartitionInterval[],
+): readonly NetworkPartitionInterval[] {
+  const merged: NetworkPartitionInterval[] = []
   for (const { from, until } of partitions.toSorted((a, b) => a.from - b.from)) {
     const last = merged.at(-1)
     if (until <= from) continue
@@ -63,19 +63,19 @@ export function mergePartitions(
 
 /** The retransmission state of one direction of a link. */
 export class RetransmissionState {
-  readonly #partitions: readonly PartitionInterval[]
+  readonly #partitions: readonly NetworkPartitionInterval[]
   readonly #loss: number
   /** Whether all messages use one ordered connection. Otherwise, each call has its own. */
   readonly isShared: boolean
   /** The current or next partition, and its index. */
-  #partition: PartitionInterval
+  #partition: NetworkPartitionInterval
   #partitionIndex = 0
   /**
    * On a shared connection, messages wait until the previous one gets through at this time, in µs.
    */
   #clearAt = 0
 
-  constructor(partitions: readonly PartitionInterval[], loss: number, isShared: boolean) {
+  constructor(partitions: readonly NetworkPartitionInterval[], loss: number, isShared: boolean) {
     this.#partitions = partitions
     this.#partition = partitions[0] ?? noPartition
     this.#loss = loss
@@ -93,7 +93,7 @@ export class RetransmissionState {
   }
 
   /** Returns the active partition, or null. `now` must never decrease between calls. */
-  findPartitionAt(now: number): PartitionInterval | null {
+  findPartitionAt(now: number): NetworkPartitionInterval | null {
     while (now >= this.#partition.until)
       this.#partition = this.#partitions[++this.#partitionIndex] ?? noPartition
     return now >= this.#partition.from ? this.#partition : null
@@ -113,10 +113,10 @@ export class RetransmissionState {
    */
   send(
     now: number,
-    connectionMode: ConnectionMode,
+    connectionMode: NetworkConnectionMode,
     random: SeededRandom,
     isForced: boolean,
-    out: SendOutcome,
+    out: NetworkSendOutcome,
   ): number {
     const partition = this.findPartitionAt(now)
     if (partition !== null) {

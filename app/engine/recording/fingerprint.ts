@@ -7,7 +7,7 @@ import type { IncrementalHash } from './trace-recorder-types.ts'
 const hashedColumns = traceColumns.filter(({ name }) => name !== 'payload' && name !== 'line')
 
 /** Hashes a range of a chunk's rows, column by column, without copying them. */
-export function hashRows(
+export function hashTraceRows(
   hash: IncrementalHash,
   chunk: TraceChunk,
   first: number,

@@ -1,18 +1,18 @@
 import { payloadChunkBytes } from '../../trace/format.ts'
-import { PayloadWriter } from '../../trace/payload.ts'
+import { TracePayloadWriter } from '../../trace/payload.ts'
 import type { IncrementalHash } from './trace-recorder-types.ts'
 
 /**
  * Stores trace payloads in chunks and hashes them. After the size limit is reached, payloads are
  * written to a reused scratch chunk and are only hashed.
  */
-export class PayloadStore {
+export class TracePayloadStore {
   readonly chunks: Uint8Array[] = []
   #limitBytes: number
   readonly #shownBytes: number
   readonly #hash: IncrementalHash | null
   readonly #allocate: (bytes: number) => ArrayBufferLike
-  readonly #writer: PayloadWriter
+  readonly #writer: TracePayloadWriter
   /** False if payloads are not stored or the limit has been reached. */
   isStoring: boolean
   /** Whether the limit has been reached. */
@@ -39,7 +39,7 @@ export class PayloadStore {
     this.#shownBytes = options.shownBytes
     this.#hash = options.hash
     this.#allocate = allocate
-    this.#writer = new PayloadWriter(this.#newChunk())
+    this.#writer = new TracePayloadWriter(this.#newChunk())
   }
 
   #newChunk(): Uint8Array {

@@ -5,11 +5,11 @@ import {
   traceChunkBytes,
   traceChunkRows,
 } from '../../trace/format.ts'
-import { PayloadWriter } from '../../trace/payload.ts'
+import { TracePayloadWriter } from '../../trace/payload.ts'
 import { createEmptyLane } from '../../trace/source-lines.ts'
-import { hashRows } from './fingerprint.ts'
-import { PayloadStore } from './payload-store.ts'
-import type { RecorderOptions, RecorderPorts } from './trace-recorder-types.ts'
+import { hashTraceRows } from './fingerprint.ts'
+import { TracePayloadStore } from './payload-store.ts'
+import type { TraceRecorderCallbacks, TraceRecorderOptions } from './trace-recorder-types.ts'
 
 /** The number of rows that are hashed together. It must divide {@link traceChunkRows}. */
 const batchRows = 1024
@@ -20,7 +20,7 @@ const maxNames = 60_000
 /** Records a run's trace. Rows go into columns, payloads go into chunks, and both are hashed. */
 export class TraceRecorder {
   readonly chunks: TraceChunk[] = []
-  readonly payloads: PayloadStore
+  readonly payloads: TracePayloadStore
   readonly names: string[] = []
   readonly lanes: TraceLane[] = []
   /** The number of rows recorded, which is also the number of the last row. */
@@ -34,8 +34,8 @@ export class TraceRecorder {
    * new names. Two runs diverge in the first batch whose digests differ.
    */
   readonly batches: string[] = []
-  readonly #options: RecorderOptions
-  readonly #ports: RecorderPorts
+  readonly #options: TraceRecorderOptions
+  readonly #ports: TraceRecorderCallbacks
   readonly #nameIds = new Map<string, number>()
   #chunk: TraceChunk
   #isStoring: boolean
@@ -43,14 +43,14 @@ export class TraceRecorder {
   #rowsTruncated = false
   #namesInBatches = 0
 
-  constructor(options: RecorderOptions, ports: RecorderPorts) {
+  constructor(options: TraceRecorderOptions, ports: TraceRecorderCallbacks) {
     this.#options = options
     this.#ports = ports
     this.#isStoring = options.rows > 0
     this.#chunk = this.#newChunk()
     const { hash, payloadBytes: limitBytes, shown } = options
     const shownBytes = shown?.payloadBytes ?? limitBytes
-    this.payloads = new PayloadStore(
+    this.payloads = new TracePayloadStore(
       { keep: this.#isStoring, limitBytes, shownBytes, hash },
       (bytes) => ports.allocate('payloads', bytes),
     )
@@ -153,7 +153,7 @@ export class TraceRecorder {
 
   /** Hashes the rows after `from`, which must all be in the current chunk. */
   #hashRows(from: number): void {
-    hashRows(this.#options.hash!, this.#chunk, from & rowMask, this.count - from)
+    hashTraceRows(this.#options.hash!, this.#chunk, from & rowMask, this.count - from)
     this.payloads.hashNew()
   }
 
@@ -161,7 +161,7 @@ export class TraceRecorder {
     this.#hashRows(from)
     const newNames = this.names.slice(this.#namesInBatches).join('\0')
     this.#namesInBatches = this.names.length
-    const tables = new PayloadWriter(new Uint8Array(5 + 2 * newNames.length))
+    const tables = new TracePayloadWriter(new Uint8Array(5 + 2 * newNames.length))
     tables.put(newNames, 0)
     this.batches.push(this.#options.hash!.peekDigest(tables.bytes).slice(0, 16))
   }
@@ -177,7 +177,7 @@ export class TraceRecorder {
     const lists = [this.names, this.lanes.map(({ name }) => name)]
     const texts = lists.flat()
     const maxBytes = 5 * (texts.length + 3) + 2 * texts.join('').length
-    const tables = new PayloadWriter(new Uint8Array(maxBytes))
+    const tables = new TracePayloadWriter(new Uint8Array(maxBytes))
     hash.update(tables.bytes.subarray(0, tables.put(lists, 0)))
     return hash.digest()
   }
@@ -199,5 +199,5 @@ export type RunRecorder = Pick<
   | 'row'
 > &
   Pick<TraceRecorder, 'payload' | 'fingerprint' | 'batches'> & {
-    readonly payloads: Pick<PayloadStore, 'chunks' | 'end'>
+    readonly payloads: Pick<TracePayloadStore, 'chunks' | 'end'>
   }

@@ -11,7 +11,7 @@ export interface IncrementalHash {
 }
 
 /** The recorder's memory allocator and its listeners for new names and lanes. */
-export interface RecorderPorts {
+export interface TraceRecorderCallbacks {
   /**
    * Allocates a chunk of visible rows or payloads. The memory is shared if the run has an observer.
    */
@@ -20,7 +20,7 @@ export interface RecorderPorts {
   joined(lane: TraceLane): void
 }
 /** Controls how much of the trace is stored and whether it is hashed. */
-export interface RecorderOptions {
+export interface TraceRecorderOptions {
   readonly moduleLines?: readonly ModuleLineRange[] | undefined
   /** The maximum number of rows to store. Use 0 for runs that are only counted or fingerprinted. */
   rows: number

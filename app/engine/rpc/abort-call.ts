@@ -1,6 +1,6 @@
 /** Ends a call early because the caller's `AbortSignal` was aborted. */
 import type { RpcCall } from '../instances/instance.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { CallFailure } from './call-types.ts'
 import { markCallSettled, type RpcContext } from './send-request.ts'
 
@@ -16,5 +16,13 @@ export function abortCall(sim: RpcContext, call: RpcCall, isTimeout: boolean): v
     : { code: 'aborted', message: `the caller stopped waiting for ${subject}` }
   markCallSettled(sim, call)
   call.pending++
-  sim.agenda.add(sim.now, ActionCode.abort, call.from, call, failure, call.sentRow, call.request)
+  sim.agenda.add(
+    sim.now,
+    ScheduledActionCode.abort,
+    call.from,
+    call,
+    failure,
+    call.sentRow,
+    call.request,
+  )
 }

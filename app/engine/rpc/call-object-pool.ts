@@ -1,17 +1,17 @@
 import { RpcCall, type ServiceInstance } from '../instances/instance.ts'
-import type { HandlerCallbacks } from './call-types.ts'
+import type { HandlerCompletionCallbacks } from './call-types.ts'
 
 /**
  * Reuses call objects, because allocating a call and its two closures costs more than handling it.
  */
-export class CallPool {
+export class RpcCallObjectPool {
   /** The free list, linked by `next`. */
   #free: RpcCall | null = null
   /** The number of calls that the caller or the callee is still using. */
   open = 0
-  readonly #outcomes: HandlerCallbacks<RpcCall>
+  readonly #outcomes: HandlerCompletionCallbacks<RpcCall>
 
-  constructor(outcomes: HandlerCallbacks<RpcCall>) {
+  constructor(outcomes: HandlerCompletionCallbacks<RpcCall>) {
     this.#outcomes = outcomes
   }
 

@@ -4,10 +4,10 @@
  * Indicates whether a failed call may have had an effect. See `CallError` in the SDK. Service code
  * never sees `aborted`, because an aborted call rejects with the reason of its signal.
  */
-export type FailureCode = 'refused' | 'failed' | 'timeout' | 'lost' | 'aborted'
+export type RpcFailureCode = 'refused' | 'failed' | 'timeout' | 'lost' | 'aborted'
 /** The reason that a call failed, before the SDK converts it to a `CallError`. */
 export interface CallFailure {
-  readonly code: FailureCode
+  readonly code: RpcFailureCode
   readonly message: string
   readonly cause?: { name: string; message: string }
 }
@@ -22,13 +22,13 @@ export interface RequestRetransmission {
 }
 
 /** The load generator that made a call. */
-export interface LoadCaller {
+export interface LoadGeneratorCaller {
   /** Records the outcome of a request. */
   settled(latencyUs: number, failure: CallFailure | null): void
 }
 
 /** Callbacks for a handler that returns or throws. */
-export interface HandlerCallbacks<Call> {
+export interface HandlerCompletionCallbacks<Call> {
   finish(call: Call, value: unknown): void
   fail(call: Call, error: unknown): void
 }

@@ -5,9 +5,9 @@
  */
 
 import type { RpcCall } from '../instances/instance.ts'
-import { wakeContinuation } from './resume-continuation.ts'
+import { resumeContinuation } from './resume-continuation.ts'
 import type { RpcContext } from './send-request.ts'
-import { failCall, finishCall } from './send-response.ts'
+import { failRpcCall, finishRpcCall } from './send-response.ts'
 
 /** Cached because every instance has its own generator prototype, which makes the lookup slow. */
 const { next } = Object.getPrototypeOf(function* () {}).prototype as Generator
@@ -17,10 +17,10 @@ export function startCoroutine(sim: RpcContext, call: RpcCall, generator: Genera
   sim.handled = call
   try {
     const { done, value } = next.call(generator)
-    if (done) wakeContinuation(sim, call, value)
+    if (done) resumeContinuation(sim, call, value)
     else call.body = generator
   } catch (error) {
-    wakeContinuation(sim, call, error, true)
+    resumeContinuation(sim, call, error, true)
   }
 }
 
@@ -51,8 +51,8 @@ export function resumeCoroutine(sim: RpcContext, call: RpcCall): void {
 /** Completes the call immediately, unless microtasks of the current event may have to run first. */
 function completeCall(sim: RpcContext, call: RpcCall, outcome: unknown, isError: boolean): void {
   if (sim.awaits === 0 && (isError || !isThenable(outcome))) {
-    if (isError) failCall(sim, call, outcome)
-    else finishCall(sim, call, outcome)
+    if (isError) failRpcCall(sim, call, outcome)
+    else finishRpcCall(sim, call, outcome)
     return
   }
   const promise = new Promise((resolve, reject) => (isError ? reject : resolve)(outcome))

@@ -2,14 +2,14 @@
 import { EventKind } from '../../trace/format.ts'
 import { httpHandlerMethod, isHttpRequest } from '../../trace/http.ts'
 import { withSourceLocation } from '../error-location.ts'
-import type { MethodHandler, RpcCall, ServiceInstance } from '../instances/instance.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import type { RpcCall, RpcMethodHandler, ServiceInstance } from '../instances/instance.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import { attachCallToInstance } from './call-object-pool.ts'
 import { startCoroutine } from './coroutines.ts'
 import { finishRetransmission } from './request-retransmission.ts'
 import { notifyCallFailure, type RpcContext } from './send-request.ts'
-import { failCall, finishCall } from './send-response.ts'
+import { failRpcCall, finishRpcCall } from './send-response.ts'
 
 /** Handles a request's arrival at its replica. */
 export function onRequestReceived(sim: RpcContext, event: ScheduledEvent): boolean {
@@ -18,7 +18,13 @@ export function onRequestReceived(sim: RpcContext, event: ScheduledEvent): boole
   const { instance } = call.to!
   if (instance.alive && instance.paused) {
     const { span, request } = event
-    instance.held.push({ action: ActionCode.receive, subject: call, value: null, span, request })
+    instance.held.push({
+      action: ScheduledActionCode.receive,
+      subject: call,
+      value: null,
+      span,
+      request,
+    })
     return false
   }
   sim.enter(instance, event.span, event.request)
@@ -51,11 +57,11 @@ export function receiveRequest(
 }
 
 /** Dispatches a call that arrived before its instance was ready. */
-export function onEarlyCallDispatch(sim: RpcContext, event: ScheduledEvent): boolean {
+export function dispatchCallQueuedDuringStartup(sim: RpcContext, event: ScheduledEvent): boolean {
   return dispatch(sim, event.subject as RpcCall, event.owner as ServiceInstance)
 }
 
-function findHandler({ handlers }: ServiceInstance, call: RpcCall): MethodHandler | undefined {
+function findHandler({ handlers }: ServiceInstance, call: RpcCall): RpcMethodHandler | undefined {
   const handler = handlers.get(call.method)
   return handler ?? (isHttpRequest(call.payload) ? handlers.get(httpHandlerMethod) : undefined)
 }
@@ -77,7 +83,7 @@ function dispatch(sim: RpcContext, call: RpcCall, instance: ServiceInstance): bo
   if (handler === undefined) {
     const message = explainMissingHandler(instance, call)
     const { from, line } = call
-    failCall(
+    failRpcCall(
       sim,
       call,
       withSourceLocation({ name: 'TypeError', message }, from?.program ?? '', line),
@@ -95,7 +101,7 @@ function dispatch(sim: RpcContext, call: RpcCall, instance: ServiceInstance): bo
 }
 
 /** Starts a call that was queued by the handler's concurrency limit. */
-export function onQueuedCallStart(sim: RpcContext, event: ScheduledEvent): boolean {
+export function startCallQueuedByConcurrencyLimit(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as RpcCall
   const { lane } = call.at!
   const { fromLane, name, span, request, sentRow } = call
@@ -103,7 +109,7 @@ export function onQueuedCallStart(sim: RpcContext, event: ScheduledEvent): boole
   return run(sim, call, call.handler!)
 }
 
-function run(sim: RpcContext, call: RpcCall, handler: MethodHandler): boolean {
+function run(sim: RpcContext, call: RpcCall, handler: RpcMethodHandler): boolean {
   sim.span = call.span
   sim.request = call.request
   sim.begins(call.name, handler.line)
@@ -113,12 +119,12 @@ function run(sim: RpcContext, call: RpcCall, handler: MethodHandler): boolean {
     const { run } = handler
     result = run(call.payload, from)
   } catch (error) {
-    failCall(sim, call, error)
+    failRpcCall(sim, call, error)
     return true
   }
   if (handler.isCoroutine) startCoroutine(sim, call, result as Generator)
   else if (result instanceof Promise) sim.nativeThen.call(result, call.onValue, call.onError)
-  else finishCall(sim, call, result)
+  else finishRpcCall(sim, call, result)
   return true
 }
 

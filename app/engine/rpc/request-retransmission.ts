@@ -4,7 +4,7 @@
  */
 import { EventKind } from '../../trace/format.ts'
 import type { RpcCall } from '../instances/instance.ts'
-import type { TraceJournal } from '../simulation-context.ts'
+import type { TraceEventWriter } from '../simulation-context.ts'
 
 /** Marks a request as being retransmitted until the given time. */
 export function startRetransmission(call: RpcCall, until: number): void {
@@ -19,7 +19,7 @@ export function finishRetransmission(call: RpcCall): boolean {
 }
 
 /** Stops retransmitting a request that has not gotten through, and records it as dropped. */
-export function abandonPendingRequest(sim: TraceJournal, call: RpcCall, reason: string): void {
+export function abandonPendingRequest(sim: TraceEventWriter, call: RpcCall, reason: string): void {
   const { attempt, from, fromLane, to, name, sentRow, request } = call
   if (attempt === null || attempt.isOver || attempt.until <= sim.now) return
   attempt.isOver = true

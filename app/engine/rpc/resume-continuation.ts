@@ -1,4 +1,4 @@
-import type { Continuation, RpcCall } from '../instances/instance.ts'
+import type { AwaitContinuation, RpcCall } from '../instances/instance.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /** The parts of a simulation that coroutines use. */
@@ -15,9 +15,9 @@ export interface CoroutineContext extends SimulationContext {
 }
 
 /** Settles a promise now, or marks a coroutine to be resumed after the current event. */
-export function wakeContinuation(
+export function resumeContinuation(
   sim: CoroutineContext,
-  continuation: Continuation,
+  continuation: AwaitContinuation,
   value: unknown,
   isThrown = false,
 ): void {

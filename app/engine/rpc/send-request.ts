@@ -5,15 +5,15 @@ import type { UntracedRequestLog } from '../load/requests-after-trace-limit.ts'
 import { clonePayload } from '../network/clone-payload.ts'
 import type { MessageLog } from '../network/message-log.ts'
 import { connectionTimeoutUs } from '../network/retransmission.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
-import type { CallPool } from './call-object-pool.ts'
-import type { CallFailure, FailureCode } from './call-types.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
+import type { RpcCallObjectPool } from './call-object-pool.ts'
+import type { CallFailure, RpcFailureCode } from './call-types.ts'
 import { startRetransmission } from './request-retransmission.ts'
 import type { CoroutineContext } from './resume-continuation.ts'
 
 /** The parts of a simulation that RPC calls use. */
 export interface RpcContext extends CoroutineContext {
-  readonly calls: CallPool
+  readonly calls: RpcCallObjectPool
   readonly lateRequests: UntracedRequestLog
   /** Null if the run is not displayed. */
   readonly messageLog: MessageLog | null
@@ -43,11 +43,11 @@ export function sendRpcRequest(
     if (brokenAt >= 0) failCallAsLost(sim, call, brokenAt)
     return
   }
-  sim.agenda.add(arrival, ActionCode.receive, null, call, null, sentRow, request)
+  sim.agenda.add(arrival, ScheduledActionCode.receive, null, call, null, sentRow, request)
   if (second >= 0) {
     sim.agenda.add(
       second,
-      ActionCode.receive,
+      ScheduledActionCode.receive,
       null,
       duplicateCall(sim, call),
       null,
@@ -61,7 +61,7 @@ export function sendRpcRequest(
 export function scheduleCallTimeout(sim: RpcContext, call: RpcCall, timeoutUs: number): void {
   call.pending++
   const { from, sentRow, request } = call
-  sim.agenda.addDeadline(timeoutUs, ActionCode.timeout, from, call, sentRow, request)
+  sim.agenda.addDeadline(timeoutUs, ScheduledActionCode.timeout, from, call, sentRow, request)
 }
 
 /** Marks the outcome as known to the caller and cancels the timeout. */
@@ -94,7 +94,7 @@ function duplicateCall(sim: RpcContext, call: RpcCall): RpcCall {
 export function notifyCallFailure(
   sim: RpcContext,
   call: RpcCall,
-  code: FailureCode,
+  code: RpcFailureCode,
   message: string,
 ): void {
   const { fromLane } = call
@@ -116,7 +116,7 @@ export function failCallAsLost(sim: RpcContext, call: RpcCall, time: number): vo
 
 function failAt(sim: RpcContext, call: RpcCall, time: number, failure: CallFailure): void {
   call.pending++
-  sim.agenda.add(time, ActionCode.settle, call.from, call, failure, sim.span, call.request)
+  sim.agenda.add(time, ScheduledActionCode.settle, call.from, call, failure, sim.span, call.request)
 }
 
 /** Lists an instance's unsettled calls, oldest first, followed by those deferred by a pause. */
@@ -125,7 +125,7 @@ export function listUnsettledCalls(instance: ServiceInstance): RpcCall[] {
   for (let call = instance.calls; call !== null; call = call.next) calls.push(call)
   calls.reverse()
   for (const { action, subject } of instance.held) {
-    if (action === ActionCode.receive) calls.push(subject as RpcCall)
+    if (action === ScheduledActionCode.receive) calls.push(subject as RpcCall)
   }
   return calls.filter(({ settled }) => !settled)
 }

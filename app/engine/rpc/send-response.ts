@@ -11,26 +11,28 @@ import {
 } from '../../trace/http.ts'
 import { withSourceLocation } from '../error-location.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
-import { stopIfDrained } from '../instances/shutdown.ts'
+import { stopReplicaIfDrained } from '../instances/shutdown.ts'
 import { clonePayload } from '../network/clone-payload.ts'
 import { connectionBrokenReason } from '../network/message-log.ts'
-import { ActionCode } from '../scheduler/event-action-codes.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
-import type { PlainError } from '../simulation-context.ts'
+import type { SerializedError } from '../simulation-context.ts'
 import { detachCallFromInstance } from './call-object-pool.ts'
-import type { CallFailure, HandlerCallbacks } from './call-types.ts'
+import type { CallFailure, HandlerCompletionCallbacks } from './call-types.ts'
 import { recordHttpResponse } from './http-metrics.ts'
 import { abandonPendingRequest } from './request-retransmission.ts'
-import { wakeContinuation } from './resume-continuation.ts'
+import { resumeContinuation } from './resume-continuation.ts'
 import { failCallAsLost, markCallSettled, type RpcContext } from './send-request.ts'
 
-export const createHandlerCallbacks = (sim: RpcContext): HandlerCallbacks<RpcCall> => ({
-  finish: (call, value) => finishCall(sim, call, value),
-  fail: (call, error) => failCall(sim, call, error),
+export const createHandlerCompletionCallbacks = (
+  sim: RpcContext,
+): HandlerCompletionCallbacks<RpcCall> => ({
+  finish: (call, value) => finishRpcCall(sim, call, value),
+  fail: (call, error) => failRpcCall(sim, call, error),
 })
 
 /** Responds with the handler's return value. */
-export function finishCall(sim: RpcContext, call: RpcCall, value: unknown): void {
+export function finishRpcCall(sim: RpcContext, call: RpcCall, value: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.answered) return
   let result: unknown
@@ -38,7 +40,7 @@ export function finishCall(sim: RpcContext, call: RpcCall, value: unknown): void
     result = clonePayload(value)
   } catch (error) {
     // The handler has returned, so the stack has no frame in service code to locate the error.
-    failCall(
+    failRpcCall(
       sim,
       call,
       withSourceLocation(error as TypeError, instance.program, call.handler!.line),
@@ -62,7 +64,7 @@ export function finishCall(sim: RpcContext, call: RpcCall, value: unknown): void
 }
 
 /** Responds with a failure, because the handler threw or does not exist. */
-export function failCall(sim: RpcContext, call: RpcCall, error: unknown): void {
+export function failRpcCall(sim: RpcContext, call: RpcCall, error: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.answered) return
   const cause = sim.thrown(error, instance, call.method)
@@ -80,7 +82,7 @@ function sendServerError(
   sim: RpcContext,
   call: RpcCall,
   instance: ServiceInstance,
-  error: PlainError,
+  error: SerializedError,
   response: HttpResponseMessage,
 ): void {
   recordHttpResponse(sim, call, instance, response.status)
@@ -93,7 +95,7 @@ function sendFailure(
   sim: RpcContext,
   call: RpcCall,
   instance: ServiceInstance,
-  cause: PlainError,
+  cause: SerializedError,
 ): void {
   const { fromLane, name, request, sentRow } = call
   const { lane } = instance
@@ -132,10 +134,18 @@ function respond(
     const next = handler.active-- >= handler.concurrency ? handler.waiting.shift() : undefined
     if (next !== undefined) {
       handler.active++
-      sim.agenda.add(sim.now, ActionCode.begin, instance, next, null, next.span, next.request)
+      sim.agenda.add(
+        sim.now,
+        ScheduledActionCode.begin,
+        instance,
+        next,
+        null,
+        next.span,
+        next.request,
+      )
     }
   }
-  if (instance.isLeaving) stopIfDrained(sim, instance)
+  if (instance.isLeaving) stopReplicaIfDrained(sim, instance)
   sim.calls.release(call)
 }
 
@@ -153,7 +163,7 @@ function sendBack(
     return
   }
   call.pending++
-  sim.agenda.add(arrival, ActionCode.settle, call.from, call, null, row, request)
+  sim.agenda.add(arrival, ScheduledActionCode.settle, call.from, call, null, row, request)
 }
 
 /** Handles an outcome's arrival at the caller. */
@@ -207,10 +217,10 @@ function settle(
   const to = call.to?.lane ?? 0
   sim.span = sim.record(kind, call.fromLane, to, call.name, 0, span, call.request, call.sentRow)
   sim.request = call.request
-  if (failure === null) wakeContinuation(sim, call.resolve!, result)
+  if (failure === null) resumeContinuation(sim, call.resolve!, result)
   else {
     sim.payload({ code: failure.code, message: failure.message })
-    wakeContinuation(sim, call.reject!, call.createError(call, failure), true)
+    resumeContinuation(sim, call.reject!, call.createError(call, failure), true)
   }
   sim.calls.release(call)
   return true

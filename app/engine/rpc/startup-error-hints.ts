@@ -10,7 +10,7 @@ export function explainStartupFailure(
   error: unknown,
 ): string {
   const { code, message } = (error ?? {}) as { code?: unknown; message?: unknown }
-  if (code === 'timeout') return explainQueuedCall(deployment, instance)
+  if (code === 'timeout') return explainCallQueuedDuringStartup(deployment, instance)
   if (code !== 'refused') return ''
   for (const { name, service, standing } of deployment.replicas.values()) {
     const isTarget = [`no instance of ${service.name} is up`, `${name} is down`].some((text) =>
@@ -26,7 +26,10 @@ export function explainStartupFailure(
 }
 
 /** Returns advice if a call from `caller` is queued at an instance that is not ready, or ''. */
-export function explainQueuedCall(deployment: Deployment, caller: ServiceInstance): string {
+export function explainCallQueuedDuringStartup(
+  deployment: Deployment,
+  caller: ServiceInstance,
+): string {
   const callee = findUnreadyCallee(deployment, caller)
   if (callee === undefined) return ''
   const location =

@@ -7,7 +7,7 @@
 
 import type { Replica, RpcCall, ServiceInstance } from '../instances/instance.ts'
 import type { Deque } from './deque.ts'
-import { ActionCode } from './event-action-codes.ts'
+import { ScheduledActionCode } from './event-action-codes.ts'
 import type { ScheduledEvent } from './scheduled-event.ts'
 
 /** The number of events that are prefetched together. */
@@ -21,7 +21,7 @@ const sink = new Int32Array(1)
  * more pointer for objects of one type, because the CPU reads ahead only while it predicts every
  * branch.
  */
-export function prefetchEvents(events: Deque<ScheduledEvent>): void {
+export function prefetchEventsIntoCpuCache(events: Deque<ScheduledEvent>): void {
   let sum = 0
   for (let i = 0; i < prefetchBatchSize; i++) sum ^= events.at(i).action ^ +events.at(i).isWithdrawn
   const arriving: RpcCall[] = []
@@ -29,9 +29,10 @@ export function prefetchEvents(events: Deque<ScheduledEvent>): void {
   const waking: unknown[] = []
   for (let i = 0; i < prefetchBatchSize; i++) {
     const { action, subject } = events.at(i)
-    if (action === ActionCode.receive) arriving.push(subject as RpcCall)
-    else if (action === ActionCode.settle) settling.push(subject as RpcCall)
-    else if (action === ActionCode.worked || action === ActionCode.wake) waking.push(subject)
+    if (action === ScheduledActionCode.receive) arriving.push(subject as RpcCall)
+    else if (action === ScheduledActionCode.settle) settling.push(subject as RpcCall)
+    else if (action === ScheduledActionCode.worked || action === ScheduledActionCode.wake)
+      waking.push(subject)
   }
   for (let i = 0; i < settling.length; i++) {
     sum ^= touchCall(settling[i]!)

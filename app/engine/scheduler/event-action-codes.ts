@@ -1,5 +1,5 @@
 /** The kinds of scheduled event. `scheduled-event-handlers.ts` maps each one to its handler. */
-export const ActionCode = {
+export const ScheduledActionCode = {
   boot: 0,
   arrival: 1,
   receive: 2,

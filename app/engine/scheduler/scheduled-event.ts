@@ -35,7 +35,7 @@ export class EqualDelayQueue {
 }
 
 /** An event that is deferred while its instance or database is paused. */
-export interface DeferredEvent {
+export interface EventDeferredByPause {
   readonly action: number
   readonly subject: unknown
   readonly value: unknown
@@ -44,7 +44,7 @@ export interface DeferredEvent {
 }
 
 /** An operation with a deadline that is canceled if the operation finishes first. */
-export interface DeadlineHolder {
+export interface OperationWithDeadline {
   /** The timeout event, or null if there is none or it cannot be canceled. */
   deadline: ScheduledEvent | null
   /** The timeout event's `order`, which detects whether the pooled event has been reused. */

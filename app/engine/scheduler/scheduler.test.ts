@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Deque } from './deque.ts'
-import type { DeadlineHolder } from './scheduled-event.ts'
+import type { OperationWithDeadline } from './scheduled-event.ts'
 import { EventScheduler } from './scheduler.ts'
 
 /** A random script. A number adds an event with that delay, and null takes an event. */
@@ -50,7 +50,7 @@ test('runs a deadline like any other event unless it is canceled', () => {
     fc.property(fc.array(action, { maxLength: 300 }), (script) => {
       const scheduler = new EventScheduler()
       const model: { time: number; order: number }[] = []
-      const subjects: (DeadlineHolder & { readonly order: number })[] = []
+      const subjects: (OperationWithDeadline & { readonly order: number })[] = []
       let order = 0
       for (const operation of script) {
         if ('add' in operation) {

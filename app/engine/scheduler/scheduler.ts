@@ -1,11 +1,11 @@
-import { prefetchBatchSize, prefetchEvents } from './cpu-cache-prefetch.ts'
+import { prefetchBatchSize, prefetchEventsIntoCpuCache } from './cpu-cache-prefetch.ts'
 import { Deque } from './deque.ts'
 import { heapPush, heapReplaceTop } from './event-heap.ts'
 import {
-  type DeadlineHolder,
   type DeadlineQueue,
   EqualDelayQueue,
   getDeadlineQueue,
+  type OperationWithDeadline,
   ScheduledEvent,
 } from './scheduled-event.ts'
 
@@ -81,7 +81,7 @@ export class EventScheduler {
     us: number,
     action: number,
     owner: unknown,
-    subject: DeadlineHolder,
+    subject: OperationWithDeadline,
     span: number,
     request: number,
   ): void {
@@ -99,7 +99,7 @@ export class EventScheduler {
   }
 
   /** Cancels a deadline. Returns false if it has passed or cannot be canceled. */
-  cancelDeadline(subject: DeadlineHolder): boolean {
+  cancelDeadline(subject: OperationWithDeadline): boolean {
     const { deadline: event, deadlineOrder } = subject
     if (event === null) return false
     subject.deadline = null
@@ -182,6 +182,6 @@ function behind(event: ScheduledEvent): ScheduledEvent | null {
   const { behind } = delayed
   if (behind.length === 0) delayed.latest = -1
   else if (behind.length >= prefetchBatchSize && ++delayed.taken % prefetchBatchSize === 0)
-    prefetchEvents(behind)
+    prefetchEventsIntoCpuCache(behind)
   return behind.shift() ?? null
 }

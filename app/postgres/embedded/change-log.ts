@@ -7,7 +7,7 @@
  */
 
 import type { CommittedRowChange } from '../session-types.ts'
-import { infoNoticeCodes } from '../sql/bootstrap-sql.ts'
+import { internalPgNoticeCodes } from '../sql/bootstrap-sql.ts'
 import { parsePgRowText } from '../wire/decode-values.ts'
 import type { RowChangeNotice } from '../wire/response-parser.ts'
 import type { SqlStatementInfo } from './classify-statement.ts'
@@ -116,15 +116,15 @@ export class RowChangeLog {
     for (let i = 0; i < pending.length; i++) {
       const { code, schema, table, row } = pending[i]!
       const location = this.#locateTable(schema, table)
-      if (code === infoNoticeCodes.inserted) {
+      if (code === internalPgNoticeCodes.inserted) {
         this.#adjustCount(schema, table, row, 1)
         changes.push({ op: 'insert', before: null, after: parsePgRowText(row), ...location })
-      } else if (code === infoNoticeCodes.deleted) {
+      } else if (code === internalPgNoticeCodes.deleted) {
         this.#adjustCount(schema, table, row, -1)
         changes.push({ op: 'delete', before: parsePgRowText(row), after: null, ...location })
-      } else if (code === infoNoticeCodes.truncated) {
+      } else if (code === internalPgNoticeCodes.truncated) {
         this.#truncate(schema, table, location, changes)
-      } else if (code === infoNoticeCodes.before) {
+      } else if (code === internalPgNoticeCodes.before) {
         i += this.#update(pending, i, location, changes) - 1
       }
     }
@@ -142,7 +142,7 @@ export class RowChangeLog {
     changes: CommittedRowChange[],
   ): number {
     let count = 0
-    while (pending[from + count]?.code === infoNoticeCodes.before) count++
+    while (pending[from + count]?.code === internalPgNoticeCodes.before) count++
     for (let i = from; i < from + count; i++) {
       const { schema, table, row } = pending[i]!
       const after = pending[i + count]!.row

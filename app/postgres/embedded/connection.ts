@@ -6,29 +6,29 @@
 import type { DbSession } from '../session-types.ts'
 import {
   formatPlanCells,
-  installHistorySql,
+  installRowHistoryTriggersSql,
   removeHistoryTriggersFromPlan,
 } from '../sql/bootstrap-sql.ts'
 import { inferSessionEffects, type SqlSessionEffects } from '../sql/infer-session-effects.ts'
 import {
   assertInternalSqlSucceeded,
   discardTempTablesError,
-  getScriptRejection,
-  getStatementRejection,
+  getUnsupportedScriptError,
+  getUnsupportedStatementError,
 } from '../sql/rejected-statements.ts'
 import { buildCreateRoleSql } from '../sql/roles.ts'
 import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
 import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-values.ts'
-import type { EncodedParams } from '../wire/encode-params.ts'
+import type { EncodedSqlParams } from '../wire/encode-params.ts'
 import {
   type DriverResult,
   type PgResponseParser,
   PgTransactionStatus,
 } from '../wire/response-parser.ts'
-import type { PostgresPort } from '../wire/transport-interface.ts'
+import type { PostgresTransport } from '../wire/transport-interface.ts'
 import { classifyStatement, type SqlStatementInfo } from './classify-statement.ts'
 import { SessionMultiplexer, type SessionMultiplexerState } from './session-multiplexer.ts'
-import { EmbeddedChannel } from './wire-channel.ts'
+import { EmbeddedPgWireChannel } from './wire-channel.ts'
 
 export interface EmbeddedConnectionOptions {
   readonly dates: RealmDateConstructor
@@ -46,14 +46,14 @@ export interface EmbeddedConnectionState {
 /** The single connection to an embedded database. */
 export class EmbeddedConnection {
   readonly answer: PgResponseParser
-  readonly port: PostgresPort
-  readonly #channel: EmbeddedChannel
+  readonly port: PostgresTransport
+  readonly #channel: EmbeddedPgWireChannel
   readonly #options: EmbeddedConnectionOptions
   readonly sessions: SessionMultiplexer
 
-  constructor(port: PostgresPort, options: EmbeddedConnectionOptions) {
+  constructor(port: PostgresTransport, options: EmbeddedConnectionOptions) {
     this.port = port
-    this.#channel = new EmbeddedChannel(port, options.dates)
+    this.#channel = new EmbeddedPgWireChannel(port, options.dates)
     this.#options = options
     this.answer = this.#channel.answer
     this.sessions = new SessionMultiplexer({
@@ -80,7 +80,7 @@ export class EmbeddedConnection {
   execute(
     session: DbSession,
     sql: string,
-    params: EncodedParams,
+    params: EncodedSqlParams,
     isControl = false,
     driver: DriverResult | null = null,
   ): SqlStatementInfo | null {
@@ -93,7 +93,7 @@ export class EmbeddedConnection {
   /** Executes a multi-statement script, such as a migration, as one transaction. */
   executeScript(session: DbSession, sql: string): void {
     const statements = tokenizeSqlStatements(sql)
-    const rejection = getScriptRejection(sql, statements)
+    const rejection = getUnsupportedScriptError(sql, statements)
     if (rejection !== null) {
       this.answer.setError(rejection)
       return
@@ -158,14 +158,14 @@ export class EmbeddedConnection {
   #run(
     session: DbSession,
     sql: string,
-    params: EncodedParams,
+    params: EncodedSqlParams,
     isControl: boolean,
     driver: DriverResult | null = null,
   ): SqlStatementInfo | null {
     this.#enterSession(session)
     if (this.fatal !== null) return null
     const statement = classifyStatement(sql)
-    let rejection = isControl ? null : getStatementRejection(statement, this.isIdle)
+    let rejection = isControl ? null : getUnsupportedStatementError(statement, this.isIdle)
     if (statement.discardsTables && this.sessions.othersHaveTables)
       rejection ??= discardTempTablesError
     if (rejection !== null) {
@@ -204,7 +204,7 @@ export class EmbeddedConnection {
   /** Adds history triggers to new tables without changing the last response. */
   #installTriggers(): void {
     this.#preserveResponse(() => {
-      this.#channel.wire.query(installHistorySql)
+      this.#channel.wire.query(installRowHistoryTriggersSql)
       this.#channel.send()
     })
   }

@@ -8,7 +8,7 @@ const standaloneExtensions =
   tablefunc tcn tsm_system_rows tsm_system_time unaccent uuid-ossp`.split(/\s+/)
 
 /** Maps each extension to the bundles that it needs. */
-export const extensionBundles: ReadonlyMap<string, readonly string[]> = new Map<
+export const pgExtensionBundles: ReadonlyMap<string, readonly string[]> = new Map<
   string,
   readonly string[]
 >([
@@ -23,10 +23,10 @@ export const extensionBundles: ReadonlyMap<string, readonly string[]> = new Map<
 const createExtensionPattern = /\bcreate\s+extension\s+(?:if\s+not\s+exists\s+)?\\?"?([\w-]+)/gi
 
 /** Returns the sorted names of the bundles for the extensions that a service's code creates. */
-export function findExtensionBundles(code: string): string[] {
+export function findPgExtensionBundles(code: string): string[] {
   const bundles = new Set<string>()
   for (const [, name] of code.matchAll(createExtensionPattern)) {
-    for (const bundle of extensionBundles.get(name!.toLowerCase()) ?? []) bundles.add(bundle)
+    for (const bundle of pgExtensionBundles.get(name!.toLowerCase()) ?? []) bundles.add(bundle)
   }
   return [...bundles].sort()
 }
@@ -34,10 +34,10 @@ export function findExtensionBundles(code: string): string[] {
 const unavailablePattern = /^extension "(.+)" is not available$/
 
 /** Returns a hint for an "extension is not available" error, or null for any other message. */
-export function getExtensionHint(message: string): string | null {
+export function getPgExtensionHint(message: string): string | null {
   const [, name] = unavailablePattern.exec(message) ?? []
   if (name === undefined) return null
-  if (extensionBundles.has(name)) {
+  if (pgExtensionBundles.has(name)) {
     return "extensions are loaded before the run, so write `create extension` and the name literally in the service's code"
   }
   return 'only extensions that ship with PostgreSQL are supported, such as pgcrypto, citext, hstore, and pg_trgm'

@@ -13,17 +13,17 @@ import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
 import {
   abortTransactionSql,
   canRunInTransactionBlock,
-  failAtDeadline,
-  missesDeadline,
+  failJobAtDeadline,
   needsAutocommit,
   type SqlTimeoutDeadline,
+  wouldMissDeadline,
 } from '../timeouts.ts'
 import {
   createDriverResult,
   createPgError,
   type DatabaseErrorFields,
 } from '../wire/response-parser.ts'
-import type { PostgresPort } from '../wire/transport-interface.ts'
+import type { PostgresTransport } from '../wire/transport-interface.ts'
 import type { RowChangeLog } from './change-log.ts'
 import { classifyStatement, type SqlStatementInfo } from './classify-statement.ts'
 import type { EmbeddedConnection } from './connection.ts'
@@ -76,14 +76,14 @@ const writeTagPattern = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
 export const isWriteCommand = (statement: SqlStatementInfo | null, tag: string): boolean =>
   statement !== null && (statement.kind === 'schema' || writeTagPattern.test(tag))
 
-/** Returns the key that identifies a migration in {@link EmbeddedJobExecutor.applied}. */
+/** Returns the key that identifies a migration in {@link EmbeddedSqlJobExecutor.applied}. */
 export const getMigrationKey = (service: string, sql: string): string => `${service}\0${sql}`
 
 /**
  * Executes jobs one at a time on the connection, computes their virtual cost, and tracks the open
  * transaction.
  */
-export class EmbeddedJobExecutor {
+export class EmbeddedSqlJobExecutor {
   /** The {@link getMigrationKey} of each applied migration. */
   readonly applied = new Set<string>()
   /** The open transaction. */
@@ -93,7 +93,7 @@ export class EmbeddedJobExecutor {
   readonly timeouts: SessionTimeouts
   readonly #context: DatabaseJobContext
   readonly #connection: EmbeddedConnection
-  readonly #port: PostgresPort
+  readonly #port: PostgresTransport
   readonly #history: RowChangeLog | null
   readonly #options: SqlExecutionOptions
   /** Whether the last statement changed only session settings. */
@@ -107,7 +107,7 @@ export class EmbeddedJobExecutor {
 
   constructor(
     connection: EmbeddedConnection,
-    port: PostgresPort,
+    port: PostgresTransport,
     history: RowChangeLog | null,
     options: SqlExecutionOptions,
     context: DatabaseJobContext,
@@ -184,7 +184,7 @@ export class EmbeddedJobExecutor {
     // A job that must wait for an advisory lock runs again later.
     if (this.#deadline === null || job.error?.code === sessionNoticeCodes.taken) return false
     const context = this.#context
-    return missesDeadline(job, this.#deadline, context.nowUs(), context.slownessOf(job))
+    return wouldMissDeadline(job, this.#deadline, context.nowUs(), context.slownessOf(job))
   }
 
   /** Makes the job fail if it took too long, and returns whether it did. */
@@ -194,7 +194,8 @@ export class EmbeddedJobExecutor {
     this.#chargePages(job)
     const isLate = this.#missesDeadline(job)
     this.#deadline = null
-    if (isLate) failAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
+    if (isLate)
+      failJobAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
     return isLate
   }
 

@@ -83,7 +83,7 @@ function toTableState(
 }
 
 /** Converts a table to its representation in the trace. */
-export function toTableShape(
+export function toTableDefinition(
   { schema, table, columns, key, rows, more }: TableTextSnapshot,
   locateTable: (schema: string, table: string) => TableLocation,
 ): TableDefinition {
@@ -97,7 +97,7 @@ export type RowsByServiceTable = Record<string, Record<string, unknown[]>>
 export type LazyTableRows = Record<string, RowsByServiceTable[string] | undefined>
 
 /** The rows of every table at the end of a run, as objects. */
-export interface FinalTables {
+export interface EndOfRunTables {
   /** Rows by service and table name. Each table is read on first access. */
   readonly tables: RowsByServiceTable
   /** The same rows for display. Timestamps are strings, because a `Date` has no microseconds. */
@@ -116,7 +116,7 @@ export function readFinalTables(
   connection: EmbeddedConnection,
   locateTable: (schema: string, table: string) => TableLocation,
   initialSchema: CachedSchema | null,
-): FinalTables {
+): EndOfRunTables {
   const tables: RowsByServiceTable = {}
   const shown: RowsByServiceTable = {}
   const shapes: TableDefinition[] = []
@@ -132,7 +132,7 @@ export function readFinalTables(
       }
       return rows
     }
-    shapes.push(toTableShape(toTableState(row, []), locateTable))
+    shapes.push(toTableDefinition(toTableState(row, []), locateTable))
     tables[location.service] ??= {}
     shown[location.service] ??= {}
     const serviceTables = tables[location.service]!

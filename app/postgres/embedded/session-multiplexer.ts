@@ -5,7 +5,7 @@
  */
 
 import type { DbSession } from '../session-types.ts'
-import { buildHistorySettingSql } from '../sql/bootstrap-sql.ts'
+import { buildRowHistorySettingSql } from '../sql/bootstrap-sql.ts'
 import type { SessionStateKind, SqlSessionEffects } from '../sql/infer-session-effects.ts'
 import { buildSetRoleSql, getQuotedServiceRole, getServiceSearchPath } from '../sql/roles.ts'
 import {
@@ -166,7 +166,7 @@ export class SessionMultiplexer {
   #switchRole(service: string): void {
     const { history, isShared } = this.#connection
     this.#connection.command(
-      `reset role; ${buildHistorySettingSql(history)}; ${buildSetRoleSql(service, isShared)}`,
+      `reset role; ${buildRowHistorySettingSql(history)}; ${buildSetRoleSql(service, isShared)}`,
     )
   }
 
@@ -184,7 +184,9 @@ export class SessionMultiplexer {
       this.#orphanedTables,
     )
     const role = session === null ? '' : `; set role ${getQuotedServiceRole(session.service)}`
-    this.#connection.command(`reset role; ${buildHistorySettingSql(history)}; ${restoreSql}${role}`)
+    this.#connection.command(
+      `reset role; ${buildRowHistorySettingSql(history)}; ${restoreSql}${role}`,
+    )
     this.#orphanedTables = []
     this.#isStale = false
   }

@@ -3,9 +3,9 @@
 import type { DatabaseJob, DbSession } from '../session-types.ts'
 import {
   ConnectionTimeouts,
+  type PgTimeoutName,
   parseShowTimeoutUs,
   ReferencedTimeoutSettings,
-  type TimeoutName,
 } from '../timeouts.ts'
 import { PgTransactionStatus } from '../wire/response-parser.ts'
 import type { EmbeddedConnection } from './connection.ts'
@@ -49,7 +49,7 @@ export class SessionTimeouts {
     const connection = this.#connection
     const timeouts = this.#bySession.get(session) ?? new ConnectionTimeouts()
     this.#bySession.set(session, timeouts)
-    const values = new Map<TimeoutName, number>()
+    const values = new Map<PgTimeoutName, number>()
     for (const name of this.#used.names) {
       values.set(name, parseShowTimeoutUs(connection.queryInSession(session, `show ${name}`)))
     }

@@ -18,7 +18,7 @@ import { findSqlWarnings, sqlWarningMessages } from '../sql/sql-warnings.ts'
 import { FifoQueue } from '../statement-queue.ts'
 import { isConnectionClosingTimeout, type SqlTimeoutDeadline } from '../timeouts.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
-import type { PostgresPort } from '../wire/transport-interface.ts'
+import type { PostgresTransport } from '../wire/transport-interface.ts'
 import { RowChangeLog } from './change-log.ts'
 import { classifyStatement } from './classify-statement.ts'
 import {
@@ -26,23 +26,25 @@ import {
   type EmbeddedConnectionOptions,
   type EmbeddedConnectionState,
 } from './connection.ts'
-import { EmbeddedJobExecutor, type SqlExecutionOptions } from './job-executor.ts'
+import { EmbeddedSqlJobExecutor, type SqlExecutionOptions } from './job-executor.ts'
 import { AdvisoryLockWaiters } from './lock-waiters.ts'
 import {
   createTableLocator,
-  type FinalTables,
+  type EndOfRunTables,
   readFinalTables,
   readInitialTables,
   type TableLocation,
   type TableTextSnapshot,
-  toTableShape,
+  toTableDefinition,
 } from './read-tables.ts'
 import { type CachedSchema, readDatabaseSchema } from './schema-cache.ts'
-import { EmbeddedWarningCollector } from './warnings.ts'
+import { EmbeddedDatabaseWarningCollector } from './warnings.ts'
 
 const listenPattern = /^\s*listen\b/i
 
-export interface DatabaseActorOptions extends EmbeddedConnectionOptions, SqlExecutionOptions {
+export interface EmbeddedDatabaseActorOptions
+  extends EmbeddedConnectionOptions,
+    SqlExecutionOptions {
   /** The services that use this database. */
   readonly services: readonly string[]
   /** Whether the code of any service mentions `currval` or `lastval`. */
@@ -50,10 +52,10 @@ export interface DatabaseActorOptions extends EmbeddedConnectionOptions, SqlExec
 }
 
 /**
- * The state that {@link DatabaseActor.reset} restores. It is captured together with the port's
- * snapshot.
+ * The state that {@link EmbeddedDatabaseActor.reset} restores. It is captured together with the
+ * port's snapshot.
  */
-export interface DatabaseActorState {
+export interface EmbeddedDatabaseActorState {
   readonly applied: ReadonlySet<string>
   readonly connection: EmbeddedConnectionState
   readonly tables: readonly TableTextSnapshot[]
@@ -63,21 +65,21 @@ export interface DatabaseActorState {
 }
 
 /** Schedules the jobs of one embedded database on its single connection. */
-export class DatabaseActor<J extends DatabaseJob> {
+export class EmbeddedDatabaseActor<J extends DatabaseJob> {
   readonly connection: EmbeddedConnection
   readonly #history: RowChangeLog | null
   readonly #locateTable: (schema: string, table: string) => TableLocation
   readonly #host: DatabaseActorHost<J>
-  readonly #port: PostgresPort
-  readonly #options: DatabaseActorOptions
+  readonly #port: PostgresTransport
+  readonly #options: EmbeddedDatabaseActorOptions
   /** The job that has been executed and whose virtual cost has not yet elapsed. */
   #running: J | null = null
-  readonly #execution: EmbeddedJobExecutor
+  readonly #execution: EmbeddedSqlJobExecutor
   /** FIFO queues: the first for all sessions, and the second for the open transaction. */
   readonly #queue = new FifoQueue<J>()
   readonly #transactionQueue = new FifoQueue<J>()
   #initialSchema: CachedSchema | null = null
-  readonly #warnings = new EmbeddedWarningCollector()
+  readonly #warnings = new EmbeddedDatabaseWarningCollector()
   readonly #lockWaiters = new AdvisoryLockWaiters<J>()
   /** When each job arrived. This is recorded only in runs that use timeouts. */
   readonly #arrivedUs = new WeakMap<J, number>()
@@ -89,14 +91,18 @@ export class DatabaseActor<J extends DatabaseJob> {
   /** When the open transaction times out unless it sends another statement. */
   #idleDeadline: SqlTimeoutDeadline | null = null
 
-  constructor(port: PostgresPort, host: DatabaseActorHost<J>, options: DatabaseActorOptions) {
+  constructor(
+    port: PostgresTransport,
+    host: DatabaseActorHost<J>,
+    options: EmbeddedDatabaseActorOptions,
+  ) {
     this.#port = port
     this.#host = host
     this.#options = options
     this.connection = new EmbeddedConnection(port, options)
     this.#locateTable = createTableLocator(options.services, options.isShared)
     this.#history = options.history ? new RowChangeLog(this.#locateTable) : null
-    this.#execution = new EmbeddedJobExecutor(this.connection, port, this.#history, options, {
+    this.#execution = new EmbeddedSqlJobExecutor(this.connection, port, this.#history, options, {
       nowUs: () => host.nowUs(),
       slownessOf: (job) => host.timers?.slownessOf(job as J) ?? 1,
       warn: (job, message) => this.#warnings.warn(job, message),
@@ -276,7 +282,7 @@ export class DatabaseActor<J extends DatabaseJob> {
    * Discards all state of the run. The port must already have been restored to the matching
    * snapshot.
    */
-  reset(state: DatabaseActorState): void {
+  reset(state: EmbeddedDatabaseActorState): void {
     this.#running = null
     this.#execution.reset(state.applied)
     this.#queue.replace([])
@@ -294,7 +300,7 @@ export class DatabaseActor<J extends DatabaseJob> {
    * Resets the database during a run to simulate a lost disk, and returns the resulting row
    * changes.
    */
-  wipe(state: DatabaseActorState): ReturnType<RowChangeLog['wipe']> {
+  wipe(state: EmbeddedDatabaseActorState): ReturnType<RowChangeLog['wipe']> {
     const changes = this.#history?.wipe(state.tables) ?? []
     this.reset(state)
     return changes
@@ -305,11 +311,11 @@ export class DatabaseActor<J extends DatabaseJob> {
    * always call this immediately before the port's snapshot. Otherwise, runs with and without
    * history would differ.
    */
-  state(): DatabaseActorState {
+  state(): EmbeddedDatabaseActorState {
     this.assertNotStuck()
     const catalogue = readDatabaseSchema(this.connection)
     const tables = readInitialTables(this.connection, catalogue)
-    const shapes = tables.map((table) => toTableShape(table, this.#locateTable))
+    const shapes = tables.map((table) => toTableDefinition(table, this.#locateTable))
     const connection = this.connection.state()
     return { applied: new Set(this.applied), connection, tables, shapes, catalogue }
   }
@@ -318,7 +324,7 @@ export class DatabaseActor<J extends DatabaseJob> {
    * Returns the committed rows of every table. The run cannot continue afterward. Throws if the
    * backend has terminated.
    */
-  finalTables(): FinalTables {
+  finalTables(): EndOfRunTables {
     this.connection.becomeOwner()
     return readFinalTables(this.connection, this.#locateTable, this.#initialSchema)
   }

@@ -20,7 +20,7 @@ interface WaitStats {
 }
 
 /** Observes the transactions of one database and collects warnings for the end of the run. */
-export class EmbeddedWarningCollector {
+export class EmbeddedDatabaseWarningCollector {
   readonly #arrivedUs = new Map<DbTransaction, number>()
   readonly #waits = new Map<string, WaitStats>()
   readonly #listening = new Map<string, RunWarning>()

@@ -1,10 +1,10 @@
 import {
   assertInternalSqlSucceeded,
   createBackendTerminatedError,
-  explainParameterCount,
+  explainSqlParameterCountMismatch,
 } from '../sql/rejected-statements.ts'
 import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-values.ts'
-import { AmbiguousJsonParam, type EncodedParams } from '../wire/encode-params.ts'
+import { AmbiguousJsonParam, type EncodedSqlParams } from '../wire/encode-params.ts'
 import { PgMessageWriter } from '../wire/message-writer.ts'
 import {
   createEmptyPgDescription,
@@ -13,19 +13,19 @@ import {
   type PgStatementDescription,
   PgTransactionStatus,
 } from '../wire/response-parser.ts'
-import type { PostgresPort } from '../wire/transport-interface.ts'
+import type { PostgresTransport } from '../wire/transport-interface.ts'
 
 /**
  * Exchanges wire protocol messages with the embedded backend. {@link answer} holds the latest
  * response.
  */
-export class EmbeddedChannel {
+export class EmbeddedPgWireChannel {
   readonly answer: PgResponseParser
   readonly wire: PgMessageWriter
   /** The reason the backend terminated, or null while it is running. */
   fatal: string | null = null
 
-  constructor(port: PostgresPort, dates: RealmDateConstructor) {
+  constructor(port: PostgresTransport, dates: RealmDateConstructor) {
     this.answer = new PgResponseParser(port, dates)
     this.wire = new PgMessageWriter(port)
   }
@@ -41,7 +41,7 @@ export class EmbeddedChannel {
    * Executes the unnamed statement, as `pg` does. PostgreSQL parses and plans it on every call, so
    * literals such as `'now'`, the search path, and the plan never come from an earlier call.
    */
-  execute(sql: string, params: EncodedParams, driver: DriverResult | null = null): void {
+  execute(sql: string, params: EncodedSqlParams, driver: DriverResult | null = null): void {
     const { answer, wire } = this
     const description = createEmptyPgDescription()
     // The text of a date or an array depends on whether the parameter has a JSON type.
@@ -59,7 +59,7 @@ export class EmbeddedChannel {
     wire.sync()
     description.driver = driver
     this.send(description)
-    answer.error = explainParameterCount(answer.error, params.length)
+    answer.error = explainSqlParameterCountMismatch(answer.error, params.length)
   }
 
   /** Executes an internal statement and returns its rows. Throws if the statement fails. */

@@ -3,12 +3,12 @@
 import type { RunWarning } from '../../protocol/run-types.ts'
 import type { DatabaseJob, DbSession } from '../session-types.ts'
 import type { FifoQueue } from '../statement-queue.ts'
-import type { ActiveConnection } from './pooled-connection.ts'
+import type { PooledPgConnection } from './pooled-connection.ts'
 
 /** The connections of one instance, and the jobs that wait for one of them to become free. */
 export interface InstanceConnectionPool<J extends DatabaseJob> {
   readonly session: DbSession
-  readonly connections: ActiveConnection<J>[]
+  readonly connections: PooledPgConnection<J>[]
   readonly queue: FifoQueue<J>
 }
 
@@ -20,13 +20,13 @@ export function findPoolExhaustion<J extends DatabaseJob>(
   { session, connections, queue }: InstanceConnectionPool<J>,
   size: number,
   nowUs: number,
-): { readonly remark: RunWarning; readonly seats: readonly ActiveConnection<J>[] } | null {
-  const isIdle = ({ job, connection }: ActiveConnection<J>) =>
+): { readonly remark: RunWarning; readonly seats: readonly PooledPgConnection<J>[] } | null {
+  const isIdle = ({ job, connection }: PooledPgConnection<J>) =>
     job === null && connection.transaction !== null
   if (queue.length === 0 || connections.length < size || !connections.every(isIdle)) return null
   const waiting = queue.list()
   // Further transactions from the line that opened these ones are ordinary load, not nested use.
-  const findNestedJob = ({ opener, connection }: ActiveConnection<J>) =>
+  const findNestedJob = ({ opener, connection }: PooledPgConnection<J>) =>
     waiting.find((job) => job.request === opener && job.line !== connection.transaction!.line)
   const isNested = connections.every(findNestedJob)
   if (!isNested && connections.some(({ startedUs }) => nowUs - startedUs < stuckUs)) return null

@@ -9,40 +9,40 @@ import {
   type TableLocation,
   type TableTextSnapshot,
 } from '../embedded/read-tables.ts'
-import type { DatabaseActorOptions } from '../embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorOptions } from '../embedded/simulated-database.ts'
 import type {
   CommittedRowChange,
   DatabaseActorHost,
   DatabaseJob,
   DbSession,
 } from '../session-types.ts'
-import { buildHistorySettingSql } from '../sql/bootstrap-sql.ts'
+import { buildRowHistorySettingSql } from '../sql/bootstrap-sql.ts'
 import { createBackendTerminatedError } from '../sql/rejected-statements.ts'
 import { buildSessionSetupSql } from '../sql/roles.ts'
 import { ReferencedTimeoutSettings } from '../timeouts.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import { deadlockSqlState, type SharedServerDatabaseState } from './job-executor.ts'
-import { ActiveConnection } from './pooled-connection.ts'
-import type { ConnectionPort, PostgresServerPort } from './server-interface.ts'
-import type { ServerWarningCollector } from './warnings.ts'
+import { PooledPgConnection } from './pooled-connection.ts'
+import type { PgConnectionTransport, PostgresServerControl } from './server-interface.ts'
+import type { PgServerWarningCollector } from './warnings.ts'
 
-export class ServerConnectionStepper<J extends DatabaseJob> {
+export class PgConnectionStepper<J extends DatabaseJob> {
   /** The reason the server terminated, or null while it is running. */
   fatal: string | null = null
   readonly locateTable: (schema: string, table: string) => TableLocation
-  readonly #server: PostgresServerPort
+  readonly #server: PostgresServerControl
   readonly #host: DatabaseActorHost<J>
-  readonly #options: DatabaseActorOptions
-  readonly #warnings: ServerWarningCollector<J>
+  readonly #options: EmbeddedDatabaseActorOptions
+  readonly #warnings: PgServerWarningCollector<J>
   readonly #committed: CommittedRows = new Map()
   readonly #context: SharedServerDatabaseState
-  readonly #connections = new Map<ConnectionPort, ActiveConnection<J>>()
+  readonly #connections = new Map<PgConnectionTransport, PooledPgConnection<J>>()
 
   constructor(
-    server: PostgresServerPort,
+    server: PostgresServerControl,
     host: DatabaseActorHost<J>,
-    options: DatabaseActorOptions,
-    warnings: ServerWarningCollector<J>,
+    options: EmbeddedDatabaseActorOptions,
+    warnings: PgServerWarningCollector<J>,
     { applied, tables }: { applied: ReadonlySet<string>; tables: readonly TableTextSnapshot[] },
   ) {
     this.#server = server
@@ -69,22 +69,22 @@ export class ServerConnectionStepper<J extends DatabaseJob> {
   }
 
   /** All open connections. */
-  get connections(): ActiveConnection<J>[] {
+  get connections(): PooledPgConnection<J>[] {
     return [...this.#connections.values()]
   }
 
   /** Returns the connection whose current job this is. */
-  findConnection(job: J): ActiveConnection<J> | undefined {
+  findConnection(job: J): PooledPgConnection<J> | undefined {
     return this.connections.find((active) => active.job === job)
   }
 
   /** Opens a connection for an instance. Returns undefined if the server has terminated. */
-  open({ service, instance }: DbSession): ActiveConnection<J> | undefined {
+  open({ service, instance }: DbSession): PooledPgConnection<J> | undefined {
     const { history, isShared } = this.#options
-    const setupSql = `${buildSessionSetupSql(service, isShared)}; ${buildHistorySettingSql(history)}`
+    const setupSql = `${buildSessionSetupSql(service, isShared)}; ${buildRowHistorySettingSql(history)}`
     const line = this.#attempt(() => this.#server.open(service, setupSql))
     if (line === undefined) return undefined
-    const active = new ActiveConnection<J>(
+    const active = new PooledPgConnection<J>(
       line,
       instance,
       this.#server,
@@ -97,20 +97,20 @@ export class ServerConnectionStepper<J extends DatabaseJob> {
   }
 
   /** Closes an idle connection. */
-  close(active: ActiveConnection<J>): void {
+  close(active: PooledPgConnection<J>): void {
     this.#connections.delete(active.port)
     this.#attempt(() => this.#server.leave(active.port))
     this.#resume(this.#settle() ?? [], 0)
   }
 
   /** Executes a job until it completes or blocks. The engine is notified when it completes. */
-  run(active: ActiveConnection<J>, job: J): void {
+  run(active: PooledPgConnection<J>, job: J): void {
     active.begin(job, this.#host.nowUs())
     this.#advance(active)
   }
 
   /** Cancels the statement with which a connection is waiting for a lock. */
-  cancel(active: ActiveConnection<J>, error: DatabaseErrorFields): void {
+  cancel(active: PooledPgConnection<J>, error: DatabaseErrorFields): void {
     active.cancelError = error
     this.#attempt(() => this.#server.cancel(active.port))
     const settled = this.#settle()
@@ -128,8 +128,8 @@ export class ServerConnectionStepper<J extends DatabaseJob> {
   }
 
   /** Resumes a job whose last message has been answered, until it completes or blocks. */
-  #advance(active: ActiveConnection<J>): void {
-    const unblocked: ActiveConnection<J>[] = []
+  #advance(active: PooledPgConnection<J>): void {
+    const unblocked: PooledPgConnection<J>[] = []
     for (;;) {
       const step = this.#attempt(() => active.work!.next())
       const settled = step?.done === false ? this.#settle() : []
@@ -150,7 +150,7 @@ export class ServerConnectionStepper<J extends DatabaseJob> {
     this.#resume(unblocked, active.work === null ? active.job!.costUs : 0)
   }
 
-  #startLockWait(active: ActiveConnection<J>): void {
+  #startLockWait(active: PooledPgConnection<J>): void {
     const nowUs = this.#host.nowUs()
     active.wait(nowUs)
     this.#warnings.waits(active.job!)
@@ -162,7 +162,7 @@ export class ServerConnectionStepper<J extends DatabaseJob> {
    * Resumes unblocked connections. `heldUs` delays them until the job that unblocked them has
    * finished.
    */
-  #resume(unblocked: readonly ActiveConnection<J>[], heldUs: number): void {
+  #resume(unblocked: readonly PooledPgConnection<J>[], heldUs: number): void {
     for (const active of unblocked) {
       active.waitsSinceUs = null
       active.deadline = null
@@ -172,12 +172,12 @@ export class ServerConnectionStepper<J extends DatabaseJob> {
   }
 
   /** Returns the connections that have responded, or undefined if the server has terminated. */
-  #settle(): ActiveConnection<J>[] | undefined {
+  #settle(): PooledPgConnection<J>[] | undefined {
     const ports = this.#attempt(() => this.#server.settle())
     return ports?.flatMap((line) => this.#connections.get(line) ?? [])
   }
 
-  #complete(active: ActiveConnection<J>, changes: readonly CommittedRowChange[]): void {
+  #complete(active: PooledPgConnection<J>, changes: readonly CommittedRowChange[]): void {
     const job = active.job!
     active.work = null
     job.costUs += active.heldUs
@@ -188,7 +188,7 @@ export class ServerConnectionStepper<J extends DatabaseJob> {
   }
 
   /** Fails the current job because the server has terminated. */
-  #failTerminated(active: ActiveConnection<J>): void {
+  #failTerminated(active: PooledPgConnection<J>): void {
     active.work = null
     this.reject(active.job!)
   }

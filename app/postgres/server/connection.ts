@@ -2,24 +2,24 @@ import { classifyStatement, type SqlStatementInfo } from '../embedded/classify-s
 import type { DbTransaction } from '../session-types.ts'
 import {
   formatPlanCells,
-  installHistorySql,
+  installRowHistoryTriggersSql,
   removeHistoryTriggersFromPlan,
 } from '../sql/bootstrap-sql.ts'
 import {
   assertInternalSqlSucceeded,
-  explainParameterCount,
-  getScriptRejection,
-  getStatementRejection,
+  explainSqlParameterCountMismatch,
+  getUnsupportedScriptError,
+  getUnsupportedStatementError,
 } from '../sql/rejected-statements.ts'
 import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
 import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
 import {
   abortTransactionSql,
   ConnectionTimeouts,
+  type PgTimeoutName,
   parseShowTimeoutUs,
-  type TimeoutName,
 } from '../timeouts.ts'
-import { AmbiguousJsonParam, type EncodedParams } from '../wire/encode-params.ts'
+import { AmbiguousJsonParam, type EncodedSqlParams } from '../wire/encode-params.ts'
 import { PgMessageWriter } from '../wire/message-writer.ts'
 import {
   createEmptyPgDescription,
@@ -27,14 +27,14 @@ import {
   PgResponseParser,
   PgTransactionStatus,
 } from '../wire/response-parser.ts'
-import type { ConnectionPort } from './server-interface.ts'
+import type { PgConnectionTransport } from './server-interface.ts'
 import { needsTransactionProbe, transactionProbeSql } from './transaction-probe.ts'
 
 /**
  * A generator that yields after each request and is resumed when the server has responded. Other
  * connections run in between.
  */
-export type ServerExchange<T> = Generator<void, T, void>
+export type PgRequestResponseGenerator<T> = Generator<void, T, void>
 
 /** These commands change planner statistics, which reloading the tables does not undo. */
 const changesStatisticsPattern = /^\s*(analyze|vacuum|cluster|reindex)\b/i
@@ -43,8 +43,8 @@ const changesStatisticsPattern = /^\s*(analyze|vacuum|cluster|reindex)\b/i
  * A connection to a real server, on which any request may block on a lock. {@link answer} holds the
  * latest response.
  */
-export class ServerConnection {
-  readonly line: ConnectionPort
+export class PgServerConnection {
+  readonly line: PgConnectionTransport
   readonly answer: PgResponseParser
   /** The open transaction, if any. */
   transaction: DbTransaction | null = null
@@ -54,7 +54,7 @@ export class ServerConnection {
   readonly #wire: PgMessageWriter
   readonly #markDirty: () => void
 
-  constructor(line: ConnectionPort, markDirty: () => void) {
+  constructor(line: PgConnectionTransport, markDirty: () => void) {
     this.line = line
     this.answer = new PgResponseParser(line, Date)
     this.#wire = new PgMessageWriter(line)
@@ -72,11 +72,11 @@ export class ServerConnection {
    */
   *execute(
     sql: string,
-    params: EncodedParams,
+    params: EncodedSqlParams,
     driver: DriverResult | null = null,
-  ): ServerExchange<SqlStatementInfo | null> {
+  ): PgRequestResponseGenerator<SqlStatementInfo | null> {
     const statement = classifyStatement(sql)
-    const rejection = getStatementRejection(statement, this.isIdle)
+    const rejection = getUnsupportedStatementError(statement, this.isIdle)
     if (rejection !== null) {
       this.answer.setError(rejection)
       return null
@@ -98,7 +98,7 @@ export class ServerConnection {
     }
     wire.sync()
     yield* this.#exchange(createEmptyPgDescription(driver), true)
-    this.answer.error = explainParameterCount(this.answer.error, params.length)
+    this.answer.error = explainSqlParameterCountMismatch(this.answer.error, params.length)
     if (changesStatisticsPattern.test(sql)) this.#markDirty()
     if (statement.isPlan) this.answer.rows = removeHistoryTriggersFromPlan(this.answer.rows)
     if (statement.isPlan && driver !== null) driver.rows = formatPlanCells(this.answer.rows)
@@ -106,26 +106,26 @@ export class ServerConnection {
     if (statement.command === 'show' && driver !== null) driver.tag = 'SHOW'
     if (this.answer.error !== null) return statement
     if (statement.resetsSession) yield* this.#queryInternal(this.setupSql)
-    if (statement.kind === 'schema') yield* this.#queryInternal(installHistorySql)
+    if (statement.kind === 'schema') yield* this.#queryInternal(installRowHistoryTriggersSql)
     return statement
   }
 
   /** Begins or ends a transaction. */
-  *control(sql: string): ServerExchange<void> {
+  *control(sql: string): PgRequestResponseGenerator<void> {
     this.#wire.query(sql)
     yield* this.#exchange()
   }
 
   /** Puts the open transaction into the failed state, as a canceled statement does. */
-  *abort(): ServerExchange<void> {
+  *abort(): PgRequestResponseGenerator<void> {
     this.#wire.query(abortTransactionSql)
     yield* this.#exchange()
   }
 
   /** Reads the current values of these timeouts. Unlike a query, `SHOW` takes no snapshot. */
-  *readTimeouts(names: Iterable<TimeoutName>, nowUs: number): ServerExchange<void> {
+  *readTimeouts(names: Iterable<PgTimeoutName>, nowUs: number): PgRequestResponseGenerator<void> {
     const values =
-      this.answer.status === PgTransactionStatus.failed ? null : new Map<TimeoutName, number>()
+      this.answer.status === PgTransactionStatus.failed ? null : new Map<PgTimeoutName, number>()
     for (const name of values === null ? [] : [...names]) {
       values!.set(name, parseShowTimeoutUs(yield* this.#queryInternal(`show orrery.${name}`)))
     }
@@ -133,19 +133,20 @@ export class ServerConnection {
   }
 
   /** Executes a multi-statement script, such as a migration, as one transaction. */
-  *script(sql: string): ServerExchange<void> {
+  *script(sql: string): PgRequestResponseGenerator<void> {
     const statements = tokenizeSqlStatements(sql)
-    const rejection = getScriptRejection(sql, statements)
+    const rejection = getUnsupportedScriptError(sql, statements)
     if (rejection !== null) {
       this.answer.setError(rejection)
       return
     }
     this.#wire.query(sql)
     yield* this.#exchange()
-    if (this.answer.error === null && this.isIdle) yield* this.#queryInternal(installHistorySql)
+    if (this.answer.error === null && this.isIdle)
+      yield* this.#queryInternal(installRowHistoryTriggersSql)
   }
 
-  *#describeParamTypes(sql: string): ServerExchange<readonly number[]> {
+  *#describeParamTypes(sql: string): PgRequestResponseGenerator<readonly number[]> {
     const description = createEmptyPgDescription()
     this.#wire.parse('', sql)
     this.#wire.describe('')
@@ -155,7 +156,7 @@ export class ServerConnection {
   }
 
   /** Runs internal statements without changing the last response. */
-  *#queryInternal(sql: string): ServerExchange<readonly unknown[]> {
+  *#queryInternal(sql: string): PgRequestResponseGenerator<readonly unknown[]> {
     const { rows, tag, told, session, sleptUs } = this.answer
     this.#wire.query(sql)
     yield* this.#exchange()
@@ -165,7 +166,10 @@ export class ServerConnection {
     return internalRows
   }
 
-  *#exchange(description = createEmptyPgDescription(), keepsFirst = false): ServerExchange<void> {
+  *#exchange(
+    description = createEmptyPgDescription(),
+    keepsFirst = false,
+  ): PgRequestResponseGenerator<void> {
     this.#wire.send()
     yield
     this.answer.read(this.line.answered, description, Date, keepsFirst)

@@ -17,14 +17,14 @@ import { addPgErrorHint } from '../sql/error-hints.ts'
 import { sqlWarningMessages } from '../sql/sql-warnings.ts'
 import {
   canRunInTransactionBlock,
-  failAtDeadline,
-  missesDeadline,
+  failJobAtDeadline,
   needsAutocommit,
   type ReferencedTimeoutSettings,
   type SqlTimeoutDeadline,
+  wouldMissDeadline,
 } from '../timeouts.ts'
 import { createDriverResult, type DatabaseErrorFields } from '../wire/response-parser.ts'
-import type { ServerConnection, ServerExchange } from './connection.ts'
+import type { PgRequestResponseGenerator, PgServerConnection } from './connection.ts'
 import { transactionProbeCodes } from './transaction-probe.ts'
 
 /** The default `deadlock_timeout`: PostgreSQL looks for a deadlock after this wait, in µs. */
@@ -41,8 +41,8 @@ export interface SharedServerDatabaseState extends SqlExecutionOptions, Database
 }
 
 /** Executes the jobs of one server connection and computes their virtual cost. */
-export class ServerJobExecutor {
-  readonly #connection: ServerConnection
+export class PgServerJobExecutor {
+  readonly #connection: PgServerConnection
   readonly #history: RowChangeLog | null
   readonly #context: SharedServerDatabaseState
   /** Whether the last statement wrote. */
@@ -51,7 +51,7 @@ export class ServerJobExecutor {
   #deadline: SqlTimeoutDeadline | null = null
 
   constructor(
-    connection: ServerConnection,
+    connection: PgServerConnection,
     history: RowChangeLog | null,
     context: SharedServerDatabaseState,
   ) {
@@ -61,7 +61,7 @@ export class ServerJobExecutor {
   }
 
   /** Executes a job, which may block on locks, and returns the row changes that it made visible. */
-  *execute(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
+  *execute(job: DatabaseJob): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
     const context = this.#context
     const { timeouts } = this.#connection
     context.usedTimeouts.addFromJob(job)
@@ -89,7 +89,12 @@ export class ServerJobExecutor {
 
   #missesDeadline(job: DatabaseJob): boolean {
     if (this.#deadline === null) return false
-    return missesDeadline(job, this.#deadline, this.#context.nowUs(), this.#context.slownessOf(job))
+    return wouldMissDeadline(
+      job,
+      this.#deadline,
+      this.#context.nowUs(),
+      this.#context.slownessOf(job),
+    )
   }
 
   /** Makes the job fail if it took too long, and returns whether it did. */
@@ -97,11 +102,11 @@ export class ServerJobExecutor {
     const deadline = this.#missesDeadline(job) ? this.#deadline : null
     this.#deadline = null
     if (deadline === null) return false
-    failAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
+    failJobAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
     return true
   }
 
-  *#execute(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
+  *#execute(job: DatabaseJob): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
     job.result = null
     job.error = null
     job.costUs = this.#context.costs.statementUs
@@ -124,7 +129,7 @@ export class ServerJobExecutor {
   *#begin(
     job: DatabaseJob,
     transaction: DbTransaction,
-  ): ServerExchange<readonly CommittedRowChange[]> {
+  ): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
     yield* this.#connection.control(getBeginSql(job))
     this.#copyResponse(job)
     transaction.state = job.error === null ? 'open' : 'over'
@@ -136,7 +141,7 @@ export class ServerJobExecutor {
     job: DatabaseJob,
     command: 'commit' | 'rollback',
     transaction: DbTransaction,
-  ): ServerExchange<readonly CommittedRowChange[]> {
+  ): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
     const connection = this.#connection
     yield* connection.control(command)
     this.#copyResponse(job)
@@ -155,7 +160,7 @@ export class ServerJobExecutor {
   *#executeInTransaction(
     job: DatabaseJob,
     transaction: DbTransaction,
-  ): ServerExchange<readonly CommittedRowChange[]> {
+  ): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
     const statement = yield* this.#executeStatement(job)
     if (this.#enforceDeadline(job)) yield* this.#connection.abort()
     if (job.error === null && statement !== null) {
@@ -169,7 +174,7 @@ export class ServerJobExecutor {
     return this.#history?.end(false) ?? []
   }
 
-  *#executeStandalone(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
+  *#executeStandalone(job: DatabaseJob): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
     if (this.#deadline !== null && canRunInTransactionBlock(classifyStatement(job.sql))) {
       const changes = yield* this.#executeInBlock(job)
       if (changes !== null) return changes
@@ -185,7 +190,9 @@ export class ServerJobExecutor {
   }
 
   /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
-  *#executeInBlock(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[] | null> {
+  *#executeInBlock(
+    job: DatabaseJob,
+  ): PgRequestResponseGenerator<readonly CommittedRowChange[] | null> {
     const connection = this.#connection
     const { answer } = connection
     const { costs, normalizeError: told } = this.#context
@@ -205,7 +212,7 @@ export class ServerJobExecutor {
     return this.#history?.end(job.error === null) ?? []
   }
 
-  *#migrate(job: DatabaseJob): ServerExchange<readonly CommittedRowChange[]> {
+  *#migrate(job: DatabaseJob): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
     const { applied, costs } = this.#context
     const key = getMigrationKey(job.session.service, job.sql)
     if (applied.has(key)) {
@@ -224,7 +231,7 @@ export class ServerJobExecutor {
     return this.#history?.end(job.error === null) ?? []
   }
 
-  *#executeStatement(job: DatabaseJob): ServerExchange<SqlStatementInfo | null> {
+  *#executeStatement(job: DatabaseJob): PgRequestResponseGenerator<SqlStatementInfo | null> {
     const driver = createDriverResult(job.session)
     const statement = yield* this.#connection.execute(job.sql, job.params ?? [], driver)
     this.#copyResponse(job)

@@ -1,16 +1,19 @@
 /** Applies a lab's migrations to a server before its runs, each under its service's own login. */
 
 import { getMigrationKey } from '../embedded/job-executor.ts'
-import { DatabaseActor, type DatabaseActorState } from '../embedded/simulated-database.ts'
+import {
+  EmbeddedDatabaseActor,
+  type EmbeddedDatabaseActorState,
+} from '../embedded/simulated-database.ts'
 import type { ServiceMigration } from '../prepared-database.ts'
 import { type DatabaseJob, type DatabaseJobKind, DbSession } from '../session-types.ts'
 import { buildSessionSetupSql } from '../sql/roles.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
-import { migrationTimeUs, type PostgresPort } from '../wire/transport-interface.ts'
-import type { PostgresServerPort } from './server-interface.ts'
+import { migrationTimeUs, type PostgresTransport } from '../wire/transport-interface.ts'
+import type { PostgresServerControl } from './server-interface.ts'
 import { ServerDatabaseActor } from './simulated-database.ts'
 
-export interface ServerMigrations {
+export interface PgServerMigrations {
   readonly services: readonly string[]
   readonly isShared: boolean
   readonly migrations: readonly ServiceMigration[]
@@ -27,11 +30,11 @@ export interface FailedMigration {
  * Returns the state in which runs begin, or the first migration that failed. `maintenance` is the
  * connection that reads the tables; no migration is sent to it.
  */
-export function migrateServer(
-  server: PostgresServerPort,
-  maintenance: PostgresPort,
-  { services, isShared, migrations, onMigration }: ServerMigrations,
-): DatabaseActorState | FailedMigration {
+export function migratePgServer(
+  server: PostgresServerControl,
+  maintenance: PostgresTransport,
+  { services, isShared, migrations, onMigration }: PgServerMigrations,
+): EmbeddedDatabaseActorState | FailedMigration {
   const finished: DatabaseJob[] = []
   const host = {
     nowUs: () => migrationTimeUs,
@@ -43,7 +46,7 @@ export function migrateServer(
   const costs = { statementUs: 0, rowUs: 0, commitUs: 0 }
   const owners = new Map<string, string>()
   const options = { dates: Date, history: false, costs, owners, services, isShared }
-  const reader = new DatabaseActor<DatabaseJob>(maintenance, host, options)
+  const reader = new EmbeddedDatabaseActor<DatabaseJob>(maintenance, host, options)
   const actor = new ServerDatabaseActor<DatabaseJob>(
     server,
     maintenance,

@@ -3,23 +3,23 @@ import type { CommittedRowChange, DatabaseJob } from '../session-types.ts'
 import { FifoQueue } from '../statement-queue.ts'
 import type { SqlTimeoutDeadline } from '../timeouts.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
-import { ServerConnection, type ServerExchange } from './connection.ts'
-import { ServerJobExecutor, type SharedServerDatabaseState } from './job-executor.ts'
-import type { ConnectionPort, PostgresServerPort } from './server-interface.ts'
+import { type PgRequestResponseGenerator, PgServerConnection } from './connection.ts'
+import { PgServerJobExecutor, type SharedServerDatabaseState } from './job-executor.ts'
+import type { PgConnectionTransport, PostgresServerControl } from './server-interface.ts'
 
 /** A pooled connection of an instance, with its current job, lock wait, and queued statements. */
-export class ActiveConnection<J extends DatabaseJob> {
-  readonly port: ConnectionPort
+export class PooledPgConnection<J extends DatabaseJob> {
+  readonly port: PgConnectionTransport
   /** The instance name, such as `order#2`. */
   readonly instance: string
-  readonly connection: ServerConnection
-  readonly #execution: ServerJobExecutor
+  readonly connection: PgServerConnection
+  readonly #execution: PgServerJobExecutor
   /** Statements of its transaction that arrived while another statement was executing. */
   readonly inbox = new FifoQueue<J>()
   /** The job that is executing or whose virtual cost has not yet elapsed. */
   job: J | null = null
   /** The remaining steps of the job, or null once the server has responded to all of them. */
-  work: ServerExchange<readonly CommittedRowChange[]> | null = null
+  work: PgRequestResponseGenerator<readonly CommittedRowChange[]> | null = null
   /** The virtual time at which it began to wait for a lock, or null if it is not waiting. */
   waitsSinceUs: number | null = null
   /** When its lock wait or its idle transaction times out. */
@@ -38,19 +38,19 @@ export class ActiveConnection<J extends DatabaseJob> {
   gone: J | null = null
 
   constructor(
-    line: ConnectionPort,
+    line: PgConnectionTransport,
     instance: string,
-    server: PostgresServerPort,
+    server: PostgresServerControl,
     history: RowChangeLog | null,
     context: SharedServerDatabaseState,
   ) {
     this.port = line
     this.instance = instance
-    this.connection = new ServerConnection(line, () => server.spoil())
+    this.connection = new PgServerConnection(line, () => server.spoil())
     const normalizeError = (error: DatabaseErrorFields) =>
       this.cancelError ?? context.normalizeError(error)
     const nowUs = () => context.nowUs() + this.heldUs
-    this.#execution = new ServerJobExecutor(this.connection, history, {
+    this.#execution = new PgServerJobExecutor(this.connection, history, {
       ...context,
       normalizeError,
       nowUs,

@@ -2,10 +2,10 @@
  * The interface between the server actor and a real PostgreSQL server. The actor sends on one
  * connection at a time, and then learns which connections have responded and which are blocked.
  */
-import type { PostgresPort } from '../wire/transport-interface.ts'
+import type { PostgresTransport } from '../wire/transport-interface.ts'
 
-/** One connection. `exec` only sends; {@link PostgresServerPort.settle} waits for responses. */
-export interface ConnectionPort extends PostgresPort {
+/** One connection. `exec` only sends; {@link PostgresServerControl.settle} waits for responses. */
+export interface PgConnectionTransport extends PostgresTransport {
   /** The length in bytes of the latest response in `answer`. */
   readonly answered: number
   /** The backend's process ID, as it appears in error messages. */
@@ -13,7 +13,7 @@ export interface ConnectionPort extends PostgresPort {
 }
 
 /** A server whose connections all use the same database. */
-export interface PostgresServerPort {
+export interface PostgresServerControl {
   /**
    * False if backends cannot be suspended, in which case the operating system decides which one
    * resumes first.
@@ -22,21 +22,21 @@ export interface PostgresServerPort {
   /** The pool size of each instance. Further statements queue at the instance. */
   readonly connections: number
   /** Opens a fresh session under the service's own login and runs `sql` in it. */
-  open(service: string, sql: string): ConnectionPort
+  open(service: string, sql: string): PgConnectionTransport
   /**
    * Closes a connection that is not blocked. This releases its locks, so call {@link settle} next.
    */
-  leave(connection: ConnectionPort): void
+  leave(connection: PgConnectionTransport): void
   /**
    * Waits until every connection has responded or is blocked on a lock, and returns the connections
    * that responded since the last call, in order. If one commit unblocks several connections, the
    * seed determines their order. Throws if the server has terminated.
    */
-  settle(): readonly ConnectionPort[]
+  settle(): readonly PgConnectionTransport[]
   /** Cancels the blocked statement of a connection. Call {@link settle} next. */
-  cancel(connection: ConnectionPort): void
+  cancel(connection: PgConnectionTransport): void
   /** Returns the connections that hold the locks that this connection is waiting for. */
-  blockersOf(connection: ConnectionPort): readonly ConnectionPort[]
+  blockersOf(connection: PgConnectionTransport): readonly PgConnectionTransport[]
   /** Ends all open transactions and statements, so that every table can be read. */
   rest(): void
   /** Records that a statement had an effect that reloading the tables does not undo. */

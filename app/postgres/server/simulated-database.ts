@@ -9,8 +9,11 @@ import type { RunWarning } from '../../protocol/run-types.ts'
 import { crashedDuringStatementError } from '../database-fault-state.ts'
 import { EmbeddedConnection as OwnerConnection } from '../embedded/connection.ts'
 import { transactionMisuseErrors } from '../embedded/job-executor.ts'
-import { type FinalTables, readFinalTables } from '../embedded/read-tables.ts'
-import type { DatabaseActorOptions, DatabaseActorState } from '../embedded/simulated-database.ts'
+import { type EndOfRunTables, readFinalTables } from '../embedded/read-tables.ts'
+import type {
+  EmbeddedDatabaseActorOptions,
+  EmbeddedDatabaseActorState,
+} from '../embedded/simulated-database.ts'
 import {
   abandonDatabaseJob,
   type DatabaseActorHost,
@@ -20,39 +23,39 @@ import {
 import { FifoQueue } from '../statement-queue.ts'
 import { isConnectionClosingTimeout } from '../timeouts.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
-import type { PostgresPort } from '../wire/transport-interface.ts'
+import type { PostgresTransport } from '../wire/transport-interface.ts'
 import { findPoolExhaustion, type InstanceConnectionPool } from './connection-pool.ts'
-import { ServerConnectionStepper } from './connection-stepper.ts'
-import type { ActiveConnection } from './pooled-connection.ts'
-import type { PostgresServerPort } from './server-interface.ts'
-import { ServerWarningCollector } from './warnings.ts'
+import { PgConnectionStepper } from './connection-stepper.ts'
+import type { PooledPgConnection } from './pooled-connection.ts'
+import type { PostgresServerControl } from './server-interface.ts'
+import { PgServerWarningCollector } from './warnings.ts'
 
 /** Schedules the jobs of one database across concurrent connections. */
 export class ServerDatabaseActor<J extends DatabaseJob> {
-  readonly #server: PostgresServerPort
+  readonly #server: PostgresServerControl
   readonly #host: DatabaseActorHost<J>
-  readonly #options: DatabaseActorOptions
-  readonly #owner: PostgresPort
+  readonly #options: EmbeddedDatabaseActorOptions
+  readonly #owner: PostgresTransport
   readonly #pools = new Map<DbSession, InstanceConnectionPool<J>>()
-  readonly #stepper: ServerConnectionStepper<J>
-  readonly #warnings: ServerWarningCollector<J>
+  readonly #stepper: PgConnectionStepper<J>
+  readonly #warnings: PgServerWarningCollector<J>
   /** What each blocked job was waiting for when the run ended. */
   #lastWaits: ReadonlyMap<J, string> | null = null
 
   /** `owner` is a connection that may read all tables. */
   constructor(
-    server: PostgresServerPort,
-    owner: PostgresPort,
+    server: PostgresServerControl,
+    owner: PostgresTransport,
     host: DatabaseActorHost<J>,
-    state: DatabaseActorState,
-    options: DatabaseActorOptions,
+    state: EmbeddedDatabaseActorState,
+    options: EmbeddedDatabaseActorOptions,
   ) {
     this.#server = server
     this.#host = host
     this.#owner = owner
     this.#options = options
-    this.#warnings = new ServerWarningCollector(server.isRepeatable)
-    this.#stepper = new ServerConnectionStepper(server, host, options, this.#warnings, state)
+    this.#warnings = new PgServerWarningCollector(server.isRepeatable)
+    this.#stepper = new PgConnectionStepper(server, host, options, this.#warnings, state)
   }
 
   /** The reason the server terminated, or null while it is running. */
@@ -119,7 +122,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
   }
 
   /** Closes a connection because of a timeout. The pool opens a new one when it needs one. */
-  #terminate(active: ActiveConnection<J>, job: J, error: DatabaseErrorFields): void {
+  #terminate(active: PooledPgConnection<J>, job: J, error: DatabaseErrorFields): void {
     const { transaction } = active.connection
     if (transaction !== null) transaction.terminatedBy = error
     const pool = this.#getPool(job.session)
@@ -140,7 +143,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
     }
     const waiting = this.#stepper.connections.filter(({ waitsSinceUs }) => waitsSinceUs !== null)
     // Canceling a statement releases its locks, so the statements behind it are canceled first.
-    const isBlocking = ({ port: line }: ActiveConnection<J>) =>
+    const isBlocking = ({ port: line }: PooledPgConnection<J>) =>
       waiting.some((other) => this.#server.blockersOf(other.port).includes(line))
     while (waiting.length > 0 && this.fatal === null) {
       const [active] = waiting.splice(
@@ -174,7 +177,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
     return `waits for the connection pool of ${job.session.instance}, which has no free connection (pool size ${connections})`
   }
 
-  #describeBlockers({ port: line }: ActiveConnection<J>): string {
+  #describeBlockers({ port: line }: PooledPgConnection<J>): string {
     const names = this.#server.blockersOf(line).map((other) => {
       const active = this.#stepper.connections.find((candidate) => candidate.port === other)
       const transaction = active?.connection.transaction
@@ -201,7 +204,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
   }
 
   /** Returns the committed rows of every table. The run cannot continue afterward. */
-  finalTables(): FinalTables {
+  finalTables(): EndOfRunTables {
     const jobs = [...this.#pools.values()].flatMap(({ connections: connectionsInPool, queue }) => [
       ...connectionsInPool.flatMap(({ job }) => job ?? []),
       ...queue.list(),
@@ -241,7 +244,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
   }
 
   /** Starts the next job on a connection whose previous job has finished. */
-  #runNext(active: ActiveConnection<J>): void {
+  #runNext(active: PooledPgConnection<J>): void {
     const { connection, inbox, gone, job } = active
     if (job !== null) return
     const isOpen = connection.transaction !== null

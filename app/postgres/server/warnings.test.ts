@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type DatabaseJob, DbSession } from '../session-types.ts'
-import { ServerWarningCollector } from './warnings.ts'
+import { PgServerWarningCollector } from './warnings.ts'
 
 const job: DatabaseJob = {
   session: new DbSession('shop', 'shop#1'),
@@ -16,7 +16,7 @@ const job: DatabaseJob = {
 
 test('warns that a run with lock waits is not reproducible if backends cannot be suspended', () => {
   const collectWarnings = (isRepeatable: boolean, waits: boolean) => {
-    const collector = new ServerWarningCollector<DatabaseJob>(isRepeatable)
+    const collector = new PgServerWarningCollector<DatabaseJob>(isRepeatable)
     if (waits) collector.waits(job)
     return collector.list([], 0, () => null).map(({ message, line }) => `${line} ${message}`)
   }

@@ -7,18 +7,18 @@ import type { RunWarning } from '../../protocol/run-types.ts'
 import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import {
   createOpenTransactionWarning,
-  EmbeddedWarningCollector as Heard,
+  EmbeddedDatabaseWarningCollector as Heard,
 } from '../embedded/warnings.ts'
 import type { DatabaseJob } from '../session-types.ts'
 import { findSqlWarnings } from '../sql/sql-warnings.ts'
-import type { ActiveConnection } from './pooled-connection.ts'
+import type { PooledPgConnection } from './pooled-connection.ts'
 
 /** A wait or transaction that has lasted this long at the end of a run is considered stuck. */
 const stuckUs = 1_000_000
 const listenPattern = /^\s*listen\b/i
 
 /** Observes one database and collects warnings for the end of the run. */
-export class ServerWarningCollector<J extends DatabaseJob> {
+export class PgServerWarningCollector<J extends DatabaseJob> {
   readonly #isRepeatable: boolean
   readonly #collector = new Heard()
   #firstWait: J | null = null
@@ -48,7 +48,7 @@ export class ServerWarningCollector<J extends DatabaseJob> {
    * job.
    */
   list(
-    connections: readonly ActiveConnection<J>[],
+    connections: readonly PooledPgConnection<J>[],
     nowUs: number,
     describeWait: (job: J) => string | null,
   ): RunWarning[] {

@@ -6,7 +6,7 @@
 import { sessionFunctionsSql } from './save-restore-session.ts'
 
 /** The SQLSTATE of each kind of INFO message. */
-export const infoNoticeCodes = {
+export const internalPgNoticeCodes = {
   /** The message is the number of seconds slept. */
   sleep: 'SLEEP',
   inserted: 'HISTI',
@@ -30,7 +30,7 @@ revoke execute on function pg_catalog.pg_sleep_in_real_time(double precision) fr
 create function pg_catalog.pg_sleep(double precision) returns void
   language plpgsql volatile strict as $$
 begin
-  raise info using message = $1::text, errcode = '${infoNoticeCodes.sleep}';
+  raise info using message = $1::text, errcode = '${internalPgNoticeCodes.sleep}';
 end $$;
 create or replace function pg_catalog.pg_sleep_for(interval) returns void
   language plpgsql volatile strict as $$
@@ -62,11 +62,11 @@ create function ${internalSchemaName}.record() returns trigger
 declare
   row_text text;
 begin
-  if tg_op = 'INSERT' then${buildNoticeLoop(infoNoticeCodes.inserted, 'fresh')}
-  elsif tg_op = 'DELETE' then${buildNoticeLoop(infoNoticeCodes.deleted, 'gone')}
-  elsif tg_op = 'UPDATE' then${buildNoticeLoop(infoNoticeCodes.before, 'gone')}${buildNoticeLoop(infoNoticeCodes.after, 'fresh')}
+  if tg_op = 'INSERT' then${buildNoticeLoop(internalPgNoticeCodes.inserted, 'fresh')}
+  elsif tg_op = 'DELETE' then${buildNoticeLoop(internalPgNoticeCodes.deleted, 'gone')}
+  elsif tg_op = 'UPDATE' then${buildNoticeLoop(internalPgNoticeCodes.before, 'gone')}${buildNoticeLoop(internalPgNoticeCodes.after, 'fresh')}
   else
-    raise info using message = '', errcode = '${infoNoticeCodes.truncated}',
+    raise info using message = '', errcode = '${internalPgNoticeCodes.truncated}',
       schema = tg_table_schema, table = tg_table_name;
   end if;
   return null;
@@ -119,10 +119,10 @@ export const imageBootstrapSql = [sleepSql, recordSql, installSql, sessionFuncti
  * Adds triggers to new tables. It runs whether or not history is enabled, so that all runs are
  * identical.
  */
-export const installHistorySql = `select ${internalSchemaName}.install()`
+export const installRowHistoryTriggersSql = `select ${internalSchemaName}.install()`
 
 /** Returns the SQL that enables or disables row change reporting. */
-export const buildHistorySettingSql = (on: boolean): string =>
+export const buildRowHistorySettingSql = (on: boolean): string =>
   `set ${internalSchemaName}.history = '${on ? 'on' : 'off'}'`
 
 /** Converts the rows of a query plan back to text cells. */

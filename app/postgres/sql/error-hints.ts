@@ -1,5 +1,5 @@
 import { findInvisibleCharacter } from '../../formats/clean-pasted-code.ts'
-import { getExtensionHint } from '../embedded/extensions.ts'
+import { getPgExtensionHint } from '../embedded/extensions.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 
 const missingRelationPattern = /^relation "(?:([^".]+)\.)?([^"]+)" does not exist/
@@ -21,7 +21,7 @@ export function addPgErrorHint(
     return { ...error, message }
   }
   const hint =
-    getExtensionHint(error.message) ??
+    getPgExtensionHint(error.message) ??
     getCursorHint(error.message) ??
     getVacuumHint(error.message) ??
     getInvisibleCharacterHint(error)

@@ -36,7 +36,7 @@ const isRejectedKind = (kind: SqlStatementKind): boolean =>
  * Returns the error that prevents a statement from being sent, or null. `isIdle` means that no
  * transaction is open.
  */
-export function getStatementRejection(
+export function getUnsupportedStatementError(
   { kind, sql }: { readonly kind: SqlStatementKind; readonly sql: string },
   isIdle: boolean,
 ): DatabaseErrorFields | null {
@@ -59,7 +59,7 @@ export function getStatementRejection(
  * Returns the error that prevents a script from being sent, or null. `statements` holds the tokens
  * of each statement.
  */
-export function getScriptRejection(
+export function getUnsupportedScriptError(
   sql: string,
   statements: readonly (readonly string[])[],
 ): DatabaseErrorFields | null {
@@ -69,7 +69,7 @@ export function getScriptRejection(
 }
 
 /** Rewords PostgreSQL's error about the number of parameters, and returns any other unchanged. */
-export function explainParameterCount(
+export function explainSqlParameterCountMismatch(
   error: DatabaseErrorFields | null,
   actual: number,
 ): DatabaseErrorFields | null {

@@ -1,6 +1,6 @@
 /** Decodes values from PostgreSQL's text format into values of the services' realm. */
 import { parseLosslessJson } from '../../formats/lossless-json.ts'
-import type { PostgresPort } from './transport-interface.ts'
+import type { PostgresTransport } from './transport-interface.ts'
 
 /** The `Date` constructor of the run's realm. */
 export type RealmDateConstructor = new (ms: number) => unknown
@@ -63,7 +63,7 @@ const maxExactDigits = 15
 /** Decodes the value in `port.answer[from..to)`. */
 export function decodePgCell(
   cell: number,
-  port: PostgresPort,
+  port: PostgresTransport,
   from: number,
   to: number,
   dates: TimestampConstructor,
@@ -91,7 +91,7 @@ function parseInteger(bytes: Uint8Array, from: number, to: number): number {
   return negative ? -value : value
 }
 
-function readText(port: PostgresPort, bytes: Uint8Array, from: number, to: number): string {
+function readText(port: PostgresTransport, bytes: Uint8Array, from: number, to: number): string {
   if (to - from > maxInlineLength) return port.text(from, to)
   let text = ''
   for (let i = from; i < to; i++) {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { AmbiguousJsonParam, encodeParams } from './encode-params.ts'
+import { AmbiguousJsonParam, encodeSqlParams } from './encode-params.ts'
 
 const encode = (value: unknown) => {
-  const result = encodeParams([value])
+  const result = encodeSqlParams([value])
   return result.ok ? result.params[0] : result.message
 }
 const encodeBoth = (value: unknown) => {
@@ -48,7 +48,7 @@ test('encodes a value in both forms if the parameter type determines the format'
 
 test('ignores changes made to an object after encoding', () => {
   const order = { id: 1, tags: ['a'] }
-  const result = encodeParams([order, order.tags])
+  const result = encodeSqlParams([order, order.tags])
   order.id = 2
   order.tags.push('b')
   expect(result).toMatchObject({ ok: true, params: ['{"id":1,"tags":["a"]}', { text: '{"a"}' }] })
@@ -74,7 +74,7 @@ test('identifies an invalid parameter by its number', () => {
     'a',
     new Array(65_536).fill(0),
   ].map((params) => {
-    const result = encodeParams(params)
+    const result = encodeSqlParams(params)
     return result.ok ? 'encoded' : result.message
   })
   expect(messages).toMatchInlineSnapshot(`

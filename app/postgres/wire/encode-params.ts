@@ -18,10 +18,10 @@ export class AmbiguousJsonParam {
 }
 
 /** Encoded parameters. `null` is SQL NULL. */
-export type EncodedParams = readonly (string | AmbiguousJsonParam | null)[]
+export type EncodedSqlParams = readonly (string | AmbiguousJsonParam | null)[]
 /** The encoded parameters, or the reason they cannot be encoded. */
 export type ParamEncodingResult =
-  | { ok: true; params: EncodedParams }
+  | { ok: true; params: EncodedSqlParams }
   | { ok: false; message: string }
 
 const jsonType = 114
@@ -39,7 +39,7 @@ const noParams: ParamEncodingResult = { ok: true, params: [] }
  * ISO format; arrays become PostgreSQL arrays or JSON; bytes become bytea; and other objects become
  * JSON. An error message identifies the parameter.
  */
-export function encodeParams(values: unknown): ParamEncodingResult {
+export function encodeSqlParams(values: unknown): ParamEncodingResult {
   if (values === undefined || values === null) return noParams
   if (!Array.isArray(values)) {
     return {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { AmbiguousJsonParam } from './encode-params.ts'
 import { PgMessageWriter } from './message-writer.ts'
-import type { PostgresPort } from './transport-interface.ts'
+import type { PostgresTransport } from './transport-interface.ts'
 
 /** Creates a port that records each request as text, with nonprintable bytes in hex. */
-function createRecordingPort(bytes: number): PostgresPort & { sent: string[] } {
+function createRecordingPort(bytes: number): PostgresTransport & { sent: string[] } {
   return {
     sent: [],
     out: new Uint8Array(bytes),

@@ -1,8 +1,8 @@
 /** Writes messages of the PostgreSQL wire protocol, version 3, directly into a port's buffer. */
 
-import type { EncodedParams } from './encode-params.ts'
+import type { EncodedSqlParams } from './encode-params.ts'
 import { AmbiguousJsonParam, isJsonType } from './encode-params.ts'
-import type { PostgresPort } from './transport-interface.ts'
+import type { PostgresTransport } from './transport-interface.ts'
 
 /** The type byte of each protocol message. */
 export const pgMessageTypes = {
@@ -32,11 +32,11 @@ const portalByte = 80
 
 /** Buffers a sequence of messages until {@link send} executes them. */
 export class PgMessageWriter {
-  readonly #port: PostgresPort
+  readonly #port: PostgresTransport
   #offset = 0
   #messageStart = 0
 
-  constructor(port: PostgresPort) {
+  constructor(port: PostgresTransport) {
     this.#port = port
   }
 
@@ -77,7 +77,7 @@ export class PgMessageWriter {
   }
 
   /** Binds text parameters to a named statement, creating the unnamed portal. */
-  bind(name: string, params: EncodedParams, types: readonly number[]): void {
+  bind(name: string, params: EncodedSqlParams, types: readonly number[]): void {
     this.#begin(pgMessageTypes.bind, name.length + 6 * params.length)
     this.#text('')
     this.#text(name)
@@ -111,7 +111,7 @@ export class PgMessageWriter {
     this.#end()
   }
 
-  #param(param: EncodedParams[number], type: number): void {
+  #param(param: EncodedSqlParams[number], type: number): void {
     if (param === null) {
       this.#int32(-1)
       return

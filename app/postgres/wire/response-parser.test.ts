@@ -4,7 +4,7 @@ import {
   type PgStatementDescription,
   PgTransactionStatus,
 } from './response-parser.ts'
-import type { PostgresPort } from './transport-interface.ts'
+import type { PostgresTransport } from './transport-interface.ts'
 
 const utf8 = new TextEncoder()
 const int16 = (value: number) => [(value >> 8) & 255, value & 255]
@@ -49,7 +49,7 @@ function parse(...messages: number[][]) {
   const port = {
     answer: bytes,
     text: (from: number, to: number) => new TextDecoder().decode(bytes.subarray(from, to)),
-  } as PostgresPort
+  } as PostgresTransport
   const answer = new PgResponseParser(port, Date)
   const description: PgStatementDescription = { columns: [], cells: [], types: [] }
   answer.read(bytes.length, description)

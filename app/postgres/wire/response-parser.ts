@@ -1,6 +1,6 @@
 /** Parses PostgreSQL responses into rows, counts, errors, and Orrery's own notices. */
 
-import { infoNoticeCodes } from '../sql/bootstrap-sql.ts'
+import { internalPgNoticeCodes } from '../sql/bootstrap-sql.ts'
 import {
   decodePgCell,
   getDecoderForOid,
@@ -8,7 +8,7 @@ import {
   type TimestampConstructor,
 } from './decode-values.ts'
 import { pgMessageTypes } from './message-writer.ts'
-import type { PostgresPort } from './transport-interface.ts'
+import type { PostgresTransport } from './transport-interface.ts'
 
 /** The fields of a PostgreSQL error response. */
 export interface DatabaseErrorFields {
@@ -105,10 +105,10 @@ export class PgResponseParser {
   told: RowChangeNotice[] = []
   /** The notices about changes to session state. */
   session: { readonly code: string; readonly text: string }[] = []
-  readonly #port: PostgresPort
+  readonly #port: PostgresTransport
   readonly #dates: RealmDateConstructor
 
-  constructor(port: PostgresPort, dates: RealmDateConstructor) {
+  constructor(port: PostgresTransport, dates: RealmDateConstructor) {
     this.#port = port
     this.#dates = dates
   }
@@ -245,7 +245,7 @@ export class PgResponseParser {
   #handleNotice(fields: Map<string, string>): void {
     const code = fields.get('C') ?? ''
     const text = fields.get('M') ?? ''
-    if (code === infoNoticeCodes.sleep) {
+    if (code === internalPgNoticeCodes.sleep) {
       const seconds = Math.min(maxSleepS, Math.max(0, Number(text) || 0))
       this.sleptUs += Math.round(seconds * 1e6)
     } else if (code.startsWith('HIST')) {
@@ -268,7 +268,7 @@ const optionalFields = [
 ] as const
 
 /** Reads the fields of an error or a notice, keyed by protocol code. */
-function readFields(port: PostgresPort, from: number): Map<string, string> {
+function readFields(port: PostgresTransport, from: number): Map<string, string> {
   const bytes = port.answer
   const fields = new Map<string, string>()
   for (let offset = from; bytes[offset] !== 0; ) {
@@ -280,7 +280,7 @@ function readFields(port: PostgresPort, from: number): Map<string, string> {
 }
 
 /** Parses the error message whose body starts at `from` in the port's response. */
-export const parsePgErrorAt = (port: PostgresPort, from: number): DatabaseErrorFields =>
+export const parsePgErrorAt = (port: PostgresTransport, from: number): DatabaseErrorFields =>
   toError(readFields(port, from))
 
 function toError(fields: Map<string, string>): DatabaseErrorFields {

@@ -2,17 +2,17 @@
 
 import { type PgMessageWriter, pgMessageTypes } from './message-writer.ts'
 import { type DatabaseErrorFields, parsePgErrorAt } from './response-parser.ts'
-import type { PostgresPort } from './transport-interface.ts'
+import type { PostgresTransport } from './transport-interface.ts'
 
 /** A column's name, type OID, and type modifier. */
-export interface TextResultColumn {
+export interface SqlTextResultColumn {
   readonly name: string
   readonly type: number
   readonly modifier: number
 }
 
 /** Limits on the size of a result. */
-export interface TextResultLimits {
+export interface SqlTextResultLimits {
   readonly rows: number
   /** The limit for all cells together. */
   readonly bytes: number
@@ -22,7 +22,7 @@ export interface TextResultLimits {
 
 /** A query result whose cells are text. */
 export interface TextQueryResult {
-  columns: TextResultColumn[]
+  columns: SqlTextResultColumn[]
   rows: (string | null)[][]
   /** The command tag, such as `SELECT 3` or `SHOW`. Empty if the query was not read to its end. */
   tag: string
@@ -44,10 +44,10 @@ const batchRows = 100
  * port's error if the backend terminates.
  */
 export function executeSqlAsText(
-  port: PostgresPort,
+  port: PostgresTransport,
   wire: PgMessageWriter,
   sql: string,
-  limits: TextResultLimits,
+  limits: SqlTextResultLimits,
 ): TextQueryResult {
   const reader = new TextResultReader(port, limits)
   wire.parse('', sql)
@@ -71,11 +71,11 @@ class TextResultReader {
     shortened: false,
   }
   isSuspended = false
-  readonly #port: PostgresPort
-  readonly #limits: TextResultLimits
+  readonly #port: PostgresTransport
+  readonly #limits: SqlTextResultLimits
   #bytes = 0
 
-  constructor(port: PostgresPort, limits: TextResultLimits) {
+  constructor(port: PostgresTransport, limits: SqlTextResultLimits) {
     this.#port = port
     this.#limits = limits
   }
@@ -114,9 +114,9 @@ class TextResultReader {
     }
   }
 
-  #readColumns(from: number): TextResultColumn[] {
+  #readColumns(from: number): SqlTextResultColumn[] {
     const bytes = this.#port.answer
-    const columns: TextResultColumn[] = []
+    const columns: SqlTextResultColumn[] = []
     let offset = from + 2
     for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
       const end = bytes.indexOf(0, offset)

@@ -2,7 +2,7 @@
  * A synchronous byte channel to PostgreSQL, which is all that a database actor needs. The lab
  * process implements it on PGlite's WebAssembly, and the actor runs in the services' realm.
  */
-export interface PostgresPort {
+export interface PostgresTransport {
   /** The request buffer, which the actor fills before {@link exec}. Growing replaces it. */
   out: Uint8Array
   /** The response to the last {@link exec}. Growing replaces this buffer. */

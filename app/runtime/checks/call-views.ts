@@ -1,7 +1,7 @@
 /** Reconstructs the calls of a finished run, with their parents and outcomes, for use in checks. */
 import type { CallView } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
-import { HandlerIndex } from '../../trace/indexes/handler-by-row.ts'
+import { HandlerByRowIndex } from '../../trace/indexes/handler-by-row.ts'
 import { hasMessageFault } from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 import { createHttpCallView } from './http-view.ts'
@@ -83,7 +83,7 @@ export class CallViewIndex {
   /** The calls, indexed by the row at which they begin. */
   readonly #callsByRow: (CallRecord | undefined)[]
   /** Built on first use, because few checks read a call's parent. */
-  #handlers: HandlerIndex | null = null
+  #handlers: HandlerByRowIndex | null = null
 
   constructor(reader: TraceReader) {
     this.#reader = reader
@@ -97,7 +97,7 @@ export class CallViewIndex {
   findEnclosingCall(row: number): CallView | undefined {
     const reader = this.#reader
     if (this.#handlers === null) {
-      this.#handlers = new HandlerIndex(reader)
+      this.#handlers = new HandlerByRowIndex(reader)
       this.#handlers.extend(reader.count)
     }
     const handler = this.#handlers.of(row)

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest'
 import { UntracedRequestLog } from '../../engine/load/requests-after-trace-limit.ts'
 import type { always as Always, Run, sql as Sql } from '../../sdk/orrery.d.ts'
 import { TraceReader } from '../../trace/reader.ts'
-import { labBuilders } from '../sdk/lab-builders.ts'
+import { labDefinitionBuilders } from '../sdk/lab-builders.ts'
 import { type CheckEvaluationContext, evaluateCheck } from './evaluate-check.ts'
 import { createRunView } from './run-view.ts'
 
-const always = labBuilders.always as typeof Always
-const sometimes = labBuilders.sometimes as typeof Always
-const sql = labBuilders.sql as typeof Sql
+const always = labDefinitionBuilders.always as typeof Always
+const sometimes = labDefinitionBuilders.sometimes as typeof Always
+const sql = labDefinitionBuilders.sql as typeof Sql
 
 const empty = { reader: new TraceReader(), tables: { shop: { orders: [{ id: 'o-1' }] } } }
 const view = createRunView({ ...empty, knobs: { rate: 5 }, scenario: 'calm', endMs: 1_000 })

@@ -9,17 +9,20 @@ import type { TraceReader } from '../../trace/reader.ts'
 import { formatCount, formatTime } from '../../trace/text/format-value.ts'
 import { findErrorSourceLocation } from '../locate-error.ts'
 import { resetLabLoopBudget } from '../loop-budget.ts'
-import type { TruncatedTraceRemainder } from './merge-untraced-requests.ts'
+import type { DataBeyondTruncatedTrace } from './merge-untraced-requests.ts'
 import { type CheckQueryExecutor, evaluateSqlCheck, queryReadsTraceTables } from './sql-check.ts'
 
 /** A finished run with the data that is needed to evaluate its checks. */
 export interface CheckEvaluationContext {
   readonly view: Run
   /** The data that is available beyond the end of a truncated trace. */
-  readonly rest: TruncatedTraceRemainder
+  readonly rest: DataBeyondTruncatedTrace
   /** The last row of the trace, which is the default event of a witness. */
   readonly lastEvent: number
-  /** Where the trace was truncated, or null if it is complete. See {@link formatTraceEnd}. */
+  /**
+   * Where the trace was truncated, or null if it is complete. See
+   * {@link formatTraceTruncationPoint}.
+   */
   readonly cut: string | null
   /**
    * Like `cut`, but for SQL checks. Their tables contain only the displayed rows, which can be
@@ -31,7 +34,11 @@ export interface CheckEvaluationContext {
 }
 
 /** Describes the point at which a trace was truncated. */
-export function formatTraceEnd(reader: TraceReader, last: number, events: number): string {
+export function formatTraceTruncationPoint(
+  reader: TraceReader,
+  last: number,
+  events: number,
+): string {
   const until = formatTime(last === 0 ? 0 : reader.time(last))
   return `${until}, event ${formatCount(last)} of ${formatCount(events)}`
 }
@@ -168,7 +175,7 @@ export function formatCheckException(error: unknown): string {
  * Wraps the view of a truncated trace to detect reads of incomplete data. Only the load's requests
  * are complete, so reading other trace data sets `isMissed`.
  */
-function trackIncompleteReads(view: Run, rest: TruncatedTraceRemainder): Run {
+function trackIncompleteReads(view: Run, rest: DataBeyondTruncatedTrace): Run {
   const markIncomplete =
     <Args extends unknown[], Result>(read: (...args: Args) => Result) =>
     (...args: Args): Result => {

@@ -5,7 +5,7 @@ import { isHttpCallName } from '../../trace/http.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 /** The data that is available beyond the end of a truncated trace. */
-export interface TruncatedTraceRemainder {
+export interface DataBeyondTruncatedTrace {
   readonly requests: UntracedRequestLog
   /** Set when a check reads data that was not recorded. */
   isMissed: boolean
@@ -16,10 +16,10 @@ export interface TruncatedTraceRemainder {
  */
 class UntracedRequestView implements CallView {
   readonly #reader: TraceReader
-  readonly #remainder: TruncatedTraceRemainder
+  readonly #remainder: DataBeyondTruncatedTrace
   readonly #index: number
 
-  constructor(reader: TraceReader, rest: TruncatedTraceRemainder, index: number) {
+  constructor(reader: TraceReader, rest: DataBeyondTruncatedTrace, index: number) {
     this.#reader = reader
     this.#remainder = rest
     this.#index = index
@@ -93,7 +93,7 @@ class UntracedRequestView implements CallView {
 export function mergeUntracedRequests(
   traced: readonly CallView[],
   reader: TraceReader,
-  rest: TruncatedTraceRemainder,
+  rest: DataBeyondTruncatedTrace,
 ): CallView[] {
   const untraced = new Map<number, UntracedRequestView>()
   for (let index = 0; index < rest.requests.count; index++) {

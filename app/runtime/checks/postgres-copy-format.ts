@@ -5,10 +5,10 @@ import type { CallView } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
 import { getRouteOfCall } from '../../trace/http.ts'
 import { readHttpRequest, readHttpResponse } from '../../trace/http-rows.ts'
-import { HandlerIndex } from '../../trace/indexes/handler-by-row.ts'
+import { HandlerByRowIndex } from '../../trace/indexes/handler-by-row.ts'
 import { OutageIndex } from '../../trace/indexes/outages.ts'
 import {
-  findDepartureRow,
+  findMessageSendRow,
   findRequestRow,
   getMessageEndpoints,
   hasMessageFault,
@@ -50,7 +50,7 @@ const rowGenerators: Readonly<
  * Formats one of `runTables` for COPY. If `columnIndexes` is given, only those columns are
  * included.
  */
-export function formatTableForCopy(
+export function formatTableForPgCopy(
   table: string,
   source: RunTableSource,
   columnIndexes?: readonly number[],
@@ -162,7 +162,7 @@ function* messages(reader: TraceReader): Generator<readonly Cell[]> {
   /** Maps the row at which a message was sent to its arrival row, or to its negated drop row. */
   const endRows = new Map<number, number>()
   for (let row = 1; row <= reader.count; row++) {
-    const sentRow = findDepartureRow(reader, row)
+    const sentRow = findMessageSendRow(reader, row)
     if (sentRow === 0 || endRows.has(sentRow)) continue
     endRows.set(sentRow, reader.kind(row) === EventKind.drop ? -row : row)
   }
@@ -247,7 +247,7 @@ function computeLatencyMs({ sentMs, endMs }: CallView): number | null {
 }
 
 function* spans(reader: TraceReader): Generator<readonly Cell[]> {
-  const handlers = new HandlerIndex(reader)
+  const handlers = new HandlerByRowIndex(reader)
   const outages = new OutageIndex(reader)
   handlers.extend(reader.count)
   outages.extend(reader.count)

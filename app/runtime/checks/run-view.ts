@@ -15,7 +15,7 @@ import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import { EventKind, eventKindNames, type MetricSeries } from '../../trace/format.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 import { CallViewIndex } from './call-views.ts'
-import { mergeUntracedRequests, type TruncatedTraceRemainder } from './merge-untraced-requests.ts'
+import { type DataBeyondTruncatedTrace, mergeUntracedRequests } from './merge-untraced-requests.ts'
 import { findRowsOfKind, groupMessageViewsByName } from './message-views.ts'
 import { findStateChangeRows, reconstructInstanceState } from './state-view.ts'
 
@@ -67,7 +67,7 @@ export interface RunViewInput {
   /** Called when a check reads a metric. Returns null if the run recorded none. */
   readonly measures?: () => RunMetricData | null
   /** What happened after a truncated trace ended, or null if the trace is complete. */
-  readonly rest?: TruncatedTraceRemainder | null
+  readonly rest?: DataBeyondTruncatedTrace | null
 }
 
 /** Memoizes a lookup. Each call returns a copy, so the caller may sort it. */
@@ -84,7 +84,7 @@ function memoize<T>(find: (key: string) => T[]): (key: string) => T[] {
 }
 
 /** Creates lazy queries over the trace. Nothing is computed until a check requests it. */
-function createQueries(reader: TraceReader, rest: TruncatedTraceRemainder | null) {
+function createQueries(reader: TraceReader, rest: DataBeyondTruncatedTrace | null) {
   let calls: CallViewIndex | undefined
   let published: Map<string, MessageView[]> | undefined
   let delivered: Map<string, MessageView[]> | undefined

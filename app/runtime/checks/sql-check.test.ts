@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { always as Always, Check, sql as Sql } from '../../sdk/orrery.d.ts'
-import { labBuilders } from '../sdk/lab-builders.ts'
+import { labDefinitionBuilders } from '../sdk/lab-builders.ts'
 import { type CheckQueryExecutor, evaluateSqlCheck } from './sql-check.ts'
 
-const always = labBuilders.always as typeof Always
-const sometimes = labBuilders.sometimes as typeof Always
-const eventually = labBuilders.eventually as typeof Always
-const sql = labBuilders.sql as typeof Sql
+const always = labDefinitionBuilders.always as typeof Always
+const sometimes = labDefinitionBuilders.sometimes as typeof Always
+const eventually = labDefinitionBuilders.eventually as typeof Always
+const sql = labDefinitionBuilders.sql as typeof Sql
 
 const mockQuery =
   (names: readonly string[], ...rows: (string | null)[][]): CheckQueryExecutor =>

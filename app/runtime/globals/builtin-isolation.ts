@@ -77,7 +77,7 @@ function lockMethods(target: object): void {
 }
 
 /** Switches the built-ins to the given owner's version. Null restores the original built-ins. */
-export function switchBuiltinOwner(next: object | null): void {
+export function switchBuiltinPatchesToInstance(next: object | null): void {
   if (next === owner) return
   if (snapshots.size > 0) revertChanges()
   owner = next

@@ -36,7 +36,7 @@ export function guardHostFunctions<T extends object>(host: T): T {
   return guarded
 }
 
-export function guardPlatform(platform: HostFunctions): HostFunctions {
+export function guardWebHostFunctions(platform: HostFunctions): HostFunctions {
   const guarded = guardHostFunctions(platform)
   return {
     ...guarded,

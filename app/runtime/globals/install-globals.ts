@@ -11,7 +11,7 @@ import {
   hasModifiedBuiltins,
   installBuiltinIsolation,
   registerBuiltinObjects,
-  switchBuiltinOwner,
+  switchBuiltinPatchesToInstance,
 } from './builtin-isolation.ts'
 import { readVirtualClockUs } from './clock.ts'
 import type { HostFunctions } from './host-functions.ts'
@@ -38,7 +38,7 @@ export const getHostFunctions = (): HostFunctions => hostFunctions
  */
 export function enterLabContext(definition: object): void {
   lab = definition
-  switchBuiltinOwner(definition)
+  switchBuiltinPatchesToInstance(definition)
 }
 
 /** Sets the simulation that supplies the realm's clock and randomness. */
@@ -54,7 +54,7 @@ export function setActiveSimulation(sim: Simulation | null): void {
 
 /** Leaves lab code and restores the original built-ins. */
 export function leaveLabCode(): void {
-  switchBuiltinOwner(null)
+  switchBuiltinPatchesToInstance(null)
 }
 
 /**
@@ -79,7 +79,7 @@ function trackInstanceSwitches(sim: Simulation): void {
     get: () => current,
     set: (next: typeof current) => {
       current = next
-      switchBuiltinOwner(next ?? lab)
+      switchBuiltinPatchesToInstance(next ?? lab)
     },
   })
 }

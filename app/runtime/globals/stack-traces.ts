@@ -16,7 +16,7 @@ export const moduleWrapperFunctionName = '$file'
 const maxFrames = 10
 
 /** Sets the number of frames that errors record to the default of Node.js. */
-export function resetStackLimit(): void {
+export function resetStackTraceLimit(): void {
   const limits = Error as unknown as { stackTraceLimit: number }
   limits.stackTraceLimit = maxFrames
 }

@@ -1,7 +1,7 @@
 /** Implements `console` for an instance. All output goes to the run's log. */
 import { consoleMethods } from '../../protocol/compiled-module.ts'
 import { formatLogArgs, formatNestedLogValue } from './format-log-value.ts'
-import { withoutSourceLine } from './source-line-tracking.ts'
+import { omitSourceLineArgument } from './source-line-tracking.ts'
 
 type Write = (line: number, ...parts: unknown[]) => void
 type Methods = Record<(typeof consoleMethods)[number], Write>
@@ -63,7 +63,7 @@ export function createServiceConsole(
   }
   const all: Record<string, unknown> = {}
   for (const name of consoleMethods) {
-    all[name] = withoutSourceLine(methods[name])
+    all[name] = omitSourceLineArgument(methods[name])
     all[`$${name}`] = methods[name]
   }
   return Object.freeze(all)

@@ -9,19 +9,22 @@ import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { scheduleCpuWork, scheduleSleep } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { guardNames } from '../../protocol/compiled-module.ts'
-import { type GroupBindings, listSdkNames, type SdkGroup } from '../../sdk/manifest.ts'
+import { instrumentationHookNames } from '../../protocol/compiled-module.ts'
+import { listSdkNames, type SdkGroup, type SdkGroupBindings } from '../../sdk/manifest.ts'
 import { createDatabaseBindings } from './database.ts'
-import { createDeferredPromise, latestResolvers } from './deferred-promise.ts'
+import { createDeferredPromise, latestPromiseResolvers } from './deferred-promise.ts'
 import { CallError, DatabaseError, Nack } from './errors.ts'
 import { createHttpBindings } from './http.ts'
-import { createInstanceGuards, createRequestContextGuards } from './instrumentation-hooks.ts'
+import {
+  createInstanceInstrumentationHooks,
+  createRequestContextHooks,
+} from './instrumentation-hooks.ts'
 import { createConsoleBindings, createLogBindings, createMetricApi } from './log-and-metrics.ts'
 import { type BrokerClient, createMessagingBindings, registerLocalConsumer } from './messaging.ts'
 import { createSdkRandom } from './random.ts'
 import { createLocalPlatformClient, createPlatformBindings } from './replica-management.ts'
 import { createCoroutineCall, createRpcBindings } from './rpc.ts'
-import { createCoroutineWait, createSleepAndWorkBindings } from './sleep-and-work.ts'
+import { createCoroutineSleepOrWork, createSleepAndWorkBindings } from './sleep-and-work.ts'
 import { createTimerBindings } from './timers.ts'
 import { createTraceContextBindings } from './trace-context.ts'
 import { createTracedState } from './traced-state.ts'
@@ -37,7 +40,7 @@ type BindingFactory<Bindings = SdkBindings> = (
 
 const errors = { CallError, DatabaseError, Nack }
 /** The factory for each group of the manifest. A factory also creates the `$` variants. */
-const factories: { readonly [Group in SdkGroup]: BindingFactory<GroupBindings<Group>> } = {
+const factories: { readonly [Group in SdkGroup]: BindingFactory<SdkGroupBindings<Group>> } = {
   errors: () => errors,
   rpc: createRpcBindings,
   http: (sim, instance) => createHttpBindings(sim, instance, createRpcBindings(sim, instance)),
@@ -56,7 +59,7 @@ const factories: { readonly [Group in SdkGroup]: BindingFactory<GroupBindings<Gr
 }
 /** The names that are created together, and their factories. */
 const groups: readonly (readonly [names: readonly string[], create: BindingFactory])[] = [
-  [guardNames, createInstanceGuards],
+  [instrumentationHookNames, createInstanceInstrumentationHooks],
   ...Object.entries(factories).map(([group, create]) => [listSdkNames({ group }), create] as const),
 ]
 /** Maps each SDK name and its variants to an index in {@link groups}. */
@@ -81,12 +84,12 @@ let shared: { readonly sim: Simulation; readonly words: SdkBindings } | null = n
 function getSharedBindings(sim: Simulation): SdkBindings {
   if (shared?.sim === sim) return shared.words
   const waits = {
-    $$sleep: createCoroutineWait(sim, 'sleep', scheduleSleep),
-    $$work: createCoroutineWait(sim, 'work', scheduleCpuWork),
+    $$sleep: createCoroutineSleepOrWork(sim, 'sleep', scheduleSleep),
+    $$work: createCoroutineSleepOrWork(sim, 'work', scheduleCpuWork),
   }
   shared = {
     sim,
-    words: { ...createRequestContextGuards(sim), $$call: createCoroutineCall(sim), ...waits },
+    words: { ...createRequestContextHooks(sim), $$call: createCoroutineCall(sim), ...waits },
   }
   return shared.words
 }
@@ -115,7 +118,7 @@ export function createInstanceInfoBindings(
   sim: Simulation,
   instance: ServiceInstance,
   knobs: Record<string, unknown>,
-): GroupBindings<'identity'> {
+): SdkGroupBindings<'identity'> {
   const { service } = instance
   return {
     self: Object.freeze({
@@ -150,7 +153,10 @@ export function createInstanceInfoBindings(
   }
 }
 
-function createMetricBindings(sim: Simulation, instance: ServiceInstance): GroupBindings<'metric'> {
+function createMetricBindings(
+  sim: Simulation,
+  instance: ServiceInstance,
+): SdkGroupBindings<'metric'> {
   const { metrics } = sim
   return {
     metric: createMetricApi(sim, instance, (kind, name, value) => metrics[kind](name, value)),
@@ -160,7 +166,7 @@ function createMetricBindings(sim: Simulation, instance: ServiceInstance): Group
 /** Creates a client for the broker in the same simulation. */
 function createLocalBrokerClient(sim: Simulation, instance: ServiceInstance): BrokerClient {
   const wrapReject =
-    (reject: typeof latestResolvers.reject, line: number) => (failure: CallFailure) =>
+    (reject: typeof latestPromiseResolvers.reject, line: number) => (failure: CallFailure) =>
       reject(withSourceLocation(new CallError(failure), instance.program, line))
   return {
     send(request) {
@@ -168,14 +174,17 @@ function createLocalBrokerClient(sim: Simulation, instance: ServiceInstance): Br
       sim.messaging.send(
         instance,
         request,
-        latestResolvers.resolve,
-        wrapReject(latestResolvers.reject, request.line),
+        latestPromiseResolvers.resolve,
+        wrapReject(latestPromiseResolvers.reject, request.line),
       )
       return sent
     },
     declare(declaration, line) {
       const declared = createDeferredPromise()
-      const [resolve, reject] = [latestResolvers.resolve, wrapReject(latestResolvers.reject, line)]
+      const [resolve, reject] = [
+        latestPromiseResolvers.resolve,
+        wrapReject(latestPromiseResolvers.reject, line),
+      ]
       sim.messaging.connections.declare(instance, { asked: declaration, line, resolve, reject })
       return declared
     },

@@ -5,12 +5,12 @@ import type { Simulation } from '../../engine/simulation.ts'
 import type { StatementRequest } from '../../postgres/pending-statement.ts'
 import type { DbTransaction } from '../../postgres/session-types.ts'
 import type { SimulatedDatabases } from '../../postgres/simulated-databases.ts'
-import { encodeParams } from '../../postgres/wire/encode-params.ts'
+import { encodeSqlParams } from '../../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/response-parser.ts'
-import type { GroupBindings } from '../../sdk/manifest.ts'
+import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { describeValue, warnAtCallSite } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
-import { pendingForever, withoutSourceLine } from './source-line-tracking.ts'
+import { createNeverSettlingPromise, omitSourceLineArgument } from './source-line-tracking.ts'
 import { checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 interface Tx {
@@ -26,7 +26,7 @@ const getCrashPointName = (control: StatementRequest['control']) =>
 export function createDatabaseBindings(
   sim: Simulation,
   instance: ServiceInstance,
-): GroupBindings<'database'> {
+): SdkGroupBindings<'database'> {
   const databases = sim.databases as SimulatedDatabases | null
   const service = instance.service.name
 
@@ -37,7 +37,7 @@ export function createDatabaseBindings(
     given: unknown,
     transaction: DbTransaction | null,
   ): Promise<unknown> => {
-    if (!instance.alive) return pendingForever()
+    if (!instance.alive) return createNeverSettlingPromise()
     if (databases === null || instance.service.database === null) {
       throw new TypeError(
         `Service '${service}' has no database. Set database: true for it in lab.ts.`,
@@ -45,10 +45,10 @@ export function createDatabaseBindings(
     }
     const site = { sim, instance, name: control === 'migrate' ? 'db.migrate' : 'db.query', line }
     checkArgument(site, 'sql', commonArgumentRules.string, sql)
-    const encoded = encodeParams(given)
+    const encoded = encodeSqlParams(given)
     if (!encoded.ok) throw new TypeError(`db.query: ${encoded.message}`)
     const side = sim.crashPoints.countCall(instance, getCrashPointName(control), sql, line)
-    if (side === 1) return pendingForever()
+    if (side === 1) return createNeverSettlingPromise()
     const { params } = encoded
     const statement: StatementRequest = { control, sql, params, shown: given, transaction, line }
     const promise = new Promise<QueryResult>((resolve, reject) => {
@@ -91,7 +91,7 @@ export function createDatabaseBindings(
     asyncContext.store = store
     let result: unknown
     try {
-      result = await body({ query: withoutSourceLine(inside), $query: inside })
+      result = await body({ query: omitSourceLineArgument(inside), $query: inside })
     } catch (error) {
       sim.request = request
       if (transaction.state !== 'over') await execute('rollback', line, '', undefined, transaction)
@@ -105,11 +105,11 @@ export function createDatabaseBindings(
   }
   const db = Object.freeze({
     $query,
-    query: withoutSourceLine($query),
+    query: omitSourceLineArgument($query),
     $migrate,
-    migrate: withoutSourceLine($migrate),
+    migrate: omitSourceLineArgument($migrate),
     $transaction,
-    transaction: withoutSourceLine($transaction),
+    transaction: omitSourceLineArgument($transaction),
   })
   return { db }
 }

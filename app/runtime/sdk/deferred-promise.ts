@@ -7,12 +7,12 @@ type Settle = (value: unknown) => void
 const noop: Settle = () => {}
 
 /** The `resolve` and `reject` functions of the most recently created promise. */
-export const latestResolvers = { resolve: noop, reject: noop }
+export const latestPromiseResolvers = { resolve: noop, reject: noop }
 
 const executor = (resolve: Settle, reject: Settle) => {
-  latestResolvers.resolve = resolve
-  latestResolvers.reject = reject
+  latestPromiseResolvers.resolve = resolve
+  latestPromiseResolvers.reject = reject
 }
 
-/** Creates a promise that is settled through {@link latestResolvers}. */
+/** Creates a promise that is settled through {@link latestPromiseResolvers}. */
 export const createDeferredPromise = (): Promise<unknown> => new Promise(executor)

@@ -1,18 +1,23 @@
 /** Creates `fetch` and `serve` from the `call` and `handle` functions of either host. */
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import type { GroupBindings } from '../../sdk/manifest.ts'
+import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { createFetch } from './fetch.ts'
 import type { CallFunction } from './rpc.ts'
 import { createServe, type HandleFunction } from './serve.ts'
-import { withoutSourceLine } from './source-line-tracking.ts'
+import { omitSourceLineArgument } from './source-line-tracking.ts'
 
 export function createHttpBindings(
   sim: Simulation,
   instance: ServiceInstance,
-  rpc: GroupBindings<'rpc'>,
-): GroupBindings<'http'> {
+  rpc: SdkGroupBindings<'rpc'>,
+): SdkGroupBindings<'http'> {
   const $fetch = createFetch(sim, instance, rpc.$call as CallFunction)
   const $serve = createServe(sim, instance, rpc.$handle as HandleFunction)
-  return { $fetch, fetch: withoutSourceLine($fetch), $serve, serve: withoutSourceLine($serve) }
+  return {
+    $fetch,
+    fetch: omitSourceLineArgument($fetch),
+    $serve,
+    serve: omitSourceLineArgument($serve),
+  }
 }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { createTestSimulation } from '../../../tests/engine/harness.ts'
-import { createInstanceGuards } from './instrumentation-hooks.ts'
+import { createInstanceInstrumentationHooks } from './instrumentation-hooks.ts'
 
 const createLoopGuard = (turns: number) => {
   const budgets = { turns, awaits: 100 }
   const sim = createTestSimulation({ services: { shop: () => {} }, budgets })
   const { instance } = sim.deployment.replicas.get('shop')!
-  const { $t } = createInstanceGuards(sim, instance)
+  const { $t } = createInstanceInstrumentationHooks(sim, instance)
   return { sim, turn: $t as (line: number) => void }
 }
 

@@ -26,7 +26,7 @@ const groupDigits = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g,
  * Creates the guards of `app/protocol/compiled-module.ts` that propagate the request context. All
  * instances of a run share them.
  */
-export function createRequestContextGuards(sim: Simulation): Record<string, unknown> {
+export function createRequestContextHooks(sim: Simulation): Record<string, unknown> {
   return {
     $g: () => sim.request,
     $r: (value: unknown, context: number) => {
@@ -40,7 +40,7 @@ export function createRequestContextGuards(sim: Simulation): Record<string, unkn
 }
 
 /** Creates the guards that are specific to one instance. */
-export function createInstanceGuards(
+export function createInstanceInstrumentationHooks(
   sim: Simulation,
   instance: ServiceInstance,
 ): Record<string, unknown> {

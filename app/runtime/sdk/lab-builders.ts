@@ -83,7 +83,7 @@ function sql(text: TemplateStringsArray, ...values: (string | number)[]): SqlQue
 }
 
 /** Everything that a lab's own files can import from `orrery`. */
-export const labBuilders: Readonly<Record<string, unknown>> = Object.freeze({
+export const labDefinitionBuilders: Readonly<Record<string, unknown>> = Object.freeze({
   lab: same<LabSpec>,
   scenario: same<ScenarioSpec>,
   exercise: same<Exercise>,

@@ -2,20 +2,20 @@
 
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import type { GroupBindings } from '../../sdk/manifest.ts'
+import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import type { SdkCallSite } from './call-site.ts'
 import { createServiceConsole } from './console.ts'
 import { formatLogArgs } from './format-log-value.ts'
 import { metricCountOptionRules } from './option-schemas.ts'
-import { withoutSourceLine } from './source-line-tracking.ts'
+import { omitSourceLineArgument } from './source-line-tracking.ts'
 import {
   type ArgumentRule,
   checkArgument,
   checkOptions,
   commonArgumentRules,
-  numberRule,
-  tryNumber,
+  createNumberArgumentRule,
+  tryConvertToNumber,
 } from './validate-arguments.ts'
 
 /** Creates the function that writes an instance's log lines to the trace. */
@@ -47,9 +47,9 @@ const maxSample = 1e13
 const amountRule: ArgumentRule = {
   expected: 'a finite number',
   accepts: Number.isFinite,
-  recover: (value) => tryNumber(value) ?? Number.NaN,
+  recover: (value) => tryConvertToNumber(value) ?? Number.NaN,
 }
-const sampleRule = numberRule(
+const sampleRule = createNumberArgumentRule(
   `a number from 0 to ${maxSample.toExponential()}`,
   (value) => value >= 0 && value <= maxSample,
   () => 'The nearest number in that range is recorded.',
@@ -57,7 +57,7 @@ const sampleRule = numberRule(
 /** A histogram cannot record NaN or Infinity. */
 const recordableRule: ArgumentRule = {
   expected: sampleRule.expected,
-  accepts: (value) => (tryNumber(value) ?? Number.NaN) < Number.POSITIVE_INFINITY,
+  accepts: (value) => (tryConvertToNumber(value) ?? Number.NaN) < Number.POSITIVE_INFINITY,
 }
 
 /** Creates the `metric` object of an instance, which passes its values to `record`. */
@@ -102,14 +102,14 @@ export function createMetricApi(
 export function createLogBindings(
   sim: Simulation,
   instance: ServiceInstance,
-): GroupBindings<'log'> {
+): SdkGroupBindings<'log'> {
   const $log = createLogger(sim, instance)
-  return { $log, log: withoutSourceLine($log) }
+  return { $log, log: omitSourceLineArgument($log) }
 }
 
 export const createConsoleBindings = (
   sim: Simulation,
   instance: ServiceInstance,
-): GroupBindings<'console'> => ({
+): SdkGroupBindings<'console'> => ({
   console: createServiceConsole(createLogger(sim, instance), () => sim.now / 1000),
 })

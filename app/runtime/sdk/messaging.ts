@@ -4,9 +4,9 @@
 
 import type { ExchangeSpec } from '../../engine/broker/exchanges.ts'
 import type { PublishRequest } from '../../engine/broker/publish-types.ts'
-import type { BrokerSubscriber, MessageInfo } from '../../engine/broker/subscriber.ts'
+import type { BrokerSubscriber, ConsumedMessageInfo } from '../../engine/broker/subscriber.ts'
 import type {
-  BindingSpec,
+  BrokerBindingSpec,
   BrokerDeclaration,
   QueueSpec,
 } from '../../engine/broker/topology-declarations.ts'
@@ -15,7 +15,7 @@ import { msToUs } from '../../engine/instances/timers.ts'
 import { clonePayload, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import type { GroupBindings } from '../../sdk/manifest.ts'
+import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { describeValue, type SdkCallSite, warnAtCallSite } from './call-site.ts'
 import {
   bindingOptionRules,
@@ -25,17 +25,17 @@ import {
   queueOptionRules,
   subscribeOptionRules,
 } from './option-schemas.ts'
-import { pendingForever, withoutSourceLine } from './source-line-tracking.ts'
+import { createNeverSettlingPromise, omitSourceLineArgument } from './source-line-tracking.ts'
 import {
   checkArgument,
   checkOptions,
   commonArgumentRules,
   copyArgument,
-  explainCopyError,
+  explainArgumentCopyError,
   type OptionRules,
 } from './validate-arguments.ts'
 
-type Handler = (payload: unknown, message: MessageInfo) => unknown
+type Handler = (payload: unknown, message: ConsumedMessageInfo) => unknown
 type PublishSettings = Omit<PublishRequest, 'name' | 'queue' | 'payload' | 'line'>
 /** The consumer options that service code passes. */
 export interface MessageConsumerSettings {
@@ -121,23 +121,23 @@ export function createMessagingBindings(
   sim: Simulation,
   instance: ServiceInstance,
   broker: BrokerClient,
-): GroupBindings<'messaging'> {
+): SdkGroupBindings<'messaging'> {
   const createSite = (name: string, line: number): SdkCallSite => ({ sim, instance, name, line })
   const createSender =
     (functionName: 'publish' | 'enqueue') =>
     (line: number, to: string, payload?: unknown, settings?: PublishSettings) => {
-      if (!instance.alive) return pendingForever()
+      if (!instance.alive) return createNeverSettlingPromise()
       const site = createSite(functionName, line)
       const isQueue = functionName === 'enqueue'
       const name = checkArgument(site, isQueue ? 'queue' : 'topic', commonArgumentRules.name, to)
       const options = checkOptions(site, publishOptionRules, settings)
       const side = sim.crashPoints.countCall(instance, functionName, name, line)
-      if (side === 1) return pendingForever()
+      if (side === 1) return createNeverSettlingPromise()
       let sent: Promise<unknown>
       try {
         sent = broker.send(createSendRequest(name, isQueue, payload, line, options))
       } catch (error) {
-        throw explainCopyError(site, 'payload', error)
+        throw explainArgumentCopyError(site, 'payload', error)
       }
       if (side === 2) sim.crashPoints.crashAfterCall(instance)
       return sent
@@ -171,7 +171,7 @@ export function createMessagingBindings(
       buildDeclaration: (site: SdkCallSite, ...given: Args) => BrokerDeclaration,
     ) =>
     (line: number, ...given: Args) => {
-      if (!instance.alive) return pendingForever()
+      if (!instance.alive) return createNeverSettlingPromise()
       const site = createSite(functionName, line)
       return broker.declare(buildDeclaration(site, ...given), line)
     }
@@ -186,7 +186,7 @@ export function createMessagingBindings(
   }))
   const $bind = createDeclarer(
     'bind',
-    (site, to: string, exchange: string, options?: BindingSpec) => ({
+    (site, to: string, exchange: string, options?: BrokerBindingSpec) => ({
       name: checkArgument(site, 'to', commonArgumentRules.name, to),
       bind: checkArgument(site, 'exchange', commonArgumentRules.name, exchange),
       by: copyOptions(site, bindingOptionRules, options),
@@ -194,7 +194,7 @@ export function createMessagingBindings(
   )
   const $unbind = createDeclarer(
     'unbind',
-    (site, to: string, from: string, options?: BindingSpec) => ({
+    (site, to: string, from: string, options?: BrokerBindingSpec) => ({
       name: checkArgument(site, 'to', commonArgumentRules.name, to),
       unbind: checkArgument(site, 'exchange', commonArgumentRules.name, from),
       by: copyOptions(site, bindingOptionRules, options),
@@ -206,21 +206,21 @@ export function createMessagingBindings(
   const $consume = createSubscriber('consume')
   return {
     $exchange,
-    exchange: withoutSourceLine($exchange),
+    exchange: omitSourceLineArgument($exchange),
     $queue,
-    queue: withoutSourceLine($queue),
+    queue: omitSourceLineArgument($queue),
     $bind,
-    bind: withoutSourceLine($bind),
+    bind: omitSourceLineArgument($bind),
     $unbind,
-    unbind: withoutSourceLine($unbind),
+    unbind: omitSourceLineArgument($unbind),
     $publish,
-    publish: withoutSourceLine($publish),
+    publish: omitSourceLineArgument($publish),
     $enqueue,
-    enqueue: withoutSourceLine($enqueue),
+    enqueue: omitSourceLineArgument($enqueue),
     $subscribe,
-    subscribe: withoutSourceLine($subscribe),
+    subscribe: omitSourceLineArgument($subscribe),
     $consume,
-    consume: withoutSourceLine($consume),
+    consume: omitSourceLineArgument($consume),
   }
 }
 

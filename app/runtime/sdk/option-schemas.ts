@@ -5,10 +5,10 @@ import { safeToString } from '../../trace/text/safe-to-string.ts'
 import { isAbortSignal } from '../globals/abort.ts'
 import {
   type ArgumentRule,
-  choiceRule,
   commonArgumentRules,
+  createChoiceArgumentRule,
+  createNumberArgumentRule,
   isRecord,
-  numberRule,
   type OptionRules,
 } from './validate-arguments.ts'
 
@@ -91,7 +91,7 @@ export const publishOptionRules = defineOptions(
 
 export const exchangeOptionRules = defineOptions(
   {
-    type: choiceRule(exchangeTypes),
+    type: createChoiceArgumentRule(exchangeTypes),
     alternate: commonArgumentRules.label,
     internal: commonArgumentRules.boolean,
     durable: commonArgumentRules.boolean,
@@ -116,7 +116,7 @@ export const bindingOptionRules = defineOptions(
 const consumerRules = {
   concurrency: commonArgumentRules.limit,
   prefetch: commonArgumentRules.limit,
-  ackTimeoutMs: numberRule(
+  ackTimeoutMs: createNumberArgumentRule(
     'a positive number of milliseconds',
     (ms) => ms > 0,
     (ms) =>
@@ -140,7 +140,7 @@ const kafkaOffsetResets = new Map([
   ['latest', 'end'],
   ['newest', 'end'],
 ])
-const from = choiceRule(['start', 'end'], kafkaOffsetResets)
+const from = createChoiceArgumentRule(['start', 'end'], kafkaOffsetResets)
 
 export const subscribeOptionRules = defineOptions(
   {

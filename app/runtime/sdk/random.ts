@@ -1,11 +1,14 @@
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
-import { createChance } from '../../engine/load/load-generator.ts'
+import { createRandomChoiceApi } from '../../engine/load/load-generator.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { type SdkCallSite, warnAtCallSite } from './call-site.ts'
-import { type ArgumentRule, checkArgument, numberRule } from './validate-arguments.ts'
+import { type ArgumentRule, checkArgument, createNumberArgumentRule } from './validate-arguments.ts'
 
-const meanRule = numberRule('a finite, non-negative number', (n) => n >= 0 && Number.isFinite(n))
-const integerRule = numberRule('an integer', Number.isInteger)
+const meanRule = createNumberArgumentRule(
+  'a finite, non-negative number',
+  (n) => n >= 0 && Number.isFinite(n),
+)
+const integerRule = createNumberArgumentRule('an integer', Number.isInteger)
 const presentRule: ArgumentRule = {
   expected: 'an array with at least one item',
   accepts: (value) => value !== undefined && value !== null,
@@ -18,7 +21,7 @@ const itemsRule: ArgumentRule = {
 
 /** Creates the SDK's `random` object, which uses the instance's random number generator. */
 export function createSdkRandom(sim: Simulation, instance: ServiceInstance): object {
-  const generator = createChance(instance.random)
+  const generator = createRandomChoiceApi(instance.random)
   const createSite = (name: string): SdkCallSite => ({ sim, instance, name, line: 0 })
   return Object.freeze({
     // Queue models call this once per request, so a valid mean must not allocate a call site.

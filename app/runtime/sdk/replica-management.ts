@@ -4,17 +4,17 @@ import { withSourceLocation } from '../../engine/error-location.ts'
 import type { DeployedService, Replica, ServiceInstance } from '../../engine/instances/instance.ts'
 import {
   drainReplica,
-  type LaunchOptions,
   launchReplica,
-  validateLaunchOptions,
+  type ReplicaLaunchOptions,
+  validateReplicaLaunchOptions,
 } from '../../engine/instances/launch-and-drain.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import type { GroupBindings } from '../../sdk/manifest.ts'
+import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { CallError } from './errors.ts'
 import { platformStartOptionRules, platformStopCallOptionRules } from './option-schemas.ts'
-import { pendingForever, withoutSourceLine } from './source-line-tracking.ts'
+import { createNeverSettlingPromise, omitSourceLineArgument } from './source-line-tracking.ts'
 import {
   type ArgumentRule,
   checkArgument,
@@ -32,7 +32,7 @@ const instanceRule: ArgumentRule = {
  * completion.
  */
 export interface PlatformClient {
-  start(service: DeployedService, options: LaunchOptions, line: number): Promise<string>
+  start(service: DeployedService, options: ReplicaLaunchOptions, line: number): Promise<string>
   stop(replica: Replica, drainUs: number, line: number): Promise<string>
 }
 
@@ -41,7 +41,7 @@ export function createPlatformBindings(
   sim: Simulation,
   instance: ServiceInstance,
   client: PlatformClient,
-): GroupBindings<'platform'> {
+): SdkGroupBindings<'platform'> {
   const withCrashPoint = (
     operation: string,
     target: string,
@@ -49,24 +49,24 @@ export function createPlatformBindings(
     action: () => Promise<string>,
   ) => {
     const side = sim.crashPoints.countCall(instance, operation, target, line)
-    if (side === 1) return pendingForever()
+    if (side === 1) return createNeverSettlingPromise()
     const done = action()
     if (side === 2) sim.crashPoints.crashAfterCall(instance)
     return done
   }
-  const $start = (line: number, name: string, options?: LaunchOptions) => {
-    if (!instance.alive) return pendingForever()
+  const $start = (line: number, name: string, options?: ReplicaLaunchOptions) => {
+    if (!instance.alive) return createNeverSettlingPromise()
     const site = { sim, instance, name: 'platform.start', line }
     checkArgument(site, 'service', commonArgumentRules.serviceName, name)
     const { version, place } = checkOptions(site, platformStartOptionRules, options) ?? {}
     const service = sim.deployment.service(name)
-    validateLaunchOptions(service, { version, place })
+    validateReplicaLaunchOptions(service, { version, place })
     return withCrashPoint('start', name, line, () =>
       client.start(service, { version, place }, line),
     )
   }
   const $stop = async (line: number, name: string, options?: { drainMs?: number }) => {
-    if (!instance.alive) return pendingForever()
+    if (!instance.alive) return createNeverSettlingPromise()
     const site = { sim, instance, name: 'platform.stop', line }
     checkArgument(site, 'instance', instanceRule, name)
     const replica = sim.deployment.replica(name)
@@ -77,9 +77,9 @@ export function createPlatformBindings(
   return {
     platform: Object.freeze({
       $start,
-      start: withoutSourceLine($start),
+      start: omitSourceLineArgument($start),
       $stop,
-      stop: withoutSourceLine($stop),
+      stop: omitSourceLineArgument($stop),
     }),
   }
 }

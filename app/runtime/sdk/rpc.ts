@@ -2,9 +2,9 @@
 
 import { formatLine, withSourceLocation } from '../../engine/error-location.ts'
 import type {
-  Continuation,
-  MethodHandler,
+  AwaitContinuation,
   RpcCall,
+  RpcMethodHandler,
   ServiceInstance,
 } from '../../engine/instances/instance.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
@@ -14,19 +14,19 @@ import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import { sendRpcRequest } from '../../engine/rpc/send-request.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import type { CoroutineBindings, GroupBindings } from '../../sdk/manifest.ts'
+import type { CoroutineBindings, SdkGroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import { type AbortSignal, isTimeoutSignal } from '../globals/abort.ts'
-import { createDeferredPromise, latestResolvers } from './deferred-promise.ts'
+import { createDeferredPromise, latestPromiseResolvers } from './deferred-promise.ts'
 import { CallError } from './errors.ts'
-import { withoutSourceLine } from './source-line-tracking.ts'
-import { explainCopyError } from './validate-arguments.ts'
+import { omitSourceLineArgument } from './source-line-tracking.ts'
+import { explainArgumentCopyError } from './validate-arguments.ts'
 import {
-  type CallSettings,
   checkCallArguments,
   checkHandleArguments,
-  type HandleSettings,
   hasValidCallArguments,
+  type RpcCallSettings,
+  type RpcHandlerSettings,
 } from './validate-rpc-arguments.ts'
 
 /** A limit that no run can reach. Unlike Infinity, V8 stores it without a heap allocation. */
@@ -54,12 +54,12 @@ function sendCall(
   target: string,
   method: string,
   payload: unknown,
-  options: CallSettings | undefined,
-  resolve: Continuation,
-  reject: Continuation,
+  options: RpcCallSettings | undefined,
+  resolve: AwaitContinuation,
+  reject: AwaitContinuation,
 ): void {
   if (!instance.alive) return
-  let signal: CallSettings['signal']
+  let signal: RpcCallSettings['signal']
   if (!hasValidCallArguments(target, method, options)) {
     ;({ method, options } = checkCallArguments(
       { sim, instance, name: 'call', line },
@@ -87,7 +87,7 @@ function sendCall(
   try {
     call.payload = clonePayload(payload)
   } catch (error) {
-    throw explainCopyError({ sim, instance, name: 'call', line }, 'payload', error)
+    throw explainArgumentCopyError({ sim, instance, name: 'call', line }, 'payload', error)
   }
   call.sentAt = sim.now
   call.request = sim.request
@@ -122,7 +122,7 @@ export type CallFunction = (
   target: string,
   method: string,
   payload?: unknown,
-  options?: CallSettings,
+  options?: RpcCallSettings,
 ) => unknown
 
 /** Creates the coroutine variant of `call`, which all instances of a run share. */
@@ -137,7 +137,7 @@ export function createCoroutineCall(sim: Simulation): CallFunction {
 export function createRpcBindings(
   sim: Simulation,
   instance: ServiceInstance,
-): GroupBindings<'rpc'> & Pick<CoroutineBindings, '$$handle'> {
+): SdkGroupBindings<'rpc'> & Pick<CoroutineBindings, '$$handle'> {
   const $call: CallFunction = (line, target, method, payload, options) => {
     const response = createDeferredPromise()
     sendCall(
@@ -148,8 +148,8 @@ export function createRpcBindings(
       method,
       payload,
       options,
-      latestResolvers.resolve,
-      latestResolvers.reject,
+      latestPromiseResolvers.resolve,
+      latestPromiseResolvers.reject,
     )
     return response
   }
@@ -157,12 +157,12 @@ export function createRpcBindings(
     isCoroutine: boolean,
     line: number,
     name: string,
-    run: MethodHandler['run'],
-    options?: HandleSettings,
+    run: RpcMethodHandler['run'],
+    options?: RpcHandlerSettings,
   ) => {
     const site = { sim, instance, name: 'handle', line }
     const { method, concurrency } = checkHandleArguments(site, name, run, options)
-    const handler: MethodHandler = {
+    const handler: RpcMethodHandler = {
       method,
       name: sim.recorder.nameOf(method),
       line,
@@ -182,10 +182,10 @@ export function createRpcBindings(
   const $$handle = register.bind(null, true)
   return {
     $call,
-    call: withoutSourceLine($call),
+    call: omitSourceLineArgument($call),
     $$handle,
     $handle,
-    handle: withoutSourceLine($handle),
+    handle: omitSourceLineArgument($handle),
   }
 }
 
@@ -196,7 +196,7 @@ export function createRpcBindings(
 export function reportDuplicateHandler(
   sim: Simulation,
   instance: ServiceInstance,
-  first: Pick<MethodHandler, 'method' | 'line'> | undefined,
+  first: Pick<RpcMethodHandler, 'method' | 'line'> | undefined,
   line: number,
 ): void {
   if (first === undefined || instance.ready) return

@@ -16,7 +16,7 @@ import { createArgumentError, describeValue, type SdkCallSite } from './call-sit
 import { decodeMessage, encodeBody, encodeHeaders } from './http-messages.ts'
 import { serveOptionRules } from './option-schemas.ts'
 import { type ArgumentRule, checkArgument, checkOptions } from './validate-arguments.ts'
-import type { HandleSettings } from './validate-rpc-arguments.ts'
+import type { RpcHandlerSettings } from './validate-rpc-arguments.ts'
 
 type FetchHandler = (request: Request, caller: unknown) => unknown
 type App = FetchHandler | { fetch: FetchHandler }
@@ -25,7 +25,7 @@ export type HandleFunction = (
   line: number,
   method: string,
   run: (payload: unknown, caller: unknown) => unknown,
-  options?: HandleSettings,
+  options?: RpcHandlerSettings,
 ) => void
 
 const appRule: ArgumentRule = {
@@ -65,7 +65,7 @@ function encodeResponse(site: SdkCallSite, method: string, response: unknown): H
 
 /** Creates the line-tracking variant of `serve` for an instance. */
 export function createServe(sim: Simulation, instance: ServiceInstance, handle: HandleFunction) {
-  return (line: number, app: App, options?: HandleSettings): void => {
+  return (line: number, app: App, options?: RpcHandlerSettings): void => {
     const site = { sim, instance, name: 'serve', line }
     checkArgument(site, 'app', appRule, app)
     const concurrency = checkOptions(site, serveOptionRules, options)?.concurrency

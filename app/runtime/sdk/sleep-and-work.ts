@@ -1,13 +1,13 @@
 /** Implements the SDK's `sleep` and `work` functions. */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
-import type { Continuation, ServiceInstance } from '../../engine/instances/instance.ts'
+import type { AwaitContinuation, ServiceInstance } from '../../engine/instances/instance.ts'
 import { scheduleSleep } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import type { GroupBindings } from '../../sdk/manifest.ts'
+import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { type SdkCallSite, warnAtCallSite } from './call-site.ts'
-import { createDeferredPromise, latestResolvers } from './deferred-promise.ts'
-import { withoutSourceLine } from './source-line-tracking.ts'
+import { createDeferredPromise, latestPromiseResolvers } from './deferred-promise.ts'
+import { omitSourceLineArgument } from './source-line-tracking.ts'
 import { checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 type WaitKind = 'sleep' | 'work'
@@ -19,7 +19,7 @@ type StartWait<Target> = (
   line: number,
   waiter: Target,
 ) => void
-type Resolve = typeof latestResolvers.resolve
+type Resolve = typeof latestPromiseResolvers.resolve
 
 function wait<Target>(
   sim: Simulation,
@@ -74,10 +74,10 @@ function reportInfiniteWork(sim: Simulation, instance: ServiceInstance, line: nu
 }
 
 /** Creates the coroutine variant of `sleep` or `work`, which all instances of a run share. */
-export function createCoroutineWait(
+export function createCoroutineSleepOrWork(
   sim: Simulation,
   kind: WaitKind,
-  begin: StartWait<Continuation>,
+  begin: StartWait<AwaitContinuation>,
 ): (line: number, ms: number) => void {
   return (line, ms) => wait(sim, sim.handled!.at!, kind, begin, line, ms, sim.handled!)
 }
@@ -87,14 +87,19 @@ export function createSleepAndWorkBindings(
   sim: Simulation,
   instance: ServiceInstance,
   work: StartWait<Resolve>,
-): GroupBindings<'time'> {
+): SdkGroupBindings<'time'> {
   const createAsyncWait =
     (kind: WaitKind, begin: StartWait<Resolve>) => (line: number, ms: number) => {
       const done = createDeferredPromise()
-      wait(sim, instance, kind, begin, line, ms, latestResolvers.resolve)
+      wait(sim, instance, kind, begin, line, ms, latestPromiseResolvers.resolve)
       return done
     }
   const $sleep = createAsyncWait('sleep', scheduleSleep)
   const $work = createAsyncWait('work', work)
-  return { $sleep, sleep: withoutSourceLine($sleep), $work, work: withoutSourceLine($work) }
+  return {
+    $sleep,
+    sleep: omitSourceLineArgument($sleep),
+    $work,
+    work: omitSourceLineArgument($work),
+  }
 }

@@ -7,13 +7,13 @@ const noop = () => {}
  * Returns a promise that never settles, to suspend the code of a crashed instance. A shared promise
  * would retain all of its waiters, so each call creates a new one.
  */
-export const pendingForever = () => new Promise<never>(noop)
+export const createNeverSettlingPromise = () => new Promise<never>(noop)
 
 /**
  * Wraps a line-tracking SDK function for callers for which the compiler did not supply a line. A
  * call from a library gets the learner's line that led to it.
  */
-export function withoutSourceLine<Args extends unknown[], Result>(
+export function omitSourceLineArgument<Args extends unknown[], Result>(
   withLine: (line: number, ...args: Args) => Result,
 ) {
   return (...args: Args) => withLine(asyncContext.line, ...args)

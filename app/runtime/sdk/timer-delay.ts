@@ -6,14 +6,14 @@ import {
   type SdkCallSite,
   warnAtCallSite,
 } from './call-site.ts'
-import { tryNumber } from './validate-arguments.ts'
+import { tryConvertToNumber } from './validate-arguments.ts'
 
 const maxDelayMs = 2_147_483_647
 
 /** Returns the delay that Node.js would use, and warns where Node.js warns. */
 export function toTimerDelay(site: SdkCallSite, delay: unknown): number {
   if (delay === undefined) return 1
-  const ms = typeof delay === 'bigint' ? undefined : tryNumber(delay)
+  const ms = typeof delay === 'bigint' ? undefined : tryConvertToNumber(delay)
   if (ms !== undefined && ms >= 1 && ms <= maxDelayMs) return Math.trunc(ms)
   if (ms !== undefined && ms >= 0 && ms < 1) return 1
   const expected = `a number of milliseconds from 0 to ${maxDelayMs}`

@@ -3,16 +3,20 @@
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { msToUs, type SimulatedTimer, startTimer } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import type { GroupBindings } from '../../sdk/manifest.ts'
+import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import {
   createArgumentError,
   describeValue,
   type SdkCallSite,
   warnAtCallSite,
 } from './call-site.ts'
-import { withoutSourceLine } from './source-line-tracking.ts'
+import { omitSourceLineArgument } from './source-line-tracking.ts'
 import { toTimerDelay } from './timer-delay.ts'
-import { checkArgument, commonArgumentRules, numberRule } from './validate-arguments.ts'
+import {
+  checkArgument,
+  commonArgumentRules,
+  createNumberArgumentRule,
+} from './validate-arguments.ts'
 
 type Task = (...args: unknown[]) => unknown
 
@@ -86,7 +90,7 @@ class Timeout {
   }
 }
 
-const periodRule = numberRule(
+const periodRule = createNumberArgumentRule(
   'a non-negative number of milliseconds',
   (ms) => ms >= 0,
   (ms) => (Number(ms) < 0 ? 'The task runs only once.' : ''),
@@ -102,7 +106,7 @@ function checkCallback(site: SdkCallSite, callback: unknown): void {
 export function createTimerBindings(
   sim: Simulation,
   instance: ServiceInstance,
-): GroupBindings<'timers'> {
+): SdkGroupBindings<'timers'> {
   Timeout.addDispose()
   const handlesById = new Map<string, Timeout>()
   const idsByHandle = new WeakMap<Timeout, number>()
@@ -201,13 +205,13 @@ export function createTimerBindings(
   const $setInterval = createSetTimer('setInterval')
   return {
     $every,
-    every: withoutSourceLine($every),
+    every: omitSourceLineArgument($every),
     $setTimeout,
-    setTimeout: withoutSourceLine($setTimeout),
+    setTimeout: omitSourceLineArgument($setTimeout),
     $setInterval,
-    setInterval: withoutSourceLine($setInterval),
+    setInterval: omitSourceLineArgument($setInterval),
     $setImmediate,
-    setImmediate: withoutSourceLine($setImmediate),
+    setImmediate: omitSourceLineArgument($setImmediate),
     clearTimeout: createClearTimer('clearTimeout'),
     clearInterval: createClearTimer('clearInterval'),
     clearImmediate: createClearTimer('clearImmediate'),

@@ -4,10 +4,10 @@
 
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import type { GroupBindings } from '../../sdk/manifest.ts'
+import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import { formatTraceparent, parseTraceparent } from '../../trace/traceparent.ts'
-import { withoutSourceLine } from './source-line-tracking.ts'
+import { omitSourceLineArgument } from './source-line-tracking.ts'
 import { type ArgumentRule, checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 const contextRule: ArgumentRule = {
@@ -20,7 +20,7 @@ const contextRule: ArgumentRule = {
 export function createTraceContextBindings(
   sim: Simulation,
   instance: ServiceInstance,
-): GroupBindings<'tracing'> {
+): SdkGroupBindings<'tracing'> {
   const traceContext = () =>
     sim.request === 0
       ? null
@@ -43,5 +43,5 @@ export function createTraceContextBindings(
       sim.span = span
     }
   }
-  return { traceContext, $resumeTrace, resumeTrace: withoutSourceLine($resumeTrace) }
+  return { traceContext, $resumeTrace, resumeTrace: omitSourceLineArgument($resumeTrace) }
 }

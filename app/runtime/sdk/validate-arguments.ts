@@ -106,18 +106,22 @@ export function copyArgument(site: SdkCallSite, argument: string, value: unknown
   try {
     return clonePayload(value)
   } catch (error) {
-    throw explainCopyError(site, argument, error)
+    throw explainArgumentCopyError(site, argument, error)
   }
 }
 
 /** Adds the function and the argument to an error of `copy`. Returns other errors unchanged. */
-export function explainCopyError(site: SdkCallSite, argument: string, error: unknown): unknown {
+export function explainArgumentCopyError(
+  site: SdkCallSite,
+  argument: string,
+  error: unknown,
+): unknown {
   if (!(error instanceof NotPlainDataError)) return error
   return createArgumentError(site, `${argument} must be plain data. ${error.message}`)
 }
 
 /** Converts a value as `Number` does. Returns undefined if that throws. */
-export function tryNumber(value: unknown): number | undefined {
+export function tryConvertToNumber(value: unknown): number | undefined {
   try {
     return Number(value)
   } catch {
@@ -129,13 +133,13 @@ export function tryNumber(value: unknown): number | undefined {
 function recoverNumber(value: unknown): unknown {
   const isCoercible = ['undefined', 'string', 'number', 'boolean'].includes(typeof value)
   if (isCoercible || value === null) return value
-  const number = tryNumber(value)
+  const number = tryConvertToNumber(value)
   if (number === undefined) return unusable
   return Number.isNaN(number) ? safeToString(value) : number
 }
 
 /** A rule for a number that satisfies `isInRange`. */
-export function numberRule(
+export function createNumberArgumentRule(
   expected: string,
   isInRange: (value: number) => boolean,
   advise?: ArgumentRule['advise'],
@@ -145,7 +149,7 @@ export function numberRule(
 }
 
 /** A rule for one of a few strings. `synonyms` maps values of other libraries to those strings. */
-export function choiceRule(
+export function createChoiceArgumentRule(
   choices: readonly string[],
   synonyms: ReadonlyMap<unknown, string> = new Map(),
 ): ArgumentRule {
@@ -164,7 +168,7 @@ export function choiceRule(
 const isString = (value: unknown): value is string => typeof value === 'string'
 
 function adviseDuration(value: unknown): string {
-  const ms = tryNumber(value) ?? 0
+  const ms = tryConvertToNumber(value) ?? 0
   return `It is treated as ${ms > 0 ? ms : 0} ms.`
 }
 
@@ -192,8 +196,19 @@ export const commonArgumentRules = {
     accepts: (value) => typeof value === 'boolean',
     recover: (value) => value,
   },
-  duration: numberRule('a non-negative number of milliseconds', (ms) => ms >= 0, adviseDuration),
+  duration: createNumberArgumentRule(
+    'a non-negative number of milliseconds',
+    (ms) => ms >= 0,
+    adviseDuration,
+  ),
   /** A negative value is common and harmless here, as in `sleep(deadline - Date.now())`. */
-  delay: numberRule('a number of milliseconds', (ms) => !Number.isNaN(ms), adviseDuration),
-  limit: numberRule('a positive integer or Infinity', (n) => n >= 1 && Math.floor(n) === n),
+  delay: createNumberArgumentRule(
+    'a number of milliseconds',
+    (ms) => !Number.isNaN(ms),
+    adviseDuration,
+  ),
+  limit: createNumberArgumentRule(
+    'a positive integer or Infinity',
+    (n) => n >= 1 && Math.floor(n) === n,
+  ),
 } satisfies Record<string, ArgumentRule>

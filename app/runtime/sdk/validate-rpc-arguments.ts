@@ -11,12 +11,12 @@ import {
 } from './validate-arguments.ts'
 
 /** The options of `call`. */
-export interface CallSettings {
+export interface RpcCallSettings {
   timeoutMs?: number
   signal?: AbortSignal | null
 }
 /** The options of `handle`. */
-export interface HandleSettings {
+export interface RpcHandlerSettings {
   concurrency?: number
 }
 
@@ -31,7 +31,7 @@ export function hasValidCallArguments(target: unknown, method: unknown, options:
   if (options === undefined) return true
   if (typeof options !== 'object' || options === null) return false
   for (const name in options) if (name !== 'timeoutMs') return false
-  const { timeoutMs } = options as CallSettings
+  const { timeoutMs } = options as RpcCallSettings
   return typeof timeoutMs === 'number' && timeoutMs >= 0
 }
 
@@ -40,8 +40,8 @@ export function checkCallArguments(
   site: SdkCallSite,
   target: string,
   method: string,
-  options: CallSettings | undefined,
-): { method: string; options: CallSettings | undefined } {
+  options: RpcCallSettings | undefined,
+): { method: string; options: RpcCallSettings | undefined } {
   checkArgument(site, 'target', targetRule, target)
   return {
     method: checkArgument(site, 'method', commonArgumentRules.name, method),
@@ -54,7 +54,7 @@ export function checkHandleArguments(
   site: SdkCallSite,
   method: string,
   handler: unknown,
-  options: HandleSettings | undefined,
+  options: RpcHandlerSettings | undefined,
 ): { method: string; concurrency: number | undefined } {
   const name = checkArgument(site, 'method', commonArgumentRules.name, method)
   checkArgument(site, 'handler', commonArgumentRules.function, handler)

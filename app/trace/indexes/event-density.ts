@@ -3,7 +3,7 @@ import type { TraceReader } from '../reader.ts'
 import {
   createRangeTimeScale,
   createRunTimeScale,
-  type IdleFoldingOptions,
+  type IdleTimeCompressionOptions,
   type TimelineScale,
 } from '../timeline-scale.ts'
 
@@ -68,7 +68,7 @@ export class EventDensityIndex {
    * Returns a time axis for part of the run, on which long idle periods are collapsed to a fraction
    * of the width.
    */
-  windowMap(fromUs: number, toUs: number, folding: IdleFoldingOptions): TimelineScale {
+  windowMap(fromUs: number, toUs: number, folding: IdleTimeCompressionOptions): TimelineScale {
     const all = this.#counts[0]
     return createRangeTimeScale((bin) => (all?.[bin] ?? 0) > 0, this.binUs, fromUs, toUs, folding)
   }

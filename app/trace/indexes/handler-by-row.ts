@@ -30,7 +30,7 @@ const responseKinds = new Set<number>([
 const getHandlerKey = (request: number, lane: number) => request * 2 ** 20 + lane
 
 /** The handlers of a growing trace. */
-export class HandlerIndex {
+export class HandlerByRowIndex {
   readonly #trace: TraceReader
   /** The handler of each row, indexed by row - 1. */
   readonly #handlers = new Uint32List()

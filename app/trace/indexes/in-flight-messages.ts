@@ -8,15 +8,15 @@
 
 import { EventKind } from '../format.ts'
 import {
-  findDepartureRow,
+  findMessageSendRow,
   findRequestRow,
   getMessageEndpoints,
   getRejectionCode,
 } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
-import type { HandlerIndex } from './handler-by-row.ts'
+import type { HandlerByRowIndex } from './handler-by-row.ts'
 import {
-  getIntervalCounter,
+  getOpenIntervalCounter,
   LinkMessageIntervals,
   type OpenIntervalCounter,
 } from './open-interval-counter.ts'
@@ -54,10 +54,10 @@ export interface BrokerBacklog {
 const pairBase = 65_536
 
 /** The work in progress in a growing trace. */
-export class InFlightIndex {
+export class InFlightMessageIndex {
   seen = 0
   readonly #trace: TraceReader
-  readonly #handlers: HandlerIndex
+  readonly #handlers: HandlerByRowIndex
   readonly #flows = new Map<number, LinkMessageIntervals>()
   readonly #waiting = new Map<number, OpenIntervalCounter>()
   readonly #working = new Map<number, OpenIntervalCounter>()
@@ -76,7 +76,7 @@ export class InFlightIndex {
   readonly #duplicates = new Set<number>()
 
   /** `handlers` must already cover the rows that are passed to {@link extend}. */
-  constructor(trace: TraceReader, handlers: HandlerIndex) {
+  constructor(trace: TraceReader, handlers: HandlerByRowIndex) {
     this.#trace = trace
     this.#handlers = handlers
   }
@@ -202,15 +202,15 @@ export class InFlightIndex {
     const handler = this.#handlers.of(row)
     if (handler === row || !this.#arrived.delete(handler)) return
     const lane = this.#handlers.laneOf(handler)
-    getIntervalCounter(this.#waiting, lane).closed.push(row)
-    getIntervalCounter(this.#working, lane).opened.push(row)
+    getOpenIntervalCounter(this.#waiting, lane).closed.push(row)
+    getOpenIntervalCounter(this.#working, lane).opened.push(row)
     this.#begun.add(handler)
   }
 
   #finish(row: number): void {
     const handler = this.#handlers.of(row)
     if (!this.#begun.delete(handler)) return
-    getIntervalCounter(this.#working, this.#handlers.laneOf(handler)).closed.push(row)
+    getOpenIntervalCounter(this.#working, this.#handlers.laneOf(handler)).closed.push(row)
   }
 
   #depart(row: number): void {
@@ -250,7 +250,7 @@ export class InFlightIndex {
   }
 
   /** Records that a message arrived or was lost. A duplicate may have arrived earlier. */
-  #land(row: number, departure = findDepartureRow(this.#trace, row)): void {
+  #land(row: number, departure = findMessageSendRow(this.#trace, row)): void {
     const flight = this.#inFlight.get(departure)
     if (flight === undefined) {
       if (this.#trace.kind(row) === EventKind.receive) this.#duplicates.add(row)
@@ -263,7 +263,7 @@ export class InFlightIndex {
 
   /** Handles a failed call. The callee may still be processing it. */
   #handleRejection(row: number): void {
-    const departure = findDepartureRow(this.#trace, row)
+    const departure = findMessageSendRow(this.#trace, row)
     if (departure !== 0) {
       this.#land(row, departure)
       return
@@ -276,20 +276,20 @@ export class InFlightIndex {
 
   #arrive(row: number): void {
     this.#arrived.add(row)
-    getIntervalCounter(this.#waiting, this.#handlers.laneOf(row)).opened.push(row)
+    getOpenIntervalCounter(this.#waiting, this.#handlers.laneOf(row)).opened.push(row)
   }
 
   #store(name: string, row: number, copies: number): void {
-    const tally = getIntervalCounter(this.#backlogs, name)
+    const tally = getOpenIntervalCounter(this.#backlogs, name)
     for (let copy = 0; copy < copies; copy++) tally.opened.push(row)
   }
 
   #handleDelivery(row: number): void {
     const trace = this.#trace
     this.#registerLink(row)
-    getIntervalCounter(this.#backlogs, trace.name(row)).closed.push(row)
+    getOpenIntervalCounter(this.#backlogs, trace.name(row)).closed.push(row)
     this.#begun.add(row)
-    getIntervalCounter(this.#working, trace.instance(row)).opened.push(row)
+    getOpenIntervalCounter(this.#working, trace.instance(row)).opened.push(row)
   }
 
   #closeOnCrash(open: Set<number>, tallies: Map<number, OpenIntervalCounter>, row: number): void {
@@ -297,7 +297,7 @@ export class InFlightIndex {
     for (const handler of open) {
       if (this.#handlers.laneOf(handler) !== lane) continue
       open.delete(handler)
-      getIntervalCounter(tallies, lane).closed.push(row)
+      getOpenIntervalCounter(tallies, lane).closed.push(row)
     }
   }
 }

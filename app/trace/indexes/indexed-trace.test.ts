@@ -7,13 +7,13 @@ import { buildRequestSpans } from '../spans.ts'
 import { createRunTimeScale } from '../timeline-scale.ts'
 import { EventDensityIndex } from './event-density.ts'
 import { ExecutingLineIndex } from './executing-lines.ts'
-import { HandlerIndex } from './handler-by-row.ts'
-import { InFlightIndex } from './in-flight-messages.ts'
+import { HandlerByRowIndex } from './handler-by-row.ts'
+import { InFlightMessageIndex } from './in-flight-messages.ts'
 import { LaneOrderIndex, listTraceServices } from './lane-order.ts'
 import { OutageIndex } from './outages.ts'
 
-function indexHandlers(trace: TraceReader): HandlerIndex {
-  const handlers = new HandlerIndex(trace)
+function indexHandlers(trace: TraceReader): HandlerByRowIndex {
+  const handlers = new HandlerByRowIndex(trace)
   handlers.extend(trace.count)
   return handlers
 }
@@ -58,8 +58,8 @@ test('attributes a call that is lost in a crash to the handler that made it', ()
   expect(handlers.of(8)).toBe(1)
 })
 
-function indexInFlight(trace: TraceReader): InFlightIndex {
-  const queues = new InFlightIndex(trace, indexHandlers(trace))
+function indexInFlight(trace: TraceReader): InFlightMessageIndex {
+  const queues = new InFlightMessageIndex(trace, indexHandlers(trace))
   queues.extend(trace.count)
   return queues
 }

@@ -5,8 +5,8 @@ import { EventDensityIndex } from './event-density.ts'
 import { EventTimeMetricIndex } from './event-time-metrics.ts'
 import { ExchangeBindingIndex } from './exchange-bindings.ts'
 import { ExecutingLineIndex } from './executing-lines.ts'
-import { HandlerIndex } from './handler-by-row.ts'
-import { InFlightIndex } from './in-flight-messages.ts'
+import { HandlerByRowIndex } from './handler-by-row.ts'
+import { InFlightMessageIndex } from './in-flight-messages.ts'
 import { LaneOrderIndex } from './lane-order.ts'
 import { LogPartitionIndex } from './log-partitions.ts'
 import { OutageIndex } from './outages.ts'
@@ -20,10 +20,10 @@ const rowsPerSlice = 1_024
 /** A trace and its indexes. */
 export class IndexedTrace {
   readonly trace: TraceReader
-  readonly handlers: HandlerIndex
+  readonly handlers: HandlerByRowIndex
   readonly outages: OutageIndex
   readonly lanes: LaneOrderIndex
-  readonly queues: InFlightIndex
+  readonly queues: InFlightMessageIndex
   readonly density: EventDensityIndex
   readonly lines: ExecutingLineIndex
   readonly traffic: TrafficIndex
@@ -41,10 +41,10 @@ export class IndexedTrace {
   constructor(trace = new TraceReader(), until = Number.POSITIVE_INFINITY) {
     this.trace = trace
     this.until = until
-    this.handlers = new HandlerIndex(trace)
+    this.handlers = new HandlerByRowIndex(trace)
     this.outages = new OutageIndex(trace)
     this.lanes = new LaneOrderIndex(trace)
-    this.queues = new InFlightIndex(trace, this.handlers)
+    this.queues = new InFlightMessageIndex(trace, this.handlers)
     this.density = new EventDensityIndex(trace)
     this.lines = new ExecutingLineIndex(trace)
     this.traffic = new TrafficIndex(trace)

@@ -3,7 +3,7 @@
  * that message.
  */
 
-import { matchesTarget } from '../fault-target-names.ts'
+import { matchesFaultTarget } from '../fault-target-names.ts'
 import { EventKind } from '../format.ts'
 import { messageFaultKinds } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
@@ -124,7 +124,7 @@ export class LinkMessageIndex {
   onLink(from: string, to: string): { nth: number; row: number }[] {
     const log = this.#log
     const trace = this.#trace
-    const matchLanes = (name: string) => trace.lanes.map((lane) => matchesTarget(name, lane))
+    const matchLanes = (name: string) => trace.lanes.map((lane) => matchesFaultTarget(name, lane))
     const [sends, receives] = [matchLanes(from), matchLanes(to)]
     const found: { nth: number; row: number }[] = []
     for (let at = 0; at < log.length; at += messageLogFieldCount) {

@@ -21,7 +21,7 @@ export class LinkMessageIntervals extends OpenIntervalCounter {
 }
 
 /** Returns the counter for a key, and creates it on first use. */
-export function getIntervalCounter<Key>(
+export function getOpenIntervalCounter<Key>(
   counters: Map<Key, OpenIntervalCounter>,
   key: Key,
 ): OpenIntervalCounter {

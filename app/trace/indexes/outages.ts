@@ -42,7 +42,8 @@ const endedByKind = new Map<number, readonly OutageKind[]>([
 const isPlatformRequest = (kind: number) => kind === EventKind.launch || kind === EventKind.drain
 
 /** Returns whether an outage of this kind means that the instance is down. */
-export const isDownOutage = (kind: OutageKind): boolean => kind === 'crash' || kind === 'gone'
+export const isInstanceDownOutage = (kind: OutageKind): boolean =>
+  kind === 'crash' || kind === 'gone'
 
 /** The outages of a growing trace, in start order. */
 export class OutageIndex {

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
 import { parseTestTrace } from '../../../tests/fixtures/trace.ts'
 import type { TraceReader } from '../reader.ts'
-import { HandlerIndex } from './handler-by-row.ts'
+import { HandlerByRowIndex } from './handler-by-row.ts'
 import {
   defaultStepFilterFlags,
   type SequenceStepFilter,
+  SequenceStepFilterFlag,
   SequenceStepIndex,
   SequenceStepShape,
-  StepFilterFlag,
 } from './sequence-steps.ts'
 
 const shapeNames = Object.keys(SequenceStepShape)
 
 function indexSteps(trace: TraceReader, filter?: SequenceStepFilter): SequenceStepIndex {
-  const handlers = new HandlerIndex(trace)
+  const handlers = new HandlerByRowIndex(trace)
   handlers.extend(trace.count)
   const steps = new SequenceStepIndex(trace, handlers, filter)
   steps.extend(trace.count)
@@ -71,7 +71,7 @@ test('does not split a message for a hidden event', () => {
     15  c  log      'meanwhile'
     20  b  receive  →a  hello <1
   `)
-  const filter = { show: StepFilterFlag.messages, request: 0 }
+  const filter = { show: SequenceStepFilterFlag.messages, request: 0 }
   expect(formatSteps(indexSteps(trace, filter))).toEqual(['message 1–3'])
 })
 
@@ -166,7 +166,7 @@ test('produces the same steps for incremental and batch indexing', () => {
     25  a  resume   →b  hello <4 =1
   `
   const trace = parseTestTrace(text)
-  const handlers = new HandlerIndex(trace)
+  const handlers = new HandlerByRowIndex(trace)
   handlers.extend(trace.count)
   const incremental = new SequenceStepIndex(trace, handlers)
   for (let row = 1; row <= trace.count; row++) incremental.extend(row)

@@ -7,10 +7,10 @@
  */
 
 import { EventKind, eventKindNames } from '../format.ts'
-import { findDepartureRow, findRequestRow, getRejectionCode } from '../message-endpoints.ts'
+import { findMessageSendRow, findRequestRow, getRejectionCode } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
-import type { HandlerIndex } from './handler-by-row.ts'
+import type { HandlerByRowIndex } from './handler-by-row.ts'
 
 /** How a step is drawn. */
 export const SequenceStepShape = {
@@ -28,7 +28,7 @@ export const SequenceStepShape = {
 export type SequenceStepShapeCode = (typeof SequenceStepShape)[keyof typeof SequenceStepShape]
 
 /** The event categories that the user can show or hide, as bit flags. */
-export const StepFilterFlag = {
+export const SequenceStepFilterFlag = {
   messages: 1,
   statements: 2,
   logs: 4,
@@ -39,7 +39,10 @@ export const StepFilterFlag = {
 
 /** The categories that are shown by default. */
 export const defaultStepFilterFlags =
-  StepFilterFlag.messages | StepFilterFlag.statements | StepFilterFlag.logs | StepFilterFlag.faults
+  SequenceStepFilterFlag.messages |
+  SequenceStepFilterFlag.statements |
+  SequenceStepFilterFlag.logs |
+  SequenceStepFilterFlag.faults
 
 const flagByKind: readonly number[] = (() => {
   const flags = new Array<number>(eventKindNames.length).fill(0)
@@ -47,23 +50,32 @@ const flagByKind: readonly number[] = (() => {
     for (const kind of kinds) flags[kind] = show
   }
   const { send, arrive, receive, start, reply, fail, resume, reject } = EventKind
-  assign(StepFilterFlag.messages, [send, arrive, receive, start, reply, fail, resume, reject])
-  assign(StepFilterFlag.messages, [
+  assign(SequenceStepFilterFlag.messages, [
+    send,
+    arrive,
+    receive,
+    start,
+    reply,
+    fail,
+    resume,
+    reject,
+  ])
+  assign(SequenceStepFilterFlag.messages, [
     EventKind.publish,
     EventKind.accept,
     EventKind.deliver,
     EventKind.nack,
   ])
-  assign(StepFilterFlag.messages, [
+  assign(SequenceStepFilterFlag.messages, [
     EventKind.requeue,
     EventKind.deadLetter,
     EventKind.route,
     EventKind.assign,
   ])
-  assign(StepFilterFlag.statements, [EventKind.execute, EventKind.refuse])
-  assign(StepFilterFlag.logs, [EventKind.log])
-  assign(StepFilterFlag.state, [EventKind.state, EventKind.count])
-  assign(StepFilterFlag.time, [
+  assign(SequenceStepFilterFlag.statements, [EventKind.execute, EventKind.refuse])
+  assign(SequenceStepFilterFlag.logs, [EventKind.log])
+  assign(SequenceStepFilterFlag.state, [EventKind.state, EventKind.count])
+  assign(SequenceStepFilterFlag.time, [
     EventKind.sleep,
     EventKind.wake,
     EventKind.work,
@@ -71,15 +83,15 @@ const flagByKind: readonly number[] = (() => {
     EventKind.fire,
     EventKind.ready,
   ])
-  assign(StepFilterFlag.time, [EventKind.rejoin, EventKind.offset, EventKind.declare])
-  assign(StepFilterFlag.faults, [
+  assign(SequenceStepFilterFlag.time, [EventKind.rejoin, EventKind.offset, EventKind.declare])
+  assign(SequenceStepFilterFlag.faults, [
     EventKind.crash,
     EventKind.restart,
     EventKind.drop,
     EventKind.duplicate,
     EventKind.delay,
   ])
-  assign(StepFilterFlag.faults, [
+  assign(SequenceStepFilterFlag.faults, [
     EventKind.partition,
     EventKind.heal,
     EventKind.pause,
@@ -87,13 +99,13 @@ const flagByKind: readonly number[] = (() => {
     EventKind.slow,
     EventKind.unslow,
   ])
-  assign(StepFilterFlag.faults, [
+  assign(SequenceStepFilterFlag.faults, [
     EventKind.launch,
     EventKind.drain,
     EventKind.stop,
     EventKind.obeyed,
   ])
-  assign(StepFilterFlag.faults, [
+  assign(SequenceStepFilterFlag.faults, [
     EventKind.uncaught,
     EventKind.limit,
     EventKind.disconnect,
@@ -145,7 +157,7 @@ export class SequenceStepIndex {
   /** The number of rows indexed so far. */
   seen = 0
   readonly #trace: TraceReader
-  readonly #handlers: HandlerIndex
+  readonly #handlers: HandlerByRowIndex
   readonly #rows = new Uint32List()
   readonly #firsts = new Uint32List()
   readonly #departures = new Uint32List()
@@ -156,7 +168,7 @@ export class SequenceStepIndex {
   /** `handlers` must already cover the rows that are passed to {@link extend}. */
   constructor(
     trace: TraceReader,
-    handlers: HandlerIndex,
+    handlers: HandlerByRowIndex,
     filter: SequenceStepFilter = defaultFilter,
   ) {
     this.#trace = trace
@@ -211,7 +223,7 @@ export class SequenceStepIndex {
     // Faults stay visible, because a fault that affects a request often does not belong to it.
     if (
       request !== 0 &&
-      show !== StepFilterFlag.faults &&
+      show !== SequenceStepFilterFlag.faults &&
       trace.request(row) !== request &&
       row !== request
     ) {
@@ -241,7 +253,7 @@ export class SequenceStepIndex {
   }
 
   #addArrival(kind: number, row: number): void {
-    const departure = findDepartureRow(this.#trace, row)
+    const departure = findMessageSendRow(this.#trace, row)
     if (kind === EventKind.reject && departure === 0) this.#addRejection(row)
     else if (!this.#tryMerge(SequenceStepShape.message, row, departure))
       this.#addSeparate(SequenceStepShape.arrives, row, departure)
@@ -259,7 +271,7 @@ export class SequenceStepIndex {
   }
 
   #addLoss(row: number): void {
-    const departure = findDepartureRow(this.#trace, row)
+    const departure = findMessageSendRow(this.#trace, row)
     if (!this.#tryMerge(SequenceStepShape.lost, row, departure))
       this.#addSeparate(SequenceStepShape.lost, row, departure)
   }

@@ -2,7 +2,7 @@
 import { EventKind } from '../format.ts'
 import { formatHttpStatus, getRouteOfCall, type HttpMessage, httpErrorName } from '../http.ts'
 import { readHttpRequest, readHttpResponse } from '../http-rows.ts'
-import { findDepartureRow } from '../message-endpoints.ts'
+import { findMessageSendRow } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 
 function formatBody({ body = '', bodyBase64 }: HttpMessage): string {
@@ -19,7 +19,7 @@ function joinParts(parts: readonly string[], maxLength: number): string {
 
 /** Returns the error of a handler that threw instead of returning a response, or ''. */
 function describeHandlerError(trace: TraceReader, row: number): string {
-  const sentRow = trace.kind(row) === EventKind.reject ? findDepartureRow(trace, row) : row
+  const sentRow = trace.kind(row) === EventKind.reject ? findMessageSendRow(trace, row) : row
   if (trace.kind(sentRow) !== EventKind.fail) return ''
   const { name, message } = trace.payload(sentRow) as { name: string; message: string }
   return name === httpErrorName ? '' : `(${name}: ${message})`

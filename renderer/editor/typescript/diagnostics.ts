@@ -7,7 +7,7 @@ import * as ts from 'monaco-editor/languages/features/typescript/register'
 // This import must be static. If Monaco had to download the module, `getTypeScriptWorker` could
 // reject because the language is not registered yet.
 import { flattenDiagnosticMessageText } from 'monaco-editor/languages/features/typescript/tsMode'
-import { parseModelUri } from './model-uri.ts'
+import { parseEditorModelUri } from './model-uri.ts'
 
 type Model = monaco.editor.ITextModel
 
@@ -27,7 +27,7 @@ let generation = 0
 /** Checks all lab files whenever one of them is created, edited, or removed. */
 export function startTypeChecking(): void {
   monaco.editor.onDidCreateModel((model) => {
-    if (parseModelUri(model.uri) === null) return
+    if (parseEditorModelUri(model.uri) === null) return
     model.onDidChangeContent(() => scheduleCheck(typingPauseMs))
     model.onWillDispose(() => {
       monaco.editor.setModelMarkers(model, 'typescript', [])
@@ -44,7 +44,7 @@ function scheduleCheck(delayMs: number): void {
 }
 
 async function checkModels(startedAt: number): Promise<void> {
-  const models = monaco.editor.getModels().filter(({ uri }) => parseModelUri(uri) !== null)
+  const models = monaco.editor.getModels().filter(({ uri }) => parseEditorModelUri(uri) !== null)
   if (models.length === 0) return
   // The visible file is checked first.
   models.sort((a, b) => Number(b.isAttachedToEditor()) - Number(a.isAttachedToEditor()))

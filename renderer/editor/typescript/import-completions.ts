@@ -1,17 +1,17 @@
 /** Completes package names and module paths between the quotes of an import. */
 import * as monaco from 'monaco-editor/editor'
 import { findPartialSpecifier, listImportSpecifiers } from './import-specifiers.ts'
-import { parseModelUri } from './model-uri.ts'
+import { parseEditorModelUri } from './model-uri.ts'
 
 export const importCompletionProvider: monaco.languages.CompletionItemProvider = {
   triggerCharacters: ["'", '"', '/'],
   provideCompletionItems(model, { lineNumber, column }) {
     const line = model.getLineContent(lineNumber)
     const typed = findPartialSpecifier(line.slice(0, column - 1))
-    const importer = parseModelUri(model.uri)
+    const importer = parseEditorModelUri(model.uri)
     if (typed === undefined || importer === null) return undefined
     const files = monaco.editor.getModels().flatMap(({ uri }) => {
-      const source = parseModelUri(uri)
+      const source = parseEditorModelUri(uri)
       return source?.variant === importer.variant ? [source.file] : []
     })
     const remainder = /^[^'"\s]*/.exec(line.slice(column - 1))![0]

@@ -7,7 +7,7 @@ export function createModelUri(lab: string, variant: string, file: string): Uri 
 }
 
 /** Returns null for a model that is not a lab file, such as the declarations of the SDK. */
-export function parseModelUri(uri: Uri): { variant: string; file: string } | null {
+export function parseEditorModelUri(uri: Uri): { variant: string; file: string } | null {
   const [, variant, file] = /^\/labs\/[^/]+\/([^/]+)\/(.+)$/.exec(uri.path) ?? []
   return variant && file ? { variant, file } : null
 }

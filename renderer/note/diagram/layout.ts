@@ -33,10 +33,10 @@ export interface DiagramLayout {
   readonly groups: readonly PositionedDiagramGroup[]
 }
 
-export const nodeLinePx = 16
-export const edgeLinePx = 14
+export const diagramNodeLineHeightPx = 16
+export const diagramEdgeLineHeightPx = 14
 /** The width of the lesson text in a small window. */
-export const columnPx = 396
+export const narrowLessonColumnWidthPx = 396
 
 const nodeCharPx = 6.7
 const edgeCharPx = 6
@@ -67,7 +67,7 @@ export function layOutDiagram(graph: DiagramGraph): DiagramLayout {
   let narrowest: DiagramLayout | undefined
   for (const options of graph.across ? [horizontalLayout, ...verticalLayouts] : verticalLayouts) {
     const placed = layOut(graph, options)
-    if (placed.width <= columnPx) return placed
+    if (placed.width <= narrowLessonColumnWidthPx) return placed
     if (narrowest === undefined || placed.width < narrowest.width) narrowest = placed
   }
   return narrowest!
@@ -184,7 +184,7 @@ function measureNode({ label, shape }: DiagramNode, maxChars: number) {
   const extra = shape === 'choice' ? 18 * lines.length : shape === 'store' ? 8 : 0
   return {
     width: Math.round(getMaxLength(lines) * nodeCharPx + 2 * padX + extra),
-    height: lines.length * nodeLinePx + 2 * padY + extra,
+    height: lines.length * diagramNodeLineHeightPx + 2 * padY + extra,
     lines,
   }
 }
@@ -193,7 +193,7 @@ function measureEdgeLabel(label: string, maxChars: number, minSize: number) {
   const lines = label === '' ? [] : wrapLabel(label, maxChars)
   return {
     width: Math.max(minSize, getMaxLength(lines) * edgeCharPx),
-    height: Math.max(minSize, lines.length * edgeLinePx),
+    height: Math.max(minSize, lines.length * diagramEdgeLineHeightPx),
     lines,
   }
 }

@@ -23,7 +23,7 @@ import {
 import { ChartDataTable } from './ChartTable.tsx'
 import { LatencyDistributionCharts } from './Distributions.tsx'
 import { limitChartToCursor } from './limit-chart-to-cursor.ts'
-import { chartPlotInsets, comparedRunDash, MetricLineChart } from './MetricLineChart.tsx'
+import { chartPlotInsets, comparedRunDashPattern, MetricLineChart } from './MetricLineChart.tsx'
 import { StateTimelineChart } from './StateTimelineChart.tsx'
 import './charts.css'
 
@@ -88,7 +88,7 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
       {diff && (
         <p className="chart-other">
           <LineSample colour="var(--ink)" width={1.5} /> {getComparedRunNames(diff).a}
-          <LineSample colour="var(--ink)" width={1} dash={comparedRunDash} />{' '}
+          <LineSample colour="var(--ink)" width={1} dash={comparedRunDashPattern} />{' '}
           {t('charts.compared', { name: getComparedRunNames(diff).b })}
         </p>
       )}

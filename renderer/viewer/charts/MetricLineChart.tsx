@@ -19,7 +19,7 @@ export const chartPlotInsets = {
 /**
  * The dash pattern of the compared run, whose lines are also thinner than those of the current run.
  */
-export const comparedRunDash = '1.5 2.5'
+export const comparedRunDashPattern = '1.5 2.5'
 const baseLineProps = {
   dot: false,
   activeDot: false,
@@ -91,7 +91,7 @@ export const MetricLineChart = memo(function LineDrawing(props: {
                 dataKey={`o${i}`}
                 stroke={colours[i] ?? 'var(--s0)'}
                 strokeWidth={1}
-                strokeDasharray={comparedRunDash}
+                strokeDasharray={comparedRunDashPattern}
                 type={type}
                 {...baseLineProps}
               />

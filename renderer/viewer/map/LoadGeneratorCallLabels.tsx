@@ -16,7 +16,7 @@ const minWidthPx = 40
  * Labels the short arrow below each load with the method that it calls, or indicates that the
  * service is down.
  */
-export function LoadCallLabels({ map, lanes }: { map: MapLayout; lanes: LanesByMapNode }) {
+export function LoadGeneratorCallLabels({ map, lanes }: { map: MapLayout; lanes: LanesByMapNode }) {
   const readings = useRun((run) => run.readings)
   const row = useRun((run) => run.cursorRow)
   const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.traffic.count))

@@ -6,7 +6,7 @@ import { t } from '../../i18n/translate.ts'
 import { EmptyRunHint } from '../EmptyRunHint.tsx'
 import { findUnusedMapNodes, groupLanesByNode, type LanesByMapNode } from './build-topology.ts'
 import { InFlightMessageMarkers } from './InFlightMessageMarkers.tsx'
-import { LoadCallLabels } from './LoadGeneratorCallLabels.tsx'
+import { LoadGeneratorCallLabels } from './LoadGeneratorCallLabels.tsx'
 import type { MapLayout } from './layout/layout-types.ts'
 import { RegionFrames } from './RegionFrames.tsx'
 import { SystemMapCards } from './SystemMapCards.tsx'
@@ -57,7 +57,7 @@ function MapContent({ map }: { map: MapLayout }) {
     <div className="map-sheet" style={{ width, height, zoom: scale }}>
       <RegionFrames map={map} lanes={lanes} />
       <SystemMapEdges map={map} lanes={lanes} />
-      <LoadCallLabels map={map} lanes={lanes} />
+      <LoadGeneratorCallLabels map={map} lanes={lanes} />
       <SystemMapCards map={map} lanes={lanes} apart={unusedNodes} />
       <InFlightMessageMarkers map={map} lanes={lanes} />
       <UnsentMessageMarkers map={map} lanes={lanes} />

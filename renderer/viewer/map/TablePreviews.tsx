@@ -6,7 +6,10 @@ import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { getServiceColorByName } from '../../theme/colours.ts'
 import { mapDimensionsPx } from './layout/constants.ts'
-import { countExtraPreviewLines, distributePreviewLines } from './table-preview-line-counts.ts'
+import {
+  countExtraTablePreviewLines,
+  distributeTablePreviewLines,
+} from './table-preview-line-counts.ts'
 import {
   buildTablePreview,
   type TablePreviewData,
@@ -41,11 +44,11 @@ export function DatabaseTablePreviews(props: {
   // The name and the rows each get a line, or share one if space is limited.
   const hasSeparateLines = rows >= 2 * ownedTables.length
   const availablePx = widthPx - paddingPx - (hasSeparateLines ? 0 : inlineLabelPx)
-  const wantedLines = countExtraPreviewLines({
+  const wantedLines = countExtraTablePreviewLines({
     shapes: shapes.filter(({ service }) => keepers.has(service)),
     changes,
   })
-  const lines = distributePreviewLines(wantedLines, rows - 2 * ownedTables.length)
+  const lines = distributeTablePreviewLines(wantedLines, rows - 2 * ownedTables.length)
   const follows = (event: number) =>
     request !== 0 && event !== 0 && reader.request(event) === request
   const services = listTraceServices(reader)

@@ -2,7 +2,7 @@ import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { getQueueNodeId, type LanesByMapNode } from './build-topology.ts'
 import type { MapLayout } from './layout/layout-types.ts'
-import { findEndpointCard, findMessagePath } from './layout/message-path.ts'
+import { findMapCardForEndpoint, findMessagePath } from './layout/message-path.ts'
 import { measureSvgPath } from './layout/path-sampling.ts'
 import { findUnsentMessage, getInstanceActivity, getInstanceSnapshot } from './map-state.ts'
 import { useSourceLineLookup } from './source-line-lookup.ts'
@@ -28,7 +28,7 @@ export function UnsentMessageMarkers({ map, lanes }: { map: MapLayout; lanes: La
       const from = { party: nodeId, replica: i + 1 }
       const to = [getQueueNodeId(ghost.name), `service:${ghost.name}`]
         .map((id) => ({ party: id, replica: 1 }))
-        .find((end) => findEndpointCard(map, end) !== undefined)
+        .find((end) => findMapCardForEndpoint(map, end) !== undefined)
       const route = to && findMessagePath(map, from, to)
       return route && <GhostMessage key={lane} path={route.path} id={ghost.id} />
     }),

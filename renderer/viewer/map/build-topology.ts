@@ -106,7 +106,7 @@ function buildLinks(readings: IndexedTrace, lanes: LanesByMapNode): MapNodeLink[
   }
   const queues = new Set<string>()
   for (const { from, to, name } of readings.traffic.all) {
-    const ends = [from, to].map((lane) => getLaneEndpoint(readings, lanes, lane, name))
+    const ends = [from, to].map((lane) => getMapEndpointForLane(readings, lanes, lane, name))
     if (from === 0 || to === 0) queues.add(name)
     if (from !== to) add(ends[0]!, ends[1]!)
   }
@@ -125,7 +125,7 @@ function buildLinks(readings: IndexedTrace, lanes: LanesByMapNode): MapNodeLink[
 }
 
 /** Returns the map endpoint of a lane. For the broker, that is the named topic or queue. */
-export function getLaneEndpoint(
+export function getMapEndpointForLane(
   readings: IndexedTrace,
   lanes: LanesByMapNode,
   lane: number,

@@ -4,7 +4,7 @@
  */
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { MapNode, MapNodeLink } from './layout/topology.ts'
-import { countExtraPreviewLines, type RunTableData } from './table-preview-line-counts.ts'
+import { countExtraTablePreviewLines, type RunTableData } from './table-preview-line-counts.ts'
 
 const maxRows = 6
 /** With more replicas than this, the replicas share one card and the database appears below it. */
@@ -98,6 +98,6 @@ type Rows = Pick<MapNode, 'disk' | 'spare'>
  */
 function computePreferredRows(tables: RunTableData): Rows {
   const disk = 2 * tables.shapes.length
-  const spare = countExtraPreviewLines(tables).reduce((sum, lines) => sum + lines, 0)
+  const spare = countExtraTablePreviewLines(tables).reduce((sum, lines) => sum + lines, 0)
   return disk > maxRows || spare === 0 ? { disk: Math.min(maxRows, disk) } : { disk, spare }
 }

@@ -10,7 +10,7 @@ import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { Outage } from '../../../app/trace/indexes/outages.ts'
 import type { InstanceStateValue } from '../../../app/trace/indexes/state-history.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { getLaneEndpoint, type LanesByMapNode } from './build-topology.ts'
+import { getMapEndpointForLane, type LanesByMapNode } from './build-topology.ts'
 import type { MapEndpoint } from './layout/message-path.ts'
 
 export type InstanceState =
@@ -127,7 +127,7 @@ export function getPartitionedNodePairs(
     const [a, b] = [lane, peer].map((endLane) =>
       readings.trace.lane(endLane).kind === 'broker'
         ? 'broker'
-        : getLaneEndpoint(readings, lanes, endLane, '').party,
+        : getMapEndpointForLane(readings, lanes, endLane, '').party,
     )
     pairs.add(`${a} ${b}`).add(`${b} ${a}`)
   }
@@ -162,8 +162,8 @@ export function getInFlightMessages(
     const kind = landed === 0 ? 0 : trace.kind(landed)
     return {
       key: left,
-      from: getLaneEndpoint(readings, lanes, from, trace.name(left)),
-      to: getLaneEndpoint(readings, lanes, to, trace.name(left)),
+      from: getMapEndpointForLane(readings, lanes, from, trace.name(left)),
+      to: getMapEndpointForLane(readings, lanes, to, trace.name(left)),
       share: Math.max(0, Math.min(1, share)),
       lost: kind === EventKind.drop || kind === EventKind.reject,
     }

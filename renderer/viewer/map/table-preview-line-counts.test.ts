@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import type { TableDefinition, TableRowChange } from '../../../app/trace/format.ts'
 import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
-import { countExtraPreviewLines, distributePreviewLines } from './table-preview-line-counts.ts'
+import {
+  countExtraTablePreviewLines,
+  distributeTablePreviewLines,
+} from './table-preview-line-counts.ts'
 import { buildTablePreview, type TablePreviewContext } from './table-previews.ts'
 
 const createShape = (table: string): TableDefinition => ({
@@ -20,14 +23,14 @@ test("requests lines for each table's peak size and distributes the spare lines"
     { ...change, op: 'delete', before: change.after, after: null },
   ])
   const changes = [...inserts('orders', 90), ...inserts('stock', 6), ...transientChanges]
-  const wantedLines = countExtraPreviewLines({
+  const wantedLines = countExtraTablePreviewLines({
     shapes: ['orders', 'stock', 'queue'].map(createShape),
     changes,
   })
   expect(wantedLines).toEqual([3, 1, 0])
-  expect(distributePreviewLines(wantedLines, 0)).toEqual([1, 1, 1])
-  expect(distributePreviewLines(wantedLines, 3)).toEqual([3, 2, 1])
-  expect(distributePreviewLines(wantedLines, 9)).toEqual([4, 2, 1])
+  expect(distributeTablePreviewLines(wantedLines, 0)).toEqual([1, 1, 1])
+  expect(distributeTablePreviewLines(wantedLines, 3)).toEqual([3, 2, 1])
+  expect(distributeTablePreviewLines(wantedLines, 9)).toEqual([4, 2, 1])
 })
 
 /** Returns the tokens of a 30-row table at the end of a run, on three lines of 150 px. */

@@ -35,7 +35,7 @@ function computePeakGrowth(changes: RunTableData['changes']): ReadonlyMap<string
 }
 
 /** Returns how many lines beyond the first each table could fill at its peak size. */
-export function countExtraPreviewLines({ shapes, changes }: RunTableData): readonly number[] {
+export function countExtraTablePreviewLines({ shapes, changes }: RunTableData): readonly number[] {
   const growth = computePeakGrowth(changes)
   return shapes.map((shape) => {
     const rows = shape.rows.length + (growth.get(getTableKey(shape)) ?? 0)
@@ -47,7 +47,7 @@ export function countExtraPreviewLines({ shapes, changes }: RunTableData): reado
  * Distributes spare lines round-robin among the tables that can fill them, and returns each table's
  * line count.
  */
-export function distributePreviewLines(
+export function distributeTablePreviewLines(
   wantedLines: readonly number[],
   spare: number,
 ): readonly number[] {

@@ -2,7 +2,7 @@ import type { SequenceStep } from '../../../app/trace/indexes/sequence-steps.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import type { SequenceMarkProps } from './Arrow.tsx'
 import { getLifelineX, truncateLabelToWidth } from './columns.ts'
-import { describeStatementMark, getLifelineMark, type LifelineGlyph } from './event-marks.ts'
+import { describeSqlStatementMark, getLifelineMark, type LifelineGlyph } from './event-marks.ts'
 import { getSequenceLabelClass } from './label-css-class.ts'
 
 /** Draws a SQL statement as a square that is filled if it commits and crossed if it failed. */
@@ -10,7 +10,7 @@ export function SqlStatementMark(
   props: SequenceMarkProps & { trace: TraceReader; step: SequenceStep },
 ) {
   const { trace, step, columns, at, colour, later, now } = props
-  const { label, commits, failed } = describeStatementMark(trace, step)
+  const { label, commits, failed } = describeSqlStatementMark(trace, step)
   const x = getLifelineX(columns, at)
   const stroke = failed ? 'var(--fail)' : colour
   return (

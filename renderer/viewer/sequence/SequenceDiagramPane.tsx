@@ -13,7 +13,7 @@ import {
   getDescriptionHeaderX,
   getLifelineX,
   layOutSequenceColumns,
-  maxRenderedSteps,
+  maxRenderedSequenceSteps,
   type SequenceColumnLayout,
   sequenceStepHeightPx,
 } from './columns.ts'
@@ -48,7 +48,7 @@ function StepList({ lanes }: { lanes: readonly DisplayedLane[] }) {
   const { steps, trace } = readings
   const cursor = steps.indexAt(cursorRow)
   const id = useId()
-  const list = useVirtualList(steps.count, sequenceStepHeightPx, cursor, maxRenderedSteps)
+  const list = useVirtualList(steps.count, sequenceStepHeightPx, cursor, maxRenderedSequenceSteps)
   const columns = useMemo(
     () => layOutSequenceColumns(list.widthPx, lanes.length),
     [list.widthPx, lanes.length],

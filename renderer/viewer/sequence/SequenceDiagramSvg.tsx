@@ -5,7 +5,7 @@ import { DowntimeHatchPattern } from '../timeline/DowntimeHatchPattern.tsx'
 import type { DisplayedLane } from '../use-displayed-lanes.ts'
 import { SequenceMessageArrow } from './Arrow.tsx'
 import { getLifelineX, type SequenceColumnLayout, sequenceStepHeightPx } from './columns.ts'
-import { getStepLanes } from './event-marks.ts'
+import { getSequenceStepLanes } from './event-marks.ts'
 import { LifelineEventMark, SqlStatementMark } from './LifelineEventMark.tsx'
 
 interface DrawingProps {
@@ -125,7 +125,7 @@ const StepMark = memo(
   }) {
     const { readings, step, lanes, columns, later, now } = props
     const { trace } = readings
-    const ends = getStepLanes(trace, step)
+    const ends = getSequenceStepLanes(trace, step)
     const from = lanes.findIndex(({ number }) => number === ends.from)
     const to = lanes.findIndex(({ number }) => number === ends.to)
     if (from < 0 && to < 0) return null

@@ -1,4 +1,4 @@
-import { StepFilterFlag } from '../../../app/trace/indexes/sequence-steps.ts'
+import { SequenceStepFilterFlag } from '../../../app/trace/indexes/sequence-steps.ts'
 import { formatShortcut, runCommand } from '../../commands/command-registry.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Menu, MenuCheckboxItem, MenuSeparator } from '../../controls/Menu.tsx'
@@ -12,12 +12,12 @@ import { findOwningRequest } from './event-marks.ts'
 
 const getFilterOptions = () =>
   [
-    { show: StepFilterFlag.messages, label: t('sequence.messages') },
-    { show: StepFilterFlag.statements, label: t('sequence.statements') },
-    { show: StepFilterFlag.logs, label: t('sequence.logLines') },
-    { show: StepFilterFlag.state, label: t('sequence.changesOfState') },
-    { show: StepFilterFlag.time, label: t('sequence.sleepWorkTimers') },
-    { show: StepFilterFlag.faults, label: t('sequence.faults') },
+    { show: SequenceStepFilterFlag.messages, label: t('sequence.messages') },
+    { show: SequenceStepFilterFlag.statements, label: t('sequence.statements') },
+    { show: SequenceStepFilterFlag.logs, label: t('sequence.logLines') },
+    { show: SequenceStepFilterFlag.state, label: t('sequence.changesOfState') },
+    { show: SequenceStepFilterFlag.time, label: t('sequence.sleepWorkTimers') },
+    { show: SequenceStepFilterFlag.faults, label: t('sequence.faults') },
   ] as const
 
 const openWhatIfMenu = () => runCommand('what-if')

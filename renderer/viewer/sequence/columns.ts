@@ -5,7 +5,7 @@ export const sequenceStepHeightPx = 22
 /** The width of the time column. */
 export const sequenceTimeColumnPx = 92
 /** The maximum number of steps to render. With more, a frame takes longer than 16 ms. */
-export const maxRenderedSteps = 60
+export const maxRenderedSequenceSteps = 60
 const marginPx = 24
 const comfortablePitchPx = 104
 const maxPitchPx = 150

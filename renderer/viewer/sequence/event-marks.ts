@@ -109,7 +109,7 @@ export function describeMessageArrow(
  * Returns a SQL statement's label, such as `insert` or `commit`, and whether it committed or
  * failed.
  */
-export function describeStatementMark(
+export function describeSqlStatementMark(
   trace: TraceReader,
   step: SequenceStep,
 ): { label: string; commits: boolean; failed: boolean } {
@@ -120,7 +120,10 @@ export function describeStatementMark(
 }
 
 /** Returns the lanes that a step connects. `to` is 0 if the step involves only one lane. */
-export function getStepLanes(trace: TraceReader, step: SequenceStep): { from: number; to: number } {
+export function getSequenceStepLanes(
+  trace: TraceReader,
+  step: SequenceStep,
+): { from: number; to: number } {
   if (step.shape === SequenceStepShape.statement || step.shape === SequenceStepShape.mark) {
     return { from: trace.instance(step.row), to: 0 }
   }

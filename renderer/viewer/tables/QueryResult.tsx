@@ -6,7 +6,7 @@ import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { QueryPlanTree } from './PlanTree.tsx'
 import { parseQueryPlan } from './query-plan.ts'
-import { runTablesScope, sqlQueryStore } from './query-store.ts'
+import { sqlQueryStore, traceTablesQueryScope } from './query-store.ts'
 
 const numericTypes = /^(smallint|integer|bigint|numeric|double precision|real)/
 
@@ -32,7 +32,7 @@ export function SqlQueryResult() {
     }
     return lastQuery === null ? <p className="sql-hint">{t('tables.theAnswerIsOf')}</p> : null
   }
-  return <ResultTable answer={result} isWhole={isWholeRun && scope === runTablesScope} />
+  return <ResultTable answer={result} isWhole={isWholeRun && scope === traceTablesQueryScope} />
 }
 
 /** Parses the result of `explain`. Returns null for any other result. */

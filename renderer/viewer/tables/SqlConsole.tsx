@@ -12,11 +12,11 @@ import { SqlQueryResult } from './QueryResult.tsx'
 import {
   addToQueryHistory,
   getDefaultSqlQuery,
-  retargetSqlQuery,
+  retargetSqlQueryToCursor,
   runSqlQuery,
-  runTablesScope,
   setSqlQueryText,
   sqlQueryStore,
+  traceTablesQueryScope,
 } from './query-store.ts'
 import { type ServiceTables, SqlSchemaReference } from './SqlSchemaReference.tsx'
 import './sql.css'
@@ -41,7 +41,7 @@ export function SqlConsole() {
       chosen,
       tables.map(({ name }) => name),
     )
-  const at = chosen === runTablesScope && isWholeRun ? null : cursorRow
+  const at = chosen === traceTablesQueryScope && isWholeRun ? null : cursorRow
   const submit = (sql: string) => {
     if (run === null) return
     addToQueryHistory(sql)
@@ -105,14 +105,14 @@ function ScopeSelect(props: {
     <Select
       label={t('tables.whoseTables')}
       quiet
-      value={chosen === runTablesScope && isWholeRun ? wholeRun : chosen}
+      value={chosen === traceTablesQueryScope && isWholeRun ? wholeRun : chosen}
       options={[
-        { value: runTablesScope, label: t('tables.theRunSoFar') },
+        { value: traceTablesQueryScope, label: t('tables.theRunSoFar') },
         { value: wholeRun, label: t('tables.theWholeRun') },
         ...services.map(({ service }) => ({ value: service, label: service })),
       ]}
       onChange={(value) => {
-        const scope = value === wholeRun ? runTablesScope : value
+        const scope = value === wholeRun ? traceTablesQueryScope : value
         sqlQueryStore.set({ whose: scope, whole: value === wholeRun, answer: null, asked: null })
       }}
     />
@@ -125,7 +125,7 @@ function ScopeSelect(props: {
  */
 function useSelectedScope(services: readonly ServiceTables[]): string {
   const scope = useStore(sqlQueryStore, (state) => state.whose)
-  return services.some(({ service }) => service === scope) ? scope : runTablesScope
+  return services.some(({ service }) => service === scope) ? scope : traceTablesQueryScope
 }
 
 function QueryHistoryMenu({ onChoose }: { onChoose: (sql: string) => void }) {
@@ -175,7 +175,7 @@ function useQueryRefresh(lab: string, scope: string, at: number | null): void {
       return undefined
     }
     if (lastQuery === null || run === null || playing || !ended) return undefined
-    const query = retargetSqlQuery(lastQuery, { lab, run, whose: scope, at })
+    const query = retargetSqlQueryToCursor(lastQuery, { lab, run, whose: scope, at })
     if (query === null) return undefined
     const timer = setTimeout(() => void runSqlQuery(query), debounceMs)
     return () => clearTimeout(timer)

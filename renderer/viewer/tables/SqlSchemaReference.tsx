@@ -1,6 +1,6 @@
 import { quoteSqlName, runSqlTables } from '../../../app/trace/sql-schema.ts'
 import { t } from '../../i18n/translate.ts'
-import { runTablesScope } from './query-store.ts'
+import { traceTablesQueryScope } from './query-store.ts'
 
 /** A service's tables at the start of the run. */
 export interface ServiceTables {
@@ -14,7 +14,7 @@ export function SqlSchemaReference(props: { scope: string; services: readonly Se
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="sql-reference scroll" aria-label={t('tables.columns')} tabIndex={0}>
-      {props.scope === runTablesScope ? (
+      {props.scope === traceTablesQueryScope ? (
         <>
           {runSqlTables.map(({ name, says: description, columns }) => (
             <TableEntry key={name} name={name} says={description}>

@@ -5,7 +5,7 @@ import { EmptyState } from '../../controls/EmptyState.tsx'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { getNotReproducibleMessage } from '../../run-settings/not-reproducible-notice.ts'
+import { getRunNotReproducibleMessage } from '../../run-settings/not-reproducible-notice.ts'
 import { getRpcClient } from '../../store/rpc-client-and-notices.ts'
 import { DatabaseTablesView } from './DatabaseTablesView.tsx'
 import { restoreSavedQueries, sqlQueryStore } from './query-store.ts'
@@ -21,7 +21,7 @@ export function TablesPane() {
   if (!isMeasured) return <SqlConsole />
   return (
     <EmptyState>
-      <p>{getNotReproducibleMessage()}</p>
+      <p>{getRunNotReproducibleMessage()}</p>
     </EmptyState>
   )
 }

@@ -4,14 +4,14 @@ import { createStore } from '../../create-store.ts'
 import { getRpcClient } from '../../store/rpc-client-and-notices.ts'
 
 /** The scope that selects the run's trace tables instead of a service's tables. */
-export const runTablesScope = ''
+export const traceTablesQueryScope = ''
 const maxHistory = 30
 const saveAfterMs = 500
 
 export interface SqlConsoleState {
   /** True if the console is shown instead of the table rows. */
   open: boolean
-  /** The query scope: a service name, or `runTablesScope`. */
+  /** The query scope: a service name, or `traceTablesQueryScope`. */
   whose: string
   /** True if the run's trace tables include events after the cursor. */
   whole: boolean
@@ -29,7 +29,7 @@ export interface SqlConsoleState {
 
 export const sqlQueryStore = createStore<SqlConsoleState>({
   open: false,
-  whose: runTablesScope,
+  whose: traceTablesQueryScope,
   whole: false,
   texts: {},
   history: [],
@@ -52,7 +52,7 @@ interface QueryRequest {
  * Retargets the last query at the current run and cursor. Returns null if its result is already
  * current.
  */
-export function retargetSqlQuery(
+export function retargetSqlQueryToCursor(
   lastQuery: QueryRequest,
   current: Omit<QueryRequest, 'sql'>,
 ): QueryRequest | null {
@@ -74,7 +74,7 @@ export async function runSqlQuery(query: QueryRequest): Promise<void> {
   while (pendingQuery !== null) {
     const { run, whose: scope, at, sql } = pendingQuery
     pendingQuery = null
-    const service = scope === runTablesScope ? null : scope
+    const service = scope === traceTablesQueryScope ? null : scope
     try {
       const answer = await getRpcClient().queryTables({ run, service, at, sql })
       if (pendingQuery === null) sqlQueryStore.set({ answer, failure: '' })
@@ -128,6 +128,7 @@ export function restoreSavedQueries(saved: unknown): void {
 
 /** Returns the default query for a scope. */
 export function getDefaultSqlQuery(scope: string, tables: readonly string[]): string {
-  if (scope === runTablesScope) return 'select service, count(*)\nfrom messages\ngroup by service'
+  if (scope === traceTablesQueryScope)
+    return 'select service, count(*)\nfrom messages\ngroup by service'
   return `select *\nfrom ${tables[0] ?? 'information_schema.tables'}`
 }

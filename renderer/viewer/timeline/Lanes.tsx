@@ -10,7 +10,7 @@ import {
   timeToTimelineX,
 } from './dimensions.ts'
 import { buildDensityStripPath, smoothDensityCounts } from './event-density-strips.ts'
-import { getActivityInRange, type TimelineActivity } from './lane-activity.ts'
+import { getTimelineActivityInRange, type TimelineActivity } from './lane-activity.ts'
 import { computeTimelineTicks } from './ticks.ts'
 import type { TimelineTrack } from './use-timeline-tracks.ts'
 
@@ -68,7 +68,7 @@ function Activity({ map, widthPx, rows, tracks, trackOf }: Props) {
   const paths = useMemo(() => {
     const x = (us: number) => Math.round(timeToTimelineX(map, us, widthPx) * 10) / 10
     const y = (track: number) => top + (track + 0.5) * pitch
-    const activity = getActivityInRange(readings, { fromUs, toUs }, rows, trackOf)
+    const activity = getTimelineActivityInRange(readings, { fromUs, toUs }, rows, trackOf)
     if (activity) return buildPaths(activity, tracks.length, x, y, pitch)
     const bars = tracks.map(({ lanes }, index) => {
       const strips = readings.density.strips(lanes, map, Math.max(1, widthPx / columnPx))

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
-import { getActivityInRange, scanTimelineActivity } from './lane-activity.ts'
-import { findContextTimeRange, panTimeRange, zoomTimeRange } from './time-window.ts'
+import { getTimelineActivityInRange, scanTimelineActivity } from './lane-activity.ts'
+import { findTimeRangeAroundRow, panTimeRange, zoomTimeRange } from './time-window.ts'
 
 function indexTrace(text: string): IndexedTrace {
   const readings = new IndexedTrace()
@@ -51,7 +51,7 @@ test('includes work that starts before the range and ends after it', () => {
     4110 order  worked  <2 #1
     4110 order  reply   →shop place <5 #1 =1
   `)
-  const { bars, hops } = getActivityInRange(
+  const { bars, hops } = getTimelineActivityInRange(
     readings,
     { fromUs: 1_000, toUs: 2_000 },
     6,
@@ -71,12 +71,12 @@ test('includes the current outage in the range, and shows a short run in full', 
     180000  order  restart
     ${createLogRows(181_000, 200)}
   `)
-  const range = findContextTimeRange(long, 101, 400_000)!
+  const range = findTimeRangeAroundRow(long, 101, 400_000)!
   expect(range.fromUs).toBeLessThan(100_000)
   expect(range.toUs).toBeGreaterThan(180_000)
   expect(range.toUs).toBeLessThan(300_000)
   expect(
-    findContextTimeRange(indexTrace(`service order\n${createLogRows(0, 20)}`), 5, 20_000),
+    findTimeRangeAroundRow(indexTrace(`service order\n${createLogRows(0, 20)}`), 5, 20_000),
   ).toBeNull()
 })
 

@@ -3,7 +3,7 @@
 import { EventKind, terminatesInstance } from '../../../app/trace/format.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import {
-  findDepartureRow,
+  findMessageSendRow,
   findRequestRow,
   getMessageEndpoints,
   getRejectionCode,
@@ -11,7 +11,7 @@ import {
 import type { TimeRangeUs } from './time-window.ts'
 
 /** A period in which a handler was running. */
-export interface TimelineWorkBar extends TimeRangeUs {
+export interface TimelineHandlerBar extends TimeRangeUs {
   readonly track: number
 }
 /** A message between two tracks. Both times are equal if it had no transit time. */
@@ -27,7 +27,7 @@ export interface TimelineRefusedCall {
 }
 /** The activity in a range of the run. */
 export interface TimelineActivity {
-  readonly bars: readonly TimelineWorkBar[]
+  readonly bars: readonly TimelineHandlerBar[]
   readonly hops: readonly TimelineMessageLine[]
   readonly refusals: readonly TimelineRefusedCall[]
 }
@@ -39,7 +39,7 @@ const maxRows = 6_000
  * Returns the activity in a range, or null if there is too much to distinguish. Surrounding rows
  * are also scanned, because long-running work may have no row inside the range.
  */
-export function getActivityInRange(
+export function getTimelineActivityInRange(
   readings: IndexedTrace,
   { fromUs, toUs }: TimeRangeUs,
   rows: number,
@@ -103,7 +103,7 @@ export function scanTimelineActivity(
     }
     if (kind === EventKind.arrive || kind === EventKind.deliver) addMessage(row, row)
     else if (kind === EventKind.receive || kind === EventKind.accept) {
-      const departure = findDepartureRow(trace, row)
+      const departure = findMessageSendRow(trace, row)
       if (departure !== 0) addMessage(departure, row)
     } else if (kind === EventKind.reject && getRejectionCode(trace, row) === 'refused') {
       const ends = getMessageEndpoints(trace, findRequestRow(trace, row) || row)

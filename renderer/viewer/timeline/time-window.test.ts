@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
-import { findContextTimeRange } from './time-window.ts'
+import { findTimeRangeAroundRow } from './time-window.ts'
 
 test("includes the cursor's time even where only timers fire", () => {
   const calls = Array.from(
@@ -12,6 +12,6 @@ test("includes the cursor's time even where only timers fire", () => {
   const readings = new IndexedTrace()
   for (const part of parseTestTraceToWriter(text.join('\n')).parts()) readings.trace.append(part)
   readings.indexRows(() => false)
-  expect(findContextTimeRange(readings, 1, 2_000_000)!.fromUs).toBeLessThanOrEqual(1_000)
-  expect(findContextTimeRange(readings, 202, 2_000_000)!.toUs).toBeGreaterThanOrEqual(900_000)
+  expect(findTimeRangeAroundRow(readings, 1, 2_000_000)!.fromUs).toBeLessThanOrEqual(1_000)
+  expect(findTimeRangeAroundRow(readings, 202, 2_000_000)!.toUs).toBeGreaterThanOrEqual(900_000)
 })

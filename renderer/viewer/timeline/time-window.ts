@@ -25,7 +25,7 @@ const maxStepsForFullView = 110
 const minSpanUs = 400
 
 /** Returns a range that shows a row in context, or null if that would be nearly the whole run. */
-export function findContextTimeRange(
+export function findTimeRangeAroundRow(
   readings: IndexedTrace,
   row: number,
   endUs: number,

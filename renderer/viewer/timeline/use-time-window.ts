@@ -5,7 +5,7 @@ import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import {
-  findContextTimeRange,
+  findTimeRangeAroundRow,
   panTimeRange,
   type TimeRangeUs,
   timeWindowStore,
@@ -64,7 +64,7 @@ export function useTimeWindow(widthPx: number, collapseIdle: boolean): TimelineW
     'whole-time': () => {
       const { cursorRow } = store.state
       const contextSpan =
-        selectedSpan === null ? findContextTimeRange(readings, cursorRow, endUs) : null
+        selectedSpan === null ? findTimeRangeAroundRow(readings, cursorRow, endUs) : null
       timeWindowStore.set({ span: contextSpan, run: readings })
     },
   })
@@ -100,7 +100,10 @@ function useFollowedCursor(endUs: number): void {
     if (!isDone) return
     const { span, run } = timeWindowStore.get()
     if (run !== readings) {
-      timeWindowStore.set({ span: findContextTimeRange(readings, cursorRow, endUs), run: readings })
+      timeWindowStore.set({
+        span: findTimeRangeAroundRow(readings, cursorRow, endUs),
+        run: readings,
+      })
       return
     }
     if (span === null) return
@@ -108,7 +111,7 @@ function useFollowedCursor(endUs: number): void {
     if (nowUs >= span.fromUs && nowUs <= span.toUs - edge) return
     const next = playing
       ? panTimeRange(span, nowUs - span.fromUs - (span.toUs - span.fromUs) / 6, endUs)
-      : findContextTimeRange(readings, cursorRow, endUs)
+      : findTimeRangeAroundRow(readings, cursorRow, endUs)
     if (next?.fromUs !== span.fromUs || next?.toUs !== span.toUs)
       timeWindowStore.set({ span: next })
   }, [readings, isDone, cursorRow, nowUs, playing, endUs])

@@ -9,4 +9,4 @@ export interface CliFlagDefinition {
 }
 
 /** Flags by long name. */
-export type FlagTable = Readonly<Record<string, CliFlagDefinition>>
+export type CliFlagTable = Readonly<Record<string, CliFlagDefinition>>

@@ -1,13 +1,13 @@
 /** Defines the flags of each command. Both the parser and the usage text read these tables. */
 import { traceExportFormats } from '../../../app/formats/trace-export.ts'
-import type { FlagTable } from './flag-definition.ts'
+import type { CliFlagTable } from './flag-definition.ts'
 import type { CliRequest } from './parsed-command-types.ts'
 import { sweepFlags } from './sweep.ts'
 
-export type CommandName = Exclude<CliRequest['command'], 'help'>
+export type CliCommandName = Exclude<CliRequest['command'], 'help'>
 
 /** The flags that select a run. */
-export const runFlags: FlagTable = {
+export const runFlags: CliFlagTable = {
   variant: { value: 'NAME', help: 'Use this variant (default: pattern).' },
   scenario: { value: 'NAME', help: 'Use this scenario.' },
   seed: { value: 'N', help: 'Use this random seed.' },
@@ -29,7 +29,7 @@ export const failOnViolationFlag = {
 const replayLabFlag = { value: 'DIR', help: 'Repeat saved runs with the lab in this folder.' }
 
 /** The flags of each command, in the order of the usage text. */
-export const flagsByCommand: Readonly<Record<CommandName, FlagTable>> = {
+export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   list: { json: jsonFlag },
   run: {
     ...runFlags,

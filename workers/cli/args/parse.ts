@@ -5,7 +5,7 @@ import { parseExerciseArgs } from './exercise.ts'
 import { parseFaultArg } from './fault.ts'
 import { flagsByCommand } from './flags.ts'
 import type { CliRequest, RunArgs } from './parsed-command-types.ts'
-import { splitArguments } from './split-arguments.ts'
+import { splitCliArguments } from './split-arguments.ts'
 import { parseSweepArgs } from './sweep.ts'
 import { parseTraceOutputArgs } from './trace.ts'
 import { parseIntegerFlag, UsageError } from './usage-error.ts'
@@ -30,7 +30,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     throw new UsageError(`Unknown command "${command}": ${suggestAlternatives(command, commands)}`)
   }
   const known = command as keyof typeof flagsByCommand
-  const { positionals, flagValues } = splitArguments(known, rest)
+  const { positionals, flagValues } = splitCliArguments(known, rest)
   const has = (name: string) => flagValues.has(name)
   if (known === 'list') {
     if (positionals.length > 0)

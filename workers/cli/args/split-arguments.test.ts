@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { splitArguments } from './split-arguments.ts'
+import { splitCliArguments } from './split-arguments.ts'
 
-const split = (line: string) => splitArguments('sweep', line.split(' '))
+const split = (line: string) => splitCliArguments('sweep', line.split(' '))
 
 test.each([
   ['-o a', 'a'],

@@ -1,10 +1,10 @@
 import { parseArgs } from 'node:util'
 import { suggestAlternatives } from '../../../app/lab/name-suggestions.ts'
-import { type CommandName, flagsByCommand } from './flags.ts'
+import { type CliCommandName, flagsByCommand } from './flags.ts'
 import { UsageError } from './usage-error.ts'
 
 /** Separates positional arguments from flags and their values. Throws a {@link UsageError}. */
-export function splitArguments(command: CommandName, args: readonly string[]) {
+export function splitCliArguments(command: CliCommandName, args: readonly string[]) {
   const table = flagsByCommand[command]
   const options = Object.fromEntries(
     Object.entries(table).map(([name, { value, short }]) => [

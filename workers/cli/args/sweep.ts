@@ -1,6 +1,6 @@
 import { suggestAlternatives } from '../../../app/lab/name-suggestions.ts'
-import type { CrashSet, SweepMode } from '../../../app/protocol/sweep-types.ts'
-import type { FlagTable } from './flag-definition.ts'
+import type { SweepCrashPointScope, SweepMode } from '../../../app/protocol/sweep-types.ts'
+import type { CliFlagTable } from './flag-definition.ts'
 import { type CliFlagValues, parseIntegerFlag, UsageError } from './usage-error.ts'
 
 /** The arguments that are specific to the `sweep` command. */
@@ -10,7 +10,7 @@ export interface SweepArgs {
   /** The sweep supplies defaults for omitted values. */
   readonly bound?: number
   readonly services?: readonly string[]
-  readonly crashes?: CrashSet
+  readonly crashes?: SweepCrashPointScope
   readonly max?: number
   readonly delayMs?: number
   /** The file to which the smallest failing schedule is saved. */
@@ -27,10 +27,10 @@ const sweepModes: readonly SweepMode[] = [
   'comparisons',
 ]
 
-const crashSets: readonly CrashSet[] = ['all', 'calls']
+const crashSets: readonly SweepCrashPointScope[] = ['all', 'calls']
 
 /** The flags of `sweep`, other than those that select the run. */
-export const sweepFlags: FlagTable = {
+export const sweepFlags: CliFlagTable = {
   mode: {
     value: sweepModes.join('|'),
     help: {
@@ -125,7 +125,7 @@ export function parseSweepArgs(flagValues: CliFlagValues): SweepArgs {
   }
 }
 
-function parseCrashSet(flagValues: CliFlagValues): CrashSet | undefined {
+function parseCrashSet(flagValues: CliFlagValues): SweepCrashPointScope | undefined {
   const [written] = flagValues.get('crashes') ?? []
   const crashes = crashSets.find((candidate) => candidate === written)
   if (written === undefined || crashes !== undefined) return crashes

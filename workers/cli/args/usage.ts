@@ -2,7 +2,7 @@
 import { cliCommandPrefix, openAppCommand } from '../program-name.ts'
 import type { CliFlagDefinition } from './flag-definition.ts'
 import {
-  type CommandName,
+  type CliCommandName,
   failOnViolationFlag,
   flagsByCommand,
   jsonFlag,
@@ -10,7 +10,7 @@ import {
 } from './flags.ts'
 
 /** The syntax and description of each form of each command, in display order. */
-const commandForms: Readonly<Record<CommandName, Readonly<Record<string, string>>>> = {
+const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, string>>>> = {
   list: { list: 'List the labs with their variants, scenarios, parameters, and checks.' },
   run: { 'run <lab>': 'Run a lab and print its trace, checks, latencies, and fingerprint.' },
   exercise: { 'exercise <lab> [<id>]': 'Show all exercises of a lab, or one of them.' },
@@ -54,7 +54,7 @@ function formatFlag(
 }
 
 /** Formats a command with its own flags. The flags that commands share have separate sections. */
-function formatCommand(command: CommandName): string {
+function formatCommand(command: CliCommandName): string {
   const forms = Object.entries(commandForms[command])
   const ownFlags = Object.entries(flagsByCommand[command]).filter(
     ([name, flag]) => flag !== runFlags[name] && flag !== jsonFlag && flag !== failOnViolationFlag,
@@ -65,7 +65,7 @@ function formatCommand(command: CommandName): string {
   ].join('\n')
 }
 
-const commands = Object.keys(commandForms) as CommandName[]
+const commands = Object.keys(commandForms) as CliCommandName[]
 const runFlagRows = Object.entries(runFlags).map(([name, flag]) => formatFlag(2, name, flag))
 
 export const cliHelpText = `Usage: ${cliCommandPrefix} <command> [options]

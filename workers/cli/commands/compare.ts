@@ -24,7 +24,7 @@ import {
 import { formatProblemLine, formatReplayCommand, formatRerunCommand } from '../output/run-report.ts'
 import { formatElapsedMs, groupDigits } from '../output/table.ts'
 import {
-  type CommandContext,
+  type CliCommandContext,
   getDefaultScenarioId,
   resolveCliRun,
 } from '../resolve-run-arguments.ts'
@@ -34,7 +34,7 @@ type CompareRequest = Extract<CliRequest, { command: 'compare' }>
 
 /** Returns the exit code, which is 1 if either run did not complete. */
 export async function executeCompareCommand(
-  context: CommandContext,
+  context: CliCommandContext,
   request: CompareRequest,
 ): Promise<number> {
   const { terminal } = context
@@ -80,7 +80,7 @@ interface Sides {
 
 /** Resolves both runs. They share the schedule and every setting that no `--with-` flag changes. */
 async function resolveSides(
-  context: CommandContext,
+  context: CliCommandContext,
   { run, with: other }: Extract<CompareRequest, { run: RunArgs }>,
 ): Promise<Sides> {
   const variantA = run.variant || 'pattern'
@@ -117,7 +117,7 @@ function createSide(spec: RunSpec, code: string | null, knobs: ReadonlyMap<strin
 
 /** Loads both runs from replay files. */
 function loadReplaySides(
-  context: CommandContext,
+  context: CliCommandContext,
   { files, lab: labArgument }: Extract<CompareRequest, { files: unknown }>,
 ): Sides {
   const replays = files.map(readReplayFile) as [Replay, Replay]
@@ -142,7 +142,7 @@ function loadReplaySides(
 
 /** Executes one side and collects its trace. */
 async function runSide(
-  context: CommandContext,
+  context: CliCommandContext,
   side: Side,
   isForScript: boolean,
 ): Promise<ComparedRun> {

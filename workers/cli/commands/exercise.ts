@@ -16,14 +16,18 @@ import { groupDigits, wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { readCodeFolder } from '../read-code-folder.ts'
-import { assertKnownName, type CommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
+import {
+  assertKnownName,
+  type CliCommandContext,
+  InvalidLabError,
+} from '../resolve-run-arguments.ts'
 
 type Exercise = LabDescription['exercises'][number]
 type ExerciseRequest = Extract<CliRequest, { command: 'exercise' }>
 
 /** Returns the exit code, which is 0 whether the submission passes or fails. */
 export async function executeExerciseCommand(
-  context: CommandContext,
+  context: CliCommandContext,
   args: ExerciseRequest,
 ): Promise<number> {
   const { terminal, supervisor } = context
@@ -55,7 +59,7 @@ export async function executeExerciseCommand(
 
 /** Grades the exercises sequentially, because each one uses a full CPU core. */
 async function grade(
-  context: CommandContext,
+  context: CliCommandContext,
   lab: LabFiles,
   exercises: readonly Exercise[],
   { code: from, exercise, json }: ExerciseRequest,

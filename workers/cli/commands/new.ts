@@ -9,14 +9,14 @@ import { UsageError } from '../args/usage-error.ts'
 import { declarationFiles, declarationsFolder, tsconfigText } from '../lab-folder/editor-types.ts'
 import { joinFolderPath, normalizeFolderArgument, statIfPresent } from '../lab-folder/paths.ts'
 import { cliCommandPrefix } from '../program-name.ts'
-import type { CommandContext } from '../resolve-run-arguments.ts'
+import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
 
 type FolderRequest = Extract<CliRequest, { command: 'new' | 'types' }>
 
 /** Returns the exit code. If any of the files already exists, nothing is written. */
 export async function executeNewCommand(
-  { terminal, folder: shippedLabs }: CommandContext,
+  { terminal, folder: shippedLabs }: CliCommandContext,
   request: FolderRequest,
 ): Promise<number> {
   const folder = normalizeFolderArgument(request.folder)
@@ -51,7 +51,7 @@ export async function executeNewCommand(
 
 /** Returns the exit code. An existing `tsconfig.json` belongs to the user and is not changed. */
 export async function executeTypesCommand(
-  { terminal }: CommandContext,
+  { terminal }: CliCommandContext,
   request: FolderRequest,
 ): Promise<number> {
   const folder = normalizeFolderArgument(request.folder)

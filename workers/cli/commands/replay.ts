@@ -19,7 +19,7 @@ import {
   formatReplayVerdict,
   type ReplayVerdict,
 } from '../../../app/replay/verify-replay.ts'
-import { explainVersionDivergence } from '../../../app/replay/version-changes.ts'
+import { explainReplayVersionDivergence } from '../../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
@@ -28,7 +28,7 @@ import { loadReplayLab } from '../load-lab.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import type { CommandContext } from '../resolve-run-arguments.ts'
+import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import { runWithProgress } from './run.ts'
 
 /** The number of rows shown before the divergence, and for each side from the divergence onward. */
@@ -49,7 +49,7 @@ interface Replayed {
 
 /** Returns the exit code, which is 0 if the run is identical and 1 if it diverges or aborts. */
 export async function executeReplayCommand(
-  context: CommandContext,
+  context: CliCommandContext,
   { file, json, lab: labArgument }: Extract<CliRequest, { command: 'replay' }>,
 ): Promise<number> {
   const { terminal } = context
@@ -72,7 +72,7 @@ export async function executeReplayCommand(
   }
   const verdict = computeReplayVerdict(saved, expected, { ...result, batches, trace })
   const labChanged = labHasChanged(saved, lab)
-  const reason = explainVersionDivergence(saved, expected, verdict, result.libraries)
+  const reason = explainReplayVersionDivergence(saved, expected, verdict, result.libraries)
   const replayed = { file, replay: saved, expected, trace, result, verdict, labChanged, reason }
   await terminal.print(
     ...(json ? [stringifyLosslessJson(toJsonResult(replayed))] : formatResult(terminal, replayed)),

@@ -1,6 +1,6 @@
 /** The `run` command executes one run and prints it as a report, as JSON, or as a live trace. */
 
-import { formatStallMessage } from '../../../app/contract/stalled-run-message.ts'
+import { formatStalledRunMessage } from '../../../app/contract/stalled-run-message.ts'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import type { LabProcessReport } from '../../../app/protocol/lab-process-messages.ts'
 import type { RunProgress, RunSpec } from '../../../app/protocol/run-types.ts'
@@ -22,7 +22,7 @@ import {
   formatRunFooter,
   formatRunTitle,
   formatTraceSection,
-  formatUncaughtSection,
+  formatUncaughtErrorsSection,
   formatUntriggeredFaultsSection,
   formatWarningsSection,
 } from '../output/run-report.ts'
@@ -33,14 +33,14 @@ import { evaluateRun, reportVerdict } from '../output/verdict.ts'
 import { assertWritableFile, ensureWritableFolder } from '../output/write-file.ts'
 import {
   assertKnownName,
-  type CommandContext,
+  type CliCommandContext,
   type ResolvedCliRun,
   resolveCliRun,
 } from '../resolve-run-arguments.ts'
 
 /** Returns the exit code. */
 export async function executeRunCommand(
-  context: CommandContext,
+  context: CliCommandContext,
   request: Extract<CliRequest, { command: 'run' }>,
 ): Promise<number> {
   const { terminal } = context
@@ -82,7 +82,7 @@ export async function executeRunCommand(
       ...formatChecksSection(terminal, trace, done),
       ...claims,
       ...formatLatencySection(terminal, done),
-      ...formatUncaughtSection(terminal, done, spec),
+      ...formatUncaughtErrorsSection(terminal, done, spec),
       ...formatUntriggeredFaultsSection(terminal, done),
       ...formatWarningsSection(terminal, done, spec),
       ...formatRunFooter(terminal, done, formatRerunCommand(spec, { code: request.run.code })),
@@ -117,7 +117,7 @@ export async function executeRunCommand(
  * a terminal.
  */
 export async function runWithProgress(
-  context: CommandContext,
+  context: CliCommandContext,
   spec: RunSpec,
   isInteractive: boolean,
   onPart: (trace: TraceReader) => void = () => {},
@@ -133,7 +133,8 @@ export async function runWithProgress(
   const end = context.terminal.progress(line, isInteractive ? 'once' : 'never')
   const listener = (report: LabProcessReport) => {
     if (report.type === 'progress') latest = report
-    if (report.type === 'alive') stallMessage = formatStallMessage(report.at, report.stillMs ?? 0)
+    if (report.type === 'alive')
+      stallMessage = formatStalledRunMessage(report.at, report.stillMs ?? 0)
     if (report.type === 'trace' && isInteractive) {
       trace.append(report satisfies TracePart)
       onPart(trace)

@@ -13,7 +13,7 @@ import type { CliRequest } from '../args/parsed-command-types.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type CommandContext, resolveCliRun } from '../resolve-run-arguments.ts'
+import { type CliCommandContext, resolveCliRun } from '../resolve-run-arguments.ts'
 import { runWithProgress } from './run.ts'
 
 type SqlRequest = Extract<CliRequest, { command: 'sql' }>
@@ -33,7 +33,7 @@ const timePattern = /^\d+(\.\d+)?ms$/
 
 /** Returns the exit code, which is also 1 if Postgres rejects the query. */
 export async function executeSqlCommand(
-  context: CommandContext,
+  context: CliCommandContext,
   request: SqlRequest,
 ): Promise<number> {
   const { terminal } = context

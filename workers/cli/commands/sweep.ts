@@ -32,7 +32,7 @@ import {
 import { evaluateSweep, reportVerdict } from '../output/verdict.ts'
 import { assertWritableFile } from '../output/write-file.ts'
 import {
-  type CommandContext,
+  type CliCommandContext,
   type ResolvedCliRun,
   resolveCliRun,
 } from '../resolve-run-arguments.ts'
@@ -43,7 +43,7 @@ import { runWithProgress } from './run.ts'
  * with `--fail-on-violation`.
  */
 export async function executeSweepCommand(
-  context: CommandContext,
+  context: CliCommandContext,
   request: Extract<CliRequest, { command: 'sweep' }>,
 ): Promise<number> {
   const { terminal } = context
@@ -124,7 +124,7 @@ function createSweepSpec(
 
 /** Repeats the smallest failing schedule and saves it as a replay. Returns a status message. */
 async function saveSmallestFailure(
-  context: CommandContext,
+  context: CliCommandContext,
   file: string,
   { base, mode }: SweepSpec,
   { shrunk, first }: SweepResult,
@@ -165,7 +165,7 @@ const nouns: Readonly<Record<SweepMode, readonly [singular: string, plural: stri
 }
 
 function formatSummary(
-  { terminal }: CommandContext,
+  { terminal }: CliCommandContext,
   spec: SweepSpec,
   result: SweepResult,
   code: string | null,

@@ -4,13 +4,13 @@ import type { CliRequest } from '../args/parsed-command-types.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import { evaluateRun, reportVerdict } from '../output/verdict.ts'
-import { assertWritableFile, writeFileFromPieces } from '../output/write-file.ts'
-import { type CommandContext, resolveCliRun } from '../resolve-run-arguments.ts'
+import { assertWritableFile, writeFileFromChunks } from '../output/write-file.ts'
+import { type CliCommandContext, resolveCliRun } from '../resolve-run-arguments.ts'
 import { runWithProgress } from './run.ts'
 
 /** Returns the exit code. If the run aborts, its partial trace is still written. */
 export async function executeTraceCommand(
-  context: CommandContext,
+  context: CliCommandContext,
   request: Extract<CliRequest, { command: 'trace' }>,
 ): Promise<number> {
   const { terminal } = context
@@ -21,7 +21,7 @@ export async function executeTraceCommand(
   const { result, series } = done
   const { error, fingerprint } = result
   if (rows.count > 0 || error === null) {
-    const replaced = await writeFileFromPieces(
+    const replaced = await writeFileFromChunks(
       file,
       writeTraceExport(format, { trace: rows, result, series }),
     )

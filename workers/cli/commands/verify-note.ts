@@ -5,9 +5,9 @@ import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import { describeMissingLabFile } from '../../../app/lab/lab-files.ts'
-import { parseCards } from '../../../app/lab/parse-flashcards.ts'
+import { parseFlashcards } from '../../../app/lab/parse-flashcards.ts'
 import { parseNote } from '../../../app/lab/parse-note.ts'
-import { formatResolvedRun } from '../../../app/note/resolve-run-reference.ts'
+import { formatResolvedRunReference } from '../../../app/note/resolve-run-reference.ts'
 import { createCachedLessonRunner, type LessonRunner } from '../../../app/note/run-cache.ts'
 import {
   findLinksMissingOnSeeds,
@@ -24,7 +24,7 @@ import { joinFolderPath } from '../lab-folder/paths.ts'
 import { loadLab } from '../load-lab.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { type CommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
+import { type CliCommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
 
 type NoteRequest = Extract<CliRequest, { command: 'note' }>
 
@@ -36,8 +36,8 @@ interface LinkedFile {
 }
 
 /** Returns the exit code, which is 1 if any link or number is wrong. */
-export async function executeNoteCommand(
-  context: CommandContext,
+export async function executeVerifyNoteCommand(
+  context: CliCommandContext,
   request: NoteRequest,
 ): Promise<number> {
   const { terminal, supervisor, folder } = context
@@ -91,7 +91,7 @@ export async function executeNoteCommand(
 
 /** Returns the parse errors of the lesson and the cards. */
 function findParseErrors({ files }: LabFiles): readonly string[] {
-  const read = { 'note.md': parseNote, 'cards.md': parseCards }
+  const read = { 'note.md': parseNote, 'cards.md': parseFlashcards }
   return Object.entries(read).flatMap(([file, parse]) => {
     if (files[file] === undefined) return describeMissingLabFile(files, file)
     const parsed = parse(files[file])
@@ -128,7 +128,7 @@ function formatAssertion(
   { write, seeds }: NoteRequest,
 ): string[] {
   const { line, text, address, run, found, event, problem, missingOn: missing } = assertion
-  const where = run === null ? '' : terminal.style('dim', `  ${formatResolvedRun(run)}`)
+  const where = run === null ? '' : terminal.style('dim', `  ${formatResolvedRunReference(run)}`)
   const lines = [`${String(line).padStart(4)}  [${text}](${address})${where}`]
   const add = (style: 'dim' | 'green' | 'red' | 'yellow', message: string) =>
     lines.push(terminal.style(style, `      ${message}`))

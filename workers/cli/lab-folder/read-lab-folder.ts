@@ -5,7 +5,7 @@ import {
   expandSharedFileName,
   expandSharedServiceFiles,
   isModuleFile,
-  patternVariant,
+  patternVariantId,
 } from '../../../app/lab/lab-files.ts'
 import { findClosestName } from '../../../app/lab/name-suggestions.ts'
 import { normalizeText } from '../../../app/lab/normalize-text.ts'
@@ -166,10 +166,10 @@ function isVariant(folder: string, name: string, code: readonly string[], warn: 
     }
     return false
   }
-  if (variantName.test(name) && name !== patternVariant) return true
+  if (variantName.test(name) && name !== patternVariantId) return true
   warn(
     `${directory} is ignored. The name of a variant must start with a letter, use only lowercase ` +
-      `letters, digits, and hyphens, and not be "${patternVariant}".`,
+      `letters, digits, and hyphens, and not be "${patternVariantId}".`,
   )
   return false
 }

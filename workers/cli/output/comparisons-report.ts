@@ -3,14 +3,14 @@ import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles, RunSpec } from '../../../app/protocol/run-types.ts'
 import type { ComparisonResult, SweepResult } from '../../../app/protocol/sweep-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import type { CommandContext } from '../resolve-run-arguments.ts'
+import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import { checkResultWidth, formatRerunCommand } from './run-report.ts'
 import { formatSignificantDigits, groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 
 /** Executes the runs of all comparisons of a lab, with the seed and code of `base`. */
 export async function evaluateLabComparisons(
-  context: CommandContext,
+  context: CliCommandContext,
   base: RunSpec,
 ): Promise<SweepResult> {
   const end = context.terminal.progress(() => 'Running the comparisons …', 'never')

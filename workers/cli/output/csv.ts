@@ -8,7 +8,7 @@ import {
 import type { RunDoneReport } from '../../../app/protocol/run-types.ts'
 import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import { writeFileFromPieces } from './write-file.ts'
+import { writeFileFromChunks } from './write-file.ts'
 
 /** Writes the files and returns status lines. */
 export async function writeRunCsvFiles(folder: string, done: RunDoneReport): Promise<string[]> {
@@ -23,7 +23,7 @@ export async function writeRunCsvFiles(folder: string, done: RunDoneReport): Pro
   ]
   const replaced: string[] = []
   for (const { name, pieces } of files) {
-    if (await writeFileFromPieces(path.join(folder, name), pieces)) replaced.push(name)
+    if (await writeFileFromChunks(path.join(folder, name), pieces)) replaced.push(name)
   }
   const names = files.map(({ name }) => name).join(', ')
   return [

@@ -1,6 +1,6 @@
 /** Formats the output of the `compare` command. */
 
-import { AlignmentMatch, type RunAlignment } from '../../../app/compare/align-runs.ts'
+import { type RunAlignment, RunAlignmentMatchKind } from '../../../app/compare/align-runs.ts'
 import { getCostDisplayName } from '../../../app/compare/cost-labels.ts'
 import type { CostTableRow } from '../../../app/compare/cost-table.ts'
 import type { RunDivergence } from '../../../app/compare/divergence.ts'
@@ -112,15 +112,15 @@ function formatAlignedLine(terminal: Terminal, alignment: RunAlignment, line: nu
     return `  ${sign} ${side}  ${formatTraceRow(trace, row, width, maxWidth)}${note}`
   }
   switch (match) {
-    case AlignmentMatch.onlyA:
-    case AlignmentMatch.apartA:
+    case RunAlignmentMatchKind.onlyA:
+    case RunAlignmentMatchKind.apartA:
       return [text('A ', a, rowA, formatReorderNote(alignment.matchOfA(rowA), names.b))]
-    case AlignmentMatch.onlyB:
-    case AlignmentMatch.apartB:
+    case RunAlignmentMatchKind.onlyB:
+    case RunAlignmentMatchKind.apartB:
       return [text(' B', b, rowB, formatReorderNote(alignment.matchOfB(rowB), names.a))]
-    case AlignmentMatch.same:
+    case RunAlignmentMatchKind.same:
       return [terminal.style('dim', text('AB', a, rowA))]
-    case AlignmentMatch.moved: {
+    case RunAlignmentMatchKind.moved: {
       const us = b.time(rowB) - a.time(rowA)
       const note = `  (B ${formatDuration(Math.abs(us))} ${us > 0 ? 'later' : 'earlier'})`
       return [terminal.style('dim', text('AB', a, rowA, note))]

@@ -9,7 +9,7 @@ import {
   formatRerunCommand,
   formatRunFooter,
   formatTraceSection,
-  formatUncaughtSection,
+  formatUncaughtErrorsSection,
   formatUntriggeredFaultsSection,
   formatWarningsSection,
 } from './run-report.ts'
@@ -213,7 +213,7 @@ test('formats latencies, uncaught errors, warnings, and the footer', () => {
   const done = finished([], { uncaught: [problem], idleFaults, remarks, truncated: true })
   const lines = [
     ...formatLatencySection(terminal, done),
-    ...formatUncaughtSection(terminal, done),
+    ...formatUncaughtErrorsSection(terminal, done),
     ...formatUntriggeredFaultsSection(terminal, done),
     ...formatWarningsSection(terminal, done),
     ...formatRunFooter(terminal, done, 'npm run orrery -- run outbox'),

@@ -169,7 +169,7 @@ function latencyCells(name: string, total: MetricTotal): string[] {
 }
 
 /** Formats the uncaught errors that did not end the run. */
-export function formatUncaughtSection(
+export function formatUncaughtErrorsSection(
   terminal: Terminal,
   { result }: RunDoneReport,
   sources?: SourceSelection,

@@ -3,7 +3,7 @@ import { createReplay, serializeReplay } from '../../../app/replay/replay-format
 import { encodeReplayRows } from '../../../app/replay/rows-codec.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { formatReplayCommand } from './run-report.ts'
-import { writeFileFromPieces } from './write-file.ts'
+import { writeFileFromChunks } from './write-file.ts'
 
 /** Saves a run as a replay file, including its rows if they fit. Returns a status message. */
 export async function saveReplayFile(
@@ -16,7 +16,7 @@ export async function saveReplayFile(
   if (typeof replay === 'string') return `${file} was not written: ${replay}`
   const isWhole = trace.count === result.events
   const rows = isWhole ? await encodeReplayRows(trace) : []
-  const replaced = await writeFileFromPieces(file, [serializeReplay({ ...replay, rows })])
+  const replaced = await writeFileFromChunks(file, [serializeReplay({ ...replay, rows })])
   const what = rows.length > 0 ? 'events included' : 'events omitted because the trace is too large'
   const saved = `saved        ${file} (${what}${replaced ? '; replaced the existing file' : ''})`
   if (spec.lab.folder === undefined) return saved

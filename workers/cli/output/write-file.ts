@@ -58,7 +58,7 @@ function withWriteAccess(folder: string, operation: () => void): void {
  * Writes a file atomically, so that no partial file remains even if the disk is full. Returns
  * whether an existing file was replaced.
  */
-export async function writeFileFromPieces(
+export async function writeFileFromChunks(
   file: string,
   pieces: Iterable<string>,
 ): Promise<boolean> {

@@ -1,6 +1,6 @@
 /** Tests the actor on a real embedded database: ordering, transactions, crashes, and costs. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -8,7 +8,7 @@ import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 let sessionA: DbSession
 let sessionB: DbSession
 

@@ -10,7 +10,7 @@ import { runEpochMs } from '../../../app/protocol/run-epoch.ts'
 import { DeterministicEnv, installDeterministicImports } from './deterministic-env.ts'
 import { serializePostgresImage } from './image-format.ts'
 import { type StartedPgliteInstance, startPostgres } from './pglite-module.ts'
-import { PglitePort } from './pglite-transport.ts'
+import { PgliteTransport } from './pglite-transport.ts'
 import { type WasmImports, webAssemblyApi } from './pglite-types.ts'
 
 /** WAL segments are 1 MB instead of 16 MB, because they are stored in memory. */
@@ -35,7 +35,7 @@ const englishCollationSql = `
 /**
  * Builds the image, which takes a few seconds. The process's clock is frozen while `initdb` runs.
  */
-export async function buildImage(): Promise<Uint8Array> {
+export async function buildPostgresImage(): Promise<Uint8Array> {
   const env = new DeterministicEnv()
   return serializePostgresImage(await startPostgresForImage(env), env)
 }
@@ -43,7 +43,7 @@ export async function buildImage(): Promise<Uint8Array> {
 /** Starts the PostgreSQL instance that the image contains. */
 export async function startPostgresForImage(env: DeterministicEnv): Promise<StartedPgliteInstance> {
   const started = await startPostgres(await buildDataDirectory(), env)
-  const port = new PglitePort(started.module, env)
+  const port = new PgliteTransport(started.module, env)
   // Restoring a snapshot would only partly undo a library that was loaded after it.
   for (const name of ['dict_snowball', 'plpgsql']) {
     const wire = new PgMessageWriter(port)

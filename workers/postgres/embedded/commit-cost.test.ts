@@ -1,6 +1,6 @@
 /** Tests which statements are charged for a commit, and the effect of VACUUM. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -15,7 +15,7 @@ const migration = `
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 let session: DbSession
 
 beforeAll(async () => {

@@ -6,10 +6,10 @@
 import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
 import { PgResponseParser } from '../../../app/postgres/wire/response-parser.ts'
 import { DeterministicEnv } from './deterministic-env.ts'
-import { unpackExtension } from './extensions.ts'
+import { unpackPgExtension } from './extensions.ts'
 import { loadPostgresImage } from './image-format.ts'
 import { createEmptyPgliteInstance, type PgliteInstance } from './pglite-module.ts'
-import { PglitePort } from './pglite-transport.ts'
+import { PgliteTransport } from './pglite-transport.ts'
 import { type PostgresSnapshot, PostgresSnapshotManager } from './snapshots.ts'
 import { enableFileCopyOnWrite } from './track-file-changes.ts'
 
@@ -35,7 +35,7 @@ interface Checkpoint {
   readonly libraries: number
 }
 
-/** Boots a database from an image that `buildImage` created. */
+/** Boots a database from an image that `buildPostgresImage` created. */
 export async function bootPostgres(image: Uint8Array): Promise<EmbeddedDatabase> {
   const env = new DeterministicEnv()
   return new EmbeddedDatabase(image, await createEmptyPgliteInstance(env), env)
@@ -65,7 +65,7 @@ function loadImage(
  * An embedded PostgreSQL database. Everything except booting and {@link rebuild} is synchronous.
  */
 export class EmbeddedDatabase {
-  readonly port: PglitePort
+  readonly port: PgliteTransport
   readonly #image: Uint8Array
   readonly #env: DeterministicEnv
   #instance: PgliteInstance | null
@@ -83,7 +83,7 @@ export class EmbeddedDatabase {
     this.#env = env
     this.#instance = bare
     this.#states = loadImage(image, bare, env)
-    this.port = new PglitePort(bare.module, env)
+    this.port = new PgliteTransport(bare.module, env)
     this.port.rewind = (timeUs) => this.#rewind(timeUs)
     this.#initial = this.#takeCheckpoint(this.#states.first)
     this.#startRecording()
@@ -255,7 +255,7 @@ export class EmbeddedDatabase {
   }
 
   #addExtension(bundle: string): void {
-    const libraries = unpackExtension(this.#instance!.module, bundle)
+    const libraries = unpackPgExtension(this.#instance!.module, bundle)
     for (const name of libraries) this.#command(`load '${name}'`)
   }
 

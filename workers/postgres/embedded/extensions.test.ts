@@ -5,10 +5,10 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import {
-  extensionBundles,
-  findExtensionBundles,
+  findPgExtensionBundles,
+  pgExtensionBundles,
 } from '../../../app/postgres/embedded/extensions.ts'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { allowExtensionsSql } from '../../../app/postgres/sql/roles.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
@@ -20,7 +20,7 @@ const extensionNames = ['citext', 'pg_trgm', 'pgcrypto', 'uuid-ossp']
 const migration = extensionNames.map((name) => `create extension "${name}";`).join('')
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 
 /** Boots a database, installs the bundles, and applies a service's migration. */
 async function openDatabase(bundles: readonly string[], sql: string) {
@@ -39,7 +39,7 @@ beforeAll(async () => {
     made: newDatabase,
     timeline: newScheduler,
     prepared,
-  } = await openDatabase(findExtensionBundles(migration), migration)
+  } = await openDatabase(findPgExtensionBundles(migration), migration)
   database = newDatabase
   scheduler = newScheduler
   state = prepared
@@ -49,7 +49,7 @@ afterAll(() => database.close())
 test('finds CREATE EXTENSION regardless of case, quoting, and escapes', () => {
   const code = `db.migrate('create extension if not exists "uuid-ossp"; CREATE EXTENSION citext')
     db.query("create extension \\"earthdistance\\"") // create extension postgis`
-  expect(findExtensionBundles(code)).toEqual(['citext', 'cube', 'earthdistance', 'uuid-ossp'])
+  expect(findPgExtensionBundles(code)).toEqual(['citext', 'cube', 'earthdistance', 'uuid-ossp'])
 })
 
 test('returns the same results from extension functions after a restore', () => {
@@ -80,7 +80,7 @@ test('produces byte-identical databases from the same steps', async () => {
     made: newDatabase,
     timeline: newScheduler,
     prepared,
-  } = await openDatabase(findExtensionBundles(migration), migration)
+  } = await openDatabase(findPgExtensionBundles(migration), migration)
   newScheduler.restart(newDatabase, prepared)
   expect(hashDatabaseState(newDatabase)).toBe(hashDatabaseState(database))
   // A rebuilt database is also identical.
@@ -94,14 +94,14 @@ test('lets a service create every bundled extension', async () => {
   const folder = path.dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'))
   const shipped = readdirSync(folder).filter((name) => name.endsWith('.tar.gz'))
   const withoutSql = ['auto_explain', 'passwordcheck', 'pg_overexplain']
-  const bundles = new Set([...extensionBundles.values()].flat())
+  const bundles = new Set([...pgExtensionBundles.values()].flat())
   expect([...bundles, ...withoutSql].sort()).toEqual(
     shipped.map((name) => name.slice(0, -'.tar.gz'.length)).sort(),
   )
-  const sql = [...extensionBundles.keys()].map((name) => `create extension "${name}"`).join(';')
+  const sql = [...pgExtensionBundles.keys()].map((name) => `create extension "${name}"`).join(';')
   const { made: newDatabase, timeline: newScheduler } = await openDatabase([...bundles].sort(), sql)
   expect(newScheduler.query(orderSession, 'select count(*) from pg_extension')).toEqual([
-    { count: extensionBundles.size + 1 },
+    { count: pgExtensionBundles.size + 1 },
   ])
   newDatabase.close()
 })

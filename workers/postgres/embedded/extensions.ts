@@ -25,7 +25,7 @@ function readBundle(bundle: string): readonly TarEntry[] {
 }
 
 /** Writes a bundle's files to PostgreSQL's directories and returns the names of its libraries. */
-export function unpackExtension({ FS }: PostgresModule, bundle: string): string[] {
+export function unpackPgExtension({ FS }: PostgresModule, bundle: string): string[] {
   const libraries: string[] = []
   for (const { name, content } of readBundle(bundle)) {
     // Mark the extension as trusted, so that a service can create it without being a superuser.

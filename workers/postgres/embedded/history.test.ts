@@ -1,7 +1,7 @@
 /** Tests the row history, and that enabling it has no other observable effect. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -16,7 +16,7 @@ insert into parts (item) values (1), (1), (2)`
 let database: EmbeddedDatabase
 let withoutHistory: TestDatabaseScheduler
 let withHistory: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 let orderSession: DbSession
 
 beforeAll(async () => {

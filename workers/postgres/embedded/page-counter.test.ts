@@ -1,6 +1,6 @@
 /** Tests the cost of statements by the number of pages that they access. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -13,7 +13,7 @@ const tables = `
   create table small (id integer primary key)`
 
 let database: EmbeddedDatabase
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 let order: DbSession
 
 /** Schedulers with row history (as in a displayed run) and without it (as in a sweep). */

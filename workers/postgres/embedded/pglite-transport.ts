@@ -2,11 +2,11 @@
  * A synchronous byte channel to PGlite's module, which is five to ten times as fast as PGlite's
  * API.
  */
-import type { PostgresPort } from '../../../app/postgres/wire/transport-interface.ts'
+import type { PostgresTransport } from '../../../app/postgres/wire/transport-interface.ts'
 import type { DeterministicEnv } from './deterministic-env.ts'
 import { readCatalogInvalidationCount, readNextTransactionId } from './memory-layout.ts'
 import type { PostgresModule } from './pglite-types.ts'
-import { WireBuffers } from './wire-buffers.ts'
+import { PgWireBuffers } from './wire-buffers.ts'
 
 /**
  * The backend terminated, for the reason in `message`. It must be restored from a snapshot or
@@ -22,7 +22,7 @@ const longJumpStatus = 100
 const initialBufferBytes = 1 << 20
 
 /** A port to one instance. The instance can be replaced without affecting users of the port. */
-export class PglitePort extends WireBuffers implements PostgresPort {
+export class PgliteTransport extends PgWireBuffers implements PostgresTransport {
   /** The reason the backend terminated, or null while it is running. */
   ended: string | null = null
   /**

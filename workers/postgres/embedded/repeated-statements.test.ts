@@ -1,6 +1,6 @@
 /** A statement that is sent again is evaluated again, as it is when `pg` sends it. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -11,7 +11,7 @@ const migration = `create table orders (id int primary key, item text not null d
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 let session: DbSession
 
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 /** The table lists that are cached with a snapshot give the same results as new lists. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { type CachedTableList, copyFinalTables, listTablesForCopy } from '../copy-tables.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
@@ -14,7 +14,7 @@ const session = new DbSession('order', 'order')
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 let listed: CachedTableList
 
 beforeAll(async () => {

@@ -3,7 +3,7 @@
  * it ends.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -11,7 +11,7 @@ import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 let sessionA: DbSession
 let sessionB: DbSession
 

@@ -10,7 +10,7 @@
 import { type WasmMemorySnapshot, WasmMemorySnapshotter } from './memory-snapshot.ts'
 import type { EmscriptenFileNode, EmscriptenFileStream, PostgresModule } from './pglite-types.ts'
 import {
-  filePageBits,
+  filePageSizeLog2,
   listAllFileNodes,
   watchDirectoryChanges,
   watchFileAttributes,
@@ -153,7 +153,7 @@ export class PostgresSnapshotManager {
     for (const content of this.#written) {
       const pages = new Map(content.pages)
       for (const page of content.written) {
-        const bytes = content.live.slice(page << filePageBits, (page + 1) << filePageBits)
+        const bytes = content.live.slice(page << filePageSizeLog2, (page + 1) << filePageSizeLog2)
         pages.set(page, bytes)
         ownBytes += bytes.length
       }
@@ -227,7 +227,7 @@ export class PostgresSnapshotManager {
     for (const page of new Set([...written, ...content.pages.keys(), ...pages.keys()])) {
       const saved = pages.get(page)
       if (!written.has(page) && content.pages.get(page) === saved) continue
-      live.set(saved ?? base.get(page)!, page << filePageBits)
+      live.set(saved ?? base.get(page)!, page << filePageSizeLog2)
     }
     content.pages = pages
     written.clear()
@@ -245,10 +245,10 @@ export class PostgresSnapshotManager {
     const { live, base, written } = content
     this.#written.add(content)
     const end = Math.min(to, live.length)
-    for (let page = from >>> filePageBits; page << filePageBits < end; page++) {
+    for (let page = from >>> filePageSizeLog2; page << filePageSizeLog2 < end; page++) {
       written.add(page)
       if (!base.has(page))
-        base.set(page, live.slice(page << filePageBits, (page + 1) << filePageBits))
+        base.set(page, live.slice(page << filePageSizeLog2, (page + 1) << filePageSizeLog2))
     }
   }
 }

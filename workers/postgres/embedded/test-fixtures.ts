@@ -8,7 +8,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
-import { buildImage } from './build-startup-image.ts'
+import { buildPostgresImage } from './build-startup-image.ts'
 import type { EmbeddedDatabase } from './database.ts'
 import type { EmscriptenFileNode } from './pglite-types.ts'
 
@@ -29,7 +29,7 @@ export async function loadTestPostgresImage(): Promise<Uint8Array> {
   }
   const file = path.join(os.tmpdir(), `orrery-image-${hash.digest('hex').slice(0, 16)}`)
   if (!existsSync(file)) {
-    const image = await buildImage()
+    const image = await buildPostgresImage()
     writeFileSync(`${file}-${process.pid}`, image)
     renameSync(`${file}-${process.pid}`, file)
   }

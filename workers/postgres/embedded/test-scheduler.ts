@@ -1,7 +1,7 @@
 import {
-  DatabaseActor,
-  type DatabaseActorOptions,
-  type DatabaseActorState,
+  EmbeddedDatabaseActor,
+  type EmbeddedDatabaseActorOptions,
+  type EmbeddedDatabaseActorState,
 } from '../../../app/postgres/embedded/simulated-database.ts'
 import {
   type CommittedRowChange,
@@ -12,7 +12,7 @@ import {
   DbSession,
   DbTransaction,
 } from '../../../app/postgres/session-types.ts'
-import { encodeParams } from '../../../app/postgres/wire/encode-params.ts'
+import { encodeSqlParams } from '../../../app/postgres/wire/encode-params.ts'
 import type { EmbeddedDatabase } from './database.ts'
 
 /** A job that records when it was executed and whether it received a response. */
@@ -26,7 +26,7 @@ const formatMs = (us: number): string => (us / 1000).toFixed(1)
 
 /** A minimal engine for actor tests, which runs an array of events in virtual time. */
 export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob> {
-  readonly actor: DatabaseActor<TestDatabaseJob>
+  readonly actor: EmbeddedDatabaseActor<TestDatabaseJob>
   /** One line per executed job, with its time, instance, statement, outcome, and cost. */
   readonly executions: string[] = []
   readonly changes: CommittedRowChange[] = []
@@ -40,8 +40,8 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   #nowUs = 0
   #events: { atUs: number; act: () => void }[] = []
 
-  constructor(database: EmbeddedDatabase, options: Partial<DatabaseActorOptions> = {}) {
-    this.actor = new DatabaseActor(database.port, this, {
+  constructor(database: EmbeddedDatabase, options: Partial<EmbeddedDatabaseActorOptions> = {}) {
+    this.actor = new EmbeddedDatabaseActor(database.port, this, {
       dates: Date,
       isShared: false,
       history: false,
@@ -53,7 +53,10 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   }
 
   /** Applies the migrations and takes the snapshot from which runs start. */
-  prepare(database: EmbeddedDatabase, migrations: Record<string, string>): DatabaseActorState {
+  prepare(
+    database: EmbeddedDatabase,
+    migrations: Record<string, string>,
+  ): EmbeddedDatabaseActorState {
     this.actor.createRoles()
     for (const [service, sql] of Object.entries(migrations)) {
       const job = this.send(0, new DbSession(service, service), sql, [], { control: 'migrate' })
@@ -68,7 +71,7 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   }
 
   /** Restores the state that {@link prepare} captured. */
-  restart(database: EmbeddedDatabase, state: DatabaseActorState, seed = 1): void {
+  restart(database: EmbeddedDatabase, state: EmbeddedDatabaseActorState, seed = 1): void {
     if (!database.restore()) throw new Error('the database could not be restored')
     database.reseed(seed)
     this.actor.reset(state)
@@ -87,7 +90,7 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
     params: unknown = [],
     options: { control?: DatabaseJobKind; transaction?: DbTransaction; line?: number } = {},
   ): TestDatabaseJob {
-    const encoded = encodeParams(params)
+    const encoded = encodeSqlParams(params)
     if (!encoded.ok) throw new Error(encoded.message)
     const job: TestDatabaseJob = {
       session,

@@ -1,6 +1,6 @@
 /** PostgreSQL's timeouts on the embedded database, in virtual time. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { sqlWarningMessages } from '../../../app/postgres/sql/sql-warnings.ts'
 import { formatTimeout, parseTimeoutMs } from '../../../app/postgres/timeouts.ts'
@@ -10,7 +10,7 @@ import { type TestDatabaseJob, TestDatabaseScheduler } from './test-scheduler.ts
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 let sessionA: DbSession
 let sessionB: DbSession
 

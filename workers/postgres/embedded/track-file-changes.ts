@@ -5,7 +5,7 @@
 import type { EmscriptenFileNode, EmscriptenSystemCalls, PostgresModule } from './pglite-types.ts'
 
 /** Files are tracked, saved, and restored in 8 KB pages. */
-export const filePageBits = 13
+export const filePageSizeLog2 = 13
 
 /** Calls `touch` with the byte range of a file that is about to be written. */
 export function watchFileWrites(

@@ -1,6 +1,6 @@
 /** Tests the warnings that result from the embedded database's single connection. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { createOpenTransactionWarning } from '../../../app/postgres/embedded/warnings.ts'
 import { DbSession, type DbTransaction } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
@@ -9,7 +9,7 @@ import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 const session = new DbSession('order', 'order')
 
 beforeAll(async () => {

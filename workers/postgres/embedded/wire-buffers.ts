@@ -2,7 +2,7 @@
  * The request (`out`) and response (`answer`) buffers of a connection. Subclasses provide the
  * transport.
  */
-export class WireBuffers {
+export class PgWireBuffers {
   out: Uint8Array
   answer: Buffer
   readonly #encoder = new TextEncoder()

@@ -29,7 +29,7 @@ export interface DatabaseTenants {
 export const trustedSearchPath = 'pg_catalog, pg_temp'
 
 /** Runs once as the superuser, after Orrery's functions are installed in the template. */
-export const serverAccountsSql = `
+export const createPgServerRolesSql = `
 create role ${maintenanceRoleName} login bypassrls in role pg_read_all_data, pg_write_all_data;
 grant create on schema ${internalSchemaName} to ${maintenanceRoleName};
 grant set on parameter session_replication_role to ${maintenanceRoleName};
@@ -67,7 +67,7 @@ export function createTenantsSql(
  * `ALTER ROLE … SET`. A new session requests these defaults at login. Otherwise, a result would
  * depend on whether a connection is new or was kept from an earlier run.
  */
-export const overriddenDefaultsSql = `
+export const overriddenPgDefaultsSql = `
 select distinct name || '=' || case name
     when 'search_path' then '"$user", public' else coalesce(current_setting(name, true), '') end
 from pg_db_role_setting, unnest(setconfig) setting, split_part(setting, '=', 1) name

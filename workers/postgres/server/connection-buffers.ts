@@ -1,5 +1,5 @@
-import type { ConnectionPort } from '../../../app/postgres/server/server-interface.ts'
-import { WireBuffers } from '../embedded/wire-buffers.ts'
+import type { PgConnectionTransport } from '../../../app/postgres/server/server-interface.ts'
+import { PgWireBuffers } from '../embedded/wire-buffers.ts'
 
 const initialBufferBytes = 1 << 14
 
@@ -12,7 +12,7 @@ export interface ServerConnectionId {
 type Send = (bytes: Uint8Array, timeUs: number | null) => number
 
 /** The simulation's side of a server connection. `exec` passes each request to `send`. */
-export class ServerConnectionBuffers extends WireBuffers implements ConnectionPort {
+export class ServerConnectionBuffers extends PgWireBuffers implements PgConnectionTransport {
   readonly waitedUs = 0
   connected: ServerConnectionId
   /** The reason the server terminated, or null while it is running. */

@@ -4,8 +4,8 @@
  */
 
 import type {
-  ConnectionPort,
-  PostgresServerPort,
+  PgConnectionTransport,
+  PostgresServerControl,
 } from '../../../app/postgres/server/server-interface.ts'
 import { getServiceLogin } from '../../../app/postgres/sql/roles.ts'
 import { type DatabaseTenants, maintenanceRoleName } from './accounts.ts'
@@ -13,13 +13,13 @@ import { encodeSimpleQuery } from './connection.ts'
 import { ServerConnectionBuffers, type ServerConnectionId } from './connection-buffers.ts'
 import type { PostgresLaunchOptions } from './launch.ts'
 import {
-  type ConnectionResponse,
   nextRandomUint32,
+  type PgConnectionResponse,
   resetSessionMessages,
 } from './lockstep-connections.ts'
-import type { ServerOperation } from './operation-log.ts'
+import type { PgServerOperation } from './operation-log.ts'
 import { backUpTableRows, readDdlChangeCount, tryExecuteSqlScript } from './reset-tables.ts'
-import { ServerEnded, SyncPostgresServerClient } from './sync-client.ts'
+import { PostgresServerEndedError, SyncPostgresServerClient } from './sync-client.ts'
 import { rewriteMessagesForVirtualTime } from './virtual-clock.ts'
 
 export interface ServerDatabaseOptions {
@@ -38,16 +38,16 @@ interface Login extends ServerConnectionId {
 }
 
 /** Every method is synchronous: the calling thread blocks while the server thread works. */
-export class ServerDatabase implements PostgresServerPort {
+export class ServerDatabase implements PostgresServerControl {
   readonly isRepeatable = process.platform !== 'win32'
   readonly connections: number
   /** The maintenance connection, whose `exec` returns the response synchronously. */
   readonly port: ServerConnectionBuffers
   /** Called with every operation of a run. */
-  watch: ((what: ServerOperation) => void) | null = null
+  watch: ((what: PgServerOperation) => void) | null = null
   readonly tenants: DatabaseTenants
   /** The operations that came before {@link snapshot}. */
-  readonly setup: ServerOperation[] = []
+  readonly setup: PgServerOperation[] = []
   readonly #thread: SyncPostgresServerClient
   readonly #isExact: boolean
   /** All connections, and those that the run has not opened or has closed. */
@@ -57,7 +57,7 @@ export class ServerDatabase implements PostgresServerPort {
   readonly #queryPorts = new Map<string, ServerConnectionBuffers>()
   /** The run's connections, in the order in which it opened them. */
   #runConnections: ServerConnectionBuffers[] = []
-  #settled: ConnectionResponse[] = []
+  #settled: PgConnectionResponse[] = []
   #isPrepared = false
   #isUsed = false
   /** The SQL that restores the initial rows, or null if that requires a new server. */
@@ -66,7 +66,7 @@ export class ServerDatabase implements PostgresServerPort {
   #isDirty = false
   #seed = 0
 
-  /** Starts an empty server. Throws {@link ServerEnded} if it does not start. */
+  /** Starts an empty server. Throws {@link PostgresServerEndedError} if it does not start. */
   constructor(
     program: URL,
     launchOptions: PostgresLaunchOptions,
@@ -126,7 +126,7 @@ export class ServerDatabase implements PostgresServerPort {
   }
 
   /** Repeats an operation that was recorded on another server. */
-  repeat(operation: ServerOperation): void {
+  repeat(operation: PgServerOperation): void {
     if (operation.what === 'open') this.open(operation.service, operation.sql)
     else if (operation.what === 'rest') this.rest()
     else {
@@ -167,7 +167,7 @@ export class ServerDatabase implements PostgresServerPort {
     return port
   }
 
-  #record(operation: ServerOperation): void {
+  #record(operation: PgServerOperation): void {
     if (!this.#isPrepared) this.setup.push(operation)
     this.watch?.(operation)
   }
@@ -191,14 +191,14 @@ export class ServerDatabase implements PostgresServerPort {
       // The refill fails if a service has revoked its own privileges or added a rejecting trigger.
       return this.#refillSql === null || tryExecuteSqlScript(this.port, this.#refillSql) === null
     } catch (error) {
-      if (error instanceof ServerEnded) return false
+      if (error instanceof PostgresServerEndedError) return false
       throw error
     }
   }
 
   // The following methods implement the operations of a run.
 
-  open(service: string, sql: string): ConnectionPort {
+  open(service: string, sql: string): PgConnectionTransport {
     this.#record({ what: 'open', service, sql })
     const index = this.#runConnections.length
     const connected = this.#takeConnection(getServiceLogin(service))
@@ -226,7 +226,7 @@ export class ServerDatabase implements PostgresServerPort {
   }
 
   /** Sends a request on a connection at a virtual time. */
-  send(line: ConnectionPort, bytes: Uint8Array, timeUs: number | null): void {
+  send(line: PgConnectionTransport, bytes: Uint8Array, timeUs: number | null): void {
     const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
     this.#record({ what: 'send', line: index, bytes, timeUs })
     this.#step(
@@ -236,7 +236,7 @@ export class ServerDatabase implements PostgresServerPort {
     )
   }
 
-  leave(line: ConnectionPort): void {
+  leave(line: PgConnectionTransport): void {
     const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
     this.#record({ what: 'leave', line: index })
     const { connected } = this.#runConnections[index]!
@@ -244,7 +244,7 @@ export class ServerDatabase implements PostgresServerPort {
     this.#free.push(this.#connected.find((login) => login.line === connected.line)!)
   }
 
-  settle(): readonly ConnectionPort[] {
+  settle(): readonly PgConnectionTransport[] {
     const settled = this.#settled
     this.#settled = []
     return settled.flatMap(({ line, bytes }) => {
@@ -255,13 +255,13 @@ export class ServerDatabase implements PostgresServerPort {
     })
   }
 
-  cancel(line: ConnectionPort): void {
+  cancel(line: PgConnectionTransport): void {
     const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
     this.#record({ what: 'cancel', line: index })
     this.#settled.push(...this.#thread.call('cancel', this.#runConnections[index]!.connected.line))
   }
 
-  blockersOf(line: ConnectionPort): readonly ConnectionPort[] {
+  blockersOf(line: PgConnectionTransport): readonly PgConnectionTransport[] {
     const { connected } = line as ServerConnectionBuffers
     const blockers = this.#thread.call('blockersOf', connected.line)
     return this.#runConnections.filter((candidate) => blockers.includes(candidate.connected.line))

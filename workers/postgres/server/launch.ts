@@ -20,7 +20,7 @@ import { createServer } from 'node:net'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
-import { postgresSuperuserName, serverAccountsSql } from './accounts.ts'
+import { createPgServerRolesSql, postgresSuperuserName } from './accounts.ts'
 import { type PostgresAddress, SocketConnection } from './connection.ts'
 import { restoreDataDirectoryTemplate, storeDataDirectoryTemplate } from './data-directory-cache.ts'
 import { type PostgresBinaries, postgresProcessEnv } from './find-binaries.ts'
@@ -94,7 +94,7 @@ export async function launchPostgresServer({
     imageBootstrapSql,
     buildVirtualClockSql(programs.major),
     changesSql,
-    serverAccountsSql,
+    createPgServerRolesSql,
   ]
   const sql = isUnmodified ? '' : scripts.join('\n')
   const key = [programs.folder, programs.version, sql].join('\0')

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import {
   createTenantsSql,
   type DatabaseTenants,
-  overriddenDefaultsSql,
+  overriddenPgDefaultsSql,
   postgresSuperuserName,
   trustedSearchPath,
 } from './accounts.ts'
@@ -25,13 +25,13 @@ const pollsBeforeLockCheck = 20
 const maxPolls = 1_200
 
 /** The response of one connection. */
-export interface ConnectionResponse {
+export interface PgConnectionResponse {
   readonly line: number
   readonly bytes: Uint8Array
 }
 
 /** A request for one connection. */
-export interface ConnectionRequest {
+export interface PgConnectionRequest {
   readonly line: number
   readonly bytes: Uint8Array
   /** The virtual time to set before the request, or null to leave the clock unchanged. */
@@ -43,7 +43,7 @@ export const resetSessionMessages = Buffer.concat(
   ['rollback', 'discard all'].map(encodeSimpleQuery),
 )
 
-export class LockstepConnections {
+export class LockstepPgConnections {
   readonly #address: PostgresAddress
   readonly #monitor: SocketConnection
   readonly #connections: SocketConnection[] = []
@@ -61,19 +61,19 @@ export class LockstepConnections {
   static async open(
     address: PostgresAddress,
     tenants: DatabaseTenants,
-  ): Promise<LockstepConnections> {
+  ): Promise<LockstepPgConnections> {
     const monitor = await SocketConnection.open(address, postgresSuperuserName, [
       ['search_path', trustedSearchPath],
     ])
     await monitor.query(createTenantsSql(tenants, address.password))
-    return new LockstepConnections(address, monitor)
+    return new LockstepPgConnections(address, monitor)
   }
 
   /** Logs in as `user`, and returns the connection's number and its backend's process ID. */
   async connect(user: string): Promise<{ line: number; process: number }> {
     if (user === postgresSuperuserName)
       throw new Error('only the monitor may log in as the superuser')
-    const defaults = (await this.#monitor.query(overriddenDefaultsSql)).map((setting) => {
+    const defaults = (await this.#monitor.query(overriddenPgDefaultsSql)).map((setting) => {
       const at = setting.indexOf('=')
       return [setting.slice(0, at), setting.slice(at + 1)] as const
     })
@@ -82,7 +82,7 @@ export class LockstepConnections {
   }
 
   /** Sends a request on one connection, and returns all responses that result from it, in order. */
-  async step({ line, bytes, timeUs }: ConnectionRequest): Promise<ConnectionResponse[]> {
+  async step({ line, bytes, timeUs }: PgConnectionRequest): Promise<PgConnectionResponse[]> {
     const connection = this.#connections[line]!
     if (timeUs === null) connection.send(bytes)
     else
@@ -90,16 +90,16 @@ export class LockstepConnections {
         Buffer.concat([encodeSimpleQuery(buildSetClockSql(timeUs, connection.isIdle)), bytes]),
         1,
       )
-    const settled: ConnectionResponse[] = []
+    const settled: PgConnectionResponse[] = []
     await this.#settle(connection, settled)
     await this.#resumeUnblocked(settled)
     return settled
   }
 
   /** Cancels the statement of a blocked connection. */
-  async cancel(line: number): Promise<ConnectionResponse[]> {
+  async cancel(line: number): Promise<PgConnectionResponse[]> {
     const connection = this.#connections[line]!
-    const settled: ConnectionResponse[] = []
+    const settled: PgConnectionResponse[] = []
     if (!this.#waiting.includes(connection)) return settled
     await this.#monitor.query(`select pg_cancel_backend(${connection.process})`)
     this.#waiting = this.#waiting.filter((other) => other !== connection)
@@ -138,7 +138,7 @@ export class LockstepConnections {
   }
 
   /** Waits until a connection has responded or is blocked. */
-  async #settle(line: SocketConnection, settled: ConnectionResponse[]): Promise<void> {
+  async #settle(line: SocketConnection, settled: PgConnectionResponse[]): Promise<void> {
     for (let polls = 1; !(await line.waitUntilSettled(pollIntervalMs)); polls++) {
       if (polls > maxPolls) throw new Error('a statement did not finish within 60 s')
       // Locks are not checked earlier, because the deadlock check may not have run until the notice
@@ -176,7 +176,7 @@ export class LockstepConnections {
   /**
    * Resumes the connections that the last step unblocked, one at a time. Each may unblock others.
    */
-  async #resumeUnblocked(settled: ConnectionResponse[]): Promise<void> {
+  async #resumeUnblocked(settled: PgConnectionResponse[]): Promise<void> {
     while (this.#waiting.length > 0) {
       const blocked = await this.#findBlocked(this.#waiting)
       const unblocked = this.#waiting.filter((line) => !blocked.includes(line))
@@ -188,7 +188,7 @@ export class LockstepConnections {
     }
   }
 
-  async #resume(line: SocketConnection, settled: ConnectionResponse[]): Promise<void> {
+  async #resume(line: SocketConnection, settled: PgConnectionResponse[]): Promise<void> {
     // If backends cannot be suspended, this one may already have continued or even responded.
     if (line.state === 'waiting') line.state = 'running'
     this.#signal(line, 'SIGCONT')

@@ -3,7 +3,7 @@ import type { DatabaseTenants } from './accounts.ts'
 import type { PostgresLaunchOptions } from './launch.ts'
 
 /** One operation. `line` is the index of a connection in the order in which the run opened them. */
-export type ServerOperation =
+export type PgServerOperation =
   | { readonly what: 'open'; readonly service: string; readonly sql: string }
   | { readonly what: 'rest' }
   | { readonly what: 'leave'; readonly line: number }
@@ -16,10 +16,10 @@ export type ServerOperation =
     }
 
 /** The contents of a finished log. */
-export interface ServerOperationLogData {
+export interface PgServerOperationLogData {
   /** The trace row of each operation, in ascending order. */
   readonly events: readonly number[]
-  readonly operations: readonly ServerOperation[]
+  readonly operations: readonly PgServerOperation[]
   /** The first event omitted because the log was full, or Infinity if the log is complete. */
   readonly cutAt: number
   /** The approximate memory usage. */
@@ -30,13 +30,13 @@ export interface ServerOperationLogData {
  * The initial state and the operations of a run, from which its server can be reproduced at any
  * event.
  */
-export interface ServerRunRecording {
+export interface PgServerRunRecording {
   readonly place: PostgresLaunchOptions
   readonly tenants: DatabaseTenants
   /** The operations that applied the migrations before the first run. */
-  readonly setup: readonly ServerOperation[]
+  readonly setup: readonly PgServerOperation[]
   readonly seed: number
-  readonly log: ServerOperationLogData
+  readonly log: PgServerOperationLogData
 }
 
 /** Recording stops when the log reaches this size. */
@@ -46,13 +46,13 @@ const maxBytes = 64 << 20
 const overheadBytes = 100
 
 /** Collects operations during a run. */
-export class ServerOperationLog {
+export class PgServerOperationLog {
   readonly #events: number[] = []
-  readonly #operations: ServerOperation[] = []
+  readonly #operations: PgServerOperation[] = []
   #bytes = 0
   #cutAt = Number.POSITIVE_INFINITY
 
-  add(event: number, operation: ServerOperation): void {
+  add(event: number, operation: PgServerOperation): void {
     this.#bytes += overheadBytes + (operation.what === 'send' ? operation.bytes.length : 0)
     if (this.#bytes > maxBytes) this.#cutAt = Math.min(this.#cutAt, event)
     if (event >= this.#cutAt) return
@@ -60,7 +60,7 @@ export class ServerOperationLog {
     this.#operations.push(operation)
   }
 
-  data(): ServerOperationLogData {
+  data(): PgServerOperationLogData {
     return {
       events: this.#events,
       operations: this.#operations,
@@ -71,8 +71,8 @@ export class ServerOperationLog {
 }
 
 /** What another server needs in order to reproduce a database of a finished run. */
-export interface RecordedServer {
+export interface RecordedPgServerDatabase {
   readonly services: readonly string[]
   readonly isShared: boolean
-  readonly story: ServerRunRecording
+  readonly story: PgServerRunRecording
 }

@@ -7,14 +7,14 @@ import type { CopiedTable } from '../copy-tables.ts'
 import type { ServerConnectionBuffers } from './connection-buffers.ts'
 import { copyServerTables } from './copy-tables.ts'
 import { ServerDatabase } from './database.ts'
-import type { RecordedServer } from './operation-log.ts'
+import type { RecordedPgServerDatabase } from './operation-log.ts'
 import { executeSqlScript } from './reset-tables.ts'
 
 /** A server that replays one run at a time. */
-export class ReplayServer {
+export class PgReplayServer {
   readonly #program: URL
   #database: ServerDatabase | null = null
-  #recorded: RecordedServer | null = null
+  #recorded: RecordedPgServerDatabase | null = null
   /** The number of operations replayed so far. */
   #replayed = 0
 
@@ -24,7 +24,7 @@ export class ReplayServer {
 
   /** Runs a read-only query as a service, in a separate session, at the given event. */
   asService<T>(
-    recorded: RecordedServer,
+    recorded: RecordedPgServerDatabase,
     event: number,
     { service, timeUs }: { readonly service: string; readonly timeUs: number },
     runQuery: (port: ServerConnectionBuffers) => T,
@@ -41,12 +41,16 @@ export class ReplayServer {
   }
 
   /** Copies the named tables as they were committed at the given event. */
-  copyTablesAt(recorded: RecordedServer, event: number, names: ReadonlySet<string>): CopiedTable[] {
+  copyTablesAt(
+    recorded: RecordedPgServerDatabase,
+    event: number,
+    names: ReadonlySet<string>,
+  ): CopiedTable[] {
     const { port } = this.#seek(recorded, event)
     return withCleanup(port, () => copyServerTables(port, recorded, names))
   }
 
-  #seek(recorded: RecordedServer, event: number): ServerDatabase {
+  #seek(recorded: RecordedPgServerDatabase, event: number): ServerDatabase {
     const database = this.#getDatabase(recorded)
     const { events, operations } = recorded.story.log
     if ((events[this.#replayed - 1] ?? 0) > event) {
@@ -60,7 +64,7 @@ export class ReplayServer {
   }
 
   /** Returns the server for this run, at its start or at a later event. */
-  #getDatabase(recorded: RecordedServer): ServerDatabase {
+  #getDatabase(recorded: RecordedPgServerDatabase): ServerDatabase {
     if (this.#database !== null && this.#recorded === recorded) return this.#database
     this.#database?.close()
     this.#database = null

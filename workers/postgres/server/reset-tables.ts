@@ -7,19 +7,19 @@ import {
   PgResponseParser,
 } from '../../../app/postgres/wire/response-parser.ts'
 import { executeSqlAsText } from '../../../app/postgres/wire/text-result.ts'
-import type { PostgresPort } from '../../../app/postgres/wire/transport-interface.ts'
+import type { PostgresTransport } from '../../../app/postgres/wire/transport-interface.ts'
 
 const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }
 
 /** Runs an internal query and returns its rows as text. */
-export function queryTextRows(port: PostgresPort, sql: string): (string | null)[][] {
+export function queryTextRows(port: PostgresTransport, sql: string): (string | null)[][] {
   const { rows, error } = executeSqlAsText(port, new PgMessageWriter(port), sql, limits)
   if (error !== null) throw new Error(`PostgreSQL rejected “${sql}”: ${error.message}`)
   return rows
 }
 
 /** Runs several statements as one transaction, and returns the error message or null. */
-export function tryExecuteSqlScript(port: PostgresPort, sql: string): string | null {
+export function tryExecuteSqlScript(port: PostgresTransport, sql: string): string | null {
   const wire = new PgMessageWriter(port)
   const answer = new PgResponseParser(port, Date)
   wire.query(sql)
@@ -28,7 +28,7 @@ export function tryExecuteSqlScript(port: PostgresPort, sql: string): string | n
 }
 
 /** Runs several statements as one transaction, and throws if one fails. */
-export function executeSqlScript(port: PostgresPort, sql: string): void {
+export function executeSqlScript(port: PostgresTransport, sql: string): void {
   const failure = tryExecuteSqlScript(port, sql)
   if (failure !== null) throw new Error(`PostgreSQL rejected “${sql}”: ${failure}`)
 }
@@ -56,7 +56,7 @@ where t.relkind = 'm' and ${buildUserSchemaFilter('s.nspname')}`
  * Copies all rows to internal tables, and returns the SQL that restores them in their physical
  * order. Returns null if that SQL could not restore everything.
  */
-export function backUpTableRows(port: PostgresPort): string | null {
+export function backUpTableRows(port: PostgresTransport): string | null {
   if (queryTextRows(port, viewsSql).length > 0) return null
   const tables = queryTextRows(port, tablesSql)
   const inserts: string[] = []
@@ -82,5 +82,5 @@ export function backUpTableRows(port: PostgresPort): string | null {
 }
 
 /** Returns the number of DDL commands that have run. */
-export const readDdlChangeCount = (port: PostgresPort): string =>
+export const readDdlChangeCount = (port: PostgresTransport): string =>
   queryTextRows(port, `select last_value::text from ${internalSchemaName}.changes`)[0]![0]!

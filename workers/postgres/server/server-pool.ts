@@ -9,10 +9,10 @@ import { findCacheFolder } from './data-directory-cache.ts'
 import { ServerDatabase } from './database.ts'
 import { findPostgresBinaries, formatMissingPostgresMessage } from './find-binaries.ts'
 import type { PostgresLaunchOptions } from './launch.ts'
-import { ServerOperationLog, type ServerRunRecording } from './operation-log.ts'
-import { ServerEnded } from './sync-client.ts'
+import { PgServerOperationLog, type PgServerRunRecording } from './operation-log.ts'
+import { PostgresServerEndedError } from './sync-client.ts'
 
-export interface ServerPoolOptions {
+export interface PgServerPoolOptions {
   /** The URL of the worker that communicates with a PostgreSQL server. */
   readonly program: string
   readonly machine: MachineInfo
@@ -40,10 +40,10 @@ const maxServers = 2
  * with the same plan and migrations.
  */
 export class PostgresServerPool {
-  readonly #servers: ServerPoolOptions | undefined
+  readonly #servers: PgServerPoolOptions | undefined
   #entries: PoolEntry[] = []
 
-  constructor(servers: ServerPoolOptions | undefined) {
+  constructor(servers: PgServerPoolOptions | undefined) {
     this.#servers = servers
   }
 
@@ -85,7 +85,8 @@ export class PostgresServerPool {
         isExact,
       })
     } catch (error) {
-      if (error instanceof ServerEnded) return { code: 'database', message: `${error.message}.` }
+      if (error instanceof PostgresServerEndedError)
+        return { code: 'database', message: `${error.message}.` }
       throw error
     }
     const prepared = realm.prepareServerDatabase(plan, database, database.port, options)
@@ -121,10 +122,14 @@ export class PostgresServerPool {
   /**
    * Starts recording a run's operations. The returned function stops the recording and returns it.
    */
-  record(prepared: PreparedDatabase, seed: number, event: () => number): () => ServerRunRecording {
+  record(
+    prepared: PreparedDatabase,
+    seed: number,
+    event: () => number,
+  ): () => PgServerRunRecording {
     const database = this.#findDatabase(prepared)!
     const launchOptions = this.#getLaunchOptions()!
-    const log = new ServerOperationLog()
+    const log = new PgServerOperationLog()
     database.watch = (operation) => log.add(event(), operation)
     return () => {
       database.watch = null

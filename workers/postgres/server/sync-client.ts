@@ -7,7 +7,7 @@ import { BlockingThreadSignal } from './blocking-thread-signal.ts'
 import type { PostgresLaunchOptions } from './launch.ts'
 
 /** The server terminated or failed to perform an operation, for the reason in `message`. */
-export class ServerEnded extends Error {
+export class PostgresServerEndedError extends Error {
   /** Identifies this error in other realms, where `instanceof` does not work. */
   readonly isServerEnd = true
 }
@@ -37,8 +37,8 @@ export class SyncPostgresServerClient {
   }
 
   /**
-   * Calls a function on the worker and blocks until it returns. Throws {@link ServerEnded} on
-   * failure.
+   * Calls a function on the worker and blocks until it returns. Throws
+   * {@link PostgresServerEndedError} on failure.
    */
   call<Name extends keyof PostgresServerOperations>(
     name: Name,
@@ -50,7 +50,7 @@ export class SyncPostgresServerClient {
       value: Awaited<ReturnType<PostgresServerOperations[Name]>>
       error?: string
     }
-    if (error !== undefined) throw new ServerEnded(error)
+    if (error !== undefined) throw new PostgresServerEndedError(error)
     return value
   }
 

@@ -1,12 +1,12 @@
 /** Runs one schedule of a sweep on restored databases. */
 
 import type { RunProblem, RunSpec } from '../../../app/protocol/run-types.ts'
-import type { ReadyRun } from '../../../app/runtime/realm-api.ts'
+import type { StartableRun } from '../../../app/runtime/realm-api.ts'
 import type { RunInputs, TraceRecordingSetup } from '../../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../../app/runtime/run-session.ts'
 import type { SweepSchedule } from '../../../app/sweep/fault-schedule.ts'
-import { isProblem } from '../compile-lab.ts'
+import { isRunProblem } from '../compile-lab.ts'
 import { createTraceHash, type PreparedRun, type SimulationRunner } from '../simulation-runner.ts'
 import { getTraceLimits } from '../single-run.ts'
 import type { TraceBufferPool } from './trace-buffer-pool.ts'
@@ -15,7 +15,7 @@ import type { TraceBufferPool } from './trace-buffer-pool.ts'
  * Returns the problem that aborted a run, or null. An uncaught error in the user's code does not
  * abort a run.
  */
-export function getAbortProblem({ error }: FinishedRunOutcome): RunProblem | null {
+export function getRunAbortProblem({ error }: FinishedRunOutcome): RunProblem | null {
   return error === null || error.code === 'uncaught' ? null : error
 }
 
@@ -33,19 +33,19 @@ export async function runWithFingerprint(
   runner: SimulationRunner,
   spec: RunSpec,
   memory: TraceBufferPool,
-): Promise<ReadyRun | RunProblem> {
+): Promise<StartableRun | RunProblem> {
   const prepared = await runner.prepare(spec)
-  if (isProblem(prepared)) return prepared
+  if (isRunProblem(prepared)) return prepared
   memory.releaseAll()
   const recording = createRecording(memory, prepared.parts)
   const options = { ...recording.options, hash: createTraceHash() }
   const ready = await runner.begin(prepared, { ...recording, options })
-  if (isProblem(ready)) return ready
+  if (isRunProblem(ready)) return ready
   await runner.advance(ready.session)
   return runner.stopping ? stoppedProblem : ready
 }
 
-export interface ScheduleRunOptions {
+export interface SweepScheduleRunOptions {
   /** Called before the first event, and again with a new session if the run is repeated. */
   readonly watch?: (session: RunSession) => void
   /** The ID of an exercise whose check is also evaluated. */
@@ -62,15 +62,15 @@ export interface EvaluatedScheduleRun {
  * Runs one schedule. Metrics are recorded only if the text of a check mentions them. If a check
  * reads them in another way, such as through a computed name, the run is repeated with metrics.
  */
-export async function runSchedule(
+export async function runSweepSchedule(
   runner: SimulationRunner,
   prepared: PreparedRun,
   schedule: Pick<SweepSchedule, 'seed' | 'faults'>,
   memory: TraceBufferPool,
-  options: ScheduleRunOptions = {},
+  options: SweepScheduleRunOptions = {},
 ): Promise<EvaluatedScheduleRun | RunProblem> {
   const completed = await runOnce(runner, prepared, schedule, memory, options)
-  if (isProblem(completed) || !completed.session.missedMetrics) return completed
+  if (isRunProblem(completed) || !completed.session.missedMetrics) return completed
   completed.session.release()
   memory.keepsMetrics = true
   return runOnce(runner, prepared, schedule, memory, options)
@@ -81,7 +81,7 @@ async function runOnce(
   prepared: PreparedRun,
   { seed, faults }: Pick<SweepSchedule, 'seed' | 'faults'>,
   memory: TraceBufferPool,
-  { watch, exercise }: ScheduleRunOptions,
+  { watch, exercise }: SweepScheduleRunOptions,
 ): Promise<EvaluatedScheduleRun | RunProblem> {
   memory.releaseAll()
   const { keepsMetrics } = memory
@@ -92,7 +92,7 @@ async function runOnce(
     keepsMetrics,
   }
   const ready = await runner.begin({ ...prepared, parts }, createRecording(memory, parts))
-  if (isProblem(ready)) return ready
+  if (isRunProblem(ready)) return ready
   const { session } = ready
   watch?.(session)
   await runner.advance(session)

@@ -7,12 +7,12 @@ import type { RunProblem } from '../../../app/protocol/run-types.ts'
 import type { SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
 import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
 import { auditRun, mergeAudits } from '../../../app/sweep/audit.ts'
-import { CoverageRecorder } from '../../../app/sweep/coverage.ts'
+import { SweepCoverageRecorder } from '../../../app/sweep/coverage.ts'
 import {
   createFaultPlanSource,
-  doPartsShareSeeds,
-  getBaselineRequirement,
-  getMaxSchedules,
+  doSweepProcessesShareSeeds,
+  getMaxSweepSchedules,
+  getSweepBaselineRequirement,
   type SweepBaselineRun,
 } from '../../../app/sweep/create-fault-plan-source.ts'
 import type {
@@ -20,12 +20,16 @@ import type {
   SweepPartition,
   SweepSchedule,
 } from '../../../app/sweep/fault-schedule.ts'
-import { SweepFindings } from '../../../app/sweep/violation-collector.ts'
-import { isProblem } from '../compile-lab.ts'
+import { SweepViolationCollector } from '../../../app/sweep/violation-collector.ts'
+import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import { runLabComparisons } from '../run-comparisons.ts'
 import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
-import { getAbortProblem, runSchedule, type ScheduleRunOptions } from './run-schedule.ts'
+import {
+  getRunAbortProblem,
+  runSweepSchedule,
+  type SweepScheduleRunOptions,
+} from './run-schedule.ts'
 import { computeScheduleFingerprint, shrinkViolations } from './shrink-violations.ts'
 import { TraceBufferPool } from './trace-buffer-pool.ts'
 
@@ -45,7 +49,7 @@ export async function executeSweep(
 ): Promise<void> {
   if (request.mode === 'comparisons') return runLabComparisons(runner, run, request, post)
   const startMs = performance.now()
-  const findings = new SweepFindings()
+  const findings = new SweepViolationCollector()
   const withoutScenarioFaults =
     request.mode !== 'seeds' || request.base.withoutScenarioFaults === true
   const spec: SweepSpec = { ...request, base: { ...request.base, withoutScenarioFaults } }
@@ -65,7 +69,7 @@ export async function executeSweep(
     schedules: findings.schedules,
     pruned: executor.pruned,
     // If there are more seeds than allowed runs, some seeds were skipped.
-    limited: executor.limited || spec.seeds > getMaxSchedules(spec),
+    limited: executor.limited || spec.seeds > getMaxSweepSchedules(spec),
     perSecond: Math.round((findings.schedules / seconds) * 10) / 10,
     violations: findings.violations,
     byCheck: Object.fromEntries([...findings.byCheck].sort(([a], [b]) => (a < b ? -1 : 1))),
@@ -85,12 +89,12 @@ class SweepExecutor {
   pruned = 0
   limited = false
   audit = mergeAudits([])
-  readonly coverage: CoverageRecorder
+  readonly coverage: SweepCoverageRecorder
   readonly #runner: SimulationRunner
   readonly #run: number
   readonly #spec: SweepSpec
   readonly #post: PostMessage
-  readonly #findings: SweepFindings
+  readonly #findings: SweepViolationCollector
   #reportedAt = 0
   /** The number of schedules of the seeds seen so far, and the number of those seeds. */
   #total = 0
@@ -101,20 +105,20 @@ class SweepExecutor {
     run: number,
     spec: SweepSpec,
     post: PostMessage,
-    findings: SweepFindings,
+    findings: SweepViolationCollector,
   ) {
     this.#runner = runner
     this.#run = run
     this.#spec = spec
     this.#post = post
     this.#findings = findings
-    this.coverage = new CoverageRecorder(spec)
+    this.coverage = new SweepCoverageRecorder(spec)
   }
 
   async all(): Promise<RunProblem | null> {
     const { base, seeds } = this.#spec
     const prepared = await this.#runner.prepare(base)
-    if (isProblem(prepared)) return prepared
+    if (isRunProblem(prepared)) return prepared
     const memory = new TraceBufferPool(this.#run, this.#post)
     let problem: RunProblem | null = null
     for (let i = 0; i < seeds && problem === null; i++) {
@@ -132,19 +136,20 @@ class SweepExecutor {
   ): Promise<RunProblem | null> {
     const { base, seeds, mode } = this.#spec
     const seed = base.seed + index
-    const needs = getBaselineRequirement(mode)
+    const needs = getSweepBaselineRequirement(mode)
     let baseline: SweepBaselineRun | null = null
     if (needs !== 'no') {
-      const completed = await runSchedule(
+      const completed = await runSweepSchedule(
         this.#runner,
         prepared,
         { seed, faults: [] },
         memory,
         createWatchOptions(needs === 'watched'),
       )
-      if (isProblem(completed)) return completed
+      if (isRunProblem(completed)) return completed
       if (this.#runner.stopping) return stoppedProblem
-      if (getAbortProblem(completed.outcome) !== null) return getAbortProblem(completed.outcome)
+      if (getRunAbortProblem(completed.outcome) !== null)
+        return getRunAbortProblem(completed.outcome)
       baseline = { sim: completed.session.sim }
     }
     const source = createFaultPlanSource(this.#spec, seed, baseline, share)
@@ -153,14 +158,14 @@ class SweepExecutor {
     for (let plan = source.next(); plan !== null; plan = source.next()) {
       const { number, faults, watched } = plan
       const schedule = { place: number * seeds + index, seed, faults }
-      const completed = await runSchedule(
+      const completed = await runSweepSchedule(
         this.#runner,
         prepared,
         schedule,
         memory,
         createWatchOptions(watched),
       )
-      if (isProblem(completed)) return completed
+      if (isRunProblem(completed)) return completed
       if (this.#runner.stopping) return stoppedProblem
       // The ordering choices of a watched run generate further plans.
       if (watched) source.recordRun(completed.session.sim.orders!)
@@ -176,7 +181,7 @@ class SweepExecutor {
   }
 
   #recordOutcome(schedule: SweepSchedule, outcome: FinishedRunOutcome): RunProblem | null {
-    const problem = getAbortProblem(outcome)
+    const problem = getRunAbortProblem(outcome)
     if (problem !== null && schedule.faults.length === 0) return problem
     this.coverage.addRun(schedule)
     if (problem !== null) this.#findings.addUnfinished(schedule, problem)
@@ -207,9 +212,9 @@ class SweepExecutor {
  */
 function getShare(spec: SweepSpec, seed: number): SweepPartition | null {
   const { index, of } = spec.part ?? { index: 0, of: 1 }
-  const limit = Math.ceil((getMaxSchedules(spec) - seed) / spec.seeds)
+  const limit = Math.ceil((getMaxSweepSchedules(spec) - seed) / spec.seeds)
   if (limit <= 0) return null
-  if (doPartsShareSeeds(spec, of)) {
+  if (doSweepProcessesShareSeeds(spec, of)) {
     return { index: (index + seed) % of, of, limit }
   }
   return seed % of === index ? { index: 0, of: 1, limit } : null
@@ -222,5 +227,5 @@ function countSeeds(spec: SweepSpec): number {
 }
 
 /** Returns options that record a run's ordering choices if it is watched. */
-const createWatchOptions = (isWatched: boolean): ScheduleRunOptions =>
+const createWatchOptions = (isWatched: boolean): SweepScheduleRunOptions =>
   isWatched ? { watch: (session) => session.watchOrders() } : {}

@@ -7,10 +7,10 @@ import type {
   SweepViolation,
 } from '../../../app/protocol/sweep-types.ts'
 import { type ShrinkCandidate, shrinkSchedule } from '../../../app/sweep/shrink-failing-schedule.ts'
-import { isProblem } from '../compile-lab.ts'
+import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
-import { runSchedule, runWithFingerprint } from './run-schedule.ts'
+import { runSweepSchedule, runWithFingerprint } from './run-schedule.ts'
 import { TraceBufferPool } from './trace-buffer-pool.ts'
 
 type PostMessage = (message: SimulationThreadMessage) => void
@@ -28,7 +28,7 @@ export async function shrinkViolations(
   const shrunk: ShrunkViolation[] = []
   const violations = spec.reduce ?? []
   const prepared = await runner.prepare(spec.base)
-  if (isProblem(prepared)) return { shrunk, problem: prepared }
+  if (isRunProblem(prepared)) return { shrunk, problem: prepared }
   for (const [index, violation] of violations.entries()) {
     const progress = (tries: number) => {
       const counts = { done: index * maxTries + tries, total: violations.length * maxTries }
@@ -66,8 +66,8 @@ async function shrinkViolation(
   const findViolation = async (candidate: ShrinkCandidate): Promise<SweepViolation | null> => {
     progress(++attempts)
     if (runner.stopping) return null
-    const completed = await runSchedule(runner, prepared, candidate, memory)
-    if (isProblem(completed)) return null
+    const completed = await runSweepSchedule(runner, prepared, candidate, memory)
+    if (isRunProblem(completed)) return null
     completed.session.release()
     const { error, checks } = completed.outcome
     if (error !== null && error.code !== 'uncaught') return null
@@ -102,5 +102,5 @@ export async function computeScheduleFingerprint(
     { ...base, seed, faults: all },
     new TraceBufferPool(run, post),
   )
-  return isProblem(completed) ? '' : completed.session.sim.recorder.fingerprint()
+  return isRunProblem(completed) ? '' : completed.session.sim.recorder.fingerprint()
 }

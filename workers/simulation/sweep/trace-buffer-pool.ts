@@ -1,4 +1,4 @@
-import type { RecorderPorts } from '../../../app/engine/recording/trace-recorder-types.ts'
+import type { TraceRecorderCallbacks } from '../../../app/engine/recording/trace-recorder-types.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 
 /** The number of float64 fields in the header that is shared with the process. */
@@ -12,7 +12,7 @@ export class TraceBufferPool {
    * Names and lanes are reported only for the first run, because later runs have nearly the same
    * ones.
    */
-  ports: Pick<RecorderPorts, 'named' | 'joined'>
+  ports: Pick<TraceRecorderCallbacks, 'named' | 'joined'>
   /** Set once a check has turned out to need metrics, so that later runs record them. */
   keepsMetrics = false
   readonly #buffers = new Map<number, ArrayBuffer[]>()

@@ -3,7 +3,7 @@ import { asyncContext } from '../../../engine/async-context.ts'
 import { withSourceLocation } from '../../../engine/error-location.ts'
 import type { ServiceInstance } from '../../../engine/instances/instance.ts'
 import type { Simulation } from '../../../engine/simulation.ts'
-import { encodeParams } from '../../../postgres/wire/encode-params.ts'
+import { encodeSqlParams } from '../../../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, DriverResult } from '../../../postgres/wire/response-parser.ts'
 import { bindContext } from '../bind-context.ts'
 import { type DriverQuery, DriverSession, isConnectionError } from './driver-session.ts'
@@ -273,7 +273,7 @@ function prepareParameters(values: unknown): Pick<DriverQuery, 'params' | 'shown
   if (!values) return { params: [], shown: undefined }
   if (!Array.isArray(values)) throw new Error('Query values must be an array')
   const params = Array.from(values, (value) => prepareValue(value))
-  const encoded = encodeParams(params)
+  const encoded = encodeSqlParams(params)
   if (!encoded.ok) throw new RangeError(encoded.message)
   const shown = params.map((text, i) => (typeof values[i] === 'number' ? values[i] : text))
   return { params, shown: shown.length === 0 ? undefined : shown }

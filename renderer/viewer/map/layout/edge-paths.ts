@@ -4,13 +4,13 @@ import { mapDimensionsPx } from './constants.ts'
 import type { EdgeAttachmentSide, LayoutEdgeRoute, LayoutEdgeRoutes } from './edge-routes.ts'
 import type { LayoutNode } from './graph.ts'
 import {
-  getCardCenterY,
+  getMapCardCenterY,
   type MapCardLayout,
   type MapEdgeLayout,
   roundCoordinate,
 } from './layout-types.ts'
-import { canWrapVertically, type MapLayoutCandidate } from './positions.ts'
-import { type ReplicaRail, ReplicaRailRegistry } from './replica-edge-bundles.ts'
+import { canWrapLayoutWithVerticalEdge, type MapLayoutCandidate } from './positions.ts'
+import { type ReplicaEdgeBundle, ReplicaEdgeBundleRegistry } from './replica-edge-bundles.ts'
 import { getEdgePortY } from './vertical-positions.ts'
 
 type Point = readonly [x: number, y: number]
@@ -19,7 +19,7 @@ type Point = readonly [x: number, y: number]
 interface Port {
   readonly at: Point
   readonly cards: readonly MapCardLayout[]
-  readonly rail?: ReplicaRail
+  readonly rail?: ReplicaEdgeBundle
 }
 
 /** Builds all of the lines for a layout whose cards are positioned. */
@@ -28,7 +28,7 @@ export function buildMapEdgePaths(
   cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>,
   routes: LayoutEdgeRoutes,
 ): MapEdgeLayout[] {
-  const rails = new ReplicaRailRegistry(cards, routes)
+  const rails = new ReplicaEdgeBundleRegistry(cards, routes)
   const builder = new EdgePathBuilder(plan, cards, routes, rails)
   const lines = routes.all.flatMap((route) => builder.lines(route))
   const loadLines = [...cards.keys()].flatMap((node) => buildLoadLines(node, cards, routes, rails))
@@ -43,7 +43,7 @@ function buildLoadLines(
   node: LayoutNode,
   cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>,
   routes: LayoutEdgeRoutes,
-  rails: ReplicaRailRegistry,
+  rails: ReplicaEdgeBundleRegistry,
 ): MapEdgeLayout[] {
   const nodeCards = cards.get(node)!
   return node.attachedLoads.map((loadNode): MapEdgeLayout => {
@@ -77,13 +77,13 @@ class EdgePathBuilder {
   readonly #plan: MapLayoutCandidate
   readonly #cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>
   readonly #routes: LayoutEdgeRoutes
-  readonly #rails: ReplicaRailRegistry
+  readonly #rails: ReplicaEdgeBundleRegistry
 
   constructor(
     plan: MapLayoutCandidate,
     cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>,
     routes: LayoutEdgeRoutes,
-    rails: ReplicaRailRegistry,
+    rails: ReplicaEdgeBundleRegistry,
   ) {
     this.#plan = plan
     this.#cards = cards
@@ -98,7 +98,10 @@ class EdgePathBuilder {
       this.#routes.side(items.at(-1)!, items.at(-2)!),
     ] as const
     const { layers, columns } = this.#plan
-    if (sides[0] === 'beside' || (sides[0] === 'turn' && canWrapVertically(layers, columns))) {
+    if (
+      sides[0] === 'beside' ||
+      (sides[0] === 'turn' && canWrapLayoutWithVerticalEdge(layers, columns))
+    ) {
       return [this.#buildVerticalLine(route)]
     }
     const starts = this.#getPorts(edge.a, sides[0], route)
@@ -140,7 +143,10 @@ class EdgePathBuilder {
       const card = cards[0]!
       return [
         {
-          at: [getEdgeX(card), getCardCenterY(card) + this.#routes.getPortOffset(node, at, edge)],
+          at: [
+            getEdgeX(card),
+            getMapCardCenterY(card) + this.#routes.getPortOffset(node, at, edge),
+          ],
           cards,
         },
       ]
@@ -150,7 +156,7 @@ class EdgePathBuilder {
     const isFan = this.#routes.count(node, at) === 1 && !this.#rails.has(node, at)
     const isStack = node === edge.a && edge.b.stacked > 1
     if (isFan && items.length === 2 && !isStack) {
-      return cards.map((card) => ({ at: [getEdgeX(card), getCardCenterY(card)], cards: [card] }))
+      return cards.map((card) => ({ at: [getEdgeX(card), getMapCardCenterY(card)], cards: [card] }))
     }
     const rail = this.#rails.getOrCreate(node, at)
     return [{ at: [rail.x, (rail.top + rail.bottom) / 2], cards, rail }]
@@ -172,8 +178,8 @@ class EdgePathBuilder {
       this.#plan.boxes.get(items[0]!)!.right + mapDimensionsPx.between * 0.7,
     )
     const [start, end] = [
-      roundCoordinate(getCardCenterY(from)),
-      roundCoordinate(getCardCenterY(to)),
+      roundCoordinate(getMapCardCenterY(from)),
+      roundCoordinate(getMapCardCenterY(to)),
     ]
     const path = isBlocked
       ? `M${roundCoordinate(from.x + from.w)} ${start}C${out} ${start} ${out} ${end} ${roundCoordinate(to.x + to.w)} ${end}`

@@ -4,7 +4,7 @@ import type { LayoutPenaltyCounts, LayoutSlotBox } from './slot-box-types.ts'
 import { getEdgePortY } from './vertical-positions.ts'
 
 /** Adds the penalties that depend on the final positions to `penalties`. */
-export function addPositionPenalties(
+export function addLayoutPositionPenalties(
   graph: MapLayoutGraph,
   layers: LayoutLayers,
   boxes: ReadonlyMap<LayoutColumnEntry, LayoutSlotBox>,

@@ -50,6 +50,6 @@ export interface MapLayout {
 }
 
 /** Returns the y coordinate at which lines attach to a card. */
-export const getCardCenterY = ({ y, h }: MapCardLayout): number => y + h / 2
+export const getMapCardCenterY = ({ y, h }: MapCardLayout): number => y + h / 2
 /** Rounds a path coordinate to one decimal place. */
 export const roundCoordinate = (n: number): number => Math.round(n * 10) / 10

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { computeMapLayout } from './layout.ts'
 import type { MapCardLayout, MapLayout } from './layout-types.ts'
-import { findEndpointCard, findMessagePath, type MapEndpoint } from './message-path.ts'
+import { findMapCardForEndpoint, findMessagePath, type MapEndpoint } from './message-path.ts'
 import { flattenSvgPath, type PathPoint } from './path-sampling.ts'
 import recorded from './systems.jsonl?raw'
 import type { SystemTopology } from './topology.ts'
@@ -89,7 +89,7 @@ function findDefects(map: MapLayout, { links }: SystemTopology): string[] {
 
 /** Checks that a message's path runs from the sender's card to the receiver's. */
 function findPathDefect(map: MapLayout, from: MapEndpoint, to: MapEndpoint): string | undefined {
-  const [start, end] = [findEndpointCard(map, from)!, findEndpointCard(map, to)!]
+  const [start, end] = [findMapCardForEndpoint(map, from)!, findMapCardForEndpoint(map, to)!]
   if (start === end) return undefined
   const route = findMessagePath(map, from, to)
   const name = `${from.party} ${from.replica} → ${to.party} ${to.replica}`

@@ -9,8 +9,8 @@ import { LayoutEdgeRoutes } from './edge-routes.ts'
 import type { LayoutNode } from './graph.ts'
 import type { MapCardLayout, MapLayout } from './layout-types.ts'
 import {
-  getAttachedLoadsWidth,
-  getLoadCardWidth,
+  getAttachedLoadGeneratorsWidth,
+  getLoadGeneratorCardWidth,
   type MapLayoutCandidate,
   positionLayoutCards,
 } from './positions.ts'
@@ -143,8 +143,11 @@ function positionAttachedLoads(
 ): [LayoutNode, MapCardLayout][] {
   const { attachedLoads: loads } = node
   const gaps = 8 * (loads.length - 1)
-  const stretch = Math.min(1.6, Math.max(1, (w - gaps) / (getAttachedLoadsWidth(node) - gaps)))
-  const widths = loads.map((load) => getLoadCardWidth(load) * stretch)
+  const stretch = Math.min(
+    1.6,
+    Math.max(1, (w - gaps) / (getAttachedLoadGeneratorsWidth(node) - gaps)),
+  )
+  const widths = loads.map((load) => getLoadGeneratorCardWidth(load) * stretch)
   const rest = w - widths.reduce((a, b) => a + b, gaps)
   let nextX = x + (side === 'left' ? 0 : side === 'right' ? rest : rest / 2)
   return loads.map((load, i) => {

@@ -1,6 +1,6 @@
 /** Finds the path that a message follows on a finished map. */
 import {
-  getCardCenterY,
+  getMapCardCenterY,
   type MapCardLayout,
   type MapEdgeLayout,
   type MapLayout,
@@ -20,7 +20,7 @@ export interface MapMessagePath {
 }
 
 /** Finds the card that shows a node's replica. */
-export function findEndpointCard(
+export function findMapCardForEndpoint(
   { cards }: MapLayout,
   { party, replica }: MapEndpoint,
 ): MapCardLayout | undefined {
@@ -37,7 +37,7 @@ export function findMessagePath(
   from: MapEndpoint,
   to: MapEndpoint,
 ): MapMessagePath | undefined {
-  const [a, b] = [findEndpointCard(map, from), findEndpointCard(map, to)]
+  const [a, b] = [findMapCardForEndpoint(map, from), findMapCardForEndpoint(map, to)]
   if (a === undefined || b === undefined || a === b) return undefined
   const findLine = (source: MapCardLayout, target: MapCardLayout) =>
     map.lines.find(({ starts, stops }) => starts.includes(source) && stops.includes(target))
@@ -56,9 +56,9 @@ function extendPath(
 ): string {
   const [first, last] = rails
   const from = (rail: number) =>
-    `M${getFacingEdgeX(start, rail)} ${roundCoordinate(getCardCenterY(start))}H${roundCoordinate(rail)}`
+    `M${getFacingEdgeX(start, rail)} ${roundCoordinate(getMapCardCenterY(start))}H${roundCoordinate(rail)}`
   const to = (rail: number) =>
-    `V${roundCoordinate(getCardCenterY(end))}H${getFacingEdgeX(end, rail)}`
+    `V${roundCoordinate(getMapCardCenterY(end))}H${getFacingEdgeX(end, rail)}`
   if (kind === 'rail' && first !== null) return `${from(first)}${to(first)}`
   const extended =
     first === null ? path : path.replace(/^M\S+ ([\d.-]+)/, (_, y) => `${from(first)}V${y}`)

@@ -3,16 +3,16 @@
 import { countReplicaChipsPerRow, layoutPenalties, mapDimensionsPx } from './constants.ts'
 import { type LayoutColumnEntry, type LayoutLayers, scoreLayerOrder } from './crossing-reduction.ts'
 import type { LayoutNode, MapLayoutGraph } from './graph.ts'
-import { addPositionPenalties } from './layout-penalties.ts'
+import { addLayoutPositionPenalties } from './layout-penalties.ts'
 import type {
-  CardExtraRows,
   LayoutBandHeights,
   LayoutPenaltyCounts,
   LayoutSlotBox,
+  MapCardExtraRows,
   PlacedLayoutLayer,
 } from './slot-box-types.ts'
 import type { MapViewportSize } from './topology.ts'
-import { assignVerticalPositions, getGapBelowSlot } from './vertical-positions.ts'
+import { assignVerticalPositions, getGapBelowLayoutSlot } from './vertical-positions.ts'
 
 /** A candidate layout with positioned cards. */
 export interface MapLayoutCandidate {
@@ -29,17 +29,17 @@ export interface MapLayoutCandidate {
 const penaltyNames = Object.keys(layoutPenalties) as (keyof LayoutPenaltyCounts)[]
 
 /** Returns the width that a load's name needs. */
-export const getLoadCardWidth = ({ party }: LayoutNode): number =>
+export const getLoadGeneratorCardWidth = ({ party }: LayoutNode): number =>
   Math.max(76, Math.round(party.name.length * 6.9 + 18))
 /** Returns the total width of the loads attached to a card. */
-export const getAttachedLoadsWidth = ({ attachedLoads: loads }: LayoutNode): number =>
-  loads.reduce((sum, load) => sum + getLoadCardWidth(load) + 8, -8)
+export const getAttachedLoadGeneratorsWidth = ({ attachedLoads: loads }: LayoutNode): number =>
+  loads.reduce((sum, load) => sum + getLoadGeneratorCardWidth(load) + 8, -8)
 
 /** Returns the minimum and maximum widths. */
 function getWidthRange({ node }: LayoutColumnEntry): readonly [number, number] {
   if (node === null) return [0, 0]
   const { party } = node
-  if (party.kind === 'load') return [getLoadCardWidth(node), 130]
+  if (party.kind === 'load') return [getLoadGeneratorCardWidth(node), 130]
   if (party.kind === 'queue' && party.topics === undefined) {
     const queueWidth = Math.max(
       mapDimensionsPx.queue,
@@ -52,7 +52,7 @@ function getWidthRange({ node }: LayoutColumnEntry): readonly [number, number] {
     mapDimensionsPx.card,
     Math.min(200, Math.round(party.name.length * 7.6 + 76)),
   )
-  const loads = getAttachedLoadsWidth(node) + (node.stacked > 1 ? mapDimensionsPx.rail : 0)
+  const loads = getAttachedLoadGeneratorsWidth(node) + (node.stacked > 1 ? mapDimensionsPx.rail : 0)
   return [Math.max(name, loads), Math.max(mapDimensionsPx.widest, loads)]
 }
 
@@ -73,7 +73,7 @@ function getMinHeight({ node }: LayoutColumnEntry, width: number): number {
 }
 
 /** Returns the optional detail lines and database rows that a card can use. */
-function getPreferredRows({ node }: LayoutColumnEntry): CardExtraRows {
+function getPreferredRows({ node }: LayoutColumnEntry): MapCardExtraRows {
   if (node === null) return { lines: 0, disk: 0 }
   const { topics, kind, lines = 0, disk = 0 } = node.party
   if (topics !== undefined) return { lines: topics.length - 3, disk: 0 }
@@ -84,7 +84,7 @@ function getPreferredRows({ node }: LayoutColumnEntry): CardExtraRows {
  * Returns whether there is a single card on each side of the wrap, so that a vertical line can
  * replace a curve around the edge.
  */
-export const canWrapVertically = (layers: LayoutLayers, columns: number): boolean =>
+export const canWrapLayoutWithVerticalEdge = (layers: LayoutLayers, columns: number): boolean =>
   [layers[columns - 1], layers[columns]].every(
     (layer) => layer?.length === 1 && layer[0]!.node?.stacked === 1,
   )
@@ -133,7 +133,7 @@ export function positionLayoutCards(
   const boxes = createBoxes(placedLayers, columnLayout, heights, penalties, maxSpareRows)
   if (getCost() >= limit) return undefined
   assignVerticalPositions(placedLayers, boxes, heights)
-  addPositionPenalties(graph, layers, boxes, penalties)
+  addLayoutPositionPenalties(graph, layers, boxes, penalties)
   const cost = getCost()
   return cost >= limit ? undefined : { graph, layers, columns, boxes, penalties, cost, stage }
 }
@@ -152,7 +152,7 @@ function layOutColumns(
   stage: MapViewportSize,
   penalties: LayoutPenaltyCounts,
 ): ColumnLayout {
-  const hasCurvedWrap = layers.length > columns && !canWrapVertically(layers, columns)
+  const hasCurvedWrap = layers.length > columns && !canWrapLayoutWithVerticalEdge(layers, columns)
   const isRailed = layers
     .flat()
     .some(({ node }) => node !== null && (node.stacked > 1 || node.mesh))
@@ -208,7 +208,7 @@ const getMinLayerHeight = (
     (sum, item, i) =>
       sum +
       getMinHeight(item, getSlotWidth(item, columnLayout, column)) +
-      getGapBelowSlot(items, i),
+      getGapBelowLayoutSlot(items, i),
     0,
   )
 
@@ -289,9 +289,9 @@ function distributeRows(
   items: readonly LayoutColumnEntry[],
   room: number,
   maxSpareRows: number,
-): Map<LayoutColumnEntry, CardExtraRows> {
+): Map<LayoutColumnEntry, MapCardExtraRows> {
   const gains = new Map(
-    items.map((item): [LayoutColumnEntry, CardExtraRows] => [item, { lines: 0, disk: 0 }]),
+    items.map((item): [LayoutColumnEntry, MapCardExtraRows] => [item, { lines: 0, disk: 0 }]),
   )
   let rest = room
   for (let round = 0; round < 12; round++) {

@@ -7,13 +7,13 @@ import { mapDimensionsPx } from './constants.ts'
 import type { LayoutEdgeRoutes } from './edge-routes.ts'
 import type { LayoutNode } from './graph.ts'
 import {
-  getCardCenterY,
+  getMapCardCenterY,
   type MapCardLayout,
   type MapEdgeLayout,
   roundCoordinate,
 } from './layout-types.ts'
 
-export interface ReplicaRail {
+export interface ReplicaEdgeBundle {
   readonly x: number
   readonly top: number
   readonly bottom: number
@@ -23,8 +23,8 @@ export interface ReplicaRail {
 }
 
 /** The rails of a map, which are created on demand. */
-export class ReplicaRailRegistry {
-  readonly #rails = new Map<string, ReplicaRail>()
+export class ReplicaEdgeBundleRegistry {
+  readonly #rails = new Map<string, ReplicaEdgeBundle>()
   readonly #cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>
 
   constructor(cards: ReadonlyMap<LayoutNode, readonly MapCardLayout[]>, routes: LayoutEdgeRoutes) {
@@ -41,7 +41,7 @@ export class ReplicaRailRegistry {
   }
 
   /** Returns the rail on one side of a service's replicas, creating it if necessary. */
-  getOrCreate(node: LayoutNode, side: string): ReplicaRail {
+  getOrCreate(node: LayoutNode, side: string): ReplicaEdgeBundle {
     const key = getRailKey(node, side)
     const existing = this.#rails.get(key)
     if (existing !== undefined) return existing
@@ -55,8 +55,8 @@ export class ReplicaRailRegistry {
     const rail = {
       x:
         side === 'left' ? first.x - mapDimensionsPx.rail : first.x + first.w + mapDimensionsPx.rail,
-      top: getCardCenterY(first),
-      bottom: getCardCenterY(last),
+      top: getMapCardCenterY(first),
+      bottom: getMapCardCenterY(last),
       cards,
       into: false,
     }
@@ -71,7 +71,7 @@ export class ReplicaRailRegistry {
       const line = { from: party, to: party, tail: false, kind: 'rail' } as const
       const stubs = cards.map((card): MapEdgeLayout => {
         const side = x < card.x ? card.x : card.x + card.w
-        const path = `M${roundCoordinate(x)} ${roundCoordinate(getCardCenterY(card))}H${roundCoordinate(side)}`
+        const path = `M${roundCoordinate(x)} ${roundCoordinate(getMapCardCenterY(card))}H${roundCoordinate(side)}`
         return { ...line, path, tip: into, starts: [], stops: [card], rails: [null, null] }
       })
       const path = `M${roundCoordinate(x)} ${roundCoordinate(top)}V${roundCoordinate(bottom)}`

@@ -16,7 +16,7 @@ export interface LayoutSlotBox {
   /** The height of each card in a stack. */
   readonly each: number
   /** The detail lines and database rows that fit. */
-  readonly gain: Readonly<CardExtraRows>
+  readonly gain: Readonly<MapCardExtraRows>
   /** 1 if the box is in the second band, after the layout wraps at the right edge. */
   readonly band: 0 | 1
 }
@@ -38,7 +38,7 @@ export interface LayoutBandHeights {
 }
 
 /** The detail lines and database rows that a card gets beyond its minimum size. */
-export interface CardExtraRows {
+export interface MapCardExtraRows {
   lines: number
   disk: number
 }

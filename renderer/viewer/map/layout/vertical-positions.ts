@@ -5,7 +5,7 @@ import type { LayoutColumnEntry } from './crossing-reduction.ts'
 import type { LayoutBandHeights, LayoutSlotBox, PlacedLayoutLayer } from './slot-box-types.ts'
 
 /** Returns the gap below an item, which is larger if a line connects it to the next item. */
-export function getGapBelowSlot(items: readonly LayoutColumnEntry[], i: number): number {
+export function getGapBelowLayoutSlot(items: readonly LayoutColumnEntry[], i: number): number {
   const [item, next] = [items[i], items[i + 1]]
   if (item === undefined || next === undefined) return 0
   const isJoined =
@@ -73,7 +73,7 @@ function stackCentered(
   { heights }: LayoutBandHeights,
 ): void {
   const total = items.reduce(
-    (sum, item, i) => sum + boxes.get(item)!.h + getGapBelowSlot(items, i),
+    (sum, item, i) => sum + boxes.get(item)!.h + getGapBelowLayoutSlot(items, i),
     0,
   )
   const rest = Math.max(0, heights[band] - total)
@@ -82,7 +82,7 @@ function stackCentered(
   items.forEach((item, i) => {
     const box = boxes.get(item)!
     box.y = y
-    y += box.h + getGapBelowSlot(items, i) + spread
+    y += box.h + getGapBelowLayoutSlot(items, i) + spread
   })
 }
 
@@ -102,7 +102,7 @@ function pullTowardNeighbors(
     const box = boxes.get(item)!
     offsets.push(offset)
     groups.push({ at: getPreferredY(box, neighbors.get(item)!, boxes) - offset, weight: 1 })
-    offset += box.h + getGapBelowSlot(items, i)
+    offset += box.h + getGapBelowLayoutSlot(items, i)
     while (groups.length > 1 && groups.at(-2)!.at > groups.at(-1)!.at) {
       const last = groups.pop()!
       const before = groups.at(-1)!
@@ -144,8 +144,8 @@ function straighten(
     const box = boxes.get(item)!
     const above = items[i - 1] && boxes.get(items[i - 1]!)
     const below = items[i + 1] && boxes.get(items[i + 1]!)
-    const low = above ? above.y + above.h + getGapBelowSlot(items, i - 1) : tops[band]
-    const bottom = below ? below.y - getGapBelowSlot(items, i) : tops[band] + heights[band]
+    const low = above ? above.y + above.h + getGapBelowLayoutSlot(items, i - 1) : tops[band]
+    const bottom = below ? below.y - getGapBelowLayoutSlot(items, i) : tops[band] + heights[band]
     const shiftY = neighbors
       .get(item)!
       .map((other) => getEdgePortY(boxes.get(other)!) - getEdgePortY(box))
