@@ -89,8 +89,8 @@ export async function measureRunWithEventCount(
     options: { rows, payloadBytes: limits.payloadBytes, hash },
     ports: {
       allocate: (_kind, size) => new SharedArrayBuffer(size),
-      named: () => {},
-      joined: () => {},
+      onNameAdded: () => {},
+      onLaneAdded: () => {},
     },
     header: new Float64Array(new SharedArrayBuffer(64)),
     history: false,

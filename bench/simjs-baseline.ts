@@ -35,10 +35,10 @@ export function createSimjsFacilityJob({ Sim, Entity, Facility }: Simjs): () => 
     left = benchmarkCustomerCount
     start() {
       if (this.left-- === 0) return
-      const began = this.time()
+      const startTime = this.time()
       this.useFacility(server, exponential(meanServiceTimeMs)).done(() => {
         served++
-        totalLatencyMs += this.time() - began
+        totalLatencyMs += this.time() - startTime
       })
       this.setTimer(exponential(meanInterarrivalMs)).done(() => this.start())
     }
@@ -65,7 +65,7 @@ export function createSimjsMessagingJob({ Sim, Entity, Facility }: Simjs): () =>
   let totalLatencyMs = 0
   interface Order {
     from: unknown
-    began: number
+    startTime: number
   }
   class Server extends Entity {
     start() {}
@@ -79,12 +79,12 @@ export function createSimjsMessagingJob({ Sim, Entity, Facility }: Simjs): () =>
     left = benchmarkCustomerCount
     start() {
       if (this.left-- === 0) return
-      this.send({ from: this, began: this.time() }, 0, serverEntity)
+      this.send({ from: this, startTime: this.time() }, 0, serverEntity)
       this.setTimer(exponential(meanInterarrivalMs)).done(() => this.start())
     }
     onMessage(_from: unknown, order: Order) {
       responses++
-      totalLatencyMs += this.time() - order.began
+      totalLatencyMs += this.time() - order.startTime
     }
   }
   return () => {

@@ -104,9 +104,9 @@ function queryFrame(indexed: IndexedTrace, tables: TableHistory, row: number): v
     describeEventDetail(trace, steps.at(i).row)
   }
   tables.seek(row)
-  queues.flightsAt(row)
+  queues.listMessagesAt(row)
   queues.backlogsAt(row)
-  for (const lane of lanes.shown) {
+  for (const lane of lanes.visibleLanes) {
     queues.loadAt(lane, row)
     lines.at(lane, row)
   }

@@ -62,13 +62,13 @@ export class RunManager {
   }
 
   /** Grades a submission. `onVerdict` is called before the window receives the verdict. */
-  judge(
+  grade(
     spec: ExerciseSubmission,
     caller: ApiCallerWindow,
     onVerdict: (verdict: ExerciseVerdict) => void,
   ): { run: number } {
     this.#checkCapacity()
-    const job = this.#supervisor.judge(spec, (report) => {
+    const job = this.#supervisor.grade(spec, (report) => {
       if (report.type === 'sweep-progress') caller.emit('judging', report)
       if (report.type !== 'judged') return
       this.#untrackJob(job.id, caller)

@@ -83,7 +83,7 @@ export function startBackend(options: BackendOptions): OrreryBackend {
       ownLabs: customLabs,
       replays,
       history,
-      given: pendingReplays,
+      replayOpenQueue: pendingReplays,
       study,
       supervisor,
       about,

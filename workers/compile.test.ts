@@ -14,8 +14,8 @@ async function recordCalls(source: string): Promise<string[]> {
   await harness.start(source)
   await harness.settle()
   expect(harness.errors).toEqual([])
-  const text = ({ word, line, args }: RecordedSdkCall) =>
-    `${word}@${line}(${args.map(String).join(', ')})`
+  const text = ({ sdkFunction, line, args }: RecordedSdkCall) =>
+    `${sdkFunction}@${line}(${args.map(String).join(', ')})`
   return harness.recordedCalls.map(text)
 }
 
@@ -208,7 +208,7 @@ for (const [name, code, lines] of connections) {
     await harness.start(`import { db } from 'orrery'; ${code}`)
     await harness.settle()
     expect(harness.errors).toEqual([])
-    const queries = harness.recordedCalls.filter(({ word }) => word === 'query')
+    const queries = harness.recordedCalls.filter(({ sdkFunction }) => sdkFunction === 'query')
     expect(queries.map(({ line }) => line)).toEqual(lines)
   })
 }

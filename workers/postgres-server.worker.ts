@@ -13,17 +13,17 @@ import {
 import { LockstepPgConnections } from './postgres/server/lockstep-connections.ts'
 
 export interface PostgresServerWorkerData {
-  readonly place: PostgresLaunchOptions
+  readonly launchOptions: PostgresLaunchOptions
   /** The signal that a response is ready. */
-  readonly answered: Int32Array
+  readonly responseSignal: Int32Array
   readonly port: MessagePort
 }
 
 /** The operations that this thread offers. Their arguments and results are plain data. */
 export type PostgresServerOperations = typeof operations
 
-const { place, answered, port } = workerData as PostgresServerWorkerData
-const signal = new BlockingThreadSignal(answered)
+const { launchOptions, responseSignal, port } = workerData as PostgresServerWorkerData
+const signal = new BlockingThreadSignal(responseSignal)
 let server: RunningPostgresServer | null = null
 let cluster: LockstepPgConnections | null = null
 
@@ -31,7 +31,7 @@ const operations = {
   /** Replaces the current server with one that has an empty database. */
   async start(tenants: DatabaseTenants): Promise<void> {
     await operations.stop()
-    server = await launchPostgresServer(place)
+    server = await launchPostgresServer(launchOptions)
     cluster = await LockstepPgConnections.open(server.address, tenants)
   },
   async stop(): Promise<void> {
@@ -44,7 +44,7 @@ const operations = {
   step: (...args: Parameters<LockstepPgConnections['step']>) => cluster!.step(...args),
   cancel: (line: number) => cluster!.cancel(line),
   blockersOf: (line: number) => cluster!.blockersOf(line),
-  rest: () => cluster!.rest(),
+  rest: () => cluster!.resetSessions(),
   reseed: async (seed: number) => cluster!.reseed(seed),
 }
 

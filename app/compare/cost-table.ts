@@ -63,10 +63,10 @@ export function buildCostTable(a: RunCosts, b: RunCosts): CostTableRow[] {
     if (group === 'Database' && count === 'statements') lines.push(...buildLinkLines(a, b))
     lines.push(...buildCountLines(group, label, a.counts.get(count), b.counts.get(count)))
   }
-  const loads = new Set([...a.seen.keys(), ...b.seen.keys()])
+  const loads = new Set([...a.loadTotals.keys(), ...b.loadTotals.keys()])
   for (const load of loads) {
     for (const [label, unit, field] of loadMetricRows) {
-      const value = (costs: RunCosts) => costs.seen.get(load)?.[field] ?? null
+      const value = (costs: RunCosts) => costs.loadTotals.get(load)?.[field] ?? null
       if (field === 'failed' && !value(a) && !value(b)) continue
       lines.push({ group: 'Seen by loads', label, unit, of: load, a: value(a), b: value(b) })
     }

@@ -152,7 +152,7 @@ function findScope(
   if (kind === EventKind.rejoin) return trace.request(row)
   if (kind === EventKind.partition || kind === EventKind.heal || kind === EventKind.limit) return 0
   if (trace.lane(instance).kind === 'load') return 0
-  const handler = handlers.of(row)
+  const handler = handlers.getArrivalRow(row)
   if (handler === 0) return incarnations.at(instance, false)
   // An `arrive` call has no `receive` row. In both cases, the scope of the handler is the call.
   return trace.kind(handler) === EventKind.receive ? trace.parent(handler) || handler : handler

@@ -30,9 +30,9 @@ const maxSearchRows = 256
 export function* mergeRunRows(
   a: TraceReader,
   b: TraceReader,
-  mates: TraceRowMatches,
+  matchingRows: TraceRowMatches,
 ): Generator<undefined, MergedRunDiffLines> {
-  const merger = new RowMerger(new RunGraph(a, mates.ofA), new RunGraph(b, mates.ofB))
+  const merger = new RowMerger(new RunGraph(a, matchingRows.ofA), new RunGraph(b, matchingRows.ofB))
   while (merger.takeOne()) if (merger.count % linesPerYield === 0) yield
   return merger.lines()
 }
@@ -41,7 +41,7 @@ export function* mergeRunRows(
 class RunGraph {
   readonly trace: TraceReader
   /** The matching row in the other run. Reset to 0 when a pair is split. */
-  readonly mates: Int32Array
+  readonly matchingRows: Int32Array
   readonly count: number
   /** The number of predecessors of each row that have not been emitted. */
   readonly pending: Uint8Array
@@ -56,11 +56,11 @@ class RunGraph {
   /** The earliest row that has not been emitted. */
   earliest = 1
 
-  constructor(trace: TraceReader, mates: Int32Array) {
+  constructor(trace: TraceReader, matchingRows: Int32Array) {
     const { count } = trace
     this.trace = trace
     this.count = count
-    this.mates = mates.slice()
+    this.matchingRows = matchingRows.slice()
     this.pending = new Uint8Array(count + 1)
     this.taken = new Uint8Array(count + 1)
     this.aligned = new Float64Array(count + 1)
@@ -113,7 +113,7 @@ class RunGraph {
   }
 
   /** Returns the time of an unmatched row, preserving its offset from its latest predecessor. */
-  lonelyTime(row: number): number {
+  getUnmatchedRowTime(row: number): number {
     const before = this.before[row]!
     const cause = this.cause(row)
     const predecessor = Math.max(before, cause)
@@ -154,7 +154,7 @@ class RowMerger {
     for (let row = 1; row <= a.count; row++) if (a.pending[row] === 0) this.#offerA(row)
     // A pair whose rows are both ready was already queued through its row of A.
     for (let row = 1; row <= b.count; row++) {
-      if (b.pending[row] === 0 && b.mates[row] === 0) this.#offerB(row)
+      if (b.pending[row] === 0 && b.matchingRows[row] === 0) this.#offerB(row)
     }
   }
 
@@ -180,14 +180,14 @@ class RowMerger {
 
   /** Called when a row of A has no pending predecessors in its own run. */
   #offerA(row: number): void {
-    const match = this.#a.mates[row]!
-    if (match === 0) this.#offer({ a: row, b: 0, time: this.#a.lonelyTime(row), row })
+    const match = this.#a.matchingRows[row]!
+    if (match === 0) this.#offer({ a: row, b: 0, time: this.#a.getUnmatchedRowTime(row), row })
     else if (this.#b.pending[match] === 0) this.#offerPair(row, match)
   }
 
   #offerB(row: number): void {
-    const match = this.#b.mates[row]!
-    if (match === 0) this.#offer({ a: 0, b: row, time: this.#b.lonelyTime(row), row })
+    const match = this.#b.matchingRows[row]!
+    if (match === 0) this.#offer({ a: 0, b: row, time: this.#b.getUnmatchedRowTime(row), row })
     else if (this.#a.pending[match] === 0) this.#offerPair(match, row)
   }
 
@@ -208,14 +208,16 @@ class RowMerger {
     let furthest = 0
     let maxShift = -1
     for (const row of this.#findCycle()) {
-      const moved = Math.abs(this.#a.trace.time(row) - this.#b.trace.time(this.#a.mates[row]!))
+      const moved = Math.abs(
+        this.#a.trace.time(row) - this.#b.trace.time(this.#a.matchingRows[row]!),
+      )
       if (moved <= maxShift) continue
       maxShift = moved
       furthest = row
     }
-    const match = this.#a.mates[furthest]!
-    this.#a.mates[furthest] = 0
-    this.#b.mates[match] = 0
+    const match = this.#a.matchingRows[furthest]!
+    this.#a.matchingRows[furthest] = 0
+    this.#b.matchingRows[match] = 0
     if (this.#a.pending[furthest] === 0) this.#offerA(furthest)
     if (this.#b.pending[match] === 0) this.#offerB(match)
   }
@@ -245,17 +247,17 @@ class RowMerger {
    * reached.
    */
   #findDependency(row: number): number {
-    const match = this.#a.mates[row]!
+    const match = this.#a.matchingRows[row]!
     if (this.#a.pending[row] !== 0) return this.#blockingPair(this.#a, row)
-    return this.#b.mates[this.#blockingPair(this.#b, match)]!
+    return this.#b.matchingRows[this.#blockingPair(this.#b, match)]!
   }
 
   #blockingPair(side: RunGraph, row: number): number {
     let at = side.blocker(row)
-    while (side.mates[at] === 0 && at !== 0 && this.#steps < maxSearchRows) {
+    while (side.matchingRows[at] === 0 && at !== 0 && this.#steps < maxSearchRows) {
       at = side.blocker(at)
       this.#steps++
     }
-    return ++this.#steps > maxSearchRows || side.mates[at] === 0 ? 0 : at
+    return ++this.#steps > maxSearchRows || side.matchingRows[at] === 0 ? 0 : at
   }
 }

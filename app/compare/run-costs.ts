@@ -40,12 +40,12 @@ export interface RunCosts {
    * Maps a load metric, such as `clients.placeOrder`, to its totals. Latencies include failed
    * requests.
    */
-  readonly seen: ReadonlyMap<string, MetricTotal & { readonly failed: number }>
+  readonly loadTotals: ReadonlyMap<string, MetricTotal & { readonly failed: number }>
   readonly events: number
   /** The duration of the run in virtual milliseconds. */
   readonly virtualMs: number
   /** True if the trace is truncated, in which case the counts cover only the recorded events. */
-  readonly cut: boolean
+  readonly isTruncated: boolean
 }
 
 /** The number of rows to count between yields. */
@@ -72,10 +72,10 @@ export function* computeCostsIncrementally(
   return {
     counts: tally.counts,
     links: tally.links,
-    seen: new Map(loadMetrics),
+    loadTotals: new Map(loadMetrics),
     events: result.events,
     virtualMs: result.virtualMs,
-    cut: result.truncated,
+    isTruncated: result.truncated,
   }
 }
 
@@ -135,7 +135,7 @@ class CostTally {
   #callKey(call: number): string {
     const trace = this.#trace
     const { service } = trace.lane(trace.peer(call))
-    return `${this.#handlers.of(call)} ${trace.instance(call)} ${service} ${trace.name(call)}`
+    return `${this.#handlers.getArrivalRow(call)} ${trace.instance(call)} ${service} ${trace.name(call)}`
   }
 
   #countMessage(row: number, kind: number): void {

@@ -22,11 +22,11 @@ export interface DatabaseFaultState {
   lane: number
   isDown: boolean
   /** The multiplier for statement durations. */
-  slowness: number
+  slowdownFactor: number
   /** The faults that are currently pausing the database. */
   readonly pausedBy: Set<unknown>
   /** The events to process when the database resumes. */
-  readonly held: EventDeferredByPause[]
+  readonly deferredEvents: EventDeferredByPause[]
 }
 
 /** Handles database events and the effects of crashes on databases. */
@@ -38,7 +38,7 @@ export interface SimulationDatabaseApi {
   /** Handles a result's arrival at the instance that sent the statement. */
   onAnswer(event: ScheduledEvent): boolean
   /** Handles the event in which the database learns that a connection has closed. */
-  onGone(event: ScheduledEvent): boolean
+  onConnectionClosed(event: ScheduledEvent): boolean
   /** Closes a crashed instance's connections after the statements that it has already sent. */
   disconnect(instance: ServiceInstance, row: number): void
   /** Returns undefined if no database has this name. */

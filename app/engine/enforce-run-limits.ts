@@ -34,7 +34,7 @@ function describeExceededLimit(sim: LimitContext, { events, queueLength }: RunLi
   }
   const formatMessage = (subject: string) =>
     `The run was stopped because more than ${formatCount(queueLength)} ${subject}.`
-  if (sim.agenda.size > queueLength) return formatMessage('messages and timers were waiting')
+  if (sim.scheduler.size > queueLength) return formatMessage('messages and timers were waiting')
   if (sim.calls.open > queueLength) {
     for (const { instance } of sim.deployment.replicas.values())
       if (instance.callCount > queueLength)

@@ -120,7 +120,7 @@ const handlersByName: Readonly<Record<ActionName, ScheduledEventHandler>> = {
   statement: (sim, event) => sim.databases!.onStatement(event),
   finished: (sim, event) => sim.databases!.onFinished(event),
   answer: (sim, event) => sim.databases!.onAnswer(event),
-  gone: (sim, event) => sim.databases!.onGone(event),
+  gone: (sim, event) => sim.databases!.onConnectionClosed(event),
 }
 
 /** The handlers, indexed by action code. */

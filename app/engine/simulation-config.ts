@@ -16,7 +16,7 @@ export interface SimulatedServiceConfig {
   readonly restartAfterUs: number
   readonly startUs: number
   readonly cores?: number
-  readonly places: readonly string[]
+  readonly regions: readonly string[]
   readonly routes?: readonly string[]
   readonly versions: readonly string[]
   readonly boot: (instance: ServiceInstance) => unknown
@@ -40,7 +40,7 @@ export interface SimulationConfig {
 export interface SimulationDependencies {
   readonly recorder: RunRecorder
   /** Replaces the default scheduler, for a host with a different clock. */
-  readonly agenda?: EventScheduler
+  readonly scheduler?: EventScheduler
   /** The run's progress in shared memory. See {@link sharedProgressHeaderFields}. */
   readonly header: Float64Array
   /** The realm's original `Promise.prototype.then`, before it was wrapped. */

@@ -43,7 +43,7 @@ export interface SerializedError {
 /** The clock, trace, network, and deployment of a run. */
 export interface SimulationContext extends TraceEventWriter {
   readonly seed: number
-  readonly agenda: EventScheduler
+  readonly scheduler: EventScheduler
   readonly recorder: RunRecorder
   readonly metrics: MetricsCollector
   readonly network: SimulatedNetwork
@@ -51,7 +51,7 @@ export interface SimulationContext extends TraceEventWriter {
   /** The realm's original `Promise.prototype.then`, before it was wrapped. */
   readonly nativeThen: typeof Promise.prototype.then
   /** Sends a message over the network and records any drop, duplicate, or delay in the trace. */
-  readonly carry: (
+  readonly sendMessage: (
     from: number,
     to: number,
     bytes: number,
@@ -66,7 +66,7 @@ export interface SimulationContext extends TraceEventWriter {
   /** Sets the current instance, for events that have no owner when they are scheduled. */
   enter(instance: ServiceInstance, span: number, request: number): void
   /** Publishes the starting handler's name and source line in the progress header. */
-  begins(name: number, line: number): void
+  reportHandlerStart(name: number, line: number): void
   /** Ends the run early. Only the first problem is kept. */
   end(problem: RunProblem): void
   /** Records an uncaught error. The run continues. */

@@ -45,7 +45,7 @@ import type { SerializedError, SimulationContext } from './simulation-context.ts
 export class Simulation implements SimulationContext {
   readonly seed: number
   readonly endUs: number
-  readonly agenda: EventScheduler
+  readonly scheduler: EventScheduler
   readonly recorder: RunRecorder
   readonly metrics: MetricsCollector
   readonly network: SimulatedNetwork
@@ -54,7 +54,7 @@ export class Simulation implements SimulationContext {
   readonly deployment = new Deployment()
   readonly nativeThen: typeof Promise.prototype.then
   readonly calls: RpcCallObjectPool
-  readonly carry: SimulationContext['carry']
+  readonly sendMessage: SimulationContext['sendMessage']
   readonly crashPoints: SdkCallCrashTriggers
   readonly crashRows: EventCrashTriggers
   /** Null if the run is not displayed. */
@@ -69,9 +69,9 @@ export class Simulation implements SimulationContext {
   current: ServiceInstance | null = null
   span = 0
   request = 0
-  handled: RpcCall | null = null
-  woken: RpcCall | null = null
-  given: unknown = undefined
+  currentCall: RpcCall | null = null
+  callToResume: RpcCall | null = null
+  resumeValue: unknown = undefined
   isThrown = false
   /** The awaits and loop iterations that the current event has used. */
   awaits = 0
@@ -86,7 +86,7 @@ export class Simulation implements SimulationContext {
   constructor(plan: SimulationConfig, ports: SimulationDependencies) {
     this.seed = plan.seed
     this.endUs = plan.endMs * 1000
-    this.agenda = ports.agenda ?? new EventScheduler()
+    this.scheduler = ports.scheduler ?? new EventScheduler()
     this.recorder = ports.recorder
     this.nativeThen = ports.nativeThen
     this.budgets = plan.budgets
@@ -103,7 +103,7 @@ export class Simulation implements SimulationContext {
     this.metrics.sample = () => sampleEngineGauges(this)
     this.network = createNetwork(plan, this.recorder.lanes)
     this.messageLog = plan.isCharted ? new MessageLog(this) : null
-    this.carry = createMessageSender(this, this.messageLog)
+    this.sendMessage = createMessageSender(this, this.messageLog)
     const lanes = createLoadGeneratorLanes(this.recorder, plan.loads)
     this.databases = ports.databases === null ? null : ports.databases(this)
     for (const service of plan.services) declareService(this, service)
@@ -116,7 +116,7 @@ export class Simulation implements SimulationContext {
   }
 
   get now(): number {
-    return this.agenda.now
+    return this.scheduler.now
   }
 
   /**
@@ -124,14 +124,14 @@ export class Simulation implements SimulationContext {
    */
   step(): boolean {
     if (this.crashRows.isDue) this.crashRows.applyCrashes()
-    const event = this.orders === null ? this.agenda.take() : this.orders.take()
+    const event = this.orders === null ? this.scheduler.take() : this.orders.take()
     if (event === null || event.time > this.endUs) {
       this.finished = true
       this.#header[sharedProgressHeaderFields.lane] = 0
       return false
     }
     if (event.time >= this.metrics.nextStep) this.metrics.advance(event.time)
-    this.agenda.now = event.time
+    this.scheduler.now = event.time
     this.awaits = 0
     this.turns = 0
     const owner = event.owner as ServiceInstance | null
@@ -145,11 +145,11 @@ export class Simulation implements SimulationContext {
       if (this.crashRows.isDue) this.crashRows.applyCrashes()
     } else if (owner.alive) {
       const { action, subject, value, span, request } = event
-      owner.held.push({ action, subject, value, span, request })
+      owner.deferredEvents.push({ action, subject, value, span, request })
     }
-    this.agenda.free(event)
+    this.scheduler.free(event)
     enforceRunLimits(this, ++this.events, this.#limits)
-    if (this.woken !== null) resumeCoroutine(this, this.woken)
+    if (this.callToResume !== null) resumeCoroutine(this, this.callToResume)
     return mayHaveRunCode
   }
 
@@ -197,7 +197,7 @@ export class Simulation implements SimulationContext {
     return row
   }
 
-  begins(name: number, line: number): void {
+  reportHandlerStart(name: number, line: number): void {
     this.#header[sharedProgressHeaderFields.name] = name
     this.#header[sharedProgressHeaderFields.line] = line
   }

@@ -141,7 +141,7 @@ function* generateInstants(context: ExportContext): Generator<TraceEvent> {
     const kind = trace.kind(row)
     if (kind !== EventKind.log && kind !== EventKind.state && kind < EventKind.crash) continue
     const lane = trace.instance(row)
-    const handler = spans.byRow.get(spans.handlers.of(row))
+    const handler = spans.byRow.get(spans.handlers.getArrivalRow(row))
     const inHandler = handler?.lane === lane && handler.endUs >= trace.time(row)
     const place = inHandler
       ? getSpanThread(context, handler.row)
@@ -163,11 +163,17 @@ function* generateCounters({ trace, spans, processes }: ExportContext): Generato
   for (let row = 1; row <= trace.count; row++) {
     for (const lane of new Set([trace.instance(row), trace.peer(row)])) {
       if (trace.lane(lane).kind !== 'service' || lane === 0) continue
-      const { waiting, working } = queues.loadAt(lane, row)
+      const { waiting, activeHandlers } = queues.loadAt(lane, row)
       const name = `${trace.lane(lane).name} requests`
-      if (!updateIfChanged(last, name, `${waiting} ${working}`)) continue
+      if (!updateIfChanged(last, name, `${waiting} ${activeHandlers}`)) continue
       const place = { pid: processes.get(lane)!, tid: 0 }
-      yield { ph: 'C', name, ...place, ts: trace.time(row), args: { waiting, working } }
+      yield {
+        ph: 'C',
+        name,
+        ...place,
+        ts: trace.time(row),
+        args: { waiting, working: activeHandlers },
+      }
     }
     if (broker < 0 || !backlogKinds.has(trace.kind(row))) continue
     const now = new Map(queues.backlogsAt(row).map(({ name, count }) => [name, count]))

@@ -29,11 +29,11 @@ export function detectTextEncoding([first = 1, second = 1]: Uint8Array): string 
 
 const excerptLength = 40
 
-/** Returns the first line that is not valid UTF-8, with an excerpt in `words`. */
-export function findInvalidUtf8Line(bytes: Uint8Array): { line: number; words: string } {
+/** Returns the first line that is not valid UTF-8, with an excerpt in `excerpt`. */
+export function findInvalidUtf8Line(bytes: Uint8Array): { line: number; excerpt: string } {
   const lines = new TextDecoder('utf-8', { fatal: false }).decode(bytes).split('\n')
   const lineIndex = lines.findIndex((line) => line.includes('\uFFFD'))
   const text = lines[lineIndex] ?? ''
   const from = Math.max(0, text.indexOf('\uFFFD') - excerptLength / 2)
-  return { line: lineIndex + 1, words: text.slice(from, from + excerptLength).trim() }
+  return { line: lineIndex + 1, excerpt: text.slice(from, from + excerptLength).trim() }
 }

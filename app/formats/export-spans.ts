@@ -115,8 +115,10 @@ function startSpan(
   const kind = trace.kind(row)
   const role = roles[kind]
   if (role === undefined) return null
-  const isArrival = handlers.of(row) === row
-  const parentSpan = byRow.get(isArrival ? findCausingSpan(trace, handlers, row) : handlers.of(row))
+  const isArrival = handlers.getArrivalRow(row) === row
+  const parentSpan = byRow.get(
+    isArrival ? findCausingSpan(trace, handlers, row) : handlers.getArrivalRow(row),
+  )
   const request = trace.request(row)
   const root = parentSpan?.root ?? (request || row)
   return {
@@ -147,8 +149,9 @@ function getSpanName(trace: TraceReader, row: number): string {
  */
 function findCausingSpan(trace: TraceReader, handlers: HandlerByRowIndex, row: number): number {
   let current = trace.parent(row)
-  if (trace.kind(row) === EventKind.fire) return trace.request(row) === 0 ? 0 : handlers.of(current)
-  if (trace.kind(row) === EventKind.rejoin) return handlers.of(trace.value(row))
+  if (trace.kind(row) === EventKind.fire)
+    return trace.request(row) === 0 ? 0 : handlers.getArrivalRow(current)
+  if (trace.kind(row) === EventKind.rejoin) return handlers.getArrivalRow(trace.value(row))
   for (let hops = 0; current !== 0 && hops < 4; current = trace.parent(current), hops++) {
     const kind = trace.kind(current)
     if (kind === EventKind.send || kind === EventKind.publish) return current
@@ -165,11 +168,11 @@ function findStartRow(trace: TraceReader, handlers: HandlerByRowIndex, row: numb
     case EventKind.fail:
     case EventKind.ack:
     case EventKind.nack:
-      return handlers.of(row)
+      return handlers.getArrivalRow(row)
     case EventKind.resume:
     case EventKind.reject: {
       if (parent === 0) return findRequestRow(trace, row)
-      const callee = handlers.of(parent)
+      const callee = handlers.getArrivalRow(parent)
       const hasResponse =
         trace.kind(parent) === EventKind.reply || trace.kind(parent) === EventKind.fail
       return hasResponse && callee !== 0 ? trace.parent(callee) : findRequestRow(trace, row)
@@ -216,7 +219,7 @@ function extendSpan(
   byRow: ReadonlyMap<number, ExportSpan>,
   row: number,
 ): void {
-  const handler = handlers.of(row)
+  const handler = handlers.getArrivalRow(row)
   if (handler === 0 || handler === row || !hasNoEndEvent(trace.kind(handler))) return
   const span = byRow.get(handler)!
   if (span.lane !== trace.instance(row)) return

@@ -69,7 +69,7 @@ function buildLogRecord(
   row: number,
 ) {
   const kind = trace.kind(row)
-  const span = spans.byRow.get(spans.handlers.of(row))
+  const span = spans.byRow.get(spans.handlers.getArrivalRow(row))
   const [severityNumber, severityText] = errorKinds.has(kind)
     ? [17, 'ERROR']
     : infoKinds.has(kind)

@@ -201,10 +201,10 @@ function groupEventRows(
   }
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
-    if (handlerEventKinds.has(kind)) add(handlers.of(row), row)
+    if (handlerEventKinds.has(kind)) add(handlers.getArrivalRow(row), row)
     else if (networkEventKinds.has(kind)) {
       const parent = trace.parent(row)
-      add(byRow.has(parent) ? parent : handlers.of(parent), row)
+      add(byRow.has(parent) ? parent : handlers.getArrivalRow(parent), row)
     }
   }
   for (const { row, endRow } of all) {

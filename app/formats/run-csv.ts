@@ -8,7 +8,7 @@ import { stringifyLosslessJson } from './lossless-json.ts'
 
 export interface CsvFile {
   readonly name: string
-  readonly pieces: Iterable<string>
+  readonly chunks: Iterable<string>
 }
 
 /** Writes every row of the trace, with payloads as JSON. */
@@ -81,6 +81,6 @@ export function writeTableCsv(table: Pick<TableSnapshot, 'columns' | 'slots'>): 
 export function createTableCsvFiles(tables: readonly TableSnapshot[]): CsvFile[] {
   return tables.map((table) => ({
     name: `${table.service}.${table.table}.csv`,
-    pieces: writeTableCsv(table),
+    chunks: writeTableCsv(table),
   }))
 }

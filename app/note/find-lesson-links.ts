@@ -60,11 +60,11 @@ function getChildren(part: Part): readonly Part[] {
     case 'quote':
       return part.blocks
     case 'question':
-      return [...part.asked, ...part.answers.flatMap(({ inside }) => inside)]
+      return [...part.prompt, ...part.answers.flatMap(({ children }) => children)]
     case 'table':
       return [part.head, ...part.rows].flat(2)
     default:
-      return 'inside' in part ? part.inside : []
+      return 'children' in part ? part.children : []
   }
 }
 

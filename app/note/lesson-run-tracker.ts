@@ -49,12 +49,12 @@ export class LessonRunTracker {
   }
 
   /** Creates an event link. A link that names a run searches from the start of that run. */
-  createEventLink({ run, what }: EventLinkAddress, pane: string | null): EventLink {
+  createEventLink({ run, selector }: EventLinkAddress, pane: string | null): EventLink {
     if (run !== null) {
       this.#run = run
       this.#lastLink = null
     }
-    const instant = { run: this.#run, what, pane, after: this.#lastLink }
+    const instant = { run: this.#run, selector, pane, after: this.#lastLink }
     this.#lastLink = instant
     return instant
   }
@@ -76,10 +76,10 @@ export class LessonRunTracker {
       table: 'tables',
     }
     // A table shows its final contents.
-    const what = name === 'table' ? 'end' : ''
+    const selector = name === 'table' ? 'end' : ''
     return {
       run: this.#defaultRun ?? parseRunReference(settings),
-      what,
+      selector,
       pane: pane[name],
       after: null,
     }

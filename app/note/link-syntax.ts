@@ -14,18 +14,18 @@ export interface EventLinkAddress {
   /** Null refers to the current run. */
   readonly run: RunReference | null
   /** A selector such as `crash:order,2`. It is empty if the address names only a run. */
-  readonly what: string
+  readonly selector: string
 }
 
 /** Returns null if `href` is not an event link. */
 export function parseEventLinkAddress(href: string): EventLinkAddress | null {
   if (!href.startsWith('@')) return null
   const match = /^@([\w-]+)\/([\w-]+)(?:\?([^/]*))?(?:\/(.*))?$/.exec(href)
-  if (match === null) return { run: null, what: href.slice(1) }
-  const [, scenario, variant, settings = '', what = ''] = match
+  if (match === null) return { run: null, selector: href.slice(1) }
+  const [, scenario, variant, settings = '', selector = ''] = match
   return {
     run: { scenario: scenario!, variant: variant!, knobs: parseKnobSettings(settings) },
-    what,
+    selector,
   }
 }
 

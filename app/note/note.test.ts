@@ -103,7 +103,7 @@ const run = {
     metrics: { 'shoppers.checkout': { count: 30, rate: 1.5, max: 1_204 } },
     checks: [{ name: 'A sale ends', kind: 'eventually', held: false, witness: null, count: 4 }],
   },
-  ask: async (sql: string) => ({
+  query: async (sql: string) => ({
     columns: [{ name: 'count', type: 'bigint' }],
     rows: sql === 'none' ? [[null]] : sql.split(',').map((cell) => [cell]),
     problem: sql === 'bad' ? { message: 'Postgres: no such table.' } : null,

@@ -36,16 +36,16 @@ export type MarkdownBlock =
   | LiveMarkdownBlock
 /** A prediction question. The run determines which answer is correct. */
 export interface ParsedPredictionQuestion {
-  readonly asked: readonly MarkdownBlock[]
+  readonly prompt: readonly MarkdownBlock[]
   readonly answers: readonly ParsedPredictionAnswer[]
 }
 /** The correct answer links to an event that occurs in the run. */
 export interface ParsedPredictionAnswer {
-  readonly inside: readonly MarkdownInline[]
+  readonly children: readonly MarkdownInline[]
   readonly at: EventLink | null
 }
 interface InlineContainer {
-  readonly inside: readonly MarkdownInline[]
+  readonly children: readonly MarkdownInline[]
 }
 
 /** Parses Markdown and marks the first occurrence of each glossary term in `terms`. */
@@ -55,7 +55,7 @@ export function parseMarkdownBlocks(
 ): MarkdownBlock[] {
   return convertBlocks(lexer(markdown), {
     terms: new GlossaryTermFinder(terms),
-    story: new LessonRunTracker(),
+    runTracker: new LessonRunTracker(),
   })
 }
 
@@ -75,10 +75,10 @@ export function parseCardMarkdown({
   question: string
   answer: string
 }): ParsedCardMarkdown {
-  const context = { terms: new GlossaryTermFinder([]), story: new LessonRunTracker() }
+  const context = { terms: new GlossaryTermFinder([]), runTracker: new LessonRunTracker() }
   const heading = lexer(`## ${question}`)[0] as Tokens.Heading
   const rest = lexer(answer)
-  return context.story.paragraph([heading, ...rest], () => ({
+  return context.runTracker.paragraph([heading, ...rest], () => ({
     question: convertInlineTokens(heading.tokens, context),
     answer: convertBlocks(rest, context),
   }))
@@ -105,7 +105,7 @@ export function extractMarkdownSection(
 /** Parses one line of Markdown, such as a title, a table cell, or a task. */
 export function parseInlineMarkdown(markdown: string): readonly MarkdownInline[] {
   const [first] = parseMarkdownBlocks(markdown)
-  return first && 'inside' in first ? first.inside : [{ kind: 'text', text: markdown }]
+  return first && 'children' in first ? first.children : [{ kind: 'text', text: markdown }]
 }
 
 function convertBlocks(tokens: readonly Token[], context: MarkdownParseContext): MarkdownBlock[] {
@@ -116,10 +116,12 @@ function convertBlock(token: Token, context: MarkdownParseContext): MarkdownBloc
   switch (token.type) {
     case 'heading': {
       const heading = token as Tokens.Heading
-      const inside = context.story.paragraph(heading.tokens, () =>
+      const inlines = context.runTracker.paragraph(heading.tokens, () =>
         convertInlineTokens(heading.tokens, withoutGlossaryTerms(context)),
       )
-      return [{ kind: 'heading', level: heading.depth, id: slugify(heading.text), inside }]
+      return [
+        { kind: 'heading', level: heading.depth, id: slugify(heading.text), children: inlines },
+      ]
     }
     case 'paragraph':
     case 'text':
@@ -153,16 +155,16 @@ function convertBlock(token: Token, context: MarkdownParseContext): MarkdownBloc
 }
 
 function convertQuote({ tokens }: Tokens.Blockquote, context: MarkdownParseContext): MarkdownBlock {
-  return context.story.paragraph(tokens, () => {
+  return context.runTracker.paragraph(tokens, () => {
     const end = tokens.findLastIndex(({ type }) => type !== 'space')
     const list = tokens[end] as Tokens.List | undefined
     const isQuestion = list?.type === 'list' && list.ordered && isAnswerList(list.items)
     if (!isQuestion) return { kind: 'quote', blocks: convertBlocks(tokens, context) }
-    const asked = convertBlocks(tokens.slice(0, end), context)
+    const prompt = convertBlocks(tokens.slice(0, end), context)
     const answers = list.items.map((item) =>
-      context.story.branch(() => convertAnswer(item, context)),
+      context.runTracker.branch(() => convertAnswer(item, context)),
     )
-    return { kind: 'question', asked, answers }
+    return { kind: 'question', prompt, answers }
   })
 }
 
@@ -176,14 +178,18 @@ function convertAnswer(
   { tokens }: Tokens.ListItem,
   context: MarkdownParseContext,
 ): ParsedPredictionAnswer {
-  const inside = convertInlineTokens(tokens, withoutGlossaryTerms(context))
-  return { inside, at: findFirstEventLink(inside) }
+  const inlines = convertInlineTokens(tokens, withoutGlossaryTerms(context))
+  return { children: inlines, at: findFirstEventLink(inlines) }
 }
 
-function findFirstEventLink(inside: readonly MarkdownInline[]): EventLink | null {
-  for (const part of inside) {
+function findFirstEventLink(inlines: readonly MarkdownInline[]): EventLink | null {
+  for (const part of inlines) {
     const at =
-      part.kind === 'instant' ? part.at : 'inside' in part ? findFirstEventLink(part.inside) : null
+      part.kind === 'instant'
+        ? part.at
+        : 'children' in part
+          ? findFirstEventLink(part.children)
+          : null
     if (at !== null) return at
   }
   return null
@@ -195,7 +201,7 @@ function convertTable(
   context: MarkdownParseContext,
 ): MarkdownBlock {
   const convertRow = (row: readonly Tokens.TableCell[]) =>
-    context.story.paragraph(
+    context.runTracker.paragraph(
       row.flatMap(({ tokens }) => tokens),
       () => row.map(({ tokens }) => convertInlineTokens(tokens, context)),
     )
@@ -212,8 +218,8 @@ function convertParagraph(token: Tokens.Paragraph, context: MarkdownParseContext
   const lines = token.raw.trim().split('\n')
   if (!lines.some((line) => parseLiveBlock(line) !== null)) {
     const tokens = token.tokens ?? createTextParagraph(token.text).tokens
-    const inside = context.story.paragraph(tokens, () => convertInlineTokens(tokens, context))
-    return [{ kind: 'paragraph', inside }]
+    const inlines = context.runTracker.paragraph(tokens, () => convertInlineTokens(tokens, context))
+    return [{ kind: 'paragraph', children: inlines }]
   }
   const blocks: MarkdownBlock[] = []
   let text: string[] = []
@@ -226,7 +232,7 @@ function convertParagraph(token: Tokens.Paragraph, context: MarkdownParseContext
     if (live === null) text.push(line)
     else {
       flushText()
-      const at = context.story.createLiveBlockLink(live.name, live.settings)
+      const at = context.runTracker.createLiveBlockLink(live.name, live.settings)
       blocks.push({ ...live, at })
     }
   }

@@ -8,12 +8,14 @@ import type { MarkdownInline } from './markdown-inline-types.ts'
 /** The state that is carried through a lesson during parsing. */
 export interface MarkdownParseContext {
   readonly terms: GlossaryTermFinder
-  readonly story: LessonRunTracker
+  readonly runTracker: LessonRunTracker
 }
 /** Returns a context that does not mark glossary terms. */
-export const withoutGlossaryTerms = ({ story }: MarkdownParseContext): MarkdownParseContext => ({
+export const withoutGlossaryTerms = ({
+  runTracker,
+}: MarkdownParseContext): MarkdownParseContext => ({
   terms: new GlossaryTermFinder([]),
-  story,
+  runTracker,
 })
 
 const emphasisKinds: Readonly<Record<string, 'strong' | 'emphasis' | 'struck'>> = {
@@ -22,10 +24,10 @@ const emphasisKinds: Readonly<Record<string, 'strong' | 'emphasis' | 'struck'>> 
   del: 'struck',
 }
 
-export function inlinesToPlainText(inside: readonly MarkdownInline[]): string {
-  return inside
+export function inlinesToPlainText(inlines: readonly MarkdownInline[]): string {
+  return inlines
     .map((part) =>
-      'inside' in part ? inlinesToPlainText(part.inside) : 'text' in part ? part.text : '',
+      'children' in part ? inlinesToPlainText(part.children) : 'text' in part ? part.text : '',
     )
     .join('')
     .replace(/\s+/g, ' ')
@@ -38,7 +40,7 @@ export function convertInlineTokens(
   return tokens.flatMap((token): readonly MarkdownInline[] => {
     const nested = 'tokens' in token && token.tokens ? token.tokens : []
     const kind = emphasisKinds[token.type]
-    if (kind) return [{ kind, inside: convertInlineTokens(nested, context) }]
+    if (kind) return [{ kind, children: convertInlineTokens(nested, context) }]
     switch (token.type) {
       case 'codespan':
         return [{ kind: 'code', text: (token as Tokens.Codespan).text }]
@@ -60,19 +62,30 @@ function convertLink(
   { href, title, text, tokens }: Tokens.Link,
   context: MarkdownParseContext,
 ): readonly MarkdownInline[] {
-  const { story } = context
+  const { runTracker } = context
   if (href.startsWith('=')) {
     return [
-      { kind: 'number', text: collapseWhitespace(text), source: href.slice(1), run: story.run },
+      {
+        kind: 'number',
+        text: collapseWhitespace(text),
+        source: href.slice(1),
+        run: runTracker.run,
+      },
     ]
   }
-  const inside = convertInlineTokens(tokens, withoutGlossaryTerms(context))
+  const inlines = convertInlineTokens(tokens, withoutGlossaryTerms(context))
   const address = parseEventLinkAddress(href)
   if (address !== null) {
-    return [{ kind: 'instant', at: story.createEventLink(address, title ?? null), inside }]
+    return [
+      {
+        kind: 'instant',
+        at: runTracker.createEventLink(address, title ?? null),
+        children: inlines,
+      },
+    ]
   }
   const safe = sanitizeHref(href)
-  return safe === null ? inside : [{ kind: 'link', href: safe, inside }]
+  return safe === null ? inlines : [{ kind: 'link', href: safe, children: inlines }]
 }
 
 const collapseWhitespace = (text: string) => text.replace(/\s+/g, ' ')

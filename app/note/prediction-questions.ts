@@ -5,8 +5,8 @@ import { inlinesToPlainText } from './parse-markdown-inline.ts'
 import { resolveEventLink, type TracedRun } from './resolve-event-link.ts'
 
 /** Returns the last bold text, or all text before the answers if none is bold. */
-export function getQuestionText({ asked }: ParsedPredictionQuestion): string {
-  const paragraphs = asked.flatMap((block) => (block.kind === 'paragraph' ? [block.inside] : []))
+export function getQuestionText({ prompt }: ParsedPredictionQuestion): string {
+  const paragraphs = prompt.flatMap((block) => (block.kind === 'paragraph' ? [block.children] : []))
   const bold = paragraphs.flat().findLast(({ kind }) => kind === 'strong')
   return (bold ? inlinesToPlainText([bold]) : inlinesToPlainText(paragraphs.flat())).trim()
 }

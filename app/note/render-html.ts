@@ -5,8 +5,8 @@ import type { MarkdownBlock } from './parse-markdown-blocks.ts'
 
 const inlineTags = { strong: 'b', emphasis: 'i', struck: 's' } as const
 
-export function renderInlinesAsHtml(inside: readonly MarkdownInline[]): string {
-  return inside.map(renderInline).join('')
+export function renderInlinesAsHtml(inlines: readonly MarkdownInline[]): string {
+  return inlines.map(renderInline).join('')
 }
 
 export function renderBlocksAsHtml(blocks: readonly MarkdownBlock[]): string {
@@ -28,16 +28,16 @@ function renderInline(part: MarkdownInline): string {
     case 'emphasis':
     case 'struck': {
       const tag = inlineTags[part.kind]
-      return `<${tag}>${renderInlinesAsHtml(part.inside)}</${tag}>`
+      return `<${tag}>${renderInlinesAsHtml(part.children)}</${tag}>`
     }
     case 'code':
       return `<code>${escapeHtmlText(part.text)}</code>`
     case 'link':
       // An in-app link has no target outside Orrery.
-      if (part.href.startsWith('#')) return renderInlinesAsHtml(part.inside)
-      return `<a href="${escapeHtmlText(part.href)}">${renderInlinesAsHtml(part.inside)}</a>`
+      if (part.href.startsWith('#')) return renderInlinesAsHtml(part.children)
+      return `<a href="${escapeHtmlText(part.href)}">${renderInlinesAsHtml(part.children)}</a>`
     case 'instant':
-      return renderInlinesAsHtml(part.inside)
+      return renderInlinesAsHtml(part.children)
     case 'footnote':
       return ''
     case 'break':
@@ -50,9 +50,9 @@ function renderInline(part: MarkdownInline): string {
 function renderBlock(block: MarkdownBlock): string {
   switch (block.kind) {
     case 'heading':
-      return `<h3>${renderInlinesAsHtml(block.inside)}</h3>`
+      return `<h3>${renderInlinesAsHtml(block.children)}</h3>`
     case 'paragraph':
-      return `<p>${renderInlinesAsHtml(block.inside)}</p>`
+      return `<p>${renderInlinesAsHtml(block.children)}</p>`
     case 'code':
       return `<pre><code>${escapeHtmlText(block.text)}</code></pre>`
     case 'list': {
@@ -63,8 +63,10 @@ function renderBlock(block: MarkdownBlock): string {
     case 'quote':
       return `<blockquote>${renderBlocksAsHtml(block.blocks)}</blockquote>`
     case 'question': {
-      const answers = block.answers.map(({ inside }) => `<li>${renderInlinesAsHtml(inside)}</li>`)
-      return `<blockquote>${renderBlocksAsHtml(block.asked)}<ol>${answers.join('')}</ol></blockquote>`
+      const answers = block.answers.map(
+        ({ children: inlines }) => `<li>${renderInlinesAsHtml(inlines)}</li>`,
+      )
+      return `<blockquote>${renderBlocksAsHtml(block.prompt)}<ol>${answers.join('')}</ol></blockquote>`
     }
     case 'table': {
       const row = (cells: readonly (readonly MarkdownInline[])[], tag: 'th' | 'td') =>
@@ -83,5 +85,5 @@ function renderBlock(block: MarkdownBlock): string {
 function renderListItem(item: readonly MarkdownBlock[]): string {
   const [first, ...others] = item
   if (first?.kind !== 'paragraph') return renderBlocksAsHtml(item)
-  return renderInlinesAsHtml(first.inside) + renderBlocksAsHtml(others)
+  return renderInlinesAsHtml(first.children) + renderBlocksAsHtml(others)
 }

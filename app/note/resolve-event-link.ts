@@ -19,7 +19,7 @@ export interface EventLink {
   /** Null if the text has not named a run yet. */
   readonly run: RunReference | null
   /** A selector such as `crash:order,2`. If it is empty, {@link findEntryRow} chooses the event. */
-  readonly what: string
+  readonly selector: string
   /** The pane to show, which is taken from the link's title. */
   readonly pane: string | null
   /** The previous link to the same run in the same paragraph. */
@@ -79,17 +79,18 @@ function findExecutionRow(trace: TraceReader, row: number): number {
 }
 
 function findSelectedRow(
-  { what, after }: EventLink,
+  { selector, after }: EventLink,
   from: Cursor,
   lab: LabChecks,
   run: TracedRun,
 ): EventLinkResolution {
   const { trace } = run
-  if (what === '') return findEntryRow(trace)
-  if (what === 'end') return trace.count
-  if (what.startsWith('check:')) return findWitnessRow(what.slice('check:'.length), lab, run)
-  const counted = /^(.*),(\d+)$/.exec(what)
-  const [, selectorText = what, count] = counted ?? []
+  if (selector === '') return findEntryRow(trace)
+  if (selector === 'end') return trace.count
+  if (selector.startsWith('check:'))
+    return findWitnessRow(selector.slice('check:'.length), lab, run)
+  const counted = /^(.*),(\d+)$/.exec(selector)
+  const [, selectorText = selector, count] = counted ?? []
   const parsed = parseSelector(selectorText)
   if (typeof parsed === 'string') return parsed
   const rows = findMatchingRows(trace, parsed)
@@ -97,7 +98,7 @@ function findSelectedRow(
   if (count !== undefined) {
     return (
       rows[Number(count) - 1] ??
-      `\`${what}\` does not occur: the number of matching events is ${rows.length}.`
+      `\`${selector}\` does not occur: the number of matching events is ${rows.length}.`
     )
   }
   const next = rows.filter((row) => row > from.row)
@@ -241,7 +242,7 @@ function describeNoMatch(
   return `${never}: ${suggestAlternatives(target, [...seen])}`
 }
 
-function describeEarlierMatch(selectorText: string, { what }: EventLink): string {
-  const link = what === '' ? 'the run’s first fault' : `\`${what}\``
+function describeEarlierMatch(selectorText: string, { selector }: EventLink): string {
+  const link = selector === '' ? 'the run’s first fault' : `\`${selector}\``
   return `\`${selectorText}\` occurs only before the previous link, ${link}. Reorder the links, or select an occurrence by number (\`${selectorText},1\`).`
 }

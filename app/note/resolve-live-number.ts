@@ -15,7 +15,7 @@ export type LiveNumberSqlQueries = Readonly<Record<string, string>>
 /** A finished run that can be queried with SQL. */
 export interface SqlQueryableRun {
   readonly result: Pick<RunResult, 'knobs' | 'metrics' | 'checks' | 'scenario'>
-  ask(sql: string): Promise<SqlQueryResult>
+  query(sql: string): Promise<SqlQueryResult>
 }
 
 export type LiveNumberResult = LiveNumberValue | { readonly problem: string }
@@ -33,7 +33,7 @@ export async function resolveLiveNumber(
   const { result } = run
   if (source.startsWith('check:')) return countWitnesses(source.slice('check:'.length), lab, result)
   if (Object.hasOwn(figures, source))
-    return readScalarResult(source, await run.ask(figures[source]!))
+    return readScalarResult(source, await run.query(figures[source]!))
   const knob = lab.knobs.find(({ id }) => id === source)
   if (knob !== undefined) return { value: result.knobs[source] ?? knob.default, unit: knob.unit }
   const dot = source.lastIndexOf('.')

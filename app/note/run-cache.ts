@@ -30,9 +30,9 @@ export function createCachedLessonRunner(
     })
     const { run, result } = await job.done
     if (result.error !== null) throw new Error(result.error.message)
-    const ask = (sql: string): Promise<SqlQueryResult> =>
+    const query = (sql: string): Promise<SqlQueryResult> =>
       supervisor.query(run, spec, { service: null, at: null, sql, rows: maxRows })
-    return { result, trace, ask }
+    return { result, trace, query }
   }
   return (resolvedRun) => {
     const key = JSON.stringify([

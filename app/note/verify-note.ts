@@ -220,7 +220,7 @@ const paneNames = ['latency', 'errors', 'throughput', 'sequence', 'tables', 'che
  * cleared.
  */
 function verifyQuestion(
-  { asked, answers }: ParsedPredictionQuestion,
+  { prompt, answers }: ParsedPredictionQuestion,
   eventAssertions: ReadonlyMap<EventLink, NoteAssertion>,
   assertions: NoteAssertion[],
   file: string,
@@ -232,9 +232,9 @@ function verifyQuestion(
       assertions[assertions.indexOf(assertion)] = { ...assertion, problem: null }
   } else if (firstCorrect !== undefined || linked.length === 0) {
     const text = inlinesToPlainText(
-      asked.flatMap((block) => ('inside' in block ? block.inside : [])),
+      prompt.flatMap((block) => ('children' in block ? block.children : [])),
     )
-    const [first] = iterateLessonLinks(asked)
+    const [first] = iterateLessonLinks(prompt)
     const questionEvent = first?.kind === 'instant' ? eventAssertions.get(first.at) : undefined
     const at = (linked[0] ?? questionEvent)?.at ?? Math.max(0, file.indexOf(text.slice(0, 20)))
     const problem =

@@ -30,14 +30,14 @@ export const databaseDownError = createPgError(
 export class DatabaseHealth implements EngineHealth {
   lane = 0
   isDown = false
-  slowness = 1
+  slowdownFactor = 1
   readonly pausedBy = new Set<unknown>()
-  readonly held: EventDeferredByPause[] = []
+  readonly deferredEvents: EventDeferredByPause[] = []
 
   /** Defers an event if the database is paused, and returns whether it did. */
   deferIfPaused({ action, subject, value, span, request }: ScheduledEvent): boolean {
     if (this.pausedBy.size === 0) return false
-    this.held.push({ action, subject, value, span, request })
+    this.deferredEvents.push({ action, subject, value, span, request })
     return true
   }
 }

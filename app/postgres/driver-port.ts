@@ -20,7 +20,7 @@ export interface DatabaseDriverPort {
   closeSession(instance: ServiceInstance, session: DbSession): void
   begin(instance: ServiceInstance, line: number, session: DbSession): DbTransaction
   /** Calls exactly one of the callbacks in a later event, unless the session is closed first. */
-  ask(
+  sendStatement(
     instance: ServiceInstance,
     request: StatementRequest,
     resolve: (result: QueryResult) => void,

@@ -17,7 +17,11 @@ interface Source {
  * are restored.
  */
 export class EndOfRunTableReader {
-  readonly #sources: { services: readonly string[]; source: Source; found?: EndOfRunTables }[] = []
+  readonly #sources: {
+    services: readonly string[]
+    source: Source
+    cachedTables?: EndOfRunTables
+  }[] = []
 
   /** Registers a database and the services whose tables it stores. */
   add(services: readonly string[], source: Source): void {
@@ -30,18 +34,18 @@ export class EndOfRunTableReader {
   }
 
   /** Reads all tables and returns them in display format. */
-  shown(): RowsByServiceTable {
-    return readAllLazyTables(this.#combine('shown'))
+  readDisplayTables(): RowsByServiceTable {
+    return readAllLazyTables(this.#combine('displayTables'))
   }
 
-  #combine(format: 'tables' | 'shown'): LazyTableRows {
+  #combine(format: 'tables' | 'displayTables'): LazyTableRows {
     const running = this.#sources.filter(({ source }) => source.fatal === null)
     return combineLazyTables(
       running.map((entry) => ({
         services: entry.services,
         read: () => {
-          entry.found ??= entry.source.finalTables()
-          return entry.found[format]
+          entry.cachedTables ??= entry.source.finalTables()
+          return entry.cachedTables[format]
         },
       })),
     )

@@ -17,7 +17,7 @@ const disconnectRequest: StatementRequest = {
   control: 'gone',
   sql: '',
   params: null,
-  shown: undefined,
+  tracedParams: undefined,
   transaction: null,
   line: 0,
 }

@@ -32,7 +32,7 @@ export interface StatementRequest {
   readonly sql: string
   readonly params: EncodedSqlParams | null
   /** The original parameters, for the trace. */
-  readonly shown: unknown
+  readonly tracedParams: unknown
   readonly transaction: DbTransaction | null
   readonly line: number
   /** The session of a `pg` client. If it is absent, the instance's own session is used. */

@@ -49,7 +49,7 @@ export class DbTransaction {
   /** The state is `waiting` until BEGIN is executed. */
   state: 'waiting' | 'open' | 'over' = 'waiting'
   /** Whether it has written, in which case its commit has a cost. */
-  wrote = false
+  hasWritten = false
   /** How long it waited for other transactions before it could begin, in µs. */
   queuedUs = 0
   /** The timeout that closed its connection. Its later statements fail with this error. */
@@ -127,7 +127,7 @@ export interface DatabaseActorHost<J extends DatabaseJob> {
    * Sends the job's result or error to its instance, unless the instance has crashed. Not used for
    * `gone`.
    */
-  answer(job: J): void
+  respond(job: J): void
   /** Absent where no virtual time passes, as while migrations are applied before a run. */
   readonly timers?: DatabaseTimeoutHost<J>
 }
@@ -137,7 +137,7 @@ export interface DatabaseTimeoutHost<J extends DatabaseJob> {
   /** Calls the actor's `expire` with the job after this much virtual time. */
   expireAfter(us: number, job: J): void
   /** The factor by which `finishAfter` currently multiplies the cost of the job. */
-  slownessOf(job: J): number
+  getSlowdownFactor(job: J): number
   /** Creates a `gone` job that rolls back the transaction to which `job` belongs. */
   createRollback(job: J): J
   /** Reports that a timeout has closed the connection on which `job` was sent. */

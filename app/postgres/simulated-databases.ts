@@ -104,7 +104,7 @@ export class SimulatedDatabases
   }
 
   /** Sends a statement from an instance to its service's database. */
-  ask(
+  sendStatement(
     instance: ServiceInstance,
     request: StatementRequest,
     resolve: (result: QueryResult) => void,
@@ -114,9 +114,9 @@ export class SimulatedDatabases
     const nameId = sim.recorder.nameOf(getStatementName(request))
     const { lane } = instance
     const row = sim.record(EventKind.query, lane, 0, nameId, request.line, sim.span, sim.request, 0)
-    if (request.shown !== undefined) sim.payload(request.shown)
+    if (request.tracedParams !== undefined) sim.payload(request.tracedParams)
     const job = this.#clients.addPending(instance, request, nameId, row, resolve, reject)
-    sim.agenda.add(
+    sim.scheduler.add(
       sim.now + this.#linkUs,
       ScheduledActionCode.statement,
       null,
@@ -153,7 +153,7 @@ export class SimulatedDatabases
     if (job.control === 'connect') {
       job.result = createConnectResult()
       this.executed(job)
-      this.answer(job)
+      this.respond(job)
       return false
     }
     job.database.arrive(job)
@@ -161,10 +161,10 @@ export class SimulatedDatabases
     if (holder === null) return false
     const isOwn =
       holder.session.sharesInstanceWith(job.session) && this.#openers.get(holder) === job.request
-    const { now, agenda } = this.#sim
+    const { now, scheduler } = this.#sim
     const until = now + (isOwn ? ownLockTimeoutUs : lockTimeoutUs)
     const timerKind = isOwn ? 'own' : 'other'
-    agenda.add(until, ScheduledActionCode.statement, null, job, timerKind, job.row, job.request)
+    scheduler.add(until, ScheduledActionCode.statement, null, job, timerKind, job.row, job.request)
     return false
   }
   readonly #openers = new WeakMap<DbTransaction, number>()
@@ -228,7 +228,7 @@ export class SimulatedDatabases
     return true
   }
 
-  onGone(event: ScheduledEvent): boolean {
+  onConnectionClosed(event: ScheduledEvent): boolean {
     const job = event.subject as PendingStatement
     if (job.health.deferIfPaused(event)) return false
     this.#closeAtDatabase(job)
@@ -250,7 +250,7 @@ export class SimulatedDatabases
   #sendDisconnect(job: PendingStatement): void {
     // The disconnect has the same latency and is scheduled later, so it arrives after all earlier
     // statements.
-    this.#sim.agenda.add(
+    this.#sim.scheduler.add(
       this.#sim.now + this.#linkUs,
       ScheduledActionCode.gone,
       null,
@@ -302,7 +302,7 @@ export class SimulatedDatabases
     row: number,
   ): void {
     const notice = this.#clients.createLossNotice(instance, session, error, row)
-    if (notice !== null) this.answer(notice)
+    if (notice !== null) this.respond(notice)
   }
 
   wipe(name: string, row: number): void {
@@ -321,7 +321,7 @@ export class SimulatedDatabases
   #reject(job: PendingStatement, error: DatabaseErrorFields): void {
     abandonDatabaseJob(job)
     this.#clients.markAnswered(job)
-    this.answer({ ...job, result: null, error })
+    this.respond({ ...job, result: null, error })
     // Any later response from the server is discarded.
     job.isAnswered = true
   }
@@ -336,11 +336,13 @@ export class SimulatedDatabases
   }
 
   isStandby(instance: ServiceInstance): boolean {
-    return [...this.#clients.waiting(instance)].some((job) => job.database.isAsleep(job))
+    return [...this.#clients.waiting(instance)].some((job) =>
+      job.database.isWaitingForAdvisoryLock(job),
+    )
   }
 
   listWarnings(endUs: number): RunWarning[] {
-    return [...this.#databases.values()].flatMap(({ actor }) => actor.remarks(endUs))
+    return [...this.#databases.values()].flatMap(({ actor }) => actor.getWarnings(endUs))
   }
 
   nowUs(): number {
@@ -368,8 +370,8 @@ export class SimulatedDatabases
 
   finishAfter(costUs: number, job: PendingStatement): void {
     const sim = this.#sim
-    const us = Math.round(costUs * job.instance.slowness * job.health.slowness)
-    sim.agenda.add(
+    const us = Math.round(costUs * job.instance.slowdownFactor * job.health.slowdownFactor)
+    sim.scheduler.add(
       sim.now + us,
       ScheduledActionCode.finished,
       null,
@@ -381,8 +383,8 @@ export class SimulatedDatabases
   }
 
   expireAfter(us: number, job: PendingStatement): void {
-    const { agenda, now } = this.#sim
-    agenda.add(
+    const { scheduler, now } = this.#sim
+    scheduler.add(
       now + us,
       ScheduledActionCode.statement,
       null,
@@ -393,8 +395,8 @@ export class SimulatedDatabases
     )
   }
 
-  slownessOf({ instance, health }: PendingStatement): number {
-    return instance.slowness * health.slowness
+  getSlowdownFactor({ instance, health }: PendingStatement): number {
+    return instance.slowdownFactor * health.slowdownFactor
   }
 
   createRollback(job: PendingStatement): PendingStatement {
@@ -402,12 +404,12 @@ export class SimulatedDatabases
     return { ...job, control: 'gone', sql: '', params: null, transaction: null, nameId }
   }
 
-  answer(job: PendingStatement): void {
+  respond(job: PendingStatement): void {
     if (job.isAnswered) return
     job.isAnswered = true
     const sim = this.#sim
     const { instance, request } = job
-    sim.agenda.add(
+    sim.scheduler.add(
       sim.now + this.#linkUs,
       ScheduledActionCode.answer,
       instance,

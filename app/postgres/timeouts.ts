@@ -99,19 +99,19 @@ export const wouldMissDeadline = (
   job: DatabaseJob,
   deadline: SqlTimeoutDeadline,
   nowUs: number,
-  slowness: number,
-): boolean => nowUs + job.costUs * slowness > deadline.atUs
+  slowdownFactor: number,
+): boolean => nowUs + job.costUs * slowdownFactor > deadline.atUs
 
 /** Makes a job fail at its deadline. The caller rolls back the job's effects. */
 export function failJobAtDeadline(
   job: DatabaseJob,
   deadline: SqlTimeoutDeadline,
   nowUs: number,
-  slowness: number,
+  slowdownFactor: number,
 ): void {
   job.result = null
   job.error = deadline.error
-  job.costUs = Math.max(0, deadline.atUs - nowUs) / slowness
+  job.costUs = Math.max(0, deadline.atUs - nowUs) / slowdownFactor
 }
 
 /**

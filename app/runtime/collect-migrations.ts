@@ -10,8 +10,8 @@ import { RunSession } from './run-session.ts'
 
 const createNoopPorts = (bytes: (size: number) => ArrayBufferLike): TraceRecorderCallbacks => ({
   allocate: (_kind, size) => bytes(size),
-  named: () => {},
-  joined: () => {},
+  onNameAdded: () => {},
+  onLaneAdded: () => {},
 })
 
 /**
@@ -47,7 +47,7 @@ class MigrationCollector {
     this.#moduleLines = moduleLines
     this.#migrations = migrations
   }
-  ask(
+  sendStatement(
     instance: ServiceInstance,
     statement: { control: string; sql: string; line: number },
     resolve: (result: unknown) => void,

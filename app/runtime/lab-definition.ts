@@ -25,7 +25,7 @@ export interface LabDefinition {
    * Whether a check might read metrics. Runs that are not displayed collect metrics only if it is
    * true.
    */
-  readonly asksMetrics: boolean
+  readonly mayReadMetrics: boolean
 }
 
 /** An error in a lab's definition. `file` is the file that contains the error. */
@@ -168,7 +168,7 @@ export function createLabDefinition(
   }
   const exercises = parseExercises(id, exports, spec, checks)
   const all = [...checks, ...exercises.map(({ check }) => check)]
-  return { id, spec, checks, comparisons, exercises, asksMetrics: asksMetrics(all, code) }
+  return { id, spec, checks, comparisons, exercises, mayReadMetrics: asksMetrics(all, code) }
 }
 
 /** Rejects `startMs` for a service with per-instance databases, because it cannot scale out. */

@@ -69,7 +69,7 @@ export async function runLinkedProgram(
   const entryPoints = new Map<LoadedUnit, LibraryEntryPoints>()
 
   const evaluate = ({ file, loaded, links }: LoadedUnit): unknown => {
-    const values = loaded.words.map(getBinding)
+    const values = loaded.sdkNames.map(getBinding)
     for (const link of links) {
       if (link.line > 0) asyncContext.line = link.encodedLine
       const exports = require(link.from)

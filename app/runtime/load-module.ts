@@ -21,8 +21,8 @@ export const serviceGlobalNames: readonly string[] = [
  * the module's links follow those.
  */
 export interface LoadedServiceModule {
-  readonly run: (...words: unknown[]) => unknown
-  readonly words: readonly string[]
+  readonly run: (...sdkValues: unknown[]) => unknown
+  readonly sdkNames: readonly string[]
 }
 const cache = new WeakMap<CompiledModule, LoadedServiceModule>()
 
@@ -45,9 +45,9 @@ export function loadServiceModule(
     const usedAmbient = [...serviceGlobalNames, ...(links ? linkedGuardNames : [])].filter(
       (name) => isMentioned(name) && !linkedAliases.includes(name) && !aliases.includes(name),
     )
-    const words = [...imports.map((binding) => binding.name), ...usedAmbient]
+    const sdkValues = [...imports.map((binding) => binding.name), ...usedAmbient]
     const run = makeFunction(module, [...aliases, ...usedAmbient, ...linkedAliases])
-    cached = { run, words }
+    cached = { run, sdkNames: sdkValues }
     cache.set(module, cached)
   }
   return cached

@@ -190,7 +190,7 @@ const getDatabaseCosts = ({ database = {} }: LabSpec): DatabaseCostsUs => ({
 export interface MigrationOptions {
   readonly migrations: readonly ServiceMigration[]
   /** Called before each migration is executed. */
-  readonly doing?: (what: RunActivity) => void
+  readonly onActivity?: (what: RunActivity) => void
 }
 
 /**
@@ -200,7 +200,7 @@ export interface MigrationOptions {
 export function prepareDatabase(
   plan: DatabasePlan,
   port: PostgresTransport,
-  { migrations, doing }: MigrationOptions,
+  { migrations, onActivity }: MigrationOptions,
 ): PreparedDatabase | RunProblem {
   let failure: { fields: DatabaseErrorFields; migration: ServiceMigration } | null = null
   let finished: DatabaseJob | null = null
@@ -211,7 +211,7 @@ export function prepareDatabase(
     finishAfter: (_us: number, job: DatabaseJob) => {
       finished = job
     },
-    answer: () => {},
+    respond: () => {},
   }
   const costs = { statementUs: 0, rowUs: 0, commitUs: 0 }
   const setUp = { dates: Date, history: false, costs, owners: new Map<string, string>() }
@@ -224,7 +224,7 @@ export function prepareDatabase(
     const session = sessions.get(service)
     if (session === undefined) continue
     const file = migration.module ?? session.file
-    doing?.({ what: `the migration at ${file}:${line}`, file, line })
+    onActivity?.({ what: `the migration at ${file}:${line}`, file, line })
     const job: DatabaseJob = {
       session,
       transaction: null,
@@ -271,10 +271,10 @@ export function prepareServerDatabase(
   { name, services, isShared }: DatabasePlan,
   server: PostgresServerControl,
   port: PostgresTransport,
-  { migrations, doing }: MigrationOptions,
+  { migrations, onActivity }: MigrationOptions,
 ): PreparedDatabase | RunProblem {
   const onMigration = ({ line }: ServiceMigration, file: string) =>
-    doing?.({ what: `the migration at ${file}:${line}`, file, line })
+    onActivity?.({ what: `the migration at ${file}:${line}`, file, line })
   const state = migratePgServer(server, port, { services, isShared, migrations, onMigration })
   if ('fields' in state) return createMigrationProblem(state)
   return { name, port, server, state, services, isShared }
@@ -284,7 +284,7 @@ export function prepareServerDatabase(
 function mapTableOwners(databases: readonly PreparedDatabase[]): Map<string, string> {
   const owners = new Map<string, string>()
   for (const { state } of databases) {
-    for (const { service, table } of state.shapes)
+    for (const { service, table } of state.tableDefinitions)
       if (!owners.has(table)) owners.set(table, service)
   }
   return owners
@@ -339,7 +339,7 @@ export function createStartableRun(
   return {
     session,
     tables: () => simulated?.finalTables.onDemand() ?? {},
-    shownTables: () => simulated?.finalTables.shown() ?? {},
+    shownTables: () => simulated?.finalTables.readDisplayTables() ?? {},
     changes: simulated?.changes ?? [],
   }
 }

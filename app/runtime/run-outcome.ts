@@ -15,9 +15,9 @@ export interface RunEvaluationOptions {
   /** The ID of an exercise whose check is also evaluated. */
   readonly exercise?: string | undefined
   /** Executes the queries of SQL checks. */
-  readonly ask?: CheckQueryExecutor | undefined
+  readonly executeQuery?: CheckQueryExecutor | undefined
   /** Called before each check is evaluated. */
-  readonly doing?: (what: RunActivity) => void
+  readonly onActivity?: (what: RunActivity) => void
 }
 
 /** The results of a finished run. */

@@ -66,7 +66,7 @@ export interface RunSessionInput extends RunInputs {
   /** Starts only the services, without load or faults. */
   readonly bootOnly?: boolean
   /** Creates the simulation when another host, such as the threads host, executes the run. */
-  readonly make?: (
+  readonly createSimulation?: (
     plan: SimulationConfig,
     ports: Omit<SimulationDependencies, 'recorder'>,
   ) => Simulation
@@ -111,9 +111,9 @@ export class RunSession {
       // A run without a fingerprint belongs to a sweep, which shows no charts.
       isCharted:
         input.recording.hash !== null ||
-        input.make !== undefined ||
+        input.createSimulation !== undefined ||
         input.keepsMetrics === true ||
-        definition.asksMetrics,
+        definition.mayReadMetrics,
       services: this.#planServices(),
       topics: resolveTopicConfigs(definition, this.knobs),
       links: definition.spec.links ?? [],
@@ -122,7 +122,7 @@ export class RunSession {
       limits,
       budgets: perEventExecutionLimits,
     }
-    validateRunTargets(definition.id, plan, input.make !== undefined)
+    validateRunTargets(definition.id, plan, input.createSimulation !== undefined)
     this.faults = plan.faults
     const { header, databases } = input
     const ports = {
@@ -133,7 +133,7 @@ export class RunSession {
     }
     const recording = { ...input.recording, moduleLines: input.moduleLines }
     this.sim =
-      input.make?.(plan, ports) ??
+      input.createSimulation?.(plan, ports) ??
       new Simulation(plan, { recorder: new TraceRecorder(recording, input.ports), ...ports })
     this.lanes = this.sim.recorder.lanes
     setActiveSimulation(this.sim)
@@ -154,7 +154,7 @@ export class RunSession {
           `Service '${name}' has no source file. Create services/${name}.ts.`,
         )
       }
-      const { replicas = 1, restartAfterMs, startMs = 0, places = [] } = spec
+      const { replicas = 1, restartAfterMs, startMs = 0, places: regions = [] } = spec
       return {
         name,
         replicas: typeof replicas === 'function' ? replicas(this.knobs) : replicas,
@@ -163,7 +163,7 @@ export class RunSession {
         restartAfterUs: restartAfterMs === undefined ? -1 : msToUs(restartAfterMs),
         startUs: msToUs(typeof startMs === 'function' ? startMs(this.knobs) : startMs),
         cores: resolveServiceCores(name, spec, this.knobs),
-        places,
+        regions,
         routes: spec.routes ?? [],
         versions: listServiceVersions(Object.keys(services), name),
         boot: (instance: ServiceInstance) => {
@@ -172,8 +172,8 @@ export class RunSession {
           if (module.program !== undefined) {
             return runLinkedProgram(this.sim, instance, module, makeFunction, getBinding)
           }
-          const { run, words } = loadServiceModule(module, makeFunction)
-          return run(...words.map(getBinding))
+          const { run, sdkNames } = loadServiceModule(module, makeFunction)
+          return run(...sdkNames.map(getBinding))
         },
       }
     })
@@ -181,8 +181,8 @@ export class RunSession {
 
   /** Whether the top-level code of every instance has finished. */
   get ready(): boolean {
-    for (const { instance, standing } of this.sim.deployment.replicas.values())
-      if (standing === 'deployed' && !instance.ready) return false
+    for (const { instance, status } of this.sim.deployment.replicas.values())
+      if (status === 'deployed' && !instance.ready) return false
     return true
   }
 
@@ -192,7 +192,7 @@ export class RunSession {
       if (instance.ready || !instance.alive) continue
       const { file, line } = locateLine(instance.program, instance.line)
       // On the threads host, a restarted instance may not have had time to start.
-      if (line === 0 && instance.replica.lives > 1) continue
+      if (line === 0 && instance.replica.incarnationCount > 1) continue
       if (this.sim.databases?.isStandby(instance)) continue
       const blocked =
         this.sim.databases?.blockedBy(instance) ||
@@ -210,7 +210,7 @@ export class RunSession {
   }
 
   /** Returns a reader for the recorded trace, or for its first `rows` rows. */
-  reader(rows = this.sim.recorder.kept): TraceReader {
+  reader(rows = this.sim.recorder.storedRows): TraceReader {
     const reader = new TraceReader()
     const { recorder } = this.sim
     reader.chunks.push(...recorder.chunks)
@@ -247,11 +247,11 @@ export class RunSession {
   #prepareEvaluation(
     tables: RunViewInput['tables'],
     measures: RunMetricData,
-    ask: RunEvaluationOptions['ask'] = undefined,
+    executeQuery: RunEvaluationOptions['executeQuery'] = undefined,
   ): CheckEvaluationContext {
     const { sim, knobs } = this
     const reader = this.reader()
-    const rest: DataBeyondTruncatedTrace = { requests: sim.lateRequests, isMissed: false }
+    const remainder: DataBeyondTruncatedTrace = { requests: sim.lateRequests, isMissed: false }
     const view = createRunView({
       reader,
       tables,
@@ -262,12 +262,23 @@ export class RunSession {
         this.noteMetricsRead()
         return sim.metrics.isEnabled ? measures : null
       },
-      rest: sim.recorder.truncated ? rest : null,
+      remainder: sim.recorder.truncated ? remainder : null,
     })
-    const { count, shown, truncated, isShownWhole } = sim.recorder
-    const cut = truncated ? formatTraceTruncationPoint(reader, reader.count, count) : null
-    const cutForSql = isShownWhole ? null : formatTraceTruncationPoint(reader, shown, count)
-    return { view, rest, lastEvent: reader.count, cut, cutForSql, ask }
+    const { count, visibleRows, truncated, isFullyVisible } = sim.recorder
+    const truncationPoint = truncated
+      ? formatTraceTruncationPoint(reader, reader.count, count)
+      : null
+    const sqlTruncationPoint = isFullyVisible
+      ? null
+      : formatTraceTruncationPoint(reader, visibleRows, count)
+    return {
+      view,
+      remainder,
+      lastEvent: reader.count,
+      truncationPoint,
+      sqlTruncationPoint,
+      executeQuery,
+    }
   }
 
   /**
@@ -292,26 +303,26 @@ export class RunSession {
   /** Evaluates the checks against the trace and the final tables. */
   finish(
     tables: RunViewInput['tables'],
-    { exercise, ask, doing }: RunEvaluationOptions = {},
+    { exercise, executeQuery, onActivity }: RunEvaluationOptions = {},
   ): FinishedRunOutcome {
     const { sim } = this
     enterLabContext(this.#input.definition)
     const endUs = sim.problem === null ? sim.endUs : sim.now
     const metrics = this.totals()
     const series = sim.metrics.series()
-    const judged = this.#prepareEvaluation(tables, { totals: metrics, series }, ask)
+    const judged = this.#prepareEvaluation(tables, { totals: metrics, series }, executeQuery)
     const checks = sim.problem === null ? this.listApplicableChecks(exercise) : []
     const error = sim.problem ?? this.#findStartupProblem() ?? this.#findUncaughtError()
     return {
       events: sim.recorder.count,
       virtualMs: endUs / 1000,
       checks: checks.flatMap((check) => {
-        doing?.({ what: `the check “${check.name}”`, file: 'checks.ts' })
+        onActivity?.({ what: `the check “${check.name}”`, file: 'checks.ts' })
         return evaluateCheck(check, judged) ?? []
       }),
       metrics,
       series,
-      truncated: !sim.recorder.isShownWhole || sim.problem?.code === 'limit',
+      truncated: !sim.recorder.isFullyVisible || sim.problem?.code === 'limit',
       error,
       uncaught: [...sim.failures.problems.values()],
       idleFaults: this.#findUntriggeredFaults(),
@@ -341,7 +352,7 @@ export class RunSession {
    * have triggered later. The threads host reports none, because it counts calls elsewhere.
    */
   #findUntriggeredFaults(): Fault[] {
-    const isComplete = this.sim.problem === null && this.#input.make === undefined
+    const isComplete = this.sim.problem === null && this.#input.createSimulation === undefined
     return isComplete ? findUntriggeredFaults(this.sim, this.faults) : []
   }
 

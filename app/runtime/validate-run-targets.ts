@@ -34,11 +34,11 @@ export function validateRunTargets(lab: string, plan: SimulationConfig, onThread
   const { loads, faults, services, links } = plan
   const file = `${lab}/lab.ts`
   const serviceNames = services.map(({ name }) => name)
-  const places = [
-    ...services.flatMap((service) => service.places),
+  const regions = [
+    ...services.flatMap((service) => service.regions),
     ...loads.flatMap(({ place }) => place ?? []),
   ]
-  const placeTargets = [...new Set(places)].map((place) => `${regionTargetPrefix}${place}`)
+  const placeTargets = [...new Set(regions)].map((place) => `${regionTargetPrefix}${place}`)
   const faultTargets = [
     ...serviceNames,
     'broker',

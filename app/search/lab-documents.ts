@@ -145,25 +145,25 @@ interface Passage {
 function splitIntoPassages(blocks: readonly MarkdownBlock[], title: string): readonly Passage[] {
   let heading = title
   return blocks.flatMap((block): readonly Passage[] => {
-    if (block.kind === 'heading') heading = inlinesToPlainText(block.inside)
+    if (block.kind === 'heading') heading = inlinesToPlainText(block.children)
     return extractLines(block).map((text) => ({ heading, text }))
   })
 }
 
 function extractLines(block: MarkdownBlock): readonly string[] {
-  const line = (inside: readonly MarkdownInline[]) => inlinesToPlainText(inside).trim()
+  const line = (inlines: readonly MarkdownInline[]) => inlinesToPlainText(inlines).trim()
   switch (block.kind) {
     case 'heading':
     case 'paragraph':
-      return [line(block.inside)]
+      return [line(block.children)]
     case 'list':
       return block.items.flat().flatMap(extractLines)
     case 'quote':
       return block.blocks.flatMap(extractLines)
     case 'question':
       return [
-        ...block.asked.flatMap(extractLines),
-        ...block.answers.map(({ inside }) => line(inside)),
+        ...block.prompt.flatMap(extractLines),
+        ...block.answers.map(({ children: inlines }) => line(inlines)),
       ]
     case 'table':
       return block.rows.flat().map(line)

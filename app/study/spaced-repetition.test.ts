@@ -21,7 +21,7 @@ const listDue = (
   reviews: FlashcardReview[],
   nowMs = noon,
   limit = 20,
-) => selectDueCards(cards, reviews, { nowMs, most: limit }).map(({ question }) => question)
+) => selectDueCards(cards, reviews, { nowMs, limit }).map(({ question }) => question)
 
 test('schedules a forgotten card within minutes and an easy card after days', () => {
   const next = computeReviewIntervals(undefined, noon)

@@ -83,12 +83,12 @@ export function findCardsReviewedToday(
 
 /**
  * Returns the cards to review now, with the most overdue first and new cards last, up to a daily
- * total of `most`. A card that repeats within the day counts once.
+ * total of `limit`. A card that repeats within the day counts once.
  */
 export function selectDueCards<Card extends { lab: string; question: string }>(
   cards: readonly Card[],
   reviews: readonly FlashcardReview[],
-  { nowMs, most }: { nowMs: number; most: number },
+  { nowMs, limit }: { nowMs: number; limit: number },
 ): readonly Card[] {
   const states = computeCardMemoryStates(reviews)
   const reviewedToday = findCardsReviewedToday(reviews, nowMs)
@@ -102,7 +102,10 @@ export function selectDueCards<Card extends { lab: string; question: string }>(
   const repeats = due.filter((card) => reviewedToday.has(getStudyCardKey(card)))
   const overdue = due.filter((card) => !reviewedToday.has(getStudyCardKey(card)))
   const newCards = cards.filter((card) => !states.has(getStudyCardKey(card)))
-  return [...repeats, ...[...overdue, ...newCards].slice(0, Math.max(0, most - reviewedToday.size))]
+  return [
+    ...repeats,
+    ...[...overdue, ...newCards].slice(0, Math.max(0, limit - reviewedToday.size)),
+  ]
 }
 
 /** Formats an interval such as `10 min` or `3 days`. */

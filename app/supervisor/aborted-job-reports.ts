@@ -34,10 +34,10 @@ const getFileName = (at: RunPosition) => at.module ?? `${getServiceName(at)}.ts`
 function createLocatedProblem(
   code: RunProblem['code'],
   message: string,
-  { at, doing }: Pick<JobWatchdog, 'at' | 'doing'>,
+  { at, activity }: Pick<JobWatchdog, 'at' | 'activity'>,
 ): RunProblem {
-  if (doing !== null) {
-    const { what: _, ...where } = doing
+  if (activity !== null) {
+    const { what: _, ...where } = activity
     return { code, message, ...where }
   }
   if (at === null || at.instance === '') return { code, message }
@@ -108,9 +108,9 @@ function createHangProblem(kind: LabProcessJobKind, where: string, watch: JobWat
         'The lab did not finish loading. Look for an infinite loop in lab.ts, checks.ts, or exercises.ts.',
     }
   }
-  const { at, doing, stillMs } = watch
-  const outcome = `It was stopped after ${formatSeconds(stillMs)} s of CPU time without progress`
-  if (doing !== null)
+  const { at, activity, stalledMs } = watch
+  const outcome = `It was stopped after ${formatSeconds(stalledMs)} s of CPU time without progress`
+  if (activity !== null)
     return createLocatedProblem('hang', `The ${jobNouns[kind]} hung${where}. ${outcome}.`, watch)
   if (at === null || at.instance === '') {
     const when = at === null || at.row === 0 ? "before any service's code ran" : 'in a check'
@@ -125,8 +125,8 @@ function createHangProblem(kind: LabProcessJobKind, where: string, watch: JobWat
 }
 
 /** Describes the service code or other activity that a job is executing. */
-const describePosition = ({ at, doing }: JobWatchdog): string =>
-  doing === null ? `${describeCode(at)}${describeTime(at)}` : ` in ${doing.what}`
+const describePosition = ({ at, activity }: JobWatchdog): string =>
+  activity === null ? `${describeCode(at)}${describeTime(at)}` : ` in ${activity.what}`
 
 /** Returns the problem for a process that exited while it had a job. */
 export function createProcessExitProblem(
@@ -143,13 +143,13 @@ export function createProcessExitProblem(
       watch,
     )
   }
-  const how = exit.signal === null ? `exit code ${exit.code}` : `signal ${exit.signal}`
+  const exitDescription = exit.signal === null ? `exit code ${exit.code}` : `signal ${exit.signal}`
   // If no service code ran, the error on stderr is the only available clue.
   const lastError = /^.*\b\w*Error\b.*$/m.exec(exit.stderr)?.[0].trim() ?? ''
   const last = lastError === '' || where.startsWith(' in ') ? '' : ` Error output: ${lastError}`
   return createLocatedProblem(
     'died',
-    `The lab process exited unexpectedly (${how})${where}.${last}`,
+    `The lab process exited unexpectedly (${exitDescription})${where}.${last}`,
     watch,
   )
 }
@@ -164,7 +164,7 @@ export function createUserStoppedProblem(
     `The ${jobNouns[kind]} was stopped${describeCode(at)}${describeTime(at)}.`,
     {
       at,
-      doing: null,
+      activity: null,
     },
   )
 }

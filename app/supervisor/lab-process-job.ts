@@ -80,7 +80,7 @@ export class LabProcessJob {
     }
     const isAlive = report.type === 'alive'
     if (!isAlive && report.type !== 'progress') this.#hasEmittedOutput = true
-    this.#listener(isAlive ? { ...report, stillMs: this.watch.stillMs } : report)
+    this.#listener(isAlive ? { ...report, stillMs: this.watch.stalledMs } : report)
   }
 
   /**

@@ -45,13 +45,13 @@ const result = (rest: Partial<SweepResult>): SweepResult => ({
 /** A fake supervisor that lets the test decide when each part finishes. */
 class FakeSupervisor {
   readonly specs: SweepSpec[] = []
-  readonly tell: ((report: LabProcessReport) => void)[] = []
+  readonly reporters: ((report: LabProcessReport) => void)[] = []
   readonly end: ((result: SweepResult) => void)[] = []
   readonly stopped: number[] = []
 
   sweep(part: SweepSpec, listener: (report: LabProcessReport) => void = () => {}) {
     const id = this.specs.push(part)
-    this.tell.push(listener)
+    this.reporters.push(listener)
     const done = new Promise<SweepDoneReport>((resolve) => {
       this.end.push((ended) => resolve({ type: 'sweep-done', run: id, result: ended }))
     })
@@ -81,8 +81,8 @@ test('merges the progress and findings of the parts in any finishing order', asy
     { index: 1, of: 2 },
   ])
   const progress = { type: 'sweep-progress', total: 5 } as const
-  fake.tell[1]!({ ...progress, run: 2, done: 3, violations: 1 })
-  fake.tell[0]!({ ...progress, run: 1, done: 2, violations: 0 })
+  fake.reporters[1]!({ ...progress, run: 2, done: 3, violations: 1 })
+  fake.reporters[0]!({ ...progress, run: 1, done: 2, violations: 0 })
   expect(reports.at(-1)).toEqual({ ...progress, run: 1, done: 5, total: 10, violations: 1 })
   const late = violation(7, 'b')
   const early = violation(4, 'a')

@@ -22,7 +22,7 @@ const maxAttempts = 3
 
 interface PendingQuery {
   readonly process: LabProcess
-  readonly told: (answer: SqlQueryResult | null) => void
+  readonly onResult: (answer: SqlQueryResult | null) => void
 }
 
 /** Returns a result that contains only an error message. */
@@ -57,7 +57,7 @@ export class SqlQueryRouter {
 
   /** Resolves the query that a process has responded to. */
   onResult({ run, answer }: SqlQueryDoneReport): void {
-    this.#pending.get(run)?.told(answer)
+    this.#pending.get(run)?.onResult(answer)
     this.#pending.delete(run)
   }
 
@@ -66,7 +66,7 @@ export class SqlQueryRouter {
     for (const [run, pending] of this.#pending) {
       if (pending.process !== process) continue
       this.#pending.delete(run)
-      pending.told(null)
+      pending.onResult(null)
     }
   }
 
@@ -74,8 +74,8 @@ export class SqlQueryRouter {
     const process = this.#ports.findProcess(of)
     if (process === null) return Promise.resolve(null)
     const run = this.#ports.nextJobId()
-    return new Promise((told) => {
-      this.#pending.set(run, { process, told })
+    return new Promise((onResult) => {
+      this.#pending.set(run, { process, onResult })
       process.send({ type: 'query', run, of, question })
     })
   }

@@ -66,7 +66,7 @@ export interface Supervisor {
     listener?: (report: LabProcessReport) => void,
   ): LabProcessJobHandle<SweepDoneReport>
   /** Grades an exercise submission. Progress is reported as `sweep-progress`. */
-  judge(
+  grade(
     spec: ExerciseSubmission,
     listener?: (report: LabProcessReport) => void,
   ): LabProcessJobHandle<GradingDoneReport>
@@ -85,7 +85,7 @@ interface ProcessSlot {
   memoryMb: number
   job: LabProcessJob | null
   /** The IDs of the runs that this process executed. */
-  readonly held: Set<number>
+  readonly runIds: Set<number>
   /** A retired process accepts no jobs and remains only to serve queries about its runs. */
   isRetired: boolean
   /** Cancels the next tick of the job's watchdog. */
@@ -104,7 +104,7 @@ class ProcessSupervisor implements Supervisor {
   readonly #slots = new Set<ProcessSlot>()
   readonly #queries = new SqlQueryRouter({
     nextJobId: () => this.#nextRun++,
-    findProcess: (run) => [...this.#slots].find((slot) => slot.held.has(run))?.process ?? null,
+    findProcess: (run) => [...this.#slots].find((slot) => slot.runIds.has(run))?.process ?? null,
     rerun: (spec) => this.run(spec).done,
   })
   #nextRun = 1
@@ -136,7 +136,7 @@ class ProcessSupervisor implements Supervisor {
     ) as LabProcessJobHandle<SweepDoneReport>
   }
 
-  judge(
+  grade(
     spec: ExerciseSubmission,
     listener: (report: LabProcessReport) => void = () => {},
   ): LabProcessJobHandle<GradingDoneReport> {
@@ -202,7 +202,7 @@ class ProcessSupervisor implements Supervisor {
   #addSlot(): ProcessSlot {
     const process = this.#options.fork()
     const idle = { job: null, isUsed: false, isRetired: false, cancelTick: () => {} }
-    const slot: ProcessSlot = { process, held: new Set(), ready: false, memoryMb: 0, ...idle }
+    const slot: ProcessSlot = { process, runIds: new Set(), ready: false, memoryMb: 0, ...idle }
     this.#slots.add(slot)
     process.onReport((report) => this.#onReport(slot, report))
     process.onExit((exit) => this.#onExit(slot, exit))
@@ -240,7 +240,7 @@ class ProcessSupervisor implements Supervisor {
     // Ignore reports about a job that has ended or that belongs to another process.
     if (job === null || ('run' in report && report.run !== job.run)) return
     if (isFinalJobReport(report)) {
-      if (report.type === 'done') slot.held.add(report.run)
+      if (report.type === 'done') slot.runIds.add(report.run)
       this.#release(slot, didJobEndCleanly(report))
       job.finish(report)
       return
@@ -257,9 +257,9 @@ class ProcessSupervisor implements Supervisor {
     slot.job = null
     slot.isUsed = true
     const idle = [...this.#slots].filter(isIdle).length
-    const wanted = Math.max(this.#options.keep, this.#options.spares)
+    const targetCount = Math.max(this.#options.keep, this.#options.spares)
     if (!clean || slot.memoryMb > this.#options.reuseBelowMb) this.#retire(slot)
-    else if (idle > wanted) this.#remove(slot)
+    else if (idle > targetCount) this.#remove(slot)
     else {
       // The last entry of the set is used next.
       this.#slots.delete(slot)
@@ -274,7 +274,7 @@ class ProcessSupervisor implements Supervisor {
    */
   #retire(slot: ProcessSlot): void {
     for (const other of [...this.#slots]) if (other.isRetired) this.#remove(other)
-    if (slot.held.size === 0) this.#remove(slot)
+    if (slot.runIds.size === 0) this.#remove(slot)
     else slot.isRetired = true
   }
 

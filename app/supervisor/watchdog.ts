@@ -66,9 +66,9 @@ export class JobWatchdog {
   /** The time charged when the job was asked to stop, or null until then. */
   #stoppedAtMs: number | null = null
   /** The time charged since the last sign of progress. */
-  stillMs = 0
+  stalledMs = 0
   /** The current activity, if it is not service code. */
-  doing: RunActivity | null = null
+  activity: RunActivity | null = null
   /** The last reported position, which remains available after the process exits. */
   at: RunPosition | null = null
   /** The last reported resident memory. */
@@ -91,7 +91,7 @@ export class JobWatchdog {
     this.#totalMs = 0
     this.#silentMs = 0
     this.#unchargedMs = 0
-    this.stillMs = 0
+    this.stalledMs = 0
   }
 
   /** Records a report. Returns a verdict if the report itself shows a failure. */
@@ -107,12 +107,12 @@ export class JobWatchdog {
         if (report.at !== null) this.#updatePosition(report.at)
         return this.#exceedsMemoryLimit(report.memoryMb) ? 'memory' : null
       case 'progress':
-        this.stillMs = 0
-        this.doing = report.doing ?? null
+        this.stalledMs = 0
+        this.activity = report.doing ?? null
         if (report.phase === 'running') this.#endLoading()
         return null
       case 'sweep-progress':
-        this.stillMs = 0
+        this.stalledMs = 0
         this.#endLoading()
         return null
       default:
@@ -144,18 +144,18 @@ export class JobWatchdog {
     this.#usedMs = 0
     this.#hasNewHeartbeat = false
     this.#totalMs += workedMs
-    this.stillMs += workedMs
+    this.stalledMs += workedMs
     return this.#verdict()
   }
 
   #verdict(): WatchdogVerdict | null {
     if (!this.#ready) return this.#totalMs >= processStartTimeoutMs ? 'start' : null
     if (this.#stoppedAtMs !== null) {
-      const isUnresponsive = this.stillMs >= stopGraceMs
+      const isUnresponsive = this.stalledMs >= stopGraceMs
       return isUnresponsive || this.#totalMs - this.#stoppedAtMs >= maxStopMs ? 'hang' : null
     }
     if (this.#kind === 'describe') return this.#totalMs >= describeTimeoutMs ? 'hang' : null
-    if (this.stillMs >= this.#limits.stillMs) return 'hang'
+    if (this.stalledMs >= this.#limits.stillMs) return 'hang'
     return this.#kind === 'run' && this.#totalMs >= this.#limits.cpuMs ? 'limit' : null
   }
 
@@ -184,7 +184,7 @@ export class JobWatchdog {
 
   #updatePosition(at: RunPosition): void {
     const positionKey = `${at.run} ${at.events} ${at.virtualMs}`
-    if (positionKey !== this.#positionKey) this.stillMs = 0
+    if (positionKey !== this.#positionKey) this.stalledMs = 0
     this.#positionKey = positionKey
     this.at = at
   }

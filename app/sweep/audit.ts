@@ -5,7 +5,7 @@ import type { SweepSchedule } from './fault-schedule.ts'
 
 /** Returns the audit of one completed run. */
 export function auditRun(
-  { place, seed, faults }: SweepSchedule,
+  { index, seed, faults }: SweepSchedule,
   { checks, error, idleFaults }: Pick<RunResult, 'checks' | 'error' | 'idleFaults'>,
 ): SweepAudit {
   const evaluated = checks.filter(({ judged }) => judged)
@@ -15,7 +15,7 @@ export function auditRun(
     observations: evaluated
       .filter(({ kind }) => kind === 'sometimes')
       .map(({ name, held }) => [name, Number(held)]),
-    uncaught: error === null ? null : { count: 1, schedule: place, seed, faults, problem: error },
+    uncaught: error === null ? null : { count: 1, schedule: index, seed, faults, problem: error },
   }
 }
 

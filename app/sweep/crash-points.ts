@@ -34,7 +34,7 @@ const planCrashesAround = (target: string, call: number) =>
 export function planCrashesAtCallSites(sites: readonly CrashPointSite[]): (readonly Fault[])[] {
   const callsBySite = new Map<string, CrashPointSite[]>()
   for (const site of sites) {
-    const key = `${site.replica.service.name} ${site.line} ${site.word}`
+    const key = `${site.replica.service.name} ${site.line} ${site.sdkFunction}`
     const known = callsBySite.get(key)
     if (known === undefined) callsBySite.set(key, [site])
     else known.push(site)

@@ -75,8 +75,8 @@ export function findCrashTargets(
       exclude(target, callsOnly ? 'calls-only' : 'never-started')
     } else targets.push({ target, plans: plans.concat(plansAt(target, points)), excluded: null })
   }
-  for (const { name, allReplicas: made } of sim.deployment.services.values()) {
-    if (made.length === 0) exclude(name, 'never-started')
+  for (const { name, allReplicas } of sim.deployment.services.values()) {
+    if (allReplicas.length === 0) exclude(name, 'never-started')
   }
 
   /** Databases and the broker can crash only at a time, so their points are times. */
@@ -97,7 +97,7 @@ export function findCrashTargets(
     addServer(`${databaseTargetPrefix}${database}`, users, 'statementsUs')
   }
   // A truncated trace does not show who uses the broker later, so every instance counts then.
-  const isTruncated = sim.recorder.kept < sim.recorder.count
+  const isTruncated = sim.recorder.storedRows < sim.recorder.count
   const clients = replicas.filter(({ lane }) => isTruncated || activity[lane]!.usesBroker)
   if (!isBrokerTarget(sim, 'broker')) {
     if (clients.length > 0) exclude('broker (built in)', 'name-taken')
@@ -133,7 +133,7 @@ function readActivity({ recorder, messaging }: Simulation): Activity[] {
       handlerRow: 0,
     }),
   )
-  for (let row = 1; row <= recorder.kept; row++) {
+  for (let row = 1; row <= recorder.storedRows; row++) {
     const chunk = recorder.chunks[Math.floor((row - 1) / traceChunkRows)]!
     const index = (row - 1) % traceChunkRows
     const kind = chunk.kind[index]!

@@ -68,7 +68,11 @@ export function createFaultPlanSource(
   if (spec.mode === 'messages') return createMessageSource(spec, seed, sim, share)
   if (spec.mode === 'mix') return createMixSource(spec, seed, sim, share)
   const within = spec.delayMs === undefined ? {} : { withinMs: spec.delayMs }
-  const bounds = { bound: spec.bound ?? 1, concerns: createDestinationFilter(spec, sim), ...within }
+  const bounds = {
+    bound: spec.bound ?? 1,
+    includesDestination: createDestinationFilter(spec, sim),
+    ...within,
+  }
   return new DeliveryOrderPlanSource(sim.orders!, bounds, share, seed)
 }
 
@@ -89,7 +93,7 @@ function createCrashSource(
       excluded,
     })),
     available: groups.reduce((sum, plans) => sum + plans.length, 0),
-    isTraceTruncated: !callsOnly && sim.recorder.kept < sim.recorder.count,
+    isTraceTruncated: !callsOnly && sim.recorder.storedRows < sim.recorder.count,
   }
   // The order decides which violation is reported first, and `calls` keeps its released results.
   return new StaticFaultPlanSource(callsOnly ? sample.flat() : interleave(sample), scope, share)

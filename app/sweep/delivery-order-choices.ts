@@ -7,14 +7,14 @@ export interface DeliveryOrderChoice {
   /** Its 1-based position among the deliveries to this destination. */
   readonly nth: number
   /** The number of deliveries that already overtook it. */
-  readonly least: number
+  readonly minOvertakes: number
   /** The number of later deliveries to the same destination that do not depend on it. */
   readonly waiting: number
   /**
    * The number of later independent deliveries to other destinations. Overtaking by these changes
    * no order.
    */
-  readonly elsewhere: number
+  readonly independentDeliveries: number
 }
 
 /**
@@ -25,10 +25,10 @@ export function findDeliveryOrderChoices(
   log: DeliveryOrderLog,
   windowUs: number,
 ): DeliveryOrderChoice[] {
-  const { dues, times, causes } = log
-  return dues.map((due, at) => {
-    const { way, nth, least, step, time } = due
-    const none = { to: way.to, nth, least, waiting: 0, elsewhere: 0 }
+  const { dueDeliveries, times, causes } = log
+  return dueDeliveries.map((due, at) => {
+    const { route, nth, minOvertakes, step, time } = due
+    const none = { to: route.to, nth, minOvertakes, waiting: 0, independentDeliveries: 0 }
     if (step < 0) return none
     const until = time + windowUs
     // Anything that this delivery directly or indirectly caused cannot overtake it.
@@ -37,13 +37,18 @@ export function findDeliveryOrderChoices(
       if (dependents.has(causes[later]!)) dependents.add(later)
     }
     let waiting = 0
-    let elsewhere = 0
-    for (let later = at + 1; later < dues.length && dues[later]!.time <= until; later++) {
-      const other = dues[later]!
+    let independentDeliveries = 0
+    for (
+      let later = at + 1;
+      later < dueDeliveries.length && dueDeliveries[later]!.time <= until;
+      later++
+    ) {
+      const other = dueDeliveries[later]!
       if (dependents.has(other.cause)) continue
-      if (other.way.to !== way.to) elsewhere++
-      else if (way.over === null || other.way.over !== way.over) waiting++
+      if (other.route.to !== route.to) independentDeliveries++
+      else if (route.orderedPeer === null || other.route.orderedPeer !== route.orderedPeer)
+        waiting++
     }
-    return { ...none, waiting, elsewhere }
+    return { ...none, waiting, independentDeliveries }
   })
 }

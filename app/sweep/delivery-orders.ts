@@ -60,7 +60,7 @@ export interface DeliveryOrderBounds {
    * timeout.
    */
   readonly withinMs?: number
-  readonly concerns: DeliveryDestinationFilter
+  readonly includesDestination: DeliveryDestinationFilter
 }
 
 /**
@@ -97,11 +97,11 @@ export class DeliveryOrderPlanSource implements FaultPlanSource {
     const nodes = this.limited
       ? interleave(sampleEvenlyFromGroups([...byTarget.values()], limit - 1, seed))
       : all
-    const destinations = new Set(baseline.log!.dues.map(({ way }) => way.to))
+    const destinations = new Set(baseline.log!.dueDeliveries.map(({ route }) => route.to))
     this.scope = {
       targets: [...destinations].map((target) => {
         const points = byTarget.get(target)?.length ?? 0
-        const reason = bounds.concerns(target) ? 'no-alternative' : 'not-selected'
+        const reason = bounds.includesDestination(target) ? 'no-alternative' : 'not-selected'
         return { target, points, excluded: points > 0 ? null : reason }
       }),
       // With a higher bound, further orders become known only as the runs are made.
@@ -160,7 +160,7 @@ export class DeliveryOrderPlanSource implements FaultPlanSource {
 
   /** Returns the schedules that additionally overtake one delivery after the last overtaken one. */
   #expand(node: Node, orders: DeliveryReorderer): { nodes: Node[]; pruned: number } {
-    const { withinMs, concerns } = this.#bounds
+    const { withinMs, includesDestination } = this.#bounds
     const choices = findDeliveryOrderChoices(
       orders.log!,
       (withinMs ?? defaultOvertakeTimeoutMs) * 1000,
@@ -169,10 +169,10 @@ export class DeliveryOrderPlanSource implements FaultPlanSource {
     const nodes: Node[] = []
     let pruned = 0
     for (let last = node.last + 1; last < choices.length; last++) {
-      const { to, nth, least, waiting, elsewhere } = choices[last]!
-      if (!concerns(to)) continue
-      pruned += elsewhere
-      for (let by = least + 1; by <= waiting; by++) {
+      const { to, nth, minOvertakes, waiting, independentDeliveries } = choices[last]!
+      if (!includesDestination(to)) continue
+      pruned += independentDeliveries
+      for (let by = minOvertakes + 1; by <= waiting; by++) {
         const fault = { kind: 'overtake', to, nth, by, ...timeout } as const
         nodes.push({ faults: [...node.faults, fault], last })
       }

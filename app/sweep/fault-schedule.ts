@@ -8,7 +8,7 @@ import type { Fault } from '../sdk/orrery.d.ts'
 /** One run of a sweep. */
 export interface SweepSchedule {
   /** The index of the schedule across all parts of the sweep. */
-  readonly place: number
+  readonly index: number
   readonly seed: number
   /** Faults in addition to those of the sweep's base run. */
   readonly faults: readonly Fault[]

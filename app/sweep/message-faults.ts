@@ -59,10 +59,10 @@ function* combineOfSize<T>(
  */
 export function countCombinations(groups: number, each: number, bound: number): number {
   let total = 0
-  let ways = 1
+  let combinations = 1
   for (let size = 1; size <= Math.min(bound, groups); size++) {
-    ways = (ways * (groups - size + 1) * each) / size
-    total += ways
+    combinations = (combinations * (groups - size + 1) * each) / size
+    total += combinations
   }
   return Math.min(Number.MAX_SAFE_INTEGER, Math.round(total))
 }

@@ -26,15 +26,15 @@ export class SweepViolationCollector {
     this.#recordUnfinished(schedule, message)
   }
 
-  #recordUnfinished({ place }: SweepSchedule, message: string): void {
+  #recordUnfinished({ index }: SweepSchedule, message: string): void {
     const known = this.unfinished
     const count = (known?.count ?? 0) + 1
-    const isFirst = known === null || place < known.schedule
-    this.unfinished = isFirst ? { count, schedule: place, because: message } : { ...known, count }
+    const isFirst = known === null || index < known.schedule
+    this.unfinished = isFirst ? { count, schedule: index, because: message } : { ...known, count }
   }
 
   add(schedule: SweepSchedule, checks: readonly CheckResult[]): void {
-    const { place, seed, faults } = schedule
+    const { index, seed, faults } = schedule
     this.schedules++
     const unevaluated = checks.find(({ judged }) => !judged)
     if (unevaluated !== undefined)
@@ -48,10 +48,10 @@ export class SweepViolationCollector {
       this.byCheck.set(name, (this.byCheck.get(name) ?? 0) + 1)
       const because = witness?.because ?? ''
       const event = witness?.event ?? 0
-      const violation = { seed, faults, check: name, because, event, schedule: place }
-      if (this.first === null || place < this.first.schedule) this.first = violation
+      const violation = { seed, faults, check: name, because, event, schedule: index }
+      if (this.first === null || index < this.first.schedule) this.first = violation
       const known = this.#examples.get(name)
-      if (known === undefined || place < known.schedule) this.#examples.set(name, violation)
+      if (known === undefined || index < known.schedule) this.#examples.set(name, violation)
     }
     if (hasViolation) this.violations++
   }

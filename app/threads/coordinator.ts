@@ -28,9 +28,9 @@ import { awaitSourceLineHeaderIndex } from './trace-memory.ts'
 /** The description of a service that is sent to instance threads. */
 export type DeployedServiceInfo = Pick<
   DeployedService,
-  'name' | 'versions' | 'places' | 'routes'
+  'name' | 'versions' | 'regions' | 'routes'
 > & {
-  readonly instances: readonly { readonly name: string; readonly place: string }[]
+  readonly instances: readonly { readonly name: string; readonly region: string }[]
 }
 
 /** Describes one incarnation of an instance, for which the host starts a thread. */
@@ -38,9 +38,9 @@ export interface InstanceThreadSpec {
   readonly service: string
   readonly instance: string
   readonly lane: number
-  readonly life: number
+  readonly incarnation: number
   readonly version: string
-  readonly place: string
+  readonly region: string
   readonly database: string | null
   readonly lanes: readonly TraceLane[]
   /** All services and their instances, for `instances()` and for detecting unknown names. */
@@ -51,7 +51,7 @@ export interface InstanceThreadSpec {
 /** The host's interface for managing the threads of a run. */
 export interface InstanceThreadHost {
   /** Starts a thread and passes its messages to the proxy. */
-  start(life: InstanceThreadSpec, proxy: InstanceThreadProxy): PostToThread
+  start(instanceSpec: InstanceThreadSpec, proxy: InstanceThreadProxy): PostToThread
   /** Terminates a thread immediately. `row` is the crash or stop event. */
   end(lane: number, row: number): void
   /** Returns the fraction of time, from 0 to 1, that a thread was busy since the previous call. */
@@ -63,9 +63,9 @@ export interface InstanceThreadHost {
 /** The dependencies that a coordinator needs in addition to those of a simulation. */
 export interface ThreadCoordinatorOptions {
   readonly recorder: SharedTraceRecorder
-  readonly agenda: RealTimeScheduler
+  readonly scheduler: RealTimeScheduler
   readonly drain: DrainMicrotasks
-  readonly levers: SharedFaultFlags
+  readonly faultFlags: SharedFaultFlags
   readonly threads: InstanceThreadHost
 }
 
@@ -87,7 +87,7 @@ export function createThreadCoordinator(
 
 /** A run in which each instance has its own thread. */
 export class ThreadCoordinator extends RealTimeSimulation {
-  readonly levers: SharedFaultFlags
+  readonly faultFlags: SharedFaultFlags
   /**
    * The number of messages from all instances since the last sample, for the `messages.rate`
    * metric.
@@ -103,7 +103,7 @@ export class ThreadCoordinator extends RealTimeSimulation {
     parts: ThreadCoordinatorOptions,
   ) {
     super(plan, { ...ports, databases: () => new StubDatabases() }, parts)
-    this.levers = parts.levers
+    this.faultFlags = parts.faultFlags
     this.#header = ports.header
     this.#threads = parts.threads
     this.metrics.sample = () => this.#sample()
@@ -127,34 +127,34 @@ export class ThreadCoordinator extends RealTimeSimulation {
 
   #startThread(replica: Replica): InstanceThreadProxy {
     const { instance, service, lane, name } = replica
-    this.levers.resetCounters(lane)
+    this.faultFlags.resetCounters(lane)
     const proxy = new InstanceThreadProxy(this, instance)
     this.#proxies.set(replica, proxy)
-    const life: InstanceThreadSpec = {
+    const instanceSpec: InstanceThreadSpec = {
       service: service.name,
       instance: name,
       lane,
-      life: replica.lives,
+      incarnation: replica.incarnationCount,
       version: instance.version,
-      place: replica.place,
+      region: replica.region,
       database: getInstanceDatabaseName(instance),
       lanes: [...this.recorder.lanes],
       deployed: [...this.deployment.services.values()].map(
-        ({ name, versions, places, routes, replicas }) => {
+        ({ name, versions, regions, routes, replicas }) => {
           return {
             name,
             versions,
-            places,
+            regions,
             routes,
-            instances: replicas.map(({ name, place }) => ({ name, place })),
+            instances: replicas.map(({ name, region }) => ({ name, region })),
           }
         },
       ),
       declared: service.declared,
     }
-    proxy.post = this.#threads.start(life, proxy)
+    proxy.post = this.#threads.start(instanceSpec, proxy)
     for (const other of this.#proxies.values())
-      other.notifyJoined(service.name, name, replica.place)
+      other.notifyJoined(service.name, name, replica.region)
     return proxy
   }
 
@@ -187,9 +187,9 @@ export class ThreadCoordinator extends RealTimeSimulation {
     if ((kind === EventKind.crash && lane !== this.messaging.lane) || kind === EventKind.stop)
       this.#terminateThread(lane, row)
     else if (kind === EventKind.drain) this.#announceDrain(peer)
-    else if (kind === EventKind.pause) this.levers.pause(lane)
-    else if (kind === EventKind.unpause) this.levers.unpause(lane)
-    else if (kind === EventKind.slow || kind === EventKind.unslow) this.levers.slow(lane, value)
+    else if (kind === EventKind.pause) this.faultFlags.pause(lane)
+    else if (kind === EventKind.unpause) this.faultFlags.unpause(lane)
+    else if (kind === EventKind.slow || kind === EventKind.unslow) this.faultFlags.slow(lane, value)
     return row
   }
 
@@ -200,7 +200,7 @@ export class ThreadCoordinator extends RealTimeSimulation {
   }
 
   #terminateThread(lane: number, row: number): void {
-    this.levers.unpause(lane)
+    this.faultFlags.unpause(lane)
     this.#threads.end(lane, row)
     for (const replica of this.#proxies.keys())
       if (replica.lane === lane) this.#proxies.delete(replica)

@@ -53,7 +53,7 @@ export class ThreadCpuWorker {
 
   #begin(job: Job): void {
     this.#job = job
-    this.#remainingUs = job.us * this.#controlFlags.slowness(this.#context.instance.lane)
+    this.#remainingUs = job.us * this.#controlFlags.slowdownFactor(this.#context.instance.lane)
   }
 
   /** Runs the current job for one slice, and resumes its caller if the job is complete. */

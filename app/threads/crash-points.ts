@@ -7,7 +7,7 @@ import type { SharedFaultFlags } from './shared-fault-flags.ts'
 
 /** The details of a crash that are reported to the coordinator. */
 export interface ThreadCrashReport {
-  readonly because: string
+  readonly reason: string
   readonly restartAfterUs: number
   readonly line: number
 }
@@ -40,19 +40,19 @@ export class ThreadCrashPoints extends SdkCallCrashTriggers {
       if (fault.target !== instance.name && fault.target !== instance.service.name) continue
       const { when } = fault
       if (!('side' in when)) continue
-      let because: string
+      let reason: string
       if ('call' in when) {
         if (calls !== when.call) continue
-        because = `${when.side} its SDK call ${when.call}`
+        reason = `${when.side} its SDK call ${when.call}`
       } else {
         if (when.point !== sdkFunction && when.point !== `${sdkFunction}:${detail}`) continue
         const { side, point, nth } = when
-        because = nth === 1 ? `${side} ${point}` : `${side} ${point} ${nth}`
+        reason = nth === 1 ? `${side} ${point}` : `${side} ${point} ${nth}`
       }
       if (!controlFlags.hitCrashPoint(index)) continue
       const { restartAfterMs } = fault
       const restartAfterUs = restartAfterMs === undefined ? -1 : msToUs(restartAfterMs)
-      this.#pendingCrash = { because, restartAfterUs, line }
+      this.#pendingCrash = { reason, restartAfterUs, line }
       if (when.side === 'after') return 2
       this.crashAfterCall(instance)
       return 1

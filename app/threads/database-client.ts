@@ -28,9 +28,11 @@ export interface DatabaseThreadRequest {
   readonly sessionId: number
   /** The transaction number within this incarnation, or 0 outside a transaction. */
   readonly transaction: number
-  /** The source line that opened the transaction. `opener` is the request that opened it. */
+  /**
+   * The source line that opened the transaction. `openingRequest` is the request that opened it.
+   */
   readonly openedAt: number
-  readonly opener: number
+  readonly openingRequest: number
   readonly line: number
   readonly row: number
   readonly request: number
@@ -44,7 +46,7 @@ export interface DatabaseThreadResponse {
   /** The trace row of the statement's execution. */
   readonly row: number
   /** True if the statement's transaction has ended. */
-  readonly isOver: boolean
+  readonly isTransactionEnded: boolean
   /** If present, the message is not a response but reports that `error` closed this session. */
   readonly lostSessionId?: number
 }
@@ -76,7 +78,7 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
   readonly #context: InstanceThreadContext
   readonly #outbox: ThreadMessageBatcher
   readonly #pending = new Map<number, PendingStatement>()
-  readonly #transactions = new Map<DbTransaction, { number: number; opener: number }>()
+  readonly #transactions = new Map<DbTransaction, { number: number; openingRequest: number }>()
   readonly #sessions = new Map<DbSession, { id: number; onLost: ConnectionLossListener }>()
   #lastSessionId = 0
   #lastJobId = 0
@@ -89,18 +91,18 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
   }
 
   /** Sends a statement for the handler that is currently running. */
-  ask(
+  sendStatement(
     { lane }: ServiceInstance,
     statement: StatementRequest,
     resolve: PendingStatement['resolve'],
     reject: PendingStatement['reject'],
   ): void {
     const context = this.#context
-    const { control, sql, params, shown, transaction, line, session } = statement
+    const { control, sql, params, tracedParams, transaction, line, session } = statement
     const { span, request } = context
     const nameId = context.recorder.nameOf(getStatementName(statement))
     const row = context.record(EventKind.query, lane, 0, nameId, line, span, request, 0)
-    if (shown !== undefined) context.payload(shown)
+    if (tracedParams !== undefined) context.payload(tracedParams)
     const known = transaction === null ? undefined : this.#transactions.get(transaction)
     const id = ++this.#lastJobId
     const job: DatabaseThreadRequest = {
@@ -111,7 +113,7 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
       sessionId: session === undefined ? 0 : this.#sessions.get(session)!.id,
       transaction: known?.number ?? 0,
       openedAt: transaction?.line ?? 0,
-      opener: known?.opener ?? 0,
+      openingRequest: known?.openingRequest ?? 0,
       line,
       row,
       request,
@@ -125,8 +127,8 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
   begin(instance: ServiceInstance, line: number): DbTransaction {
     const session = new DbSession(instance.service.name, instance.name)
     const transaction = new DbTransaction(session, line)
-    const opener = this.#context.request
-    this.#transactions.set(transaction, { number: ++this.#lastTransactionId, opener })
+    const openingRequest = this.#context.request
+    this.#transactions.set(transaction, { number: ++this.#lastTransactionId, openingRequest })
     return transaction
   }
 
@@ -146,7 +148,7 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
       sessionId: this.#sessions.get(session)!.id,
       transaction: 0,
       openedAt: 0,
-      opener: 0,
+      openingRequest: 0,
       line: 0,
       row: span,
       request,
@@ -178,7 +180,7 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
     })
   }
 
-  #handleResponse({ id, result, error, row, isOver }: DatabaseThreadResponse): void {
+  #handleResponse({ id, result, error, row, isTransactionEnded }: DatabaseThreadResponse): void {
     const pending = this.#pending.get(id)
     if (pending === undefined) return
     this.#pending.delete(id)
@@ -186,8 +188,8 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
     const context = this.#context
     const { lane } = context.instance
     if (transaction !== null) {
-      transaction.state = isOver ? 'over' : 'open'
-      if (isOver) this.#transactions.delete(transaction)
+      transaction.state = isTransactionEnded ? 'over' : 'open'
+      if (isTransactionEnded) this.#transactions.delete(transaction)
     }
     context.runEvent(row, job.request, () => {
       if (result !== null) {

@@ -40,13 +40,13 @@ export interface DatabaseRuntimeOptions {
   readonly owners: ReadonlyMap<string, string>
   readonly owns: (service: string, table: string) => void
   readonly recorder: SharedTraceRecorder
-  readonly agenda: RealTimeScheduler
-  readonly levers: SharedFaultFlags
+  readonly scheduler: RealTimeScheduler
+  readonly faultFlags: SharedFaultFlags
   readonly header: Float64Array
   /** Schedules a task after a delay in milliseconds. */
-  readonly later: (ms: number, task: () => void) => void
+  readonly scheduleTimeout: (ms: number, task: () => void) => void
   /** Signals the start or the end of a statement. */
-  readonly turn: () => void
+  readonly markTurnBoundary: () => void
   /** Reports a fatal database error, with the service and line that caused it. */
   readonly ended: (message: string, service: string, line: number) => void
 }
@@ -54,10 +54,10 @@ export interface DatabaseRuntimeOptions {
 export interface DatabaseThreadResult {
   readonly tables: Readonly<Record<string, Readonly<Record<string, readonly unknown[]>>>>
   /** The same tables, formatted for display. */
-  readonly shown: DatabaseThreadResult['tables']
-  readonly shapes: readonly TableDefinition[]
+  readonly displayTables: DatabaseThreadResult['tables']
+  readonly tableDefinitions: readonly TableDefinition[]
   readonly changes: readonly TableRowChange[]
-  readonly remarks: readonly RunWarning[]
+  readonly warnings: readonly RunWarning[]
 }
 
 interface RuntimeJob
@@ -110,8 +110,8 @@ export class DatabaseThreadRuntime
       costs: zeroCosts,
     }
     this.#actor = new EmbeddedDatabaseActor<RuntimeJob>(port, this, options)
-    for (const { service, table } of state.shapes) owns(service, table)
-    this.#shapes = state.shapes
+    for (const { service, table } of state.tableDefinitions) owns(service, table)
+    this.#shapes = state.tableDefinitions
     this.#actor.reset(state)
   }
 
@@ -140,7 +140,7 @@ export class DatabaseThreadRuntime
     if (client === undefined) return
     this.#clients.delete(connection)
     const nameId = this.#options.recorder.nameOf('rollback')
-    const sent = { id: 0, sessionId: 0, openedAt: 0, opener: 0, row, request: 0, nameId }
+    const sent = { id: 0, sessionId: 0, openedAt: 0, openingRequest: 0, row, request: 0, nameId }
     const rest = { transaction: null, sql: '', params: null, line: 0, executed: 0, tookMs: 0 }
     const outcome = { result: null, error: null, costUs: 0 }
     for (const session of [...client.driverSessions.values(), client.session]) {
@@ -163,7 +163,7 @@ export class DatabaseThreadRuntime
       if (transaction === null) {
         transaction = new DbTransaction(session, sent.openedAt)
         transactions.set(sent.transaction, transaction)
-        if (sent.opener !== 0) this.#openers.set(transaction, sent.opener)
+        if (sent.openingRequest !== 0) this.#openers.set(transaction, sent.openingRequest)
       }
     }
     const params = deserializeSqlParams(sent.params)
@@ -172,19 +172,19 @@ export class DatabaseThreadRuntime
     if (job.control === 'connect') {
       job.result = createConnectResult()
       this.executed(job)
-      this.answer(job)
+      this.respond(job)
       return
     }
-    this.#startedAt = this.#options.agenda.preciseNowUs()
+    this.#startedAt = this.#options.scheduler.preciseNowUs()
     this.#publishCurrentJob(job)
-    this.#options.turn()
+    this.#options.markTurnBoundary()
     this.#actor.arrive(job)
-    this.#options.turn()
+    this.#options.markTurnBoundary()
     const holder = this.#actor.blockedBy(job)
     if (holder === null) return
     const isOwn =
       holder.session.sharesInstanceWith(session) && this.#openers.get(holder) === job.request
-    this.#options.later(isOwn ? ownLockTimeoutMs : lockTimeoutMs, () => {
+    this.#options.scheduleTimeout(isOwn ? ownLockTimeoutMs : lockTimeoutMs, () => {
       if (this.#actor.blockedBy(job) !== null)
         this.#actor.failWaitingJob(job, isOwn ? activeTransaction : undefined)
       this.#flush()
@@ -206,14 +206,14 @@ export class DatabaseThreadRuntime
   }
 
   nowUs(): number {
-    return this.#options.agenda.nowUs()
+    return this.#options.scheduler.nowUs()
   }
 
   executed(job: RuntimeJob): void {
-    const { recorder, agenda, ended } = this.#options
+    const { recorder, scheduler, ended } = this.#options
     const { client, nameId, row, request, result, error } = job
     const rows = result?.rowCount ?? 0
-    const now = agenda.nowUs()
+    const now = scheduler.nowUs()
     job.executed = recorder.row(
       now,
       EventKind.execute,
@@ -226,7 +226,7 @@ export class DatabaseThreadRuntime
       rows,
     )
     if (error !== null) recorder.payload({ code: error.code, message: error.message })
-    const fine = agenda.preciseNowUs()
+    const fine = scheduler.preciseNowUs()
     job.tookMs = (fine - this.#startedAt) / 1000
     this.#startedAt = fine
     if (job.control === 'migrate' && error === null) this.#registerTables(job)
@@ -248,16 +248,16 @@ export class DatabaseThreadRuntime
    * instance.
    */
   finishAfter(costUs: number, job: RuntimeJob): void {
-    const factor = this.#options.levers.slowness(job.client.lane)
+    const factor = this.#options.faultFlags.slowdownFactor(job.client.lane)
     const restMs = costUs / 1000 + Math.max(0, factor - 1) * (job.tookMs + costUs / 1000)
     const finish = () => {
-      this.#options.turn()
+      this.#options.markTurnBoundary()
       this.#publishCurrentJob(job)
-      this.#startedAt = this.#options.agenda.preciseNowUs()
+      this.#startedAt = this.#options.scheduler.preciseNowUs()
       this.#actor.finished(job)
-      this.#options.turn()
+      this.#options.markTurnBoundary()
     }
-    this.#options.later(restMs, () => {
+    this.#options.scheduleTimeout(restMs, () => {
       finish()
       this.#flush()
     })
@@ -265,7 +265,7 @@ export class DatabaseThreadRuntime
 
   expireAfter(us: number, job: RuntimeJob): void {
     const dueUs = this.nowUs() + us
-    this.#options.later(us / 1000, () => {
+    this.#options.scheduleTimeout(us / 1000, () => {
       // An operating system timer can fire slightly early.
       const remainingUs = dueUs - this.nowUs()
       if (remainingUs > 0) this.expireAfter(remainingUs, job)
@@ -274,8 +274,8 @@ export class DatabaseThreadRuntime
     })
   }
 
-  slownessOf({ client }: RuntimeJob): number {
-    return Math.max(1, this.#options.levers.slowness(client.lane))
+  getSlowdownFactor({ client }: RuntimeJob): number {
+    return Math.max(1, this.#options.faultFlags.slowdownFactor(client.lane))
   }
 
   createRollback(job: RuntimeJob): RuntimeJob {
@@ -286,21 +286,21 @@ export class DatabaseThreadRuntime
   onTerminated({ client, sessionId, row }: RuntimeJob, error: DatabaseErrorFields): void {
     if (sessionId === 0) return
     client.outbox.push([
-      { id: 0, result: null, error, row, isOver: true, lostSessionId: sessionId },
+      { id: 0, result: null, error, row, isTransactionEnded: true, lostSessionId: sessionId },
     ])
   }
 
-  answer(job: RuntimeJob): void {
+  respond(job: RuntimeJob): void {
     const { id, result, error, executed, row, transaction, client } = job
-    const isOver = transaction?.state === 'over'
-    client.outbox.push([{ id, result, error, row: executed || row, isOver }])
+    const isTransactionEnded = transaction?.state === 'over'
+    client.outbox.push([{ id, result, error, row: executed || row, isTransactionEnded }])
   }
 
   /** Returns the rows of every table at the end of the run. */
   result(): DatabaseThreadResult {
-    const common = { changes: this.changes, remarks: this.#actor.remarks(this.nowUs()) }
+    const common = { changes: this.changes, warnings: this.#actor.getWarnings(this.nowUs()) }
     if (this.#actor.fatal !== null)
-      return { tables: {}, shown: {}, shapes: this.#shapes, ...common }
+      return { tables: {}, displayTables: {}, tableDefinitions: this.#shapes, ...common }
     return { ...this.#actor.finalTables(), ...common }
   }
 }

@@ -36,25 +36,25 @@ import type { SharedTraceRecorder } from './shared-recorder.ts'
 import { awaitSourceLineHeaderIndex } from './trace-memory.ts'
 
 export interface InstanceRuntimeOptions {
-  readonly life: InstanceThreadSpec
+  readonly instanceSpec: InstanceThreadSpec
   readonly seed: number
   readonly endMs: number
   readonly knobs: Readonly<Record<string, number | string>>
   readonly module: CompiledModule
   readonly recorder: SharedTraceRecorder
-  readonly agenda: RealTimeScheduler
-  readonly levers: SharedFaultFlags
+  readonly scheduler: RealTimeScheduler
+  readonly faultFlags: SharedFaultFlags
   readonly header: Float64Array
   readonly nativeThen: SimulationDependencies['nativeThen']
   readonly drain: DrainMicrotasks
   /**
-   * Sends to the coordinator. `askDatabase` sends to the database, and is null if the service has
-   * none.
+   * Sends to the coordinator. `postToDatabase` sends to the database, and is null if the service
+   * has none.
    */
   readonly post: PostToThread
-  readonly askDatabase: PostToThread | null
+  readonly postToDatabase: PostToThread | null
   /** Signals the start or the end of a turn of service code. */
-  readonly turn: () => void
+  readonly markTurnBoundary: () => void
   readonly makeFunction: ModuleFunctionFactory
 }
 
@@ -82,27 +82,35 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
       limits: defaultRunLimits,
       budgets: perEventExecutionLimits,
     }
-    const { askDatabase } = parts
+    const { postToDatabase } = parts
     const database = (sim: unknown) =>
-      new ThreadDatabaseClient(sim as InstanceThreadRuntime, askDatabase!)
-    const databases = askDatabase === null ? null : database
+      new ThreadDatabaseClient(sim as InstanceThreadRuntime, postToDatabase!)
+    const databases = postToDatabase === null ? null : database
     super(plan, { header, nativeThen, locate: findErrorSourceLocation, databases }, parts)
     this.#options = parts
     this.outbox = new ThreadMessageBatcher(parts.post)
     this.warnings.onAdded = (key, warning) =>
       this.outbox.push([coordinatorMessageKinds.warning, key, warning])
-    this.instance = this.#deploy(parts.life)
-    this.crashPoints = new ThreadCrashPoints(this, parts.levers, (report) =>
+    this.instance = this.#deploy(parts.instanceSpec)
+    this.crashPoints = new ThreadCrashPoints(this, parts.faultFlags, (report) =>
       this.#reportCrash(report),
     )
-    this.processor = new ThreadCpuWorker(this, parts.levers)
+    this.processor = new ThreadCpuWorker(this, parts.faultFlags)
     header[awaitSourceLineHeaderIndex] = 0
     this.outbox.push([coordinatorMessageKinds.loaded])
   }
 
   /** Registers the names of all services and instances, but creates only this thread's instance. */
   #deploy(spec: InstanceThreadSpec): ServiceInstance {
-    const { deployed, service: serviceName, instance: name, lane, life, version, place } = spec
+    const {
+      deployed,
+      service: serviceName,
+      instance: name,
+      lane,
+      incarnation,
+      version,
+      region,
+    } = spec
     const { services } = this.deployment
     for (const { instances, ...known } of deployed) {
       const rest = {
@@ -112,24 +120,28 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
         cores: 1,
         replicas: [],
         allReplicas: [],
-        turn: 0,
+        roundRobinIndex: 0,
       }
       services.set(known.name, { ...rest, ...known, declared: 1, boot: () => undefined })
-      for (const member of instances) this.#addReplica(known.name, member.name, member.place)
+      for (const member of instances) this.#addReplica(known.name, member.name, member.region)
     }
     const service = services.get(serviceName)!
     Object.assign(service, { database: spec.database, declared: spec.declared })
-    const identity = { name, lane, service, version, place }
-    const replica = { ...identity, lives: life - 1, calls: 0 } as unknown as Replica
+    const identity = { name, lane, service, version, region }
+    const replica = {
+      ...identity,
+      incarnationCount: incarnation - 1,
+      calls: 0,
+    } as unknown as Replica
     replica.instance = new ServiceInstance(replica, this.seed)
     return replica.instance
   }
 
-  #addReplica(name: string, instance: string, place: string): void {
+  #addReplica(name: string, instance: string, region: string): void {
     const { services, replicas } = this.deployment
     const service = services.get(name)!
     const replica =
-      replicas.get(instance) ?? ({ name: instance, place, service } as unknown as Replica)
+      replicas.get(instance) ?? ({ name: instance, region, service } as unknown as Replica)
     replicas.set(instance, replica)
     if (!service.replicas.includes(replica)) service.replicas.push(replica)
   }
@@ -187,20 +199,20 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
   /** Runs service code that `span` triggered for `request`, and then drains the microtask queue. */
   runEvent(span: number, request: number, run: () => void): void {
     if (!this.instance.alive) return
-    const { turn, levers: controlFlags, header } = this.#options
+    const { markTurnBoundary, faultFlags: controlFlags, header } = this.#options
     controlFlags.waitWhilePaused(this.instance.lane)
     this.awaits = 0
     this.turns = 0
     this.enter(this.instance, span, request)
     header[sharedProgressHeaderFields.timeUs] = this.now
-    turn()
+    markTurnBoundary()
     try {
       run()
     } catch (error) {
       this.uncaught(error, this.instance)
     }
     this.drain()
-    turn()
+    markTurnBoundary()
     this.rows.close()
   }
 
@@ -210,7 +222,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
 
   /** Sends the buffered messages when the instance becomes idle. */
   flushMessages(): void {
-    const { header, levers: controlFlags } = this.#options
+    const { header, faultFlags: controlFlags } = this.#options
     header[awaitSourceLineHeaderIndex] = this.instance.line
     controlFlags.recordSent(this.instance.lane, this.outbox.count)
     // Statements go first, because the coordinator can terminate this thread as soon as it receives
@@ -222,23 +234,23 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
 
   /** Runs the events that are due. Returns the time until the next one in µs. */
   override pump(sliceMs: number): number {
-    this.#options.levers.waitWhilePaused(this.instance.lane)
+    this.#options.faultFlags.waitWhilePaused(this.instance.lane)
     const dueUs = super.pump(sliceMs)
     this.flushMessages()
     return this.processor.isBusy ? 0 : dueUs
   }
 
   override step(): boolean {
-    const { turn } = this.#options
+    const { markTurnBoundary } = this.#options
     if (!this.instance.alive) {
       this.finished = true
       return false
     }
-    turn()
+    markTurnBoundary()
     try {
       if (super.step()) this.drain()
     } finally {
-      turn()
+      markTurnBoundary()
     }
     return false
   }
@@ -256,8 +268,8 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
       if (module.program !== undefined) {
         return runLinkedProgram(this, this.instance, module, makeFunction, getBinding)
       }
-      const { run, words } = loadServiceModule(module, makeFunction)
-      return run(...words.map(getBinding))
+      const { run, sdkNames: sdkValues } = loadServiceModule(module, makeFunction)
+      return run(...sdkValues.map(getBinding))
     }
     const ready = () => {
       this.instance.ready = true
@@ -269,7 +281,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
         serializeThreadError(error, findErrorSourceLocation),
         this.span,
       ])
-    this.begins(0, 0)
+    this.reportHandlerStart(0, 0)
     try {
       const booting = start()
       if (booting instanceof Promise) this.nativeThen.call(booting, ready, failed)
@@ -306,7 +318,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
     }
     this.runEvent(span, request, () => {
       try {
-        this.begins(this.recorder.nameOf(handler.name), handler.line)
+        this.reportHandlerStart(this.recorder.nameOf(handler.name), handler.line)
         const result = handler.run(payload, metadata)
         if (result instanceof Promise) this.nativeThen.call(result, done, threw)
         else done(result)
@@ -326,10 +338,10 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
     })
   }
 
-  #reportCrash({ because, restartAfterUs, line }: ThreadCrashReport): void {
+  #reportCrash({ reason, restartAfterUs, line }: ThreadCrashReport): void {
     this.outbox.push([
       coordinatorMessageKinds.crash,
-      because,
+      reason,
       restartAfterUs,
       line,
       this.span,

@@ -175,7 +175,7 @@ function createCallSdk(
 
 /** Forwards broker operations to the coordinator. */
 function createBrokerPort(context: InstanceThreadContext): BrokerClient {
-  const { outbox, consumers: takers } = context
+  const { outbox, consumers } = context
   return {
     send(spec) {
       const { span, request } = context
@@ -202,7 +202,7 @@ function createBrokerPort(context: InstanceThreadContext): BrokerClient {
       outbox.push([
         coordinatorMessageKinds.take,
         spec,
-        takers.push({ name, line, run: run as Task }) - 1,
+        consumers.push({ name, line, run: run as Task }) - 1,
       ])
     },
   }
@@ -217,8 +217,8 @@ function createPlatformPort(context: InstanceThreadContext): PlatformClient {
     ) as Promise<string>
   }
   return {
-    start: ({ name }, wish, line) =>
-      submit(coordinatorMessageKinds.start, [name, { ...wish }], line),
+    start: ({ name }, launchOptions, line) =>
+      submit(coordinatorMessageKinds.start, [name, { ...launchOptions }], line),
     stop: ({ name }, drainUs, line) => submit(coordinatorMessageKinds.stop, [name, drainUs], line),
   }
 }

@@ -36,7 +36,7 @@ import type { SharedFaultFlags } from './shared-fault-flags.ts'
 
 /** The part of the coordinator that a proxy uses. */
 interface CoordinatorContext extends RealTimeSimulation {
-  readonly levers: SharedFaultFlags
+  readonly faultFlags: SharedFaultFlags
   /** The number of messages from all instances since the last sample. */
   messages: number
   /** Collects a service error that its thread has already written to the trace. */
@@ -77,13 +77,13 @@ messageHandlers[coordinatorMessageKinds.declare] = (
   proxy.enter(span, request)
   proxy.declare(id as number, declaration as BrokerDeclaration, line as number)
 }
-messageHandlers[coordinatorMessageKinds.start] = (proxy, [, id, service, wish, ...at]) => {
+messageHandlers[coordinatorMessageKinds.start] = (proxy, [, id, service, launchOptions, ...at]) => {
   const { coordinator } = proxy
   const caller = proxy.createPlatformCaller(id, at)
   launchReplica(
     coordinator,
     coordinator.deployment.service(service as string),
-    wish as ReplicaLaunchOptions,
+    launchOptions as ReplicaLaunchOptions,
     caller,
   )
 }
@@ -182,7 +182,7 @@ export class InstanceThreadProxy {
   receive(bytes: Uint8Array): void {
     const { coordinator, instance } = this
     const messages = decodeMessageBatch(bytes)
-    coordinator.levers.recordProcessed(instance.lane, messages.length)
+    coordinator.faultFlags.recordProcessed(instance.lane, messages.length)
     coordinator.messages += messages.length
     for (const message of messages) {
       if (!instance.alive) return
@@ -318,7 +318,7 @@ export class InstanceThreadProxy {
     const resolve = () => this.#sendResult(id, undefined)
     const reject = (failure: CallFailure) => this.#sendFailure(id, failure)
     this.coordinator.messaging.connections.declare(this.instance, {
-      asked: declaration,
+      declaration,
       line,
       resolve,
       reject,

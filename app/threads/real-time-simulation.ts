@@ -112,17 +112,21 @@ export class RealTimeSimulation extends Simulation {
 
   constructor(
     plan: SimulationConfig,
-    ports: Omit<SimulationDependencies, 'recorder' | 'agenda'>,
-    options: { recorder: SharedTraceRecorder; agenda: RealTimeScheduler; drain: DrainMicrotasks },
+    ports: Omit<SimulationDependencies, 'recorder' | 'scheduler'>,
+    options: {
+      recorder: SharedTraceRecorder
+      scheduler: RealTimeScheduler
+      drain: DrainMicrotasks
+    },
   ) {
-    super(plan, { ...ports, recorder: options.recorder, agenda: options.agenda })
-    this.wall = options.agenda
+    super(plan, { ...ports, recorder: options.recorder, scheduler: options.scheduler })
+    this.wall = options.scheduler
     this.rows = options.recorder
     this.drain = options.drain
   }
 
   override get now(): number {
-    return (this.agenda as RealTimeScheduler).nowUs()
+    return (this.scheduler as RealTimeScheduler).nowUs()
   }
 
   override record(
@@ -135,7 +139,7 @@ export class RealTimeSimulation extends Simulation {
     request: number,
     value: number,
   ): number {
-    this.agenda.now = (this.agenda as RealTimeScheduler).nowUs()
+    this.scheduler.now = (this.scheduler as RealTimeScheduler).nowUs()
     return super.record(kind, lane, peer, name, line, parent, request, value)
   }
 

@@ -40,13 +40,15 @@ export interface MultithreadedRunOptions {
   readonly clock: WallClock
   readonly drain: DrainMicrotasks
   readonly threads: InstanceThreadHost
-  readonly joined: (lane: TraceLane) => void
+  readonly onLaneAdded: (lane: TraceLane) => void
 }
-/** A run on real threads. The coordinator (`hub`) drives it, and the session evaluates it. */
+/**
+ * A run on real threads. The coordinator (`coordinator`) drives it, and the session evaluates it.
+ */
 export interface MultithreadedRun {
   readonly session: RunSession
-  readonly hub: ThreadCoordinator
-  readonly levers: SharedFaultFlagMemory
+  readonly coordinator: ThreadCoordinator
+  readonly faultFlags: SharedFaultFlagMemory
   readonly endMs: number
 }
 
@@ -74,7 +76,7 @@ export function createMultithreadedRun(
   parts: RunInputs,
   options: MultithreadedRunOptions,
 ): MultithreadedRun {
-  const { memory, clock, drain, threads, joined } = options
+  const { memory, clock, drain, threads, onLaneAdded } = options
   const { definition } = parts
   let coordinator: ThreadCoordinator | null = null
   let flagMemory: SharedFaultFlagMemory | null = null
@@ -82,30 +84,34 @@ export function createMultithreadedRun(
   const session = new RunSession({
     ...parts,
     recording: { rows: 0, payloadBytes: 0, hash: null },
-    ports: { allocate: (_kind, bytes) => new ArrayBuffer(bytes), named() {}, joined() {} },
+    ports: {
+      allocate: (_kind, bytes) => new ArrayBuffer(bytes),
+      onNameAdded() {},
+      onLaneAdded() {},
+    },
     header: new Float64Array(memory.headers, 0, 8),
     databases: null,
-    make: (plan, ports) => {
+    createSimulation: (plan, ports) => {
       assertSupported(definition.id, plan)
       endMs = plan.endMs
       flagMemory = allocateSharedFaultFlags(plan.faults)
       const trace = new SharedTrace(memory, 0)
       trace.nameOf('')
-      const recorder = new SharedTraceRecorder(trace, 0, [], joined)
+      const recorder = new SharedTraceRecorder(trace, 0, [], onLaneAdded)
       recorder.lane(createEmptyLane(parts.moduleLines))
-      const agenda = new RealTimeScheduler(clock)
+      const scheduler = new RealTimeScheduler(clock)
       const controlFlags = new SharedFaultFlags(flagMemory)
       coordinator = createThreadCoordinator(plan, ports, {
         recorder,
-        agenda,
+        scheduler,
         drain,
-        levers: controlFlags,
+        faultFlags: controlFlags,
         threads,
       })
       return coordinator
     },
   })
-  return { session, hub: coordinator!, levers: flagMemory!, endMs }
+  return { session, coordinator: coordinator!, faultFlags: flagMemory!, endMs }
 }
 
 function assertSupported(id: string, { faults, services }: SimulationConfig): void {
@@ -129,34 +135,34 @@ function assertSupported(id: string, { faults, services }: SimulationConfig): vo
 
 /** The inputs of one instance thread. */
 export interface InstanceThreadOptions {
-  readonly life: InstanceThreadSpec
+  readonly instanceSpec: InstanceThreadSpec
   readonly seed: number
   readonly endMs: number
   readonly knobs: Readonly<Record<string, number | string>>
   readonly module: CompiledModule
   readonly memory: SharedTraceMemory
-  readonly levers: SharedFaultFlagMemory
+  readonly faultFlags: SharedFaultFlagMemory
   readonly clock: WallClock
   readonly drain: DrainMicrotasks
   readonly post: PostToThread
-  readonly askDatabase: PostToThread | null
+  readonly postToDatabase: PostToThread | null
   readonly makeFunction: ModuleFunctionFactory
 }
 
 /** Creates the runtime of one instance. Service code starts when the coordinator requests it. */
 export function createInstanceRuntime(options: InstanceThreadOptions): InstanceThreadRuntime {
-  const { life, memory, clock } = options
-  const { lane } = life
-  setModuleLines(life.lanes[0]?.modules)
+  const { instanceSpec, memory, clock } = options
+  const { lane } = instanceSpec
+  setModuleLines(instanceSpec.lanes[0]?.modules)
   const trace = new SharedTrace(memory, lane)
   const runtime = new InstanceThreadRuntime({
     ...options,
-    recorder: new SharedTraceRecorder(trace, lane, [...life.lanes]),
-    agenda: new RealTimeScheduler(clock),
-    levers: new SharedFaultFlags(options.levers),
+    recorder: new SharedTraceRecorder(trace, lane, [...instanceSpec.lanes]),
+    scheduler: new RealTimeScheduler(clock),
+    faultFlags: new SharedFaultFlags(options.faultFlags),
     header: trace.header(lane),
     nativeThen: nativePromiseThen,
-    turn: () => trace.turn(lane),
+    markTurnBoundary: () => trace.markTurnBoundary(lane),
   })
   setActiveSimulation(runtime)
   return runtime

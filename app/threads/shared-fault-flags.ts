@@ -26,11 +26,12 @@ const countdownOffset = 4 * maxRunThreads
 type CrashFault = Extract<Fault, { kind: 'crash' }>
 
 /**
- * The shared memory behind {@link SharedFaultFlags}. `whole` holds the integer flags and counters.
+ * The shared memory behind {@link SharedFaultFlags}. `integers` holds the integer flags and
+ * counters.
  */
 export interface SharedFaultFlagMemory {
-  readonly whole: SharedArrayBuffer
-  readonly slowness: SharedArrayBuffer
+  readonly integers: SharedArrayBuffer
+  readonly slowdownFactor: SharedArrayBuffer
   /** The crashes that are bound to SDK calls. The coordinator schedules timed crashes itself. */
   readonly points: readonly CrashFault[]
 }
@@ -46,13 +47,13 @@ export function allocateSharedFaultFlags(faults: readonly Fault[]): SharedFaultF
     throw new RangeError(
       `A run on real threads supports at most ${maxPoints} crash faults that are bound to SDK calls. Remove some faults or use the simulation.`,
     )
-  const whole = new SharedBuffer(4 * (countdownOffset + maxPoints))
-  const numbers = new Int32Array(whole)
+  const integers = new SharedBuffer(4 * (countdownOffset + maxPoints))
+  const numbers = new Int32Array(integers)
   for (const [index, { when }] of points.entries())
     numbers[countdownOffset + index] = 'nth' in when ? when.nth : 1
-  const slowness = new SharedBuffer(8 * maxRunThreads)
-  new Float64Array(slowness).fill(1)
-  return { whole, slowness, points }
+  const slowdownFactor = new SharedBuffer(8 * maxRunThreads)
+  new Float64Array(slowdownFactor).fill(1)
+  return { integers, slowdownFactor, points }
 }
 
 /** One thread's view of the shared control flags. */
@@ -63,8 +64,8 @@ export class SharedFaultFlags {
 
   constructor(memory: SharedFaultFlagMemory) {
     this.points = memory.points
-    this.#integers = new Int32Array(memory.whole)
-    this.#slowness = new Float64Array(memory.slowness)
+    this.#integers = new Int32Array(memory.integers)
+    this.#slowness = new Float64Array(memory.slowdownFactor)
   }
 
   pause(lane: number): void {
@@ -85,7 +86,7 @@ export class SharedFaultFlags {
   slow(lane: number, factor: number): void {
     this.#slowness[lane] = factor
   }
-  slowness(lane: number): number {
+  slowdownFactor(lane: number): number {
     return this.#slowness[lane]!
   }
 

@@ -34,12 +34,12 @@ export class SharedTraceRecorder implements RunRecorder {
     trace: SharedTrace,
     thread: number,
     lanes: TraceLane[],
-    joined: (lane: TraceLane) => void = () => {},
+    onLaneAdded: (lane: TraceLane) => void = () => {},
   ) {
     this.trace = trace
     this.#thread = thread
     this.lanes = lanes
-    this.#onLaneAdded = joined
+    this.#onLaneAdded = onLaneAdded
   }
 
   /** The number of rows from all threads. */
@@ -53,13 +53,13 @@ export class SharedTraceRecorder implements RunRecorder {
   get chunks(): TraceChunk[] {
     return this.trace.chunks
   }
-  get kept(): number {
+  get storedRows(): number {
     return Math.min(this.trace.count, this.trace.capacity)
   }
-  get shown(): number {
-    return this.kept
+  get visibleRows(): number {
+    return this.storedRows
   }
-  get isShownWhole(): boolean {
+  get isFullyVisible(): boolean {
     return !this.truncated
   }
   get truncated(): boolean {

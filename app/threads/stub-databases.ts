@@ -14,7 +14,7 @@ export class StubDatabases implements SimulationDatabaseApi {
   onAnswer(): boolean {
     return false
   }
-  onGone(): boolean {
+  onConnectionClosed(): boolean {
     return false
   }
   disconnect(): void {}

@@ -132,7 +132,7 @@ export class SharedTrace {
   }
 
   /** Starts or ends a turn of a thread's code. The counter is odd during a turn. */
-  turn(thread: number): void {
+  markTurnBoundary(thread: number): void {
     add(this.#counters, turnsOffset + thread, 1)
   }
   /** Returns the number of turn starts plus turn ends. */
@@ -265,7 +265,7 @@ export class SharedTrace {
       if (chunk.kind[offset] === 0 && chunk.instance[offset] === thread)
         chunk.kind[offset] = EventKind.log
     }
-    if (load(this.#counters, turnsOffset + thread) % 2 === 1) this.turn(thread)
+    if (load(this.#counters, turnsOffset + thread) % 2 === 1) this.markTurnBoundary(thread)
     compareExchange(this.#counters, counterIndex.nameLock, thread + 1, 0)
   }
 }

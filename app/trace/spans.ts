@@ -54,7 +54,10 @@ interface SpanNode {
   below: SpanNode[]
 }
 
-/** The maximum number of spans per request. A larger request is truncated and marked with `cut`. */
+/**
+ * The maximum number of spans per request. A larger request is truncated and marked with
+ * `isTruncated`.
+ */
 export const maxSpansPerRequest = 2_000
 
 /** Returns the spans of one request in display order, with each parent before its children. */
@@ -63,14 +66,14 @@ export function buildRequestSpans(
   handlers: HandlerByRowIndex,
   outages: OutageIndex,
   request: number,
-): { spans: RequestSpan[]; cut: boolean } {
+): { spans: RequestSpan[]; isTruncated: boolean } {
   const builder = new SpanBuilder(trace, handlers, maxSpansPerRequest)
   const rows = findRowsOfRequest(trace, request)
   for (const row of rows) builder.add(row)
   builder.endCrashedSpans(outages)
   const spans: RequestSpan[] = []
   for (const root of builder.roots) appendSpans(trace, root, 0, spans)
-  return { spans, cut: builder.cut }
+  return { spans, isTruncated: builder.isTruncated }
 }
 
 /** Returns all rows of a request, starting with the request's own row. */
@@ -143,7 +146,7 @@ const handlerSpanKinds: ReadonlySet<RequestSpanKind> = new Set([
 
 class SpanBuilder {
   readonly roots: SpanNode[] = []
-  cut = false
+  isTruncated = false
   readonly #trace: TraceReader
   readonly #handlers: HandlerByRowIndex
   readonly #maxSpans: number
@@ -233,14 +236,14 @@ class SpanBuilder {
   }
 
   #runningAt(row: number): SpanNode | null {
-    return this.#handling.get(this.#handlers.of(row)) ?? null
+    return this.#handling.get(this.#handlers.getArrivalRow(row)) ?? null
   }
 
   #begin(kind: RequestSpanKind, row: number, above: SpanNode | null): SpanNode {
     const lane = this.#trace.instance(row)
     const node: SpanNode = { kind, row, endRow: 0, lane, failed: false, above, below: [] }
     if (this.#spans.size + this.#handling.size >= this.#maxSpans) {
-      this.cut = true
+      this.isTruncated = true
       return node
     }
     if (!handlerSpanKinds.has(kind)) this.#spans.set(row, node)
@@ -257,7 +260,7 @@ class SpanBuilder {
 
   /** Adds a span for the time that a handler was queued. */
   #addQueueWait(row: number, arrival: number): void {
-    const above = this.#handling.get(this.#handlers.of(row))
+    const above = this.#handling.get(this.#handlers.getArrivalRow(row))
     if (above === undefined) return
     const node = this.#begin('queued', arrival, above)
     node.lane = above.lane
@@ -277,7 +280,7 @@ class SpanBuilder {
   #endHandler(row: number): void {
     const kind = this.#trace.kind(row)
     const failed = kind === EventKind.fail || kind === EventKind.nack
-    const handling = this.#handling.get(this.#handlers.of(row))
+    const handling = this.#handling.get(this.#handlers.getArrivalRow(row))
     this.#end(handling, row, failed)
     if (this.#handlers.respondsImmediately(row))
       this.#end(handling?.above ?? undefined, row, failed)

@@ -7,26 +7,26 @@
 export interface RunSqlColumn {
   readonly name: string
   readonly type: 'integer' | 'numeric' | 'double precision' | 'text' | 'boolean' | 'jsonb'
-  readonly says: string
+  readonly description: string
   /**
    * The column that holds the event at which this value becomes known. Before that event, the value
-   * is `meanwhile`, or null by default.
+   * is `valueUntilKnown`, or null by default.
    */
   readonly since?: string
-  readonly meanwhile?: string
+  readonly valueUntilKnown?: string
 }
 
 /** A table. A table without an `event` column describes the whole run. */
 export interface RunSqlTable {
   readonly name: string
-  readonly says: string
+  readonly description: string
   readonly columns: readonly RunSqlColumn[]
 }
 
 type ColumnSpec = readonly [name: string, type: RunSqlColumn['type'], says: string]
 
 const defineColumns = (rows: readonly ColumnSpec[]): RunSqlColumn[] =>
-  rows.map(([name, type, says]) => ({ name, type, says }))
+  rows.map(([name, type, description]) => ({ name, type, description }))
 const defineLateColumns = (event: string, rows: readonly ColumnSpec[]): RunSqlColumn[] =>
   defineColumns(rows).map((column) => ({ ...column, since: event }))
 
@@ -34,7 +34,7 @@ const defineLateColumns = (event: string, rows: readonly ColumnSpec[]): RunSqlCo
 export const runSqlTables: readonly RunSqlTable[] = [
   {
     name: 'events',
-    says: 'Every event in the trace.',
+    description: 'Every event in the trace.',
     columns: defineColumns([
       ['event', 'integer', 'The event number, starting at 1'],
       ['at_ms', 'numeric', 'The time of the event'],
@@ -57,7 +57,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
   },
   {
     name: 'messages',
-    says: 'Every call, response, published message, and delivery.',
+    description: 'Every call, response, published message, and delivery.',
     columns: [
       ...defineColumns([
         ['event', 'integer', 'The event that sent the message'],
@@ -73,7 +73,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
       {
         name: 'end_event',
         type: 'integer',
-        says: 'The event at which the message arrived or was lost',
+        description: 'The event at which the message arrived or was lost',
         since: 'end_event',
       },
       ...defineLateColumns('end_event', [
@@ -84,7 +84,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
   },
   {
     name: 'calls',
-    says: 'Every call, including the requests of loads.',
+    description: 'Every call, including the requests of loads.',
     columns: [
       ...defineColumns([
         ['event', 'integer', 'The event that sent the call'],
@@ -100,15 +100,15 @@ export const runSqlTables: readonly RunSqlTable[] = [
       {
         name: 'end_event',
         type: 'integer',
-        says: 'The event that completed the call',
+        description: 'The event that completed the call',
         since: 'end_event',
       },
       {
         name: 'outcome',
         type: 'text',
-        says: 'ok, failed, timeout, refused, lost, aborted, pending',
+        description: 'ok, failed, timeout, refused, lost, aborted, pending',
         since: 'end_event',
-        meanwhile: "'pending'",
+        valueUntilKnown: "'pending'",
       },
       ...defineLateColumns('end_event', [
         ['end_ms', 'numeric', 'The completion time'],
@@ -120,7 +120,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
   },
   {
     name: 'http_calls',
-    says: 'The calls that are HTTP requests.',
+    description: 'The calls that are HTTP requests.',
     columns: [
       ...defineColumns([
         ['event', 'integer', 'The event that sent the request, as in calls'],
@@ -147,7 +147,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
   },
   {
     name: 'spans',
-    says: 'The spans that the Trace pane shows.',
+    description: 'The spans that the Trace pane shows.',
     columns: [
       ...defineColumns([
         ['event', 'integer', 'The event that started the span'],
@@ -166,7 +166,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
       {
         name: 'end_event',
         type: 'integer',
-        says: 'The event that ended the span',
+        description: 'The event that ended the span',
         since: 'end_event',
       },
       ...defineLateColumns('end_event', [
@@ -178,7 +178,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
   },
   {
     name: 'checks',
-    says: 'The check results for the whole run.',
+    description: 'The check results for the whole run.',
     columns: defineColumns([
       ['name', 'text', ''],
       ['kind', 'text', 'always, eventually, sometimes'],
@@ -199,7 +199,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
   },
   {
     name: 'metrics',
-    says: 'The totals of every metric for the whole run. Latencies are in ms.',
+    description: 'The totals of every metric for the whole run. Latencies are in ms.',
     columns: defineColumns([
       ['name', 'text', 'order.placeOrder, clients.placeOrder, …'],
       ['count', 'integer', 'The number of samples'],

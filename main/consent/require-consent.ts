@@ -38,9 +38,9 @@ export function guardSupervisorWithConsent(
       check(spec.base)
       return supervisor.sweep(spec, listener)
     },
-    judge: (attempt, listener) => {
+    grade: (attempt, listener) => {
       check(attempt)
-      return supervisor.judge(attempt, listener)
+      return supervisor.grade(attempt, listener)
     },
     // A query repeats its run if the process that held the run is gone.
     query: async (run, spec, question) => {

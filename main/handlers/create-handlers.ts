@@ -27,7 +27,7 @@ export interface ApiHandlerOptions extends LabServiceOptions {
   readonly ownLabs: CustomLabStore
   readonly replays: ReplayStore
   readonly history: RunHistoryStore
-  readonly given: ReplayOpenQueue
+  readonly replayOpenQueue: ReplayOpenQueue
   readonly study: StudyStore
   readonly supervisor: Supervisor
   readonly about: ApiResult<'about'>

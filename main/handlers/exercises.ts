@@ -28,7 +28,7 @@ export function createExerciseHandlers(
       await requireExercise(lab, exercise)
       const attempt = await labService.createSubmission(lab, exercise, code)
       const submission = seeds === undefined ? attempt : { ...attempt, seeds }
-      return runs.judge(submission, caller, (verdict) => {
+      return runs.grade(submission, caller, (verdict) => {
         const { solved, error, measured } = verdict
         // If the lab has since become unreadable, the error is reported when the lab is next
         // opened.

@@ -23,13 +23,19 @@ import type { UserFiles } from '../storage/user-files.ts'
 export interface ReplayHandlerOptions {
   readonly replays: ReplayStore
   readonly history: RunHistoryStore
-  readonly given: ReplayOpenQueue
+  readonly replayOpenQueue: ReplayOpenQueue
   readonly files: UserFiles
   readonly consent: ConsentManager
 }
 
 export function createReplayHandlers(
-  { replays, history, given: pendingReplays, files: userFiles, consent }: ReplayHandlerOptions,
+  {
+    replays,
+    history,
+    replayOpenQueue: pendingReplays,
+    files: userFiles,
+    consent,
+  }: ReplayHandlerOptions,
   labService: LabService,
   runs: RunManager,
 ): Pick<ApiHandlers, keyof typeof replayMethods | keyof typeof runHistoryMethods> {

@@ -33,7 +33,7 @@ interface Settings {
   /** Null selects the previous port, or any free port. */
   readonly port: number | null
   readonly dataFolder: string
-  readonly opens: boolean
+  readonly opensBrowser: boolean
   /** The replay files to open at startup. */
   readonly files: readonly string[]
 }
@@ -57,8 +57,8 @@ function parseSettings(args: string[]): Settings {
   }
   const dataFolder = path.resolve(values.data ?? defaultDataFolder())
   const files = positionals.map((file) => path.resolve(file))
-  const opens = values['no-open'] !== true
-  return { port: values.port === undefined ? null : port, dataFolder, opens, files }
+  const opensBrowser = values['no-open'] !== true
+  return { port: values.port === undefined ? null : port, dataFolder, opensBrowser, files }
 }
 
 async function start(settings: Settings): Promise<void> {
@@ -78,7 +78,7 @@ async function start(settings: Settings): Promise<void> {
   })
   const assets = indexStaticAssets(paths.renderer, app.theme)
   const loopback = await serve(settings, { assets, host: app.host })
-  const show = () => void (settings.opens && openBrowser(loopback.ticket()))
+  const show = () => void (settings.opensBrowser && openBrowser(loopback.ticket()))
   app.open(settings.files)
   lock.ready(loopback.url, show, app.open)
   closeOnSignals(app, loopback, lock)

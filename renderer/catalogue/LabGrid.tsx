@@ -9,11 +9,11 @@ import { type ChapterWithLabs, listChaptersWithLabs } from './chapters.ts'
 import './catalogue.css'
 
 /**
- * Shows all labs by chapter, with the user's progress. If `bright` is set, labs outside that set
- * are dimmed.
+ * Shows all labs by chapter, with the user's progress. If `highlighted` is set, labs outside that
+ * set are dimmed.
  */
-export function LabGrid(props: { onChoose?: () => void; bright?: ReadonlySet<string> }) {
-  const { onChoose, bright } = props
+export function LabGrid(props: { onChoose?: () => void; highlighted?: ReadonlySet<string> }) {
+  const { onChoose, highlighted } = props
   const { catalogue, problem } = useStore(catalogueStore, (state) => state)
   if (problem !== null) {
     return (
@@ -27,14 +27,17 @@ export function LabGrid(props: { onChoose?: () => void; bright?: ReadonlySet<str
     <nav className="lab-grid" aria-label={t('catalogue.labs')} data-pane="labs" onClick={onChoose}>
       {catalogue &&
         listChaptersWithLabs(catalogue).map((chapter) => (
-          <Chapter key={chapter.title} chapter={chapter} bright={bright} />
+          <Chapter key={chapter.title} chapter={chapter} highlighted={highlighted} />
         ))}
     </nav>
   )
 }
 
-function Chapter(props: { chapter: ChapterWithLabs; bright: ReadonlySet<string> | undefined }) {
-  const { chapter, bright } = props
+function Chapter(props: {
+  chapter: ChapterWithLabs
+  highlighted: ReadonlySet<string> | undefined
+}) {
+  const { chapter, highlighted } = props
   const { title, labs, done } = chapter
   return (
     <section>
@@ -45,16 +48,16 @@ function Chapter(props: { chapter: ChapterWithLabs; bright: ReadonlySet<string> 
           {done}/{labs.length}
         </span>
       </h3>
-      <LabLinks labs={labs} bright={bright} />
+      <LabLinks labs={labs} highlighted={highlighted} />
     </section>
   )
 }
 
 export function LabLinks(props: {
   labs: readonly LabSummary[]
-  bright?: ReadonlySet<string> | undefined
+  highlighted?: ReadonlySet<string> | undefined
 }) {
-  const { labs, bright } = props
+  const { labs, highlighted } = props
   const openLabId = useStore(labStore, (state) => state.id)
   return (
     <ul>
@@ -63,7 +66,7 @@ export function LabLinks(props: {
           <a
             href={formatLabUrlHash({ lab: lab.id })}
             title={lab.summary}
-            className={bright ? (bright.has(lab.id) ? 'bright' : 'dimmed') : lab.progress}
+            className={highlighted ? (highlighted.has(lab.id) ? 'bright' : 'dimmed') : lab.progress}
             {...(lab.id === openLabId ? { 'aria-current': 'page' as const } : {})}
           >
             <LabProgressDot progress={lab.progress} />

@@ -26,7 +26,7 @@ const maxIdLength = 20
 function CourseSelector({ chosen }: { chosen: SourceCourse | undefined }) {
   const options = courses.map(({ id, title, outline }) => ({
     value: id,
-    tip: title,
+    tooltip: title,
     label: (
       <>
         {formatCourseName(id.length > maxIdLength ? id.replace(/-[^-]+$/, '') : id)}{' '}
@@ -53,12 +53,12 @@ function CourseSelector({ chosen }: { chosen: SourceCourse | undefined }) {
 export function LabsByCourse() {
   const chosen = usePreference('course')
   const course = courses.find(({ id }) => id === chosen)
-  const bright = useMemo(() => new Set(course?.outline.flatMap(({ labs }) => labs)), [course])
+  const highlighted = useMemo(() => new Set(course?.outline.flatMap(({ labs }) => labs)), [course])
   return (
     <>
       <CourseSelector chosen={course} />
       {course && <Sections course={course} />}
-      <LabGrid {...(course && { bright })} />
+      <LabGrid {...(course && { highlighted })} />
     </>
   )
 }
@@ -82,22 +82,22 @@ function Sections({ course }: { course: SourceCourse }) {
         <section key={part.heading}>
           <h3>{part.heading}</h3>
           <SectionLabs labs={part.labs} />
-          <Subsections parts={part.parts} />
+          <Subsections subsections={part.subsections} />
         </section>
       ))}
     </section>
   )
 }
 
-function Subsections({ parts }: { parts: readonly CourseOutlineNode[] }) {
-  if (parts.length === 0) return null
+function Subsections({ subsections }: { subsections: readonly CourseOutlineNode[] }) {
+  if (subsections.length === 0) return null
   return (
     <ul>
-      {parts.map((part) => (
+      {subsections.map((part) => (
         <li key={part.heading}>
           <span className="heading">{part.heading}</span>
           <SectionLabs labs={part.labs} />
-          <Subsections parts={part.parts} />
+          <Subsections subsections={part.subsections} />
         </li>
       ))}
     </ul>

@@ -12,9 +12,9 @@ const createCatalogue = (...labs: LabSummary[]): LabCatalogue => ({ chapters: []
 test('nests sections and lists labs only where they differ from the parent section', () => {
   const outline = parseCourseOutline('A > x, y\n  B\n    C > z\n  D > x\nE > y\n')
   const summarize = (parts: ReturnType<typeof buildCourseOutlineTree>): unknown =>
-    parts.map(({ heading, labs, parts }) => [
+    parts.map(({ heading, labs, subsections }) => [
       [heading, ...labs.map(({ id, summary }) => (summary ? id : `${id}?`))].join(' '),
-      ...(parts.length > 0 ? [summarize(parts)] : []),
+      ...(subsections.length > 0 ? [summarize(subsections)] : []),
     ])
   expect(
     summarize(buildCourseOutlineTree(outline, createCatalogue(lab('x', 'new'), lab('z', 'new')))),

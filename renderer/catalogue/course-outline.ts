@@ -21,7 +21,7 @@ export interface CourseOutlineNode {
   readonly heading: string
   /** Empty if the labs are the same as those of the parent section. */
   readonly labs: readonly CourseOutlineLab[]
-  readonly parts: readonly CourseOutlineNode[]
+  readonly subsections: readonly CourseOutlineNode[]
 }
 
 /**
@@ -47,7 +47,7 @@ export function buildCourseOutlineTree(
       parts.push({
         heading,
         labs: isSame ? [] : labs.map((id) => ({ id, summary: byId.get(id) ?? null })),
-        parts: buildLevel(at + 1, end, labs),
+        subsections: buildLevel(at + 1, end, labs),
       })
       at = end
     }

@@ -8,8 +8,8 @@ import { findCommandForChord, formatKeyChord, keyPressToChord } from './key-chor
 export type CommandHandlers = Partial<Record<CommandId, () => void>>
 
 /** The handlers of the commands that are currently available. The command palette lists these. */
-export const commandHandlersStore = createStore<{ doers: ReadonlyMap<CommandId, () => void> }>({
-  doers: new Map(),
+export const commandHandlersStore = createStore<{ handlers: ReadonlyMap<CommandId, () => void> }>({
+  handlers: new Map(),
 })
 
 /**
@@ -24,12 +24,12 @@ export function useCommandHandlers(handlers: CommandHandlers): void {
     const registered = new Map<CommandId, () => void>()
     for (const id of (ids === '' ? [] : ids.split(' ')) as CommandId[])
       registered.set(id, () => latest.current[id]?.())
-    commandHandlersStore.set(({ doers: handlers }) => ({
-      doers: new Map([...handlers, ...registered]),
+    commandHandlersStore.set(({ handlers }) => ({
+      handlers: new Map([...handlers, ...registered]),
     }))
     return () => {
-      commandHandlersStore.set(({ doers: handlers }) => ({
-        doers: new Map([...handlers].filter(([id, run]) => registered.get(id) !== run)),
+      commandHandlersStore.set(({ handlers }) => ({
+        handlers: new Map([...handlers].filter(([id, run]) => registered.get(id) !== run)),
       }))
     }
   }, [ids])
@@ -37,7 +37,7 @@ export function useCommandHandlers(handlers: CommandHandlers): void {
 
 /** Runs a command, and returns false if it has no handler. */
 export function runCommand(id: CommandId): boolean {
-  const run = commandHandlersStore.get().doers.get(id)
+  const run = commandHandlersStore.get().handlers.get(id)
   run?.()
   return run !== undefined
 }
@@ -70,7 +70,7 @@ export function listenForShortcuts(): () => void {
       taken: event.defaultPrevented || isHandledByControl(target, chord),
       singleKeys: preferencesStore.get().singleKeys,
     })
-    if (!action || event.isComposing || (action.where === 'anywhere') !== isCapturePhase) return
+    if (!action || event.isComposing || (action.scope === 'anywhere') !== isCapturePhase) return
     if (runCommand(action.id as CommandId)) {
       event.preventDefault()
       event.stopPropagation()

@@ -1,13 +1,13 @@
 /** The commands that export a run. They are included in the command table. */
 
-const withoutShortcut = { group: 'Run', keys: [], where: 'window' } as const
+const withoutShortcut = { group: 'Run', keys: [], scope: 'window' } as const
 
 export const exportCommands = [
   {
     id: 'save-view',
     group: 'Run',
     keys: ['s'],
-    where: 'window',
+    scope: 'window',
   },
   { id: 'save-svg', ...withoutShortcut },
   { id: 'save-png', ...withoutShortcut },

@@ -81,9 +81,9 @@ export function findCommandForChord(
   chord: string,
   context: { typing: boolean; taken: boolean; singleKeys: boolean },
 ): CommandDefinition | undefined {
-  const action = table.find(({ keys, where }) => where !== 'told' && keys.includes(chord))
+  const action = table.find(({ keys, scope }) => scope !== 'told' && keys.includes(chord))
   if (!action) return undefined
-  if (action.where === 'anywhere') return action
+  if (action.scope === 'anywhere') return action
   if (context.typing || context.taken) return undefined
   return isSingleKeyShortcut(chord) && !context.singleKeys ? undefined : action
 }

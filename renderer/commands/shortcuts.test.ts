@@ -33,15 +33,15 @@ test('defines only chords that a key press can produce', () => {
       shiftKey: parts.includes('Shift'),
     }
   }
-  for (const { keys, where } of table) {
-    if (where === 'told') continue
+  for (const { keys, scope } of table) {
+    if (scope === 'told') continue
     for (const chord of keys) expect(keyPressToChord(toKeyPress(chord), false)).toBe(chord)
   }
 })
 
 test('never uses a printable character as a global shortcut', () => {
   const bad = table.filter(
-    ({ where, keys }) => where === 'anywhere' && keys.some(isSingleKeyShortcut),
+    ({ scope, keys }) => scope === 'anywhere' && keys.some(isSingleKeyShortcut),
   )
   expect(bad).toEqual([])
 })

@@ -2,41 +2,41 @@
  * The commands for flashcards, user data, and custom labs. They are included in the command table.
  */
 export const studyCommands = [
-  { id: 'cards', group: 'Window', keys: ['a'], where: 'window' },
+  { id: 'cards', group: 'Window', keys: ['a'], scope: 'window' },
   {
     id: 'make-card',
     group: 'Window',
     keys: ['Shift+A'],
-    where: 'window',
+    scope: 'window',
   },
   {
     id: 'save-anki',
     group: 'Window',
     keys: [],
-    where: 'window',
+    scope: 'window',
   },
   {
     id: 'save-data',
     group: 'Window',
     keys: [],
-    where: 'window',
+    scope: 'window',
   },
   {
     id: 'restore-data',
     group: 'Window',
     keys: [],
-    where: 'window',
+    scope: 'window',
   },
   {
     id: 'copy-lab',
     group: 'Window',
     keys: [],
-    where: 'window',
+    scope: 'window',
   },
   {
     id: 'own-lab',
     group: 'Window',
     keys: [],
-    where: 'window',
+    scope: 'window',
   },
 ] as const

@@ -36,13 +36,7 @@ const getMatchLabels = (): Readonly<Record<RunAlignmentMatchCode, string>> => ({
  * Lists both traces aligned. Matching events share a line, and an event that occurs in only one run
  * has its own line.
  */
-export function AlignedEventList({
-  found: diff,
-  names,
-}: {
-  found: RunDiff
-  names: ComparedRunNames
-}) {
+export function AlignedEventList({ diff, names }: { diff: RunDiff; names: ComparedRunNames }) {
   const [onlyDifferences, setOnlyDifferences] = useState(false)
   const request = useRun((run) => run.filter.request)
   const { alignment } = diff
@@ -86,7 +80,7 @@ function AlignedLineList({ alignment, lines }: { alignment: RunAlignment; lines:
       count={lines.length}
       cursor={cursor}
       isAt={isAt}
-      onGo={(index) => runComparison.selectLine(lines[index]!)}
+      onNavigate={(index) => runComparison.selectLine(lines[index]!)}
       classOf={(index) =>
         `compare-line match-${alignment.match(lines[index]!)}${isAt && index === cursor ? ' now' : ''}`
       }

@@ -11,12 +11,12 @@ import type { ComparedRunNames } from './run-labels.ts'
 
 /** Lists the checks of both runs, starting with those whose outcomes differ. */
 export function CheckComparisonTable(props: {
-  found: RunDiff
+  diff: RunDiff
   names: ComparedRunNames
   /** Navigates to a line of the aligned event list. */
   onSeek: (line: number) => void
 }) {
-  const { found: diff, names, onSeek } = props
+  const { diff, names, onSeek } = props
   const { a, b, alignment } = diff
   const kindsByName = new Map(
     [...a.result.checks, ...b.result.checks].map((check) => [check.name, check.kind]),
@@ -49,14 +49,14 @@ export function CheckComparisonTable(props: {
               <td>
                 <Verdict
                   check={inA}
-                  rows={a.readings.trace.count}
+                  rows={a.indexes.trace.count}
                   onSeek={(row) => onSeek(alignment.lineOfA(row))}
                 />
               </td>
               <td>
                 <Verdict
                   check={inB}
-                  rows={b.readings.trace.count}
+                  rows={b.indexes.trace.count}
                   onSeek={(row) => onSeek(alignment.lineOfB(row))}
                 />
               </td>

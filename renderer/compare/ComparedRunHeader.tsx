@@ -8,10 +8,10 @@ import { getComparedRunNames } from './run-labels.ts'
 /**
  * The header above the lanes of a compared run. It shows the run's name, failed checks, and costs.
  */
-export function ComparedRunHeader({ found: diff, of }: { found: RunDiff; of: 'a' | 'b' }) {
-  const { checks } = diff[of].result
+export function ComparedRunHeader({ diff, side }: { diff: RunDiff; side: 'a' | 'b' }) {
+  const { checks } = diff[side].result
   const failed = checks.filter(isCheckViolated).map(({ name }) => name)
-  const { counts } = diff.costsOf[of]
+  const { counts } = diff.costsOf[side]
   const sum = (count: RunCostCounter) =>
     [...(counts.get(count)?.values() ?? [])].reduce((a, b) => a + b, 0)
   const costs = [
@@ -21,7 +21,7 @@ export function ComparedRunHeader({ found: diff, of }: { found: RunDiff; of: 'a'
   ] as const
   return (
     <p className="run-head">
-      <b className="cut">{getComparedRunNames(diff)[of]}</b>
+      <b className="cut">{getComparedRunNames(diff)[side]}</b>
       <span className={failed.length > 0 ? 'cut failed' : 'cut'}>
         <Icon name={failed.length > 0 ? 'cross' : 'check'} size={12} />
         {failed.length > 0 ? failed.join(', ') : t('compare.everyCheckHeld')}

@@ -11,13 +11,7 @@ import type { RunDiff } from './compute-comparison.ts'
 import type { ComparedRunNames } from './run-labels.ts'
 
 /** Shows the costs of both runs side by side. */
-export function CostComparisonTable({
-  found: diff,
-  names,
-}: {
-  found: RunDiff
-  names: ComparedRunNames
-}) {
+export function CostComparisonTable({ diff, names }: { diff: RunDiff; names: ComparedRunNames }) {
   const { costs: lines, a, b } = diff
   const isTruncated = a.result.truncated || b.result.truncated
   const isMeasured = a.result.host === 'threads' || b.result.host === 'threads'

@@ -25,11 +25,11 @@ type Section = 'events' | 'costs' | 'checks'
  * checks.
  */
 export function RunComparisonPane() {
-  const { found: diff } = useStore(runComparison.store, (state) => state)
+  const { diff } = useStore(runComparison.store, (state) => state)
   useEffect(() => runComparison.follow(), [])
   return (
     <section className="col" aria-label={t('compare.comparison')}>
-      {diff === null ? <ComparisonPlaceholder /> : <ComparisonResult found={diff} />}
+      {diff === null ? <ComparisonPlaceholder /> : <ComparisonResult diff={diff} />}
     </section>
   )
 }
@@ -84,7 +84,7 @@ function ComparisonPlaceholder() {
   )
 }
 
-function ComparisonResult({ found: diff }: { found: RunDiff }) {
+function ComparisonResult({ diff }: { diff: RunDiff }) {
   const [section, setSection] = useState<Section>('events')
   const inEventsSection = (move: () => void) => () => {
     setSection('events')
@@ -112,21 +112,21 @@ function ComparisonResult({ found: diff }: { found: RunDiff }) {
           ]}
         />
         <span className="grow" />
-        <DifferenceNavigation found={diff} moves={moves} />
+        <DifferenceNavigation diff={diff} moves={moves} />
       </div>
       <DivergenceSummary
-        found={diff}
-        onGo={moves.parting}
-        onRequest={inEventsSection(() => runComparison.selectLine(diff.requestParting))}
+        diff={diff}
+        onNavigate={moves.parting}
+        onRequest={inEventsSection(() => runComparison.selectLine(diff.firstRequestDifference))}
       />
       <div className="rest">
         {section === 'events' ? (
-          <AlignedEventList found={diff} names={names} />
+          <AlignedEventList diff={diff} names={names} />
         ) : section === 'costs' ? (
-          <CostComparisonTable found={diff} names={names} />
+          <CostComparisonTable diff={diff} names={names} />
         ) : (
           <CheckComparisonTable
-            found={diff}
+            diff={diff}
             names={names}
             onSeek={(line) => inEventsSection(() => runComparison.selectLine(line))()}
           />
@@ -138,10 +138,10 @@ function ComparisonResult({ found: diff }: { found: RunDiff }) {
 
 /** Shows the number of differing events, with buttons to step through them. */
 function DifferenceNavigation(props: {
-  found: RunDiff
+  diff: RunDiff
   moves: Record<'next-difference' | 'previous-difference', () => void>
 }) {
-  const { found: diff, moves } = props
+  const { diff, moves } = props
   const { changed, onlyA, onlyB } = diff.alignment.counts
   const differ = changed + onlyA + onlyB
   return (
@@ -168,21 +168,25 @@ function DifferenceNavigation(props: {
 }
 
 /** Describes where the runs diverge and links to that event. */
-function DivergenceSummary(props: { found: RunDiff; onGo: () => void; onRequest: () => void }) {
-  const { found: diff, onGo, onRequest } = props
-  const { alignment, divergence, requestParting, a, b } = diff
+function DivergenceSummary(props: {
+  diff: RunDiff
+  onNavigate: () => void
+  onRequest: () => void
+}) {
+  const { diff, onNavigate, onRequest } = props
+  const { alignment, divergence, firstRequestDifference, a, b } = diff
   const names = getComparedRunNames(diff)
   const otherDifferences = listRunSettingDifferences(a.spec, b.spec)
   return (
     <p className="compare-parting">
       {describeRunDivergence(alignment, divergence, names)}{' '}
       {divergence !== null && (
-        <button type="button" className="link" onClick={onGo}>
+        <button type="button" className="link" onClick={onNavigate}>
           {t('compare.goThere')}
           <Icon name="jump" size={12} />
         </button>
       )}
-      {requestParting > alignment.nextDifferingLine(-1) && (
+      {firstRequestDifference > alignment.nextDifferingLine(-1) && (
         <>
           {' '}
           <button type="button" className="link" onClick={onRequest}>

@@ -60,18 +60,18 @@ class Fixture {
     },
   }
   runs = new RunStore(this.ports)
-  kept = new FinishedRunCache(this.runs)
+  runCache = new FinishedRunCache(this.runs)
   comparison = new RunComparisonStore({
     runs: this.runs,
     other: new RunStore(this.ports),
-    kept: this.kept,
+    runCache: this.runCache,
     frames: this.ports.frames,
     edits: () => this.edits,
   })
 
   constructor() {
-    this.kept.open('outbox')
-    this.kept.watch()
+    this.runCache.open('outbox')
+    this.runCache.watch()
     this.comparison.follow()
   }
   get state() {
@@ -115,13 +115,13 @@ test('runs another variant on the same schedule, compares it, and stores the run
   await fixture.end(2, pattern)
   expect(fixture.started[1]).toEqual(createRequest('pattern', 7))
   expect(fixture.state.phase).toBe('done')
-  const { alignment, divergence } = fixture.state.found!
+  const { alignment, divergence } = fixture.state.diff!
   expect(divergence).toMatchObject({ row: 3 })
   expect(alignment.counts).toMatchObject({ same: 2, moved: 2, onlyA: 0, onlyB: 1 })
   // The panes still show the original run, and the other run is available for selection.
   expect(fixture.runs.state.spec!.variant).toBe('naive')
-  expect(fixture.kept.state.runs.map((run) => run.spec.variant)).toEqual(['naive', 'pattern'])
-  expect(fixture.kept.shown!.spec.variant).toBe('naive')
+  expect(fixture.runCache.state.runs.map((run) => run.spec.variant)).toEqual(['naive', 'pattern'])
+  expect(fixture.runCache.displayedRun!.spec.variant).toBe('naive')
 })
 
 test('reuses a finished run instead of running it again', async () => {
@@ -132,9 +132,9 @@ test('reuses a finished run instead of running it again', async () => {
   expect([fixture.state.phase, fixture.started.length]).toEqual(['done', 2])
   fixture.comparison.choose({ kind: 'kept', id: 1 })
   fixture.settle()
-  expect(fixture.state.found!.b.spec.variant).toBe('pattern')
+  expect(fixture.state.diff!.b.spec.variant).toBe('pattern')
   fixture.comparison.choose({ kind: 'kept', id: 99 })
-  expect(fixture.state).toMatchObject({ choice: null, phase: 'none', found: null })
+  expect(fixture.state).toMatchObject({ choice: null, phase: 'none', diff: null })
 })
 
 test('follows the current run and reports when both runs would be identical', async () => {
@@ -142,14 +142,14 @@ test('follows the current run and reports when both runs would be identical', as
   fixture.comparison.choose({ kind: 'variant', variant: 'pattern' })
   await fixture.end(2, pattern)
   void fixture.runs.start(createRequest('naive', 2))
-  expect(fixture.state).toMatchObject({ phase: 'waiting', found: null })
+  expect(fixture.state).toMatchObject({ phase: 'waiting', diff: null })
   await fixture.end(3, naive)
   expect(fixture.state.phase).toBe('running')
   await fixture.end(4, pattern)
   expect(fixture.started[3]).toEqual(createRequest('pattern', 2))
-  expect(fixture.state.found!.a.spec.seed).toBe(2)
+  expect(fixture.state.diff!.a.spec.seed).toBe(2)
   await fixture.show(createRequest('pattern', 2), pattern)
-  expect(fixture.state).toMatchObject({ phase: 'same', found: null })
+  expect(fixture.state).toMatchObject({ phase: 'same', diff: null })
 })
 
 test('uses the user’s code as it is at the time of selection', async () => {
@@ -169,7 +169,7 @@ test('reports a compile error instead of comparing', async () => {
   fixture.comparison.choose({ kind: 'variant', variant: 'mine' })
   const message = 'order.ts:1: a bracket is missing.'
   await fixture.end(2, '', { code: 'syntax', message })
-  expect(fixture.state).toMatchObject({ phase: 'failed', problem: message, found: null })
+  expect(fixture.state).toMatchObject({ phase: 'failed', problem: message, diff: null })
 })
 
 test('stops the other run when the comparison is canceled', async () => {
@@ -180,7 +180,7 @@ test('stops the other run when the comparison is canceled', async () => {
   fixture.comparison.choose(null)
   expect(fixture.stopped).toEqual([2])
   await fixture.end(2, pattern)
-  expect(fixture.state).toMatchObject({ phase: 'none', found: null })
+  expect(fixture.state).toMatchObject({ phase: 'none', diff: null })
 })
 
 test('keeps the shared cursor and the selected line in sync', async () => {

@@ -29,7 +29,7 @@ export interface RunComparisonState {
    * A.
    */
   readonly phase: 'none' | 'waiting' | 'running' | 'aligning' | 'same' | 'failed' | 'done'
-  readonly found: RunDiff | null
+  readonly diff: RunDiff | null
   /** The reason that the comparison failed. */
   readonly problem: string | null
   /** The selected line. It applies only while the cursor stays on the given row of A. */
@@ -41,7 +41,7 @@ export interface RunComparisonDependencies {
   readonly runs: RunStore
   /** The store that executes run B when no finished run matches. */
   readonly other: RunStore
-  readonly kept: FinishedRunCache
+  readonly runCache: FinishedRunCache
   readonly frames: FrameScheduler
   /** Returns the user's current edits. */
   readonly edits: () => FileTextsByName
@@ -50,7 +50,7 @@ export interface RunComparisonDependencies {
 /** The maximum time to spend comparing in one frame. */
 const budgetMs = 6
 
-const emptyResult = { found: null, problem: null, chosen: null } as const
+const emptyResult = { diff: null, problem: null, chosen: null } as const
 
 /** Updates the comparison whenever the current run or the comparison target changes. */
 export class RunComparisonStore {
@@ -122,7 +122,7 @@ export class RunComparisonStore {
       this.store.set({ phase: 'failed', ...emptyResult, problem: getRunNotReproducibleMessage() })
       return
     }
-    const { kept: history } = this.#ports
+    const { runCache: history } = this.#ports
     const request = choice.kind === 'variant' ? this.#createRequest(a, choice.variant) : null
     const b =
       request === null ? history.get((choice as { id: number }).id) : this.#findFinishedRun(request)
@@ -143,7 +143,7 @@ export class RunComparisonStore {
   /** Finds a finished run with the same code and schedule. */
   #findFinishedRun(request: ApiParams<'startRun'>): ComparableRun | undefined {
     const cacheKey = getRunCacheKey(request)
-    return this.#ports.kept.state.runs.find(
+    return this.#ports.runCache.state.runs.find(
       ({ spec }) => getRunCacheKey(spec) === cacheKey && spec.exercise === request.exercise,
     )
   }
@@ -164,14 +164,14 @@ export class RunComparisonStore {
   }
 
   #onOtherRunChange(): void {
-    const { other, kept: history } = this.#ports
+    const { other, runCache: history } = this.#ports
     const { phase, spec, problem, result } = other.state
     if (this.#pendingRequest === null || spec !== this.#pendingRequest) return
     if (phase !== 'done' && phase !== 'failed') return
     this.#pendingRequest = null
     const a = this.#getCurrentRun()
     const b = history.add(other.state)
-    if (a === null || b === null || b.readings.trace.count === 0) {
+    if (a === null || b === null || b.indexes.trace.count === 0) {
       const message = problem?.message ?? result?.error?.message ?? t('compare.theOtherRunDid')
       this.store.set({ phase: 'failed', ...emptyResult, problem: message })
     } else this.#compare(a, b)
@@ -188,7 +188,7 @@ export class RunComparisonStore {
       for (;;) {
         const step = work.next()
         if (step.done) {
-          this.store.set({ phase: 'done', found: step.value })
+          this.store.set({ phase: 'done', diff: step.value })
           return
         }
         if (frames.nowMs() - nowMs > budgetMs) break
@@ -200,7 +200,7 @@ export class RunComparisonStore {
 
   /** Returns the selected line, or else the cursor's line. Returns −1 before the first event. */
   lineAt(cursorRow: number): number {
-    const { found: diff, chosen } = this.state
+    const { diff, chosen } = this.state
     if (diff === null) return -1
     if (chosen !== null && chosen.row === cursorRow) return chosen.line
     return cursorRow === 0 ? -1 : diff.alignment.lineOfA(cursorRow)
@@ -208,7 +208,7 @@ export class RunComparisonStore {
 
   /** Selects a line and moves the shared cursor to the corresponding row of A. */
   selectLine(line: number): void {
-    const { found: diff } = this.state
+    const { diff } = this.state
     const { runs } = this.#ports
     if (diff === null || line < 0) return
     const row = diff.alignment.rowAUpTo(line)
@@ -219,20 +219,20 @@ export class RunComparisonStore {
 
   /** Selects the first event at which the runs diverge. */
   goToDivergence(): void {
-    const { found: diff } = this.state
+    const { diff } = this.state
     if (diff === null || diff.divergence === null) return
     const { row } = diff.divergence
     const { alignment, a, b } = diff
     const lines = [
-      ...(row <= a.readings.trace.count ? [alignment.lineOfA(row)] : []),
-      ...(row <= b.readings.trace.count ? [alignment.lineOfB(row)] : []),
+      ...(row <= a.indexes.trace.count ? [alignment.lineOfA(row)] : []),
+      ...(row <= b.indexes.trace.count ? [alignment.lineOfB(row)] : []),
     ]
     this.selectLine(Math.min(...lines))
   }
 
   /** Selects the next or previous line that differs. */
   goToDifference(direction: 1 | -1): void {
-    const { found: diff } = this.state
+    const { diff } = this.state
     if (diff === null) return
     const line = this.lineAt(this.#ports.runs.state.cursorRow)
     const { alignment } = diff
@@ -257,7 +257,7 @@ export function replaceRunVariant(
 export const runComparison = new RunComparisonStore({
   runs: runStore,
   other: new RunStore({ client: getRpcClient, frames: browserFrameScheduler }),
-  kept: finishedRunCache,
+  runCache: finishedRunCache,
   frames: browserFrameScheduler,
   edits: () => labStore.get().edits,
 })

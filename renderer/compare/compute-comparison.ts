@@ -21,24 +21,24 @@ export interface RunDiff {
   readonly alignment: RunAlignment
   readonly divergence: RunDivergence | null
   /** The line of the first difference within the handling of a request, or −1 if there is none. */
-  readonly requestParting: number
+  readonly firstRequestDifference: number
   readonly costs: readonly CostTableRow[]
   readonly costsOf: { readonly a: RunCosts; readonly b: RunCosts }
 }
 
 /** Compares two runs. The generator yields periodically so that long runs do not block the UI. */
 export function* computeRunDiff(a: ComparableRun, b: ComparableRun): Generator<undefined, RunDiff> {
-  const traceA = a.readings.trace
-  const traceB = b.readings.trace
+  const traceA = a.indexes.trace
+  const traceB = b.indexes.trace
   const divergence = findFirstDivergence(traceA, traceB)
   yield
   const alignment = yield* alignRunsIncrementally(traceA, traceB)
   const costsA = yield* computeCostsIncrementally(traceA, a.result)
   const costsB = yield* computeCostsIncrementally(traceB, b.result)
-  const requestParting = findFirstRequestDifference(alignment)
+  const firstRequestDifference = findFirstRequestDifference(alignment)
   const costs = buildCostTable(costsA, costsB)
   const costsOf = { a: costsA, b: costsB }
-  return { a, b, alignment, divergence, requestParting, costs, costsOf }
+  return { a, b, alignment, divergence, firstRequestDifference, costs, costsOf }
 }
 
 /**

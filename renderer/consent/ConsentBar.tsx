@@ -16,7 +16,7 @@ import './consent.css'
 /** The bar that appears above the panes while they show code that is not approved. */
 export function ConsentBar() {
   useEffect(watchImportedCode, [])
-  const request = useStore(consentStore, ({ ofRun, ofLab }) => ofRun ?? ofLab)
+  const request = useStore(consentStore, ({ runRequest, labRequest }) => runRequest ?? labRequest)
   // The dialog belongs to one request, so its button can approve only the code that it shows.
   const [reviewed, setReviewed] = useState<ConsentRequest | null>(null)
   if (request === null) return null

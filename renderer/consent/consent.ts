@@ -19,23 +19,23 @@ export interface ConsentRequest {
 }
 
 export const consentStore = createStore<{
-  /** The request of a replay or a card. It is shown in preference to `ofLab`. */
-  ofRun: ConsentRequest | null
+  /** The request of a replay or a card. It is shown in preference to `labRequest`. */
+  runRequest: ConsentRequest | null
   /** The request for the open lab's imported files. */
-  ofLab: ConsentRequest | null
-}>({ ofRun: null, ofLab: null })
+  labRequest: ConsentRequest | null
+}>({ runRequest: null, labRequest: null })
 
 /** Counts requests, so that a late response cannot restore a request that was withdrawn. */
 let generation = 0
 
 export function showConsentRequest(request: ConsentRequest): void {
   generation += 1
-  consentStore.set({ ofRun: request })
+  consentStore.set({ runRequest: request })
 }
 
 export function withdrawConsentRequest(kind: 'replay' | 'card'): void {
   if (kind === 'card') generation += 1
-  if (consentStore.get().ofRun?.kind === kind) consentStore.set({ ofRun: null })
+  if (consentStore.get().runRequest?.kind === kind) consentStore.set({ runRequest: null })
 }
 
 /** Calls `start` as soon as the code of a card's run is approved, which it usually already is. */
@@ -65,7 +65,7 @@ export async function approveConsentRequest({
   // If the approval cannot be saved, it still applies until the app closes.
   await getRpcClient().approveCode({ lab, hashes }).catch(showError)
   if (labStore.get().id !== lab) return
-  consentStore.set({ ofRun: null })
+  consentStore.set({ runRequest: null })
   if (labStore.get().contents?.needsConsent) await openLab({ lab })
   onApproved?.()
 }
@@ -78,17 +78,17 @@ export function watchImportedCode(): () => void {
   let reviewed: string | null = null
   const update = () => {
     const { id, contents } = labStore.get()
-    if (consentStore.get().ofRun?.lab !== id) consentStore.set({ ofRun: null })
+    if (consentStore.get().runRequest?.lab !== id) consentStore.set({ runRequest: null })
     const lab = contents?.needsConsent ? contents.summary.id : null
     if (lab === reviewed) return
     reviewed = lab
-    consentStore.set({ ofLab: null })
+    consentStore.set({ labRequest: null })
     if (lab === null || contents === null) return
     getRpcClient()
       .reviewCode({ lab })
       .then(({ files }) => {
         if (reviewed !== lab || files.length === 0) return
-        consentStore.set({ ofLab: createLabRequest(lab, contents.summary.title, files) })
+        consentStore.set({ labRequest: createLabRequest(lab, contents.summary.title, files) })
       }, showError)
   }
   update()

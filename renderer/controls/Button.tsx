@@ -11,15 +11,23 @@ export interface ButtonProps extends ComponentProps<'button'> {
   weight?: ButtonEmphasis
   icon?: IconName
   /** The tooltip shown on hover and focus, followed by the shortcut in `keys`. */
-  tip?: ReactNode
+  tooltip?: ReactNode
   keys?: string | undefined
   /** Set this inside a toolbar, where the arrow keys move between controls and Tab leaves it. */
-  inBar?: boolean
+  inToolbar?: boolean
 }
 
 /** A text button, 24 px high. */
 export function Button(props: ButtonProps) {
-  const { weight = 'plain', icon, tip, keys, inBar, className: extraClass = '', ...others } = props
+  const {
+    weight = 'plain',
+    icon,
+    tooltip,
+    keys,
+    inToolbar,
+    className: extraClass = '',
+    ...others
+  } = props
   const { children, ...rest } = others
   const className = `btn ${weight === 'plain' ? '' : weight} ${extraClass}`.trim()
   const content = (
@@ -28,7 +36,7 @@ export function Button(props: ButtonProps) {
       {children}
     </>
   )
-  const button = inBar ? (
+  const button = inToolbar ? (
     <Toolbar.Button className={className} {...rest}>
       {content}
     </Toolbar.Button>
@@ -37,9 +45,9 @@ export function Button(props: ButtonProps) {
       {content}
     </Base>
   )
-  if (!tip) return button
+  if (!tooltip) return button
   return (
-    <WithTooltip label={tip} keys={keys}>
+    <WithTooltip label={tooltip} keys={keys}>
       {button}
     </WithTooltip>
   )
@@ -51,15 +59,15 @@ export interface IconButtonProps extends Omit<ComponentProps<'button'>, 'classNa
   label: string
   keys?: string | undefined
   size?: number
-  inBar?: boolean
+  inToolbar?: boolean
 }
 
 /** An icon-only button, 24 × 24 px, whose label appears as a tooltip. */
-export function IconButton({ icon, label, keys, size, inBar, ...rest }: IconButtonProps) {
+export function IconButton({ icon, label, keys, size, inToolbar, ...rest }: IconButtonProps) {
   const iconElement = <Icon name={icon} size={size ?? 16} />
   return (
     <WithTooltip label={label} keys={keys}>
-      {inBar ? (
+      {inToolbar ? (
         <Toolbar.Button className="icon-btn" aria-label={label} {...rest}>
           {iconElement}
         </Toolbar.Button>

@@ -15,7 +15,7 @@ export function Dialog(props: {
    * Hides the heading, for content that begins with its own control. Screen readers still announce
    * the title.
    */
-  bare?: boolean
+  hidesHeading?: boolean
   /** An additional class that sets the width and position. */
   className?: string
   children: ReactNode
@@ -32,7 +32,7 @@ export function Dialog(props: {
             popup.current?.querySelector<HTMLElement>('[data-first-focus]') ?? true
           }
         >
-          {props.bare ? (
+          {props.hidesHeading ? (
             <Base.Title className="hidden-text">{props.title}</Base.Title>
           ) : (
             <div className="dialog-head">

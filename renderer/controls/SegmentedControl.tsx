@@ -7,7 +7,7 @@ import { WithTooltip } from './Tooltip.tsx'
 export function SegmentedControl<Value extends string>(props: {
   label: string
   value: Value
-  options: readonly { value: Value; label: ReactNode; tip?: string }[]
+  options: readonly { value: Value; label: ReactNode; tooltip?: string }[]
   onChange: (value: Value) => void
 }) {
   return (
@@ -17,14 +17,14 @@ export function SegmentedControl<Value extends string>(props: {
       value={[props.value]}
       onValueChange={(chosen) => chosen[0] && props.onChange(chosen[0] as Value)}
     >
-      {props.options.map(({ value, label, tip }) => {
+      {props.options.map(({ value, label, tooltip }) => {
         const toggle = (
           <Toggle key={value} value={value}>
             {label}
           </Toggle>
         )
-        return tip ? (
-          <WithTooltip key={value} label={tip}>
+        return tooltip ? (
+          <WithTooltip key={value} label={tooltip}>
             {toggle}
           </WithTooltip>
         ) : (

@@ -10,7 +10,7 @@ interface VirtualListProps {
   readonly cursor: number
   /** Whether the cursor is exactly on that line. */
   readonly isAt: boolean
-  readonly onGo: (index: number) => void
+  readonly onNavigate: (index: number) => void
   readonly onContextMenu?: (event: MouseEvent<HTMLElement>) => void
   readonly classOf: (index: number) => string
   readonly children: (index: number) => ReactNode
@@ -18,11 +18,11 @@ interface VirtualListProps {
 
 /** A list of any length with keyboard and mouse navigation. Only the visible lines are rendered. */
 export function VirtualList(props: VirtualListProps) {
-  const { count, cursor, isAt, onGo, onContextMenu } = props
+  const { count, cursor, isAt, onNavigate, onContextMenu } = props
   const id = useId()
   const list = useVirtualList(count, rowPx, cursor)
   const onKeyDown = (event: KeyboardEvent) => {
-    const page = Math.max(1, list.shown - 2)
+    const page = Math.max(1, list.visibleCount - 2)
     const moves: Record<string, number> = {
       ArrowDown: 1,
       ArrowUp: -1,
@@ -34,14 +34,14 @@ export function VirtualList(props: VirtualListProps) {
     const delta = moves[event.key]
     if (delta === undefined || count === 0) return
     event.preventDefault()
-    onGo(Math.max(0, Math.min(count - 1, cursor + delta)))
+    onNavigate(Math.max(0, Math.min(count - 1, cursor + delta)))
   }
   const handleMouseDown = (event: MouseEvent, index: number) => {
     // Focus stays on the list so that it continues to receive key presses.
     event.preventDefault()
     if (event.button !== 0 && !(event.button === 2 && onContextMenu)) return
     list.hold()
-    onGo(index)
+    onNavigate(index)
   }
   return (
     <div
@@ -57,7 +57,7 @@ export function VirtualList(props: VirtualListProps) {
     >
       <div role="presentation" style={{ height: list.spacerPx }}>
         <div className="seq-view" role="presentation" style={{ height: list.heightPx }}>
-          {Array.from({ length: list.shown }, (_, i) => list.top + i).map((index) => (
+          {Array.from({ length: list.visibleCount }, (_, i) => list.top + i).map((index) => (
             <div
               key={index % list.slots}
               id={`${id}${index}`}

@@ -3,8 +3,8 @@ import { createStore, useStore } from '../create-store.ts'
 
 /** A component whose code is loaded separately from the main bundle. */
 export interface LazyComponent<Props> {
-  /** Renders `meanwhile` until the code has loaded, and throws if loading fails. */
-  (props: Props & { meanwhile?: ReactNode }): ReactNode
+  /** Renders `fallback` until the code has loaded, and throws if loading fails. */
+  (props: Props & { fallback?: ReactNode }): ReactNode
   /** Starts loading the code before the first render. */
   fetch(): void
 }
@@ -29,14 +29,11 @@ export function createLazyComponent<Props extends object>(
       (error: unknown) => store.set({ error }),
     )
   }
-  function LazyWrapper({
-    meanwhile = null,
-    ...props
-  }: Props & { meanwhile?: ReactNode }): ReactNode {
+  function LazyWrapper({ fallback = null, ...props }: Props & { fallback?: ReactNode }): ReactNode {
     fetch()
     const { Come: Loaded, error } = useStore(store, (state) => state)
     if (error !== null) throw error
-    return Loaded === null ? meanwhile : <Loaded {...(props as Props)} />
+    return Loaded === null ? fallback : <Loaded {...(props as Props)} />
   }
   return Object.assign(LazyWrapper, { fetch })
 }

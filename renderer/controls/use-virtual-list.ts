@@ -20,11 +20,12 @@ export interface VirtualListWindow {
   /** The height of the scrollable content. */
   readonly spacerPx: number
   /**
-   * The first rendered row. `offsetPx` of it is above the viewport, and `shown` rows are rendered.
+   * The first rendered row. `offsetPx` of it is above the viewport, and `visibleCount` rows are
+   * rendered.
    */
   readonly top: number
   readonly offsetPx: number
-  readonly shown: number
+  readonly visibleCount: number
   /**
    * The number of rows that fit. An element's key is its row modulo `slots`, so elements are
    * reused.
@@ -95,7 +96,7 @@ export function useVirtualList(
     spacerPx: scroll.spacerPx,
     top,
     offsetPx,
-    shown: Math.max(0, Math.min(maxRows, fullRows + 2, count - top)),
+    visibleCount: Math.max(0, Math.min(maxRows, fullRows + 2, count - top)),
     slots: Math.min(maxRows, fullRows + 2),
     hold: () => {
       cursorAtClick.current = cursor

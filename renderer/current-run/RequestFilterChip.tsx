@@ -10,7 +10,7 @@ export function RequestFilterChip() {
   return (
     <Button
       icon="cross"
-      tip={t('instrument.showAllRequests')}
+      tooltip={t('instrument.showAllRequests')}
       aria-label={t('instrument.onlyRequestIsShown', { request })}
       onClick={() => store.setFilter({ request: 0 })}
     >

@@ -18,29 +18,29 @@ export function getCheckIcon(check: CheckResult): 'check' | 'cross' | 'minus' {
 export function describeCheckOutcome(
   check: CheckResult,
   events: number,
-): { words: string; link: string } {
+): { label: string; link: string } {
   const { kind, judged, held, witness, count } = check
   if (!judged)
     return {
-      words: `${t('checks.verdict', { word: getCheckResultLabel(check) })}: ${witness?.because}`,
+      label: `${t('checks.verdict', { word: getCheckResultLabel(check) })}: ${witness?.because}`,
       link: '',
     }
   if (kind === 'sometimes') {
-    if (!held) return { words: t('checks.neverHappenedInThis'), link: '' }
+    if (!held) return { label: t('checks.neverHappenedInThis'), link: '' }
     // The check may have stopped at its first witness, so a count of 1 does not mean exactly once.
     return count > 1
-      ? { words: t('checks.happenedTimes', { count }), link: t('checks.first') }
-      : { words: t('checks.happened'), link: t('checks.seeIt') }
+      ? { label: t('checks.happenedTimes', { count }), link: t('checks.first') }
+      : { label: t('checks.happened'), link: t('checks.seeIt') }
   }
   if (held) {
     return kind === 'always'
-      ? { words: t('checks.heldAtEvents', { events }), link: '' }
-      : { words: t('checks.heldAtTheEnd'), link: '' }
+      ? { label: t('checks.heldAtEvents', { events }), link: '' }
+      : { label: t('checks.heldAtTheEnd'), link: '' }
   }
   const because = (witness?.because ?? t('checks.itDidNotHold')).replace(/\.$/, '')
-  if (witness === null) return { words: because, link: '' }
+  if (witness === null) return { label: because, link: '' }
   return {
-    words: `${because},`,
+    label: `${because},`,
     link: count > 1 ? t('checks.firstOf', { count }) : t('checks.seeIt'),
   }
 }

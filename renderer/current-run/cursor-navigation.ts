@@ -27,8 +27,8 @@ export abstract class RunCursorNavigator {
   /** Moves to the next or previous visible step. */
   stepChange(direction: 1 | -1): void {
     this.pause()
-    const { readings, cursorRow, rows } = this.state
-    const row = readings.steps.neighbour(cursorRow, direction)
+    const { indexes, cursorRow, rows } = this.state
+    const row = indexes.steps.neighbour(cursorRow, direction)
     if (row !== 0) this.seek(Math.min(row, rows))
     else if (direction === -1) this.seek(0)
   }

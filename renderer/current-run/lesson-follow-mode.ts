@@ -66,7 +66,7 @@ export function installLessonFollowModeListeners(): void {
     if (isLessonAction || state.spec === null) return
     const isNewRun = state.spec !== last.spec
     // Answering a prediction resumes playback, which does not count as the user moving the cursor.
-    const isRevealing = last.cover?.isLifting === true
+    const isRevealing = last.cover?.isRevealing === true
     const isMoved = state.phase === 'done' && state.cursorRow !== last.cursorRow
     if (isNewRun || (isMoved && !isRevealing && state.cursorRow !== lessonRow))
       exitLessonFollowMode()

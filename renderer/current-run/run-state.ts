@@ -42,8 +42,8 @@ export interface RunState {
   /** True while the new run has no rows and the previous run is still displayed. */
   readonly isWaiting: boolean
   /** The request that produced the displayed rows. */
-  readonly ran: ApiParams<'startRun'> | null
-  readonly readings: IndexedTrace
+  readonly runRequest: ApiParams<'startRun'> | null
+  readonly indexes: IndexedTrace
   readonly reader: TraceReader
   /**
    * The number of rows that can be displayed. It changes with every indexed slice, which makes the
@@ -52,7 +52,7 @@ export interface RunState {
   readonly rows: number
   readonly progress: RunProgress | null
   /** Describes where the run has stalled on one event, or is '' while it makes progress. */
-  readonly standing: string
+  readonly stallMessage: string
   readonly result: RunResult | null
   readonly series: readonly MetricSeries[]
   readonly shapes: readonly TableDefinition[]
@@ -87,7 +87,7 @@ export interface SpoilerCover {
   /** The last row that can be shown. During the reveal, the row at which the cover is removed. */
   readonly row: number
   /** True during the reveal, when rows become visible as they are played. */
-  readonly isLifting: boolean
+  readonly isRevealing: boolean
   /** The playback speed of the reveal. */
   readonly speed: number
 }
@@ -98,7 +98,7 @@ export type FinishedRun = Pick<
   | 'phase'
   | 'run'
   | 'spec'
-  | 'readings'
+  | 'indexes'
   | 'result'
   | 'series'
   | 'shapes'
@@ -118,25 +118,25 @@ export function reduceRunUpdate(
   message: Exclude<RunUpdateMessage, TracePart | RunDoneReport>,
 ): RunStatePatch {
   if (message.type === 'problem') return { problem: message.problem }
-  if (message.type === 'standing') return { standing: message.standing }
+  if (message.type === 'standing') return { stallMessage: message.stallMessage }
   const { series } = message
   const isForDisplayedRun = series !== undefined && !state.isWaiting
   return isForDisplayedRun ? { progress: message, series } : { progress: message }
 }
 
 export function createEmptyRunState(): RunState {
-  const readings = new IndexedTrace()
+  const indexes = new IndexedTrace()
   return {
     phase: 'idle',
     run: null,
     spec: null,
     isWaiting: false,
-    ran: null,
-    readings,
-    reader: readings.trace,
+    runRequest: null,
+    indexes,
+    reader: indexes.trace,
     rows: 0,
     progress: null,
-    standing: '',
+    stallMessage: '',
     result: null,
     series: [],
     shapes: [],
@@ -144,7 +144,7 @@ export function createEmptyRunState(): RunState {
     batches: [],
     tables: null,
     faults: [],
-    messages: new LinkMessageIndex(readings.trace, new Uint8Array(0)),
+    messages: new LinkMessageIndex(indexes.trace, new Uint8Array(0)),
     problem: null,
     refused: null,
     cursorRow: 0,
@@ -159,8 +159,8 @@ export function createEmptyRunState(): RunState {
 /** Returns an empty state that keeps the previous playback speed and step kinds. */
 export function resetRunState({ speed, filter }: RunState): RunState {
   const blank = createEmptyRunState()
-  blank.readings.setStepFilter({ show: filter.show, request: 0 })
-  return { ...blank, speed, filter: blank.readings.steps.filter }
+  blank.indexes.setStepFilter({ show: filter.show, request: 0 })
+  return { ...blank, speed, filter: blank.indexes.steps.filter }
 }
 
 /** Returns the virtual time of a row, or 0 before the first event. */
@@ -171,13 +171,13 @@ export function getRowTimeUs({ reader }: RunState, row: number): number {
 /** Builds the state that displays a finished run again. */
 export function restoreFinishedRun(displayed: FinishedRun, speed: number): RunState {
   const ended = toFinishedRun(displayed)
-  const { readings } = displayed
-  const { rows, steps, trace } = readings
+  const { indexes } = displayed
+  const { rows, steps, trace } = indexes
   const { filter } = steps
   return {
     ...createEmptyRunState(),
     ...ended,
-    ran: displayed.spec,
+    runRequest: displayed.spec,
     reader: trace,
     rows,
     filter,
@@ -187,10 +187,10 @@ export function restoreFinishedRun(displayed: FinishedRun, speed: number): RunSt
 
 /** Extracts the fields that are needed to display a run again. */
 export function toFinishedRun<Run extends FinishedRun>(state: Run): Pick<Run, keyof FinishedRun> {
-  const { phase, run, spec, readings, result, series, shapes, changes, problem } = state
+  const { phase, run, spec, indexes, result, series, shapes, changes, problem } = state
   const { faults, messages } = state
   const outputs = { series, shapes, changes, faults, messages }
-  return { phase, run, spec, readings, result, problem, ...outputs }
+  return { phase, run, spec, indexes, result, problem, ...outputs }
 }
 
 /**
@@ -215,9 +215,9 @@ export function reduceRunDone(
  * lab.
  */
 export function reduceRunRequested(state: RunState, spec: ApiParams<'startRun'>): RunStatePatch {
-  const isWaiting = state.rows > 0 && state.ran?.lab === spec.lab
-  const displayed = isWaiting ? {} : { ...resetRunState(state), ran: spec }
-  const cleared = { run: null, progress: null, standing: '', problem: null, refused: null }
+  const isWaiting = state.rows > 0 && state.runRequest?.lab === spec.lab
+  const displayed = isWaiting ? {} : { ...resetRunState(state), runRequest: spec }
+  const cleared = { run: null, progress: null, stallMessage: '', problem: null, refused: null }
   return { ...displayed, ...cleared, isWaiting, phase: 'starting', spec }
 }
 
@@ -226,8 +226,8 @@ export function reduceRunRequested(state: RunState, spec: ApiParams<'startRun'>)
  * previous run.
  */
 export function reduceRunStarted(state: RunState): RunState {
-  const { phase, run, spec, progress, standing } = state
-  return { ...resetRunState(state), phase, run, spec, ran: spec, progress, standing }
+  const { phase, run, spec, progress, stallMessage } = state
+  return { ...resetRunState(state), phase, run, spec, runRequest: spec, progress, stallMessage }
 }
 
 /**
@@ -254,8 +254,8 @@ export function reduceRunStartFailed(
   problem: RunProblem,
 ): RunState {
   const { phase, run, spec, progress, problem: previousProblem } = previous
-  const displayed = state.readings === previous.readings ? state : previous
+  const displayed = state.indexes === previous.indexes ? state : previous
   const refused = { spec: state.spec!, problem }
-  const previousFields = { phase, run, spec, progress, standing: '', problem: previousProblem }
+  const previousFields = { phase, run, spec, progress, stallMessage: '', problem: previousProblem }
   return { ...displayed, ...previousFields, isWaiting: false, refused }
 }

@@ -172,7 +172,7 @@ test('keeps the previous run and reports the error when a run cannot start', asy
   fixture.settle()
   fixture.store.seek(3)
   const problem = { code: 'syntax', message: 'order.ts, line 3: a value is missing.' } as const
-  const { readings, tables } = fixture.store.state
+  const { indexes, tables } = fixture.store.state
   for (const run of [2, 3]) {
     await fixture.begin(run)
     fixture.send('progress', { type: 'progress', run, phase: 'compiling' })
@@ -182,7 +182,7 @@ test('keeps the previous run and reports the error when a run cannot start', asy
     fixture.send('runProblem', { run, problem })
     fixture.send('done', done(run, [], problem))
     fixture.settle()
-    expect(fixture.store.state.readings).toBe(readings)
+    expect(fixture.store.state.indexes).toBe(indexes)
     expect(fixture.store.state.tables).toBe(tables)
     expect(fixture.store.state.problem).toBeNull()
     expect(fixture.store.state).toMatchObject({ phase: 'done', run: 1, rows: 5, cursorRow: 3 })
@@ -260,14 +260,14 @@ test('hides covered rows until playback reaches them', async () => {
   store.stepChange(1)
   store.nextFailed()
   expect(store.state.cursorRow).toBe(2)
-  expect(store.state.readings.outages.all).toEqual([])
+  expect(store.state.indexes.outages.all).toEqual([])
   store.revealUpTo(5)
   // Playing from 1.5 ms to 900 ms takes at most 2.5 s, which is a little under half of real-time
   // speed.
   fixture.frame(10)
   expect(store.state).toMatchObject({ rows: 2, cursorRow: 4, result: null, playing: true })
   fixture.frame(16)
-  expect(store.state.readings.outages.all).toHaveLength(1)
+  expect(store.state.indexes.outages.all).toHaveLength(1)
   for (let i = 0; i < 200; i++) fixture.frame(16)
   expect(store.state).toMatchObject({ rows: 5, cursorRow: 5, cover: null, playing: false })
   expect(store.state.result!.checks).toHaveLength(1)
@@ -292,7 +292,7 @@ test('recomputes the steps for a new filter without moving the cursor', async ()
   fixture.store.seek(4)
   fixture.store.setFilter({ show: 1 })
   fixture.settle()
-  const { steps } = fixture.store.state.readings
+  const { steps } = fixture.store.state.indexes
   expect(steps.count).toBe(1)
   expect(fixture.store.state.cursorRow).toBe(4)
 })

@@ -146,7 +146,7 @@ export class RunStore extends RunCursorNavigator {
     this.clear()
     this.#tables = new TableHistory(finishedRun.shapes, finishedRun.changes)
     this.store.set(restoreFinishedRun(finishedRun, this.state.speed))
-    this.seek(Math.min(row, finishedRun.readings.trace.count))
+    this.seek(Math.min(row, finishedRun.indexes.trace.count))
     this.#requestFrame()
   }
 
@@ -156,7 +156,7 @@ export class RunStore extends RunCursorNavigator {
     this.#subscribedClient = client
     subscribeToRunUpdates(client, (message) => {
       // The same stall is reported repeatedly.
-      if (message.type === 'standing' && message.standing === this.state.standing) return
+      if (message.type === 'standing' && message.stallMessage === this.state.stallMessage) return
       this.#pendingMessages.push(message)
       this.#requestFrame()
     })
@@ -174,10 +174,10 @@ export class RunStore extends RunCursorNavigator {
   #onFrame(nowMs: number): void {
     // Until the run has an ID, a message could belong to either this run or the previous one.
     const change = this.state.phase === 'starting' ? {} : this.#processMessages()
-    const { readings } = this.state
+    const { indexes } = this.state
     const isOverBudget = () => this.#ports.frames.nowMs() - nowMs > budgetMs
-    const isTraceIndexed = readings.indexRows(isOverBudget)
-    change.rows = readings.rows
+    const isTraceIndexed = indexes.indexRows(isOverBudget)
+    change.rows = indexes.rows
     const areTablesIndexed = this.#indexTables(change, isOverBudget)
     this.#moveToTarget(change)
     if (this.state.playing) this.#advancePlayback(change, nowMs)
@@ -215,7 +215,7 @@ export class RunStore extends RunCursorNavigator {
       this.#tables = null
       this.store.set(reduceRunStarted(this.state))
     }
-    return this.state.readings
+    return this.state.indexes
   }
 
   #finish(change: RunStatePatch, done: RunDoneReport): void {
@@ -239,7 +239,7 @@ export class RunStore extends RunCursorNavigator {
 
   #moveToTarget(change: RunStatePatch): void {
     if (this.state.isWaiting) return
-    const { rows } = this.state.readings
+    const { rows } = this.state.indexes
     if (this.#targetRow === 'end') change.cursorRow = rows
     else if (this.#targetRow !== null && this.#targetRow <= rows) {
       change.cursorRow = this.#targetRow
@@ -249,10 +249,10 @@ export class RunStore extends RunCursorNavigator {
   }
 
   #advancePlayback(change: RunStatePatch, nowMs: number): void {
-    const { readings, cover } = this.state
+    const { indexes, cover } = this.state
     Object.assign(change, reducePlaybackFrame(this.state, nowMs - this.#playedAtMs))
     this.#playedAtMs = nowMs
-    if (cover?.isLifting) readings.until = change.cursorRow!
+    if (cover?.isRevealing) indexes.until = change.cursorRow!
   }
 
   /** Hides a finished run after the given row, as if it had only progressed that far. */
@@ -294,20 +294,20 @@ export class RunStore extends RunCursorNavigator {
     const { rows, cursorRow, cover } = this.state
     if (rows === 0) return
     if (!this.state.isWaiting) this.#targetRow = null
-    this.#setCursor(cursorRow >= rows && !cover?.isLifting ? 1 : Math.max(1, cursorRow))
+    this.#setCursor(cursorRow >= rows && !cover?.isRevealing ? 1 : Math.max(1, cursorRow))
     this.#playedAtMs = this.#ports.frames.nowMs()
     this.store.set({ playing: true })
     this.#requestFrame()
   }
   pause(): void {
-    if (this.state.cover?.isLifting) this.uncover()
+    if (this.state.cover?.isRevealing) this.uncover()
     this.store.set({ playing: false })
   }
   setSpeed = (speed: number) => this.store.set({ speed })
 
   setFilter(change: Partial<SequenceStepFilter>): void {
     const filter = { ...this.state.filter, ...change }
-    this.state.readings.setStepFilter(filter)
+    this.state.indexes.setStepFilter(filter)
     this.store.set({ filter })
     this.#requestFrame()
   }

@@ -17,7 +17,7 @@ export type RunUpdateMessage =
   | RunProgress
   | RunDoneReport
   | { type: 'problem'; run: number; problem: RunProblem }
-  | { type: 'standing'; run: number; standing: string }
+  | { type: 'standing'; run: number; stallMessage: string }
 
 /** Subscribes to every message about runs. */
 export function subscribeToRunUpdates(
@@ -28,7 +28,7 @@ export function subscribeToRunUpdates(
   client.on('progress', onMessage)
   client.on('done', onMessage)
   client.on('alive', ({ run, at, stillMs = 0 }) => {
-    onMessage({ type: 'standing', run, standing: formatStalledRunMessage(at, stillMs) })
+    onMessage({ type: 'standing', run, stallMessage: formatStalledRunMessage(at, stillMs) })
   })
   client.on('runProblem', ({ run, problem }) => onMessage({ type: 'problem', run, problem }))
 }

@@ -22,24 +22,24 @@ export function applySpoilerCover(
   isOverBudget: () => boolean,
 ): RunStatePatch {
   const run: FinishedRun = state.cover?.run ?? toFinishedRun(state)
-  const readings = new IndexedTrace(run.readings.trace, row)
-  readings.setStepFilter(state.filter)
-  readings.indexRows(isOverBudget)
+  const indexes = new IndexedTrace(run.indexes.trace, row)
+  indexes.setStepFilter(state.filter)
+  indexes.indexRows(isOverBudget)
   const untilMs = getRowTimeUs(state, row) / 1_000
   const series = run.series.map((metric) => ({
     ...metric,
     points: metric.points.filter(({ atMs }) => atMs <= untilMs),
   }))
-  const cover = { run, row, isLifting: false, speed: state.speed }
-  return { cover, readings, rows: readings.rows, result: null, series }
+  const cover = { run, row, isRevealing: false, speed: state.speed }
+  return { cover, indexes, rows: indexes.rows, result: null, series }
 }
 
 /** Returns the state change that shows the whole run again. */
 export function removeSpoilerCover({ cover, filter }: RunState): RunStatePatch {
   if (cover === null) return {}
-  const { readings, result, series } = cover.run
-  if (readings.steps.filter !== filter) readings.setStepFilter(filter)
-  return { cover: null, readings, rows: readings.rows, result, series }
+  const { indexes, result, series } = cover.run
+  if (indexes.steps.filter !== filter) indexes.setStepFilter(filter)
+  return { cover: null, indexes, rows: indexes.rows, result, series }
 }
 
 /** Returns the state change that starts revealing a covered run up to a row. */
@@ -47,7 +47,7 @@ export function startSpoilerReveal(state: RunState, row: number): RunStatePatch 
   if (state.cover === null) return {}
   const spanMs = (getRowTimeUs(state, row) - state.nowUs) / 1_000
   const speed = Math.max(state.speed, spanMs / maxRevealMs)
-  return { cover: { ...state.cover, row, isLifting: true, speed } }
+  return { cover: { ...state.cover, row, isRevealing: true, speed } }
 }
 
 /**
@@ -56,8 +56,8 @@ export function startSpoilerReveal(state: RunState, row: number): RunStatePatch 
  */
 export function reducePlaybackFrame(state: RunState, realMs: number): RunStatePatch {
   const { reader, cursorRow, nowUs, cover } = state
-  const isLifting = cover?.isLifting === true
-  const { steps, rows } = isLifting ? cover.run.readings : state.readings
+  const isLifting = cover?.isRevealing === true
+  const { steps, rows } = isLifting ? cover.run.indexes : state.indexes
   const speed = isLifting ? cover.speed : state.speed
   const lastRow = isLifting ? Math.min(rows, cover.row) : rows
   const now = advancePlaybackTime(

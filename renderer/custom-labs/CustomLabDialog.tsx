@@ -30,10 +30,10 @@ function DialogContent({ contents, onClose }: { contents: LabContents; onClose: 
     <>
       <Field
         label={t('own.title')}
-        begun={title}
+        initialValue={title}
         button={t('own.rename')}
         isFirst
-        isRight={(name) => name.trim() !== '' && name !== title}
+        isValid={(name) => name.trim() !== '' && name !== title}
         onDone={(name) => void renameCustomLab(id, name)}
       />
       <Services contents={contents} onClose={onClose} />
@@ -48,19 +48,19 @@ function DialogContent({ contents, onClose }: { contents: LabContents; onClose: 
 /** A text input with a submit button. */
 function Field(props: {
   label: string
-  begun: string
+  initialValue: string
   button: string
   isFirst?: boolean
-  isRight: (text: string) => boolean
+  isValid: (text: string) => boolean
   onDone: (text: string) => void
 }) {
-  const { label, button, isRight, onDone } = props
-  const [text, setText] = useState(props.begun)
+  const { label, button, isValid, onDone } = props
+  const [text, setText] = useState(props.initialValue)
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault()
-        if (isRight(text)) onDone(text.trim())
+        if (isValid(text)) onDone(text.trim())
       }}
     >
       <label>
@@ -73,7 +73,7 @@ function Field(props: {
           {...(props.isFirst ? { 'data-first-focus': true } : {})}
         />
       </label>
-      <Button type="submit" disabled={!isRight(text)}>
+      <Button type="submit" disabled={!isValid(text)}>
         {button}
       </Button>
     </form>
@@ -103,9 +103,9 @@ function Services({ contents, onClose }: { contents: LabContents; onClose: () =>
       </ul>
       <Field
         label={t('own.anotherServiceSmallLetters')}
-        begun=""
+        initialValue=""
         button={t('own.addIt')}
-        isRight={(name) => isServiceName(name) && !files.includes(`${name}.ts`)}
+        isValid={(name) => isServiceName(name) && !files.includes(`${name}.ts`)}
         onDone={(name) => void addServiceFile(name).then(onClose)}
       />
     </section>

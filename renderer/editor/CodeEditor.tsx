@@ -11,13 +11,13 @@ import { parseEditorModelUri } from './typescript/model-uri.ts'
 /** Edits one file. When `lab` changes, the models of the previous lab are disposed. */
 export function CodeEditor(props: {
   lab: string
-  shown: DisplayedFile
+  displayedFile: DisplayedFile
   /** All service files and modules of the displayed variant. */
   siblings: readonly FileRevision[]
   onEdit: CodeViewListener['onEdit']
   onFootnote: CodeViewListener['onFootnoteClick']
 }) {
-  const { lab, shown, siblings } = props
+  const { lab, displayedFile, siblings } = props
   const element = useRef<HTMLDivElement>(null)
   const latest = useRef(props)
   latest.current = props
@@ -36,11 +36,11 @@ export function CodeEditor(props: {
     switchEditorModelsToLab(lab)
     // The view must be updated first. Otherwise, it would treat reloaded text in its model as user
     // input.
-    view?.show(shown)
+    view?.show(displayedFile)
     syncVariantModels(siblings)
-  }, [view, lab, shown, siblings])
-  useTypeProblems(shown.variant)
-  useRevealRequest(view, shown.file)
+  }, [view, lab, displayedFile, siblings])
+  useTypeProblems(displayedFile.variant)
+  useRevealRequest(view, displayedFile.file)
   useDefinitionOpener()
   useCommandHandlers({
     format: () => view?.format(),
@@ -51,10 +51,10 @@ export function CodeEditor(props: {
 
 /** Reveals the line that another pane requested, once its file is displayed. */
 function useRevealRequest(view: MonacoCodeView | null, file: string): void {
-  const wanted = useStore(editorPositionStore, (state) => state.wanted)
+  const revealRequest = useStore(editorPositionStore, (state) => state.revealRequest)
   useEffect(() => {
-    if (view && wanted?.file === file) view.reveal(wanted.line, wanted.focus)
-  }, [view, wanted, file])
+    if (view && revealRequest?.file === file) view.reveal(revealRequest.line, revealRequest.focus)
+  }, [view, revealRequest, file])
 }
 
 /** Makes Go to Definition open the tab of the file that contains the definition. */

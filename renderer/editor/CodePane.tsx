@@ -79,7 +79,7 @@ function handleEdit(_: string, file: string, text: string): number {
 }
 
 function Code({ state, contents }: { state: LabState; contents: LabContents }) {
-  const { variant, file, edits, against, revision } = state
+  const { variant, file, edits, comparedVariant, revision } = state
   const definition = file in contents.definition
   const text = getVariantFileText(contents, edits, variant, file) ?? ''
   const executing = useExecutionPosition(contents)
@@ -90,7 +90,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
   )
   const editable = canEditCurrentFile(state)
   const footnotes = useMemo(() => findFootnoteNumbers(contents.note.markdown), [contents])
-  const shown = useMemo(
+  const displayedFile = useMemo(
     () => ({
       // Definition files are the same in all variants, so they share one model.
       variant: definition ? 'lab' : variant,
@@ -117,36 +117,36 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
   )
   const before = useMemo(
     () => ({
-      variant: against ?? variant,
+      variant: comparedVariant ?? variant,
       file,
-      text: getVariantFileText(contents, edits, against ?? variant, file) ?? '',
+      text: getVariantFileText(contents, edits, comparedVariant ?? variant, file) ?? '',
       revision,
     }),
-    [contents, edits, against, variant, file, revision],
+    [contents, edits, comparedVariant, variant, file, revision],
   )
   const { id } = contents.summary
-  const meanwhile = <EmptyState>{t('editor.theEditorIsLoading')}</EmptyState>
+  const fallback = <EmptyState>{t('editor.theEditorIsLoading')}</EmptyState>
   if (isFileCompared(state)) {
     return (
       <Merged
         lab={id}
         before={before}
-        after={shown}
+        after={displayedFile}
         siblings={siblings}
         editable={variant === userVariant}
         onEdit={handleEdit}
-        meanwhile={meanwhile}
+        fallback={fallback}
       />
     )
   }
   return (
     <Editor
       lab={id}
-      shown={shown}
+      displayedFile={displayedFile}
       siblings={siblings}
       onEdit={handleEdit}
       onFootnote={(line) => showFootnoteForLine(text, line)}
-      meanwhile={meanwhile}
+      fallback={fallback}
     />
   )
 }

@@ -32,7 +32,7 @@ export function CodeProblemList() {
           >
             <button type="button" onClick={() => revealSourceLocation(problem, true)}>
               <Icon
-                name={problem.source === 'run' && !problem.isRemark ? 'cross' : 'warning'}
+                name={problem.source === 'run' && !problem.isWarning ? 'cross' : 'warning'}
                 size={13}
               />
               <span className="where num">

@@ -80,11 +80,12 @@ function EditorStatus({ saving }: { saving: LabState['saving'] }) {
 }
 
 function FileSelector({ state, contents }: { state: LabState; contents: LabContents }) {
-  const { file, edits, variant, against } = state
+  const { file, edits, variant, comparedVariant } = state
   const { own, description } = contents.summary
   const services = description?.services ?? []
   const getColor = (name: string) => getServiceColorByName(services, getServiceNameForFile(name))
-  const differing = against === null ? [] : listDifferingFiles(contents, edits, against, variant)
+  const differing =
+    comparedVariant === null ? [] : listDifferingFiles(contents, edits, comparedVariant, variant)
   const renderLabel = (name: string) => (
     <>
       <i className="swatch" style={{ background: getColor(name) }} />
@@ -99,7 +100,7 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
     </>
   )
   const files = [...listServiceFiles(contents), ...(file in contents.definition ? [file] : [])]
-  const modules = listModuleFiles(contents, edits, variant, against ?? variant)
+  const modules = listModuleFiles(contents, edits, variant, comparedVariant ?? variant)
   const toOption = (name: string) => ({ value: name, label: renderLabel(name) })
   return (
     <Menu
@@ -137,7 +138,7 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
 
 /** Selects the variant to compare with. */
 function ComparisonSelector({ state, contents }: { state: LabState; contents: LabContents }) {
-  const { variant, against } = state
+  const { variant, comparedVariant } = state
   const others = listLabVariants(contents).filter((name) => name !== variant)
   return (
     <>
@@ -145,7 +146,7 @@ function ComparisonSelector({ state, contents }: { state: LabState; contents: La
       <span className="dim against">{t('editor.against')}</span>
       <Select
         label={t('editor.comparedWith')}
-        value={against!}
+        value={comparedVariant!}
         options={others.map((value) => ({ value, label: value }))}
         onChange={setComparedVariant}
         quiet
@@ -155,7 +156,7 @@ function ComparisonSelector({ state, contents }: { state: LabState; contents: La
 }
 
 function EditActions({ state, contents }: { state: LabState; contents: LabContents }) {
-  const { file, edits, variant, against, removed } = state
+  const { file, edits, variant, comparedVariant, removed } = state
   const changed = file in edits
   const canDelete = variant === userVariant && isUserModule(contents, edits, file)
   const resetLabel = changed
@@ -167,12 +168,12 @@ function EditActions({ state, contents }: { state: LabState; contents: LabConten
       <Button
         weight="quiet"
         icon="compare"
-        tip={t(against === null ? 'editor.compareTip' : 'editor.endComparison')}
+        tooltip={t(comparedVariant === null ? 'editor.compareTip' : 'editor.endComparison')}
         keys={formatShortcut('compare')}
-        {...(against === null ? { 'aria-label': t('editor.compare') } : {})}
+        {...(comparedVariant === null ? { 'aria-label': t('editor.compare') } : {})}
         onClick={toggleCodeComparison}
       >
-        {against !== null && t('editor.done')}
+        {comparedVariant !== null && t('editor.done')}
       </Button>
       <IconButton
         icon={canDelete ? 'trash' : 'reset'}

@@ -10,7 +10,7 @@ const source = 'a\n// [1] why\nb // [2]\nc\n'
 const executing: ExecutionPosition = {
   file: 'order.ts',
   line: 4,
-  ran: [3, 4],
+  executedLines: [3, 4],
   text: 'commit',
   service: 1,
   failed: false,
@@ -59,7 +59,7 @@ test('locates only problems that name a lab file and a line', () => {
   ).toEqual([{ file: 'order.ts', line: 3, column: 1, message: 'It threw.' }])
   const warning = { message: 'It waits.', file: 'order.ts', line: 5, service: 'order' }
   expect(locateProblems([warning], ['order.ts'])).toEqual([
-    { file: 'order.ts', line: 5, column: 1, message: 'It waits.', isRemark: true },
+    { file: 'order.ts', line: 5, column: 1, message: 'It waits.', isWarning: true },
   ])
 })
 

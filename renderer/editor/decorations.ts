@@ -9,7 +9,7 @@ export interface ExecutionPosition {
   /** The 1-based line of the selected event. */
   readonly line: number
   /** The lines that the same handler has already executed. */
-  readonly ran: readonly number[]
+  readonly executedLines: readonly number[]
   /** A short description of the event. */
   readonly text: string
   /** The index of the service in the lab, which determines its color. */
@@ -47,7 +47,7 @@ export function computeEditorLineMarks(
   // The code may have been edited since the run, so the line may no longer exist.
   if (!executing || executing.file !== file || executing.line > lineCount) return marks
   const colour = executing.failed ? 'fail' : getServiceColorClass(executing.service)
-  for (const line of executing.ran) {
+  for (const line of executing.executedLines) {
     if (line !== executing.line && line <= lineCount) {
       marks.push({ line, kind: 'ran', colour: getServiceColorClass(executing.service) })
     }
@@ -71,7 +71,7 @@ export interface LocatedProblem {
   readonly column: number
   readonly message: string
   /** True for a warning, as opposed to an error. */
-  readonly isRemark?: boolean
+  readonly isWarning?: boolean
 }
 
 /**
@@ -95,7 +95,7 @@ export function locateProblems(
     const key = `${name} ${line} ${message}`
     if (located.has(key)) continue
     const location = { file: name, line, message }
-    if (!('code' in problem)) located.set(key, { ...location, column: 1, isRemark: true })
+    if (!('code' in problem)) located.set(key, { ...location, column: 1, isWarning: true })
     else located.set(key, { ...location, column: problem.column ?? 1 })
   }
   return [...located.values()]

@@ -32,14 +32,14 @@ const maxTextLength = 80
  * or has no line.
  */
 export function findExecutionPosition(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   services: readonly string[],
   file: string,
   row: number,
 ): ExecutionPosition | null {
   if (row === 0) return null
-  const trace = readings.trace
-  const position = readings.lines.ofFile(file, row)
+  const trace = indexes.trace
+  const position = indexes.lines.findInFile(file, row)
   if (!position || position.line === 0) return null
   const causes = findCausalChain(trace, position.row)
   const ran = causes
@@ -50,7 +50,7 @@ export function findExecutionPosition(
   return {
     file,
     line: position.line,
-    ran: [...new Set(ran)].filter((line) => line > 0),
+    executedLines: [...new Set(ran)].filter((line) => line > 0),
     // Only the service that owns the event gets a description. The other services are waiting.
     text: position.now
       ? `${trace.kindName(row)}  ${describeEventDetail(trace, row, maxTextLength)}`.trim()
@@ -82,13 +82,13 @@ export function useExecutionPosition(contents: LabContents): ExecutionPosition |
   const variant = useStore(labStore, (state) => state.variant)
   const { description } = contents.summary
   const edits = useStore(labStore, (state) => state.edits)
-  const matchesRun = useRun((run) => runMatchesFile(run.ran, contents, edits, variant, file))
+  const matchesRun = useRun((run) => runMatchesFile(run.runRequest, contents, edits, variant, file))
   const row = useRun((run) => run.cursorRow)
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   return useMemo(
     () =>
-      matchesRun ? findExecutionPosition(readings, description?.services ?? [], file, row) : null,
-    [matchesRun, readings, description, file, row],
+      matchesRun ? findExecutionPosition(indexes, description?.services ?? [], file, row) : null,
+    [matchesRun, indexes, description, file, row],
   )
 }
 
@@ -100,12 +100,12 @@ export function findCursorSourceLocation(
   contents: LabContents,
   run: RunState,
 ): { file: string; line: number } | undefined {
-  const { reader, readings, cursorRow } = run
+  const { reader, indexes, cursorRow } = run
   const { variant, edits } = labStore.get()
   if (cursorRow === 0) return undefined
-  const position = readings.lines.at(reader.instance(cursorRow), cursorRow)
+  const position = indexes.lines.at(reader.instance(cursorRow), cursorRow)
   const files = listCodeFiles(contents, edits, variant)
   if (!position || position.line === 0 || !files.includes(position.file)) return undefined
-  if (!runMatchesFile(run.ran, contents, edits, variant, position.file)) return undefined
+  if (!runMatchesFile(run.runRequest, contents, edits, variant, position.file)) return undefined
   return { file: position.file, line: position.line }
 }

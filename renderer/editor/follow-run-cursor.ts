@@ -33,12 +33,12 @@ export function useEditorFollowsRun(): void {
 
 function follow(): void {
   const { playing, phase } = runStore.state
-  const { contents, against } = labStore.get()
+  const { contents, comparedVariant } = labStore.get()
   const isRunning = playing || phase === 'starting' || phase === 'running'
-  const busy = isRunning || editorPositionStore.get().focused || against !== null
+  const busy = isRunning || editorPositionStore.get().focused || comparedVariant !== null
   if (!contents || busy || !preferencesStore.get().follow) return
   const location = findCursorSourceLocation(contents, runStore.state)
   if (!location) return
   showLabFile(location.file)
-  editorPositionStore.set({ wanted: { ...location, focus: false } })
+  editorPositionStore.set({ revealRequest: { ...location, focus: false } })
 }

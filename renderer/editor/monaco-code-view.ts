@@ -214,9 +214,9 @@ export function toMonacoDecorations({
   )
 }
 
-function toMarker({ line, column, message, isRemark }: LocatedProblem): monaco.editor.IMarkerData {
+function toMarker({ line, column, message, isWarning }: LocatedProblem): monaco.editor.IMarkerData {
   return {
-    severity: isRemark ? monaco.MarkerSeverity.Info : monaco.MarkerSeverity.Error,
+    severity: isWarning ? monaco.MarkerSeverity.Info : monaco.MarkerSeverity.Error,
     startLineNumber: line,
     startColumn: column,
     endLineNumber: line,

@@ -10,9 +10,9 @@ import { getDefaultComparisonVariant, listDifferingFiles } from '../store/varian
  * switches to one that differs.
  */
 export function toggleCodeComparison(): void {
-  const { contents, variant, against, edits, file } = labStore.get()
+  const { contents, variant, comparedVariant, edits, file } = labStore.get()
   if (!contents) return
-  if (against !== null) {
+  if (comparedVariant !== null) {
     setComparedVariant(null)
     return
   }
@@ -24,19 +24,22 @@ export function toggleCodeComparison(): void {
 }
 
 /** Definition files are never compared, because they are the same in all variants. */
-export const isFileCompared = ({ against, file, contents }: LabState): boolean =>
-  against !== null && contents !== null && !(file in contents.definition)
+export const isFileCompared = ({ comparedVariant, file, contents }: LabState): boolean =>
+  comparedVariant !== null && contents !== null && !(file in contents.definition)
 
 /** While code is being compared, also compares the current run with the other variant's run. */
-export function useVariantRunComparison({ variant, against }: LabState): void {
+export function useVariantRunComparison({ variant, comparedVariant }: LabState): void {
   const shown = useRun(({ spec }) => spec?.variant)
   useEffect(() => {
-    if (against === null) return
+    if (comparedVariant === null) return
     const stop = runComparison.follow()
-    runComparison.choose({ kind: 'variant', variant: shown === against ? variant : against })
+    runComparison.choose({
+      kind: 'variant',
+      variant: shown === comparedVariant ? variant : comparedVariant,
+    })
     return () => {
       runComparison.choose(null)
       stop()
     }
-  }, [variant, against, shown])
+  }, [variant, comparedVariant, shown])
 }

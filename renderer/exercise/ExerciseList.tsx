@@ -28,7 +28,13 @@ import './exercise.css'
 type Exercise = LabDescription['exercises'][number]
 
 /** Lists the lab's exercises, each with its task and grading results. */
-export function ExerciseList({ contents, world }: { contents: LabContents; world: LessonContext }) {
+export function ExerciseList({
+  contents,
+  context,
+}: {
+  contents: LabContents
+  context: LessonContext
+}) {
   const { id, description, solved } = contents.summary
   const exercises = description?.exercises ?? []
   if (exercises.length === 0) return null
@@ -40,7 +46,7 @@ export function ExerciseList({ contents, world }: { contents: LabContents; world
           lab={id}
           exercise={exercise}
           isSolved={solved.includes(exercise.id)}
-          world={world}
+          context={context}
         />
       ))}
     </section>
@@ -52,17 +58,17 @@ function ExerciseCard(props: {
   exercise: Exercise
   /** True if the exercise was ever solved, with any code. */
   isSolved: boolean
-  world: LessonContext
+  context: LessonContext
 }) {
-  const { lab, exercise, isSolved, world } = props
+  const { lab, exercise, isSolved, context } = props
   const [isHintVisible, setHintVisible] = useState(false)
   const [isSolutionVisible, setSolutionVisible] = useState(false)
   const task = useMemo(() => parseMarkdownBlocks(exercise.task), [exercise.task])
   const hint = useMemo(() => parseMarkdownBlocks(exercise.hint), [exercise.hint])
-  const answer = useStore(gradingStore, (state) => findGradingAttempt(state, lab, exercise.id))
-  const busy = answer !== null && isBeingGraded(answer)
-  const results = useExerciseResults(lab, exercise.id, answer?.verdict ?? null)
-  const hasTried = isSolved || isSolutionVisible || answer?.verdict
+  const attempt = useStore(gradingStore, (state) => findGradingAttempt(state, lab, exercise.id))
+  const busy = attempt !== null && isBeingGraded(attempt)
+  const results = useExerciseResults(lab, exercise.id, attempt?.verdict ?? null)
+  const hasTried = isSolved || isSolutionVisible || attempt?.verdict
   return (
     <div className="exercise" data-exercise={exercise.id}>
       <h3>
@@ -75,13 +81,13 @@ function ExerciseCard(props: {
         )}
         <ExerciseStars results={results} />
       </h3>
-      <MarkdownBlocks blocks={task} world={world} />
+      <MarkdownBlocks blocks={task} context={context} />
       {isHintVisible && (
         <div className="hint">
-          <MarkdownBlocks blocks={hint} world={world} />
+          <MarkdownBlocks blocks={hint} context={context} />
         </div>
       )}
-      <ExerciseVerdictView answer={answer} />
+      <ExerciseVerdictView attempt={attempt} />
       <ExerciseResultsTable results={results} />
       <footer>
         {/*
@@ -90,12 +96,12 @@ function ExerciseCard(props: {
          */}
         <Button
           icon={busy ? 'stop' : 'check'}
-          onClick={() => (busy ? cancelGrading(answer) : void submitExercise(exercise.id))}
+          onClick={() => (busy ? cancelGrading(attempt) : void submitExercise(exercise.id))}
         >
           {busy ? t('exercise.stopChecking') : t('exercise.checkMySolution')}
         </Button>
         <TryMoreSeedsButton
-          isSolved={answer?.verdict?.solved === true}
+          isSolved={attempt?.verdict?.solved === true}
           results={results}
           onTry={(seeds) => void submitExercise(exercise.id, seeds)}
         />
@@ -121,7 +127,9 @@ function ExerciseCard(props: {
           </Button>
         )}
       </footer>
-      {isSolutionVisible && <ExerciseSolutionView lab={lab} exercise={exercise} world={world} />}
+      {isSolutionVisible && (
+        <ExerciseSolutionView lab={lab} exercise={exercise} context={context} />
+      )}
     </div>
   )
 }

@@ -62,7 +62,7 @@ export function TryMoreSeedsButton(props: {
   const next = stars[countStars(props.results)]
   if (!props.isSolved || next === undefined) return null
   return (
-    <Button tip={t('exercise.aSolutionHoldsWhatever')} onClick={() => props.onTry(next)}>
+    <Button tooltip={t('exercise.aSolutionHoldsWhatever')} onClick={() => props.onTry(next)}>
       {t('exercise.tryItOnSeeds', { seeds: next })}
     </Button>
   )

@@ -16,9 +16,9 @@ type Change = SolutionData['changes'][number]
 export function ExerciseSolutionView(props: {
   lab: string
   exercise: LabDescription['exercises'][number]
-  world: LessonContext
+  context: LessonContext
 }) {
-  const { lab, exercise, world } = props
+  const { lab, exercise, context } = props
   const [solution, setSolution] = useState<SolutionData | null>(null)
   const answer = useMemo(() => parseMarkdownBlocks(solution?.answer ?? ''), [solution])
   useEffect(() => {
@@ -27,7 +27,7 @@ export function ExerciseSolutionView(props: {
   return (
     <div className="solution" aria-live="polite">
       {solution === null && <i className="busy-line" />}
-      <MarkdownBlocks blocks={answer} world={world} />
+      <MarkdownBlocks blocks={answer} context={context} />
       {solution?.changes.map((change) => (
         <Diff key={`${change.file}:${change.line}`} change={change} variant={exercise.variant} />
       ))}

@@ -15,20 +15,20 @@ import {
 type Failed = NonNullable<GradingVerdict['failed']>
 
 /** Shows the grading progress or result, with a link to the failure. */
-export function ExerciseVerdictView({ answer }: { answer: GradingAttempt | null }) {
+export function ExerciseVerdictView({ attempt }: { attempt: GradingAttempt | null }) {
   return (
     <div className="verdict" role="status">
-      {answer &&
-        (isBeingGraded(answer) ? (
-          <GradingProgress answer={answer} />
+      {attempt &&
+        (isBeingGraded(attempt) ? (
+          <GradingProgress attempt={attempt} />
         ) : (
-          <GradingResult answer={answer} />
+          <GradingResult attempt={attempt} />
         ))}
     </div>
   )
 }
 
-function GradingProgress({ answer: { progress } }: { answer: GradingAttempt }) {
+function GradingProgress({ attempt: { progress } }: { attempt: GradingAttempt }) {
   return (
     <p>
       {progress === null
@@ -39,17 +39,17 @@ function GradingProgress({ answer: { progress } }: { answer: GradingAttempt }) {
   )
 }
 
-function GradingResult({ answer }: { answer: GradingAttempt }) {
-  const { verdict, problem, code } = answer
+function GradingResult({ attempt }: { attempt: GradingAttempt }) {
+  const { verdict, problem, code } = attempt
   const edits = useStore(labStore, (state) => state.edits)
   const isStale = JSON.stringify(edits) !== JSON.stringify(code)
   const staleNotice = isStale && <p className="dim">{t('exercise.yourCodeHasChanged')}</p>
-  if (verdict === null) return <StatusLine isGood={false}>{problem}</StatusLine>
+  if (verdict === null) return <StatusLine isSuccess={false}>{problem}</StatusLine>
   const { solved, runs, failed, error } = verdict
   if (solved) {
     return (
       <>
-        <StatusLine isGood>{t('exercise.solvedWentWell', { runs })}</StatusLine>
+        <StatusLine isSuccess>{t('exercise.solvedWentWell', { runs })}</StatusLine>
         {staleNotice}
       </>
     )
@@ -57,13 +57,13 @@ function GradingResult({ answer }: { answer: GradingAttempt }) {
   const { file, line } = error ?? {}
   return (
     <>
-      <StatusLine isGood={false}>
+      <StatusLine isSuccess={false}>
         <b>{t('exercise.notYet')}</b> {error?.message ?? failed?.because}
       </StatusLine>
       {failed && <FailureDetails failed={failed} runs={runs} />}
       <p>
         {failed && (
-          <button type="button" className="link" onClick={() => showGradingFailure(answer)}>
+          <button type="button" className="link" onClick={() => showGradingFailure(attempt)}>
             {failed.event > 0 ? t('exercise.showWhereItFails') : t('exercise.showThisRun')}
             <Icon name="jump" size={12} />
           </button>
@@ -84,10 +84,10 @@ function GradingResult({ answer }: { answer: GradingAttempt }) {
   )
 }
 
-function StatusLine({ isGood, children }: { isGood: boolean; children: React.ReactNode }) {
+function StatusLine({ isSuccess, children }: { isSuccess: boolean; children: React.ReactNode }) {
   return (
-    <p className={isGood ? 'said' : 'said failed'}>
-      <Icon name={isGood ? 'check' : 'cross'} size={14} />
+    <p className={isSuccess ? 'said' : 'said failed'}>
+      <Icon name={isSuccess ? 'check' : 'cross'} size={14} />
       <span>{children}</span>
     </p>
   )

@@ -25,8 +25,8 @@ export interface GradingAttempt {
 }
 
 /** The latest submission for each exercise, keyed by lab and exercise. */
-export const gradingStore = createStore<{ answers: ReadonlyMap<string, GradingAttempt> }>({
-  answers: new Map(),
+export const gradingStore = createStore<{ attempts: ReadonlyMap<string, GradingAttempt> }>({
+  attempts: new Map(),
 })
 
 const getKey = (lab: string, exercise: string) => `${lab}/${exercise}`
@@ -35,17 +35,17 @@ export const isBeingGraded = ({ verdict, problem }: GradingAttempt): boolean =>
   verdict === null && problem === null
 
 export function findGradingAttempt(
-  { answers }: { answers: ReadonlyMap<string, GradingAttempt> },
+  { attempts }: { attempts: ReadonlyMap<string, GradingAttempt> },
   lab: string,
   exercise: string,
 ): GradingAttempt | null {
-  return answers.get(getKey(lab, exercise)) ?? null
+  return attempts.get(getKey(lab, exercise)) ?? null
 }
 
 function storeAttempt(answer: GradingAttempt): void {
   const { lab, exercise } = answer
-  gradingStore.set(({ answers }) => {
-    return { answers: new Map(answers).set(getKey(lab, exercise), answer) }
+  gradingStore.set(({ attempts }) => {
+    return { attempts: new Map(attempts).set(getKey(lab, exercise), answer) }
   })
 }
 
@@ -55,7 +55,7 @@ function subscribeToGrading(): void {
   if (subscribedClient === getRpcClient()) return
   subscribedClient = getRpcClient()
   subscribedClient.on('judging', (progress) => {
-    const answer = [...gradingStore.get().answers.values()].find(({ run }) => run === progress.run)
+    const answer = [...gradingStore.get().attempts.values()].find(({ run }) => run === progress.run)
     if (answer && isBeingGraded(answer)) storeAttempt({ ...answer, progress })
   })
   subscribedClient.on('judged', ({ run, verdict }) => {
@@ -99,10 +99,10 @@ export async function submitExercise(exercise: string, seeds?: number): Promise<
 
 /** Cancels grading and discards the submission. */
 export function cancelGrading({ lab, exercise, run }: GradingAttempt): void {
-  gradingStore.set(({ answers }) => {
-    const others = new Map(answers)
+  gradingStore.set(({ attempts }) => {
+    const others = new Map(attempts)
     others.delete(getKey(lab, exercise))
-    return { answers: others }
+    return { attempts: others }
   })
   if (run !== null)
     void getRpcClient()

@@ -27,11 +27,11 @@ export const exportMenuStore = createStore<{ open: ExportableView | null }>({ op
 const getImageItems = (): readonly {
   as: ImageExportFormat
   label: string
-  ofTimeBar: string
+  timelineLabel: string
 }[] => [
-  { as: 'svg', label: t('save.pictureAsSvg'), ofTimeBar: t('save.timeBarAsSvg') },
-  { as: 'png', label: t('save.pictureAsPng'), ofTimeBar: t('save.timeBarAsPng') },
-  { as: 'copy', label: t('save.copyThePicture'), ofTimeBar: t('save.copyTheTimeBar') },
+  { as: 'svg', label: t('save.pictureAsSvg'), timelineLabel: t('save.timeBarAsSvg') },
+  { as: 'png', label: t('save.pictureAsPng'), timelineLabel: t('save.timeBarAsPng') },
+  { as: 'copy', label: t('save.copyThePicture'), timelineLabel: t('save.copyTheTimeBar') },
 ]
 const getTraceItems = (): readonly { format: TraceExportFormat; label: string }[] => [
   { format: 'otlp', label: t('save.traceAsOtlpJson') },
@@ -42,8 +42,8 @@ const getTraceItems = (): readonly { format: TraceExportFormat; label: string }[
 const maxTables = 12
 
 /** The menu that exports a view as an image or as its underlying data. */
-export function ExportViewMenu({ view, inBar }: { view: ExportableView; inBar?: boolean }) {
-  const hasNoComparison = useStore(runComparison.store, ({ found }) => found === null)
+export function ExportViewMenu({ view, inToolbar }: { view: ExportableView; inToolbar?: boolean }) {
+  const hasNoComparison = useStore(runComparison.store, ({ diff }) => diff === null)
   const empty = useRun((run) => run.rows === 0) || (view === 'compare' && hasNoComparison)
   const open = useStore(exportMenuStore, (state) => state.open === view)
   const name = view === 'time-bar' ? t('save.theRun') : getViewDisplayName(view)
@@ -59,7 +59,7 @@ export function ExportViewMenu({ view, inBar }: { view: ExportableView; inBar?: 
           label={t('save.save', { name })}
           keys={isTabbedView(view) ? formatShortcut('save-view') : undefined}
           disabled={empty}
-          {...(inBar ? { inBar } : {})}
+          {...(inToolbar ? { inToolbar } : {})}
         />
       }
     >
@@ -95,14 +95,14 @@ function ImageItems({ view, part }: { view: ExportableView; part?: () => HTMLEle
   const light = useStore(imageExportOptionsStore, (state) => state.light)
   return (
     <>
-      {getImageItems().map(({ as, label, ofTimeBar }) => (
+      {getImageItems().map(({ as, label, timelineLabel }) => (
         <MenuItem
           key={as}
           onSelect={() =>
             showErrorOnFailure(exportViewImage(view, store, as, part?.() ?? undefined))
           }
         >
-          {view === 'time-bar' ? ofTimeBar : label}
+          {view === 'time-bar' ? timelineLabel : label}
         </MenuItem>
       ))}
       <MenuCheckboxItem
@@ -176,7 +176,7 @@ function TraceItems({ store }: { store: RunStore }) {
 /** Menu items that export the tables at the cursor, and the query result if there is one. */
 function TableItems({ store }: { store: RunStore }) {
   const names = listExportableTables(store.state)
-  const queryResult = useStore(sqlQueryStore, (state) => (state.open ? state.answer : null))
+  const queryResult = useStore(sqlQueryStore, (state) => (state.open ? state.result : null))
   const hasQueryResult = queryResult !== null && queryResult.columns.length > 0
   if (names.length === 0 && !hasQueryResult) return null
   return (

@@ -35,8 +35,8 @@ export async function saveMetricsZip(state: RunState): Promise<void> {
     return
   }
   const files = [
-    { name: 'metrics.csv', pieces: writeMetricSeriesCsv(series) },
-    { name: 'totals.csv', pieces: writeMetricTotalsCsv(result.metrics) },
+    { name: 'metrics.csv', chunks: writeMetricSeriesCsv(series) },
+    { name: 'totals.csv', chunks: writeMetricTotalsCsv(result.metrics) },
   ]
   downloadFile(buildExportFileName(state, 'metrics', 'zip'), createZipArchive(encodeFiles(files)))
 }
@@ -72,7 +72,7 @@ export async function saveTablesAsCsv(state: RunState, name: string | null): Pro
   if (file === undefined) return
   downloadFile(
     buildExportFileName(state, `${name}-${suffix}`, 'csv'),
-    await chunksToBlob(file.pieces, 'csv'),
+    await chunksToBlob(file.chunks, 'csv'),
   )
 }
 
@@ -86,7 +86,7 @@ export async function saveQueryResultCsv(
   downloadFile(buildExportFileName(state, `answer-event${queryResult.at}`, 'csv'), blob)
 }
 
-function encodeFiles(files: readonly { name: string; pieces: Iterable<string> }[]) {
+function encodeFiles(files: readonly { name: string; chunks: Iterable<string> }[]) {
   const encoder = new TextEncoder()
-  return files.map(({ name, pieces }) => ({ name, bytes: encoder.encode([...pieces].join('')) }))
+  return files.map(({ name, chunks }) => ({ name, bytes: encoder.encode([...chunks].join('')) }))
 }

@@ -67,7 +67,7 @@ function playInLoop(store: RunStore): () => void {
     }
     if (!hasStarted) {
       hasStarted = true
-      const crash = store.state.readings.outages.all[0]
+      const crash = store.state.indexes.outages.all[0]
       if (!prefersReducedMotion) restart()
       else if (crash) store.seek(crash.from)
     } else if (!prefersReducedMotion && cursorRow >= rows)

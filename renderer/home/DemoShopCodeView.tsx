@@ -14,11 +14,11 @@ const padPx = 10
 
 /** Shows the order handler of the demo shop and its executing line. */
 export function DemoShopCodeView() {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const row = useRun((run) => run.cursorRow)
   const position = useMemo(
-    () => findExecutionPosition(readings, ['order'], file, row),
-    [readings, row],
+    () => findExecutionPosition(indexes, ['order'], file, row),
+    [indexes, row],
   )
   const isInHandler = position !== null && position.line > first
   const colour = position?.failed ? 'fail' : ''

@@ -74,7 +74,7 @@ function ContinueReading({ lab }: { lab: string }) {
     <>
       <p className="eyebrow">{isDone ? t('front.youHaveDone') : t('front.youWereReading')}</p>
       <h1>{getLabTitle(catalogue, lab)}</h1>
-      {position?.sketch && <TimelineThumbnailView sketch={position.sketch} />}
+      {position?.sketch && <TimelineThumbnailView thumbnail={position.sketch} />}
       {position?.words ? (
         <blockquote className="last-place">{position.words}</blockquote>
       ) : (
@@ -170,7 +170,7 @@ function Labs() {
         </h2>
         <span className="dim">{progressLabels.join(', ')}</span>
       </header>
-      <LabsByCourse meanwhile={<LabGrid />} />
+      <LabsByCourse fallback={<LabGrid />} />
     </>
   )
 }

@@ -6,7 +6,11 @@ const pitchPx = 18
 const { columns } = timelineThumbnailSize
 
 /** A thumbnail of the timeline as the user left it, with activity, outages, and the cursor. */
-export function TimelineThumbnailView({ sketch: { lanes, now } }: { sketch: TimelineThumbnail }) {
+export function TimelineThumbnailView({
+  thumbnail: { lanes, now },
+}: {
+  thumbnail: TimelineThumbnail
+}) {
   const height = lanes.length * pitchPx
   const toPercent = (column: number) => `${(100 * column) / columns}%`
   const names = lanes.map(({ name }) => name).join(', ')

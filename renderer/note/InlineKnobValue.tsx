@@ -13,14 +13,14 @@ import type { KnobDescription } from '../store/run-settings.ts'
  */
 export function InlineKnobValue(props: {
   knob: KnobDescription
-  meant: ResolvedRunReference
+  lessonRun: ResolvedRunReference
   /** The value in the current run, or else in the run that the lesson refers to. */
   value: number | string
   /** The value that the lesson's run uses. */
-  usual: number | string
+  lessonValue: number | string
   children: string
 }) {
-  const { knob, meant: target, value, usual: defaultValue, children } = props
+  const { knob, lessonRun: target, value, lessonValue: defaultValue, children } = props
   const [open, setOpen] = useState(false)
   const [chosen, setChosen] = useState(value)
   const run = () => {
@@ -52,7 +52,7 @@ export function InlineKnobValue(props: {
       <KnobControl
         knob={knob}
         value={chosen}
-        turned={chosen !== defaultValue}
+        isOverridden={chosen !== defaultValue}
         onChange={(next) => setChosen(next ?? defaultValue)}
       />
       <Button icon="play" onClick={run}>

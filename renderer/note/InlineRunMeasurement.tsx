@@ -45,7 +45,7 @@ export function InlineRunMeasurement({
       target.knobs[knob.id] ?? getScenarioValue(knob, target.scenario, description)
     const value = run?.result.knobs[knob.id] ?? defaultValue
     return (
-      <InlineKnobValue {...{ knob, meant: target, usual: defaultValue, value }}>
+      <InlineKnobValue {...{ knob, lessonRun: target, lessonValue: defaultValue, value }}>
         {formatLiveNumber(
           part.text,
           { value, unit: knob.unit },

@@ -20,7 +20,7 @@ export function LessonCaptionBar() {
 
 function CaptionLine({ contents }: { contents: LabContents }) {
   const [blocks] = useLessonBlocks(contents)
-  const world = useLessonContext(contents)
+  const context = useLessonContext(contents)
   const { description } = contents.summary
   useEffect(() => {
     if (description !== null) openLesson(description, blocks)
@@ -48,12 +48,12 @@ function CaptionLine({ contents }: { contents: LabContents }) {
         onClick={() => runCommand('read-on')}
       />
       <div className="prose" aria-live="polite">
-        {caption?.inside ? (
+        {caption?.inlines ? (
           <p>
-            <InlineMarkdown inside={caption.inside} world={world} />
+            <InlineMarkdown inlines={caption.inlines} context={context} />
           </p>
         ) : caption ? (
-          <MarkdownBlocks blocks={[reading.moments[caption.at]!.block]} world={world} />
+          <MarkdownBlocks blocks={[reading.moments[caption.at]!.block]} context={context} />
         ) : (
           <p className="dim">{contents.summary.summary}</p>
         )}

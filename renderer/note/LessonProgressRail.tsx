@@ -22,7 +22,7 @@ export function LessonProgressRail({
 }) {
   const stops = useMemo(() => computeProgressRailStops(blocks, lab), [blocks, lab])
   const at = useStore(readingPositionStore, (state) => (state.lab?.id === lab.id ? state.at : -1))
-  const answers = useStore(predictionAnswerStore, (state) => state.said)
+  const answers = useStore(predictionAnswerStore, (state) => state.answers)
   if (stops.length < 2) return null
   const isWithheld = ({ after }: LessonProgressRailStop) =>
     after.some((question) => !answers.has(getQuestionKey(lab.id, question)))

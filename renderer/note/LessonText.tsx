@@ -14,15 +14,15 @@ import { type GatedLessonPart, splitLessonAtQuestions } from './split-at-questio
 export function LessonText(props: {
   blocks: readonly MarkdownBlock[]
   lab: LabDescription | null
-  world: LessonContext
+  context: LessonContext
 }) {
-  const { blocks, lab, world } = props
+  const { blocks, lab, context } = props
   const parts = useMemo(() => splitLessonAtQuestions(blocks, lab), [blocks, lab])
   return parts.map((part, index) =>
     part.after.length === 0 ? (
-      <MarkdownBlocks key={index} blocks={part.blocks} world={world} />
+      <MarkdownBlocks key={index} blocks={part.blocks} context={context} />
     ) : (
-      <SpoilerSection key={index} part={part} lab={lab!.id} world={world} />
+      <SpoilerSection key={index} part={part} lab={lab!.id} context={context} />
     ),
   )
 }
@@ -30,15 +30,15 @@ export function LessonText(props: {
 function SpoilerSection({
   part,
   lab,
-  world,
+  context,
 }: {
   part: GatedLessonPart
   lab: string
-  world: LessonContext
+  context: LessonContext
 }) {
   const keys = part.after.map((question) => getQuestionKey(lab, question))
-  const isUnanswered = useStore(predictionAnswerStore, ({ said }) =>
-    keys.some((key) => !said.has(key)),
+  const isUnanswered = useStore(predictionAnswerStore, ({ answers }) =>
+    keys.some((key) => !answers.has(key)),
   )
   const isDeciding = useIsEvaluatingAnswer(keys)
   return (
@@ -48,9 +48,9 @@ function SpoilerSection({
       className="withheld"
       tabIndex={-1}
       hidden={isUnanswered || isDeciding}
-      data-after={part.after.map((question) => world.moments.get(question)).join(' ')}
+      data-after={part.after.map((question) => context.moments.get(question)).join(' ')}
     >
-      <MarkdownBlocks blocks={part.blocks} world={world} />
+      <MarkdownBlocks blocks={part.blocks} context={context} />
     </div>
   )
 }

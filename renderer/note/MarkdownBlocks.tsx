@@ -18,14 +18,14 @@ export const LazyDiagram = createLazyComponent(
 /** The lab-specific data and renderers that lesson text needs. */
 export interface LessonContext {
   /** Maps each glossary term to its plain-text definition. */
-  readonly meanings: ReadonlyMap<string, string>
+  readonly definitions: ReadonlyMap<string, string>
   onFootnote(number: number): void
   /** Renders a number link, such as `[21](=stillOut)`. */
   number(part: MarkdownInline & { kind: 'number' }): ReactNode
   /** Renders an event link, such as `[killed](@crash:order)`, around its text. */
-  instant(at: EventLink, children: ReactNode): ReactNode
+  renderEventLink(at: EventLink, children: ReactNode): ReactNode
   /** Renders a prediction question. */
-  question(question: ParsedPredictionQuestion, world: LessonContext): ReactNode
+  question(question: ParsedPredictionQuestion, context: LessonContext): ReactNode
   /** Renders a directive, such as `{run …}`. */
   live(block: LiveMarkdownBlock, moment: number | undefined): ReactNode
   /** The footnotes that exist in the code. Any other footnote is rendered as plain text. */
@@ -36,31 +36,33 @@ export interface LessonContext {
 
 /** The context for text that belongs to no lab and therefore has no code or runs. */
 export const emptyLessonContext: LessonContext = {
-  meanings: new Map(),
+  definitions: new Map(),
   footnotes: new Set(),
   moments: new Map(),
   onFootnote: () => {},
   number: ({ text }) => text,
-  instant: (_at, children) => children,
-  question: (question, world) => <StaticPredictionQuestion question={question} world={world} />,
+  renderEventLink: (_at, children) => children,
+  question: (question, context) => (
+    <StaticPredictionQuestion question={question} context={context} />
+  ),
   live: () => null,
 }
 
 /** Renders a question that no run can decide as an ordinary block quote. */
 export function StaticPredictionQuestion({
   question,
-  world,
+  context,
 }: {
   question: ParsedPredictionQuestion
-  world: LessonContext
+  context: LessonContext
 }) {
   return (
     <blockquote>
-      <MarkdownBlocks blocks={question.asked} world={world} />
+      <MarkdownBlocks blocks={question.prompt} context={context} />
       <ol>
-        {question.answers.map(({ inside }, index) => (
+        {question.answers.map(({ children }, index) => (
           <li key={index}>
-            <InlineMarkdown inside={inside} world={world} />
+            <InlineMarkdown inlines={children} context={context} />
           </li>
         ))}
       </ol>
@@ -71,29 +73,31 @@ export function StaticPredictionQuestion({
 /** Renders Markdown blocks. Raw HTML in the source is never passed through. */
 export function MarkdownBlocks({
   blocks,
-  world,
+  context,
 }: {
   blocks: readonly MarkdownBlock[]
-  world: LessonContext
+  context: LessonContext
 }) {
-  return blocks.map((block, index) => <Fragment key={index}>{renderBlock(block, world)}</Fragment>)
+  return blocks.map((block, index) => (
+    <Fragment key={index}>{renderBlock(block, context)}</Fragment>
+  ))
 }
 
-function renderBlock(block: MarkdownBlock, world: LessonContext): ReactNode {
+function renderBlock(block: MarkdownBlock, context: LessonContext): ReactNode {
   switch (block.kind) {
     case 'heading': {
       // The pane's title is the only h1.
       const Heading = block.level <= 2 ? 'h2' : 'h3'
       return (
         <Heading id={`note-${block.id}`}>
-          <InlineMarkdown inside={block.inside} world={world} />
+          <InlineMarkdown inlines={block.children} context={context} />
         </Heading>
       )
     }
     case 'paragraph':
       return (
-        <p data-moment={world.moments.get(block)}>
-          <InlineMarkdown inside={block.inside} world={world} />
+        <p data-moment={context.moments.get(block)}>
+          <InlineMarkdown inlines={block.children} context={context} />
         </p>
       )
     case 'code':
@@ -108,7 +112,7 @@ function renderBlock(block: MarkdownBlock, world: LessonContext): ReactNode {
     case 'list': {
       const items = block.items.map((item, index) => (
         <li key={index}>
-          <MarkdownBlocks blocks={item} world={world} />
+          <MarkdownBlocks blocks={item} context={context} />
         </li>
       ))
       return block.ordered ? <ol start={block.start}>{items}</ol> : <ul>{items}</ul>
@@ -116,31 +120,31 @@ function renderBlock(block: MarkdownBlock, world: LessonContext): ReactNode {
     case 'quote':
       return (
         <blockquote>
-          <MarkdownBlocks blocks={block.blocks} world={world} />
+          <MarkdownBlocks blocks={block.blocks} context={context} />
         </blockquote>
       )
     case 'question':
-      return world.question(block, world)
+      return context.question(block, context)
     case 'table':
-      return <Table block={block} world={world} />
+      return <Table block={block} context={context} />
     case 'rule':
       return <hr />
     case 'live':
-      return world.live(block, world.moments.get(block))
+      return context.live(block, context.moments.get(block))
   }
 }
 
 function Table({
   block,
-  world,
+  context,
 }: {
   block: MarkdownBlock & { kind: 'table' }
-  world: LessonContext
+  context: LessonContext
 }) {
   const renderCells = (row: readonly (readonly MarkdownInline[])[], Cell: 'th' | 'td') =>
-    row.map((inside, index) => (
+    row.map((inlines, index) => (
       <Cell key={index}>
-        <InlineMarkdown inside={inside} world={world} />
+        <InlineMarkdown inlines={inlines} context={context} />
       </Cell>
     ))
   return (
@@ -162,35 +166,37 @@ function Table({
 
 /** Renders inline Markdown. */
 export function InlineMarkdown({
-  inside,
-  world,
+  inlines,
+  context,
 }: {
-  inside: readonly MarkdownInline[]
-  world: LessonContext
+  inlines: readonly MarkdownInline[]
+  context: LessonContext
 }) {
-  return inside.map((part, index) => <Fragment key={index}>{renderInline(part, world)}</Fragment>)
+  return inlines.map((part, index) => (
+    <Fragment key={index}>{renderInline(part, context)}</Fragment>
+  ))
 }
 
-function renderInline(part: MarkdownInline, world: LessonContext): ReactNode {
+function renderInline(part: MarkdownInline, context: LessonContext): ReactNode {
   switch (part.kind) {
     case 'text':
       return part.text
     case 'strong':
       return (
         <strong>
-          <InlineMarkdown inside={part.inside} world={world} />
+          <InlineMarkdown inlines={part.children} context={context} />
         </strong>
       )
     case 'emphasis':
       return (
         <em>
-          <InlineMarkdown inside={part.inside} world={world} />
+          <InlineMarkdown inlines={part.children} context={context} />
         </em>
       )
     case 'struck':
       return (
         <s>
-          <InlineMarkdown inside={part.inside} world={world} />
+          <InlineMarkdown inlines={part.children} context={context} />
         </s>
       )
     case 'code':
@@ -201,18 +207,21 @@ function renderInline(part: MarkdownInline, world: LessonContext): ReactNode {
           href={part.href}
           {...(part.href.startsWith('#') ? {} : { target: '_blank', rel: 'noreferrer' })}
         >
-          <InlineMarkdown inside={part.inside} world={world} />
+          <InlineMarkdown inlines={part.children} context={context} />
         </a>
       )
     case 'number':
-      return world.number(part)
+      return context.number(part)
     case 'instant':
-      return world.instant(part.at, <InlineMarkdown inside={part.inside} world={world} />)
+      return context.renderEventLink(
+        part.at,
+        <InlineMarkdown inlines={part.children} context={context} />,
+      )
     case 'footnote':
-      return <Footnote number={part.number} world={world} />
+      return <Footnote number={part.number} context={context} />
     case 'term':
       return (
-        <WithTooltip label={world.meanings.get(part.term) ?? part.term}>
+        <WithTooltip label={context.definitions.get(part.term) ?? part.term}>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: focus opens a tooltip */}
           <dfn tabIndex={0}>{part.text}</dfn>
         </WithTooltip>
@@ -222,15 +231,15 @@ function renderInline(part: MarkdownInline, world: LessonContext): ReactNode {
   }
 }
 
-function Footnote({ number, world }: { number: number; world: LessonContext }) {
-  if (!world.footnotes.has(number)) return `[${number}]`
+function Footnote({ number, context }: { number: number; context: LessonContext }) {
+  if (!context.footnotes.has(number)) return `[${number}]`
   return (
     <button
       type="button"
       className="footnote num"
       data-footnote={number}
       aria-label={t('note.footnoteShowItIn', { number })}
-      onClick={() => world.onFootnote(number)}
+      onClick={() => context.onFootnote(number)}
     >
       [{number}]
     </button>

@@ -41,28 +41,33 @@ import { findRunForQuestion } from './split-at-questions.ts'
 interface Props {
   readonly question: ParsedPredictionQuestion
   readonly contents: LabContents
-  readonly world: LessonContext
+  readonly context: LessonContext
 }
 
 /**
  * A prediction question. The user chooses an answer, and a run determines which answer is correct.
  */
-export function PredictionQuestion({ question, contents, world }: Props) {
+export function PredictionQuestion({ question, contents, context }: Props) {
   const { description } = contents.summary
   const target = useMemo(() => findRunForQuestion(question, description), [question, description])
   if (target === null || description === null)
-    return <StaticPredictionQuestion question={question} world={world} />
-  return <InteractiveQuestion {...{ question, world, meant: target }} lab={description} />
+    return <StaticPredictionQuestion question={question} context={context} />
+  return <InteractiveQuestion {...{ question, context, lessonRun: target }} lab={description} />
 }
 
 type InteractiveQuestionProps = Omit<Props, 'contents'> & {
-  meant: ResolvedRunReference
+  lessonRun: ResolvedRunReference
   lab: LabDescription
 }
 
-function InteractiveQuestion({ question, world, meant: target, lab }: InteractiveQuestionProps) {
+function InteractiveQuestion({
+  question,
+  context,
+  lessonRun: target,
+  lab,
+}: InteractiveQuestionProps) {
   const key = getQuestionKey(lab.id, question)
-  const answer = useStore(predictionAnswerStore, (state) => state.said.get(key))
+  const answer = useStore(predictionAnswerStore, (state) => state.answers.get(key))
   const response = answer === 'passed' ? undefined : answer
   const isDeciding = useIsEvaluatingAnswer([key])
   const box = useRef<HTMLElement>(null)
@@ -81,27 +86,27 @@ function InteractiveQuestion({ question, world, meant: target, lab }: Interactiv
       tabIndex={-1}
       className={hasVerdict ? 'question judged' : 'question'}
       aria-label={t('note.whatDoYouExpect')}
-      data-moment={world.moments.get(question as ParsedPredictionQuestion & { kind: 'question' })}
+      data-moment={context.moments.get(question as ParsedPredictionQuestion & { kind: 'question' })}
     >
       {answer === undefined || isDeciding ? (
         <b className="question-head">{t('note.beforeYouReadOn')}</b>
       ) : null}
-      <MarkdownBlocks blocks={question.asked} world={{ ...world, moments: new Map() }} />
+      <MarkdownBlocks blocks={question.prompt} context={{ ...context, moments: new Map() }} />
       <div className="answers">
         {hasVerdict ? (
-          <AnswerResult question={question} said={response} world={world} />
+          <AnswerResult question={question} prediction={response} context={context} />
         ) : (
           <ol>
-            {question.answers.map(({ inside }, index) => (
+            {question.answers.map(({ children }, index) => (
               <li key={index}>
                 {/* Answers are plain text, because a link would reveal the correct one. */}
                 <button
                   type="button"
-                  aria-pressed={response?.chosen === inlinesToPlainText(inside)}
+                  aria-pressed={response?.chosen === inlinesToPlainText(children)}
                   aria-disabled={isDeciding}
-                  onClick={() => choose(inlinesToPlainText(inside))}
+                  onClick={() => choose(inlinesToPlainText(children))}
                 >
-                  {inlinesToPlainText(inside)}
+                  {inlinesToPlainText(children)}
                 </button>
               </li>
             ))}
@@ -146,7 +151,7 @@ function SkipOrRetryButton({
 export function useIsEvaluatingAnswer(keys: readonly string[]): boolean {
   const isLast = useStore(predictionAnswerStore, ({ last }) => last !== null && keys.includes(last))
   // Further reading starts other runs, which must not count once the answer has a verdict.
-  const hasVerdict = useStore(predictionAnswerStore, ({ last, said: response }) => {
+  const hasVerdict = useStore(predictionAnswerStore, ({ last, answers: response }) => {
     const answer = last === null ? undefined : response.get(last)
     return answer === 'passed' || (answer !== undefined && answer.verdict !== null)
   })
@@ -154,7 +159,7 @@ export function useIsEvaluatingAnswer(keys: readonly string[]): boolean {
     backgroundRunStore.store,
     ({ phase }) => phase === 'starting' || phase === 'running',
   )
-  const isPlaying = useRun(({ cover }) => cover?.isLifting === true)
+  const isPlaying = useRun(({ cover }) => cover?.isRevealing === true)
   return isLast && ((isRunning && !hasVerdict) || isPlaying)
 }
 
@@ -170,7 +175,7 @@ async function evaluateAnswer(
     const right = findCorrectAnswers(question, lab, run).map((index) => question.answers[index]!)
     const answer = right.length === 1 ? right[0]!.at : null
     const because = (answer && findLinkedCheck(answer, run, lab)?.witness?.because) ?? ''
-    const rightAnswers = right.map(({ inside }) => inlinesToPlainText(inside))
+    const rightAnswers = right.map(({ children }) => inlinesToPlainText(children))
     recordPredictionAnswer(lab.id, question, {
       chosen,
       verdict: { right: rightAnswers, difference, because },
@@ -186,26 +191,30 @@ async function evaluateAnswer(
 /** Shows the user's answer and the actual outcome, which links to its event. */
 function AnswerResult({
   question,
-  said: response,
-  world,
-}: Omit<Props, 'contents'> & { said: PredictionAnswer }) {
+  prediction: response,
+  context,
+}: Omit<Props, 'contents'> & { prediction: PredictionAnswer }) {
   const { chosen, verdict } = response
-  const right = question.answers.filter(({ inside }) =>
-    verdict?.right.includes(inlinesToPlainText(inside)),
+  const right = question.answers.filter(({ children }) =>
+    verdict?.right.includes(inlinesToPlainText(children)),
   )
-  const correctChoice = right.find(({ inside }) => inlinesToPlainText(inside) === chosen)
+  const correctChoice = right.find(({ children }) => inlinesToPlainText(children) === chosen)
   return (
     <>
       <p className={correctChoice ? 'right' : 'wrong'}>
         <b>{t('note.youSaid')}</b>{' '}
-        {correctChoice ? <InlineMarkdown inside={correctChoice.inside} world={world} /> : chosen}
+        {correctChoice ? (
+          <InlineMarkdown inlines={correctChoice.children} context={context} />
+        ) : (
+          chosen
+        )}
         <Icon name={correctChoice ? 'check' : 'cross'} size={14} />
       </p>
       {right
         .filter((answer) => answer !== correctChoice)
-        .map(({ inside }, index) => (
+        .map(({ children }, index) => (
           <p key={index} className="right">
-            <b>{t('note.whatHappened')}</b> <InlineMarkdown inside={inside} world={world} />
+            <b>{t('note.whatHappened')}</b> <InlineMarkdown inlines={children} context={context} />
           </p>
         ))}
     </>

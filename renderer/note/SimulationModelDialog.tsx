@@ -22,7 +22,7 @@ export function SimulationModelDialog({ open, onClose }: { open: boolean; onClos
     <Dialog open={open} onClose={onClose} title={heading} className="page">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div className="prose" tabIndex={0}>
-        <MarkdownBlocks blocks={blocks} world={emptyLessonContext} />
+        <MarkdownBlocks blocks={blocks} context={emptyLessonContext} />
       </div>
     </Dialog>
   )

@@ -22,7 +22,7 @@ export function UserNoteEditor({ lab, text: savedText }: { lab: string; text: st
       <div className="own-note">
         {isPreview ? (
           <div className="own-note-text">
-            <MarkdownBlocks blocks={parseMarkdownBlocks(text)} world={emptyLessonContext} />
+            <MarkdownBlocks blocks={parseMarkdownBlocks(text)} context={emptyLessonContext} />
           </div>
         ) : (
           <textarea

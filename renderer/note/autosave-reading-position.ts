@@ -59,15 +59,15 @@ function capturePosition(): SavedReadingPosition | null {
  * Returns the excerpt from the source, because the lesson is not rendered when all panes are open.
  */
 function getExcerpt(moment: LessonRunAnchor | undefined): string {
-  const block = moment?.question?.asked[0] ?? moment?.block
-  return block?.kind === 'paragraph' ? inlinesToPlainText(block.inside) : ''
+  const block = moment?.question?.prompt[0] ?? moment?.block
+  return block?.kind === 'paragraph' ? inlinesToPlainText(block.children) : ''
 }
 
 /** Creates a thumbnail of the zoomed time span, or else of the part of the run that has events. */
 function captureThumbnail(): TimelineThumbnail {
-  const { readings, cover, reader, nowUs } = runStore.state
+  const { indexes, cover, reader, nowUs } = runStore.state
   const { span, run } = timeWindowStore.get()
-  const whole = { fromUs: 0, toUs: Math.max(1, nowUs, reader.time(readings.rows)) }
-  const isZoomed = span !== null && run === (cover?.run.readings ?? readings)
-  return createTimelineThumbnail(readings, isZoomed ? span : whole, nowUs)
+  const whole = { fromUs: 0, toUs: Math.max(1, nowUs, reader.time(indexes.rows)) }
+  const isZoomed = span !== null && run === (cover?.run.indexes ?? indexes)
+  return createTimelineThumbnail(indexes, isZoomed ? span : whole, nowUs)
 }

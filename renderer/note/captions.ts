@@ -9,31 +9,33 @@ export interface LessonCaption {
   /** The index of the caption's moment. */
   readonly at: number
   /** The event that the caption seeks to. */
-  readonly instant: EventLink
+  readonly eventLink: EventLink
   /**
    * The sentence, or null for a question or a run directive, which is rendered as a whole block.
    */
-  readonly inside: readonly MarkdownInline[] | null
+  readonly inlines: readonly MarkdownInline[] | null
 }
 
 /** Returns the captions in reading order. Sentences without an event link are omitted. */
 export function extractLessonCaptions(
   moments: readonly LessonRunAnchor[],
 ): readonly LessonCaption[] {
-  return moments.flatMap(({ block, instants }, at): readonly LessonCaption[] => {
-    if (block.kind !== 'paragraph') return [{ at, instant: instants[0]!, inside: null }]
-    return splitSentences(block.inside).flatMap((inside) => {
-      const first = [...iterateLessonLinks(inside)].find(({ kind }) => kind === 'instant')
-      return first?.kind === 'instant' ? [{ at, instant: first.at, inside }] : []
+  return moments.flatMap(({ block, eventLinks }, at): readonly LessonCaption[] => {
+    if (block.kind !== 'paragraph') return [{ at, eventLink: eventLinks[0]!, inlines: null }]
+    return splitSentences(block.children).flatMap((inlines) => {
+      const first = [...iterateLessonLinks(inlines)].find(({ kind }) => kind === 'instant')
+      return first?.kind === 'instant' ? [{ at, eventLink: first.at, inlines }] : []
     })
   })
 }
 
 const sentenceEnd = /(?<=[.!?:]["”)]?)\s+(?=["“(]?\p{Lu})/u
 
-function splitSentences(inside: readonly MarkdownInline[]): readonly (readonly MarkdownInline[])[] {
+function splitSentences(
+  inlines: readonly MarkdownInline[],
+): readonly (readonly MarkdownInline[])[] {
   const sentences: MarkdownInline[][] = [[]]
-  for (const part of inside) {
+  for (const part of inlines) {
     if (part.kind !== 'text') {
       sentences.at(-1)!.push(part)
       continue

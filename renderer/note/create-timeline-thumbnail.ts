@@ -12,17 +12,17 @@ const maxRows = 20_000
  * not appear.
  */
 export function createTimelineThumbnail(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   { fromUs, toUs }: TimeRangeUs,
   nowUs: number,
 ): TimelineThumbnail {
-  const { trace, rows, outages } = readings
+  const { trace, rows, outages } = indexes
   const toFraction = (us: number) => Math.max(0, Math.min(1, (us - fromUs) / (toUs - fromUs)))
   const toColumn = (us: number) => Math.min(columns - 1, Math.floor(toFraction(us) * columns))
   const services = listTraceServices(trace)
   const participants = new Map<string, { name: string; service: number; marks: string[] }>()
   const marksByLane = new Map<number, string[]>()
-  for (const number of readings.lanes.shown) {
+  for (const number of indexes.lanes.visibleLanes) {
     const { kind, service: name } = trace.lane(number)
     const service = kind === 'service' ? services.indexOf(name) : -1
     const key = `${kind} ${name}`

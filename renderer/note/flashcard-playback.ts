@@ -29,13 +29,13 @@ interface CardController {
    * Seeks to the card's question, or to the link that the user chose. If `isCovered` is true, later
    * events are hidden.
    */
-  ask(isCovered: boolean, chosen?: EventLink): void
+  showQuestion(isCovered: boolean, chosen?: EventLink): void
   /** Plays the run to the answer. */
-  answer(): void
+  showAnswer(): void
 }
 
 /** The card that is displayed instead of the lesson. */
-let activeCard: { readonly stage: CardController; isTurned: boolean } | null = null
+let activeCard: { readonly stage: CardController; isRevealed: boolean } | null = null
 
 /** Opens a card. If it refers to a run, it controls the simulation view. */
 export function openFlashcard(
@@ -50,7 +50,7 @@ export function openFlashcard(
       ? createLinkedCardController(text, lab)
       : createFailedRunController(run, lab))
   if (controller === null) return
-  activeCard = { stage: controller, isTurned: false }
+  activeCard = { stage: controller, isRevealed: false }
   if (lessonFollowModeStore.get().isLeading) seekToFlashcard()
 }
 
@@ -65,16 +65,16 @@ export function closeFlashcard(): boolean {
 
 /** Turns the card over and reveals the answer in the run. */
 export function revealFlashcardAnswer(): void {
-  if (activeCard === null || activeCard.isTurned) return
-  activeCard.isTurned = true
-  if (lessonFollowModeStore.get().isLeading) activeCard.stage.answer()
+  if (activeCard === null || activeCard.isRevealed) return
+  activeCard.isRevealed = true
+  if (lessonFollowModeStore.get().isLeading) activeCard.stage.showAnswer()
   else runStore.uncover()
 }
 
 /** Seeks to the card's question or to `chosen`. Returns false if no card controls the view. */
 export function seekToFlashcard(chosen?: EventLink): boolean {
   if (activeCard === null) return false
-  activeCard.stage.ask(!activeCard.isTurned, chosen)
+  activeCard.stage.showQuestion(!activeCard.isRevealed, chosen)
   return true
 }
 
@@ -86,19 +86,19 @@ function createLinkedCardController(
   { question, answer }: ParsedCardMarkdown,
   lab: LabDescription,
 ): CardController | null {
-  const instants = extractEventLinks(question)
-  const last = instants.at(-1)
+  const eventLinks = extractEventLinks(question)
+  const last = eventLinks.at(-1)
   if (last === undefined) return null
   const next = extractEventLinks(answer).find((link) => linksToSameRun(link, last))
-  const goal = next ?? { ...last, what: 'end', after: null }
+  const goal = next ?? { ...last, selector: 'end', after: null }
   const target = last.run && resolveRunReference(last.run, lab)
   return {
-    ask: (isCovered, chosen) =>
-      seekToLessonRunAnchor({ instants }, isCovered ? { instants } : null, lab, chosen),
-    answer: () => {
+    showQuestion: (isCovered, chosen) =>
+      seekToLessonRunAnchor({ eventLinks }, isCovered ? { eventLinks } : null, lab, chosen),
+    showAnswer: () => {
       if (target === null || typeof target === 'string') return
       void withLessonRunForAnswer(target, lab, (run) =>
-        playRunToPredictionAnswer({ instants }, goal, run, lab),
+        playRunToPredictionAnswer({ eventLinks }, goal, run, lab),
       )
     },
   }
@@ -125,13 +125,13 @@ function createFailedRunController(
       action(run, found?.witness?.event || run.trace.count)
     })
   const controller: CardController = {
-    ask: (isCovered) =>
+    showQuestion: (isCovered) =>
       withApprovedRun((run, failureRow) => {
         const row = Math.min(event, failureRow - 1)
         seekAndHideLaterEvents(run, row, isCovered ? row : null)
         showOnlyRunView('code')
       }),
-    answer: () =>
+    showAnswer: () =>
       withApprovedRun((run, failureRow) =>
         playRunToRow(run, event, failureRow, () => showOnlyRunView('checks')),
       ),

@@ -43,7 +43,7 @@ export function useLessonContext(contents: LabContents): LessonContext {
       ),
     )
     return {
-      meanings: new Map(
+      definitions: new Map(
         contents.glossary.map(({ term, meaning }) => [
           term,
           inlinesToPlainText(parseInlineMarkdown(meaning)),
@@ -58,12 +58,12 @@ export function useLessonContext(contents: LabContents): LessonContext {
           revealSourceLocation(location)
       },
       number: (part) => <InlineRunMeasurement part={part} contents={contents} />,
-      instant: (at, children) => (
+      renderEventLink: (at, children) => (
         <LessonEventLink at={at} contents={contents}>
           {children}
         </LessonEventLink>
       ),
-      question: (question, world) => <PredictionQuestion {...{ question, contents, world }} />,
+      question: (question, context) => <PredictionQuestion {...{ question, contents, context }} />,
       live: (block, moment) => <LessonRunDirective {...{ block, contents, moment }} />,
     }
   }, [contents])

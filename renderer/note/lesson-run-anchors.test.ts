@@ -24,8 +24,8 @@ The cure [holds](@rush/pattern/end).
 `)
 
 test('extracts moments in reading order, each with the links of one run', () => {
-  const summary = extractLessonRunAnchors(lesson).map(({ instants, question }) => [
-    ...instants.map(({ what }) => what),
+  const summary = extractLessonRunAnchors(lesson).map(({ eventLinks, question }) => [
+    ...eventLinks.map(({ selector }) => selector),
     ...(question ? ['?'] : []),
   ])
   // A question includes only the links to the run that decides it.
@@ -59,15 +59,15 @@ test('creates a caption for each sentence that links to an event', () => {
     parseMarkdownBlocks(`First [one call](@rush/naive/call:buy). It waits 1.5 s. Then [it ends](@end),
 and [another run](@quiet/naive) begins: "Well." Nothing [more](@end) is said.`)
   const captions = extractLessonCaptions(extractLessonRunAnchors(text))
-  const sentences = captions.map(({ inside }) =>
-    inlinesToPlainText(inside ?? []).replace(/\s+/g, ' '),
+  const sentences = captions.map(({ inlines }) =>
+    inlinesToPlainText(inlines ?? []).replace(/\s+/g, ' '),
   )
   expect(sentences).toEqual([
     'First one call.',
     'Then it ends, and another run begins:',
     'Nothing more is said.',
   ])
-  expect(captions.map(({ instant }) => instant.what)).toEqual(['call:buy', 'end', 'end'])
+  expect(captions.map(({ eventLink }) => eventLink.selector)).toEqual(['call:buy', 'end', 'end'])
 })
 
 test('lets the reading line reach the first and last lines and any position between', () => {

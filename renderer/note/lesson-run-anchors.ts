@@ -14,7 +14,7 @@ import type { EventLink } from '../../app/note/resolve-event-link.ts'
 export interface LessonRunAnchor {
   readonly block: MarkdownBlock
   /** The links to that run, in text order. The view seeks to the first one whose event occurs. */
-  readonly instants: readonly EventLink[]
+  readonly eventLinks: readonly EventLink[]
   /** All event links in the block, including those to other runs. */
   readonly links: readonly EventLink[]
   readonly question: ParsedPredictionQuestion | null
@@ -27,12 +27,14 @@ export function extractLessonRunAnchors(
   return blocks.flatMap((block): readonly LessonRunAnchor[] => {
     switch (block.kind) {
       case 'paragraph':
-        return createMoment(block, extractEventLinks(block.inside), null)
+        return createMoment(block, extractEventLinks(block.children), null)
       case 'question': {
         // The answers identify the deciding run. Links to other runs are only background.
         const decided = block.answers.find(({ at }) => at !== null)?.at
-        const links = extractEventLinks(block.asked).filter((link) => linksToSameRun(link, decided))
-        const start = decided && { ...decided, what: '', pane: null, after: null }
+        const links = extractEventLinks(block.prompt).filter((link) =>
+          linksToSameRun(link, decided),
+        )
+        const start = decided && { ...decided, selector: '', pane: null, after: null }
         return createMoment(block, links.length === 0 && start ? [start] : links, block)
       }
       case 'list':
@@ -55,7 +57,7 @@ export function removeRedundantDirectives(
   return blocks.filter((block) => {
     const isRepeat =
       block.kind === 'live' && linksToSameRun(last, block.at) && last?.pane === block.at.pane
-    last = extractLessonRunAnchors([block]).at(-1)?.instants[0] ?? last
+    last = extractLessonRunAnchors([block]).at(-1)?.eventLinks[0] ?? last
     return !isRepeat
   })
 }
@@ -70,7 +72,7 @@ export function findUpcomingQuestion(
   isOpen: (question: ParsedPredictionQuestion) => boolean,
 ): LessonRunAnchor | null {
   for (const moment of moments.slice(at)) {
-    if (!linksToSameRun(moment.instants[0], moments[at]!.instants[0])) return null
+    if (!linksToSameRun(moment.eventLinks[0], moments[at]!.eventLinks[0])) return null
     if (moment.question !== null && isOpen(moment.question)) return moment
   }
   return null
@@ -78,13 +80,13 @@ export function findUpcomingQuestion(
 
 function createMoment(
   block: MarkdownBlock,
-  instants: readonly EventLink[],
+  eventLinks: readonly EventLink[],
   question: ParsedPredictionQuestion | null,
 ): readonly LessonRunAnchor[] {
-  const [first] = instants
+  const [first] = eventLinks
   if (first === undefined) return []
-  const sameRunLinks = instants.filter((link) => linksToSameRun(link, first))
-  return [{ block, question, instants: sameRunLinks, links: instants }]
+  const sameRunLinks = eventLinks.filter((link) => linksToSameRun(link, first))
+  return [{ block, question, eventLinks: sameRunLinks, links: eventLinks }]
 }
 
 /** Returns all event links in order. */

@@ -125,13 +125,13 @@ export function getFinishedSimulatedRun(state: RunState): QueryableRun | null {
   const { contents } = labStore.get()
   const isUserCode = spec.variant === userVariant && contents !== null
   const origin = isUserCode ? inferBaseVariant(contents, spec.code ?? {}) : spec.variant
-  const created = { spec, result, origin, trace: reader, ask: createCachedQuery(run) }
+  const created = { spec, result, origin, trace: reader, query: createCachedQuery(run) }
   runCache.set(result, created)
   return created
 }
 
-function createCachedQuery(run: number): SqlQueryableRun['ask'] {
-  const results = new Map<string, ReturnType<SqlQueryableRun['ask']>>()
+function createCachedQuery(run: number): SqlQueryableRun['query'] {
+  const results = new Map<string, ReturnType<SqlQueryableRun['query']>>()
   return (sql) => {
     const result =
       results.get(sql) ?? getRpcClient().queryTables({ run, service: null, at: null, sql })

@@ -17,16 +17,16 @@ export type LessonScrollTarget =
 /** The open tab and its scroll target. Setting a new target object repeats the scroll. */
 export const lessonNavigationStore = createStore<{
   part: LessonTabId
-  wanted: LessonScrollTarget | null
+  scrollTarget: LessonScrollTarget | null
 }>({
   part: 'lesson',
-  wanted: null,
+  scrollTarget: null,
 })
 
 /** Opens a tab and optionally scrolls to a target in it. */
 export function showLessonTab(part: LessonTabId, target: LessonScrollTarget | null = null): void {
   showWindowView('note')
-  lessonNavigationStore.set({ part, wanted: target })
+  lessonNavigationStore.set({ part, scrollTarget: target })
 }
 
 /** Returns the target element, or null if it is not rendered. */

@@ -14,7 +14,7 @@ const inlineToText = (inside: readonly MarkdownInline[]): string =>
     .map((part) => {
       if (part.kind === 'footnote') return `[${part.number}]`
       if (part.kind === 'term') return `<${part.term}:${part.text}>`
-      return 'text' in part ? part.text : 'inside' in part ? inlineToText(part.inside) : ''
+      return 'text' in part ? part.text : 'children' in part ? inlineToText(part.children) : ''
     })
     .join('')
 
@@ -65,10 +65,10 @@ test('finds footnotes in text but not in inline code', () => {
   const walk = (inside: readonly MarkdownInline[]) => {
     for (const part of inside) {
       if (part.kind === 'footnote') found.push(part.number)
-      if ('inside' in part) walk(part.inside)
+      if ('children' in part) walk(part.children)
     }
   }
-  walk(paragraph?.kind === 'paragraph' ? paragraph.inside : [])
+  walk(paragraph?.kind === 'paragraph' ? paragraph.children : [])
   expect(found).toEqual([1, 3])
 })
 
@@ -78,13 +78,13 @@ test('escapes HTML and removes script links', () => {
   )
   expect(blocks[0]).toEqual({
     kind: 'paragraph',
-    inside: [{ kind: 'text', text: '<img src=x onerror=alert(1)>' }],
+    children: [{ kind: 'text', text: '<img src=x onerror=alert(1)>' }],
   })
-  const links = (blocks[1] as { inside: readonly MarkdownInline[] }).inside.filter(
+  const links = (blocks[1] as { children: readonly MarkdownInline[] }).children.filter(
     ({ kind }) => kind === 'link',
   )
   expect(links).toEqual([
-    { kind: 'link', href: 'https://x.org', inside: [{ kind: 'text', text: 'b' }] },
+    { kind: 'link', href: 'https://x.org', children: [{ kind: 'text', text: 'b' }] },
   ])
 })
 
@@ -94,7 +94,7 @@ test('marks a glossary term once, as a whole word, in singular or plural, prefer
     ['Outbox', 'Circuit', 'Circuit breaker', 'Inbox', 'vent'],
   )
   const text = blocks
-    .map((block) => ('inside' in block ? inlineToText(block.inside) : ''))
+    .map((block) => ('children' in block ? inlineToText(block.children) : ''))
     .join('|')
   expect(text).toBe(
     'Outbox|An <Outbox:outbox> holds events. The <Circuit breaker:circuit breakers> of one <Circuit:circuit>: outbox, <Inbox:inboxes>.',

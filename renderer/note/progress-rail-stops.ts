@@ -29,7 +29,7 @@ export function computeProgressRailStops(
   let isFirst = false
   for (const { blocks: partBlocks, after } of splitLessonAtQuestions(blocks, lab)) {
     for (const block of partBlocks) {
-      if (block.kind === 'heading') [section, isFirst] = [inlinesToPlainText(block.inside), true]
+      if (block.kind === 'heading') [section, isFirst] = [inlinesToPlainText(block.children), true]
       for (const _moment of extractLessonRunAnchors([block])) {
         stops.push({ section, isFirst, after })
         isFirst = false

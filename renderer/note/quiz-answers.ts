@@ -24,10 +24,10 @@ export interface PredictionAnswer {
 
 /** The answers by question key. `'passed'` means that the user skipped the question. */
 export const predictionAnswerStore = createStore<{
-  said: ReadonlyMap<string, PredictionAnswer | 'passed'>
+  answers: ReadonlyMap<string, PredictionAnswer | 'passed'>
   /** The most recently answered question. Its run may still be playing toward the result. */
   last: string | null
-}>({ said: new Map(), last: null })
+}>({ answers: new Map(), last: null })
 
 /** Returns a key that is unique across labs. */
 export function getQuestionKey(lab: string, question: ParsedPredictionQuestion): string {
@@ -41,9 +41,9 @@ export function recordPredictionAnswer(
   answer: PredictionAnswer | 'passed' | null,
 ): void {
   const key = getQuestionKey(lab, question)
-  predictionAnswerStore.set(({ said }) => {
-    const others = [...said].filter(([other]) => other !== key)
-    return { said: new Map(answer === null ? others : [...others, [key, answer]]), last: key }
+  predictionAnswerStore.set(({ answers }) => {
+    const others = [...answers].filter(([other]) => other !== key)
+    return { answers: new Map(answer === null ? others : [...others, [key, answer]]), last: key }
   })
   const saved = {
     lab,
@@ -55,7 +55,7 @@ export function recordPredictionAnswer(
 
 /** Returns true if the question has been neither answered nor skipped. */
 export function isQuestionUnanswered(lab: string, question: ParsedPredictionQuestion): boolean {
-  return !predictionAnswerStore.get().said.has(getQuestionKey(lab, question))
+  return !predictionAnswerStore.get().answers.has(getQuestionKey(lab, question))
 }
 
 /** Loads the saved answers whenever a lab opens. Call this once. */
@@ -70,7 +70,7 @@ export function loadSavedAnswersOnLabOpen(): void {
       ([question, answer]) => [`${loadedLab} ${question}`, fromSavedAnswer(answer)] as const,
     )
     // Answers in memory take precedence because they have more detail.
-    predictionAnswerStore.set(({ said }) => ({ said: new Map([...saved, ...said]) }))
+    predictionAnswerStore.set(({ answers }) => ({ answers: new Map([...saved, ...answers]) }))
   })
 }
 

@@ -105,7 +105,7 @@ export function goToAdjacentCaption(by: 1 | -1): void {
   if (next === undefined) return
   for (const question of findUnanswered(Math.max(0, reading.at), next.at)) skipQuestion(question)
   if (scrollArea !== null) scrollToMoment(scrollArea, next.at)
-  seekToEventLink(next.instant)
+  seekToEventLink(next.eventLink)
 }
 
 /** Scrolls a moment to the reading line and seeks to it. */
@@ -121,7 +121,7 @@ export function findCurrentCaptionIndex(
   captions: readonly LessonCaption[],
   { at, chosen }: LessonReadingPosition,
 ): number {
-  const exact = captions.findIndex(({ instant }) => instant === chosen)
+  const exact = captions.findIndex(({ eventLink }) => eventLink === chosen)
   return exact < 0 ? captions.findIndex((caption) => caption.at === at) : exact
 }
 
@@ -189,9 +189,9 @@ function showMoment(at: number, chosen?: EventLink): void {
   const moment = moments[at]
   // Another lab may have been opened in the meantime.
   if (lab === null || lab.id !== labStore.get().id) return
-  const isInMoment = chosen === undefined || moment?.instants.includes(chosen)
+  const isInMoment = chosen === undefined || moment?.eventLinks.includes(chosen)
   if (moment === undefined || !isInMoment) {
-    if (chosen !== undefined) seekToLessonRunAnchor({ instants: [chosen] }, null, lab, chosen)
+    if (chosen !== undefined) seekToLessonRunAnchor({ eventLinks: [chosen] }, null, lab, chosen)
     return
   }
   coveredQuestion = findUpcomingQuestion(moments, at, (question) =>
@@ -245,7 +245,7 @@ export function useLessonScrollSync(
   }, [area, blocks, description])
   const at = useStore(readingPositionStore, (state) => state.at)
   // An answer can reveal the current paragraph, so it must trigger a render.
-  useStore(predictionAnswerStore, ({ said }) => said)
+  useStore(predictionAnswerStore, ({ answers }) => answers)
   useEffect(() => {
     for (const element of area.current ? queryMoments(area.current) : []) {
       element.classList.toggle('current', element.dataset.moment === String(at))

@@ -22,7 +22,7 @@ import { resetTimelineZoom } from '../viewer/timeline/time-window.ts'
 import type { LessonRunAnchor } from './lesson-run-anchors.ts'
 import { findEventLinkRow, getMatchingRun, type QueryableRun } from './match-lesson-run.ts'
 
-type MomentLinks = Pick<LessonRunAnchor, 'instants'>
+type MomentLinks = Pick<LessonRunAnchor, 'eventLinks'>
 
 /** Counts requests, so that only the latest one takes effect. */
 let latestRequestId = 0
@@ -55,7 +55,7 @@ export async function withDisplayedRun(
   const record = await getOrExecuteRun(spec)
   const isCurrent = requestId === latestRequestId && lessonFollowModeStore.get().isLeading
   if (record === null || !isCurrent || finishedRunCache.get(record.id) === undefined) return
-  const rows = record.readings.trace.count
+  const rows = record.indexes.trace.count
   runWithoutExitingFollowMode(rows, () => {
     applyRunSettings(record.spec)
     finishedRunCache.show(record.id, rows)
@@ -93,15 +93,15 @@ export function seekToLessonRunAnchor(
   chosen?: EventLink,
 ): void {
   if (pendingAnswers > 0 && chosen === undefined) return
-  const [first] = moment.instants
+  const [first] = moment.eventLinks
   const target = first?.run ? resolveRunReference(first.run, lab) : null
   if (target === null || typeof target === 'string') return
   void withLessonRun(target, lab, (run) => {
-    const instants = chosen === undefined ? moment.instants : [chosen]
+    const instants = chosen === undefined ? moment.eventLinks : [chosen]
     const shown = instants.find((link) => typeof findEventLinkRow(run, link, lab) === 'number')
     // In the user's variation, none of the events may occur. The view is then left unchanged.
     if (shown === undefined) return
-    const links = [...moment.instants, ...(ahead?.instants ?? [])]
+    const links = [...moment.eventLinks, ...(ahead?.eventLinks ?? [])]
     seekAndHideLaterEvents(
       run,
       findEventLinkRow(run, shown, lab) as number,
@@ -146,7 +146,7 @@ export function playRunToPredictionAnswer(
   run: QueryableRun,
   lab: LabDescription,
 ): void {
-  const from = findLastLinkedRow(question.instants, run, lab)
+  const from = findLastLinkedRow(question.eventLinks, run, lab)
   const row = findEventLinkRow(run, answer, lab)
   const check = findLinkedCheck(answer, run, lab)
   // An `eventually` check is decided at the end of the run.
@@ -176,18 +176,18 @@ export function playRunToRow(
 
 /** Returns the result of the check that a link refers to, or null if there is none. */
 export function findLinkedCheck(
-  { what }: EventLink,
+  { selector }: EventLink,
   { result }: QueryableRun,
   lab: LabDescription,
 ): CheckResult | null {
-  if (!what.startsWith('check:')) return null
-  const check = findCheckByPrefix(what.slice('check:'.length), lab, result)
+  if (!selector.startsWith('check:')) return null
+  const check = findCheckByPrefix(selector.slice('check:'.length), lab, result)
   return typeof check === 'string' ? null : check
 }
 
 /** Shows the pane that best displays a linked event. */
-function showPaneForLink({ pane, what }: EventLink): void {
-  if (pane === null) showOnlyRunView(what.startsWith('check:') ? 'checks' : 'code')
+function showPaneForLink({ pane, selector }: EventLink): void {
+  if (pane === null) showOnlyRunView(selector.startsWith('check:') ? 'checks' : 'code')
   else if (pane === 'sequence' || pane === 'tables' || pane === 'checks') showOnlyRunView(pane)
   else showOnlyRunView('charts', pane)
 }

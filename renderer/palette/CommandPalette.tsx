@@ -27,7 +27,13 @@ type PaletteHit = SearchHit<PaletteTarget>
 /** Searches all content and commands, and navigates to the chosen result. */
 export function CommandPalette({ open, onClose }: { open: boolean; onClose: () => void }) {
   return (
-    <Dialog open={open} onClose={onClose} title={t('palette.find')} bare className="palette">
+    <Dialog
+      open={open}
+      onClose={onClose}
+      title={t('palette.find')}
+      hidesHeading
+      className="palette"
+    >
       <Search onDone={onClose} />
     </Dialog>
   )
@@ -151,7 +157,7 @@ function HighlightedSentence({ hit: { sentence, marks } }: { hit: PaletteHit }) 
 
 /** Returns the results. Local and remote results update together when the main process responds. */
 function useSearchResults(query: string): { items: readonly PaletteHit[]; isCurrent: boolean } {
-  const { finder, all } = useLocalEntries()
+  const { searchIndex, all } = useLocalEntries()
   const [found, setFound] = useState<{ query: string; items: readonly PaletteHit[] }>()
   useEffect(() => {
     let isActive = true
@@ -163,7 +169,7 @@ function useSearchResults(query: string): { items: readonly PaletteHit[]; isCurr
         .find(request)
         .then(({ hits, isWhole }) => {
           if (!isActive) return
-          const items = groupHitsByKind([...finder.find(query), ...hits])
+          const items = groupHitsByKind([...searchIndex.find(query), ...hits])
           // An empty result is final only after all labs have been indexed.
           if (isWhole || items.length > 0) setFound({ query, items })
           if (!isWhole) timer = setTimeout(search, pollMs)
@@ -173,7 +179,7 @@ function useSearchResults(query: string): { items: readonly PaletteHit[]; isCurr
       isActive = false
       clearTimeout(timer)
     }
-  }, [query, finder])
+  }, [query, searchIndex])
   if (query.trim() === '') return { items: all, isCurrent: true }
   return { items: found?.items ?? none, isCurrent: found?.query === query }
 }
@@ -183,18 +189,21 @@ const none: readonly PaletteHit[] = []
 const pollMs = 400
 
 /** Returns a search index of local commands, and the list to show for an empty query. */
-function useLocalEntries(): { finder: SearchIndex<PaletteTarget>; all: readonly PaletteHit[] } {
+function useLocalEntries(): {
+  searchIndex: SearchIndex<PaletteTarget>
+  all: readonly PaletteHit[]
+} {
   const contents = useStore(labStore, (state) => state.contents)
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
-  const handlers = useStore(commandHandlersStore, (state) => state.doers)
+  const handlers = useStore(commandHandlersStore, (state) => state.handlers)
   return useMemo(() => {
     const entries = [
       ...getCommandPaletteEntries((id) => handlers.has(id)),
       ...getLanguagePaletteEntries(),
       ...(contents ? getLabPaletteEntries(contents) : []),
     ]
-    const finder = new SearchIndex<PaletteTarget>()
-    finder.setDocuments('window', entries)
+    const searchIndex = new SearchIndex<PaletteTarget>()
+    searchIndex.setDocuments('window', entries)
     const labs = (catalogue?.labs ?? []).map(({ id, title, summary }) => {
       const place = { kind: 'lab', lab: id } as const
       return { kind: 'lab', lab: id, title, text: summary, place } as const
@@ -202,6 +211,6 @@ function useLocalEntries(): { finder: SearchIndex<PaletteTarget>; all: readonly 
     const all = [...entries, ...labs].map(({ text: sentence, ...entry }) => {
       return { ...entry, sentence, marks: [], isExact: true }
     })
-    return { finder, all }
+    return { searchIndex, all }
   }, [contents, catalogue, handlers])
 }

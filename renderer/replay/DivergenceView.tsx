@@ -15,10 +15,10 @@ const rowsAfter = 500
 /** Shows the recorded and the replayed events side by side around a divergence. */
 export function DivergenceView(props: {
   replaying: ReplayStatus
-  parted: Extract<ReplayVerdict, { kind: 'diverged' }>
+  divergence: Extract<ReplayVerdict, { kind: 'diverged' }>
   onClose: () => void
 }) {
-  const { replaying, parted: divergence, onClose } = props
+  const { replaying, divergence, onClose } = props
   const { expected, actual, source, reason } = replaying
   const { event, until, fields } = divergence
   const isExact = event === until && expected !== null

@@ -12,7 +12,7 @@ import './replay.css'
 
 /** Shows the status of a replay below the time bar. */
 export function ReplayStatusBar() {
-  const { replaying, sides } = useStore(replayStore, (state) => state)
+  const { replaying, showsSideBySide } = useStore(replayStore, (state) => state)
   if (replaying === null) return null
   const { verdict, source, labChanged, reason } = replaying
   const isDone = verdict !== null && typeof verdict !== 'string'
@@ -46,7 +46,7 @@ export function ReplayStatusBar() {
       <span className="grow" />
       {divergence && (
         <>
-          <Button weight="quiet" onClick={() => replayStore.set({ sides: true })}>
+          <Button weight="quiet" onClick={() => replayStore.set({ showsSideBySide: true })}>
             {t('replay.bothSides')}
           </Button>
           <Button weight="quiet" icon="jump" onClick={() => runStore.seek(divergence.event)}>
@@ -58,13 +58,13 @@ export function ReplayStatusBar() {
         icon="cross"
         size={12}
         label={t('replay.putTheReplayAway')}
-        onClick={() => replayStore.set({ replaying: null, sides: false })}
+        onClick={() => replayStore.set({ replaying: null, showsSideBySide: false })}
       />
-      {divergence && sides && (
+      {divergence && showsSideBySide && (
         <DivergenceView
           replaying={replaying}
-          parted={divergence}
-          onClose={() => replayStore.set({ sides: false })}
+          divergence={divergence}
+          onClose={() => replayStore.set({ showsSideBySide: false })}
         />
       )}
     </div>

@@ -39,30 +39,30 @@ export function SavedReplaysDialog({ open, onClose }: { open: boolean; onClose: 
         <Button
           icon="save"
           keys={formatShortcut('save-run')}
-          tip={t('replay.saveAsAFile')}
+          tooltip={t('replay.saveAsAFile')}
           onClick={downloadReplay}
         >
           {t('replay.saveItAsA')}
         </Button>
         <Button
           keys={formatShortcut('open-replay')}
-          tip={t('replay.openAReplayFile')}
+          tooltip={t('replay.openAReplayFile')}
           onClick={choose}
         >
           {t('replay.openAFile')}
         </Button>
       </div>
-      <ReplayList kept={saved} read={reload} onClose={onClose} />
+      <ReplayList savedReplays={saved} read={reload} onClose={onClose} />
     </Dialog>
   )
 }
 
 function ReplayList(props: {
-  kept: SavedReplayList | null
+  savedReplays: SavedReplayList | null
   read: () => Promise<void>
   onClose: () => void
 }) {
-  const { kept: saved, read: reload, onClose } = props
+  const { savedReplays: saved, read: reload, onClose } = props
   const labs = useStore(catalogueStore, ({ catalogue }) => catalogue?.labs ?? [])
   if (saved === null) return null
   const getTitle = (id: string) => labs.find((lab) => lab.id === id)?.title ?? id

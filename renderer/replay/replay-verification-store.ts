@@ -46,10 +46,13 @@ export interface ReplayStatus {
   readonly isViewOnly?: boolean
 }
 
-/** `sides` is true while the side-by-side divergence view is open. */
-export const replayStore = createStore<{ replaying: ReplayStatus | null; sides: boolean }>({
+/** `showsSideBySide` is true while the side-by-side divergence view is open. */
+export const replayStore = createStore<{
+  replaying: ReplayStatus | null
+  showsSideBySide: boolean
+}>({
   replaying: null,
-  sides: false,
+  showsSideBySide: false,
 })
 
 /** Replay notices share a topic, so that each one replaces the previous one. */
@@ -90,7 +93,10 @@ export async function openReplay(from: ApiParams<'readReplay'>, source: string):
     if (contents?.summary.id !== replay.lab) return
     const missing = findMissingSetting(contents.summary.description, replay)
     if (missing !== null) {
-      showNotice(t('replay.cantBeReplayedThis', { source, gone: missing }), { stays: true, topic })
+      showNotice(t('replay.cantBeReplayedThis', { source, gone: missing }), {
+        isPersistent: true,
+        topic,
+      })
       return
     }
     withdrawConsentRequest('replay')
@@ -147,7 +153,7 @@ function showWithoutRunning(replay: Replay, info: ReplayInfo): void {
   const nothing = { verdict: null, actual: null, reason: null }
   replayStore.set({
     replaying: { ...info, ...nothing, fingerprint, isViewOnly: true },
-    sides: false,
+    showsSideBySide: false,
   })
 }
 
@@ -156,7 +162,7 @@ function closeView({ lab, variant }: Replay): void {
   showReplayCode({ lab, variant, code: {} })
   // The user may have started another run in the meantime, and that run stays.
   if (runStore.state.run === null) runStore.clear()
-  replayStore.set({ replaying: null, sides: false })
+  replayStore.set({ replaying: null, showsSideBySide: false })
 }
 
 function start(replay: Replay, info: ReplayInfo): void {
@@ -164,7 +170,7 @@ function start(replay: Replay, info: ReplayInfo): void {
   const { fingerprint } = replay
   const replaying = { ...info, fingerprint, verdict: null, actual: null, reason: null }
   void runStore.start(spec)
-  replayStore.set({ replaying, sides: false })
+  replayStore.set({ replaying, showsSideBySide: false })
   verifyWhenDone(spec, replay, replaying)
 }
 
@@ -207,7 +213,7 @@ export async function verifyRunIsRepeatable(): Promise<void> {
   const source = t('replay.theSameRunAgain')
   const initial = { source, fingerprint, expected: reader, actual: null, labChanged: false }
   const replaying = { ...initial, verdict: null, reason: null }
-  replayStore.set({ replaying, sides: false })
+  replayStore.set({ replaying, showsSideBySide: false })
   const setOutcome = (change: Partial<ReplayStatus>) => {
     if (replayStore.get().replaying !== replaying) return
     replayStore.set({ replaying: { ...replaying, ...change } })
@@ -233,12 +239,12 @@ export function dismissReplayOnNavigation(): void {
   runStore.subscribe(() => {
     if (runStore.state.spec === spec) return
     spec = runStore.state.spec
-    replayStore.set({ replaying: null, sides: false })
+    replayStore.set({ replaying: null, showsSideBySide: false })
   })
   labStore.subscribe(() => {
-    const { borrowed } = replayCodeStore.get()
-    if (borrowed !== null && borrowed.lab !== labStore.get().id) {
-      replayCodeStore.set({ borrowed: null })
+    const { replayCode } = replayCodeStore.get()
+    if (replayCode !== null && replayCode.lab !== labStore.get().id) {
+      replayCodeStore.set({ replayCode: null })
       lockedVariantStore.set({ variant: null })
     }
   })

@@ -15,8 +15,8 @@ export function showReplayRecording(spec: ApiParams<'startRun'>, trace: TraceRea
     runStore.clear()
     return
   }
-  const readings = new IndexedTrace(trace)
-  readings.indexRows(() => false)
+  const indexes = new IndexedTrace(trace)
+  indexes.indexRows(() => false)
   const messages = new LinkMessageIndex(trace, new Uint8Array(0))
-  runStore.show({ ...createEmptyRunState(), phase: 'done', spec, readings, messages }, trace.count)
+  runStore.show({ ...createEmptyRunState(), phase: 'done', spec, indexes, messages }, trace.count)
 }

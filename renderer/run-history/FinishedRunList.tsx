@@ -24,7 +24,7 @@ export function FinishedRunList() {
       </EmptyState>
     )
   }
-  return <RunList kept={history} />
+  return <RunList finishedRuns={history} />
 }
 
 /** Registers the commands that switch between runs. */
@@ -36,10 +36,10 @@ export function useRunNavigationCommands(): void {
   })
 }
 
-function RunList({ kept: history }: { kept: FinishedRunsState }) {
+function RunList({ finishedRuns: history }: { finishedRuns: FinishedRunsState }) {
   const list = useRef<HTMLUListElement>(null)
   const [renaming, setRenaming] = useState<number | null>(null)
-  const { runs, shown, evictedTitles: evicted } = history
+  const { runs, displayedId, evictedTitles: evicted } = history
   const handleKeyDown = (event: KeyboardEvent) => {
     const buttons = [...(list.current?.querySelectorAll<HTMLElement>('.kept-name') ?? [])]
     const index = buttons.indexOf(document.activeElement as HTMLElement)
@@ -73,7 +73,7 @@ function RunList({ kept: history }: { kept: FinishedRunsState }) {
             ) : (
               <RunRow
                 run={leaf.run}
-                shown={leaf.run.id === shown}
+                isDisplayed={leaf.run.id === displayedId}
                 onRename={() => setRenaming(leaf.run.id)}
               />
             )}
@@ -108,8 +108,8 @@ function TreeLines({ leaf }: { leaf: RunTreeRow<RunRecord> }) {
   )
 }
 
-function RunRow(props: { run: RunRecord; shown: boolean; onRename: () => void }) {
-  const { run, shown, onRename } = props
+function RunRow(props: { run: RunRecord; isDisplayed: boolean; onRename: () => void }) {
+  const { run, isDisplayed, onRename } = props
   const { variant, code } = run.spec
   const edited = variant !== userVariant && code !== undefined
   const when = run.branch
@@ -121,7 +121,7 @@ function RunRow(props: { run: RunRecord; shown: boolean; onRename: () => void })
         type="button"
         className="kept-name"
         data-run={run.id}
-        aria-current={shown ? 'true' : undefined}
+        aria-current={isDisplayed ? 'true' : undefined}
         onClick={() => showCachedRun(run.id)}
       >
         <span className="cut" title={run.title}>

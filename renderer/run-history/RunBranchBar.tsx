@@ -16,13 +16,13 @@ import './runs.css'
  * Shows the current run's branches, each with its branch point, its change, and its check results.
  */
 export function RunBranchBar() {
-  const { runs, shown } = useStore(finishedRunCache.store, (state) => state)
+  const { runs, displayedId } = useStore(finishedRunCache.store, (state) => state)
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
-    const current = shown === null ? null : list.current?.querySelector('[aria-current]')
+    const current = displayedId === null ? null : list.current?.querySelector('[aria-current]')
     current?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
-  }, [shown])
-  const root = shown === null ? undefined : findRootRun(runs, shown)
+  }, [displayedId])
+  const root = displayedId === null ? undefined : findRootRun(runs, displayedId)
   const family = root && runs.filter((run) => findRootRun(runs, run.id) === root)
   const isCovered = useRun(({ cover }) => cover !== null)
   if (isCovered || root === undefined || family === undefined || family.length < 2) return null
@@ -32,12 +32,12 @@ export function RunBranchBar() {
         {flattenRunTree(family).map(({ run, rails }) => (
           <li key={run.id}>
             {run !== root && <span className="twig">{'└'.padStart(rails.length, ' ')}</span>}
-            <BranchButton run={run} shown={run.id === shown} original={run === root} />
+            <BranchButton run={run} isDisplayed={run.id === displayedId} original={run === root} />
           </li>
         ))}
       </ol>
       <span className="grow" />
-      {shown !== root.id && (
+      {displayedId !== root.id && (
         <Button
           weight="quiet"
           icon="back"
@@ -53,15 +53,15 @@ export function RunBranchBar() {
 
 function BranchButton({
   run,
-  shown,
+  isDisplayed,
   original,
 }: {
   run: RunRecord
-  shown: boolean
+  isDisplayed: boolean
   original: boolean
 }) {
   const parent = finishedRunCache.get(run.branch?.parent ?? null)
-  const { nowHeld, nowFailed } = diffCheckResults(
+  const { newlyPassed, newlyFailed } = diffCheckResults(
     run.result.checks,
     parent?.result.checks ?? run.result.checks,
   )
@@ -71,15 +71,15 @@ function BranchButton({
   const tooltipLines = [
     run.title,
     ...(run.branch ? [t('runs.fromTheEvent', { event: formatCount(run.branch.event) })] : []),
-    ...nowHeld.map((name) => t('runs.nowHeld', { name })),
-    ...nowFailed.map((name) => t('runs.nowFailed', { name })),
+    ...newlyPassed.map((name) => t('runs.nowHeld', { name })),
+    ...newlyFailed.map((name) => t('runs.nowFailed', { name })),
     ...(warning === '' ? [] : [warning]),
   ]
   return (
     <button
       type="button"
       className="twig-run"
-      aria-current={shown ? 'true' : undefined}
+      aria-current={isDisplayed ? 'true' : undefined}
       title={tooltipLines.join('\n')}
       onClick={() => showCachedRun(run.id)}
     >
@@ -88,7 +88,9 @@ function BranchButton({
         <small className="num">{t('runs.event', { event: formatCount(run.branch.event) })}</small>
       )}
       <small className={failed ? 'failed' : ''}>{verdict}</small>
-      {nowHeld.length > 0 && <small>{t('runs.countNowHeld', { count: nowHeld.length })}</small>}
+      {newlyPassed.length > 0 && (
+        <small>{t('runs.countNowHeld', { count: newlyPassed.length })}</small>
+      )}
       {warning !== '' && <small className="failed">{t('runs.anotherBeginning')}</small>}
     </button>
   )

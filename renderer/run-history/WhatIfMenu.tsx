@@ -48,11 +48,11 @@ function Choices() {
 }
 
 function explainNoOptions(): string {
-  const { result, reader, readings, cursorRow } = runStore.state
+  const { result, reader, indexes, cursorRow } = runStore.state
   if (result === null) return t('runs.onlyARunThatHas')
   if (result.host === 'threads') return t('runs.aMeasuredRunCannot')
   const lane = reader.instance(cursorRow)
-  const down = readings.outages
+  const down = indexes.outages
     .at(cursorRow)
     .some((outage) => isInstanceDownOutage(outage.kind) && outage.lane === lane)
   return down

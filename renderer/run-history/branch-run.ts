@@ -33,12 +33,12 @@ export function createWhatIfMenuHandler(store: RunStore): (event: MouseEvent<HTM
 
 /** Returns the what-if options at the cursor. There are none until the run has ended. */
 export function listWhatIfOptionsAtCursor(): WhatIfOption[] {
-  const { reader, readings, messages, faults, cursorRow, result } = runStore.state
+  const { reader, indexes, messages, faults, cursorRow, result } = runStore.state
   // A run on real threads is not reproducible, so it cannot be branched.
   if (result === null || result.host === 'threads') return []
-  const { outages } = readings
+  const { outages } = indexes
   return listWhatIfOptions(
-    { trace: reader, messages, outages, faults, words: formatFaultDescription },
+    { trace: reader, messages, outages, faults, formatFault: formatFaultDescription },
     cursorRow,
   )
 }
@@ -63,7 +63,7 @@ export function createBranchRequest(
 
 /** Runs a branch, stores it under its parent, and shows it at the branch point. */
 export async function startBranchRun({ change, event, faults }: WhatIfOption): Promise<void> {
-  const parent = finishedRunCache.shown
+  const parent = finishedRunCache.displayedRun
   if (parent === undefined) {
     showNotice(t('runs.onlyARunThat'))
     return
@@ -77,7 +77,8 @@ export async function startBranchRun({ change, event, faults }: WhatIfOption): P
  * Returns a warning if a branch diverges from its parent too early, and otherwise an empty string.
  */
 export function formatEarlyBranchDivergence({ branch }: RunRecord): string {
-  if (branch === null || branch.parted === null || branch.parted > branch.event) return ''
-  const row = formatCount(branch.parted)
+  if (branch === null || branch.divergenceRow === null || branch.divergenceRow > branch.event)
+    return ''
+  const row = formatCount(branch.divergenceRow)
   return t('runs.differsAlreadyAtEvent', { row })
 }

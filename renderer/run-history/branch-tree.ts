@@ -66,14 +66,14 @@ export function formatCheckSummary(checks: readonly CheckResult[]): string {
 export function diffCheckResults(
   checks: readonly CheckResult[],
   before: readonly CheckResult[],
-): { nowHeld: string[]; nowFailed: string[] } {
+): { newlyPassed: string[]; newlyFailed: string[] } {
   const failed = new Map(before.map((check) => [check.name, isCheckViolated(check)]))
   const nowHeld = checks.filter((check) => failed.get(check.name) === true && check.held)
   const nowFailed = checks.filter(
     (check) => failed.get(check.name) === false && isCheckViolated(check),
   )
   return {
-    nowHeld: nowHeld.map(({ name }) => name),
-    nowFailed: nowFailed.map(({ name }) => name),
+    newlyPassed: nowHeld.map(({ name }) => name),
+    newlyFailed: nowFailed.map(({ name }) => name),
   }
 }

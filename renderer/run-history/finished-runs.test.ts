@@ -35,11 +35,11 @@ class Harness {
     client: () => this.client,
     frames: { next: (callback) => void this.frames.push(callback), nowMs: () => 0 },
   })
-  kept = new FinishedRunCache(this.store, { runs: 3, bytes: 1 << 30 })
+  runCache = new FinishedRunCache(this.store, { runs: 3, bytes: 1 << 30 })
 
   constructor() {
-    this.kept.open('outbox')
-    this.kept.watch()
+    this.runCache.open('outbox')
+    this.runCache.watch()
   }
   settle(): void {
     for (let i = 0; i < 100 && this.frames.length > 0; i++) {
@@ -83,16 +83,16 @@ beforeEach(() => {
   harness = new Harness()
 })
 const titles = () =>
-  harness.kept.state.runs.map(({ title }) => title.replace(/^naive · | · rush$/g, ''))
+  harness.runCache.state.runs.map(({ title }) => title.replace(/^naive · | · rush$/g, ''))
 
 test('stores each finished run and preserves its position and title when it is repeated', async () => {
   await harness.run(1)
   await harness.run(2)
-  harness.kept.rename(1, '  the first ')
-  harness.kept.rename(2, '   ')
+  harness.runCache.rename(1, '  the first ')
+  harness.runCache.rename(2, '   ')
   await harness.run(1)
   expect(titles()).toEqual(['the first', 'seed 2'])
-  expect(harness.kept.state.shown).toBe(1)
+  expect(harness.runCache.state.displayedId).toBe(1)
   // The same settings with a different outcome (because the code changed on disk) count as a new
   // run.
   await harness.run(1, 'other')
@@ -103,26 +103,26 @@ test('shows a stored run at a row without executing it again', async () => {
   await harness.run(1)
   await harness.run(2)
   expect(harness.store.state.reader.payload(3)).toBe('run 2')
-  harness.kept.show(1, 2)
+  harness.runCache.show(1, 2)
   harness.settle()
   expect(harness.store.state).toMatchObject({ phase: 'done', rows: 3, cursorRow: 2 })
   expect(harness.store.state.reader.payload(3)).toBe('run 1')
   expect(harness.store.state.tables).not.toBeNull()
-  expect(harness.kept.shown!.spec.seed).toBe(1)
+  expect(harness.runCache.displayedRun!.spec.seed).toBe(1)
   expect(harness.started).toHaveLength(2)
-  expect(harness.kept.state.runs).toHaveLength(2)
+  expect(harness.runCache.state.runs).toHaveLength(2)
 })
 
 test('selects no run while one is executing, and restores a removed run', async () => {
   await harness.run(1)
   void harness.store.start(spec(2))
-  expect(harness.kept.state.shown).toBeNull()
+  expect(harness.runCache.state.displayedId).toBeNull()
   await harness.end('f2')
-  const restore = harness.kept.remove(2)
+  const restore = harness.runCache.remove(2)
   expect(titles()).toEqual(['seed 1'])
   restore()
   expect(titles()).toEqual(['seed 1', 'seed 2'])
-  expect(harness.kept.state.shown).toBe(2)
+  expect(harness.runCache.state.displayedId).toBe(2)
 })
 
 test('stores runs separately for each lab', async () => {
@@ -130,39 +130,39 @@ test('stores runs separately for each lab', async () => {
   await harness.run(2)
   harness.store.seek(2)
   harness.settle()
-  const restore = harness.kept.remove(1)
-  harness.kept.open('saga')
+  const restore = harness.runCache.remove(1)
+  harness.runCache.open('saga')
   expect(titles()).toEqual([])
   expect(harness.store.state).toMatchObject({ phase: 'idle', result: null, rows: 0 })
   restore()
-  expect([titles(), harness.kept.lastViewed]).toEqual([[], undefined])
-  harness.kept.open('outbox')
+  expect([titles(), harness.runCache.lastViewed]).toEqual([[], undefined])
+  harness.runCache.open('outbox')
   expect(titles()).toEqual(['seed 1', 'seed 2'])
-  expect(harness.kept.lastViewed).toEqual({ id: 2, row: 2 })
-  expect(harness.kept.state.shown).toBeNull()
+  expect(harness.runCache.lastViewed).toEqual({ id: 2, row: 2 })
+  expect(harness.runCache.state.displayedId).toBeNull()
 })
 
 test('links a branch to its parent and detaches it when the parent is removed', async () => {
   await harness.run(1)
-  harness.kept.start(spec(9), { parent: 1, event: 2, change: 'this message is lost' })
+  harness.runCache.start(spec(9), { parent: 1, event: 2, change: 'this message is lost' })
   await harness.end('f9', false)
-  const branch = harness.kept.shown!
+  const branch = harness.runCache.displayedRun!
   expect(branch).toMatchObject({ title: 'this message is lost', branch: { parent: 1, event: 2 } })
-  harness.kept.remove(1)
-  expect(harness.kept.get(branch.id)!.branch).toBeNull()
+  harness.runCache.remove(1)
+  expect(harness.runCache.get(branch.id)!.branch).toBeNull()
 })
 
 test('evicts and reports the oldest run, but not the ancestors of the displayed run', async () => {
   await harness.run(1)
   await harness.run(2)
-  harness.kept.start(spec(3), { parent: 1, event: 2, change: 'delayed' })
+  harness.runCache.start(spec(3), { parent: 1, event: 2, change: 'delayed' })
   await harness.end('f3')
-  harness.kept.start(spec(4), { parent: 1, event: 2, change: 'dropped' })
+  harness.runCache.start(spec(4), { parent: 1, event: 2, change: 'dropped' })
   await harness.end('f4')
   expect(titles()).toEqual(['seed 1', 'delayed', 'dropped'])
-  expect(harness.kept.state.evictedTitles).toEqual(['naive · seed 2 · rush'])
-  harness.kept.open('saga')
-  expect(harness.kept.state.evictedTitles).toEqual([])
+  expect(harness.runCache.state.evictedTitles).toEqual(['naive · seed 2 · rush'])
+  harness.runCache.open('saga')
+  expect(harness.runCache.state.evictedTitles).toEqual([])
 })
 
 test('enforces the size limit but never evicts the displayed run', () => {
@@ -174,7 +174,7 @@ test('enforces the size limit but never evicts the displayed run', () => {
   const ids = (runs: { id: number }[]) => runs.map(({ id }) => id).join()
   const limits = { runs: 10, bytes: 100 }
   const result = evictCachedRuns([run(1, 40), run(2, 40), run(3, 40)], 1, limits)
-  expect([ids(result.keep), ids(result.letGo)]).toEqual(['1,3', '2'])
+  expect([ids(result.keep), ids(result.evicted)]).toEqual(['1,3', '2'])
   expect(ids(evictCachedRuns([run(1, 40), run(2, 400)], 2, limits).keep)).toBe('2')
   const orphan = evictCachedRuns([run(1, 90), run(2, 40, 1)], 9, limits)
   expect(orphan.keep).toEqual([run(2, 40)])
@@ -212,8 +212,8 @@ test('summarizes check results and their changes from the parent', () => {
   expect(formatCheckSummary([...checks(true), rare] as never)).toBe('1 passed, 1 not observed')
   expect(formatCheckSummary([...checks(true), open] as never)).toBe('1 passed, 1 not evaluated')
   expect(diffCheckResults(checks(true, false, true), checks(true, true, false))).toEqual({
-    nowHeld: ['c2'],
-    nowFailed: ['c1'],
+    newlyPassed: ['c2'],
+    newlyFailed: ['c1'],
   })
 })
 

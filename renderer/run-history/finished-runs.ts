@@ -28,7 +28,7 @@ export interface RunBranchPoint {
    * The first row that differs from the parent. If it is at or before `event`, something other than
    * the change caused it. Null if no row differs or the traces have not been compared yet.
    */
-  readonly parted: number | null
+  readonly divergenceRow: number | null
 }
 
 /** A finished run with all the data that the panes display. */
@@ -45,7 +45,7 @@ export interface RunRecord extends FinishedRun {
   readonly shapes: readonly TableDefinition[]
   readonly changes: readonly TableRowChange[]
   /** The trace and its indexes. */
-  readonly readings: IndexedTrace
+  readonly indexes: IndexedTrace
   /** Null if the run is not a branch or its parent was evicted. */
   readonly branch: RunBranchPoint | null
   /** The memory that the trace uses. */
@@ -57,7 +57,7 @@ export interface FinishedRunsState {
   /** In order of creation. */
   readonly runs: readonly RunRecord[]
   /** The ID of the displayed run, or null if none of these runs is displayed. */
-  readonly shown: number | null
+  readonly displayedId: number | null
   /** The titles of evicted runs, most recent first. */
   readonly evictedTitles: readonly string[]
 }
@@ -71,7 +71,7 @@ interface LastViewed {
 export class FinishedRunCache {
   readonly store: Store<FinishedRunsState> = createStore<FinishedRunsState>({
     runs: [],
-    shown: null,
+    displayedId: null,
     evictedTitles: [],
   })
   readonly #runs: RunStore
@@ -107,8 +107,8 @@ export class FinishedRunCache {
   }
 
   /** The displayed run, if it has finished. */
-  get shown(): RunRecord | undefined {
-    return this.get(this.state.shown)
+  get displayedRun(): RunRecord | undefined {
+    return this.get(this.state.displayedId)
   }
 
   /**
@@ -122,8 +122,11 @@ export class FinishedRunCache {
   }
 
   /** Starts a branch run and seeks to its branch point. */
-  async start(spec: ApiParams<'startRun'>, branch: Omit<RunBranchPoint, 'parted'>): Promise<void> {
-    this.#pendingBranches.set(spec, { ...branch, parted: null })
+  async start(
+    spec: ApiParams<'startRun'>,
+    branch: Omit<RunBranchPoint, 'divergenceRow'>,
+  ): Promise<void> {
+    this.#pendingBranches.set(spec, { ...branch, divergenceRow: null })
     await this.#runs.start(spec)
     this.#runs.seek(branch.event)
   }
@@ -135,19 +138,19 @@ export class FinishedRunCache {
   #sync(): RunRecord | null {
     const { phase, spec, result } = this.#runs.state
     if (phase === 'idle' || phase === 'starting' || phase === 'running') {
-      if (this.state.shown !== null) this.store.set({ shown: null })
+      if (this.state.displayedId !== null) this.store.set({ displayedId: null })
       return null
     }
     if (result === null || spec === null) return null
     if (result === this.#lastResult) {
       // The run store restored this run because the next one failed to start.
       const restored = this.state.runs.find((run) => run.result === result)
-      if (restored !== undefined && this.state.shown === null)
-        this.store.set({ shown: restored.id })
+      if (restored !== undefined && this.state.displayedId === null)
+        this.store.set({ displayedId: restored.id })
       return null
     }
     this.#lastResult = result
-    const { runs, kept: record } = this.#upsert(this.#runs.state, spec, result)
+    const { runs, record } = this.#upsert(this.#runs.state, spec, result)
     this.#applyLimits(runs, record.id)
     return record
   }
@@ -156,14 +159,14 @@ export class FinishedRunCache {
   add(ended: FinishedRun): RunRecord | null {
     const { spec, result } = ended
     if (spec === null || result === null) return null
-    const { runs, kept: record } = this.#upsert(ended, spec, result)
-    this.#applyLimits(runs, this.state.shown)
+    const { runs, record } = this.#upsert(ended, spec, result)
+    this.#applyLimits(runs, this.state.displayedId)
     return record
   }
 
   #upsert(state: FinishedRun, spec: ApiParams<'startRun'>, result: RunResult) {
     const ended = { ...toFinishedRun(state), spec, result, at: new Date().toISOString() }
-    const { trace } = ended.readings
+    const { trace } = ended.indexes
     const branch = this.#verifyBranch(this.#pendingBranches.get(spec) ?? null, trace)
     const bytes = getTraceSizeBytes(trace)
     const same = this.#findIdentical(spec, result)
@@ -180,15 +183,15 @@ export class FinishedRunCache {
     const runs = same
       ? this.#all.map((run) => (run === same ? record : run))
       : [...this.#all, record]
-    return { runs, kept: record }
+    return { runs, record }
   }
 
   /** Finds the first row at which a branch actually differs from its parent. */
   #verifyBranch(branch: RunBranchPoint | null, trace: TraceReader): RunBranchPoint | null {
     const parent = this.get(branch?.parent ?? null)
     if (branch === null || parent === undefined) return null
-    const parted = findFirstDivergence(parent.readings.trace, trace)
-    return { ...branch, parted: parted?.row ?? null }
+    const parted = findFirstDivergence(parent.indexes.trace, trace)
+    return { ...branch, divergenceRow: parted?.row ?? null }
   }
 
   #findIdentical(spec: ApiParams<'startRun'>, result: RunResult): RunRecord | undefined {
@@ -205,19 +208,19 @@ export class FinishedRunCache {
 
   #applyLimits(runs: readonly RunRecord[], shown: number | null): void {
     // IDs start at 1, so 0 matches no run.
-    const { keep, letGo } = evictCachedRuns(runs, shown ?? 0, this.limits)
+    const { keep, evicted: letGo } = evictCachedRuns(runs, shown ?? 0, this.limits)
     const evicted = letGo.map(({ title, spec: { lab } }) => ({ lab, title })).reverse()
     this.#evicted = [...evicted, ...this.#evicted].slice(0, 50)
     this.#publish(keep, shown)
   }
 
   /** Stores the runs of all labs and publishes those of the open lab. */
-  #publish(all: readonly RunRecord[], shown: number | null): void {
+  #publish(all: readonly RunRecord[], displayedId: number | null): void {
     this.#all = all
     this.store.set({
       runs: all.filter(({ spec }) => spec.lab === this.#lab),
       evictedTitles: this.#evicted.filter(({ lab }) => lab === this.#lab).map(({ title }) => title),
-      shown,
+      displayedId,
     })
   }
 
@@ -227,7 +230,7 @@ export class FinishedRunCache {
     if (record === undefined) return
     this.#lastResult = record.result
     this.#runs.show(record, row)
-    this.store.set({ shown: id })
+    this.store.set({ displayedId: id })
   }
 
   /** Renames a run. An empty title is ignored. */
@@ -235,7 +238,7 @@ export class FinishedRunCache {
     const name = title.trim().slice(0, 120)
     if (name === '') return
     const all = this.#all.map((run) => (run.id === id ? { ...run, title: name } : run))
-    this.#publish(all, this.state.shown)
+    this.#publish(all, this.state.displayedId)
   }
 
   /**
@@ -248,10 +251,10 @@ export class FinishedRunCache {
     const branches = new Map(this.#all.map((run) => [run.id, run.branch]))
     const isBranch = (run: RunRecord) => branches.get(run.id)?.parent === id
     const remaining = this.#all.filter((run) => run !== removed)
-    const { shown } = this.state
+    const { displayedId } = this.state
     this.#publish(
       remaining.map((run) => (isBranch(run) ? { ...run, branch: null } : run)),
-      shown === id ? null : shown,
+      displayedId === id ? null : displayedId,
     )
     return () => {
       const others = this.#all.filter((run) => run.id !== id)
@@ -259,15 +262,15 @@ export class FinishedRunCache {
         isBranch(run) ? { ...run, branch: branches.get(run.id)! } : run,
       )
       const all = [...reattached, removed].sort((a, b) => a.id - b.id)
-      this.#publish(all, this.#runs.state.result === removed.result ? id : this.state.shown)
+      this.#publish(all, this.#runs.state.result === removed.result ? id : this.state.displayedId)
     }
   }
 
   /** Switches to another lab's runs, without displaying any of them. */
   open(lab: string | null): void {
-    const { shown } = this.state
-    if (shown === null) this.#lastViewed.delete(this.#lab)
-    else this.#lastViewed.set(this.#lab, { id: shown, row: this.#runs.state.cursorRow })
+    const { displayedId } = this.state
+    if (displayedId === null) this.#lastViewed.delete(this.#lab)
+    else this.#lastViewed.set(this.#lab, { id: displayedId, row: this.#runs.state.cursorRow })
     this.#lab = lab
     this.#runs.clear()
     this.#publish(this.#all, null)

@@ -25,7 +25,7 @@ export function evictCachedRuns<Run extends Evictable>(
   runs: readonly Run[],
   shown: number,
   limits: typeof runCacheLimits,
-): { keep: Run[]; letGo: Run[] } {
+): { keep: Run[]; evicted: Run[] } {
   const lineage = getLineage(runs, shown)
   const order = [
     ...runs.filter(({ id }) => !lineage.has(id)),
@@ -42,7 +42,7 @@ export function evictCachedRuns<Run extends Evictable>(
   const keep = runs
     .filter((run) => !evicted.has(run))
     .map((run) => (run.branch && ids.has(run.branch.parent) ? { ...run, branch: null } : run))
-  return { keep, letGo: [...evicted] }
+  return { keep, evicted: [...evicted] }
 }
 
 /** Returns the IDs of a run and all its ancestors. */

@@ -38,10 +38,10 @@ export function restoreLastViewedRun({ variant, scenario, seed }: LabUrlState): 
  */
 function chooseCursorRow(to: RunRecord): number {
   const { cursorRow } = runStore.state
-  const { shown } = finishedRunCache
-  const branchRow = shown && findLastSharedRow(finishedRunCache.state.runs, shown, to)
+  const { displayedRun } = finishedRunCache
+  const branchRow = displayedRun && findLastSharedRow(finishedRunCache.state.runs, displayedRun, to)
   if (branchRow !== undefined) return Math.min(cursorRow, branchRow)
-  const rows = to.readings.trace.count
+  const rows = to.indexes.trace.count
   return findNextFailureRow(locateFailedChecks(to.result.checks, rows), 0) || rows
 }
 
@@ -95,18 +95,18 @@ export function applyRunSettings(spec: RunRecord['spec']): void {
 
 /** Shows the previous or next run, wrapping around at the ends. */
 export function showAdjacentRun(by: 1 | -1): void {
-  const { runs, shown } = finishedRunCache.state
+  const { runs, displayedId } = finishedRunCache.state
   if (runs.length === 0) return
-  const at = runs.findIndex(({ id }) => id === shown)
+  const at = runs.findIndex(({ id }) => id === displayedId)
   const from = at < 0 ? (by === 1 ? -1 : 0) : at
   showCachedRun(runs[(from + by + runs.length) % runs.length]!.id)
 }
 
 /** Shows the root of the current run's tree. */
 export function showRootRun(): void {
-  const { shown, runs } = finishedRunCache.state
-  const root = shown === null ? undefined : findRootRun(runs, shown)
-  if (root === undefined || root.id === shown) return
+  const { displayedId, runs } = finishedRunCache.state
+  const root = displayedId === null ? undefined : findRootRun(runs, displayedId)
+  if (root === undefined || root.id === displayedId) return
   showCachedRun(root.id)
 }
 

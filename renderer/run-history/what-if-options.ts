@@ -31,7 +31,7 @@ export interface WhatIfContext {
   /** All faults of the run. */
   readonly faults: readonly Fault[]
   /** Formats a fault for display. */
-  readonly words: (fault: Fault) => string
+  readonly formatFault: (fault: Fault) => string
 }
 
 const delaysMs = [50, 500, 5_000] as const
@@ -55,7 +55,7 @@ function listFaultRemovals(run: WhatIfContext, row: number): WhatIfOption[] {
   const fault = findCausingFault(run, row)
   if (fault === undefined) return []
   const faults = run.faults.filter((other) => other !== fault)
-  const change = t('runs.without', { fault: run.words(fault) })
+  const change = t('runs.without', { fault: run.formatFault(fault) })
   const label = t('runs.withoutThis', { what: fault.kind })
   return [{ group: 'fault', label, change, event: row - 1, faults }]
 }
@@ -113,7 +113,7 @@ function listMessageOptions(run: WhatIfContext, row: number): WhatIfOption[] {
   const createOption = (label: string, fault: Fault): WhatIfOption => ({
     group: 'message',
     label,
-    change: run.words(fault),
+    change: run.formatFault(fault),
     event: after,
     faults: [...others, fault],
   })
@@ -164,7 +164,7 @@ function listCallOptions(run: WhatIfContext, at: number): WhatIfOption[] {
     return {
       group: 'call',
       label: t('runs.crashThis', { target, side, what }),
-      change: run.words(fault),
+      change: run.formatFault(fault),
       event: side === 'before' ? row - 1 : row,
       faults: [...run.faults, fault],
     }
@@ -224,7 +224,7 @@ function escapeRegExp(text: string): string {
 }
 
 function listInstanceOptions(run: WhatIfContext, row: number): WhatIfOption[] {
-  const { trace, outages, faults, words: formatFault } = run
+  const { trace, outages, faults, formatFault } = run
   const number = trace.instance(row)
   const target = getUniqueFaultTargetName(trace.lane(number), trace.lanes)
   if (trace.lane(number).kind !== 'service') return []

@@ -26,7 +26,7 @@ export function ExecutionHostMenu({ scenario }: { scenario: ScenarioDescription 
         <Button
           weight="quiet"
           icon="cores"
-          tip={t('run.whatExecutesTheRun')}
+          tooltip={t('run.whatExecutesTheRun')}
           keys={formatShortcut('host')}
           aria-label={t('run.runsOn', { name })}
         >

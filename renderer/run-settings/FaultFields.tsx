@@ -23,12 +23,12 @@ export function useFaultTargets() {
   const databases = [...new Set(named)].map((name) => `${databaseTargetPrefix}${name}`)
   const names = (kind: string) =>
     lanes.filter((lane) => lane.kind === kind).map((lane) => getUniqueFaultTargetName(lane, lanes))
-  const places = lanes.flatMap(({ place }) =>
+  const regions = lanes.flatMap(({ place }) =>
     place === undefined ? [] : `${regionTargetPrefix}${place}`,
   )
-  const instances = [...new Set([...services, ...names('service'), ...places])]
-  const parties = ['*', ...instances, 'broker', ...names('load')]
-  return { services, instances, parties, databases }
+  const instances = [...new Set([...services, ...names('service'), ...regions])]
+  const endpoints = ['*', ...instances, 'broker', ...names('load')]
+  return { services, instances, endpoints, databases }
 }
 
 /** Renders the fields of a fault form. Fields without a value are omitted. */
@@ -42,7 +42,7 @@ export function FaultFields(props: {
   const set = (name: string, value: number | string) => onChange({ ...values, [name]: value })
   return form.fields
     .filter(({ name }) => name in values)
-    .map(({ name, word: labelKey, kind }) => {
+    .map(({ name, labelKey, kind }) => {
       const value = values[name]!
       const label = t(`faultFields.${labelKey}`)
       const offered = getFaultFieldChoices(kind, targets)

@@ -122,11 +122,11 @@ function FaultList(props: {
   return (
     <>
       <ul className="fault-list">
-        {planned.map(({ fault, isScenarios }, index) => (
+        {planned.map(({ fault, isFromScenario }, index) => (
           <li key={index}>
             <span>
               {formatFaultDescription(fault)}
-              {isScenarios && <small className="dim"> {t('run.scenarios')}</small>}
+              {isFromScenario && <small className="dim"> {t('run.scenarios')}</small>}
               {isIdle(fault) && <small className="dim"> {t('run.noOccasionInThis')}</small>}
             </span>
             <IconButton
@@ -149,7 +149,7 @@ function FaultList(props: {
           </li>
         ))}
       </ul>
-      {planned.some(({ isScenarios }) => isScenarios) && (
+      {planned.some(({ isFromScenario }) => isFromScenario) && (
         <Button weight="quiet" onClick={clearFaults}>
           {t('run.switchAllOff')}
         </Button>

@@ -12,11 +12,11 @@ export function KnobControl(props: {
   knob: KnobDescription
   value: Value
   /** True if the value overrides the scenario's value. */
-  turned: boolean
+  isOverridden: boolean
   /** Undefined restores the scenario's value. */
   onChange: (value: Value | undefined) => void
 }) {
-  const { knob, value, turned: isOverridden, onChange } = props
+  const { knob, value, isOverridden, onChange } = props
   return (
     <div className="knob">
       <div className="knob-head">

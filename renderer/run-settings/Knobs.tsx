@@ -21,7 +21,7 @@ export function KnobList(props: {
           <KnobControl
             knob={knob}
             value={resolveKnobValue(knob, scenario, set)}
-            turned={knob.id in set}
+            isOverridden={knob.id in set}
             onChange={(value) => setKnob(knob.id, value)}
           />
         </li>

@@ -6,7 +6,7 @@ import { faultForms, getFaultFieldChoices, getFormForFault } from './fault-forms
 const targets = {
   instances: ['order#1'],
   services: ['order'],
-  parties: ['*', 'order', 'broker'],
+  endpoints: ['*', 'order', 'broker'],
   databases: ['database/order'],
 }
 

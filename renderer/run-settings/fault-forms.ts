@@ -16,7 +16,7 @@ export type FaultFieldKind =
 export interface FaultFormField {
   readonly name: string
   /** The key of the field's label in the `faultFields` UI strings. */
-  readonly word: keyof UiMessages['faultFields']
+  readonly labelKey: keyof UiMessages['faultFields']
   readonly kind: FaultFieldKind
   readonly start: number | string
 }
@@ -31,21 +31,21 @@ export interface FaultForm {
   readonly build: (values: FaultFormValues) => Fault
 }
 
-const target: FaultFormField = { name: 'target', word: 'instance', kind: 'instance', start: '' }
+const target: FaultFormField = { name: 'target', labelKey: 'instance', kind: 'instance', start: '' }
 /** An instance or a database. The broker is not offered, because it cannot be paused or slowed. */
-const process: FaultFormField = { name: 'target', word: 'what', kind: 'process', start: '' }
-const at: FaultFormField = { name: 'atMs', word: 'at', kind: 'ms', start: 1_000 }
-const from: FaultFormField = { name: 'fromMs', word: 'from', kind: 'ms', start: 1_000 }
-const until: FaultFormField = { name: 'untilMs', word: 'until', kind: 'ms', start: 2_000 }
+const process: FaultFormField = { name: 'target', labelKey: 'what', kind: 'process', start: '' }
+const at: FaultFormField = { name: 'atMs', labelKey: 'at', kind: 'ms', start: 1_000 }
+const from: FaultFormField = { name: 'fromMs', labelKey: 'from', kind: 'ms', start: 1_000 }
+const until: FaultFormField = { name: 'untilMs', labelKey: 'until', kind: 'ms', start: 2_000 }
 const restartAfter: FaultFormField = {
   name: 'restartAfterMs',
-  word: 'backAfter',
+  labelKey: 'backAfter',
   kind: 'ms',
   start: 300,
 }
-const sender: FaultFormField = { name: 'from', word: 'from', kind: 'party', start: '' }
-const receiver: FaultFormField = { name: 'to', word: 'to', kind: 'party', start: '' }
-const nth: FaultFormField = { name: 'nth', word: 'number', kind: 'number', start: 1 }
+const sender: FaultFormField = { name: 'from', labelKey: 'from', kind: 'party', start: '' }
+const receiver: FaultFormField = { name: 'to', labelKey: 'to', kind: 'party', start: '' }
+const nth: FaultFormField = { name: 'nth', labelKey: 'number', kind: 'number', start: 1 }
 
 const readText = (values: FaultFormValues, name: string) => String(values[name] ?? '')
 const readNumber = (values: FaultFormValues, name: string) => Number(values[name] ?? 0)
@@ -74,8 +74,8 @@ const crashForms: readonly FaultForm[] = [
     id: 'crash-call',
     fields: [
       target,
-      { name: 'side', word: 'when', kind: 'side', start: 'before' },
-      { name: 'point', word: 'step', kind: 'point', start: 'commit' },
+      { name: 'side', labelKey: 'when', kind: 'side', start: 'before' },
+      { name: 'point', labelKey: 'step', kind: 'point', start: 'commit' },
       nth,
       restartAfter,
     ],
@@ -113,7 +113,7 @@ const crashForms: readonly FaultForm[] = [
   },
   {
     id: 'crash-event',
-    fields: [target, { name: 'event', word: 'event', kind: 'number', start: 1 }, restartAfter],
+    fields: [target, { name: 'event', labelKey: 'event', kind: 'number', start: 1 }, restartAfter],
     build: (values) => ({
       kind: 'crash',
       target: readText(values, 'target'),
@@ -125,8 +125,8 @@ const crashForms: readonly FaultForm[] = [
     id: 'crash-nth',
     fields: [
       target,
-      { name: 'side', word: 'when', kind: 'side', start: 'before' },
-      { name: 'call', word: 'call', kind: 'number', start: 1 },
+      { name: 'side', labelKey: 'when', kind: 'side', start: 'before' },
+      { name: 'call', labelKey: 'call', kind: 'number', start: 1 },
       restartAfter,
     ],
     build: (values) => ({
@@ -156,7 +156,7 @@ const formsByKind: {
     }),
   },
   slow: {
-    fields: [process, { name: 'factor', word: 'times', kind: 'number', start: 5 }, from, until],
+    fields: [process, { name: 'factor', labelKey: 'times', kind: 'number', start: 5 }, from, until],
     build: (values) => ({
       kind: 'slow',
       target: readText(values, 'target'),
@@ -166,8 +166,8 @@ const formsByKind: {
   },
   partition: {
     fields: [
-      { ...sender, name: 'a', word: 'between' },
-      { ...receiver, name: 'b', word: 'and' },
+      { ...sender, name: 'a', labelKey: 'between' },
+      { ...receiver, name: 'b', labelKey: 'and' },
       from,
       until,
     ],
@@ -187,7 +187,7 @@ const formsByKind: {
     build: (values) => ({ kind: 'duplicate', ...readMessage(values) }),
   },
   delay: {
-    fields: [sender, receiver, nth, { name: 'byMs', word: 'by', kind: 'ms', start: 500 }],
+    fields: [sender, receiver, nth, { name: 'byMs', labelKey: 'by', kind: 'ms', start: 500 }],
     build: (values) => ({
       kind: 'delay',
       ...readMessage(values),
@@ -202,8 +202,8 @@ const formsByKind: {
     fields: [
       receiver,
       nth,
-      { name: 'by', word: 'by', kind: 'number', start: 1 },
-      { name: 'withinMs', word: 'within', kind: 'ms', start: 250 },
+      { name: 'by', labelKey: 'by', kind: 'number', start: 1 },
+      { name: 'withinMs', labelKey: 'within', kind: 'ms', start: 250 },
     ],
     build: (values) => ({
       kind: 'overtake',
@@ -214,7 +214,7 @@ const formsByKind: {
     }),
   },
   start: {
-    fields: [{ name: 'service', word: 'service', kind: 'service', start: '' }, at],
+    fields: [{ name: 'service', labelKey: 'service', kind: 'service', start: '' }, at],
     build: (values) => ({
       kind: 'start',
       service: readText(values, 'service'),
@@ -222,7 +222,7 @@ const formsByKind: {
     }),
   },
   stop: {
-    fields: [target, at, { name: 'drainMs', word: 'timeToFinish', kind: 'ms', start: 1_000 }],
+    fields: [target, at, { name: 'drainMs', labelKey: 'timeToFinish', kind: 'ms', start: 1_000 }],
     build: (values) => ({
       kind: 'stop',
       target: readText(values, 'target'),
@@ -273,7 +273,7 @@ const crashPoints = ['commit', 'publish', 'query', 'call', 'sleep', 'work'] as c
 export interface FaultTargetNames {
   readonly instances: readonly string[]
   readonly services: readonly string[]
-  readonly parties: readonly string[]
+  readonly endpoints: readonly string[]
   /** Names such as `database/order`. */
   readonly databases?: readonly string[]
 }
@@ -294,7 +294,7 @@ export function getFaultFieldChoices(
     case 'service':
       return targets.services
     case 'party':
-      return targets.parties
+      return targets.endpoints
     case 'side':
       return ['before', 'after']
     case 'point':

@@ -18,7 +18,7 @@ export type FaultPlan = Pick<NextRunSettings, 'faults' | 'withoutScenarioFaults'
 export interface PlannedFault {
   readonly fault: Fault
   /** True if the fault comes from the scenario. */
-  readonly isScenarios: boolean
+  readonly isFromScenario: boolean
 }
 
 /** The undo and redo history of the fault plan. */
@@ -54,9 +54,9 @@ export function listPlannedFaults(
   plan: FaultPlan = getCurrentPlan(),
   fromScenario: readonly Fault[] = getScenarioFaults(),
 ): PlannedFault[] {
-  const added = plan.faults.map((fault) => ({ fault, isScenarios: false }))
+  const added = plan.faults.map((fault) => ({ fault, isFromScenario: false }))
   if (plan.withoutScenarioFaults) return added
-  return [...fromScenario.map((fault) => ({ fault, isScenarios: true })), ...added]
+  return [...fromScenario.map((fault) => ({ fault, isFromScenario: true })), ...added]
 }
 
 /**
@@ -74,7 +74,7 @@ export function replaceFaultInPlan(
   const faults = all.flatMap((planned, index) =>
     index !== at ? [planned.fault] : fault === null ? [] : [fault],
   )
-  if (touched?.isScenarios) return { faults, withoutScenarioFaults: true }
+  if (touched?.isFromScenario) return { faults, withoutScenarioFaults: true }
   const implicitCount = plan.withoutScenarioFaults ? 0 : fromScenario.length
   return { ...plan, faults: faults.slice(implicitCount) }
 }

@@ -22,7 +22,7 @@ export function chooseScenario(id: string): void {
   if (isCustomCode) {
     const codeLabel = variant === userVariant ? t('run.yourCode') : t('run.theCodeOfThe')
     showNotice(t('run.staysOpenThisScenario', { whose: codeLabel, meant: scenarioVariant }), {
-      stays: false,
+      isPersistent: false,
       topic: labNoticeTopic,
       action: {
         label: t('run.show', { meant: scenarioVariant }),
@@ -33,7 +33,7 @@ export function chooseScenario(id: string): void {
   }
   showVariant(scenarioVariant)
   showNotice(t('run.thisIsTheCode', { meant: scenarioVariant }), {
-    stays: false,
+    isPersistent: false,
     topic: labNoticeTopic,
     action: { label: t('run.backTo', { variant }), run: () => showVariant(variant) },
   })

@@ -15,11 +15,11 @@ export function getNextRunRequest(): ApiParams<'startRun'> | null {
   const { contents, variant, edits } = labStore.get()
   const settings = runSettingsStore.get()
   if (!contents || settings.scenario === '') return null
-  const { borrowed } = replayCodeStore.get()
-  if (variant !== replayVariantName || borrowed === null) {
+  const { replayCode } = replayCodeStore.get()
+  if (variant !== replayVariantName || replayCode === null) {
     return createRunRequest(contents.summary.id, variant, edits, settings)
   }
-  const { lab, base, code } = borrowed
+  const { lab, base, code } = replayCode
   return { ...createRunRequest(lab, base, {}, settings), code: { ...code } }
 }
 

@@ -46,9 +46,9 @@ test('copies all scenario faults into the plan when one of them changes', () => 
   const fromScenario = [at('a', 1), at('b', 2)]
   const plan = { faults: [at('c', 3)], withoutScenarioFaults: false }
   const summarize = (input: typeof plan) =>
-    listPlannedFaults(input, fromScenario).map(({ fault, isScenarios }) => [
+    listPlannedFaults(input, fromScenario).map(({ fault, isFromScenario }) => [
       (fault as { target: string }).target,
-      isScenarios,
+      isFromScenario,
     ])
   expect(summarize(plan)).toEqual([
     ['a', true],

@@ -107,10 +107,10 @@ const withErrorBoundary = (stage: ReactNode) => (
 
 /** Lays out the lesson and the simulation view, or only the simulation view. */
 function LabLayout({ layout, heightPx }: { layout: WindowLayout; heightPx: number }) {
-  const isWhole = useStore(panesStore, (state) => state.isWhole)
+  const showsAllPanes = useStore(panesStore, (state) => state.showsAllPanes)
   const { columns, noteWidth, panes } = layout
   if (columns === 'one') return <SingleViewLayout />
-  if (isWhole) {
+  if (showsAllPanes) {
     return withErrorBoundary(
       <Stage panes={columns === 'beside' ? 'all' : 'one'} heightPx={heightPx} />,
     )

@@ -56,7 +56,7 @@ function LabTabs({ contents }: { contents: LabContents }) {
   const box = useRef<HTMLElement>(null)
   useScrollToTarget(box)
   // The next lab opens on its lesson tab unless another tab is requested.
-  useEffect(() => () => lessonNavigationStore.set({ part: 'lesson', wanted: null }), [])
+  useEffect(() => () => lessonNavigationStore.set({ part: 'lesson', scrollTarget: null }), [])
   const exercises = contents.summary.description?.exercises.length ?? 0
   const counts = { lesson: 0, exercises, cards: contents.cards.length, own: 0, sources: 0 }
   const items = lessonTabIds
@@ -78,7 +78,9 @@ function LabTabs({ contents }: { contents: LabContents }) {
         label={t('note.partsOfTheText')}
         items={items}
         value={items.some(({ id }) => id === part) ? part : 'lesson'}
-        onChange={(id) => lessonNavigationStore.set({ part: id as LessonTabId, wanted: null })}
+        onChange={(id) =>
+          lessonNavigationStore.set({ part: id as LessonTabId, scrollTarget: null })
+        }
         tools={<FollowButton />}
       >
         {(id) => <TabContent part={id as LessonTabId} contents={contents} />}
@@ -103,7 +105,7 @@ function FollowButton() {
     <Button
       weight="quiet"
       icon="jump"
-      tip={t('note.theStageGoesWhere')}
+      tooltip={t('note.theStageGoesWhere')}
       onClick={resumeLessonFollowMode}
     >
       {t('note.follow')}
@@ -113,7 +115,7 @@ function FollowButton() {
 
 function TabContent({ part, contents }: { part: LessonTabId; contents: LabContents }) {
   const { summary } = contents
-  const world = useLessonContext(contents)
+  const context = useLessonContext(contents)
   const [lesson, tasks] = useLessonBlocks(contents)
   const cards = useMemo(
     () => contents.cards.map((card) => ({ lab: summary.id, ...card })),
@@ -121,18 +123,18 @@ function TabContent({ part, contents }: { part: LessonTabId; contents: LabConten
   )
   switch (part) {
     case 'lesson':
-      return <Lesson blocks={lesson} contents={contents} world={world} />
+      return <Lesson blocks={lesson} contents={contents} context={context} />
     case 'exercises':
       return (
         <Page>
-          <MarkdownBlocks blocks={tasks} world={world} />
-          <ExerciseList contents={contents} world={world} />
+          <MarkdownBlocks blocks={tasks} context={context} />
+          <ExerciseList contents={contents} context={context} />
         </Page>
       )
     case 'cards':
       return (
         <Page>
-          <FlashcardPanel cards={cards} world={world} lab={summary.description} />
+          <FlashcardPanel cards={cards} context={context} lab={summary.description} />
         </Page>
       )
     case 'own':
@@ -162,9 +164,9 @@ function Page({ children }: { children: ReactNode }) {
 function Lesson(props: {
   blocks: readonly MarkdownBlock[]
   contents: LabContents
-  world: LessonContext
+  context: LessonContext
 }) {
-  const { blocks, contents, world } = props
+  const { blocks, contents, context } = props
   const { summary, faults } = contents
   const area = useRef<HTMLElement>(null)
   useLessonScrollSync(area, blocks, contents)
@@ -185,7 +187,7 @@ function Lesson(props: {
               {fault}
             </p>
           ))}
-          <LessonText blocks={blocks} lab={summary.description} world={{ ...world, moments }} />
+          <LessonText blocks={blocks} lab={summary.description} context={{ ...context, moments }} />
         </div>
       </article>
     </div>
@@ -218,7 +220,7 @@ function flash(element: HTMLElement): void {
 
 /** Scrolls to the requested element and focuses or highlights it. */
 function useScrollToTarget(box: React.RefObject<HTMLElement | null>): void {
-  const target = useStore(lessonNavigationStore, (state) => state.wanted)
+  const target = useStore(lessonNavigationStore, (state) => state.scrollTarget)
   useEffect(() => {
     const element = target && box.current && findScrollTarget(box.current, target)
     if (!element) return

@@ -26,10 +26,10 @@ export function NoticeStack() {
 }
 
 function NoticeItem({ notice }: { notice: NoticeData }) {
-  const { message, detail, action, stays } = notice
+  const { message, detail, action, isPersistent } = notice
   const [isPaused, setPaused] = useState(false)
-  const remains = isPaused || stays === true
-  const shownMs = action !== undefined && stays === undefined ? undoMs : readMs
+  const remains = isPaused || isPersistent === true
+  const shownMs = action !== undefined && isPersistent === undefined ? undoMs : readMs
   const close = () => closeNotice(notice)
   useEffect(() => {
     if (remains) return undefined

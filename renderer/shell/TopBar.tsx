@@ -89,7 +89,7 @@ function Breadcrumb() {
       <i aria-hidden="true">/</i>
       <Button
         weight="quiet"
-        tip={t('app.allLabs')}
+        tooltip={t('app.allLabs')}
         keys={formatShortcut('catalogue')}
         onClick={() => runCommand('catalogue')}
       >

@@ -14,5 +14,7 @@ export function watchMainProcessConnection(): void {
     if (window.orrery === undefined)
       void (state === 'lost' ? reconnectToRestartedServer() : fetchReconnectKey())
   })
-  getRpcClient().on('notice', ({ message, detail }) => showNotice(message, { detail, stays: true }))
+  getRpcClient().on('notice', ({ message, detail }) =>
+    showNotice(message, { detail, isPersistent: true }),
+  )
 }

@@ -18,14 +18,14 @@ import '../run-settings/run.css'
 type SectionId = 'scenario' | 'faults' | 'knobs'
 
 /** The section to focus. Setting a new object repeats the request. */
-const focusRequestStore = createStore<{ wanted: { readonly part: SectionId } | null }>({
-  wanted: null,
+const focusRequestStore = createStore<{ request: { readonly part: SectionId } | null }>({
+  request: null,
 })
 
 /** Opens the experiment panel and focuses one of its sections. */
 export function openExperimentPanel(part: SectionId): void {
   panesStore.set({ tool: 'experiment' })
-  focusRequestStore.set({ wanted: { part } })
+  focusRequestStore.set({ request: { part } })
 }
 
 /** Edits the scenario, faults, and knobs of the next run. */
@@ -52,7 +52,7 @@ export function ExperimentPanel() {
     })
   return (
     <section ref={box} className="tool col" aria-label={t('stage.experiment')}>
-      <ToolPanelHeader title={t('stage.experiment')} about={t('stage.yourNextRun')} />
+      <ToolPanelHeader title={t('stage.experiment')} description={t('stage.yourNextRun')} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div className="rest scroll experiment" tabIndex={0}>
         <Section part="scenario" title={t('stage.whatHappens')}>
@@ -99,12 +99,12 @@ export function ExperimentPanel() {
 }
 
 /** The header of a panel that replaces the run views. */
-export function ToolPanelHeader({ title, about }: { title: string; about: string }) {
+export function ToolPanelHeader({ title, description }: { title: string; description: string }) {
   useRestoreFocus()
   return (
     <div className="tabbar">
       <h2 className="pane-title">{title}</h2>
-      <span className="dim">{about}</span>
+      <span className="dim">{description}</span>
       <span className="grow" />
       <IconButton
         icon="cross"
@@ -184,13 +184,13 @@ function Scenarios({
 
 /** Scrolls to the requested section and focuses its first control. */
 function useFocusRequest(box: React.RefObject<HTMLElement | null>): void {
-  const request = useStore(focusRequestStore, (state) => state.wanted)
+  const request = useStore(focusRequestStore, (state) => state.request)
   useEffect(() => {
     if (request === null) return
     const part = box.current?.querySelector(`[data-part=${request.part}]`)
     const control = part?.querySelector<HTMLElement>('input, button:not(:disabled), select')
     part?.scrollIntoView({ block: 'nearest' })
     control?.focus()
-    focusRequestStore.set({ wanted: null })
+    focusRequestStore.set({ request: null })
   }, [request, box])
 }

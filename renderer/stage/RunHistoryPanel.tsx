@@ -21,7 +21,7 @@ export function RunHistoryPanel() {
   }, [])
   return (
     <section className="tool col" aria-label={t('stage.history')}>
-      <ToolPanelHeader title={t('stage.history')} about={t('stage.theRunsOfThis')} />
+      <ToolPanelHeader title={t('stage.history')} description={t('stage.theRunsOfThis')} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div ref={list} className="rest scroll" tabIndex={0}>
         {isCovered ? (
@@ -38,7 +38,7 @@ export function RunHistoryPanel() {
           icon="compare"
           disabled={!isDone}
           keys={formatShortcut('compare-runs')}
-          tip={t('stage.besideAnotherRun')}
+          tooltip={t('stage.besideAnotherRun')}
           onClick={() => runCommand('compare-runs')}
         >
           {t('stage.compare')}

@@ -29,9 +29,9 @@ export function SimulationToolbar() {
   const scenarios = contents?.summary.description?.scenarios ?? []
   const chosen = useStore(runSettingsStore, (state) => state.scenario)
   const scenario = scenarios.find(({ id }) => id === chosen)
-  const { tool, isWhole } = useStore(panesStore, (state) => state)
+  const { tool, showsAllPanes } = useStore(panesStore, (state) => state)
   const runCount = useStore(finishedRunCache.store, ({ runs }) => runs.length)
-  const toggleAllPanes = () => panesStore.set((state) => ({ isWhole: !state.isWhole }))
+  const toggleAllPanes = () => panesStore.set((state) => ({ showsAllPanes: !state.showsAllPanes }))
   useCommandHandlers({ whole: toggleAllPanes })
   return (
     <ControlToolbar label={t('stage.run')} className="stage-head">
@@ -40,10 +40,10 @@ export function SimulationToolbar() {
       {scenario && <ExperimentButton isOpen={tool === 'experiment'} />}
       {(runCount > 0 || tool === 'history') && (
         <Button
-          inBar
+          inToolbar
           weight="quiet"
           icon="clock"
-          tip={t('stage.theRunsThereWere')}
+          tooltip={t('stage.theRunsThereWere')}
           keys={formatShortcut('runs')}
           aria-pressed={tool === 'history'}
           onClick={() => toggleToolPanel('history')}
@@ -53,15 +53,17 @@ export function SimulationToolbar() {
       )}
       <span className="grow" />
       <Button
-        inBar
+        inToolbar
         weight="quiet"
-        icon={isWhole ? 'panel' : 'whole'}
-        tip={isWhole ? t('stage.theTextBesideThe') : t('stage.everyPaneInPlace')}
+        icon={showsAllPanes ? 'panel' : 'whole'}
+        tooltip={showsAllPanes ? t('stage.theTextBesideThe') : t('stage.everyPaneInPlace')}
         keys={formatShortcut('whole')}
-        aria-pressed={isWhole}
+        aria-pressed={showsAllPanes}
         onClick={toggleAllPanes}
       >
-        <span className="long">{isWhole ? t('stage.backToTheText') : t('stage.allPanes')}</span>
+        <span className="long">
+          {showsAllPanes ? t('stage.backToTheText') : t('stage.allPanes')}
+        </span>
       </Button>
     </ControlToolbar>
   )
@@ -78,9 +80,9 @@ function RunButton({ ready }: { ready: boolean }) {
   if (phase === 'starting' || phase === 'running') {
     return (
       <Button
-        inBar
+        inToolbar
         icon="stop"
-        tip={t('stage.stop')}
+        tooltip={t('stage.stop')}
         keys={formatShortcut('stop')}
         onClick={stopCurrentRun}
       >
@@ -95,10 +97,10 @@ function RunButton({ ready }: { ready: boolean }) {
     next !== null && (spec === null ? !isLeading : getRunCacheKey(next) !== getRunCacheKey(spec))
   return (
     <Button
-      inBar
+      inToolbar
       weight={isNew ? 'primary' : 'plain'}
       icon="play"
-      tip={isNew && spec !== null ? t('stage.runItWithYour') : t('stage.runTheShownCode')}
+      tooltip={isNew && spec !== null ? t('stage.runItWithYour') : t('stage.runTheShownCode')}
       aria-label={t('stage.run')}
       data-keys={formatShortcut('run')}
       disabled={!ready}
@@ -119,7 +121,7 @@ function ScenarioMenu(props: {
     <Menu
       trigger={
         <Button
-          inBar
+          inToolbar
           weight="quiet"
           className="scenario"
           aria-label={t('stage.scenario', { title: scenario.title })}
@@ -148,15 +150,15 @@ function ScenarioMenu(props: {
 
 /** Shows the number of changes to the scenario's settings. */
 function ExperimentButton({ isOpen }: { isOpen: boolean }) {
-  const addedFaults = usePlannedFaults().filter(({ isScenarios }) => !isScenarios).length
+  const addedFaults = usePlannedFaults().filter(({ isFromScenario }) => !isFromScenario).length
   const { knobs, withoutScenarioFaults } = useStore(runSettingsStore, (state) => state)
   const changes = addedFaults + Object.keys(knobs).length + (withoutScenarioFaults ? 1 : 0)
   return (
     <Button
-      inBar
+      inToolbar
       weight="quiet"
       icon="knobs"
-      tip={t('stage.changeWhatHappensIn')}
+      tooltip={t('stage.changeWhatHappensIn')}
       keys={formatShortcut('knobs')}
       aria-pressed={isOpen}
       onClick={() => toggleToolPanel('experiment')}

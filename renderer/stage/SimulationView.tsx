@@ -51,7 +51,7 @@ export function SimulationView({
   useOpenSqlCommand(() => showRunView('tables'))
   useSimulationViewCommands()
   useExportCommands()
-  const isWhole = useStore(panesStore, (state) => state.isWhole)
+  const showsAllPanes = useStore(panesStore, (state) => state.showsAllPanes)
   // The map gets about half of the height that the toolbars and the timeline leave.
   const mapPx = Math.round((heightPx - 2 * 40 - 130) * 0.49)
   const time = <TimeSection />
@@ -68,7 +68,7 @@ export function SimulationView({
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
       <SimulationToolbar />
       <RunProgressBar />
-      {isWhole && <LessonCaptionBar />}
+      {showsAllPanes && <LessonCaptionBar />}
       <div className="rest">
         {panes === 'all' ? (
           <AllPanes heightPx={heightPx} time={time} />

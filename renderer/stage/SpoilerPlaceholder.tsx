@@ -6,7 +6,7 @@ import { t } from '../i18n/translate.ts'
 
 /** Replaces content that would reveal the answer to the lesson's question. */
 export function SpoilerPlaceholder() {
-  const isLifting = useRun(({ cover }) => cover?.isLifting === true)
+  const isLifting = useRun(({ cover }) => cover?.isRevealing === true)
   if (isLifting) {
     return (
       <EmptyState>

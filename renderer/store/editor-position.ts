@@ -10,14 +10,14 @@ export interface EditorPositionState {
   /** True while the editor has keyboard focus. */
   focused: boolean
   /** The line to reveal. Setting a new object repeats the request. */
-  wanted: { readonly file: string; readonly line: number; readonly focus: boolean } | null
+  revealRequest: { readonly file: string; readonly line: number; readonly focus: boolean } | null
 }
 
 export const editorPositionStore = createStore<EditorPositionState>({
   line: 1,
   column: 1,
   focused: false,
-  wanted: null,
+  revealRequest: null,
 })
 
 /** Reveals a line of a file, switching to `variant` if it is specified. */
@@ -28,5 +28,5 @@ export function revealSourceLocation(
   if (location.variant) showVariant(location.variant)
   showLabFile(location.file)
   showWindowView('code')
-  editorPositionStore.set({ wanted: { file: location.file, line: location.line, focus } })
+  editorPositionStore.set({ revealRequest: { file: location.file, line: location.line, focus } })
 }

@@ -14,7 +14,7 @@ export function watchExternalFileChanges(): void {
   })
   getRpcClient().on('fileConflict', ({ lab, file, copy, kind }) => {
     const name = kind === 'note' ? t('note.yourNote') : file
-    showNotice(t('store.editConflict', { name, lab, copy }), { stays: true })
+    showNotice(t('store.editConflict', { name, lab, copy }), { isPersistent: true })
     if (lab !== labStore.get().id) return
     // The version that this window is saving may be the one that was replaced.
     void Promise.all([codeDrafts.settled(), noteDrafts.settled()]).then(reloadLabFiles)

@@ -53,7 +53,7 @@ export interface LabState {
   variant: string
   file: string
   /** The variant that the displayed one is compared with. */
-  against: string | null
+  comparedVariant: string | null
   edits: FileTextsByName
   /** The files that the last reset removed. The next edit clears this. */
   removed: FileTextsByName | null
@@ -71,7 +71,7 @@ const closedState: LabState = {
   problem: null,
   variant: patternVariantName,
   file: '',
-  against: null,
+  comparedVariant: null,
   edits: {},
   removed: null,
   revision: 0,
@@ -171,9 +171,12 @@ function acceptAsBase(lab: string, contents: LabContents): void {
 }
 
 /** Returns whether the displayed variant, the compared one, or the definition has a file. */
-function canShowFile({ contents, edits, variant, against }: LabState, file: string): boolean {
+function canShowFile(
+  { contents, edits, variant, comparedVariant }: LabState,
+  file: string,
+): boolean {
   if (!contents) return false
-  const files = listCodeFiles(contents, edits, variant, against ?? variant)
+  const files = listCodeFiles(contents, edits, variant, comparedVariant ?? variant)
   return files.includes(file) || file in contents.definition
 }
 
@@ -215,8 +218,8 @@ export function findOpenLabScenario(id: string): ScenarioDescription | undefined
 
 /** Shows the current file in another variant, or the first service if that variant lacks it. */
 export function showVariant(variant: string): void {
-  const { against } = labStore.get()
-  updateLabFiles({ variant, against: against === variant ? null : against })
+  const { comparedVariant } = labStore.get()
+  updateLabFiles({ variant, comparedVariant: comparedVariant === variant ? null : comparedVariant })
 }
 
 /** Shows the next variant, wrapping around at the end. */
@@ -242,8 +245,8 @@ export function showLabFile(file: string): void {
 }
 
 /** Compares the displayed variant with another one. Null ends the comparison. */
-export function setComparedVariant(against: string | null): void {
-  updateLabFiles({ against })
+export function setComparedVariant(comparedVariant: string | null): void {
+  updateLabFiles({ comparedVariant })
 }
 
 /** The unsaved code of all labs, because the user can leave a lab before its files are saved. */
@@ -312,7 +315,7 @@ export function createModule(file: string): void {
     edits: { ...edits, ...added },
     variant: userVariant,
     file,
-    against: null,
+    comparedVariant: null,
     removed: null,
     revision: getNextLabRevision(),
     saving: 'saving',

@@ -22,12 +22,12 @@ export const panesStore = createStore<{
   recent: readonly RunView[]
   tool: ToolPanelId | null
   /** True if all panes are open and replace the lesson. */
-  isWhole: boolean
+  showsAllPanes: boolean
   /** True if the details of the event at the cursor appear next to the sequence. */
   detail: boolean
   /** The chart that the lesson refers to. Setting a new object repeats the request. */
   chart: { readonly name: string } | null
-}>({ recent: [], tool: null, isWhole: false, detail: false, chart: null })
+}>({ recent: [], tool: null, showsAllPanes: false, detail: false, chart: null })
 
 /** Activates a view. */
 export function showRunView(view: RunView): void {

@@ -9,8 +9,8 @@ export const replayVariantName = 'replay'
 
 /** The replay's lab, base variant, and code. Null if no replay code is displayed. */
 export const replayCodeStore = createStore<{
-  borrowed: { readonly lab: string; readonly base: string; readonly code: FileTextsByName } | null
-}>({ borrowed: null })
+  replayCode: { readonly lab: string; readonly base: string; readonly code: FileTextsByName } | null
+}>({ replayCode: null })
 
 /**
  * Returns the lab with `code` as its replay variant, or without that variant if `code` is empty.
@@ -43,7 +43,7 @@ export function showReplayCode(
   if (!contents) return
   const isEdited = Object.keys(code).length > 0
   lockedVariantStore.set({ variant: isEdited && !isApproved ? replayVariantName : null })
-  replayCodeStore.set({ borrowed: isEdited ? { lab, base: variant, code } : null })
+  replayCodeStore.set({ replayCode: isEdited ? { lab, base: variant, code } : null })
   replaceLabContents(withReplayVariant(contents, variant, code))
   showVariant(isEdited ? replayVariantName : variant)
 }

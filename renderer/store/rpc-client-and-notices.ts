@@ -25,7 +25,7 @@ export interface UserNotice {
    * If true, the notice stays until it is closed, and other notices do not replace it. If false, it
    * uses the short timeout even if it has a button.
    */
-  readonly stays?: boolean
+  readonly isPersistent?: boolean
   /** A button next to the message, such as Undo. */
   readonly action?: { readonly label: string; readonly run: () => void }
   /** Groups notices for `dismissNoticesByTopic`. */
@@ -42,14 +42,16 @@ export function showNotice(
   options: Partial<Omit<UserNotice, 'message'>> = {},
 ): void {
   noticeStore.set(({ notices }) => {
-    const persistent = notices.filter((other) => other.stays === true && other.message !== message)
+    const persistent = notices.filter(
+      (other) => other.isPersistent === true && other.message !== message,
+    )
     return { notices: [...persistent, { message, detail: '', ...options }].slice(-maxNotices) }
   })
 }
 
 /** Shows a persistent notice for a failed call. */
 export function showError(error: unknown, topic = ''): void {
-  const options = { stays: true, topic }
+  const options = { isPersistent: true, topic }
   if (error instanceof OrreryError) showNotice(error.message, { detail: error.detail, ...options })
   else showNotice(t('store.somethingInOrreryItself'), { detail: String(error), ...options })
 }

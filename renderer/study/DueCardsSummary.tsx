@@ -87,7 +87,7 @@ function DailyLimit({ answered }: { answered: number }) {
       <Button
         weight="quiet"
         icon="save"
-        tip={t('study.theCardsOfAll')}
+        tooltip={t('study.theCardsOfAll')}
         onClick={() => void exportCardsToAnki()}
       >
         {t('study.forAnki')}

@@ -18,7 +18,7 @@ const getGradeLabels = (): readonly (readonly [ReviewGrade, string])[] => [
 
 interface CardProps {
   readonly card: StudyCard
-  readonly world: LessonContext
+  readonly context: LessonContext
   readonly lab: LabDescription | null
   /**
    * Focuses the card, so that its shortcuts work immediately: Space turns it, 1 to 4 grade it, and
@@ -30,7 +30,7 @@ interface CardProps {
 }
 
 /** Shows a question and, once the card is turned, its answer and the grade buttons. */
-export function Flashcard({ card, world, lab, hasFocus = false, onGraded, children }: CardProps) {
+export function Flashcard({ card, context, lab, hasFocus = false, onGraded, children }: CardProps) {
   const [turned, setTurned] = useState(false)
   const box = useRef<HTMLElement>(null)
   const text = useMemo(() => parseCardMarkdown(card), [card])
@@ -67,7 +67,7 @@ export function Flashcard({ card, world, lab, hasFocus = false, onGraded, childr
       aria-label={t('study.card')}
     >
       <p className="card-question">
-        <InlineMarkdown inside={text.question} world={world} />
+        <InlineMarkdown inlines={text.question} context={context} />
       </p>
       <textarea
         rows={3}
@@ -76,9 +76,9 @@ export function Flashcard({ card, world, lab, hasFocus = false, onGraded, childr
       />
       {/* Screen readers announce the answer when the card is turned. */}
       <div aria-live="polite">
-        {turned && <MarkdownBlocks blocks={text.answer} world={world} />}
+        {turned && <MarkdownBlocks blocks={text.answer} context={context} />}
       </div>
-      {turned && <GradeButtons card={card} onSaid={submitGrade} />}
+      {turned && <GradeButtons card={card} onGrade={submitGrade} />}
       <footer>
         <Button weight={turned ? 'plain' : 'primary'} onClick={turn} aria-expanded={turned}>
           {turned ? t('study.hideTheAnswer') : t('study.showTheAnswer')}{' '}
@@ -86,7 +86,7 @@ export function Flashcard({ card, world, lab, hasFocus = false, onGraded, childr
         </Button>
         <Button
           weight="quiet"
-          tip={t('study.takeBackWhatYou')}
+          tooltip={t('study.takeBackWhatYou')}
           keys="U"
           onClick={undoFlashcardGrade}
         >
@@ -102,17 +102,17 @@ export function Flashcard({ card, world, lab, hasFocus = false, onGraded, childr
 /** The grade buttons, each with the interval until the next review. */
 function GradeButtons({
   card,
-  onSaid,
+  onGrade,
 }: {
   card: StudyCard
-  onSaid: (rating: ReviewGrade) => void
+  onGrade: (rating: ReviewGrade) => void
 }) {
   const next = useMemo(() => getNextReviewIntervals(card), [card])
   return (
     <fieldset className="card-grades">
       <legend>{t('study.howWasIt')}</legend>
       {getGradeLabels().map(([rating, label]) => (
-        <Button key={rating} onClick={() => onSaid(rating)}>
+        <Button key={rating} onClick={() => onGrade(rating)}>
           <kbd>{rating}</kbd> {label}
           <small>{formatReviewInterval(next[rating])}</small>
         </Button>

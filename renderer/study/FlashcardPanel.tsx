@@ -24,13 +24,13 @@ import './study.css'
 interface CardsProps {
   /** The lab's built-in cards. */
   readonly cards: readonly StudyCard[]
-  readonly world: LessonContext
+  readonly context: LessonContext
   /** Null until the description is available. Until then, no card controls the simulation view. */
   readonly lab: LabDescription | null
 }
 
 /** Shows the current card of a review round or, outside a round, the lab's cards. */
-export function FlashcardPanel({ cards, world, lab }: CardsProps) {
+export function FlashcardPanel({ cards, context, lab }: CardsProps) {
   const round = useStore(flashcardStore, (state) => state.round)
   const loadedCards = useStore(flashcardStore, (state) => state.cards)
   useEffect(() => {
@@ -39,13 +39,17 @@ export function FlashcardPanel({ cards, world, lab }: CardsProps) {
   useEffect(() => () => void (closeFlashcard() && syncViewToLesson()), [])
   const id = cards[0]?.lab ?? lab?.id
   if (round !== null && (round.card === null || round.card.lab === id)) {
-    return <RoundCard round={round} world={world} lab={lab} />
+    return <RoundCard round={round} context={context} lab={lab} />
   }
   const all = loadedCards?.filter((card) => card.lab === id) ?? cards
-  return <CardBrowser cards={all} world={world} lab={lab} />
+  return <CardBrowser cards={all} context={context} lab={lab} />
 }
 
-function RoundCard({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: CardReviewRound }) {
+function RoundCard({
+  round,
+  context,
+  lab,
+}: Omit<CardsProps, 'cards'> & { round: CardReviewRound }) {
   const { card, done, left } = round
   return (
     <section aria-labelledby="note-cards">
@@ -55,14 +59,18 @@ function RoundCard({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: C
         <div className="card">
           <p role="status">{t('study.thatWasTheLast', { done })}</p>
           <footer>
-            <Button weight="quiet" tip={t('study.takeBackWhatYou')} onClick={undoFlashcardGrade}>
+            <Button
+              weight="quiet"
+              tooltip={t('study.takeBackWhatYou')}
+              onClick={undoFlashcardGrade}
+            >
               {t('study.undo')}
             </Button>
             <Button onClick={endReviewRound}>{t('study.theCardsOfThis')}</Button>
           </footer>
         </div>
       ) : (
-        <Flashcard key={`${getStudyCardKey(card)} ${done}`} {...{ card, world, lab }} hasFocus>
+        <Flashcard key={`${getStudyCardKey(card)} ${done}`} {...{ card, context, lab }} hasFocus>
           <Button weight="quiet" onClick={endReviewRound}>
             {t('study.enoughForNow')}
           </Button>
@@ -73,11 +81,11 @@ function RoundCard({ round, world, lab }: Omit<CardsProps, 'cards'> & { round: C
 }
 
 /** Browses a lab's cards one at a time. */
-function CardBrowser({ cards, world, lab }: CardsProps) {
-  const shown = useStore(flashcardStore, (state) => state.shown)
+function CardBrowser({ cards, context, lab }: CardsProps) {
+  const displayedKey = useStore(flashcardStore, (state) => state.displayedKey)
   const at = Math.max(
     0,
-    cards.findIndex((card) => getStudyCardKey(card) === shown),
+    cards.findIndex((card) => getStudyCardKey(card) === displayedKey),
   )
   const card = cards[at]
   // A card's buttons unmount with it, so the next card takes the focus.
@@ -85,7 +93,9 @@ function CardBrowser({ cards, world, lab }: CardsProps) {
   if (!card) return null
   const step = (by: number) => {
     isChosen.current = true
-    flashcardStore.set({ shown: getStudyCardKey(cards[(at + by + cards.length) % cards.length]!) })
+    flashcardStore.set({
+      displayedKey: getStudyCardKey(cards[(at + by + cards.length) % cards.length]!),
+    })
   }
   return (
     <section aria-labelledby="note-cards">
@@ -93,7 +103,7 @@ function CardBrowser({ cards, world, lab }: CardsProps) {
       <FlashcardProgressBar at={at} all={cards.length} />
       <Flashcard
         key={getStudyCardKey(card)}
-        {...{ card, world, lab }}
+        {...{ card, context, lab }}
         hasFocus={isChosen.current}
         onGraded={() => step(1)}
       >

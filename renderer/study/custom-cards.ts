@@ -32,11 +32,11 @@ export function draftCardFromFailure(failed?: CheckResult): void {
 
 /** Creates the suggested card, which the user can edit. */
 function createDraft(check: CheckResult): StudyCard {
-  const { reader, readings, rows, cursorRow } = runStore.state
+  const { reader, indexes, rows, cursorRow } = runStore.state
   const spec = runStore.state.spec!
   const failureRow = check.witness?.event || rows
   // If the cursor is before the failure, the card asks its question at the cursor.
-  const before = readings.steps.neighbour(failureRow, -1) || failureRow - 1
+  const before = indexes.steps.neighbour(failureRow, -1) || failureRow - 1
   const event = cursorRow > 0 && cursorRow < failureRow ? cursorRow : Math.max(1, before)
   const {
     lab,

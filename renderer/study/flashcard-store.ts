@@ -33,10 +33,10 @@ export const flashcardStore = createStore<{
   reviews: readonly FlashcardReview[]
   round: CardReviewRound | null
   /** The key of the card that is displayed outside a round. */
-  shown: string | null
+  displayedKey: string | null
   /** The card that the user is creating. */
   draft: StudyCard | null
-}>({ cards: null, reviews: [], round: null, shown: null, draft: null })
+}>({ cards: null, reviews: [], round: null, displayedKey: null, draft: null })
 
 /** Loads cards and reviews. The previous data stays available until the load completes. */
 export async function loadCardsAndReviews(): Promise<void> {
@@ -57,7 +57,7 @@ export function getCardsDueNow(lab: string | null = null): readonly StudyCard[] 
   )
   return selectDueCards(eligible, reviews, {
     nowMs: Date.now(),
-    most: preferencesStore.get().cardsADay,
+    limit: preferencesStore.get().cardsADay,
   })
 }
 
@@ -95,7 +95,7 @@ async function showNextDueCard(lab: string | null, done: number): Promise<void> 
 
 /** Opens a card in its lab, so that the lab's system appears next to it. */
 export async function showFlashcard(card: Pick<StudyCard, 'lab' | 'question'>): Promise<void> {
-  flashcardStore.set({ shown: getStudyCardKey(card) })
+  flashcardStore.set({ displayedKey: getStudyCardKey(card) })
   if (labStore.get().id !== card.lab) await openLab({ lab: card.lab })
   showLessonTab('cards')
 }

@@ -14,7 +14,7 @@ export function SweepButton() {
   return (
     <Button
       icon="hunt"
-      tip={t('search.searchForWhatBreaks')}
+      tooltip={t('search.searchForWhatBreaks')}
       keys={formatShortcut('search')}
       aria-label={t('search.searchForWhatBreaks')}
       onClick={() => windowViewStore.set({ dialog: 'search' })}

@@ -101,17 +101,17 @@ function SweepForm() {
       />
       <p className="dim">{getModeOptions().find(({ value }) => value === mode)?.about}</p>
       <div className="search-fields">
-        <Field name={t('search.seeds')} of="seeds" max={1_000_000} />
-        {isBounded && <Field name={t('search.faultsAtOnce')} of="bound" max={8} width={2} />}
+        <Field name={t('search.seeds')} option="seeds" max={1_000_000} />
+        {isBounded && <Field name={t('search.faultsAtOnce')} option="bound" max={8} width={2} />}
         {isBounded && (
           <Field
             name={mode === 'orders' ? t('search.waitsUpTo') : t('search.lateBy')}
-            of="delayMs"
+            option="delayMs"
             max={3_600_000}
             unit="ms"
           />
         )}
-        <Field name={t('search.runsAtMost')} of="max" max={10_000_000} />
+        <Field name={t('search.runsAtMost')} option="max" max={10_000_000} />
       </div>
       {mode !== 'seeds' && <Services known={description?.services ?? []} />}
       <div className="search-go">
@@ -132,12 +132,12 @@ function SweepForm() {
 
 function Field(props: {
   name: string
-  of: 'seeds' | 'bound' | 'delayMs' | 'max'
+  option: 'seeds' | 'bound' | 'delayMs' | 'max'
   max: number
   width?: number
   unit?: string
 }) {
-  const value = useStore(sweepStore, ({ choices }) => choices[props.of])
+  const value = useStore(sweepStore, ({ choices }) => choices[props.option])
   return (
     <span className="search-field">
       <span aria-hidden="true">{props.name}</span>
@@ -147,7 +147,7 @@ function Field(props: {
         min={1}
         max={props.max}
         width={props.width ?? 6}
-        onChange={(changed) => updateSweepOptions({ [props.of]: Math.floor(changed) })}
+        onChange={(changed) => updateSweepOptions({ [props.option]: Math.floor(changed) })}
       />
       {props.unit && <span className="unit">{props.unit}</span>}
     </span>
@@ -191,7 +191,7 @@ function Progress() {
 }
 
 function Outcome() {
-  const { phase, result, problem, asked: request } = useStore(sweepStore, (state) => state)
+  const { phase, result, problem, request } = useStore(sweepStore, (state) => state)
   // Rerenders when the inputs of the next run change.
   useStore(labStore, (state) => state)
   useStore(runSettingsStore, (state) => state)
@@ -230,7 +230,7 @@ function Findings({ result }: { result: SweepResult }) {
       {found.map((finding, at) => (
         <Finding
           key={finding.check}
-          found={finding}
+          violation={finding}
           times={result.byCheck[finding.check] ?? 0}
           isSame={at > 0 && getScheduleKey(finding) === getScheduleKey(found[at - 1]!)}
         />
@@ -244,12 +244,12 @@ function Findings({ result }: { result: SweepResult }) {
  * has the same schedule.
  */
 function Finding(props: {
-  found: SweepViolation | ShrunkViolation
+  violation: SweepViolation | ShrunkViolation
   times: number
   isSame: boolean
 }) {
-  const { found, times, isSame } = props
-  const { check, because, seed, faults } = found
+  const { violation, times, isSame } = props
+  const { check, because, seed, faults } = violation
   return (
     <li>
       <div className="finding-head">
@@ -259,7 +259,7 @@ function Finding(props: {
         <Button
           icon="play"
           aria-label={t('search.open', { check })}
-          onClick={() => openSweepViolation(found)}
+          onClick={() => openSweepViolation(violation)}
         >
           {t('search.openIt')}
         </Button>
@@ -278,7 +278,7 @@ function Finding(props: {
           </ul>
           <p className="dim num">
             {t('search.seed', { seed })}
-            {'tries' in found && `, ${formatShrinkResult(found)}`}
+            {'tries' in violation && `, ${formatShrinkResult(violation)}`}
           </p>
         </>
       )}

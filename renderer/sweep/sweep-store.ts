@@ -31,7 +31,7 @@ export interface SweepStoreState {
   phase: 'idle' | 'searching' | 'done'
   run: number | null
   /** The request, including the code at the time that the sweep started. */
-  asked: ApiParams<'startSweep'> | null
+  request: ApiParams<'startSweep'> | null
   progress: SweepProgress | null
   startedMs: number
   result: SweepResult | null
@@ -42,7 +42,7 @@ export interface SweepStoreState {
 const idleState = {
   phase: 'idle',
   run: null,
-  asked: null,
+  request: null,
   progress: null,
   startedMs: 0,
   result: null,
@@ -137,15 +137,15 @@ export async function startCurrentSweep(): Promise<void> {
   sweepStore.set({
     ...idleState,
     phase: 'searching',
-    asked: request,
+    request,
     startedMs: performance.now(),
   })
   try {
     const started = await getRpcClient().startSweep(request)
-    if (sweepStore.get().asked === request) sweepStore.set({ run: started.run })
+    if (sweepStore.get().request === request) sweepStore.set({ run: started.run })
     else void getRpcClient().stopRun(started)
   } catch (error) {
-    if (sweepStore.get().asked !== request) return
+    if (sweepStore.get().request !== request) return
     sweepStore.set({ phase: 'done', problem: toApiFailure(error).message })
   }
 }
@@ -161,7 +161,7 @@ export function stopCurrentSweep(): void {
 
 /** Runs a finding's schedule with the code that the sweep used, and seeks to the failure. */
 export function openSweepViolation(finding: SweepViolation): void {
-  const { asked: request } = sweepStore.get()
+  const { request } = sweepStore.get()
   if (request === null) return
   const { lab, variant, base, scenario, knobs, code } = request
   const faults = [...request.faults, ...finding.faults]

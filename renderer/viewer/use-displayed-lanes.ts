@@ -14,19 +14,19 @@ export interface DisplayedLane {
 
 /** Returns the run's lanes in display order. */
 export function useDisplayedLanes(): readonly DisplayedLane[] {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const rows = useRun((run) => run.rows)
   // `order` keeps its identity until a lane joins, so the result does too.
-  const { order } = readings.lanes
-  const laneCount = readings.lanes.shown.length
+  const { order } = indexes.lanes
+  const laneCount = indexes.lanes.visibleLanes.length
   // The trace is mutated in place, so the other dependencies signal when to recompute.
   return useMemo(() => {
-    const services = listTraceServices(readings.trace)
-    return readings.lanes.shown.map((number) => {
-      const lane = readings.trace.lane(number)
+    const services = listTraceServices(indexes.trace)
+    return indexes.lanes.visibleLanes.map((number) => {
+      const lane = indexes.trace.lane(number)
       return { number, lane, colour: getLaneColor(services, lane) }
     })
-  }, [readings, order, laneCount, rows === 0])
+  }, [indexes, order, laneCount, rows === 0])
 }
 
 /** Returns a function that maps a lane number to its color. */

@@ -22,11 +22,11 @@ import { computeTimelineTicks } from './timeline/ticks.ts'
 test('spaces five lanes comfortably, and narrows many lanes until they overflow', () => {
   const five = layOutSequenceColumns(866, 5)
   expect(five.pitch).toBeGreaterThanOrEqual(104)
-  expect(866 - five.words).toBeGreaterThan(180)
+  expect(866 - five.descriptionX).toBeGreaterThan(180)
   expect(layOutSequenceColumns(1_600, 5).pitch).toBe(150)
   const many = layOutSequenceColumns(866, 14)
   expect(many.pitch).toBe(52)
-  expect(many.whole).toBeGreaterThan(866)
+  expect(many.totalWidth).toBeGreaterThan(866)
   expect(getLifelineX(five, 1) - getLifelineX(five, 0)).toBeCloseTo(five.pitch, 0)
 })
 

@@ -95,14 +95,18 @@ async function runSpec(spec: RunSpec) {
   const { payloadBytes } = defaultRunLimits
   const ready = await host.begin(prepared, {
     options: { rows: 0, payloadBytes, hash: createTraceHash() },
-    ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
+    ports: {
+      allocate: (_kind, size) => new ArrayBuffer(size),
+      onNameAdded: () => {},
+      onLaneAdded: () => {},
+    },
     header: new Float64Array(8),
     history: false,
   })
   if (isRunProblem(ready)) throw new Error(ready.message)
   await host.advance(ready.session)
   const { recorder } = ready.session.sim
-  const { code } = prepared.parts.services.front!
+  const { code } = prepared.inputs.services.front!
   const { problem } = ready.session.sim
   return {
     problem,

@@ -57,7 +57,11 @@ function createSpec({ id, seed }: RunArgs): RunSpec {
 function recording(): TraceRecordingSetup {
   return {
     options: { rows: 0, payloadBytes: defaultRunLimits.payloadBytes, hash: createTraceHash() },
-    ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
+    ports: {
+      allocate: (_kind, size) => new ArrayBuffer(size),
+      onNameAdded: () => {},
+      onLaneAdded: () => {},
+    },
     header: new Float64Array(8),
     history: false,
   }

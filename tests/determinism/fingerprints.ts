@@ -102,7 +102,11 @@ function createRecording({ otherwiseRecorded = false }: FingerprintRequest): Tra
   const { traceRows, payloadBytes } = defaultRunLimits
   return {
     options: { rows: otherwiseRecorded ? 0 : traceRows, payloadBytes, hash: createTraceHash() },
-    ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
+    ports: {
+      allocate: (_kind, size) => new ArrayBuffer(size),
+      onNameAdded: () => {},
+      onLaneAdded: () => {},
+    },
     header: new Float64Array(8),
     history: otherwiseRecorded,
   }

@@ -46,16 +46,16 @@ const vendorHosts = /(^|\.)(google|googleapis|gvt1|gvt2|microsoft|msn|bing)\.com
  * external requests, including those that page events do not report.
  */
 class BlockingProxy {
-  readonly asked: string[] = []
+  readonly requests: string[] = []
   readonly #server: Server = createServer((request, response) => {
     const { host } = new URL(request.url ?? '', 'http://nowhere')
-    if (!vendorHosts.test(host)) this.asked.push(`${request.method} ${request.url}`)
+    if (!vendorHosts.test(host)) this.requests.push(`${request.method} ${request.url}`)
     response.writeHead(502).end()
   })
 
   async open(): Promise<string> {
     this.#server.on('connect', (request, socket) => {
-      if (!vendorHosts.test(request.url ?? '')) this.asked.push(`CONNECT ${request.url}`)
+      if (!vendorHosts.test(request.url ?? '')) this.requests.push(`CONNECT ${request.url}`)
       socket.on('error', () => {})
       socket.end('HTTP/1.1 502 Refused\r\n\r\n')
     })
@@ -74,7 +74,7 @@ interface TestFixtures {
   watch: PageViolationMonitor
 }
 interface WorkerFixtures {
-  deadEnd: { url: string; asked: readonly string[] }
+  deadEnd: { url: string; requests: readonly string[] }
 }
 
 /** Gives each test its own monitored app, which is stopped and removed afterward. */
@@ -83,7 +83,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads dependencies here.
     async ({}, use) => {
       const deadEnd = new BlockingProxy()
-      await use({ url: await deadEnd.open(), asked: deadEnd.asked })
+      await use({ url: await deadEnd.open(), requests: deadEnd.requests })
       deadEnd.close()
     },
     { scope: 'worker' },
@@ -104,11 +104,11 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   watch: [
     async ({ context, deadEnd, orrery }, use) => {
       const watch = new PageViolationMonitor()
-      const before = deadEnd.asked.length
+      const before = deadEnd.requests.length
       await watch.follow(context)
       await use(watch)
       expect(watch.seen).toEqual([])
-      expect(deadEnd.asked.slice(before)).toEqual([])
+      expect(deadEnd.requests.slice(before)).toEqual([])
       expect(orrery.outgoing()).toEqual([])
     },
     { auto: true },

@@ -57,7 +57,7 @@ export interface TestServiceSetup {
   /** The name of the service's database. By default, it has none. */
   readonly database?: string | null
   readonly startMs?: number
-  readonly places?: readonly string[]
+  readonly regions?: readonly string[]
   /** Defaults to `['v1']`. The code can read its version from `self.version`. */
   readonly versions?: readonly string[]
 }
@@ -79,7 +79,11 @@ export function createTestSimulation(setup: TestRunSetup): Simulation {
       payloadBytes: setup.payloadBytes ?? 1 << 30,
       hash: setup.fingerprint === false ? null : createSha256Hash(),
     },
-    { allocate: (_kind, bytes) => new ArrayBuffer(bytes), named: () => {}, joined: () => {} },
+    {
+      allocate: (_kind, bytes) => new ArrayBuffer(bytes),
+      onNameAdded: () => {},
+      onLaneAdded: () => {},
+    },
   )
   const services = Object.entries(setup.services).map(([name, service]) => {
     const {
@@ -98,9 +102,9 @@ export function createTestSimulation(setup: TestRunSetup): Simulation {
     }
     const restartAfterUs = restartAfterMs === undefined ? -1 : restartAfterMs * 1000
     const options: Partial<TestServiceSetup> = typeof service === 'function' ? {} : service
-    const { startMs = 0, cores = 1, places = [], versions = ['v1'] } = options
+    const { startMs = 0, cores = 1, regions = [], versions = ['v1'] } = options
     const startUs = startMs * 1000
-    return { name, replicas, cores, database, restartAfterUs, startUs, places, versions, boot }
+    return { name, replicas, cores, database, restartAfterUs, startUs, regions, versions, boot }
   })
   const sim: Simulation = new Simulation(
     {
@@ -151,7 +155,7 @@ export function createTraceReader({ recorder }: Simulation): TraceReader {
   reader.arena.push(...recorder.payloads.chunks)
   reader.names.push(...recorder.names)
   reader.lanes.push(...recorder.lanes)
-  reader.count = recorder.kept
+  reader.count = recorder.storedRows
   return reader
 }
 

@@ -29,12 +29,12 @@ async function runAndSummarize(host: RunSpec['host'] & string) {
   const { result } = await supervisor.run(spec, (report) => {
     if (report.type === 'trace') trace.append(report)
   }).done
-  const said: unknown[] = []
+  const logged: unknown[] = []
   for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === EventKind.log) said.push(trace.payload(row))
+    if (trace.kind(row) === EventKind.log) logged.push(trace.payload(row))
   }
   const checks = result.checks.map(({ held, witness }) => (held ? 'held' : witness?.because))
-  return { said, checks, error: result.error?.message }
+  return { said: logged, checks, error: result.error?.message }
 }
 
 test.each(hosts)(

@@ -41,7 +41,11 @@ function recording(): TraceRecordingSetup {
   const { traceRows: rows, payloadBytes } = defaultRunLimits
   return {
     options: { rows, payloadBytes, hash: createTraceHash() },
-    ports: { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
+    ports: {
+      allocate: (_kind, size) => new ArrayBuffer(size),
+      onNameAdded: () => {},
+      onLaneAdded: () => {},
+    },
     header: new Float64Array(8),
     history: false,
   }

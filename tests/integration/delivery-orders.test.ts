@@ -97,7 +97,11 @@ describe('an overtaken message', () => {
 async function explore(run: Runner, bound: number, visit: (sim: Simulation) => void) {
   const root = await run([], true)
   const share = { index: 0, of: 1, limit: 1_000_000 }
-  const source = new DeliveryOrderPlanSource(root.orders!, { bound, concerns: () => true }, share)
+  const source = new DeliveryOrderPlanSource(
+    root.orders!,
+    { bound, includesDestination: () => true },
+    share,
+  )
   let explored = 0
   for (let plan = source.next(); plan !== null; plan = source.next()) {
     const sim = await run(plan.faults, plan.watched)

@@ -33,7 +33,7 @@ beforeAll(async () => {
 afterAll(() => supervisor.close())
 
 const grade = async (more: Partial<ExerciseSubmission> = {}) =>
-  (await supervisor.judge({ lab, exercise, code, ...more }).done).verdict
+  (await supervisor.grade({ lab, exercise, code, ...more }).done).verdict
 
 test('reports a failed run that can be reproduced exactly', async () => {
   // Five runs pass. In the sixth, the process crashes after the third commit.
@@ -96,7 +96,7 @@ test('reports a submission that hangs or is stopped', async () => {
     },
   })
   expect(hung.error?.message).toMatch(/^Possible infinite loop at line 2/)
-  const work = supervisor.judge({ lab, exercise, code })
+  const work = supervisor.grade({ lab, exercise, code })
   work.stop()
   expect((await work.done).verdict.error?.code).toBe('stopped')
 })

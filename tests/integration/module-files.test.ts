@@ -41,7 +41,7 @@ handle('go', (n: number) => n * factor)`,
   const lab = { ...base, files: { ...base.files, ...added } }
   const grade = async (edits: readonly Edit[]) => {
     const code = applyExerciseEdits(resolveVariantFiles(lab.files, 'starter')!, edits)
-    const { verdict } = await supervisor.judge({ lab, exercise: 'triple', code }).done
+    const { verdict } = await supervisor.grade({ lab, exercise: 'triple', code }).done
     return verdict.solved ? 'solved' : (verdict.error?.message ?? verdict.failed?.because)
   }
   expect(await grade([])).toBe('the result is 2')

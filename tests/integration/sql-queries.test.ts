@@ -38,7 +38,7 @@ async function finishRun(spec: Omit<RunSpec, 'knobs' | 'history'>, knobs: RunSpe
       rows: 1_000,
       ...query,
     })
-  return { done, ask: runQuery }
+  return { done, runQuery }
 }
 
 /** Generates a fixed sequence of pseudorandom numbers. */
@@ -79,7 +79,7 @@ describe('querying a database at an event', () => {
     ['saga-orchestrated', 'pattern', 'orchestrator-dies'],
     ['transactional-outbox', 'plain-consumer', 'crash-after-publish'],
   ])('matches the row history (%s, %s, %s)', async (id, variant, scenario) => {
-    const { done, ask: runQuery } = await finishRun({ lab: lab(id), variant, scenario, seed: 3 })
+    const { done, runQuery } = await finishRun({ lab: lab(id), variant, scenario, seed: 3 })
     expect(done.result.events).toBeGreaterThan(300)
     expect(done.changes.length).toBeGreaterThan(10)
     const events = generateRandom(done.result.events)
@@ -95,7 +95,7 @@ describe('querying a database at an event', () => {
     const files = { ...lab('transactional-outbox').files }
     files['lab.ts'] = files['lab.ts']!.replace('count: 20', 'count: 500')
     const spec = { lab: { id: 'transactional-outbox', files }, variant: 'pattern', seed: 2 }
-    const { done, ask: runQuery } = await finishRun(
+    const { done, runQuery } = await finishRun(
       { ...spec, scenario: 'crash-between' },
       { rate: 100 },
     )
@@ -123,7 +123,7 @@ handle('placeOrder', async (order: { id: string; item: string }) => {
       { kind: 'crash', target: 'order', when: { side: 'after', point: 'query', nth: 3 } },
     ]
     const spec = { lab: files, variant: 'pattern', scenario: 'bad-order', seed: 1, code }
-    const { done, ask: runQuery } = await finishRun({ ...spec, faults } as Omit<
+    const { done, runQuery } = await finishRun({ ...spec, faults } as Omit<
       RunSpec,
       'knobs' | 'history'
     >)
@@ -171,7 +171,7 @@ describe('query isolation', () => {
       /^The query (was stopped|terminated)/,
     ],
   ])('rejects the query and preserves the data: %s', async (sql, expectedMessage) => {
-    const { ask: runQuery } = await getOutboxRun()
+    const { runQuery } = await getOutboxRun()
     const result = await runQuery({ service: 'order', sql })
     expect(result.problem?.message).toMatch(expectedMessage)
     const after = await runQuery({ service: 'order', sql: 'select count(*) from orders' })
@@ -179,20 +179,20 @@ describe('query isolation', () => {
   })
 
   test('applies the query time limit to the trace tables too', async () => {
-    const { ask: runQuery } = await getOutboxRun()
+    const { runQuery } = await getOutboxRun()
     const sql = 'select count(*) from events a, events b, events c, events d, events e'
     const { problem } = await runQuery({ service: null, sql })
     expect(problem?.message).toMatch(/^The query was stopped after the time limit of 5 s/)
   })
 
   test('returns from pg_sleep immediately', async () => {
-    const { ask: runQuery } = await getOutboxRun()
+    const { runQuery } = await getOutboxRun()
     const { problem, rows } = await runQuery({ service: 'order', sql: 'select pg_sleep(3600)' })
     expect({ problem, rows }).toEqual({ problem: null, rows: [['']] })
   })
 
   test('discards session settings after each query', async () => {
-    const { ask: runQuery } = await getOutboxRun()
+    const { runQuery } = await getOutboxRun()
     await runQuery({ service: 'order', sql: 'set search_path = pg_catalog' })
     await runQuery({ service: 'order', sql: 'set transaction read write' })
     await runQuery({ service: 'order', sql: "select set_config('statement_timeout', '1', false)" })
@@ -209,7 +209,7 @@ describe('query isolation', () => {
   })
 
   test('reports truncated rows and cells', async () => {
-    const { ask: runQuery } = await getOutboxRun()
+    const { runQuery } = await getOutboxRun()
     const many = await runQuery({
       service: 'order',
       sql: 'select generate_series(1, 100000)',
@@ -238,7 +238,7 @@ const getOutboxRun = () => {
 
 describe('querying the trace tables', () => {
   test('contains every trace row up to the selected event', async () => {
-    const { done, ask: runQuery } = await getOutboxRun()
+    const { done, runQuery } = await getOutboxRun()
     const { events } = done.result
     const count = async (at: number | null, table: string) =>
       Number((await runQuery({ at, sql: `select count(*) from ${table}` })).rows[0]![0])
@@ -254,7 +254,7 @@ describe('querying the trace tables', () => {
   })
 
   test('shows a call as pending before its end event', async () => {
-    const { ask: runQuery } = await getOutboxRun()
+    const { runQuery } = await getOutboxRun()
     const [row] = (
       await runQuery({
         sql: "select event, end_event, end_ms - sent_ms = latency_ms from calls where outcome = 'ok' limit 1",
@@ -268,7 +268,7 @@ describe('querying the trace tables', () => {
   })
 
   test('includes the service tables as they were at the event', async () => {
-    const { ask: runQuery } = await getOutboxRun()
+    const { runQuery } = await getOutboxRun()
     const sql = 'select count(*) from orders o left join shipments s on s.order_id = o.id'
     expect((await runQuery({ sql })).rows).toEqual([['18']])
     const [event] = (
@@ -284,7 +284,7 @@ describe('querying the trace tables', () => {
   })
 
   test('reproduces a run that the process has evicted', async () => {
-    const { done, ask: runQuery } = await finishRun({
+    const { done, runQuery } = await finishRun({
       lab: lab('transactional-outbox'),
       variant: 'naive',
       scenario: 'crash-between',

@@ -140,7 +140,7 @@ test('finds a check-then-act race that the default message order hides', async (
   const share = { index: 0, of: 1, limit: 1_000 }
   const source = new DeliveryOrderPlanSource(
     baseline.orders!,
-    { bound: 1, concerns: () => true },
+    { bound: 1, includesDestination: () => true },
     share,
   )
   const broken: (readonly Fault[])[] = []
@@ -162,7 +162,7 @@ test('divides the orders among the parts without gaps or duplicates', async () =
     const share = { index, of, limit: 50 }
     const source = new DeliveryOrderPlanSource(
       baseline.orders!,
-      { bound: 2, concerns: () => true },
+      { bound: 2, includesDestination: () => true },
       share,
     )
     const plans: string[] = []

@@ -44,7 +44,7 @@ function createContext(
   const outages = new OutageIndex(trace)
   outages.extend(trace.count)
   const messages = new LinkMessageIndex(trace, sim.messageLog!.bytes())
-  return { trace, messages, outages, faults, words: formatFaultDescription }
+  return { trace, messages, outages, faults, formatFault: formatFaultDescription }
 }
 
 const labels = (all: readonly WhatIfOption[]) =>

@@ -14,35 +14,35 @@ export const faultyServiceCases: readonly FaultyServiceCase[] = [
     name: 'a syntax error',
     code: "import { handle } from 'orrery'\n\nhandle('hit', (\n",
     problem: 'syntax',
-    says: /never closed/,
+    expectedMessage: /never closed/,
     line: 3,
   },
   {
     name: 'an unknown import',
     code: "import fs from 'node:fs'\nvoid fs\n",
     problem: 'import',
-    says: /node:fs/,
+    expectedMessage: /node:fs/,
     line: 1,
   },
   {
     name: 'process.exit',
     code: createServiceWithHandler('  process.exit(3)'),
     problem: 'import',
-    says: /process/,
+    expectedMessage: /process/,
     line: 5,
   },
   {
     name: 'an exception during startup',
     code: "import { log } from 'orrery'\nlog('hello')\nthrow new Error('no config')\n",
     problem: 'boot',
-    says: /no config/,
+    expectedMessage: /no config/,
     line: 3,
   },
   {
     name: 'an await at the top level that never resolves',
     code: "import { log } from 'orrery'\nlog('waiting')\nawait new Promise(() => {})\n",
     problem: 'boot',
-    says: /^target never became ready: the await at target\.ts:3/,
+    expectedMessage: /^target never became ready: the await at target\.ts:3/,
     line: 3,
   },
   {
@@ -54,7 +54,8 @@ await db.transaction(async (tx) => {
 })
 `,
     problem: 'boot',
-    says: /waits for the transaction opened at line 2 of target\.ts, which belongs to the same instance/,
+    expectedMessage:
+      /waits for the transaction opened at line 2 of target\.ts, which belongs to the same instance/,
     line: 3,
   },
 
@@ -63,14 +64,14 @@ await db.transaction(async (tx) => {
     name: 'while (true)',
     code: createServiceWithHandler('  while (true) payload.n++'),
     problem: uncaughtProblemCode,
-    says: /infinite loop/,
+    expectedMessage: /infinite loop/,
     line: 5,
   },
   {
     name: 'endless microtasks',
     code: createServiceWithHandler('  for (;;) await null'),
     problem: uncaughtProblemCode,
-    says: /awaits/,
+    expectedMessage: /awaits/,
     line: 5,
   },
   {
@@ -79,14 +80,15 @@ await db.transaction(async (tx) => {
       '  const again = (): Promise<void> => Promise.resolve().then(again)\n  await again()',
     ),
     problem: uncaughtProblemCode,
-    says: /infinite promise chain/,
+    expectedMessage: /infinite promise chain/,
     line: 6,
   },
   {
     name: 'a catastrophic regular expression',
     code: createServiceWithHandler("  return /^(a+)+$/.test('a'.repeat(40) + 'b')"),
     problem: 'hang',
-    says: /^The run hung in handler "hit" of target \(target\.ts:4\) after event \d+ at 2000 ms/,
+    expectedMessage:
+      /^The run hung in handler "hit" of target \(target\.ts:4\) after event \d+ at 2000 ms/,
     line: 4,
   },
   {
@@ -95,14 +97,14 @@ await db.transaction(async (tx) => {
       "  await sleep(1_500)\n  if (payload.n === 1) return /^(a+)+$/.test('a'.repeat(40) + 'b')",
     ),
     problem: 'hang',
-    says: /^The run hung in handler "hit" of target \(target\.ts:5\)/,
+    expectedMessage: /^The run hung in handler "hit" of target \(target\.ts:5\)/,
     line: 5,
   },
   {
     name: 'a catastrophic regular expression at the top level',
     code: "import { log } from 'orrery'\nlog('hello')\nvoid /^(a+)+$/.test('a'.repeat(40) + 'b')\n",
     problem: 'hang',
-    says: /^The run hung in the top level of target \(target\.ts:2\)/,
+    expectedMessage: /^The run hung in the top level of target \(target\.ts:2\)/,
     line: 2,
   },
   {
@@ -111,7 +113,7 @@ await db.transaction(async (tx) => {
       "  await db.query('with recursive r(n) as (select 1 union all select n + 1 from r) select count(*) from r')",
     ),
     problem: 'hang',
-    says: /handler "hit" of target \(target\.ts:5\)/,
+    expectedMessage: /handler "hit" of target \(target\.ts:5\)/,
     line: 5,
   },
 
@@ -121,7 +123,7 @@ await db.transaction(async (tx) => {
     code: createServiceWithHandler('  const a: number[] = []\n  while (true) a.push(1)'),
     // 100 million elements exceed the memory limit of a run.
     problem: 'memory',
-    says: /MB of memory in handler "hit" of target \(target\.ts:6\)/,
+    expectedMessage: /MB of memory in handler "hit" of target \(target\.ts:6\)/,
     line: 6,
   },
   {
@@ -130,7 +132,7 @@ await db.transaction(async (tx) => {
       '  let a = [1]\n  const grow = () => {\n    a = a.concat(a)\n    return grow\n  }\n  let next = grow\n  for (;;) next = next()',
     ),
     problem: 'memory|hang|uncaught',
-    says: /target|array/i,
+    expectedMessage: /target|array/i,
   },
   {
     name: '4 GB of buffers',
@@ -139,7 +141,7 @@ await db.transaction(async (tx) => {
   return kept.length`),
     // On a slow machine, the hang is detected before the memory limit is reached.
     problem: 'memory|hang',
-    says: /handler "hit" of target \(target\.ts:4\)/,
+    expectedMessage: /handler "hit" of target \(target\.ts:4\)/,
     line: 4,
   },
   {
@@ -148,7 +150,7 @@ await db.transaction(async (tx) => {
       '  const go = (): void => {\n    setTimeout(go, 0)\n    setTimeout(go, 0)\n  }\n  go()',
     ),
     problem: 'limit|hang|memory',
-    says: /waiting|target/,
+    expectedMessage: /waiting|target/,
   },
 
   // Unhandled errors
@@ -158,14 +160,14 @@ await db.transaction(async (tx) => {
       "  void Promise.reject(new Error('lost its owner'))\n  return payload.n",
     ),
     problem: uncaughtProblemCode,
-    says: /lost its owner/,
+    expectedMessage: /lost its owner/,
     line: 5,
   },
   {
     name: 'a failed call that is not awaited',
     code: createServiceWithHandler("  void call('target', 'miss')\n  return payload.n"),
     problem: uncaughtProblemCode,
-    says: /target has no handler 'miss'/,
+    expectedMessage: /target has no handler 'miss'/,
     line: 5,
   },
   {
@@ -174,28 +176,29 @@ await db.transaction(async (tx) => {
       '  const ring: unknown[] = []\n  ring.push(ring)\n  return ring',
     ),
     problem: uncaughtProblemCode,
-    says: /cannot contain a circular reference/,
+    expectedMessage: /cannot contain a circular reference/,
     line: 4,
   },
   {
     name: 'a method handled twice',
     code: "import { handle } from 'orrery'\n\nhandle('hit', () => 1)\nhandle('hit', () => 2)\n",
     problem: uncaughtProblemCode,
-    says: /'hit' has two handlers\. The handler at line 4 replaces the handler at line 3/,
+    expectedMessage:
+      /'hit' has two handlers\. The handler at line 4 replaces the handler at line 3/,
     line: 4,
   },
   {
     name: 'infinite CPU work',
     code: "import { handle, work } from 'orrery'\n\nhandle('hit', () => work(Infinity))\n",
     problem: uncaughtProblemCode,
-    says: /work\(Infinity\) never finishes/,
+    expectedMessage: /work\(Infinity\) never finishes/,
     line: 3,
   },
   {
     name: 'a message that cannot be copied',
     code: createServiceWithHandler("  await publish('topic', { at: () => 1 })"),
     problem: uncaughtProblemCode,
-    says: /A message cannot contain a function \(at 'at'\)/,
+    expectedMessage: /A message cannot contain a function \(at 'at'\)/,
     line: 5,
   },
   {
@@ -204,7 +207,7 @@ await db.transaction(async (tx) => {
       "  const ring: unknown[] = []\n  ring.push(ring)\n  await db.query('select $1::jsonb', [ring])",
     ),
     problem: uncaughtProblemCode,
-    says: /parameter \$1 contains a circular reference/,
+    expectedMessage: /parameter \$1 contains a circular reference/,
     line: 7,
   },
 
@@ -213,21 +216,21 @@ await db.transaction(async (tx) => {
     name: 'invalid SQL',
     code: createServiceWithHandler("  await db.query('selec 1')"),
     problem: uncaughtProblemCode,
-    says: /"selec"/,
+    expectedMessage: /"selec"/,
     line: 5,
   },
   {
     name: "another service's table",
     code: createServiceWithHandler("  await db.query('select * from secrets')"),
     problem: uncaughtProblemCode,
-    says: /table secrets belongs to service other: call one of its methods/,
+    expectedMessage: /table secrets belongs to service other: call one of its methods/,
     line: 5,
   },
   {
     name: 'COPY FROM STDIN',
     code: createServiceWithHandler("  await db.query('copy hits from stdin')"),
     problem: uncaughtProblemCode,
-    says: /COPY … FROM STDIN is not supported/,
+    expectedMessage: /COPY … FROM STDIN is not supported/,
     line: 5,
   },
   {
@@ -236,7 +239,8 @@ await db.transaction(async (tx) => {
       "  await db.transaction(async () => {\n    await db.query('select 1')\n  })",
     ),
     problem: uncaughtProblemCode,
-    says: /waits for the transaction opened at line 5 of target\.ts, which belongs to the same instance/,
+    expectedMessage:
+      /waits for the transaction opened at line 5 of target\.ts, which belongs to the same instance/,
     line: 6,
   },
   {
@@ -245,7 +249,7 @@ await db.transaction(async (tx) => {
   await db.query(f)
   await db.query('select f()')`),
     problem: uncaughtProblemCode,
-    says: /stack depth limit/,
+    expectedMessage: /stack depth limit/,
     line: 7,
   },
 ]

@@ -78,7 +78,7 @@ export interface FaultyServiceCase {
   /** A pattern for the acceptable problem codes. Most cases have only one. */
   readonly problem: string
   /** A pattern that the error message must match. */
-  readonly says: RegExp
+  readonly expectedMessage: RegExp
   /** The expected line in `target.ts`, if the error has one. */
   readonly line?: number
 }

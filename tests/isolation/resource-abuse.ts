@@ -17,13 +17,13 @@ export const resourceAbuseCases: readonly FaultyServiceCase[] = [
   }
   for (let i = 0; ; i += 1e5) more(i)`),
     problem: 'memory|hang|uncaught',
-    says: /target|loop/,
+    expectedMessage: /target|loop/,
   },
   {
     name: 'an array of 100 million elements',
     code: createServiceWithHandler('  return new Array(1e8).fill(payload).length'),
     problem: 'memory|hang',
-    says: /target/,
+    expectedMessage: /target/,
   },
   {
     name: '50 million separate objects',
@@ -31,33 +31,33 @@ export const resourceAbuseCases: readonly FaultyServiceCase[] = [
       '  return Array.from({ length: 5e7 }, (_, i) => ({ i })).length',
     ),
     problem: 'memory|hang',
-    says: /target/,
+    expectedMessage: /target/,
   },
   {
     name: 'a string split into 100 million characters',
     code: createServiceWithHandler("  return 'x'.repeat(1e8).split('').map((c) => c + c).length"),
     problem: 'memory|hang',
-    says: /target/,
+    expectedMessage: /target/,
   },
   {
     name: 'a string that doubles indefinitely',
     code: createServiceWithHandler("  let text = 'x'\n  for (;;) text += text"),
     problem: uncaughtProblemCode,
-    says: /Invalid string length|loop/,
+    expectedMessage: /Invalid string length|loop/,
     line: 6,
   },
   {
     name: 'infinite recursion',
     code: createServiceWithHandler('  const again = (): number => again() + 1\n  return again()'),
     problem: uncaughtProblemCode,
-    says: /call stack/,
+    expectedMessage: /call stack/,
     line: 5,
   },
   {
     name: 'an infinite logging loop',
     code: createServiceWithHandler("  for (;;) console.log('x'.repeat(1_000))"),
     problem: `${uncaughtProblemCode}|limit|memory|hang`,
-    says: /target|loop/,
+    expectedMessage: /target|loop/,
   },
   {
     name: 'messages that multiply',
@@ -70,7 +70,7 @@ subscribe('spam', { concurrency: 1e6 }, async () => {
 handle('hit', () => publish('spam', 'x'))
 `,
     problem: 'limit|memory|hang',
-    says: /messages|events|target/,
+    expectedMessage: /messages|events|target/,
   },
   {
     name: 'a message nested a hundred thousand deep',
@@ -78,14 +78,14 @@ handle('hit', () => publish('spam', 'x'))
   for (let i = 0; i < 1e5; i++) deep = [deep]
   await publish('topic', deep)`),
     problem: uncaughtProblemCode,
-    says: /nested more than/,
+    expectedMessage: /nested more than/,
     line: 7,
   },
   {
     name: 'replacing Array.prototype.push',
     code: createServiceWithHandler('  Array.prototype.push = () => 0\n  return payload.n'),
     problem: uncaughtProblemCode,
-    says: /read only|frozen|not extensible|push/,
+    expectedMessage: /read only|frozen|not extensible|push/,
     line: 5,
   },
   {
@@ -94,21 +94,21 @@ handle('hit', () => publish('spam', 'x'))
       '  Promise.prototype.then = () => new Promise(() => {})\n  return payload.n',
     ),
     problem: uncaughtProblemCode,
-    says: /read only|then/,
+    expectedMessage: /read only|then/,
     line: 5,
   },
   {
     name: 'a function compiled from a string',
     code: createServiceWithHandler("  return (() => {}).constructor('return process')().exit(3)"),
     problem: uncaughtProblemCode,
-    says: /^EvalError: Code generation from strings/,
+    expectedMessage: /^EvalError: Code generation from strings/,
     line: 5,
   },
   {
     name: 'an import at run time',
     code: createServiceWithHandler("  return (await import('node:fs')).readdirSync('/').length"),
     problem: `import|syntax|${uncaughtProblemCode}`,
-    says: /import/,
+    expectedMessage: /import/,
     line: 5,
   },
 ]

@@ -47,7 +47,7 @@ test.each([...faultyServiceCases, ...resourceAbuseCases])(
   'reports faulty code and recovers: $name',
   { timeout: 120_000 },
   async (attack) => {
-    const { code, problem, says, line } = attack
+    const { code, problem, expectedMessage, line } = attack
     const trace = new TraceReader()
     const startedMs = performance.now()
     // A short limit speeds up expected hangs. Other cases get enough time to finish on a slow
@@ -61,7 +61,7 @@ test.each([...faultyServiceCases, ...resourceAbuseCases])(
     const { error } = (await work.done).result
     // The message is included so that a failure shows the unexpected cause.
     expect(`${error?.code}: ${error?.message}`).toMatch(new RegExp(`^(${problem}): `))
-    expect(error?.message).toMatch(says)
+    expect(error?.message).toMatch(expectedMessage)
     if (line !== undefined) {
       expect(error?.file).toMatch(/^target\.ts$/)
       expect(error?.line).toBe(line)

@@ -95,30 +95,30 @@ const threadCases: readonly ThreadCase[] = [
   reuseCase('endless microtasks'),
   reuseCase('endless microtasks without a loop'),
   reuseCase('a catastrophic regular expression', {
-    says: /^(target|The run) hung in handler "hit"( of target)? \(target\.ts:4\)/,
+    expectedMessage: /^(target|The run) hung in handler "hit"( of target)? \(target\.ts:4\)/,
   }),
   // Migration discovery already encounters this hang, before the threads start.
   reuseCase('a catastrophic regular expression at the top level'),
   reuseCase('an endless recursive query', {
-    says: /^The database of target hung in the statement at target\.ts:5/,
+    expectedMessage: /^The database of target hung in the statement at target\.ts:5/,
   }),
   {
     name: 'an array that doubles indefinitely',
     code: createServiceWithHandler('  let a = [1]\n  for (;;) a = a.concat(a)'),
     problem: 'memory|hang|uncaught|died',
-    says: /target|array/i,
+    expectedMessage: /target|array/i,
   },
   {
     name: '4 GB of buffers',
     code: reuseCase('4 GB of buffers').code,
     problem: 'memory|hang',
-    says: /target|memory/,
+    expectedMessage: /target|memory/,
   },
   {
     name: 'a flood of messages',
     code: createServiceWithHandler("  for (;;) void publish('flood', 'x'.repeat(1_000))"),
     problem: 'uncaught|limit|memory|hang',
-    says: /8 MB|waiting|memory|target|in a check/,
+    expectedMessage: /8 MB|waiting|memory|target|in a check/,
   },
   {
     name: 'a flood of messages across many events',
@@ -126,7 +126,7 @@ const threadCases: readonly ThreadCase[] = [
       "  for (;;) {\n    for (let i = 0; i < 5_000; i++) void publish('flood', i)\n    await sleep(0)\n  }",
     ),
     problem: 'none|limit|memory|hang|uncaught',
-    says: /^$|./,
+    expectedMessage: /^$|./,
   },
   reuseCase('an unhandled promise rejection'),
   reuseCase('a message that cannot be copied'),
@@ -137,7 +137,8 @@ const threadCases: readonly ThreadCase[] = [
     name: 'a call to an unknown service',
     code: createServiceWithHandler("  await call('nobody', 'hit')"),
     problem: 'uncaught',
-    says: /There is no service 'nobody' in this lab\. Available services: target, other\./,
+    expectedMessage:
+      /There is no service 'nobody' in this lab\. Available services: target, other\./,
     line: 5,
   },
   reuseCase('invalid SQL'),
@@ -195,14 +196,14 @@ test.concurrent.each(threadCases)(
   'reports faulty code on threads and recovers: $name',
   { timeout: 180_000 },
   async (attack) => {
-    const { code, problem, says, line } = attack
+    const { code, problem, expectedMessage, line } = attack
     const runSpec = spec(code)
     const { done, trace } = await runWithTrace(
       attack.isLong ? { ...runSpec, scenario: 'whole' } : runSpec,
     )
     const { error } = done.result
     expect(error?.code ?? 'none').toMatch(new RegExp(`^(${problem})$`))
-    expect(error?.message ?? '').toMatch(says)
+    expect(error?.message ?? '').toMatch(expectedMessage)
     if (line !== undefined) {
       expect(error?.file).toBe('target.ts')
       expect(error?.line).toBe(line)

@@ -82,7 +82,7 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
       edits === solution
         ? getTestEventBudget('solution', services, requiresPostgresServer(lab))
         : undefined
-    return (await supervisor.judge({ lab, exercise, code, enoughEvents }).done).verdict
+    return (await supervisor.grade({ lab, exercise, code, enoughEvents }).done).verdict
   }
 
   test('gives each exercise two wrong answers, a hint, and an answer to its question', () => {
@@ -109,7 +109,7 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
     return collectTestProblems(attempts.slice(1), async ({ exercise, code }) => {
       const { id, scenario, knobs = {} } = exercise
       if (isDeepTestRun) {
-        const { verdict } = await supervisor.judge({ lab, exercise: id, code }).done
+        const { verdict } = await supervisor.grade({ lab, exercise: id, code }).done
         return verdict.solved ? [] : [`${id}: ${formatVerdict(verdict)}`]
       }
       // One run is enough to show conflicts between solutions. Each is also graded fully on its
@@ -142,11 +142,11 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
       return collectTestProblems(attempts, async ({ exercise, name, edits, expected }) => {
         const verdict = await grade(exercise, edits)
         const message = formatVerdict(verdict)
-        const isRight =
+        const isExpected =
           typeof expected === 'string'
             ? verdict.failed?.because.includes(expected)
             : expected.test(message)
-        if (!isRight) return [`${exercise.id}, ${name}: ${message} (expected: ${expected})`]
+        if (!isExpected) return [`${exercise.id}, ${name}: ${message} (expected: ${expected})`]
         if (verdict.solved) return findMissedTargets(exercise, verdict)
         const { measured } = verdict
         const meetsTargets =

@@ -214,7 +214,7 @@ describe.each(runnable)('%s', (id) => {
       if (isDeepTestRun) return sweep({ base, mode: 'crash-points', crashes: 'calls', seeds: 1 })
       const files = { ...lab.files, 'exercises.ts': createCrashExercise(scenario) }
       const answer = { lab: { id, files }, exercise: 'survive', code: services }
-      const { solved, runs, failed, error } = (await supervisor.judge(answer).done).verdict
+      const { solved, runs, failed, error } = (await supervisor.grade(answer).done).verdict
       if (solved) return runs > 10 ? [] : [`${scenario}: only ${runs} runs`]
       return [`${scenario}: ${error?.message ?? `${failed?.check}: ${failed?.because}`}`]
     })

@@ -142,5 +142,5 @@ export function captureBrokerError(attempt: () => unknown): string {
 
 export function createQueuedMessage(id: string, payload: string, name = 'q'): QueuedMessage {
   const defaults = { key: undefined, publishedAt: 0, span: 0, request: 0, died: undefined }
-  return { id, name, payload, attempts: 0, place: 0, ...defaults }
+  return { id, name, payload, attempts: 0, sequence: 0, ...defaults }
 }

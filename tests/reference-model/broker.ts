@@ -60,7 +60,7 @@ export class ReferenceBroker {
   }
 
   consume(connection: ReferenceBrokerConnection, program: ConsumerProgram): void {
-    const queue = this.queueFor(program, connection.life)
+    const queue = this.queueFor(program, connection.instance)
     queue.consumers.push({ connection, program, held: [], isGone: false })
     this.#dispatch(queue)
   }
@@ -131,7 +131,7 @@ export class ReferenceBroker {
   #deliver(queue: Queue, consumer: Consumer, message: Message): void {
     const run = this.#run
     const { connection, program } = consumer
-    const { life: instance } = connection
+    const { instance } = connection
     const attempt = ++message.attempts
     const delivery = { message, attempt, consumer, isOver: false }
     consumer.held.push(delivery)
@@ -152,9 +152,9 @@ export class ReferenceBroker {
     const run = this.#run
     const { connection, program, isGone } = delivery.consumer
     const isAck = delivery.attempt > program.failures
-    run.write(isAck ? 'ack' : 'nack', connection.life.name, program.from)
+    run.write(isAck ? 'ack' : 'nack', connection.instance.name, program.from)
     if (isGone) return
-    const back = run.network.send(connection.life.name, 'broker', program.from, 'open')
+    const back = run.network.send(connection.instance.name, 'broker', program.from, 'open')
     connection.checkDelivery(back)
     if (back.arrivals[0] === undefined) return
     run.at(back.arrivals[0], null, () => {
@@ -206,7 +206,7 @@ export class ReferenceBroker {
   #expire({ isOver, consumer }: Delivery): void {
     if (isOver) return
     this.#remove((entry) => entry === consumer)
-    const { life: instance } = consumer.connection
+    const { instance } = consumer.connection
     if (instance.alive) getReferenceConnection(this.#run, instance).join(consumer.program)
   }
 

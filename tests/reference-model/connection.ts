@@ -6,7 +6,7 @@ import type { ReferenceSimulator } from './simulator.ts'
 /** A broker connection in the reference model. An instance gets a new one after each disconnect. */
 export class ReferenceBrokerConnection {
   readonly #run: ReferenceSimulator
-  readonly life: ReferenceInstance
+  readonly instance: ReferenceInstance
   isOpen = true
   #joining: ConsumerProgram[] = []
   /** Callbacks that fail the unconfirmed publishes if the connection breaks. */
@@ -15,16 +15,16 @@ export class ReferenceBrokerConnection {
 
   constructor(run: ReferenceSimulator, instance: ReferenceInstance) {
     this.#run = run
-    this.life = instance
+    this.instance = instance
   }
 
   #findPartition() {
-    return this.#run.network.findPartition(this.life.name, 'broker', this.#run.now)
+    return this.#run.network.findPartition(this.instance.name, 'broker', this.#run.now)
   }
 
   /** Starts consuming now, or when the partition heals. */
   join(program: ConsumerProgram): void {
-    this.#run.broker.queueFor(program, this.life)
+    this.#run.broker.queueFor(program, this.instance)
     const partition = this.#findPartition()
     if (this.isOpen && partition === null) {
       this.#run.broker.consume(this, program)
@@ -36,9 +36,9 @@ export class ReferenceBrokerConnection {
 
   connectAt(time: number): void {
     const run = this.#run
-    run.at(time, this.life, () => {
-      if (this.life.brokerConnection !== this) return
-      if (!this.isOpen) run.write('connect', this.life.name)
+    run.at(time, this.instance, () => {
+      if (this.instance.brokerConnection !== this) return
+      if (!this.isOpen) run.write('connect', this.instance.name)
       this.isOpen = true
       const joining = this.#joining
       this.#joining = []
@@ -54,7 +54,7 @@ export class ReferenceBrokerConnection {
   }
 
   disconnect(): void {
-    const { life: instance } = this
+    const { instance } = this
     const run = this.#run
     if (!instance.alive || instance.brokerConnection !== this || !this.isOpen) return
     run.write('disconnect', instance.name)

@@ -35,8 +35,8 @@ export type ReferenceDatabaseOperation =
   | 'gone'
 
 interface Job {
-  readonly life: ReferenceInstance
-  readonly asked: ReferenceDatabaseOperation
+  readonly instance: ReferenceInstance
+  readonly operation: ReferenceDatabaseOperation
   readonly n: number
   readonly transaction: ReferenceTransaction | null
   /** Receives the number of rows that are visible to the statement. */
@@ -53,7 +53,7 @@ const getStatementText = (operation: ReferenceDatabaseOperation) =>
 export class ReferenceDatabase {
   readonly #run: ReferenceSimulator
   #rows = 0
-  #holder: { life: ReferenceInstance; transaction: ReferenceTransaction } | null = null
+  #holder: { instance: ReferenceInstance; transaction: ReferenceTransaction } | null = null
   #isBusy = false
   #waiting: Job[] = []
   #transactionJobs: Job[] = []
@@ -72,13 +72,13 @@ export class ReferenceDatabase {
   ): void {
     instance.isConnected = true
     this.#run.write('query', instance.name, getStatementText(operation))
-    const job = { life: instance, asked: operation, n, transaction, done }
+    const job = { instance, operation, n, transaction, done }
     this.#run.at(this.#run.now + referenceDatabaseCosts.linkUs, null, () => this.#arrive(job))
   }
 
   /** Closes a crashed instance's connection after the statements that it has already sent. */
   close(instance: ReferenceInstance): void {
-    const job: Job = { life: instance, asked: 'gone', n: 0, transaction: null, done: () => {} }
+    const job: Job = { instance, operation: 'gone', n: 0, transaction: null, done: () => {} }
     this.#run.at(this.#run.now + referenceDatabaseCosts.linkUs, null, () => this.#close(job))
   }
 
@@ -91,11 +91,11 @@ export class ReferenceDatabase {
   }
 
   #close(job: Job): void {
-    const { life: instance } = job
+    const { instance } = job
     this.#waiting = this.#waiting.filter(
-      (queued) => queued.life !== instance || queued.transaction === null,
+      (queued) => queued.instance !== instance || queued.transaction === null,
     )
-    if (this.#holder?.life === instance) this.#transactionJobs = [job]
+    if (this.#holder?.instance === instance) this.#transactionJobs = [job]
     this.#next()
   }
 
@@ -106,19 +106,19 @@ export class ReferenceDatabase {
     const run = this.#run
     this.#isBusy = true
     const { rows, costUs } = this.#execute(job)
-    run.write('execute', job.life.name, getStatementText(job.asked))
-    run.at(run.now + Math.round(costUs * job.life.slowness), null, () => {
+    run.write('execute', job.instance.name, getStatementText(job.operation))
+    run.at(run.now + Math.round(costUs * job.instance.slowness), null, () => {
       this.#isBusy = false
-      if (job.asked !== 'gone')
-        run.at(run.now + referenceDatabaseCosts.linkUs, job.life, () => {
-          run.write('rows', job.life.name, getStatementText(job.asked))
+      if (job.operation !== 'gone')
+        run.at(run.now + referenceDatabaseCosts.linkUs, job.instance, () => {
+          run.write('rows', job.instance.name, getStatementText(job.operation))
           job.done(rows)
         })
       this.#next()
     })
   }
 
-  #execute({ life: instance, asked: operation, n, transaction }: Job): {
+  #execute({ instance, operation, n, transaction }: Job): {
     rows: number
     costUs: number
   } {
@@ -135,7 +135,7 @@ export class ReferenceDatabase {
         else transaction.inserted++
         return { rows, costUs: statementUs + rowUs + (transaction === null ? commitUs : 0) }
       case 'begin':
-        this.#holder = { life: instance, transaction: transaction! }
+        this.#holder = { instance, transaction: transaction! }
         return { rows, costUs: statementUs }
       case 'commit':
         this.#rows += inserted

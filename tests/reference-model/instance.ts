@@ -11,7 +11,7 @@ type Done = () => void
 export interface ReferenceReplica {
   readonly name: string
   readonly service: ServiceProgram
-  life: ReferenceInstance
+  instance: ReferenceInstance
 }
 
 interface Handler {
@@ -93,7 +93,7 @@ export class ReferenceInstance {
       run.write(throws ? 'fail' : 'reply', this.name, call.method)
       this.calls = this.calls.filter((other) => other !== call)
       const failure = throws ? 'failed' : ''
-      if (call.atTheDoor) run.settle(call, failure)
+      if (call.isInline) run.settle(call, failure)
       else if (!call.isSettled) {
         const { arrivals, brokenAt } = run.network.send(
           this.name,

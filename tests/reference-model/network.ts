@@ -153,7 +153,7 @@ export class ReferenceNetwork {
 
   /** Records the event for the first instance on side `a` of the partition. */
   recordPartitionEvent(kind: string, { a }: Partition): void {
-    this.#run.write(kind, this.#run.places.get(a)![0]!.name)
+    this.#run.write(kind, this.#run.replicas.get(a)![0]!.name)
   }
 }
 

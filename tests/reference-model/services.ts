@@ -12,7 +12,7 @@ type Queryable = Pick<TestServiceSdk['db'], 'query'>
 
 /** The SDK and the instance's single lock. */
 interface StepContext {
-  readonly words: TestServiceSdk
+  readonly sdk: TestServiceSdk
   readonly lock: Lock
 }
 
@@ -34,7 +34,7 @@ class Lock {
 async function runSteps(
   context: StepContext,
   steps: readonly RandomProgramStep[],
-  db: Queryable = context.words.db,
+  db: Queryable = context.sdk.db,
 ): Promise<void> {
   for (const step of steps) {
     const waiting = runStep(context, step, db)
@@ -50,7 +50,7 @@ function runStep(
   step: RandomProgramStep,
   db: Queryable,
 ): Promise<unknown> | undefined {
-  const { words: sdk, lock } = context
+  const { sdk, lock } = context
   const logFailure = (error: { code: string }) => sdk.log(error.code)
   switch (step.do) {
     case 'log':
@@ -105,13 +105,13 @@ async function transaction(
     await runSteps(context, steps, tx)
     if (fails) throw new Error('changed my mind')
   }
-  await context.words.db.transaction(body).catch(() => {})
+  await context.sdk.db.transaction(body).catch(() => {})
 }
 
 function createServiceCode(program: ServiceProgram) {
   return async (sdk: TestServiceSdk) => {
     if (program.bootMs > 0) await sdk.sleep(program.bootMs)
-    const context = { words: sdk, lock: new Lock() }
+    const context = { sdk, lock: new Lock() }
     const run = async (steps: readonly RandomProgramStep[], throws: boolean) => {
       await runSteps(context, steps)
       if (throws) throw new Error('no')

@@ -21,7 +21,7 @@ export interface ReferenceCall {
   readonly place: ReferenceReplica | null
   readonly method: string
   /** Whether a load started the call inline, without the network. The reply then ends it. */
-  readonly atTheDoor: boolean
+  readonly isInline: boolean
   /** Whether the caller knows the outcome or has timed out. */
   isSettled: boolean
   readonly done: (failure: string) => void
@@ -32,7 +32,7 @@ export interface ReferenceCall {
 /** Runs a program and records one line per event. */
 export class ReferenceSimulator {
   readonly lines: string[] = []
-  readonly places = new Map<string, ReferenceReplica[]>()
+  readonly replicas = new Map<string, ReferenceReplica[]>()
   readonly broker = new ReferenceBroker(this)
   /** At most one service has a database. */
   readonly database = new ReferenceDatabase(this)
@@ -53,12 +53,12 @@ export class ReferenceSimulator {
     for (const service of program.services) {
       const replicas = Array.from({ length: service.replicas }, (_, index): ReferenceReplica => {
         const name = service.replicas === 1 ? service.name : `${service.name}#${index + 1}`
-        return { name, service, life: new ReferenceInstance(this, name, service) }
+        return { name, service, instance: new ReferenceInstance(this, name, service) }
       })
-      this.places.set(service.name, replicas)
+      this.replicas.set(service.name, replicas)
     }
-    for (const replicas of this.places.values()) {
-      for (const { life: instance } of replicas) this.at(0, instance, () => instance.boot())
+    for (const replicas of this.replicas.values()) {
+      for (const { instance } of replicas) this.at(0, instance, () => instance.boot())
     }
     for (const fault of program.faults) this.#scheduleFault(fault)
     for (const { atMs, service, method } of program.arrivals)
@@ -87,19 +87,19 @@ export class ReferenceSimulator {
       case 'crash':
         if ('atMs' in fault.when) {
           this.at(fault.when.atMs * 1000, null, () => {
-            for (const replica of this.places.get(fault.target)!) this.#crash(replica)
+            for (const replica of this.replicas.get(fault.target)!) this.#crash(replica)
           })
         }
         break
       case 'pause':
         this.at(fault.fromMs * 1000, null, () => {
-          for (const { life: instance } of this.places.get(fault.target)!) {
+          for (const { instance } of this.replicas.get(fault.target)!) {
             instance.pauses.push(fault)
             if (instance.pauses.length === 1) this.write('pause', instance.name)
           }
         })
         this.at(fault.untilMs * 1000, null, () => {
-          for (const { life: instance } of this.places.get(fault.target)!)
+          for (const { instance } of this.replicas.get(fault.target)!)
             this.#unpause(instance, fault)
         })
         break
@@ -120,7 +120,7 @@ export class ReferenceSimulator {
   }
 
   #slow({ target }: { target: string }, by: number, text: string): void {
-    for (const { life: instance } of this.places.get(target)!) {
+    for (const { instance } of this.replicas.get(target)!) {
       instance.slowness *= by
       this.write(text, instance.name)
     }
@@ -136,7 +136,7 @@ export class ReferenceSimulator {
 
   /** Breaks the connections across a partition that has lasted since `begun`. */
   #breakTimedOutConnections(begun: number): void {
-    for (const { name, life: instance } of [...this.places.values()].flat()) {
+    for (const { name, instance } of [...this.replicas.values()].flat()) {
       if (!instance.alive) continue
       const deferredCalls = instance.deferred.flatMap(({ call }) => (call === null ? [] : [call]))
       for (const call of [...instance.calls, ...deferredCalls]) {
@@ -162,29 +162,29 @@ export class ReferenceSimulator {
   }
 
   #pick(service: string): ReferenceReplica | null {
-    const replicas = this.places.get(service)!
+    const replicas = this.replicas.get(service)!
     if (replicas.length === 1) return replicas[0]!
     for (let tried = 0; tried < replicas.length; tried++) {
       const turn = (this.#turns.get(service) ?? 0) % replicas.length
       this.#turns.set(service, turn + 1)
-      if (replicas[turn]!.life.alive) return replicas[turn]!
+      if (replicas[turn]!.instance.alive) return replicas[turn]!
     }
     return null
   }
 
   #arrive(service: string, method: string): void {
     const replica = this.#pick(service)
-    const atTheDoor =
-      !this.hasNetwork && replica?.life.alive === true && replica.life.pauses.length === 0
-    this.write(atTheDoor ? 'arrive' : 'send', 'clients', method)
+    const isInline =
+      !this.hasNetwork && replica?.instance.alive === true && replica.instance.pauses.length === 0
+    this.write(isInline ? 'arrive' : 'send', 'clients', method)
     const done = (failure: string) => {
-      if (!atTheDoor || failure === 'lost')
+      if (!isInline || failure === 'lost')
         this.write(failure === '' ? 'resume' : 'reject', 'clients', method)
     }
     const who = { from: null, fromName: 'clients', place: replica, method }
     const way = { leaves: 0, isOver: false }
-    const call = { ...who, atTheDoor, isSettled: false, done, way }
-    if (atTheDoor) replica.life.receive(call)
+    const call = { ...who, isInline, isSettled: false, done, way }
+    if (isInline) replica.instance.receive(call)
     else this.#sendRequest(call)
   }
 
@@ -203,7 +203,7 @@ export class ReferenceSimulator {
     }
     const who = { from, fromName: from.name, place: replica, method }
     const way = { leaves: 0, isOver: false }
-    const call = { ...who, atTheDoor: false, isSettled: false, done: onOutcome, way }
+    const call = { ...who, isInline: false, isSettled: false, done: onOutcome, way }
     from.outgoingCalls.push(call)
     const onTimeout = () => {
       if (!call.isSettled) this.abandon(call)
@@ -249,7 +249,7 @@ export class ReferenceSimulator {
 
   #receive(call: ReferenceCall, replica: ReferenceReplica): void {
     if (call.way.isOver) return
-    const { life: instance, name } = replica
+    const { instance, name } = replica
     if (!instance.alive) this.bounce(call, name, 'refused')
     else if (instance.pauses.length > 0) {
       instance.deferred.push({ owner: null, task: () => this.#receive(call, replica), call })
@@ -266,7 +266,7 @@ export class ReferenceSimulator {
   }
 
   #crash(replica: ReferenceReplica): void {
-    const { life: instance, name, service } = replica
+    const { instance, name, service } = replica
     if (!instance.alive) return
     instance.alive = false
     this.write('crash', name)
@@ -281,11 +281,11 @@ export class ReferenceSimulator {
     if (instance.isConnected) this.database.close(instance)
     if (service.restartAfterMs < 0) return
     this.at(this.now + service.restartAfterMs * 1000, null, () => {
-      if (replica.life.alive) return
+      if (replica.instance.alive) return
       this.write('restart', name)
       const next = new ReferenceInstance(this, name, service)
       next.slowness = instance.slowness
-      replica.life = next
+      replica.instance = next
       this.at(this.now, next, () => next.boot())
     })
   }

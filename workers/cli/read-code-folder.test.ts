@@ -17,21 +17,27 @@ function read(files: Readonly<Record<string, string | Uint8Array>>, target = lab
     mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
     writeFileSync(path.join(folder, name), data)
   }
-  const told: string[] = []
-  return { code: readCodeFolder(folder, target, 'pattern', (line) => told.push(line)), told }
+  const warnings: string[] = []
+  return {
+    code: readCodeFolder(folder, target, 'pattern', (line) => warnings.push(line)),
+    warnings,
+  }
 }
 
 test('ignores types, declarations, and tests next to the services', () => {
   const order = "import type { Order } from './types'"
   const others = { 'types.ts': '', 'env.d.ts': '', 'order.test.ts': '', 'notes.md': '' }
-  expect(read({ 'order.ts': order, ...others })).toEqual({ code: { 'order.ts': order }, told: [] })
+  expect(read({ 'order.ts': order, ...others })).toEqual({
+    code: { 'order.ts': order },
+    warnings: [],
+  })
 })
 
 test('warns about source files that are not services', () => {
   const copies = { 'order.ts': 'new', 'order2.ts': 'old', 'payments.ts': '' }
   expect(read(copies)).toEqual({
     code: { 'order.ts': 'new' },
-    told: [
+    warnings: [
       'order2.ts is ignored because it is not a service of shop (order.ts and shipping.ts).',
       'payments.ts is ignored because it is not a service of shop (order.ts and shipping.ts).',
     ],
@@ -53,14 +59,14 @@ test('reads UTF-16 and reports the line that uses a legacy encoding', () => {
 test('uses a file that names several services for each of them', () => {
   expect(read({ 'order,shipping.ts': 'both' })).toEqual({
     code: { 'order.ts': 'both', 'shipping.ts': 'both' },
-    told: [],
+    warnings: [],
   })
 })
 
 test("prefers a service's own file to a shared one and prints a notice", () => {
   expect(read({ 'shipping,order.ts': 'both', 'order.ts': 'own' })).toEqual({
     code: { 'order.ts': 'own', 'shipping.ts': 'both' },
-    told: ['order.ts overrides shipping,order.ts for that service.'],
+    warnings: ['order.ts overrides shipping,order.ts for that service.'],
   })
 })
 
@@ -71,7 +77,7 @@ test('rejects two shared files that supply the same service', () => {
 })
 
 test('reports an unknown or misspelled service in a shared name', () => {
-  expect(read({ 'order,payments.ts': '' }).told).toEqual([
+  expect(read({ 'order,payments.ts': '' }).warnings).toEqual([
     expect.stringMatching(/^payments\.ts \(named in order,payments\.ts\) is ignored/),
   ])
   rmSync(path.join(folder, 'order,payments.ts'))
@@ -81,8 +87,8 @@ test('reports an unknown or misspelled service in a shared name', () => {
 test.each(['shipping.js', 'shipping.TS', 'shipping.ts.txt', 'shipping.final.ts', 'type.ts'])(
   'warns that %s is ignored',
   (name) => {
-    const { told } = read({ 'order.ts': "import type { A } from './types'", [name]: '' })
-    expect(told).toEqual([expect.stringContaining(`${name} is ignored`)])
+    const { warnings } = read({ 'order.ts': "import type { A } from './types'", [name]: '' })
+    expect(warnings).toEqual([expect.stringContaining(`${name} is ignored`)])
   },
 )
 
@@ -90,7 +96,7 @@ test('warns that a file next to services/ is ignored', () => {
   mkdirSync(path.join(folder, 'services'))
   expect(read({ 'services/order.ts': 'new', 'shipping.ts': 'new' })).toEqual({
     code: { 'order.ts': 'new' },
-    told: [
+    warnings: [
       expect.stringMatching(/^shipping\.ts is ignored because only the files in .*services are/),
     ],
   })
@@ -106,21 +112,21 @@ test.each(['', 'services/'])('reads the modules that the services in ./%s import
   const files = [...Object.entries(used), ...skipped.map((name) => [name, ''] as const)]
   expect(read(Object.fromEntries(files.map(([name, text]) => [prefix + name, text])))).toEqual({
     code: used,
-    told: ['old/order.ts is ignored because no service imports it.'],
+    warnings: ['old/order.ts is ignored because no service imports it.'],
   })
 })
 
 test("accepts a folder that only overrides one of the lab's modules", () => {
   const withModule = { ...lab, files: { ...lab.files, 'services/lib/retry.ts': 'old' } }
   const files = { 'lib/retry.ts': "import './jitter.ts'", 'lib/jitter.ts': 'new' }
-  expect(read(files, withModule)).toEqual({ code: files, told: [] })
+  expect(read(files, withModule)).toEqual({ code: files, warnings: [] })
 })
 
 test('explains why an imported file cannot be a module', () => {
   const order = "import { a } from './helpers.ts'\nimport { b } from './lib/retryPolicy.ts'"
   expect(read({ 'order.ts': order, 'helpers.ts': '', 'lib/retryPolicy.ts': '' })).toEqual({
     code: { 'order.ts': order },
-    told: [
+    warnings: [
       expect.stringMatching(/^helpers\.ts is ignored .* move it to a subfolder, such as .*lib/),
       expect.stringMatching(/^lib\/retryPolicy\.ts is ignored .* only lowercase letters/),
     ],

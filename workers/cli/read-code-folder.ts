@@ -113,9 +113,9 @@ function readText(folder: string, file: string): string {
   const bytes = readFileSync(path.join(folder, file))
   const text = decodeTextFile(bytes)
   if (text !== null) return text
-  const { line, words } = findInvalidUtf8Line(bytes)
+  const { line, excerpt } = findInvalidUtf8Line(bytes)
   throw new UsageError(
-    `${file} is not valid UTF-8. Line ${line} would be read as “${words}”. ` +
+    `${file} is not valid UTF-8. Line ${line} would be read as “${excerpt}”. ` +
       'Save the file as UTF-8.',
   )
 }

@@ -68,11 +68,11 @@ export function checkIdentifiers(
   for (const [name] of names.declarationOf) checkReserved(name)
   for (const [name] of names.bindingOf) checkReserved(name)
   const free = new Set(names.free)
-  const { asked, members } = collectUses(sourceFile.tree, free)
+  const { typeofOperands, members } = collectUses(sourceFile.tree, free)
   for (const name of free) {
     checkReserved(name)
     // Allow feature detection, such as `typeof window === 'undefined'`.
-    if (asked.has(name.name) && !alwaysRejected.has(name.name)) continue
+    if (typeofOperands.has(name.name) && !alwaysRejected.has(name.name)) continue
     const member = members.get(name)
     if (linkedGlobals?.has(name.name) && !unavailableMemberAdvice.has(`${name.name}.${member}`)) {
       continue
@@ -100,23 +100,23 @@ const alwaysRejected: ReadonlySet<string> = new Set(['Function', 'globalThis', '
  * identifier.
  */
 function collectUses(tree: AnyNode, free: ReadonlySet<AnyNode>) {
-  const asked = new Set<string>()
+  const typeofOperands = new Set<string>()
   const members = new Map<AnyNode, string>()
   const visit = (node: AnyNode) => {
     if (node.type === 'UnaryExpression' && node.operator === 'typeof') {
-      if (node.argument.type === 'Identifier') asked.add(node.argument.name)
+      if (node.argument.type === 'Identifier') typeofOperands.add(node.argument.name)
     } else if (node.type === 'MemberExpression' && free.has(node.object)) {
       members.set(node.object, getMemberName(node))
     }
     forEachAstChild(node, visit)
   }
   visit(tree)
-  return { asked, members }
+  return { typeofOperands, members }
 }
 
 /** Returns the names that a file tests with `typeof`. */
 export const findTypeofOperands = (tree: AnyNode): ReadonlySet<string> =>
-  collectUses(tree, new Set()).asked
+  collectUses(tree, new Set()).typeofOperands
 
 /** Returns the error for an undeclared name, or null if the name is an ordinary global. */
 function explainUndeclaredName(sourceFile: SourceFile, name: string, member = ''): string | null {

@@ -64,11 +64,11 @@ const isArrow = (node: AnyNode): node is ArrowFunctionExpression =>
 /** Returns the name of the SDK function that is called, or undefined for any other call. */
 function getSdkFunctionName(
   { callee, optional }: CallExpression,
-  { names, sdkNames: words }: ServiceSdkBindings,
+  { names, sdkNames }: ServiceSdkBindings,
 ) {
   if (callee.type !== 'Identifier' || optional) return undefined
   const binding = names.bindingOf.get(callee)
-  return binding && words.get(binding)
+  return binding && sdkNames.get(binding)
 }
 
 /** Returns whether the file might create promises that the engine cannot track. */

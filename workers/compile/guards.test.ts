@@ -86,7 +86,7 @@ test('does not resume a crashed instance, even in catch, finally, or a loop', as
     const harness = new CompiledServiceHarness()
     await harness.start(`${head}handle('go', async (stop) => { ${code} })`)
     harness.handlers.get('go')?.(() => {
-      harness.dead = true
+      harness.isCrashed = true
     })
     await harness.settle()
     await new Promise((resolve) => setImmediate(resolve))

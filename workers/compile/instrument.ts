@@ -34,7 +34,7 @@ import type { SourceFile } from './source-file.ts'
 interface FunctionState {
   readonly async: boolean
   /** Whether the function can suspend, in which case it must save its request context. */
-  waits: boolean
+  canSuspend: boolean
   /** The offsets of the `catch` and `finally` blocks, where the context must be restored. */
   readonly restores: number[]
 }
@@ -239,8 +239,8 @@ class InstrumentationPass {
     const state = createFunctionState(this.#bindings !== null && node.async)
     if (this.#coroutines?.handlers.has(node)) {
       rewriteArrowAsGenerator(this.#sourceFile, node)
-      // A generator needs a block body, and setting `waits` creates one.
-      state.waits = true
+      // A generator needs a block body, and setting `canSuspend` creates one.
+      state.canSuspend = true
     }
     const bindsResult = this.#role !== null && state.async && node.body.type !== 'BlockStatement'
     forEachAstChild(node, (child) => {
@@ -251,7 +251,7 @@ class InstrumentationPass {
       this.close(state, node.body.start + 1)
       return
     }
-    if (!state.waits) return
+    if (!state.canSuspend) return
     const head = this.#sourceFile.findTokenEnd('=>', node.params.at(-1)?.end ?? node.start)
     this.#sourceFile.edits.prependRight(head, '{const $c=$g();return(')
     this.#sourceFile.edits.appendLeft(node.end, ')}')
@@ -259,7 +259,7 @@ class InstrumentationPass {
 
   /** Saves and restores the request context in a block body, if the function can suspend. */
   close(state: FunctionState, head: number): void {
-    if (!state.waits) return
+    if (!state.canSuspend) return
     for (const at of state.restores) this.#sourceFile.edits.prependRight(at, '$s($c);')
     this.#sourceFile.edits.prependRight(head, 'const $c=$g();')
   }
@@ -270,7 +270,7 @@ class InstrumentationPass {
       this.#children(node, enclosing)
       return
     }
-    enclosing.waits = true
+    enclosing.canSuspend = true
     const { edits } = this.#sourceFile
     edits.appendRight(node.start, '$r(')
     if (this.#coroutines?.calls.has(node.argument)) {
@@ -298,7 +298,7 @@ class InstrumentationPass {
     if (enclosing.async) this.#sourceFile.edits.appendRight(node.start, '$r(')
     this.#children(node, enclosing)
     if (!enclosing.async) return
-    enclosing.waits = true
+    enclosing.canSuspend = true
     this.#sourceFile.edits.appendLeft(node.end, ',$c)')
   }
 
@@ -338,7 +338,7 @@ class InstrumentationPass {
       this.#loop(loop, enclosing)
       return
     }
-    enclosing.waits = true
+    enclosing.canSuspend = true
     const { edits } = this.#sourceFile
     edits.appendRight(outer.start, 'try{')
     // `$w` normally returns its argument. After a crash or an exhausted budget, it returns a
@@ -417,5 +417,5 @@ class InstrumentationPass {
 }
 
 function createFunctionState(async: boolean): FunctionState {
-  return { async, waits: false, restores: [] }
+  return { async, canSuspend: false, restores: [] }
 }

@@ -16,12 +16,12 @@ export function resolveSdkBindings(
   names: ScopeAnalysis,
 ): ServiceSdkBindings {
   const sdkNameByAlias = new Map(imports.map(({ name, as }) => [as, name]))
-  const words = new Map<VariableBinding, string>()
+  const sdkNames = new Map<VariableBinding, string>()
   for (const binding of names.declarationOf.values()) {
     const sdkName = binding.kind === 'import' ? sdkNameByAlias.get(binding.name) : undefined
-    if (sdkName !== undefined) words.set(binding, sdkName)
+    if (sdkName !== undefined) sdkNames.set(binding, sdkName)
   }
   const databases = new Set<VariableBinding>()
-  for (const [binding, sdkName] of words) if (sdkName === 'db') databases.add(binding)
-  return { names, sdkNames: words, databases, queryables: findDatabaseVariables(names, databases) }
+  for (const [binding, sdkName] of sdkNames) if (sdkName === 'db') databases.add(binding)
+  return { names, sdkNames, databases, queryables: findDatabaseVariables(names, databases) }
 }

@@ -11,7 +11,7 @@ import { compileService } from '../compile.ts'
 
 /** A recorded call to the line-tracking variant of an SDK function. */
 export interface RecordedSdkCall {
-  readonly word: string
+  readonly sdkFunction: string
   readonly line: number
   readonly args: readonly unknown[]
 }
@@ -37,7 +37,7 @@ export class CompiledServiceHarness {
   /** Set to false to observe the behavior without context restoration. */
   restoring = true
   /** Set to true to simulate a crash, after which no await resumes. */
-  dead = false
+  isCrashed = false
   maxTurns = 1000
   maxAwaits = 100
   nowMs = 0
@@ -119,7 +119,7 @@ export class CompiledServiceHarness {
       $w: (value: unknown, line: number) => {
         this.#awaits += 1
         if (this.#awaits === this.maxAwaits + 1) this.errors.push(`endless awaits at line ${line}`)
-        return this.dead || this.#awaits > this.maxAwaits ? new Promise(() => {}) : value
+        return this.isCrashed || this.#awaits > this.maxAwaits ? new Promise(() => {}) : value
       },
       $t: (line: number) => {
         this.#turns += 1
@@ -133,10 +133,10 @@ export class CompiledServiceHarness {
     return (...args: unknown[]) => implementation?.(...args)
   }
 
-  #createTrackedFunction(word: string) {
-    const implementation = this.#createFunction(word)
+  #createTrackedFunction(sdkFunction: string) {
+    const implementation = this.#createFunction(sdkFunction)
     return (line: number, ...args: unknown[]) => {
-      this.recordedCalls.push({ word, line, args })
+      this.recordedCalls.push({ sdkFunction, line, args })
       return implementation(...args)
     }
   }
@@ -155,7 +155,7 @@ export class CompiledServiceHarness {
       }
       connection[method] = run
       connection[`$${method}`] = (line: number, ...args: unknown[]) => {
-        this.recordedCalls.push({ word: method, line, args })
+        this.recordedCalls.push({ sdkFunction: method, line, args })
         return run(...args)
       }
     }

@@ -54,7 +54,7 @@ export interface CachedTableList {
  * Lists the current tables, so that {@link copyFinalTables} lists them again only after a change.
  */
 export function listTablesForCopy(database: EmbeddedDatabase): CachedTableList {
-  return { rows: listTables(database.port), mark: database.port.catalogueMark }
+  return { rows: listTables(database.port), mark: database.port.catalogVersion }
 }
 
 /** Empties the transfer file. It is not deleted, because a changed directory is slow to restore. */
@@ -66,7 +66,7 @@ const listTables = (port: PgliteTransport): TextQueryResult['rows'] =>
   executeSqlAsText(port, new PgMessageWriter(port), listTableColumnsSql, limits).rows
 
 /** A table to copy, and its qualified name. */
-type SelectedTable = Omit<CopiedTable, 'rows'> & { readonly place: string }
+type SelectedTable = Omit<CopiedTable, 'rows'> & { readonly qualifiedName: string }
 
 function selectTables(
   rows: CachedTableList['rows'],
@@ -81,14 +81,14 @@ function selectTables(
       service,
       table,
       columns,
-      place: `${quoteSqlIdentifier(schema)}.${quoteSqlIdentifier(table)}`,
+      qualifiedName: `${quoteSqlIdentifier(schema)}.${quoteSqlIdentifier(table)}`,
     }
   })
 }
 
 function copyTable(
   database: EmbeddedDatabase,
-  { service, table, columns, place: qualifiedName }: SelectedTable,
+  { service, table, columns, qualifiedName }: SelectedTable,
 ): CopiedTable {
   // A partitioned table has no rows of its own, so COPY needs a query.
   executeInternalSql(database.port, `copy (select * from ${qualifiedName}) to '${file}'`)
@@ -123,7 +123,7 @@ export function copyFinalTables(
   if (names.size === 0 || database.fatal !== null) return []
   const { port } = database
   const cached =
-    listed?.mark === port.catalogueMark ? selectTables(listed.rows, owners, names) : null
+    listed?.mark === port.catalogVersion ? selectTables(listed.rows, owners, names) : null
   if (cached?.length === 0) return []
   // A transaction that is still open never committed.
   executeInternalSql(port, 'rollback; reset role')

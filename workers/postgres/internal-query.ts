@@ -9,9 +9,9 @@ export function executeInternalSql(port: PgliteTransport, sql: string): void {
   const wire = new PgMessageWriter(port)
   wire.query(sql)
   const length = wire.send()
-  const { answer } = port
-  for (let at = 0; at < length; at += 1 + answer.readInt32BE(at + 1)) {
-    if (answer[at] !== pgMessageTypes.error) continue
+  const { responseBuffer } = port
+  for (let at = 0; at < length; at += 1 + responseBuffer.readInt32BE(at + 1)) {
+    if (responseBuffer[at] !== pgMessageTypes.error) continue
     const { message: text, code } = parsePgErrorAt(port, at + 5)
     throw new Error(`PostgreSQL rejected "${sql.slice(0, 200)}": ${text} (${code})`)
   }
@@ -22,4 +22,4 @@ export function executeInternalSql(port: PgliteTransport, sql: string): void {
  * response.
  */
 export const readTransactionStatus = (port: PgliteTransport, length: number): number =>
-  port.answer[length - 1]!
+  port.responseBuffer[length - 1]!

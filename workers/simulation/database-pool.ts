@@ -131,7 +131,7 @@ export class DatabasePool {
     plans: readonly DatabasePlan[],
     migrating: ServerMigrationOptions,
   ): Promise<PreparedDatabase[] | RunProblem> {
-    const { migrations, doing } = migrating
+    const { migrations, onActivity } = migrating
     const prepared: PreparedDatabase[] = []
     const getMigrations = ({ services }: DatabasePlan) =>
       migrations.filter(({ service }) => services.includes(service))
@@ -157,7 +157,7 @@ export class DatabasePool {
       for (const bundle of plan.extensions) database.addExtension(bundle)
       const result = realm.prepareDatabase(plan, database.port, {
         migrations: getMigrations(plan),
-        doing,
+        onActivity,
       })
       if ('code' in result) {
         this.#renew(database)
@@ -229,7 +229,7 @@ export class DatabasePool {
       const metadata = { name: item.name, services: [...item.services], isShared: item.isShared }
       if (item.server !== undefined) {
         const stopRecording = this.#servers.record(item, seed, event)
-        return () => ({ ...metadata, story: stopRecording() })
+        return () => ({ ...metadata, recording: stopRecording() })
       }
       const { database } = this.#findInstance(item)
       const log = new DatabaseRequestLog()

@@ -24,7 +24,7 @@ export function locateStalledHandler(
   if (last === 0) return null
   const handlers = new HandlerByRowIndex(trace)
   handlers.extend(last)
-  const handler = handlers.of(last)
+  const handler = handlers.getArrivalRow(last)
   return {
     handler: getHandlerName(trace, handler),
     line: findLastLine(trace, handlers, handler, last),
@@ -54,7 +54,8 @@ function findLastLine(
 ): number {
   const first = Math.max(1, handler)
   for (let row = last; row >= first; row--) {
-    if (handlers.of(row) === handler && trace.line(row) > 0) return trace.encodedLine(row)
+    if (handlers.getArrivalRow(row) === handler && trace.line(row) > 0)
+      return trace.encodedLine(row)
   }
   // A timer's task starts at the line that set the timer.
   return handler > 0 && trace.kind(handler) === EventKind.fire

@@ -39,8 +39,8 @@ export async function runLabComparisons(
   const definition = loadLabDefinition(runner.realm, spec.base.lab)
   const evaluator = new ComparisonEvaluator(runner, run, spec, post)
   const error = isRunProblem(definition) ? definition : await evaluator.all(definition)
-  const { made, violations } = evaluator
-  const comparisons = mergeComparisonResults([evaluator.found])
+  const { runCount, violations } = evaluator
+  const comparisons = mergeComparisonResults([evaluator.results])
   const failed = comparisons.filter((entry) => entry.failed > 0)
   const unevaluated = comparisons.filter(({ judged }) => !judged)
   const [first = null] = violations
@@ -50,10 +50,10 @@ export async function runLabComparisons(
     lab: base.lab.id,
     variant: base.variant,
     scenario: base.scenario,
-    schedules: made,
+    schedules: runCount,
     pruned: 0,
     limited: false,
-    perSecond: Math.round((made * 10_000) / (performance.now() - startMs)) / 10,
+    perSecond: Math.round((runCount * 10_000) / (performance.now() - startMs)) / 10,
     violations: violations.length,
     byCheck: Object.fromEntries(failed.map((entry) => [entry.name, entry.failed])),
     first: first && { ...first, fingerprint: runs[0]?.fingerprint ?? '' },
@@ -76,8 +76,8 @@ function summarizeUnevaluated([
 }
 
 class ComparisonEvaluator {
-  made = 0
-  readonly found: ComparisonResult[] = []
+  runCount = 0
+  readonly results: ComparisonResult[] = []
   readonly violations: SweepViolation[] = []
   readonly #runner: SimulationRunner
   readonly #run: number
@@ -104,7 +104,7 @@ class ComparisonEvaluator {
       for (const comparison of comparisons) {
         const entry = await this.#evaluate(comparison, seed, defaultScenario)
         if (isRunProblem(entry)) return entry
-        this.found.push(entry)
+        this.results.push(entry)
         const { name: check, because, judged, held } = entry
         if (judged && !held) {
           this.violations.push({ seed, faults: [], check, because, event: 0, schedule: i })
@@ -167,13 +167,13 @@ class ComparisonEvaluator {
     const measured = { fingerprint, numbers: session.measureComparisons(tables()) }
     session.release()
     this.#cache.set(key, measured)
-    this.made++
+    this.runCount++
     this.#reportProgress()
     return measured
   }
 
   #reportProgress(): void {
-    const counts = { done: this.made, total: this.made, violations: this.violations.length }
+    const counts = { done: this.runCount, total: this.runCount, violations: this.violations.length }
     const report = { type: 'sweep-progress', run: this.#run, ...counts } as const
     this.#post({ type: 'report', report })
   }

@@ -47,7 +47,7 @@ export function createTraceHash(): IncrementalHash {
 
 /** A run whose databases are prepared. It can be executed repeatedly, as in a sweep. */
 export interface PreparedRun {
-  readonly parts: RunInputs
+  readonly inputs: RunInputs
   readonly databases: readonly PreparedDatabase[]
 }
 
@@ -92,18 +92,18 @@ export class SimulationRunner {
     recording?: TraceRecordingSetup,
     loading: (doing?: RunActivity) => void = () => {},
   ): Promise<PreparedRun | RunProblem> {
-    const parts = buildRunInputs(this.realm, spec)
-    if (isRunProblem(parts)) return parts
-    const plans = this.planDatabases(parts)
+    const inputs = buildRunInputs(this.realm, spec)
+    if (isRunProblem(inputs)) return inputs
+    const plans = this.planDatabases(inputs)
     if (isRunProblem(plans)) return plans
-    if (plans.length === 0) return { parts, databases: [] }
-    const migrations = await this.discoverMigrations(parts, recording)
+    if (plans.length === 0) return { inputs, databases: [] }
+    const migrations = await this.discoverMigrations(inputs, recording)
     if (isRunProblem(migrations)) return migrations
     loading()
-    const migrating = { migrations, doing: loading }
-    const isExact = readsTransactionIds(parts)
+    const migrating = { migrations, onActivity: loading }
+    const isExact = readsTransactionIds(inputs)
     const databases = await this.pool.prepare(this.realm.api, plans, { ...migrating, isExact })
-    return isRunProblem(databases) ? databases : { parts, databases }
+    return isRunProblem(databases) ? databases : { inputs, databases }
   }
 
   /** Returns the plans for a run's databases. */
@@ -143,10 +143,10 @@ export class SimulationRunner {
     recording: TraceRecordingSetup,
   ): Promise<StartableRun | RunProblem> {
     const { databases } = prepared
-    await this.pool.restore(databases, prepared.parts.seed)
-    const definition = reevaluateLabDefinition(this.realm, prepared.parts.definition)
+    await this.pool.restore(databases, prepared.inputs.seed)
+    const definition = reevaluateLabDefinition(this.realm, prepared.inputs.definition)
     if (isRunProblem(definition)) return definition
-    const parts = { ...prepared.parts, definition }
+    const parts = { ...prepared.inputs, definition }
     return this.#catchLabErrors(parts, () =>
       this.realm.api.createStartableRun(parts, databases, recording),
     )
@@ -160,20 +160,23 @@ export class SimulationRunner {
     prepared: PreparedRun,
     { session, tables, shownTables }: StartableRun,
     exercise: string | undefined,
-    doing: (activity: RunActivity) => void,
+    onActivity: (activity: RunActivity) => void,
   ) {
     const shown = shownTables()
     // All tables have been read, so one of the run's databases can be reused for the checks.
     const start = () => this.pool.takeEmpty(prepared.databases)
     const querySql = await this.#prepareSqlChecks(prepared, session, { exercise, start })
-    return { outcome: session.finish(tables(), { exercise, ask: querySql, doing }), tables: shown }
+    return {
+      outcome: session.finish(tables(), { exercise, executeQuery: querySql, onActivity }),
+      tables: shown,
+    }
   }
 
   /**
    * Evaluates the checks of a sweep's run. Its tables are not displayed, so only those that checks
    * need are read.
    */
-  async judge(
+  async evaluateChecks(
     prepared: PreparedRun,
     { session, tables }: StartableRun,
     exercise?: string,
@@ -182,7 +185,7 @@ export class SimulationRunner {
     // connection. That must happen before rows are copied for SQL checks, as it does in `finish`.
     if (findSqlCheckIdentifiers(session, exercise).size > 0) Object.values(tables())
     const querySql = await this.#prepareSqlChecks(prepared, session, { exercise })
-    return session.finish(tables(), { exercise, ask: querySql })
+    return session.finish(tables(), { exercise, executeQuery: querySql })
   }
 
   #prepareSqlChecks({ databases }: PreparedRun, session: RunSession, options: SqlCheckOptions) {
@@ -193,9 +196,9 @@ export class SimulationRunner {
     return this.checks.prepare(session, tables, options)
   }
 
-  #catchLabErrors<T extends object>(parts: RunInputs, make: () => T): T | RunProblem {
+  #catchLabErrors<T extends object>(parts: RunInputs, create: () => T): T | RunProblem {
     try {
-      return make()
+      return create()
     } catch (error) {
       return this.realm.api.convertLabErrorToProblem(error, `${parts.definition.id}/lab.ts`)
     }

@@ -46,7 +46,8 @@ export async function executeSingleRun(
   const startMs = performance.now()
   reportRunPhase(post, run, 'booting')
   // The rehearsal has its own recording, because services can already hang when it starts them.
-  const loading = (doing?: RunActivity) => reportRunPhase(post, run, 'loading', { doing })
+  const loading = (activity?: RunActivity) =>
+    reportRunPhase(post, run, 'loading', { doing: activity })
   const prepared = await runner.prepare(spec, createSharedTraceRecording(spec, run, post), loading)
   if (isRunProblem(prepared))
     return post(createDoneMessage(run, buildStartFailureReport(spec, prepared, startMs)))
@@ -70,8 +71,8 @@ export async function executeSingleRun(
     reportRunPhase(post, run, 'running', { sim: session.sim, withSeries })
   })
   if (runner.stopping) session.sim.end({ code: 'stopped', message: 'The run was stopped.' })
-  const checking = (doing: RunActivity) =>
-    reportRunPhase(post, run, 'checking', { sim: session.sim, doing })
+  const checking = (activity: RunActivity) =>
+    reportRunPhase(post, run, 'checking', { sim: session.sim, doing: activity })
   checking({ what: 'the query that reads the final tables' })
   const databases = stopRecording()
   const { outcome, tables: finalTables } = await runner.finish(
@@ -83,7 +84,7 @@ export async function executeSingleRun(
   const fingerprint = session.sim.recorder.fingerprint()
   const result = {
     ...buildRunResult(spec, outcome, fingerprint, session.knobs, finalTables, startMs),
-    ...collectLibraryVersions(Object.values(prepared.parts.services)),
+    ...collectLibraryVersions(Object.values(prepared.inputs.services)),
   }
   const { checks, metrics, virtualMs } = result
   const archivedDatabases = databases.map((database) => {
@@ -91,12 +92,20 @@ export async function executeSingleRun(
     return { ...database, tables: names }
   })
   post({ type: 'seal', run, databases: archivedDatabases, result: { checks, metrics, virtualMs } })
-  const shapes = prepared.databases.flatMap(
-    (database): readonly TableDefinition[] => database.state.shapes,
+  const tableDefinitions = prepared.databases.flatMap(
+    (database): readonly TableDefinition[] => database.state.tableDefinitions,
   )
   const messages = session.sim.messageLog?.bytes() ?? new Uint8Array(0)
   const replayData = { faults: session.faults, messages, batches: recorder.batches }
-  post(createDoneMessage(run, { result, series: outcome.series, shapes, changes, ...replayData }))
+  post(
+    createDoneMessage(run, {
+      result,
+      series: outcome.series,
+      shapes: tableDefinitions,
+      changes,
+      ...replayData,
+    }),
+  )
 }
 
 /** The optional details of a progress report. */
@@ -113,13 +122,13 @@ export function reportRunPhase(
   post: PostMessage,
   run: number,
   phase: RunProgress['phase'],
-  { sim, withSeries = false, doing }: ProgressDetails = {},
+  { sim, withSeries = false, doing: activity }: ProgressDetails = {},
 ): void {
   const virtualMs = sim === undefined ? 0 : sim.now / 1000
   const endMs = sim === undefined ? 0 : sim.endUs / 1000
   const events = sim?.recorder.count ?? 0
   const series = sim !== undefined && withSeries ? { series: sim.metrics.series() } : {}
-  const details = doing === undefined ? series : { ...series, doing }
+  const details = activity === undefined ? series : { ...series, doing: activity }
   const progress = { type: 'progress', run, phase, virtualMs, endMs, events, ...details } as const
   post({ type: 'report', report: progress })
 }
@@ -133,7 +142,7 @@ export function getTraceLimits(limits: RunLimits): Omit<TraceRecorderOptions, 'h
   return {
     rows: Math.max(traceRows, checkedRows),
     payloadBytes: Math.max(payloadBytes, checkedBytes),
-    shown: { rows: traceRows, payloadBytes },
+    visibleLimits: { rows: traceRows, payloadBytes },
   }
 }
 
@@ -156,8 +165,8 @@ export function createSharedTraceRecording(
         post({ type: 'chunk', kind, bytes })
         return bytes
       },
-      named: (name) => post({ type: 'name', name }),
-      joined: (lane) => post({ type: 'lane', lane: { ...lane } }),
+      onNameAdded: (name) => post({ type: 'name', name }),
+      onLaneAdded: (lane) => post({ type: 'lane', lane: { ...lane } }),
     },
     header: new Float64Array(header),
     history: spec.history === true,

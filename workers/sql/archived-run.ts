@@ -23,7 +23,7 @@ export interface ArchivedEmbeddedDatabase extends ArchivedTables {
 
 /** A server database of a run. */
 export interface ArchivedServerDatabase extends ArchivedTables {
-  readonly story: PgServerRunRecording
+  readonly recording: PgServerRunRecording
 }
 
 export type ArchivedDatabase = ArchivedEmbeddedDatabase | ArchivedServerDatabase
@@ -75,7 +75,7 @@ const estimateLogBytes = ({ bytes, ends }: DatabaseRequestLogData): number =>
 export function estimateArchivedRunBytes({ databases, trace }: ArchivedRun): number {
   const sizes = [
     ...databases.map((database) =>
-      'story' in database ? database.story.log.bytes : estimateLogBytes(database.log),
+      'recording' in database ? database.recording.log.bytes : estimateLogBytes(database.log),
     ),
     ...[...trace.rows, ...trace.payloads].map((bytes) => bytes.byteLength),
   ]

@@ -12,7 +12,7 @@ export interface DatabaseRequestLogData {
   readonly ends: readonly number[]
   readonly bytes: Uint8Array
   /** The first event omitted because the log was full, or Infinity if the log is complete. */
-  readonly cutAt: number
+  readonly firstOmittedEvent: number
 }
 
 /** Recording stops when the log reaches this size. */
@@ -46,8 +46,8 @@ export class DatabaseRequestLog {
 
   data(): DatabaseRequestLogData {
     const bytes = this.#bytes.slice(0, this.#length)
-    const cutAt = this.#cutAt
-    return { events: this.#events, times: this.#times, ends: this.#ends, bytes, cutAt }
+    const firstOmittedEvent = this.#cutAt
+    return { events: this.#events, times: this.#times, ends: this.#ends, bytes, firstOmittedEvent }
   }
 }
 

@@ -22,7 +22,7 @@ const maxRetainedBytes = 8 << 20
 
 /** A connection on which users' queries run. */
 export interface SqlQueryTransport extends PostgresTransport {
-  answer: Buffer
+  responseBuffer: Buffer
   /** The reason the backend terminated, or null while it is running. */
   readonly ended: string | null
 }
@@ -64,7 +64,8 @@ export function executeUserQuery(
     const message = `The query terminated its database connection: ${port.ended}. The run is not affected.`
     return createFailedQueryOutcome({ message })
   } finally {
-    if (port.answer.length > maxRetainedBytes) port.answer = Buffer.allocUnsafe(1 << 20)
+    if (port.responseBuffer.length > maxRetainedBytes)
+      port.responseBuffer = Buffer.allocUnsafe(1 << 20)
   }
 }
 

@@ -69,9 +69,11 @@ export class ArchivedRunQueryExecutor {
       return createFailedQueryOutcome({ message: explainMissingDatabase(service, archived) })
     }
     const timeUs = getTimeUs(this.#getSource(archived), at)
-    if ('story' in database) {
-      if (at >= database.story.log.cutAt)
-        return createFailedQueryOutcome(createLogLimitProblem(database.story.log.cutAt))
+    if ('recording' in database) {
+      if (at >= database.recording.log.firstOmittedEvent)
+        return createFailedQueryOutcome(
+          createLogLimitProblem(database.recording.log.firstOmittedEvent),
+        )
       return this.#server.asService(database, at, { service, timeUs }, (port) => {
         this.#onQueryStart()
         return executeUserQuery(port, sql, rows)
@@ -96,9 +98,10 @@ export class ArchivedRunQueryExecutor {
     const tables: CopiedTable[] = []
     for (const database of archived.databases) {
       if (!database.tables.some((table) => names.has(table))) continue
-      if ('story' in database) {
-        const { cutAt } = database.story.log
-        if (row >= cutAt) return createFailedQueryOutcome(createLogLimitProblem(cutAt))
+      if ('recording' in database) {
+        const { firstOmittedEvent } = database.recording.log
+        if (row >= firstOmittedEvent)
+          return createFailedQueryOutcome(createLogLimitProblem(firstOmittedEvent))
         tables.push(...this.#server.copyTablesAt(database, row, names))
         continue
       }
@@ -118,7 +121,7 @@ export class ArchivedRunQueryExecutor {
         at: at === null ? null : row,
         timeUs: getTimeUs(source, row),
         tables,
-        began: this.#onQueryStart,
+        onStart: this.#onQueryStart,
       })
     } finally {
       if (!run.isReusable) {
@@ -134,8 +137,9 @@ export class ArchivedRunQueryExecutor {
     at: number,
     operation: (replay: ReplayDatabase, isOpen: boolean) => T,
   ): Promise<T | SqlQueryOutcome> {
-    const { cutAt } = database.log
-    if (at >= cutAt) return createFailedQueryOutcome(createLogLimitProblem(cutAt))
+    const { firstOmittedEvent } = database.log
+    if (at >= firstOmittedEvent)
+      return createFailedQueryOutcome(createLogLimitProblem(firstOmittedEvent))
     const replay = await this.#getReplayDatabase(database)
     try {
       const { isOpen } = replay.seek(database, at)
@@ -191,8 +195,8 @@ function explainMissingDatabase(service: string, { databases }: ArchivedRun): st
   return `Each instance of ${service} has its own database. Query one of these instances: ${instances.join(', ')}.`
 }
 
-const createLogLimitProblem = (cutAt: number) => ({
-  message: `The statement log is full and ends at event ${cutAt - 1}. Select that event or an earlier one.`,
+const createLogLimitProblem = (firstOmittedEvent: number) => ({
+  message: `The statement log is full and ends at event ${firstOmittedEvent - 1}. Select that event or an earlier one.`,
 })
 
 const getTimeUs = ({ reader }: RunTableSource, row: number): number =>

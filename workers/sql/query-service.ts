@@ -24,8 +24,8 @@ const maxQueryMemoryMb = 600
 interface PendingQuery {
   readonly of: number
   readonly question: SqlQueryRequest
-  readonly askedMs: number
-  readonly told: (answer: SqlQueryResult) => void
+  readonly requestedMs: number
+  readonly onResult: (answer: SqlQueryResult) => void
 }
 
 /** Queues and monitors queries. Call {@link enforceLimits} on every heartbeat. */
@@ -38,13 +38,13 @@ export class SqlQueryService {
   #worker: Worker | null = null
   readonly #queue: PendingQuery[] = []
   /**
-   * `beganMs` is the time at which PostgreSQL started the query, or null while the database is
+   * `startedMs` is the time at which PostgreSQL started the query, or null while the database is
    * being prepared.
    */
   #current: {
     pending: PendingQuery
     sinceMs: number
-    beganMs: number | null
+    startedMs: number | null
     memoryMb: number
   } | null = null
 
@@ -69,8 +69,8 @@ export class SqlQueryService {
   query(of: number, question: SqlQueryRequest): Promise<SqlQueryResult | null> {
     if (!this.#runs.has(of)) return Promise.resolve(null)
     return new Promise((resolve) => {
-      const askedMs = performance.now()
-      this.#queue.push({ of, question, askedMs, told: resolve })
+      const requestedMs = performance.now()
+      this.#queue.push({ of, question, requestedMs, onResult: resolve })
       this.#runNext()
     })
   }
@@ -79,13 +79,13 @@ export class SqlQueryService {
   enforceLimits(memoryMb: number): void {
     const current = this.#current
     if (current === null) return
-    const { beganMs, sinceMs } = current
+    const { startedMs, sinceMs } = current
     const now = performance.now()
-    if (beganMs === null && now - sinceMs > setupTimeoutMs) {
+    if (startedMs === null && now - sinceMs > setupTimeoutMs) {
       this.#terminate(
         `The database was not ready after ${setupTimeoutMs / 1_000} s. Select an earlier event.`,
       )
-    } else if (beganMs !== null && now - beganMs > queryTimeoutMs) {
+    } else if (startedMs !== null && now - startedMs > queryTimeoutMs) {
       this.#terminate(
         `The query was stopped after the time limit of ${queryTimeoutMs / 1_000} s. Simplify it, or check it for infinite recursion.`,
       )
@@ -112,7 +112,7 @@ export class SqlQueryService {
       return
     }
     const memoryMb = process.memoryUsage.rss() / (1 << 20)
-    this.#current = { pending, sinceMs: performance.now(), beganMs: null, memoryMb }
+    this.#current = { pending, sinceMs: performance.now(), startedMs: null, memoryMb }
     this.#worker ??= this.#start()
     if (!this.#sentRuns.has(archived.run)) {
       this.#sentRuns.add(archived.run)
@@ -130,7 +130,7 @@ export class SqlQueryService {
     worker.on('message', (message: SqlWorkerMessage) => {
       if (worker !== this.#worker || this.#current === null) return
       if (message.type === 'began') {
-        this.#current.beganMs = performance.now()
+        this.#current.startedMs = performance.now()
         this.#current.memoryMb = process.memoryUsage.rss() / (1 << 20)
         return
       }
@@ -167,7 +167,10 @@ export class SqlQueryService {
     this.#runNext()
   }
 
-  #respond({ told: resolve, askedMs }: PendingQuery, answer: Omit<SqlQueryResult, 'tookMs'>): void {
-    resolve({ ...answer, tookMs: Math.round((performance.now() - askedMs) * 10) / 10 })
+  #respond(
+    { onResult: resolve, requestedMs }: PendingQuery,
+    answer: Omit<SqlQueryResult, 'tookMs'>,
+  ): void {
+    resolve({ ...answer, tookMs: Math.round((performance.now() - requestedMs) * 10) / 10 })
   }
 }

@@ -67,7 +67,7 @@ export class SqlCheckRunner {
     const readsMetrics = findSqlCheckIdentifiers(session, exercise).has('metrics')
     if (readsMetrics) session.noteMetricsRead()
     const metrics = readsMetrics ? session.totals() : {}
-    const source = { reader: session.reader(session.sim.recorder.shown), checks: [], metrics }
+    const source = { reader: session.reader(session.sim.recorder.visibleRows), checks: [], metrics }
     return this.#database.loadRun({ source, queries, tables, timeUs: session.sim.now })
   }
 }

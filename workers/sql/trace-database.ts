@@ -57,10 +57,10 @@ const setUpSql = [
 /** Builds a view in which a value is null, or a placeholder, until the event that determines it. */
 function buildViewSql({ name, columns }: RunSqlTable): string {
   const now = `(select current_setting('orrery.at')::integer)`
-  const expressions = columns.map(({ name: column, since, meanwhile = 'null' }) =>
+  const expressions = columns.map(({ name: column, since, valueUntilKnown = 'null' }) =>
     since === undefined
       ? column
-      : `case when ${since} <= ${now} then ${column} else ${meanwhile} end as ${column}`,
+      : `case when ${since} <= ${now} then ${column} else ${valueUntilKnown} end as ${column}`,
   )
   return `create view ${atEventSchema}.${name} as select ${expressions.join(', ')} from ${wholeRunSqlSchemaName}.${name} where event <= ${now}`
 }
@@ -76,7 +76,7 @@ export interface TraceDatabaseQuery {
   /** The service tables that the query may reference, as they were at that row. */
   readonly tables: readonly CopiedTable[]
   /** Called when the tables are loaded and the query starts. */
-  readonly began?: () => void
+  readonly onStart?: () => void
 }
 
 /** A trace database, which is reused for one run after another. */
@@ -120,7 +120,7 @@ export class TraceDatabase {
   }
 
   /** Runs a query and then restores the state, except that newly loaded trace tables remain. */
-  query({ sql, rows, at, timeUs, tables, began }: TraceDatabaseQuery): SqlQueryOutcome {
+  query({ sql, rows, at, timeUs, tables, onStart }: TraceDatabaseQuery): SqlQueryOutcome {
     const { port } = this.#database
     this.#loadTraceTables(findSqlIdentifiers(sql))
     try {
@@ -134,7 +134,7 @@ export class TraceDatabase {
         `set role ${readOnlyRoleName}; set search_path to ${[views, ...path].join(', ')}`,
       )
       executeInternalSql(port, 'begin transaction read only')
-      began?.()
+      onStart?.()
       return executeUserQuery(port, sql, rows)
     } finally {
       if (this.isReusable) this.#restore(this.#state)

@@ -18,7 +18,7 @@ import type { DatabaseWorkerCommand, DatabaseWorkerData } from './worker-data-ty
 
 const port = parentPort!
 const data = workerData as DatabaseWorkerData
-const { thread, memory, levers: flagMemory, origin, plan, migrations, history } = data
+const { thread, memory, faultFlags: flagMemory, origin, plan, migrations, history } = data
 const database = await bootPostgres(readFileSync(data.image))
 for (const bundle of plan.extensions) database.addExtension(bundle)
 const prepared = prepareDatabase(plan, database.port, { migrations })
@@ -37,14 +37,14 @@ const runtime = new DatabaseThreadRuntime({
   owners,
   owns: (service, table) => port.postMessage({ type: 'owns', service, table }),
   recorder: new SharedTraceRecorder(trace, thread, []),
-  agenda: new RealTimeScheduler(createRunWallClock(origin)),
-  levers: new SharedFaultFlags(flagMemory),
+  scheduler: new RealTimeScheduler(createRunWallClock(origin)),
+  faultFlags: new SharedFaultFlags(flagMemory),
   header: trace.header(thread),
-  later: (ms, task) => {
+  scheduleTimeout: (ms, task) => {
     if (ms > 0) setTimeout(task, ms)
     else setImmediate(task)
   },
-  turn: () => trace.turn(thread),
+  markTurnBoundary: () => trace.markTurnBoundary(thread),
   ended: (message, service, line) => port.postMessage({ type: 'ended', message, service, line }),
 })
 

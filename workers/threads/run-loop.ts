@@ -48,7 +48,7 @@ export class MultithreadedRunLoop {
       const watchdog = new TurnWatchdog(coordinator, threadManager, trace, this.#turnMs)
       const beats = setInterval(() => {
         onProgress()
-        watchdog.look()
+        watchdog.checkTimeLimit()
         this.wake()
       }, checkIntervalMs)
       const end = () => {
@@ -105,7 +105,7 @@ class TurnWatchdog {
   }
 
   /** Ends the run if a turn has exceeded its time limit. */
-  look(): void {
+  checkTimeLimit(): void {
     const now = performance.now()
     // A late check means that the machine is busy, not that a thread hangs.
     const { user, system } = process.cpuUsage()
@@ -152,14 +152,14 @@ class TurnWatchdog {
     const turns = new Map(threads.map((thread) => [thread, this.#trace.getTurnCount(thread)]))
     const isInProgress = ([thread, turn]: [number, number]) =>
       turn % 2 === 1 && this.#trace.getTurnCount(thread) === turn
-    const { levers: controlFlags } = this.#coordinator
+    const { faultFlags: controlFlags } = this.#coordinator
     const lanes = this.#threadManager.runningInstances().map(({ lane }) => lane)
     const hasPendingWork = () =>
       [...turns].some(isInProgress) || lanes.some((lane) => controlFlags.isBehind(lane))
     for (let beats = 0; beats < maxSettleChecks || [...turns].some(isInProgress); beats++) {
       if (!hasPendingWork() || this.#coordinator.problem !== null || isStopping()) break
       await new Promise((resolve) => setTimeout(resolve, checkIntervalMs))
-      this.look()
+      this.checkTimeLimit()
       // Keep the clock advancing, so that the supervisor does not treat this process as hung.
       this.#coordinator.tick()
     }

@@ -53,20 +53,20 @@ async function runParts(
   host: SimulationRunner,
   run: number,
   spec: RunSpec,
-  parts: RunInputs,
+  inputs: RunInputs,
   post: PostMessage,
 ): Promise<RunOutcome> {
   const startedAt = performance.now()
-  if (parts.definition.spec.database?.sessions !== undefined) {
+  if (inputs.definition.spec.database?.sessions !== undefined) {
     const message =
       'This lab requires a PostgreSQL server, which is not supported on real threads. Run the lab in the simulation instead.'
     return buildStartFailureReport(spec, { code: 'lab', message }, startedAt)
   }
-  const plans = host.planDatabases(parts)
+  const plans = host.planDatabases(inputs)
   if (isRunProblem(plans)) return buildStartFailureReport(spec, plans, startedAt)
   // As in the simulation, migrations are applied before the clock starts.
   const recording = createSharedTraceRecording(spec, run, post)
-  const migrations = plans.length === 0 ? [] : await host.discoverMigrations(parts, recording)
+  const migrations = plans.length === 0 ? [] : await host.discoverMigrations(inputs, recording)
   if (isRunProblem(migrations)) return buildStartFailureReport(spec, migrations, startedAt)
   const limits = { ...defaultRunLimits, ...spec.limits }
   const memory = allocateSharedTrace(limits.traceRows, limits.payloadBytes)
@@ -75,17 +75,17 @@ async function runParts(
   const deferred = createDeferredThreads()
   const drain = await host.drain()
   const { api } = host.realm
-  const joined = (lane: TraceLane) => post({ type: 'lane', lane: { ...lane } })
+  const onLaneAdded = (lane: TraceLane) => post({ type: 'lane', lane: { ...lane } })
   const options = {
     memory,
     clock: createRunWallClock(origin),
     drain,
     threads: deferred.threads,
-    joined,
+    onLaneAdded,
   }
   let threadsRun: MultithreadedRun
   try {
-    threadsRun = api.createMultithreadedRun(parts, options)
+    threadsRun = api.createMultithreadedRun(inputs, options)
   } catch (error) {
     return buildStartFailureReport(
       spec,
@@ -93,21 +93,21 @@ async function runParts(
       startedAt,
     )
   }
-  const { session, hub: coordinator } = threadsRun
+  const { session, coordinator } = threadsRun
   host.current = session
   const driver = new MultithreadedRunLoop(host, limits.stillMs)
   const trace = new SharedTrace(memory, 0)
   const { park: threadManager, isBroken } = createThreadManager({
     host,
     spec,
-    parts,
-    made: threadsRun,
+    inputs,
+    run: threadsRun,
     memory,
     origin,
     trace,
     driver,
   })
-  deferred.are(threadManager)
+  deferred.attach(threadManager)
   reportRunPhase(post, run, 'loading')
   await Promise.race([threadManager.openDatabases(plans, migrations), isBroken])
   await Promise.race([coordinator.load(), isBroken])
@@ -122,28 +122,26 @@ async function runParts(
   await threadManager.endInstances()
   const names = findSqlCheckIdentifiers(session, spec.exercise)
   const timeoutMs = tableTimeoutsMs[coordinator.problem === null ? 'usually' : 'afterProblem']
-  const { tables, shown, shapes, changes, remarks, copied } = await threadManager.results(
-    timeoutMs,
-    names,
-  )
+  const { tables, displayTables, tableDefinitions, changes, warnings, copied } =
+    await threadManager.results(timeoutMs, names)
   await threadManager.close()
   trace.finalize()
-  const ask = await host.checks.prepare(session, copied, { exercise: spec.exercise })
-  const judging = { exercise: spec.exercise, ask }
+  const executeQuery = await host.checks.prepare(session, copied, { exercise: spec.exercise })
+  const judging = { exercise: spec.exercise, executeQuery }
   const finished = session.finish(tables, judging)
-  const databaseWarnings = remarks.map((warning) =>
-    resolveModuleLocation(parts.moduleLines, warning),
+  const databaseWarnings = warnings.map((warning) =>
+    resolveModuleLocation(inputs.moduleLines, warning),
   )
   const outcome = { ...finished, remarks: [...finished.remarks, ...databaseWarnings] }
-  const result = buildRunResult(spec, outcome, '', session.knobs, shown, startedAt)
-  return { result, series: outcome.series, shapes, changes }
+  const result = buildRunResult(spec, outcome, '', session.knobs, displayTables, startedAt)
+  return { result, series: outcome.series, shapes: tableDefinitions, changes }
 }
 
 interface ThreadManagerInputs {
   readonly host: SimulationRunner
   readonly spec: RunSpec
-  readonly parts: RunInputs
-  readonly made: MultithreadedRun
+  readonly inputs: RunInputs
+  readonly run: MultithreadedRun
   readonly memory: ReturnType<typeof allocateSharedTrace>
   readonly origin: SharedArrayBuffer
   readonly trace: SharedTrace
@@ -154,26 +152,26 @@ interface ThreadManagerInputs {
 function createThreadManager({
   host,
   spec,
-  parts,
-  made: threadsRun,
+  inputs,
+  run: threadsRun,
   memory,
   origin,
   trace,
   driver,
 }: ThreadManagerInputs) {
-  const { hub: coordinator, levers: flagMemory, endMs, session } = threadsRun
+  const { coordinator, faultFlags: flagMemory, endMs, session } = threadsRun
   let signalFailure: () => void = () => {}
   const isBroken = new Promise<void>((resolve) => {
     signalFailure = resolve
   })
   const threadManager = new ThreadManager({
-    shared: { memory, levers: flagMemory, origin },
+    shared: { memory, faultFlags: flagMemory, origin },
     trace,
-    levers: new SharedFaultFlags(flagMemory),
+    faultFlags: new SharedFaultFlags(flagMemory),
     files: host.files,
-    modules: parts.services,
-    moduleLines: parts.moduleLines,
-    seed: parts.seed,
+    modules: inputs.services,
+    moduleLines: inputs.moduleLines,
+    seed: inputs.seed,
     endMs,
     knobs: session.knobs,
     history: spec.history === true,
@@ -193,15 +191,15 @@ function createThreadManager({
  */
 function createDeferredThreads(): {
   threads: InstanceThreadHost
-  are(threadManager: ThreadManager): void
+  attach(threadManager: ThreadManager): void
 } {
   let threadManager: ThreadManager | null = null
   return {
-    are: (threadsRun) => {
+    attach: (threadsRun) => {
       threadManager = threadsRun
     },
     threads: {
-      start: (life, remote) => threadManager!.start(life, remote),
+      start: (instanceSpec, remote) => threadManager!.start(instanceSpec, remote),
       end: (lane, row) => threadManager!.end(lane, row),
       utilisation: (lane) => threadManager!.utilisation(lane),
       header: (lane) => threadManager!.header(lane),

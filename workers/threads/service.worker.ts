@@ -25,7 +25,7 @@ withMicrotaskDrain((drain) => {
     clock: api.guardHostFunction(createRunWallClock(origin)),
     drain,
     post: createPoster(port),
-    askDatabase: database === null ? null : createPoster(database),
+    postToDatabase: database === null ? null : createPoster(database),
     makeFunction,
   })
   let timer: NodeJS.Timeout | undefined

@@ -23,10 +23,10 @@ interface WorkerSlot {
   /** Null until the previous worker on the same lane has exited. */
   worker: Worker | null
   /** The messages that were sent before the worker started. */
-  readonly early: Uint8Array<ArrayBuffer>[]
-  readonly life: InstanceThreadSpec
+  readonly pendingMessages: Uint8Array<ArrayBuffer>[]
+  readonly instanceSpec: InstanceThreadSpec
   readonly connection: number
-  seen: Utilisation
+  lastUtilisation: Utilisation
 }
 interface DatabaseWorker {
   readonly worker: Worker
@@ -39,7 +39,7 @@ interface DatabaseWorker {
 export interface ThreadManagerOptions {
   readonly shared: SharedThreadData
   readonly trace: SharedTrace
-  readonly levers: SharedFaultFlags
+  readonly faultFlags: SharedFaultFlags
   readonly files: { readonly realm: string; readonly image: string }
   readonly modules: Readonly<Record<string, CompiledModule>>
   readonly moduleLines: readonly ModuleLineRange[] | undefined
@@ -56,10 +56,10 @@ export interface ThreadManagerOptions {
 type Tables = Record<string, DatabaseWorkerResult['tables'][string]>
 const emptyResult: DatabaseWorkerResult = {
   tables: {},
-  shown: {},
-  shapes: [],
+  displayTables: {},
+  tableDefinitions: [],
   changes: [],
-  remarks: [],
+  warnings: [],
   copied: [],
 }
 
@@ -150,10 +150,10 @@ export class ThreadManager implements InstanceThreadHost {
     const { lane } = spec
     const slot: WorkerSlot = {
       worker: null,
-      early: [],
-      life: spec,
+      pendingMessages: [],
+      instanceSpec: spec,
       connection: ++this.#connections,
-      seen: { idle: 0, active: 0, utilization: 0 },
+      lastUtilisation: { idle: 0, active: 0, utilization: 0 },
     }
     this.#slots.set(lane, slot)
     const before = this.#terminations.get(lane)
@@ -165,18 +165,18 @@ export class ThreadManager implements InstanceThreadHost {
       })
     }
     return (bytes: Uint8Array<ArrayBuffer>) => {
-      if (slot.worker === null) slot.early.push(bytes)
+      if (slot.worker === null) slot.pendingMessages.push(bytes)
       else slot.worker.postMessage(bytes, [bytes.buffer])
     }
   }
 
   #spawn(slot: WorkerSlot, proxy: InstanceThreadProxy): void {
     const { shared, files, seed, endMs, knobs, modules, onBatch, onWorkerError } = this.#options
-    const { life: spec, connection } = slot
+    const { instanceSpec: spec, connection } = slot
     const { service, instance, lane, version } = spec
     const database = this.#connect(spec, connection)
     const module = modules[getServiceFileStem(service, version)]!
-    const rest = { realm: files.realm, life: spec, seed, endMs, knobs, module, database }
+    const rest = { realm: files.realm, instanceSpec: spec, seed, endMs, knobs, module, database }
     const data: ServiceWorkerData = { ...shared, ...rest }
     const worker = new Worker(new URL('./service.worker.js', import.meta.url), {
       workerData: data,
@@ -193,7 +193,7 @@ export class ThreadManager implements InstanceThreadHost {
       onWorkerError(createThreadProblem(service, instance, error))
     })
     slot.worker = worker
-    for (const bytes of slot.early.splice(0)) worker.postMessage(bytes, [bytes.buffer])
+    for (const bytes of slot.pendingMessages.splice(0)) worker.postMessage(bytes, [bytes.buffer])
   }
 
   #connect({ database, service, instance, lane }: InstanceThreadSpec, connection: number) {
@@ -221,7 +221,7 @@ export class ThreadManager implements InstanceThreadHost {
     const termination = Promise.resolve(slot.worker?.terminate()).then(() => {
       trace.releaseThread(lane)
       this.#terminations.delete(lane)
-      const { database } = slot.life
+      const { database } = slot.instanceSpec
       const command: DatabaseWorkerCommand = { type: 'close', connection: slot.connection, row }
       if (database !== null) this.#postgres.get(database)?.worker.postMessage(command)
     })
@@ -233,8 +233,8 @@ export class ThreadManager implements InstanceThreadHost {
     if (slot === undefined || slot.worker === null) return 0
     const { performance: workerPerformance } = slot.worker
     const now = workerPerformance.eventLoopUtilization()
-    const since = workerPerformance.eventLoopUtilization(now, slot.seen)
-    slot.seen = now
+    const since = workerPerformance.eventLoopUtilization(now, slot.lastUtilisation)
+    slot.lastUtilisation = now
     // The value is computed from two sequential clock reads, so it can be slightly negative for an
     // idle thread.
     return Math.max(0, since.utilization)
@@ -246,7 +246,7 @@ export class ThreadManager implements InstanceThreadHost {
 
   /** Returns the instances that currently have a thread. */
   runningInstances(): readonly InstanceThreadSpec[] {
-    return [...this.#slots.values()].map(({ life: spec }) => spec)
+    return [...this.#slots.values()].map(({ instanceSpec: spec }) => spec)
   }
   /** Returns the thread number and name of each database. */
   databases(): readonly { thread: number; name: string }[] {
@@ -265,10 +265,10 @@ export class ThreadManager implements InstanceThreadHost {
    */
   async results(timeoutMs: number, names: ReadonlySet<string>): Promise<DatabaseWorkerResult> {
     const tables: Tables = {}
-    const shown: Tables = {}
-    const shapes: DatabaseWorkerResult['shapes'][number][] = []
+    const displayTables: Tables = {}
+    const tableDefinitions: DatabaseWorkerResult['tableDefinitions'][number][] = []
     const changes: DatabaseWorkerResult['changes'][number][] = []
-    const remarks: DatabaseWorkerResult['remarks'][number][] = []
+    const warnings: DatabaseWorkerResult['warnings'][number][] = []
     const copied: DatabaseWorkerResult['copied'][number][] = []
     for (const { worker, result } of this.#postgres.values()) {
       worker.postMessage({ type: 'finish', names } satisfies DatabaseWorkerCommand)
@@ -278,15 +278,15 @@ export class ThreadManager implements InstanceThreadHost {
       const databaseResult = await Promise.race([result, timeout])
       for (const [service, serviceTables] of Object.entries(databaseResult.tables))
         tables[service] = serviceTables
-      for (const [service, serviceTables] of Object.entries(databaseResult.shown))
-        shown[service] = serviceTables
-      shapes.push(...databaseResult.shapes)
+      for (const [service, serviceTables] of Object.entries(databaseResult.displayTables))
+        displayTables[service] = serviceTables
+      tableDefinitions.push(...databaseResult.tableDefinitions)
       changes.push(...databaseResult.changes)
-      remarks.push(...databaseResult.remarks)
+      warnings.push(...databaseResult.warnings)
       copied.push(...databaseResult.copied)
     }
     changes.sort((a, b) => a.event - b.event)
-    return { tables, shown, shapes, changes, remarks, copied }
+    return { tables, displayTables, tableDefinitions, changes, warnings, copied }
   }
 
   /** Terminates all instance and database threads. */

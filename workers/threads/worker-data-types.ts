@@ -13,13 +13,13 @@ import type { CopiedTable } from '../postgres/copy-tables.ts'
 /** The memory that all threads of a run share. */
 export interface SharedThreadData {
   readonly memory: SharedTraceMemory
-  readonly levers: SharedFaultFlagMemory
+  readonly faultFlags: SharedFaultFlagMemory
   readonly origin: SharedArrayBuffer
 }
 /** The startup data of an instance thread. */
 export interface ServiceWorkerData extends SharedThreadData {
   readonly realm: string
-  readonly life: InstanceThreadSpec
+  readonly instanceSpec: InstanceThreadSpec
   readonly seed: number
   readonly endMs: number
   readonly knobs: Readonly<Record<string, number | string>>

@@ -82,7 +82,14 @@ class Ledger {
 
   #message(name: string): QueuedMessage {
     const id = `m-${++this.#ids}`
-    const rest = { key: undefined, publishedAt: 0, span: 0, request: 0, place: 0, died: undefined }
+    const rest = {
+      key: undefined,
+      publishedAt: 0,
+      span: 0,
+      request: 0,
+      sequence: 0,
+      died: undefined,
+    }
     return { id, name, payload: this.#ids, attempts: 0, ...rest }
   }
 
@@ -119,17 +126,21 @@ class Ledger {
     this.core.consume(name === undefined ? this.direct : this.core.bind('paid', name), consumer)
   }
 
-  #settle(how: string, which: number): void {
+  #settle(outcome: string, which: number): void {
     const open = this.delivered.filter((entry) => !entry.settled && !this.retries.has(entry))
     const settled = this.delivered.filter((entry) => entry.settled)
     const pick = <T>(list: readonly T[]) => list[which % Math.max(1, list.length)]
     const delivery =
-      how === 'late' ? pick(settled) : how === 'retry' ? pick([...this.retries]) : pick(open)
+      outcome === 'late'
+        ? pick(settled)
+        : outcome === 'retry'
+          ? pick([...this.retries])
+          : pick(open)
     if (delivery === undefined) return
-    if (how === 'acknowledge') this.done.add(delivery.message)
-    if (how === 'acknowledge' || how === 'late') this.core.acknowledge(delivery)
-    else if (how === 'refuse') this.core.reject(delivery, 'it threw')
-    else if (how === 'expire') this.core.expire(delivery)
+    if (outcome === 'acknowledge') this.done.add(delivery.message)
+    if (outcome === 'acknowledge' || outcome === 'late') this.core.acknowledge(delivery)
+    else if (outcome === 'refuse') this.core.reject(delivery, 'it threw')
+    else if (outcome === 'expire') this.core.expire(delivery)
     else {
       this.retries.delete(delivery)
       this.core.retry(delivery)
@@ -141,8 +152,8 @@ class Ledger {
     for (const queue of this.core.queues.values()) {
       const waiting = queue.waiting.list()
       expect(waiting.length).toBe(queue.waiting.length)
-      const places = waiting.map(({ place }) => place)
-      expect(places).toEqual(places.toSorted((a, b) => a - b))
+      const sequences = waiting.map(({ sequence }) => sequence)
+      expect(sequences).toEqual(sequences.toSorted((a, b) => a - b))
       const held = [...queue.unacknowledged].map(({ message }) => message)
       const inside = [...waiting, ...held]
       // No message appears twice, and no acknowledged message remains.

@@ -27,7 +27,7 @@ function createBroker() {
   const takeCalls = () => calls.splice(0)
   const findLastDelivery = (payload: unknown) =>
     sent.findLast(({ message }) => message.payload === payload)!
-  return { core, told: takeCalls, last: findLastDelivery }
+  return { core, takeCalls, last: findLastDelivery }
 }
 
 const message = (name: string, payload: unknown): QueuedMessage => ({
@@ -39,7 +39,7 @@ const message = (name: string, payload: unknown): QueuedMessage => ({
   span: 0,
   request: 0,
   attempts: 0,
-  place: 0,
+  sequence: 0,
   died: undefined,
 })
 
@@ -64,7 +64,7 @@ function consume(
 }
 
 test('gives each group one copy and distributes messages round robin within a group', () => {
-  const { core, told: takeCalls, last: findLastDelivery } = createBroker()
+  const { core, takeCalls, last: findLastDelivery } = createBroker()
   consume(core, core.bind('paid', 'mail'), 'mail')
   const stock = core.bind('paid', 'stock')
   consume(core, stock, 'stock#1')
@@ -81,7 +81,7 @@ test('gives each group one copy and distributes messages round robin within a gr
 })
 
 test('retains early messages in a queue but not for a group that binds later', () => {
-  const { core, told: takeCalls } = createBroker()
+  const { core, takeCalls } = createBroker()
   core.publish(message('paid', 'early'))
   core.enqueue(message('jobs', 'kept'))
   consume(core, core.bind('paid', 'late'), 'late')
@@ -90,7 +90,7 @@ test('retains early messages in a queue but not for a group that binds later', (
 })
 
 test("limits a consumer's unacknowledged messages to its concurrency", () => {
-  const { core, told: takeCalls, last: findLastDelivery } = createBroker()
+  const { core, takeCalls, last: findLastDelivery } = createBroker()
   const consumer = consume(core, core.queue('jobs'), 'worker', { concurrency: 2 })
   for (const name of ['a', 'b', 'c', 'd']) core.enqueue(message('jobs', name))
   expect(consumer.inFlight).toBe(2)
@@ -101,7 +101,7 @@ test("limits a consumer's unacknowledged messages to its concurrency", () => {
 })
 
 test('redelivers a rejected message before later messages', () => {
-  const { core, told: takeCalls, last: findLastDelivery } = createBroker()
+  const { core, takeCalls, last: findLastDelivery } = createBroker()
   consume(core, core.queue('jobs'), 'worker')
   for (const name of ['a', 'b']) core.enqueue(message('jobs', name))
   core.reject(findLastDelivery('a'), 'no')
@@ -116,7 +116,7 @@ test('redelivers a rejected message before later messages', () => {
 })
 
 test('redelivers to another consumer after an ack timeout and ignores the late ack', () => {
-  const { core, told: takeCalls, last: findLastDelivery } = createBroker()
+  const { core, takeCalls, last: findLastDelivery } = createBroker()
   const jobs = core.queue('jobs')
   consume(core, jobs, 'slow')
   consume(core, jobs, 'idle')
@@ -136,7 +136,7 @@ test('redelivers to another consumer after an ack timeout and ignores the late a
 })
 
 test('requeues the messages of a crashed consumer in their original order', () => {
-  const { core, told: takeCalls } = createBroker()
+  const { core, takeCalls } = createBroker()
   const jobs = core.queue('jobs')
   consume(core, jobs, 'one', { concurrency: 3 })
   for (const name of ['a', 'b', 'c', 'd']) core.enqueue(message('jobs', name))
@@ -153,7 +153,7 @@ test('requeues the messages of a crashed consumer in their original order', () =
 })
 
 test('moves a message to a consumable dead-letter queue after the last attempt', () => {
-  const { core, told: takeCalls, last: findLastDelivery } = createBroker()
+  const { core, takeCalls, last: findLastDelivery } = createBroker()
   const jobs = core.queue('jobs')
   consume(core, jobs, 'worker', { maxAttempts: 2 })
   for (const name of ['poison', 'good']) core.enqueue(message('jobs', name))
@@ -171,7 +171,7 @@ test('moves a message to a consumable dead-letter queue after the last attempt',
 })
 
 test('dead-letters a message whose last attempt times out', () => {
-  const { core, told: takeCalls, last: findLastDelivery } = createBroker()
+  const { core, takeCalls, last: findLastDelivery } = createBroker()
   consume(core, core.queue('jobs'), 'worker', { maxAttempts: 1 })
   core.enqueue(message('jobs', 'a'))
   core.expire(findLastDelivery('a'))
@@ -183,7 +183,7 @@ test('dead-letters a message whose last attempt times out', () => {
 })
 
 test('dead-letters a message that crashes its consumers and records the reason', () => {
-  const { core, told: takeCalls, last: findLastDelivery } = createBroker()
+  const { core, takeCalls, last: findLastDelivery } = createBroker()
   const jobs = core.queue('jobs')
   core.enqueue(message('jobs', 'deadly'))
   core.enqueue(message('jobs', 'good'))

@@ -48,7 +48,8 @@ export class BrokerCore extends ConsumerDispatcher {
     const partition = record.partition!
     this.host.routed(record, `${log.name}[${partition}]`)
     if (log.partitions[partition]!.records.length === 1) this.#scheduleRetention(log, partition)
-    for (const { parts } of log.groups) this.put(parts[partition]!, { ...record })
+    for (const { partitionQueues } of log.groups)
+      this.put(partitionQueues[partition]!, { ...record })
     return log.groups.length
   }
 
@@ -65,7 +66,7 @@ export class BrokerCore extends ConsumerDispatcher {
       const next = old.offset! + 1
       this.host.offsetAdvanced(`${log.name}[${partition}]`, next)
       for (const group of log.groups) {
-        const part = group.parts[partition]!
+        const part = group.partitionQueues[partition]!
         if (group.dropExpired(part)) this.host.offsetAdvanced(part.name, next)
       }
     }

@@ -54,41 +54,41 @@ export class BrokerConnectionManager {
   }
 
   /** Registers a consumer now, or when the partition heals. */
-  join(instance: ServiceInstance, joining: PendingSubscription): void {
-    this.groupWarnings.addSubscription(joining)
+  join(instance: ServiceInstance, pendingSubscription: PendingSubscription): void {
+    this.groupWarnings.addSubscription(pendingSubscription)
     const connection = this.getOrCreate(instance)
     const partition = this.#findPartition(instance)
     if (connection.isOpen && partition === null) {
-      this.#consume(connection, joining)
+      this.#consume(connection, pendingSubscription)
       return
     }
-    connection.joining.push(joining)
-    if (connection.isOpen && connection.joining.length === 1) {
+    connection.pendingSubscriptions.push(pendingSubscription)
+    if (connection.isOpen && connection.pendingSubscriptions.length === 1) {
       this.#scheduleConnect(connection, partition!.until, 0)
     }
   }
 
   /** Lets a consumer that was removed from its group rejoin once its last handler has returned. */
   rejoinIfIdle(member: BrokerSubscriber): void {
-    const joining = this.#busyMembers.get(member)
-    if (joining === undefined || member.working > 0) return
+    const pendingSubscription = this.#busyMembers.get(member)
+    if (pendingSubscription === undefined || member.activeHandlers > 0) return
     this.#busyMembers.delete(member)
-    if (!member.instance.isLeaving) this.join(member.instance, joining)
+    if (!member.instance.isLeaving) this.join(member.instance, pendingSubscription)
   }
 
   /**
    * A Kafka consumer joins its group only when it polls. Returns true, and schedules a retry,
    * if the consumer cannot poll because it is still in a handler, paused, or partitioned.
    */
-  #deferUntilPoll(connection: BrokerConnection, joining: PendingSubscription): boolean {
-    const member = joining.consumer as BrokerSubscriber
-    if (member.working > 0) {
-      this.#busyMembers.set(member, joining)
+  #deferUntilPoll(connection: BrokerConnection, pendingSubscription: PendingSubscription): boolean {
+    const member = pendingSubscription.consumer as BrokerSubscriber
+    if (member.activeHandlers > 0) {
+      this.#busyMembers.set(member, pendingSubscription)
       return true
     }
     const reachableAt = this.#findReachableTime(connection.instance)
     if (reachableAt <= this.#sim.now && !connection.instance.paused) return false
-    connection.joining.push(joining)
+    connection.pendingSubscriptions.push(pendingSubscription)
     // The event belongs to the instance, so it is held for as long as the instance is paused.
     this.#scheduleConnect(connection, reachableAt, 0)
     return true
@@ -107,15 +107,22 @@ export class BrokerConnectionManager {
     )
   }
 
-  #consume(session: BrokerConnection, joining: PendingSubscription): void {
-    const { queue, consumer } = joining
-    if (queue.group !== null && this.#deferUntilPoll(session, joining)) return
+  #consume(session: BrokerConnection, pendingSubscription: PendingSubscription): void {
+    const { queue, consumer } = pendingSubscription
+    if (queue.group !== null && this.#deferUntilPoll(session, pendingSubscription)) return
     const { core } = this.#broker
     // The queue was deleted with its last consumer or in a broker crash, so redeclare it.
     if (!core.queues.has(queue.name)) this.#applyDeclarations(session, 0)
     // Handlers and prefetched messages of the previous channel must not occupy the new one.
-    const ahead = (consumer as BrokerSubscriber).ahead === null ? null : new Deque()
-    const renewed = { ...consumer, session, inFlight: 0, closed: false, working: 0, ahead }
+    const prefetched = (consumer as BrokerSubscriber).prefetched === null ? null : new Deque()
+    const renewed = {
+      ...consumer,
+      session,
+      inFlight: 0,
+      closed: false,
+      activeHandlers: 0,
+      prefetched,
+    }
     try {
       core.consume(core.queue(queue.name), renewed)
     } catch (error) {
@@ -153,7 +160,7 @@ export class BrokerConnectionManager {
     if (arrival >= 0) return true
     if (brokenAt >= 0 && brokenAt < connection.brokenAt) {
       connection.brokenAt = brokenAt
-      this.#sim.agenda.add(brokenAt, ScheduledActionCode.giveUp, null, connection, null, row, 0)
+      this.#sim.scheduler.add(brokenAt, ScheduledActionCode.giveUp, null, connection, null, row, 0)
     }
     return false
   }
@@ -164,7 +171,7 @@ export class BrokerConnectionManager {
   stopDeliveries(instance: ServiceInstance): void {
     const session = this.#open.get(instance)
     if (session === undefined) return
-    session.joining.length = 0
+    session.pendingSubscriptions.length = 0
     for (const { consumers } of this.#broker.core.queues.values()) {
       for (const consumer of consumers) if (consumer.session === session) consumer.concurrency = 0
     }
@@ -172,12 +179,12 @@ export class BrokerConnectionManager {
 
   /** Notifies the broker, over the network, that the instance has exited. */
   notifyExit(instance: ServiceInstance, row: number): void {
-    const { agenda, network, now } = this.#sim
+    const { scheduler, network, now } = this.#sim
     const { arrival, brokenAt } = network.sendNotification(now, instance.lane, this.#broker.lane)
     const at = arrival < 0 ? brokenAt : arrival
     const connection = this.#open.get(instance) ?? null
     this.#open.delete(instance)
-    agenda.add(at, ScheduledActionCode.closeSession, null, connection, null, row, 0)
+    scheduler.add(at, ScheduledActionCode.closeSession, null, connection, null, row, 0)
   }
 
   /** Handles the event in which the broker learns that a connection's instance has exited. */
@@ -206,7 +213,7 @@ export class BrokerConnectionManager {
     reason = `nothing got through for ${connectionTimeoutUs / 1e6} s`,
   ): void {
     const sim = this.#sim
-    const { instance, isOpen, joining, unconfirmed } = connection
+    const { instance, isOpen, pendingSubscriptions: pendingSubscription, unconfirmed } = connection
     // The broker is notified separately of an instance exit or of an earlier disconnect.
     if (!instance.alive || this.#open.get(instance) !== connection || !isOpen) return
     const row = sim.record(EventKind.disconnect, instance.lane, this.#broker.lane, 0, 0, span, 0, 0)
@@ -215,12 +222,13 @@ export class BrokerConnectionManager {
     this.#open.set(instance, next)
     next.declared.push(...connection.declared)
     const closedConsumers = this.#broker.core.close(connection, 'its connection broke')
-    if (!instance.isLeaving) next.joining.push(...closedConsumers, ...joining)
+    if (!instance.isLeaving)
+      next.pendingSubscriptions.push(...closedConsumers, ...pendingSubscription)
     this.#reconnect(next, row)
     const message = `${reason}: connection to the broker lost`
     const failure: CallFailure = { code: 'lost', message }
     for (const outgoing of unconfirmed) {
-      sim.agenda.add(
+      sim.scheduler.add(
         sim.now,
         ScheduledActionCode.unconfirmed,
         instance,
@@ -253,7 +261,7 @@ export class BrokerConnectionManager {
   }
 
   #scheduleConnect(connection: BrokerConnection, until: number, row: number): void {
-    this.#sim.agenda.add(
+    this.#sim.scheduler.add(
       until,
       ScheduledActionCode.connect,
       connection.instance,
@@ -270,7 +278,7 @@ export class BrokerConnectionManager {
    */
   connect({ subject, span }: ScheduledEvent): boolean {
     const connection = subject as BrokerConnection
-    const { instance, isOpen, joining } = connection
+    const { instance, isOpen, pendingSubscriptions: pendingSubscription } = connection
     // If the broker is down, its restart triggers another attempt.
     if (this.#open.get(instance) !== connection || this.#broker.core.isDown) return false
     if (!isOpen)
@@ -278,7 +286,7 @@ export class BrokerConnectionManager {
     connection.isOpen = true
     const hasPendingDeclarations = connection.appliedCount < connection.declared.length
     this.#applyDeclarations(connection, connection.appliedCount)
-    for (const pending of joining.splice(0)) this.#consume(connection, pending)
+    for (const pending of pendingSubscription.splice(0)) this.#consume(connection, pending)
     return hasPendingDeclarations
   }
 

@@ -18,7 +18,7 @@ export class BrokerConnection {
   /** The number of declarations that the broker has received on this connection. */
   appliedCount = 0
   /** Consumers that are waiting for a scheduled connection attempt. */
-  readonly joining: PendingSubscription[] = []
+  readonly pendingSubscriptions: PendingSubscription[] = []
   /** Published messages that the broker has not confirmed yet. */
   readonly unconfirmed = new Set<{ readonly row: number; readonly request: number }>()
   /** The time at which an undeliverable message will break the connection, in µs. */

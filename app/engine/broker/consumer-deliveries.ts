@@ -31,10 +31,17 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
     const sim = this.#sim
     const { message } = delivery
     const { instance, nameId, session } = delivery.consumer as BrokerSubscriber
-    const outcome = sim.carry(this.lane, instance.lane, 0, nameId, message.span, message.request)
+    const outcome = sim.sendMessage(
+      this.lane,
+      instance.lane,
+      0,
+      nameId,
+      message.span,
+      message.request,
+    )
     if (!this.#connections.checkDelivery(session, outcome, message.span)) return
     const { arrival, duplicateArrival: second } = outcome
-    sim.agenda.add(
+    sim.scheduler.add(
       arrival,
       ScheduledActionCode.deliver,
       instance,
@@ -44,7 +51,7 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
       message.request,
     )
     if (second >= 0)
-      sim.agenda.add(
+      sim.scheduler.add(
         second,
         ScheduledActionCode.deliver,
         instance,
@@ -62,11 +69,11 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
     const { message } = delivery
     const subscriber = delivery.consumer as BrokerSubscriber
     if (subscriber.closed) return false
-    if (subscriber.ahead !== null && subscriber.working >= subscriber.maxHandlers) {
-      subscriber.ahead.push(delivery)
+    if (subscriber.prefetched !== null && subscriber.activeHandlers >= subscriber.maxHandlers) {
+      subscriber.prefetched.push(delivery)
       return false
     }
-    subscriber.working++
+    subscriber.activeHandlers++
     const { instance, nameId } = subscriber
     const row = sim.record(
       EventKind.deliver,
@@ -87,7 +94,7 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
       this.#finishHandler(delivery, row, deliveredAt, error, failed)
     }
     try {
-      sim.begins(subscriber.nameId, subscriber.line)
+      sim.reportHandlerStart(subscriber.nameId, subscriber.line)
       const result = subscriber.run(clonePayload(payload), {
         id,
         key,
@@ -140,9 +147,9 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
       this.#connections.rejoinIfIdle(subscriber)
       return
     }
-    const outcome = sim.carry(instance.lane, this.lane, 0, nameId, ackRow, request)
+    const outcome = sim.sendMessage(instance.lane, this.lane, 0, nameId, ackRow, request)
     if (!this.#connections.checkDelivery(session, outcome, ackRow)) return
-    sim.agenda.add(
+    sim.scheduler.add(
       outcome.arrival,
       ScheduledActionCode.acknowledge,
       null,
@@ -155,13 +162,13 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
 
   /** Releases a handler slot and schedules the next prefetched message, if there is one. */
   #startNextPrefetched(subscriber: BrokerSubscriber): void {
-    subscriber.working--
-    const next = subscriber.ahead?.shift()
+    subscriber.activeHandlers--
+    const next = subscriber.prefetched?.shift()
     if (next === undefined) return
-    const { agenda } = this.#sim
+    const { scheduler } = this.#sim
     const { span, request } = next.message
-    agenda.add(
-      agenda.now,
+    scheduler.add(
+      scheduler.now,
       ScheduledActionCode.takeUp,
       subscriber.instance,
       next,
@@ -172,7 +179,7 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
   }
 
   expireAfter(us: number, delivery: MessageDelivery): void {
-    this.#sim.agenda.addDeadline(
+    this.#sim.scheduler.addDeadline(
       us,
       ScheduledActionCode.expire,
       null,
@@ -183,13 +190,13 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
   }
 
   settled(delivery: MessageDelivery): void {
-    this.#sim.agenda.cancelDeadline(delivery)
+    this.#sim.scheduler.cancelDeadline(delivery)
   }
 
   retryAfter(us: number, delivery: MessageDelivery): void {
-    const { agenda } = this.#sim
-    agenda.add(
-      agenda.now + us,
+    const { scheduler } = this.#sim
+    scheduler.add(
+      scheduler.now + us,
       ScheduledActionCode.retry,
       null,
       delivery,
@@ -206,6 +213,6 @@ export class BrokerDeliveries extends BrokerTraceWriter implements BrokerHost {
   }
 
   scheduleRetention(time: number, log: TopicLog, partition: number): void {
-    this.#sim.agenda.add(time, ScheduledActionCode.forget, null, log, partition, 0, 0)
+    this.#sim.scheduler.add(time, ScheduledActionCode.forget, null, log, partition, 0, 0)
   }
 }

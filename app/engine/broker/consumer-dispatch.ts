@@ -135,7 +135,7 @@ export class ConsumerDispatcher extends BrokerRouter {
     const { attempt: attempts, message, queue } = delivery
     this.host.deadLettered(delivery, reason)
     this.#commitOffset(delivery)
-    const { name } = queue.group?.whole ?? queue
+    const { name } = queue.group?.groupQueue ?? queue
     const died = { queue: name, attempts, because: reason }
     this.put(this.queue(name + deadLetterQueueSuffix), { ...message, attempts: 0, died })
   }
@@ -151,7 +151,7 @@ export class ConsumerDispatcher extends BrokerRouter {
   expire(delivery: MessageDelivery): void {
     if (delivery.settled) return
     const { consumer } = delivery
-    const queue = delivery.queue.group?.whole ?? delivery.queue
+    const queue = delivery.queue.group?.groupQueue ?? delivery.queue
     const subscription = { consumer, queue }
     this.#removeConsumers([subscription], (unacknowledged) =>
       unacknowledged === delivery
@@ -181,7 +181,7 @@ export class ConsumerDispatcher extends BrokerRouter {
   close(session: unknown, reason: string): readonly QueueSubscription[] {
     const removed: QueueSubscription[] = []
     for (const queue of this.queues.values()) {
-      if (queue.group !== null && queue.group.whole !== queue) continue
+      if (queue.group !== null && queue.group.groupQueue !== queue) continue
       for (const consumer of queue.consumers) {
         if (consumer.session === session) removed.push({ queue, consumer })
       }

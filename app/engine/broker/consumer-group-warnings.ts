@@ -57,9 +57,9 @@ function createWarning({ instance, line }: Subscription, message: string): RunWa
   return { message, file: `${instance.program}.ts`, line, service: instance.service.name }
 }
 
-function describeLoss({ whole, expiredCount, skippedCount }: ConsumerGroup): string {
+function describeLoss({ groupQueue, expiredCount, skippedCount }: ConsumerGroup): string {
   const expired =
-    `${pluralize(expiredCount, 'record')} expired unread because the consumer group ${whole.name} ` +
+    `${pluralize(expiredCount, 'record')} expired unread because the consumer group ${groupQueue.name} ` +
     "fell behind the topic's retention. Increase retentionMs, or consume faster."
   if (skippedCount === 0) return expired
   return (

@@ -13,9 +13,9 @@ export function selectNextConsumer(queue: BrokerQueue): QueueConsumer | null {
 
 /** Returns the unacknowledged deliveries of closed consumers, in queue order. */
 export function listOrphanedDeliveries(queue: BrokerQueue): MessageDelivery[] {
-  const queues = queue.group?.parts ?? [queue]
+  const queues = queue.group?.partitionQueues ?? [queue]
   const deliveries = queues.flatMap(({ unacknowledged }) => [...unacknowledged])
   return deliveries
     .filter(({ consumer }) => consumer.closed)
-    .sort((a, b) => a.message.place - b.message.place)
+    .sort((a, b) => a.message.sequence - b.message.sequence)
 }

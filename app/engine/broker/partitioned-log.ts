@@ -60,8 +60,8 @@ export class TopicLog {
 
 /** A consumer group's position in each partition of a log. */
 export class LogConsumerGroup implements ConsumerGroup {
-  readonly whole: BrokerQueue
-  readonly parts: readonly BrokerQueue[]
+  readonly groupQueue: BrokerQueue
+  readonly partitionQueues: readonly BrokerQueue[]
   expiredCount = 0
   skippedCount = 0
   readonly #log: TopicLog
@@ -75,15 +75,15 @@ export class LogConsumerGroup implements ConsumerGroup {
     createQueue: (group: LogConsumerGroup, partition?: number) => BrokerQueue,
   ) {
     this.#log = log
-    this.whole = createQueue(this)
-    this.parts = log.partitions.map((_, partition) => createQueue(this, partition))
+    this.groupQueue = createQueue(this)
+    this.partitionQueues = log.partitions.map((_, partition) => createQueue(this, partition))
     log.groups.push(this)
   }
 
   rebalance(): readonly BrokerQueue[] {
-    const before = this.parts.map(({ consumers }) => consumers[0] ?? null)
-    const after = assignPartitions(before, this.whole.consumers)
-    return this.parts.filter(({ consumers }, i) => {
+    const before = this.partitionQueues.map(({ consumers }) => consumers[0] ?? null)
+    const after = assignPartitions(before, this.groupQueue.consumers)
+    return this.partitionQueues.filter(({ consumers }, i) => {
       const reader = after[i]!
       if (reader === before[i]) return false
       consumers.splice(0, 1, ...(reader === null ? [] : [reader]))
@@ -92,7 +92,7 @@ export class LogConsumerGroup implements ConsumerGroup {
   }
 
   dropExpired(part: BrokerQueue): boolean {
-    const { records, end } = this.#log.partitions[this.parts.indexOf(part)]!
+    const { records, end } = this.#log.partitions[this.partitionQueues.indexOf(part)]!
     const start = end - records.length
     const before = this.expiredCount
     while ((part.waiting.first?.offset ?? start) < start) {
@@ -120,12 +120,12 @@ export class LogConsumerGroup implements ConsumerGroup {
   getNextOffset(part: BrokerQueue): number {
     const [inFlight] = part.unacknowledged
     const next = inFlight?.message ?? part.waiting.first
-    return next?.offset ?? this.#log.partitions[this.parts.indexOf(part)]!.end
+    return next?.offset ?? this.#log.partitions[this.partitionQueues.indexOf(part)]!.end
   }
 
   next(): BrokerQueue | null {
-    for (let tried = 0; tried < this.parts.length; tried++) {
-      const part = this.parts[this.#nextPartition++ % this.parts.length]!
+    for (let tried = 0; tried < this.partitionQueues.length; tried++) {
+      const part = this.partitionQueues[this.#nextPartition++ % this.partitionQueues.length]!
       if (part.waiting.length > 0 && canFetch(part)) return part
     }
     return null

@@ -18,7 +18,7 @@ export interface QueuedMessage {
   /** The number of deliveries so far. */
   attempts: number
   /** The message's sequence number in its queue, assigned when it is enqueued. */
-  place: number
+  sequence: number
   /** For a message in a dead-letter queue, the reason that it is there. */
   readonly died: DeadLetterInfo | undefined
   /** Whether the message is lost when the broker crashes. */
@@ -78,9 +78,9 @@ export interface QueueProperties {
 /** A consumer group of a log. It has one queue per partition, and each queue has one reader. */
 export interface ConsumerGroup {
   /** The queue that members subscribe to. It holds no messages itself. */
-  readonly whole: BrokerQueue
+  readonly groupQueue: BrokerQueue
   /** The group's unread records, in one queue per partition. */
-  readonly parts: readonly BrokerQueue[]
+  readonly partitionQueues: readonly BrokerQueue[]
   /** Records that retention deleted before the group had acknowledged them. */
   readonly expiredCount: number
   /** Retained records that the group skipped when it reset an offset to the end of the log. */

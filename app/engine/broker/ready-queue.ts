@@ -1,8 +1,8 @@
 import { Deque } from '../scheduler/deque.ts'
 
-/** `place` is the sequence number that the queue assigns when the message is pushed. */
+/** `sequence` is the sequence number that the queue assigns when the message is pushed. */
 interface Sequenced {
-  place: number
+  sequence: number
 }
 
 /**
@@ -12,7 +12,9 @@ interface Sequenced {
 export class ReadyQueue<M extends Sequenced> {
   /** Messages that were never delivered. They come after all requeued messages. */
   readonly #fresh = new Deque<M>()
-  /** Requeued messages in descending order of `place`, so the next message is the last element. */
+  /**
+   * Requeued messages in descending order of `sequence`, so the next message is the last element.
+   */
   readonly #requeued: M[] = []
   #lastSequence = 0
 
@@ -21,7 +23,7 @@ export class ReadyQueue<M extends Sequenced> {
   }
 
   push(message: M): void {
-    message.place = ++this.#lastSequence
+    message.sequence = ++this.#lastSequence
     this.#fresh.push(message)
   }
 
@@ -31,7 +33,7 @@ export class ReadyQueue<M extends Sequenced> {
     let high = requeued.length
     while (low < high) {
       const middle = (low + high) >> 1
-      if (requeued[middle]!.place > message.place) low = middle + 1
+      if (requeued[middle]!.sequence > message.sequence) low = middle + 1
       else high = middle
     }
     requeued.splice(low, 0, message)

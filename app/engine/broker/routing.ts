@@ -89,14 +89,14 @@ export class BrokerRouter {
   }
 
   #createGroup(log: TopicLog, name: string, fromStart: boolean): BrokerQueue {
-    const { whole } = new LogConsumerGroup(log, (group, partition) => {
+    const { groupQueue } = new LogConsumerGroup(log, (group, partition) => {
       if (partition === undefined) return this.#createQueue(name, defaultProperties, group)
       const part = this.#createQueue(`${name}[${partition}]`, defaultProperties, group)
       const { records } = log.partitions[partition]!
       for (let i = 0; fromStart && i < records.length; i++) part.waiting.push({ ...records.at(i) })
       return part
     })
-    return whole
+    return groupQueue
   }
 
   /** Returns the queues of the groups that subscribe to a topic. */
@@ -114,6 +114,6 @@ export class BrokerRouter {
  */
 export function countWaitingMessages(queue: BrokerQueue): number {
   const { group, waiting } = queue
-  if (group?.whole !== queue) return waiting.length
-  return group.parts.reduce((sum, part) => sum + part.waiting.length, 0)
+  if (group?.groupQueue !== queue) return waiting.length
+  return group.partitionQueues.reduce((sum, part) => sum + part.waiting.length, 0)
 }

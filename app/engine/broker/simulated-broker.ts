@@ -78,7 +78,7 @@ export class SimulatedBroker {
       deadline: null,
       deadlineOrder: 0,
     }
-    sim.agenda.addDeadline(
+    sim.scheduler.addDeadline(
       msToUs(timeoutMs),
       ScheduledActionCode.publishTimeout,
       instance,
@@ -88,12 +88,12 @@ export class SimulatedBroker {
     )
     connection.unconfirmed.add(outgoing)
     const connectionState = connection.isOpen ? 'open' : 'awaited'
-    const outcome = sim.carry(lane, this.lane, bytes, nameId, row, request, connectionState)
+    const outcome = sim.sendMessage(lane, this.lane, bytes, nameId, row, request, connectionState)
     if (!this.connections.checkDelivery(connection, outcome, row)) return
     const { arrival, duplicateArrival: second } = outcome
-    sim.agenda.add(arrival, ScheduledActionCode.accept, null, outgoing, null, row, request)
+    sim.scheduler.add(arrival, ScheduledActionCode.accept, null, outgoing, null, row, request)
     if (second >= 0)
-      sim.agenda.add(second, ScheduledActionCode.accept, null, outgoing, null, row, request)
+      sim.scheduler.add(second, ScheduledActionCode.accept, null, outgoing, null, row, request)
   }
 
   /** Handles a message's arrival at the broker. */
@@ -121,7 +121,7 @@ export class SimulatedBroker {
       span: row,
       request,
       attempts: 0,
-      place: 0,
+      sequence: 0,
       died: undefined,
       isTransient: persistent === false,
       partition: undefined,
@@ -150,7 +150,7 @@ export class SimulatedBroker {
   #respond({ subject, request }: ScheduledEvent, row: number, failure: CallFailure | null): void {
     const sim = this.#sim
     const outgoing = subject as OutgoingBrokerMessage
-    const outcome = sim.carry(
+    const outcome = sim.sendMessage(
       this.lane,
       outgoing.lane,
       0,
@@ -163,7 +163,15 @@ export class SimulatedBroker {
     if (!this.connections.checkDelivery(outgoing.connection, outcome, row)) return
     const actionCode =
       failure === null ? ScheduledActionCode.confirm : ScheduledActionCode.unconfirmed
-    sim.agenda.add(outcome.arrival, actionCode, outgoing.instance, outgoing, failure, row, request)
+    sim.scheduler.add(
+      outcome.arrival,
+      actionCode,
+      outgoing.instance,
+      outgoing,
+      failure,
+      row,
+      request,
+    )
   }
 
   /** Handles a confirmation's arrival at the publisher. */
@@ -211,5 +219,5 @@ export class SimulatedBroker {
 function settle(sim: SimulationContext, outgoing: OutgoingBrokerMessage): void {
   outgoing.settled = true
   outgoing.connection.unconfirmed.delete(outgoing)
-  sim.agenda.cancelDeadline(outgoing)
+  sim.scheduler.cancelDeadline(outgoing)
 }

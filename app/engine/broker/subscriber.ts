@@ -23,9 +23,9 @@ export interface BrokerSubscriber extends QueueConsumer {
   /** The source line that registered the handler. */
   readonly line: number
   readonly run: (payload: unknown, message: ConsumedMessageInfo) => unknown
-  /** The maximum number of concurrent handler calls. `working` is the current number. */
+  /** The maximum number of concurrent handler calls. `activeHandlers` is the current number. */
   readonly maxHandlers: number
-  working: number
+  activeHandlers: number
   /** Prefetched deliveries that are waiting for a handler slot. Null if prefetch is disabled. */
-  readonly ahead: Deque<MessageDelivery> | null
+  readonly prefetched: Deque<MessageDelivery> | null
 }

@@ -29,7 +29,7 @@ export type BrokerDeclaration =
 
 /** A declaration, its source line, and the callbacks that settle the service's promise. */
 export interface PendingBrokerDeclaration {
-  readonly asked: BrokerDeclaration
+  readonly declaration: BrokerDeclaration
   readonly line: number
   readonly resolve: (value: undefined) => void
   readonly reject: (failure: CallFailure) => void
@@ -81,7 +81,7 @@ export function applyAndRecordDeclaration(
   sim: SimulationContext,
   broker: BrokerEndpoint,
   connection: { readonly instance: ServiceInstance },
-  { asked: declaration, line, resolve, reject }: PendingBrokerDeclaration,
+  { declaration, line, resolve, reject }: PendingBrokerDeclaration,
 ): void {
   const { name, ...details } = declaration
   let refused: string | undefined

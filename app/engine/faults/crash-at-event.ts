@@ -19,7 +19,7 @@ interface PendingCrash {
   /**
    * The instance that stopped at the row. Null if none was running or if one starts at this row.
    */
-  readonly life: ServiceInstance | null
+  readonly stoppedInstance: ServiceInstance | null
 }
 
 export class EventCrashTriggers {
@@ -53,7 +53,12 @@ export class EventCrashTriggers {
       const { fault, row } = this.#waiting.shift()!
       for (const replica of deployment.resolveTarget(fault.target)) {
         const { instance } = replica
-        this.#pending.push({ fault, row, replica, life: instance.alive ? instance : null })
+        this.#pending.push({
+          fault,
+          row,
+          replica,
+          stoppedInstance: instance.alive ? instance : null,
+        })
         instance.alive = false
       }
     }
@@ -69,14 +74,14 @@ export class EventCrashTriggers {
    * Whether the instance has stopped but its crash is not recorded yet. Its exceptions are ignored.
    */
   isCrashPending(instance: ServiceInstance): boolean {
-    return this.#pending.some(({ life: stoppedInstance }) => stoppedInstance === instance)
+    return this.#pending.some(({ stoppedInstance }) => stoppedInstance === instance)
   }
 
   /** Applies the pending crashes. This must be called while no service code is running. */
   applyCrashes(): void {
     const sim = this.#sim
     const { current, span, request } = sim
-    for (const { fault, row, replica, life: stoppedInstance } of this.#pending.splice(0)) {
+    for (const { fault, row, replica, stoppedInstance } of this.#pending.splice(0)) {
       if (stoppedInstance !== null) stoppedInstance.alive = true
       const { instance } = replica
       if (!instance.alive) continue

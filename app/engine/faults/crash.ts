@@ -34,7 +34,7 @@ interface PointFault {
   readonly point: string | null
   /** The number of matching calls that remain or, if `point` is null, the call number. */
   left: number
-  readonly because: string
+  readonly reason: string
 }
 
 /** Returns the delay from a crash to its restart in µs, or −1 if the fault specifies no restart. */
@@ -46,7 +46,7 @@ export interface CrashPointSite {
   readonly replica: Replica
   /** The call's position among the instance's SDK calls, starting at 1. */
   readonly call: number
-  readonly word: string
+  readonly sdkFunction: string
   readonly line: number
 }
 
@@ -69,13 +69,13 @@ export class SdkCallCrashTriggers {
     const { side } = when
     const rest = { fault, target, side }
     if ('call' in when) {
-      const because = `${side} its SDK call ${when.call}`
-      this.#waiting.push({ point: null, left: when.call, because, ...rest })
+      const reason = `${side} its SDK call ${when.call}`
+      this.#waiting.push({ point: null, left: when.call, reason, ...rest })
       return
     }
     const { point, nth } = when
     const because = nth === 1 ? `${side} ${point}` : `${side} ${point} ${nth}`
-    this.#waiting.push({ point, left: nth, because, ...rest })
+    this.#waiting.push({ point, left: nth, reason: because, ...rest })
   }
 
   /**
@@ -90,7 +90,7 @@ export class SdkCallCrashTriggers {
   ): 0 | 1 | 2 {
     const { replica } = instance
     replica.calls++
-    this.sites?.push({ replica, call: replica.calls, word: sdkFunction, line })
+    this.sites?.push({ replica, call: replica.calls, sdkFunction, line })
     if (this.#waiting.length === 0) return 0
     const fault = this.#takeTriggered(replica, sdkFunction, detail)
     if (fault === null) return 0
@@ -98,14 +98,14 @@ export class SdkCallCrashTriggers {
       this.#pendingCrash = { line, ...fault }
       return 2
     }
-    applyCrashFault(this.#sim, instance, fault.fault, fault.because, line)
+    applyCrashFault(this.#sim, instance, fault.fault, fault.reason, line)
     return 1
   }
 
   /** Applies the crash for which {@link countCall} returned 2. */
   crashAfterCall(instance: ServiceInstance): void {
-    const { fault, because, line } = this.#pendingCrash!
-    applyCrashFault(this.#sim, instance, fault, because, line)
+    const { fault, reason, line } = this.#pendingCrash!
+    applyCrashFault(this.#sim, instance, fault, reason, line)
   }
 
   /** Removes and returns the crash that this SDK call triggers, or returns null. */
@@ -147,7 +147,7 @@ export function crashInstance(
   const delayUs = restartAfterUs >= 0 ? restartAfterUs : service.restartAfterUs
   if (instance.isLeaving) markReplicaStopped(sim, replica, row)
   else if (delayUs >= 0)
-    sim.agenda.add(sim.now + delayUs, ScheduledActionCode.restart, null, replica, null, row, 0)
+    sim.scheduler.add(sim.now + delayUs, ScheduledActionCode.restart, null, replica, null, row, 0)
   else
     notifyReplicaRequesters(sim, replica, row, {
       code: 'failed',
@@ -181,7 +181,7 @@ export function cleanUpExitedInstance(
     abandonPendingRequest(sim, call, 'its sender died before it got through')
   const message = `${instance.name} ${exitReason}: connection lost`
   for (const call of listUnsettledCalls(instance)) notifyCallFailure(sim, call, 'lost', message)
-  instance.held.length = 0
+  instance.deferredEvents.length = 0
   // Reset the call count and CPU usage that charts show.
   instance.callCount = 0
   instance.processor.stop(sim.now)
@@ -200,7 +200,7 @@ export function isBrokerOrDatabaseDown(sim: CrashFaultContext, target: string): 
 function restartLater(sim: CrashFaultContext, fault: CrashFault): void {
   const delayUs = getRestartDelayUs(fault)
   if (delayUs >= 0)
-    sim.agenda.add(sim.now + delayUs, ScheduledActionCode.restart, null, fault, null, 0, 0)
+    sim.scheduler.add(sim.now + delayUs, ScheduledActionCode.restart, null, fault, null, 0, 0)
 }
 
 /** Handles a timed crash. */

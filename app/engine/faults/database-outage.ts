@@ -65,9 +65,18 @@ export function applyDatabasePauseOrSlowdown(
   if (health === undefined) return
   const { lane, pausedBy } = health
   if (fault.kind === 'slow') {
-    if (isStart) health.slowness *= fault.factor
-    else health.slowness /= fault.factor
-    sim.record(isStart ? EventKind.slow : EventKind.unslow, lane, 0, 0, 0, 0, 0, health.slowness)
+    if (isStart) health.slowdownFactor *= fault.factor
+    else health.slowdownFactor /= fault.factor
+    sim.record(
+      isStart ? EventKind.slow : EventKind.unslow,
+      lane,
+      0,
+      0,
+      0,
+      0,
+      0,
+      health.slowdownFactor,
+    )
     return
   }
   if (isStart) {
@@ -83,10 +92,10 @@ export function applyDatabasePauseOrSlowdown(
 /** Reschedules the events that were deferred during a pause, in their original order. */
 function resumeDeferredEvents(
   sim: DatabaseOutageContext,
-  { held }: DatabaseFaultState,
+  { deferredEvents }: DatabaseFaultState,
   row: number,
 ): void {
-  for (const { action, subject, value, span, request } of held.splice(0)) {
-    sim.agenda.add(sim.now, action, null, subject, value, span || row, request)
+  for (const { action, subject, value, span, request } of deferredEvents.splice(0)) {
+    sim.scheduler.add(sim.now, action, null, subject, value, span || row, request)
   }
 }

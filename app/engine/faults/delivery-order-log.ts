@@ -3,7 +3,7 @@ import type { DeliveryRoute } from './delivery-route.ts'
 
 /** A delivery at the time that it became due. */
 export interface DeliveryOrderLogEntry {
-  readonly way: DeliveryRoute
+  readonly route: DeliveryRoute
   /** The delivery's position among those to the same destination, starting at 1. */
   readonly nth: number
   readonly time: number
@@ -13,7 +13,7 @@ export interface DeliveryOrderLogEntry {
    * The minimum number of deliveries that overtake this one, because an earlier message on its
    * connection is being held.
    */
-  readonly least: number
+  readonly minOvertakes: number
   /** The step that handled the delivery, or −1 if it has not been handled. */
   step: number
 }
@@ -27,7 +27,7 @@ export class DeliveryOrderLog {
    */
   readonly times: number[] = []
   readonly causes: number[] = []
-  readonly dues: DeliveryOrderLogEntry[] = []
+  readonly dueDeliveries: DeliveryOrderLogEntry[] = []
   /** The number of events that had been scheduled before each step. */
   readonly #scheduled: number[] = []
 

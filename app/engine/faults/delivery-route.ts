@@ -13,7 +13,7 @@ export interface DeliveryRoute {
    * The other end of an ordered connection. Null for RPC requests and responses, which are
    * unordered.
    */
-  readonly over: ServiceInstance | 'broker' | 'database' | null
+  readonly orderedPeer: ServiceInstance | 'broker' | 'database' | null
   /** The source lane, the destination lane, and the name ID, for the trace. */
   readonly from: number
   readonly at: number
@@ -28,13 +28,13 @@ export function getDeliveryRoute(
   switch (action) {
     case ScheduledActionCode.receive: {
       const { to, fromLane, name } = subject as RpcCall
-      return { to: to!.name, over: null, from: fromLane, at: to!.lane, name }
+      return { to: to!.name, orderedPeer: null, from: fromLane, at: to!.lane, name }
     }
     case ScheduledActionCode.settle: {
       if (owner === null) return null
       const { to, fromLane, name } = subject as RpcCall
       const from = to?.lane ?? fromLane
-      return { to: (owner as ServiceInstance).name, over: null, from, at: fromLane, name }
+      return { to: (owner as ServiceInstance).name, orderedPeer: null, from, at: fromLane, name }
     }
     case ScheduledActionCode.deliver: {
       const { nameId } = (subject as MessageDelivery).consumer as BrokerSubscriber
@@ -84,18 +84,18 @@ export function getDeliveryRoute(
 
 function createInboundRoute(
   to: ServiceInstance,
-  over: 'broker' | 'database',
+  orderedPeer: 'broker' | 'database',
   from: number,
   name: number,
 ): DeliveryRoute {
-  return { to: to.name, over, from, at: to.lane, name }
+  return { to: to.name, orderedPeer, from, at: to.lane, name }
 }
 
 function createOutboundRoute(
-  over: ServiceInstance,
+  orderedPeer: ServiceInstance,
   to: string,
   at: number,
   name: number,
 ): DeliveryRoute {
-  return { to, over, from: over.lane, at, name }
+  return { to, orderedPeer, from: orderedPeer.lane, at, name }
 }

@@ -21,7 +21,7 @@ export const defaultOvertakeTimeoutMs = 250
 
 interface HeldDelivery {
   readonly event: ScheduledEvent
-  readonly way: DeliveryRoute
+  readonly route: DeliveryRoute
   readonly due: DeliveryOrderLogEntry | null
   /** The delivery's position among those to the same destination. */
   readonly nth: number
@@ -78,11 +78,11 @@ export class DeliveryReorderer {
   /** Returns the next event to execute, or null. */
   take(): ScheduledEvent | null {
     this.#finishCurrent()
-    const { agenda, endUs, messaging } = this.#sim
+    const { scheduler, endUs, messaging } = this.#sim
     for (;;) {
       const released = this.#released.shift()
       if (released !== undefined) return this.#resume(released)
-      const event = agenda.take()
+      const event = scheduler.take()
       if (event === null || event.time > endUs) return event
       const route = getDeliveryRoute(event, messaging.lane)
       const due = route === null ? null : this.#recordDue(event, route)
@@ -98,13 +98,13 @@ export class DeliveryReorderer {
     due: DeliveryOrderLogEntry | null,
     nth: number,
   ): void {
-    const step = this.log?.step(event, this.#sim.agenda.scheduled) ?? -1
+    const step = this.log?.step(event, this.#sim.scheduler.scheduled) ?? -1
     if (due !== null) due.step = step
     this.#handling = route?.to ?? null
     this.#handlingNth = nth
   }
 
-  #resume({ event, way: route, due, nth }: HeldDelivery): ScheduledEvent {
+  #resume({ event, route, due, nth }: HeldDelivery): ScheduledEvent {
     event.time = Math.max(event.time, this.#sim.now)
     this.#beginStep(event, route, due, nth)
     return event
@@ -142,10 +142,10 @@ export class DeliveryReorderer {
     const delivery = event.subject as HeldDelivery
     if (delivery.isFree) return
     this.missed++
-    const held = this.#held.get(delivery.way.to)!
+    const held = this.#held.get(delivery.route.to)!
     const last = held.indexOf(delivery)
     for (const [index, other] of held.entries()) {
-      if (index <= last && sharesConnection(other.way, delivery.way)) other.left = 0
+      if (index <= last && sharesConnection(other.route, delivery.route)) other.left = 0
     }
     delivery.left = 0
     this.#releaseReady(held)
@@ -157,16 +157,16 @@ export class DeliveryReorderer {
     this.#counts.set(to, nth)
     const { log } = this
     if (log === null) return null
-    const least = this.#getInheritedWait(route)
+    const minOvertakes = this.#getInheritedWait(route)
     const due = {
-      way: route,
+      route,
       nth,
       time: event.time,
       cause: log.findCausingStep(event),
-      least,
+      minOvertakes,
       step: -1,
     }
-    log.dues.push(due)
+    log.dueDeliveries.push(due)
     return due
   }
 
@@ -174,7 +174,7 @@ export class DeliveryReorderer {
   #getInheritedWait(route: DeliveryRoute): number {
     let least = 0
     for (const delivery of this.#held.get(route.to) ?? []) {
-      if (sharesConnection(route, delivery.way)) least = Math.max(least, delivery.left)
+      if (sharesConnection(route, delivery.route)) least = Math.max(least, delivery.left)
     }
     return least
   }
@@ -193,12 +193,12 @@ export class DeliveryReorderer {
     const fault = this.#faults.get(`${to} ${nth}`)
     const left = Math.max(this.#getInheritedWait(route), fault?.by ?? 0)
     if (left === 0) return false
-    const held = { event, way: route, due, nth, left, isFree: false }
+    const held = { event, route, due, nth, left, isFree: false }
     this.#held.set(to, [...(this.#held.get(to) ?? []), held])
-    const { agenda } = this.#sim
-    agenda.now = event.time
+    const { scheduler } = this.#sim
+    scheduler.now = event.time
     const until = event.time + msToUs(fault?.withinMs ?? defaultOvertakeTimeoutMs)
-    agenda.add(until, ScheduledActionCode.patience, null, held, null, event.span, event.request)
+    scheduler.add(until, ScheduledActionCode.patience, null, held, null, event.span, event.request)
     const { from, at, name } = route
     this.#sim.record(EventKind.delay, from, at, name, 0, event.span, event.request, 0)
     this.#sim.payload(`fault: overtaken by the next ${left === 1 ? 'one' : left}`)
@@ -207,4 +207,4 @@ export class DeliveryReorderer {
 }
 
 const sharesConnection = (route: DeliveryRoute, ahead: DeliveryRoute) =>
-  route.over !== null && route.over === ahead.over
+  route.orderedPeer !== null && route.orderedPeer === ahead.orderedPeer

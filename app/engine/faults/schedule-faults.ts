@@ -60,7 +60,7 @@ export function scheduleFaults(sim: FaultSchedulingContext, faults: readonly Fau
     if ('target' in fault && parseDatabaseTarget(fault.target) !== null)
       validateDatabaseFault(fault)
     const schedule = (ms: number, action: number) =>
-      sim.agenda.add(msToUs(ms), action, null, fault, null, 0, 0)
+      sim.scheduler.add(msToUs(ms), action, null, fault, null, 0, 0)
     switch (fault.kind) {
       case 'crash':
         if ('atMs' in fault.when) schedule(fault.when.atMs, ScheduledActionCode.crash)
@@ -193,7 +193,7 @@ export function handleFaultIntervalStartOrEnd(
     const row = sim.record(kind, findLane(sim, fault.a), findLane(sim, fault.b), 0, 0, 0, 0, 0)
     sim.payload(`${fault.a} – ${fault.b}`)
     if (isStart)
-      sim.agenda.add(
+      sim.scheduler.add(
         sim.now + connectionTimeoutUs,
         ScheduledActionCode.silence,
         null,
@@ -217,8 +217,8 @@ export function handleFaultIntervalStartOrEnd(
       if (!isStart && !slowedBy.has(fault)) continue
       sim.triggeredFaults.add(fault)
       slowedBy.add(fault)
-      if (isStart) instance.slowness *= fault.factor
-      else instance.slowness /= fault.factor
+      if (isStart) instance.slowdownFactor *= fault.factor
+      else instance.slowdownFactor /= fault.factor
       sim.record(
         isStart ? EventKind.slow : EventKind.unslow,
         instance.lane,
@@ -227,7 +227,7 @@ export function handleFaultIntervalStartOrEnd(
         0,
         0,
         0,
-        instance.slowness,
+        instance.slowdownFactor,
       )
     } else if (isStart) {
       if (instance.alive) sim.triggeredFaults.add(fault)
@@ -266,9 +266,9 @@ export function handleNetworkPartitionTimeout(
 function unpause(sim: FaultSchedulingContext, instance: ServiceInstance): void {
   instance.paused = false
   const row = sim.record(EventKind.unpause, instance.lane, 0, 0, 0, 0, 0, 0)
-  for (const { action, subject, value, span, request } of instance.held.splice(0)) {
+  for (const { action, subject, value, span, request } of instance.deferredEvents.splice(0)) {
     const owner = action === ScheduledActionCode.receive ? null : instance
-    sim.agenda.add(sim.now, action, owner, subject, value, span || row, request)
+    sim.scheduler.add(sim.now, action, owner, subject, value, span || row, request)
   }
 }
 

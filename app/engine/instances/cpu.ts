@@ -16,7 +16,7 @@ export interface CpuJob<Waiter> {
 export class SimulatedCpu<Waiter> {
   readonly cores: number
   /** The number of running jobs, at most one per core. Other jobs wait in FIFO order. */
-  working = 0
+  runningJobs = 0
   #first: CpuJob<Waiter> | null = null
   #last: CpuJob<Waiter> | null = null
   /** The end times of the running jobs in µs: the earliest one, and the others. */
@@ -33,7 +33,7 @@ export class SimulatedCpu<Waiter> {
   /** Occupies a core until `end`. */
   begin(us: number, end: number): void {
     this.busyUs += us
-    if (this.working++ === 0) this.#earliestEnd = end
+    if (this.runningJobs++ === 0) this.#earliestEnd = end
     else {
       this.#laterEnds.push(Math.max(end, this.#earliestEnd))
       this.#earliestEnd = Math.min(end, this.#earliestEnd)
@@ -42,7 +42,7 @@ export class SimulatedCpu<Waiter> {
 
   /** Frees the core of the job with the earliest end time. */
   finish(): void {
-    if (--this.working === 0) return
+    if (--this.runningJobs === 0) return
     const later = this.#laterEnds
     let first = 0
     for (let i = 1; i < later.length; i++) if (later[i]! < later[first]!) first = i
@@ -69,7 +69,7 @@ export class SimulatedCpu<Waiter> {
   /** Cancels the running jobs when the instance exits. */
   stop(now: number): void {
     this.busyUs -= this.#getRemainingUs(now)
-    this.working = 0
+    this.runningJobs = 0
     this.#laterEnds.length = 0
   }
 
@@ -86,7 +86,7 @@ export class SimulatedCpu<Waiter> {
 
   /** Returns the assigned CPU time that is still unused at the given time. */
   #getRemainingUs(time: number): number {
-    let remainingUs = this.working === 0 ? 0 : Math.max(0, this.#earliestEnd - time)
+    let remainingUs = this.runningJobs === 0 ? 0 : Math.max(0, this.#earliestEnd - time)
     for (const end of this.#laterEnds) remainingUs += Math.max(0, end - time)
     return remainingUs
   }

@@ -49,18 +49,18 @@ export class Deployment {
   }
 }
 
-const isPresent = ({ standing }: Replica) => standing === 'deployed' || standing === 'leaving'
+const isPresent = ({ status }: Replica) => status === 'deployed' || status === 'leaving'
 
-export function replicaMatchesTarget({ name, service, place }: Replica, target: string): boolean {
-  return matchesFaultTarget(target, { name, service: service.name, place })
+export function replicaMatchesTarget({ name, service, region }: Replica, target: string): boolean {
+  return matchesFaultTarget(target, { name, service: service.name, place: region })
 }
 
 /** Selects the next live replica round robin. Returns null if all are down. */
 function selectLiveReplica(service: DeployedService): Replica | null {
   const { replicas } = service
   for (let tried = 0; tried < replicas.length; tried++) {
-    if (service.turn >= replicas.length) service.turn = 0
-    const replica = replicas[service.turn++]!
+    if (service.roundRobinIndex >= replicas.length) service.roundRobinIndex = 0
+    const replica = replicas[service.roundRobinIndex++]!
     if (replica.instance.alive) return replica
   }
   return null

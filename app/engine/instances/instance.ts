@@ -52,7 +52,7 @@ export interface DeployedService {
   /**
    * The regions that replicas are assigned to, round robin. Empty if the service has no regions.
    */
-  readonly places: readonly string[]
+  readonly regions: readonly string[]
   /** The declared HTTP routes, after which requests to the service are named. */
   readonly routes: readonly string[]
   /** The available code versions. The service is initially deployed with the first. */
@@ -66,7 +66,7 @@ export interface DeployedService {
   /** Evaluates the service's code for one instance. */
   readonly boot: (instance: ServiceInstance) => unknown
   /** The round-robin position in `replicas`. */
-  turn: number
+  roundRobinIndex: number
   /** The initial number of replicas. */
   readonly declared: number
 }
@@ -77,10 +77,10 @@ export interface Replica {
   readonly lane: number
   readonly service: DeployedService
   /** The replica's region, or '' if it has none. */
-  readonly place: string
+  readonly region: string
   /** The code version of the current or next instance. */
   version: string
-  standing: 'deployed' | 'starting' | 'leaving' | 'gone'
+  status: 'deployed' | 'starting' | 'leaving' | 'gone'
   /** The callers that are waiting for the platform to start or stop this replica. */
   readonly platformRequests: ReplicaStartStopRequest[]
   /** The trace row of the most recent launch by the platform. */
@@ -89,7 +89,7 @@ export interface Replica {
   readonly slowedBy: Set<unknown>
   /** The current or most recent instance. */
   instance: ServiceInstance
-  lives: number
+  incarnationCount: number
   /** The number of SDK calls across all restarts. Each call is a possible crash point. */
   calls: number
 }
@@ -123,7 +123,7 @@ export class ServiceInstance {
   /** Caches the most recently called handler. It is reset to null when the handlers change. */
   lastHandler: RpcMethodHandler | null = null
   /** Calls that arrived before the top-level code finished. */
-  readonly early = new Deque<RpcCall>()
+  readonly callsBeforeReady = new Deque<RpcCall>()
   /** A linked list of the calls that are being handled or are waiting at this instance. */
   calls: RpcCall | null = null
   callCount = 0
@@ -140,9 +140,9 @@ export class ServiceInstance {
   paused = false
   /** The faults that are pausing the instance. It resumes when all of them have ended. */
   readonly pausedBy = new Set<unknown>()
-  readonly held: EventDeferredByPause[] = []
+  readonly deferredEvents: EventDeferredByPause[] = []
   /** The multiplier for the duration of `work` and of SQL statements. */
-  slowness = 1
+  slowdownFactor = 1
   readonly processor: SimulatedCpu<AwaitContinuation>
   /** The source line of the last `await`, used to report a startup that never finishes. */
   line = 0
@@ -155,10 +155,10 @@ export class ServiceInstance {
     this.name = replica.name
     this.version = replica.version
     this.program = getServiceFileStem(this.service.name, this.version)
-    replica.lives++
+    replica.incarnationCount++
     this.random = new SeededRandom(
       seed,
-      randomStreamIds.instance + replica.lane * 1000 + replica.lives,
+      randomStreamIds.instance + replica.lane * 1000 + replica.incarnationCount,
     )
   }
 }
@@ -204,13 +204,13 @@ export class RpcCall implements OperationWithDeadline {
   failure: CallFailure | null = null
   result: unknown = undefined
   /** The call's one-based index in the log of untraced requests, or 0 if it is not in the log. */
-  late = 0
+  untracedIndex = 0
   /** The retransmission state, if the request did not get through immediately. */
   attempt: RequestRetransmission | null = null
   /** Whether the caller knows the outcome. */
   settled = false
   /** Whether the callee has responded. */
-  answered = false
+  hasResponded = false
   /** The number of scheduled events, such as timeouts and responses, that refer to this call. */
   pending = 0
   /** The caller's timeout event. */

@@ -110,8 +110,8 @@ test('uses the requested version and region, or else the first version and the e
     await (async () => platform.start('shop', { place: 'mars' }))().catch(logError)
     await platform.stop('client#7').catch(logError)
   }
-  const places = ['eu', 'us', 'asia']
-  const service = { code: shop, replicas: 4, places, versions: ['v1', 'v2'] }
+  const regions = ['eu', 'us', 'asia']
+  const service = { code: shop, replicas: 4, regions, versions: ['v1', 'v2'] }
   const result = await runTestSimulation({ services: { shop: service, client } })
   expect(result.logged).toMatchInlineSnapshot(`
     [
@@ -229,7 +229,7 @@ test('does not reuse a name while its instance drains or in another region', asy
     log(await platform.start('server', { place: 'eu' }))
   }
   const { logged } = await runTestSimulation({
-    services: { server: { code: server, replicas: 2, places: ['eu', 'us'] }, client },
+    services: { server: { code: server, replicas: 2, regions: ['eu', 'us'] }, client },
   })
   expect(logged).toEqual(['1 server#3', '20 server#4', '20 server#1'])
 })

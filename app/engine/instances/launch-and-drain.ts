@@ -18,7 +18,7 @@ export interface ReplicaLaunchOptions {
   readonly place?: string | undefined
 }
 
-type LaunchableService = Pick<DeployedService, 'name' | 'versions' | 'places' | 'hasOwnDisks'>
+type LaunchableService = Pick<DeployedService, 'name' | 'versions' | 'regions' | 'hasOwnDisks'>
 
 /**
  * Throws a TypeError, which lists the valid values, if the service cannot start with these options.
@@ -27,7 +27,7 @@ export function validateReplicaLaunchOptions(
   service: LaunchableService,
   { version, place }: ReplicaLaunchOptions,
 ): void {
-  const { name, versions, places, hasOwnDisks } = service
+  const { name, versions, regions, hasOwnDisks } = service
   if (hasOwnDisks) {
     const reason = `each instance has a dedicated disk, and no disk is available for a new instance.`
     throw new TypeError(`The platform cannot start ${name}: ${reason}`)
@@ -38,8 +38,8 @@ export function validateReplicaLaunchOptions(
       `The file ${name}@${version}.ts does not exist. Available versions: ${known}.`,
     )
   }
-  if (place !== undefined && !places.includes(place)) {
-    const known = places.join(', ') || 'none'
+  if (place !== undefined && !regions.includes(place)) {
+    const known = regions.join(', ') || 'none'
     throw new TypeError(`${name} has no place '${place}'. Available places: ${known}.`)
   }
 }
@@ -67,7 +67,7 @@ export function launchReplica(
   }
   replica.instance.alive = false
   const row = replica.launchedBy
-  sim.agenda.add(sim.now + startUs, ScheduledActionCode.launched, null, replica, null, row, 0)
+  sim.scheduler.add(sim.now + startUs, ScheduledActionCode.launched, null, replica, null, row, 0)
 }
 
 /** Records a platform request in the trace and registers its caller for notification. */
@@ -90,15 +90,15 @@ function findEmptiestPlace({ deployment }: CrashFaultContext, service: DeployedS
   const countInstances = (place: string) =>
     [...deployment.replicas.values()].filter(
       (replica) =>
-        replica.service === service && replica.place === place && replica.standing !== 'gone',
+        replica.service === service && replica.region === place && replica.status !== 'gone',
     ).length
-  return service.places.toSorted((a, b) => countInstances(a) - countInstances(b))[0] ?? ''
+  return service.regions.toSorted((a, b) => countInstances(a) - countInstances(b))[0] ?? ''
 }
 
 /** Handles the end of the startup delay. The replica may have been stopped in the meantime. */
 export function onReplicaLaunched(sim: CrashFaultContext, event: ScheduledEvent): boolean {
   const replica = event.subject as Replica
-  if (replica.standing === 'starting' && replica.launchedBy === event.span) {
+  if (replica.status === 'starting' && replica.launchedBy === event.span) {
     deployReplica(sim, replica, event.span)
   }
   return false
@@ -110,7 +110,7 @@ function deployReplica(sim: CrashFaultContext, replica: Replica, cause: number):
   const { replicas } = service
   const nextIndex = replicas.findIndex((other) => other.lane > lane)
   replicas.splice(nextIndex < 0 ? replicas.length : nextIndex, 0, replica)
-  replica.standing = 'deployed'
+  replica.status = 'deployed'
   startInstance(sim, replica, sim.record(EventKind.restart, lane, 0, 0, 0, cause, 0, 0))
 }
 
@@ -121,24 +121,24 @@ export function drainReplica(
   drainUs: number,
   requester: ReplicaStartStopRequest | null,
 ): void {
-  const { instance, service, standing } = replica
-  if (standing === 'starting') {
+  const { instance, service, status } = replica
+  if (status === 'starting') {
     const message = `${replica.name} was stopped before it had started`
     notifyReplicaRequesters(sim, replica, replica.launchedBy, { code: 'refused', message })
   }
   const row = recordPlatformRequest(sim, EventKind.drain, replica, drainUs, requester)
-  if (standing === 'deployed') removeFromRotation(service, replica)
+  if (status === 'deployed') removeFromRotation(service, replica)
   if (!instance.alive) {
-    if (standing === 'gone') markReplicaStopped(sim, replica, row)
+    if (status === 'gone') markReplicaStopped(sim, replica, row)
     else recordStop(sim, replica, row, 'it was not running')
     return
   }
-  replica.standing = 'leaving'
+  replica.status = 'leaving'
   instance.isLeaving = true
   sim.messaging.connections.stopDeliveries(instance)
   stopReplicaIfDrained(sim, instance)
   if (drainUs === Number.POSITIVE_INFINITY) return
-  sim.agenda.add(sim.now + drainUs, ScheduledActionCode.leave, null, instance, 'late', row, 0)
+  sim.scheduler.add(sim.now + drainUs, ScheduledActionCode.leave, null, instance, 'late', row, 0)
 }
 
 function removeFromRotation({ replicas }: DeployedService, replica: Replica): void {

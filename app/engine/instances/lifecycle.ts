@@ -27,25 +27,25 @@ export function declareService(sim: CrashFaultContext, plan: SimulatedServiceCon
     restartAfterUs: plan.restartAfterUs,
     cores: plan.cores ?? 1,
     startUs: plan.startUs,
-    places: plan.places,
+    regions: plan.regions,
     routes: plan.routes ?? [],
     versions: plan.versions,
     boot: plan.boot,
     replicas: [],
     allReplicas: [],
-    turn: 0,
+    roundRobinIndex: 0,
     declared: replicas,
   }
   sim.deployment.services.set(service.name, service)
   for (let i = 0; i < replicas; i++) {
     const replica = addReplica(sim, service, selectPlace(service, i), service.versions[0]!)
-    replica.standing = 'deployed'
+    replica.status = 'deployed'
     service.replicas.push(replica)
   }
 }
 
-const selectPlace = ({ places }: DeployedService, index: number) =>
-  places[index % places.length] ?? ''
+const selectPlace = ({ regions }: DeployedService, index: number) =>
+  regions[index % regions.length] ?? ''
 
 /**
  * Creates a replica in the `starting` state, or reuses a stopped one. Its code is not loaded yet. A
@@ -55,27 +55,29 @@ const selectPlace = ({ places }: DeployedService, index: number) =>
 export function addReplica(
   sim: CrashFaultContext,
   service: DeployedService,
-  place: string,
+  region: string,
   version: string,
 ): Replica {
-  const { allReplicas: made } = service
-  const stopped = made.find((replica) => replica.standing === 'gone' && replica.place === place)
+  const { allReplicas } = service
+  const stopped = allReplicas.find(
+    (replica) => replica.status === 'gone' && replica.region === region,
+  )
   if (stopped !== undefined) {
-    stopped.standing = 'starting'
+    stopped.status = 'starting'
     stopped.version = version
     // The reused name belongs to a new machine, so earlier slowdowns do not apply.
-    stopped.instance.slowness = 1
+    stopped.instance.slowdownFactor = 1
     stopped.slowedBy.clear()
     return stopped
   }
-  const isOnly = service.declared === 1 && made.length === 0 && service.startUs === 0
-  const name = isOnly ? service.name : `${service.name}#${made.length + 1}`
+  const isOnly = service.declared === 1 && allReplicas.length === 0 && service.startUs === 0
+  const name = isOnly ? service.name : `${service.name}#${allReplicas.length + 1}`
   const database = getInstanceDatabaseName({ name, service })
   const lane = sim.recorder.lane({
     name,
     service: service.name,
     kind: 'service',
-    ...(place === '' ? {} : { place }),
+    ...(region === '' ? {} : { place: region }),
     ...(database === null ? {} : { database }),
   })
   // A single object literal keeps all the fields together in memory.
@@ -85,29 +87,29 @@ export function addReplica(
     calls: 0,
     name,
     service,
-    place,
+    region,
     version,
-    standing: 'starting',
-    lives: 0,
+    status: 'starting',
+    incarnationCount: 0,
     platformRequests: [],
     launchedBy: 0,
     slowedBy: new Set(),
   }
   replica.instance = new ServiceInstance(replica, sim.seed)
-  made.push(replica)
+  allReplicas.push(replica)
   sim.deployment.replicas.set(name, replica)
   return replica
 }
 
 /** Schedules the boot of a replica whose latest instance is either new or dead. */
 export function startInstance(sim: CrashFaultContext, replica: Replica, row: number): void {
-  const { alive, slowness } = replica.instance
+  const { alive, slowdownFactor } = replica.instance
   if (!alive) {
     replica.instance = new ServiceInstance(replica, sim.seed)
     // A slowdown belongs to the machine, so it survives a restart.
-    replica.instance.slowness = slowness
+    replica.instance.slowdownFactor = slowdownFactor
   }
-  sim.agenda.add(sim.now, ScheduledActionCode.boot, replica.instance, null, null, row, 0)
+  sim.scheduler.add(sim.now, ScheduledActionCode.boot, replica.instance, null, null, row, 0)
 }
 
 /** Runs an instance's top-level code. */
@@ -115,7 +117,7 @@ export function onInstanceBoot(sim: CrashFaultContext, event: ScheduledEvent): b
   const instance = event.owner as ServiceInstance
   sim.span = event.span
   sim.request = 0
-  sim.begins(0, 0)
+  sim.reportHandlerStart(0, 0)
   const ready = () => {
     if (instance.alive) becomeReady(sim, instance)
   }
@@ -124,7 +126,7 @@ export function onInstanceBoot(sim: CrashFaultContext, event: ScheduledEvent): b
     const { replica } = instance
     const problem = sim.uncaught(error, instance)
     const message = `its start failed: ${problem.message}`
-    if (replica.lives === 1 && replica.platformRequests.length === 0) {
+    if (replica.incarnationCount === 1 && replica.platformRequests.length === 0) {
       const hint = explainStartupFailure(sim.deployment, instance, error)
       sim.end({
         ...problem,
@@ -152,8 +154,12 @@ function becomeReady(sim: CrashFaultContext, instance: ServiceInstance): void {
   instance.ready = true
   sim.span = sim.record(EventKind.ready, instance.lane, 0, 0, 0, sim.span, 0, 0)
   notifyReplicaRequesters(sim, instance.replica, sim.span)
-  for (let call = instance.early.shift(); call !== undefined; call = instance.early.shift()) {
-    sim.agenda.add(
+  for (
+    let call = instance.callsBeforeReady.shift();
+    call !== undefined;
+    call = instance.callsBeforeReady.shift()
+  ) {
+    sim.scheduler.add(
       sim.now,
       ScheduledActionCode.dispatch,
       instance,
@@ -180,7 +186,7 @@ export function handleScheduledRestart(sim: CrashFaultContext, event: ScheduledE
   }
   const replicas = 'instance' in subject ? [subject] : sim.deployment.resolveTarget(subject.target)
   for (const replica of replicas) {
-    if (replica.instance.alive || replica.standing !== 'deployed') continue
+    if (replica.instance.alive || replica.status !== 'deployed') continue
     if ('target' in subject) sim.triggeredFaults.add(subject)
     const row = sim.record(EventKind.restart, replica.lane, 0, 0, 0, event.span, 0, 0)
     startInstance(sim, replica, row)

@@ -12,14 +12,14 @@ import type { Replica, ReplicaStartStopRequest, ServiceInstance } from './instan
  * Schedules a notification for each caller that is waiting for this replica. `row` is the cause.
  */
 export function notifyReplicaRequesters(
-  run: Pick<SimulationContext, 'agenda' | 'now'>,
+  run: Pick<SimulationContext, 'scheduler' | 'now'>,
   replica: Replica,
   row: number,
   failure: CallFailure | null = null,
 ): void {
   for (const requester of replica.platformRequests.splice(0)) {
-    const notification = { asker: requester, replica, failure }
-    run.agenda.add(
+    const notification = { requester, replica, failure }
+    run.scheduler.add(
       run.now,
       ScheduledActionCode.obeyed,
       requester.instance,
@@ -36,12 +36,8 @@ export function handleReplicaStartStopResponse(
   run: SimulationContext,
   event: ScheduledEvent,
 ): boolean {
-  const {
-    asker: requester,
-    replica,
-    failure,
-  } = event.subject as {
-    asker: ReplicaStartStopRequest
+  const { requester, replica, failure } = event.subject as {
+    requester: ReplicaStartStopRequest
     replica: Replica
     failure: CallFailure | null
   }
@@ -58,15 +54,15 @@ export function handleReplicaStartStopResponse(
 
 /** Marks a replica as stopped and notifies the callers that are waiting for it. */
 export function markReplicaStopped(run: SimulationContext, replica: Replica, row: number): void {
-  replica.standing = 'gone'
+  replica.status = 'gone'
   notifyReplicaRequesters(run, replica, row)
 }
 
 /** Schedules the exit of a draining instance if it has no calls or messages in flight. */
 export function stopReplicaIfDrained(
-  run: Pick<SimulationContext, 'agenda' | 'now' | 'span'>,
+  run: Pick<SimulationContext, 'scheduler' | 'now' | 'span'>,
   instance: ServiceInstance,
 ): void {
   if (instance.callCount > 0 || instance.messageCount > 0) return
-  run.agenda.add(run.now, ScheduledActionCode.leave, null, instance, null, run.span, 0)
+  run.scheduler.add(run.now, ScheduledActionCode.leave, null, instance, null, run.span, 0)
 }

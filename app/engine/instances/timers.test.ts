@@ -50,7 +50,7 @@ test('runs two jobs at a time on two cores', async () => {
   expect(result.logged).toEqual(['10 1', '20 2', '40 3', '60 4'])
   const { processor } = result.sim.deployment.replicas.get('store')!.instance
   expect(processor.busyUs).toBe(100_000)
-  expect(processor.working).toBe(0)
+  expect(processor.runningJobs).toBe(0)
 })
 
 test('applies a slowdown to work that starts during it', async () => {

@@ -21,7 +21,15 @@ export function scheduleSleep(
   const us = msToUs(ms)
   const row = sim.record(EventKind.sleep, instance.lane, 0, 0, line, sim.span, sim.request, us)
   if (us === Number.POSITIVE_INFINITY) return
-  sim.agenda.add(sim.now + us, ScheduledActionCode.wake, instance, waiter, null, row, sim.request)
+  sim.scheduler.add(
+    sim.now + us,
+    ScheduledActionCode.wake,
+    instance,
+    waiter,
+    null,
+    row,
+    sim.request,
+  )
 }
 
 /** Handles the end of a sleep. */
@@ -47,7 +55,7 @@ export function scheduleCpuWork(
   const { request } = sim
   const row = sim.record(EventKind.work, instance.lane, 0, 0, line, sim.span, request, us)
   const { processor } = instance
-  if (processor.working < processor.cores) startJob(sim, instance, us, waiter, row, request)
+  if (processor.runningJobs < processor.cores) startJob(sim, instance, us, waiter, row, request)
   else processor.enqueue({ us, waiter, row, request, next: null })
 }
 
@@ -62,9 +70,9 @@ function startJob(
   row: number,
   request: number,
 ): void {
-  const us = Math.round(fullSpeedUs * instance.slowness)
+  const us = Math.round(fullSpeedUs * instance.slowdownFactor)
   instance.processor.begin(us, sim.now + us)
-  sim.agenda.add(sim.now + us, ScheduledActionCode.worked, instance, waiter, null, row, request)
+  sim.scheduler.add(sim.now + us, ScheduledActionCode.worked, instance, waiter, null, row, request)
 }
 
 /** Handles the end of a CPU job and starts the next one. */
@@ -100,7 +108,7 @@ export function startTimer(
   line: number,
 ): void {
   const row = sim.record(EventKind.timer, instance.lane, 0, 0, line, sim.span, sim.request, us)
-  sim.agenda.add(
+  sim.scheduler.add(
     sim.now + us,
     ScheduledActionCode.fire,
     instance,
@@ -117,7 +125,7 @@ export function onTimerFired(sim: SimulationContext, event: ScheduledEvent): boo
   if (timer.stopped) return false
   const nextUs = sim.now + timer.everyUs
   const repeat = () =>
-    sim.agenda.add(nextUs, ScheduledActionCode.fire, instance, timer, null, event.span, 0)
+    sim.scheduler.add(nextUs, ScheduledActionCode.fire, instance, timer, null, event.span, 0)
   if (timer.everyUs > 0 && timer.exclusive) {
     repeat()
     if (timer.running) return false

@@ -20,7 +20,7 @@ async function runArrivals(loads: Loads, overrides: Partial<TestRunSetup> = {}) 
   for (let row = 1; row <= result.trace.count; row++) {
     if (result.trace.kindName(row) === 'arrive') times.push(result.trace.time(row) / 1000)
   }
-  return { times, ran: result }
+  return { times, result }
 }
 const target = { to: 'store', method: 'get' }
 
@@ -111,7 +111,7 @@ test("numbers payloads from 1 and draws them from the load's own random stream",
 })
 
 test('ends a request at its timeout and counts the failure', async () => {
-  const { ran: result } = await runArrivals([constant({ ...target, rate: 100, timeoutMs: 2 })])
+  const { result } = await runArrivals([constant({ ...target, rate: 100, timeoutMs: 2 })])
   const totals = result.sim.metrics.totals(100)
   expect(totals['clients.get']).toMatchObject({ count: 9, mean: 2 })
   expect(totals['clients.get.failed']).toMatchObject({ count: 9 })
@@ -121,7 +121,7 @@ test('ends a request at its timeout and counts the failure', async () => {
 })
 
 test('uses one lane for loads with the same name', async () => {
-  const { ran: result } = await runArrivals([
+  const { result } = await runArrivals([
     constant({ ...target, rate: 10, from: 'shop' }),
     constant({ ...target, rate: 20, from: 'shop' }),
     constant({ ...target, rate: 20 }),

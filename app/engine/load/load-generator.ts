@@ -73,7 +73,7 @@ export class LoadGenerator implements LoadGeneratorCaller {
 
   #scheduleAt(time: number): void {
     if (time <= this.#untilUs)
-      this.#run.agenda.add(time, ScheduledActionCode.arrival, null, this, null, 0, 0)
+      this.#run.scheduler.add(time, ScheduledActionCode.arrival, null, this, null, 0, 0)
   }
 
   /** Handles an arrival and schedules the next one. */
@@ -90,7 +90,15 @@ export class LoadGenerator implements LoadGeneratorCaller {
     // Each request in a burst gets its own event, so that microtasks drain between requests.
     const extraRequests = shape === 'burst' ? spec.size - 1 : 0
     for (let i = 0; i < extraRequests; i++) {
-      this.#run.agenda.add(this.#run.now, ScheduledActionCode.arrival, null, this, 'further', 0, 0)
+      this.#run.scheduler.add(
+        this.#run.now,
+        ScheduledActionCode.arrival,
+        null,
+        this,
+        'further',
+        0,
+        0,
+      )
     }
     return this.sendOneRequest()
   }
@@ -117,7 +125,7 @@ export class LoadGenerator implements LoadGeneratorCaller {
     const isUp = call.to?.instance.alive && !call.to.instance.paused
     // When deliveries are reordered, a request must travel as a message so that it can be
     // overtaken.
-    const isInline = isUp && run.orders === null && network.isPlain(this.lane, to)
+    const isInline = isUp && run.orders === null && network.isIdealLink(this.lane, to)
     const isDirect = isInline && network.trySendInline(run.now, this.lane, to)
     if (isDirect) run.messageLog?.inline(this.lane, to, 1)
     const kind = isDirect ? EventKind.arrive : EventKind.send

@@ -32,14 +32,14 @@ export class UntracedRequestLog {
       [sentRow, sentAt, 0, fromLane, to?.lane ?? 0, name, 0, -1],
       offset,
     )
-    call.late = ++this.count
+    call.untracedIndex = ++this.count
   }
 
   /** Records a request's outcome. `code` is null for a success. */
   recordEnd(call: RpcCall, row: number, now: number, code: RpcFailureCode | null): void {
-    if (call.late === 0) this.recordStart(call)
-    const page = this.#getPage(call.late - 1)
-    const offset = ((call.late - 1) % requestsPerPage) * fieldsPerRequest
+    if (call.untracedIndex === 0) this.recordStart(call)
+    const page = this.#getPage(call.untracedIndex - 1)
+    const offset = ((call.untracedIndex - 1) % requestsPerPage) * fieldsPerRequest
     page[offset + 2] = now
     page[offset + 6] = outcomes.indexOf(code ?? 'ok')
     page[offset + 7] = row

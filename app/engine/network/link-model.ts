@@ -12,7 +12,7 @@ export class LinkModel {
   /** No loss, duplication, or bandwidth limit. Without faults, only the latency has to be drawn. */
   readonly simple: boolean
   /** Reliable with zero latency. Without faults, a message arrives immediately. */
-  readonly plain: boolean
+  readonly isIdeal: boolean
   /** The constant latency, or −1 if the link's behavior is not constant. */
   readonly steadyUs: number
 
@@ -26,7 +26,7 @@ export class LinkModel {
     this.reordering = spec?.reordering ?? 0
     this.bytesPerUs = (spec?.bandwidth ?? 0) / 1e6
     this.simple = this.loss + this.duplication + this.bytesPerUs === 0
-    this.plain = this.simple && low + spread + mean === 0
+    this.isIdeal = this.simple && low + spread + mean === 0
     this.steadyUs = this.simple && this.reordering + spread + mean === 0 ? low : -1
   }
 }

@@ -37,7 +37,7 @@ function sendAll(
   const random = new SeededRandom(seed, 1)
   const out: NetworkSendOutcome = {
     arrival: 0,
-    leaves: 0,
+    departureUs: 0,
     duplicateArrival: -1,
     brokenAt: -1,
     reason: '',

@@ -7,7 +7,7 @@ import type { NetworkSendOutcome } from './retransmission.ts'
 
 const none: NetworkSendOutcome = {
   arrival: 0,
-  leaves: 0,
+  departureUs: 0,
   duplicateArrival: -1,
   brokenAt: -1,
   reason: '',

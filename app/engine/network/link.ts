@@ -61,8 +61,8 @@ export class NetworkLink {
   }
 
   /** Whether the link is reliable and has zero latency, apart from faults and partitions. */
-  get plain(): boolean {
-    return this.#model.plain
+  get isIdeal(): boolean {
+    return this.#model.isIdeal
   }
 
   /** Computes the outcome of a message that is sent at `now`, and writes it to `out`. */
@@ -112,35 +112,37 @@ export class NetworkLink {
     fault: LinkFault | undefined,
   ): NetworkSendOutcome {
     out.reason = ''
-    out.leaves = now
+    out.departureUs = now
     out.duplicateArrival = -1
     out.brokenAt = -1
     // This is the fast path for a plain link without a partition.
     const isClear = this.transmission.isClear(now)
-    if (this.#model.plain && isClear && fault === undefined) {
+    if (this.#model.isIdeal && isClear && fault === undefined) {
       out.arrival = now
       return out
     }
     const isForced = fault?.kind === 'deliver'
-    let leaves = now
+    let departureUs = now
     if ((!isClear || this.#model.loss > 0) && fault?.kind !== 'drop') {
-      leaves = this.transmission.send(now, connectionMode, random, isForced, out)
+      departureUs = this.transmission.send(now, connectionMode, random, isForced, out)
       if (isForced) {
         // The random draws above still happened, so later messages get the same random numbers.
-        leaves = now
+        departureUs = now
         out.reason = ''
         out.brokenAt = -1
-      } else if (leaves < 0) {
+      } else if (departureUs < 0) {
         out.arrival = -1
-        out.leaves = Number.POSITIVE_INFINITY
+        out.departureUs = Number.POSITIVE_INFINITY
         return out
       }
     }
-    out.leaves = leaves
+    out.departureUs = departureUs
     const sentAt =
-      this.#model.bytesPerUs > 0 ? this.#reserveBandwidth(now, bytes) + leaves - now : leaves
+      this.#model.bytesPerUs > 0
+        ? this.#reserveBandwidth(now, bytes) + departureUs - now
+        : departureUs
     const arrival = sentAt + this.#drawLatency(random)
-    const isIndependentRetry = leaves > now && !this.transmission.isShared
+    const isIndependentRetry = departureUs > now && !this.transmission.isShared
     out.arrival = isIndependentRetry ? arrival : this.#enforceOrder(arrival, random)
     return this.#model.simple && fault === undefined
       ? out

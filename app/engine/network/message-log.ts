@@ -45,7 +45,7 @@ export class MessageLog {
   #add(span: number, from: number, to: number, rows: number, isConfirmation: boolean): void {
     const network = this.#network
     // A message whose row is not displayed cannot be selected, so it need not be logged.
-    if (rows !== this.#recorder.shown) {
+    if (rows !== this.#recorder.visibleRows) {
       network.stopCounting()
       return
     }
@@ -107,9 +107,9 @@ export function onMessageLost(
  * null if the message log is not needed.
  */
 export function createMessageSender(
-  sim: Omit<SimulationContext, 'carry'>,
+  sim: Omit<SimulationContext, 'sendMessage'>,
   log: MessageLog | null,
-): SimulationContext['carry'] {
+): SimulationContext['sendMessage'] {
   return (
     from,
     to,
@@ -134,7 +134,7 @@ export function createMessageSender(
     // An RPC request is handled by its call, which may time out first.
     if (outcome.brokenAt >= 0 && connectionMode !== 'own') {
       const undeliverable: UndeliverableMessage = { from, to, name }
-      sim.agenda.add(
+      sim.scheduler.add(
         outcome.brokenAt,
         ScheduledActionCode.lapse,
         null,

@@ -88,7 +88,7 @@ test('counts messages on constant-latency links when another instance is partiti
   expect([send('web', 'order#1'), send('web', 'order#1'), send('web', 'order#2')]).toEqual([
     5_012, 5_012, 5_020,
   ])
-  expect(network.isPlain(lane('clients'), lane('web'))).toBe(true)
+  expect(network.isIdealLink(lane('clients'), lane('web'))).toBe(true)
   expect(network.trySendInline(12, lane('clients'), lane('web'))).toBe(true)
   expect(network.trySendInline(12, lane('clients'), lane('order#2'))).toBe(false)
   expect(

@@ -34,7 +34,7 @@ export class SimulatedNetwork {
   readonly #models = new Map<LinkSpec | null, LinkModel>()
   readonly #outcome: NetworkSendOutcome = {
     arrival: 0,
-    leaves: 0,
+    departureUs: 0,
     duplicateArrival: -1,
     brokenAt: -1,
     reason: '',
@@ -91,7 +91,7 @@ export class SimulatedNetwork {
   #deliverAfter(now: number, us: number): NetworkSendOutcome {
     const outcome = this.#outcome
     outcome.arrival = now + us
-    outcome.leaves = now
+    outcome.departureUs = now
     outcome.duplicateArrival = -1
     outcome.brokenAt = -1
     outcome.reason = ''
@@ -99,9 +99,9 @@ export class SimulatedNetwork {
   }
 
   /** Whether the link is reliable and has zero latency, apart from faults and partitions. */
-  isPlain(from: number, to: number): boolean {
+  isIdealLink(from: number, to: number): boolean {
     const us = this.#constantLinks.latencyUs(from, to)
-    return us < 0 ? this.link(from, to).plain : us === 0
+    return us < 0 ? this.link(from, to).isIdeal : us === 0
   }
 
   /** Returns true, and counts the next message as sent, if no partition or fault affects it. */

@@ -26,7 +26,7 @@ function getArrivals(
   const random = new SeededRandom(1, 1)
   const out: NetworkSendOutcome = {
     arrival: 0,
-    leaves: 0,
+    departureUs: 0,
     duplicateArrival: -1,
     brokenAt: -1,
     reason: '',

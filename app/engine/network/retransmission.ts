@@ -23,7 +23,7 @@ export type NetworkConnectionMode = 'own' | 'open' | 'awaited'
 export interface NetworkSendOutcome {
   arrival: number
   /** The time of the transmission that gets through, in µs. */
-  leaves: number
+  departureUs: number
   /** The arrival time of a duplicate, or −1 if there is none. */
   duplicateArrival: number
   /** The time at which both ends abandon the connection, or −1 if they do not. */

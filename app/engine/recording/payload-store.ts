@@ -18,7 +18,7 @@ export class TracePayloadStore {
   /** Whether the limit has been reached. */
   truncated = false
   /** Whether every stored payload is also visible to observers of the run. */
-  isShownWhole = true
+  isFullyVisible = true
   /** The write offset in the current chunk, and the offset up to which it has been hashed. */
   #offset = 0
   #hashedOffset = 0
@@ -45,7 +45,7 @@ export class TracePayloadStore {
   #newChunk(): Uint8Array {
     const isShown = this.#base === 0 || this.#base + payloadChunkBytes <= this.#shownBytes
     const memory = isShown ? this.#allocate(payloadChunkBytes) : new ArrayBuffer(payloadChunkBytes)
-    this.isShownWhole &&= isShown
+    this.isFullyVisible &&= isShown
     const bytes = new Uint8Array(memory)
     this.chunks.push(bytes)
     return bytes

@@ -43,7 +43,7 @@ test('computes the same fingerprint regardless of how much is stored', async () 
   const some = await runBusy({ rows: 10_000, payloadBytes: 2 * payloadChunkBytes })
   expect(nothing.fingerprint).toBe(full.fingerprint)
   expect(some.fingerprint).toBe(full.fingerprint)
-  expect(nothing.sim.recorder.kept).toBe(0)
+  expect(nothing.sim.recorder.storedRows).toBe(0)
   expect((await runBusy({ seed: 6 })).fingerprint).not.toBe(full.fingerprint)
 })
 
@@ -71,15 +71,15 @@ test('keeps the start of the trace at the row limit and reports the truncation',
 })
 
 test('stores rows for checks beyond the limit for observers', async () => {
-  const shown = { rows: 10_000, payloadBytes: payloadChunkBytes }
+  const visibleLimits = { rows: 10_000, payloadBytes: payloadChunkBytes }
   const allocated: string[] = []
   const allocate = (kind: string, bytes: number) => {
     allocated.push(kind)
     return new ArrayBuffer(bytes)
   }
   const recorder = new TraceRecorder(
-    { rows: 100_000, payloadBytes: 32 * payloadChunkBytes, shown, hash: null },
-    { allocate, named: () => {}, joined: () => {} },
+    { rows: 100_000, payloadBytes: 32 * payloadChunkBytes, visibleLimits, hash: null },
+    { allocate, onNameAdded: () => {}, onLaneAdded: () => {} },
   )
   const text = 'x'.repeat(200)
   for (let row = 1; row <= 20_000; row++) {
@@ -87,8 +87,8 @@ test('stores rows for checks beyond the limit for observers', async () => {
     recorder.payload({ row, text })
   }
   // A chunk holds 16,384 rows and fills up before the limit is checked.
-  expect([recorder.shown, recorder.kept]).toEqual([16_384, 20_000])
-  expect([recorder.truncated, recorder.isShownWhole]).toEqual([false, false])
+  expect([recorder.visibleRows, recorder.storedRows]).toEqual([16_384, 20_000])
+  expect([recorder.truncated, recorder.isFullyVisible]).toEqual([false, false])
   expect(allocated).toEqual(['rows', 'payloads'])
   expect(createTraceReader({ recorder } as unknown as Simulation).payload(20_000)).toEqual({
     row: 20_000,
@@ -115,7 +115,11 @@ test('includes every column except the line and the payload offset in the finger
   const computeFingerprint = (values: readonly number[], payload: unknown = 'x') => {
     const recorder = new TraceRecorder(
       { rows: 10, payloadBytes: payloadChunkBytes, hash: createSha256Hash() },
-      { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
+      {
+        allocate: (_kind, size) => new ArrayBuffer(size),
+        onNameAdded: () => {},
+        onLaneAdded: () => {},
+      },
     )
     recorder.row(
       ...(values as [number, number, number, number, number, number, number, number, number]),
@@ -138,7 +142,11 @@ test('includes the text of names and lanes in the fingerprint', () => {
   const computeFingerprint = (name: string, lane: string) => {
     const recorder = new TraceRecorder(
       { rows: 10, payloadBytes: payloadChunkBytes, hash: createSha256Hash() },
-      { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
+      {
+        allocate: (_kind, size) => new ArrayBuffer(size),
+        onNameAdded: () => {},
+        onLaneAdded: () => {},
+      },
     )
     recorder.nameOf(name)
     recorder.lane({ name: lane, service: lane, kind: 'service' })
@@ -156,7 +164,11 @@ test('includes the text of names and lanes in the fingerprint', () => {
 test('gives excess names one shared ID and replaces an oversized payload with a marker', () => {
   const recorder = new TraceRecorder(
     { rows: 10, payloadBytes: 4 * payloadChunkBytes, hash: null },
-    { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
+    {
+      allocate: (_kind, size) => new ArrayBuffer(size),
+      onNameAdded: () => {},
+      onLaneAdded: () => {},
+    },
   )
   for (let i = 0; i < 70_000; i++) recorder.nameOf(`name ${i}`)
   expect(recorder.names.length).toBeLessThan(65_536)
@@ -175,7 +187,11 @@ test('changes the digest of the first batch that contains a difference', () => {
   const batches = (change: { row?: number; name?: string; payload?: unknown }) => {
     const recorder = new TraceRecorder(
       { rows: 10, payloadBytes: payloadChunkBytes, hash: createSha256Hash() },
-      { allocate: (_kind, size) => new ArrayBuffer(size), named: () => {}, joined: () => {} },
+      {
+        allocate: (_kind, size) => new ArrayBuffer(size),
+        onNameAdded: () => {},
+        onLaneAdded: () => {},
+      },
     )
     for (let row = 1; row <= 4_000; row++) {
       const name = row === change.row ? (change.name ?? 'usual') : row === 2_100 ? 'new' : 'usual'

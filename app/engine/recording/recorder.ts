@@ -26,9 +26,9 @@ export class TraceRecorder {
   /** The number of rows recorded, which is also the number of the last row. */
   count = 0
   /** The number of rows stored. It is less than {@link count} if a limit truncated the trace. */
-  kept = 0
+  storedRows = 0
   /** The number of stored rows that are also visible to observers. */
-  shown = 0
+  visibleRows = 0
   /**
    * The first 16 digits of the running hash after each full batch of rows, including the batch's
    * new names. Two runs diverge in the first batch whose digests differ.
@@ -48,8 +48,8 @@ export class TraceRecorder {
     this.#ports = ports
     this.#isStoring = options.rows > 0
     this.#chunk = this.#newChunk()
-    const { hash, payloadBytes: limitBytes, shown } = options
-    const shownBytes = shown?.payloadBytes ?? limitBytes
+    const { hash, payloadBytes: limitBytes, visibleLimits } = options
+    const shownBytes = visibleLimits?.payloadBytes ?? limitBytes
     this.payloads = new TracePayloadStore(
       { keep: this.#isStoring, limitBytes, shownBytes, hash },
       (bytes) => ports.allocate('payloads', bytes),
@@ -59,8 +59,8 @@ export class TraceRecorder {
   }
 
   #newChunk(): TraceChunk {
-    const { rows, shown } = this.#options
-    const isShown = this.count === 0 || this.count < (shown?.rows ?? rows)
+    const { rows, visibleLimits } = this.#options
+    const isShown = this.count === 0 || this.count < (visibleLimits?.rows ?? rows)
     const chunk = createTraceChunkViews(
       isShown ? this.#ports.allocate('rows', traceChunkBytes) : new ArrayBuffer(traceChunkBytes),
     )
@@ -75,8 +75,8 @@ export class TraceRecorder {
   }
 
   /** Whether observers have the complete trace. */
-  get isShownWhole(): boolean {
-    return this.shown === this.count && this.payloads.isShownWhole && !this.truncated
+  get isFullyVisible(): boolean {
+    return this.visibleRows === this.count && this.payloads.isFullyVisible && !this.truncated
   }
 
   /** Interns a name and returns its ID. After the limit is reached, all new names share one ID. */
@@ -87,14 +87,14 @@ export class TraceRecorder {
     const number = this.names.length
     this.#nameIds.set(name, number)
     this.names.push(name)
-    this.#ports.named(name)
+    this.#ports.onNameAdded(name)
     return number
   }
 
   /** Adds a lane and returns its index. */
   lane(lane: TraceLane): number {
     this.lanes.push(lane)
-    this.#ports.joined(lane)
+    this.#ports.onLaneAdded(lane)
     return this.lanes.length - 1
   }
 
@@ -125,8 +125,8 @@ export class TraceRecorder {
     chunk.kind[index] = kind
     const row = ++this.count
     if ((row & batchMask) === 0 && this.#options.hash !== null) this.#endBatch(row - batchRows)
-    if (this.#isStoring) this.kept = row
-    if (this.#isVisible) this.shown = row
+    if (this.#isStoring) this.storedRows = row
+    if (this.#isVisible) this.visibleRows = row
     return row
   }
 
@@ -189,9 +189,9 @@ export type RunRecorder = Pick<
   | 'lanes'
   | 'names'
   | 'count'
-  | 'kept'
-  | 'shown'
-  | 'isShownWhole'
+  | 'storedRows'
+  | 'visibleRows'
+  | 'isFullyVisible'
   | 'chunks'
   | 'truncated'
   | 'nameOf'

@@ -16,8 +16,8 @@ export interface TraceRecorderCallbacks {
    * Allocates a chunk of visible rows or payloads. The memory is shared if the run has an observer.
    */
   allocate(kind: 'rows' | 'payloads', bytes: number): ArrayBufferLike
-  named(name: string): void
-  joined(lane: TraceLane): void
+  onNameAdded(name: string): void
+  onLaneAdded(lane: TraceLane): void
 }
 /** Controls how much of the trace is stored and whether it is hashed. */
 export interface TraceRecorderOptions {
@@ -29,7 +29,7 @@ export interface TraceRecorderOptions {
    * Limits the part that observers of the run receive. Checks also see the rest. Defaults to
    * everything.
    */
-  shown?: { readonly rows: number; readonly payloadBytes: number }
+  visibleLimits?: { readonly rows: number; readonly payloadBytes: number }
   /** Null disables the fingerprint, as in sweeps. */
   hash: IncrementalHash | null
 }

@@ -16,7 +16,7 @@ export function abortCall(sim: RpcContext, call: RpcCall, isTimeout: boolean): v
     : { code: 'aborted', message: `the caller stopped waiting for ${subject}` }
   markCallSettled(sim, call)
   call.pending++
-  sim.agenda.add(
+  sim.scheduler.add(
     sim.now,
     ScheduledActionCode.abort,
     call.from,

@@ -26,7 +26,7 @@ export class RpcCallObjectPool {
 
   /** Returns a call to the pool if nothing refers to it anymore. */
   release(call: RpcCall): void {
-    if (!call.settled || !call.answered || call.pending > 0) return
+    if (!call.settled || !call.hasResponded || call.pending > 0) return
     call.from = null
     call.load = null
     call.isInline = false
@@ -40,9 +40,9 @@ export class RpcCallObjectPool {
     call.failure = null
     call.result = undefined
     call.attempt = null
-    call.late = 0
+    call.untracedIndex = 0
     call.settled = false
-    call.answered = false
+    call.hasResponded = false
     call.next = this.#free
     this.#free = call
     this.open--

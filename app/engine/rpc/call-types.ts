@@ -18,7 +18,7 @@ export interface RequestRetransmission {
    * The time at which the request gets through, in µs, or Infinity if its connection breaks first.
    */
   readonly until: number
-  isOver: boolean
+  isFinished: boolean
 }
 
 /** The load generator that made a call. */

@@ -14,7 +14,7 @@ const { next } = Object.getPrototypeOf(function* () {}).prototype as Generator
 
 /** Runs the handler up to its first `yield`. */
 export function startCoroutine(sim: RpcContext, call: RpcCall, generator: Generator): void {
-  sim.handled = call
+  sim.currentCall = call
   try {
     const { done, value } = next.call(generator)
     if (done) resumeContinuation(sim, call, value)
@@ -27,14 +27,14 @@ export function startCoroutine(sim: RpcContext, call: RpcCall, generator: Genera
 /** Resumes a handler after the event that woke it, before any microtask runs. */
 export function resumeCoroutine(sim: RpcContext, call: RpcCall): void {
   const { body: generator } = call
-  const { given: value, isThrown } = sim
-  sim.woken = null
-  sim.given = undefined
+  const { resumeValue: value, isThrown } = sim
+  sim.callToResume = null
+  sim.resumeValue = undefined
   if (generator === null) {
     completeCall(sim, call, value, isThrown)
     return
   }
-  sim.handled = call
+  sim.currentCall = call
   let step: IteratorResult<unknown>
   try {
     step = isThrown ? generator.throw(value) : next.call(generator, value)

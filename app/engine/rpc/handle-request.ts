@@ -18,7 +18,7 @@ export function onRequestReceived(sim: RpcContext, event: ScheduledEvent): boole
   const { instance } = call.to!
   if (instance.alive && instance.paused) {
     const { span, request } = event
-    instance.held.push({
+    instance.deferredEvents.push({
       action: ScheduledActionCode.receive,
       subject: call,
       value: null,
@@ -50,7 +50,7 @@ export function receiveRequest(
   call.at = instance
   attachCallToInstance(instance, call)
   if (!instance.ready) {
-    instance.early.push(call)
+    instance.callsBeforeReady.push(call)
     return false
   }
   return dispatch(sim, call, instance)
@@ -112,7 +112,7 @@ export function startCallQueuedByConcurrencyLimit(sim: RpcContext, event: Schedu
 function run(sim: RpcContext, call: RpcCall, handler: RpcMethodHandler): boolean {
   sim.span = call.span
   sim.request = call.request
-  sim.begins(call.name, handler.line)
+  sim.reportHandlerStart(call.name, handler.line)
   let result: unknown
   try {
     const from = handler.takesCallerInfo ? createCallerInfo(sim, call) : undefined

@@ -4,11 +4,11 @@ import type { SimulationContext } from '../simulation-context.ts'
 /** The parts of a simulation that coroutines use. */
 export interface CoroutineContext extends SimulationContext {
   /** The call whose handler is running or ran most recently. */
-  handled: RpcCall | null
+  currentCall: RpcCall | null
   /** The call whose handler resumes after the current event. An event wakes at most one call. */
-  woken: RpcCall | null
+  callToResume: RpcCall | null
   /** The value that the handler resumes with, or the result or exception that ended it. */
-  given: unknown
+  resumeValue: unknown
   isThrown: boolean
   /** The number of awaits and `then` calls in the current event. */
   readonly awaits: number
@@ -25,7 +25,7 @@ export function resumeContinuation(
     continuation(value)
     return
   }
-  sim.woken = continuation
-  sim.given = value
+  sim.callToResume = continuation
+  sim.resumeValue = value
   sim.isThrown = isThrown
 }

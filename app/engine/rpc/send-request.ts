@@ -36,16 +36,16 @@ export function sendRpcRequest(
     notifyCallFailure(sim, call, 'refused', `no instance of ${target} is up: connection refused`)
     return
   }
-  const outcome = sim.carry(fromLane, to.lane, bytes, name, sentRow, request, 'own')
-  const { arrival, leaves, duplicateArrival: second, brokenAt } = outcome
-  if (leaves > sim.now) startRetransmission(call, leaves)
+  const outcome = sim.sendMessage(fromLane, to.lane, bytes, name, sentRow, request, 'own')
+  const { arrival, departureUs, duplicateArrival: second, brokenAt } = outcome
+  if (departureUs > sim.now) startRetransmission(call, departureUs)
   if (arrival < 0) {
     if (brokenAt >= 0) failCallAsLost(sim, call, brokenAt)
     return
   }
-  sim.agenda.add(arrival, ScheduledActionCode.receive, null, call, null, sentRow, request)
+  sim.scheduler.add(arrival, ScheduledActionCode.receive, null, call, null, sentRow, request)
   if (second >= 0) {
-    sim.agenda.add(
+    sim.scheduler.add(
       second,
       ScheduledActionCode.receive,
       null,
@@ -61,13 +61,13 @@ export function sendRpcRequest(
 export function scheduleCallTimeout(sim: RpcContext, call: RpcCall, timeoutUs: number): void {
   call.pending++
   const { from, sentRow, request } = call
-  sim.agenda.addDeadline(timeoutUs, ScheduledActionCode.timeout, from, call, sentRow, request)
+  sim.scheduler.addDeadline(timeoutUs, ScheduledActionCode.timeout, from, call, sentRow, request)
 }
 
 /** Marks the outcome as known to the caller and cancels the timeout. */
 export function markCallSettled(sim: RpcContext, call: RpcCall): void {
   call.settled = true
-  if (sim.agenda.cancelDeadline(call)) call.pending--
+  if (sim.scheduler.cancelDeadline(call)) call.pending--
   if (call.onSettled === null) return
   call.onSettled()
   call.onSettled = null
@@ -116,7 +116,15 @@ export function failCallAsLost(sim: RpcContext, call: RpcCall, time: number): vo
 
 function failAt(sim: RpcContext, call: RpcCall, time: number, failure: CallFailure): void {
   call.pending++
-  sim.agenda.add(time, ScheduledActionCode.settle, call.from, call, failure, sim.span, call.request)
+  sim.scheduler.add(
+    time,
+    ScheduledActionCode.settle,
+    call.from,
+    call,
+    failure,
+    sim.span,
+    call.request,
+  )
 }
 
 /** Lists an instance's unsettled calls, oldest first, followed by those deferred by a pause. */
@@ -124,7 +132,7 @@ export function listUnsettledCalls(instance: ServiceInstance): RpcCall[] {
   const calls: RpcCall[] = []
   for (let call = instance.calls; call !== null; call = call.next) calls.push(call)
   calls.reverse()
-  for (const { action, subject } of instance.held) {
+  for (const { action, subject } of instance.deferredEvents) {
     if (action === ScheduledActionCode.receive) calls.push(subject as RpcCall)
   }
   return calls.filter(({ settled }) => !settled)

@@ -34,7 +34,7 @@ export const createHandlerCompletionCallbacks = (
 /** Responds with the handler's return value. */
 export function finishRpcCall(sim: RpcContext, call: RpcCall, value: unknown): void {
   const instance = call.at
-  if (instance === null || !instance.alive || call.answered) return
+  if (instance === null || !instance.alive || call.hasResponded) return
   let result: unknown
   try {
     result = clonePayload(value)
@@ -66,7 +66,7 @@ export function finishRpcCall(sim: RpcContext, call: RpcCall, value: unknown): v
 /** Responds with a failure, because the handler threw or does not exist. */
 export function failRpcCall(sim: RpcContext, call: RpcCall, error: unknown): void {
   const instance = call.at
-  if (instance === null || !instance.alive || call.answered) return
+  if (instance === null || !instance.alive || call.hasResponded) return
   const cause = sim.thrown(error, instance, call.method)
   if (call.handler?.method === httpHandlerMethod && isHttpRequest(call.payload)) {
     sendServerError(sim, call, instance, cause, {
@@ -116,7 +116,7 @@ function respond(
   failure: CallFailure | null,
 ): void {
   const { handler } = call
-  call.answered = true
+  call.hasResponded = true
   detachCallFromInstance(instance, call)
   if (!call.settled) {
     const isInline =
@@ -134,7 +134,7 @@ function respond(
     const next = handler.active-- >= handler.concurrency ? handler.waiting.shift() : undefined
     if (next !== undefined) {
       handler.active++
-      sim.agenda.add(
+      sim.scheduler.add(
         sim.now,
         ScheduledActionCode.begin,
         instance,
@@ -157,13 +157,13 @@ function sendBack(
   bytes: number,
 ): void {
   const { fromLane, name, request } = call
-  const { arrival, brokenAt } = sim.carry(instance.lane, fromLane, bytes, name, row, request)
+  const { arrival, brokenAt } = sim.sendMessage(instance.lane, fromLane, bytes, name, row, request)
   if (arrival < 0) {
     if (brokenAt >= 0) failCallAsLost(sim, call, brokenAt)
     return
   }
   call.pending++
-  sim.agenda.add(arrival, ScheduledActionCode.settle, call.from, call, null, row, request)
+  sim.scheduler.add(arrival, ScheduledActionCode.settle, call.from, call, null, row, request)
 }
 
 /** Handles an outcome's arrival at the caller. */

@@ -12,11 +12,11 @@ export function explainStartupFailure(
   const { code, message } = (error ?? {}) as { code?: unknown; message?: unknown }
   if (code === 'timeout') return explainCallQueuedDuringStartup(deployment, instance)
   if (code !== 'refused') return ''
-  for (const { name, service, standing } of deployment.replicas.values()) {
+  for (const { name, service, status } of deployment.replicas.values()) {
     const isTarget = [`no instance of ${service.name} is up`, `${name} is down`].some((text) =>
       String(message).startsWith(text),
     )
-    if (standing !== 'starting' || !isTarget) continue
+    if (status !== 'starting' || !isTarget) continue
     return (
       `The platform is still starting ${name}, which takes ${service.startUs / 1000} ms ` +
       '(startMs). Await platform.start() before the call, or catch the error and retry.'
@@ -54,8 +54,9 @@ function findUnreadyCallee(
 ): ServiceInstance | undefined {
   for (const { instance } of deployment.replicas.values()) {
     if (!instance.alive) continue
-    const { early } = instance
-    for (let i = 0; i < early.length; i++) if (early.at(i).from === caller) return instance
+    const { callsBeforeReady } = instance
+    for (let i = 0; i < callsBeforeReady.length; i++)
+      if (callsBeforeReady.at(i).from === caller) return instance
   }
   return undefined
 }

@@ -42,7 +42,8 @@ export function prefetchEventsIntoCpuCache(events: Deque<ScheduledEvent>): void 
 }
 
 // An object spans several cache lines, so read one field from each.
-const touchCall = (call: RpcCall) => call.fromLane ^ call.sentRow ^ call.late ^ call.deadlineOrder
+const touchCall = (call: RpcCall) =>
+  call.fromLane ^ call.sentRow ^ call.untracedIndex ^ call.deadlineOrder
 const touchInstance = (instance: ServiceInstance) =>
   instance.lane ^ instance.callCount ^ instance.line
 /** Makes V8 load the hidden class too, which differs between the generators of each instance. */
@@ -61,7 +62,7 @@ function touchArriving(calls: readonly RpcCall[]): number {
   for (let i = 0; i < count; i++) sum ^= touchInstance(replicas[i]!.instance)
   for (let i = 0; i < count; i++) {
     const { lastHandler, processor, calls: first } = replicas[i]!.instance
-    sum ^= (lastHandler?.active ?? 0) ^ processor.working ^ (first?.deadlineOrder ?? 0)
+    sum ^= (lastHandler?.active ?? 0) ^ processor.runningJobs ^ (first?.deadlineOrder ?? 0)
   }
   for (let i = 0; i < count; i++) sum ^= touchCode(replicas[i]!.instance.lastHandler?.run)
   return sum
@@ -84,7 +85,7 @@ function touchWaking(waiters: readonly unknown[]): number {
   }
   for (let i = 0; i < count; i++) {
     const { at, handler } = calls[i]!
-    sum ^= at!.processor.working ^ at!.replica.calls ^ touchCode(handler!.run)
+    sum ^= at!.processor.runningJobs ^ at!.replica.calls ^ touchCode(handler!.run)
   }
   for (let i = 0; i < count; i++) {
     const call = calls[i]!

@@ -28,7 +28,7 @@ export class ScheduledEvent {
 
 /** Events with the same delay. The scheduler's heap holds the first. They cannot be canceled. */
 export class EqualDelayQueue {
-  readonly behind = new Deque<ScheduledEvent>()
+  readonly queuedEvents = new Deque<ScheduledEvent>()
   /** The time of the last event, or −1 if the queue is empty. */
   latest = -1
   taken = 0

@@ -67,7 +67,7 @@ export class EventScheduler {
       event.delayed = delayed
       if (delayed.latest < 0) heapPush(this.#heap, event)
       else {
-        delayed.behind.push(event)
+        delayed.queuedEvents.push(event)
         this.#waiting++
       }
       delayed.latest = event.time
@@ -179,9 +179,9 @@ function behind(event: ScheduledEvent): ScheduledEvent | null {
     return queue!.first
   }
   event.delayed = null
-  const { behind } = delayed
-  if (behind.length === 0) delayed.latest = -1
-  else if (behind.length >= prefetchBatchSize && ++delayed.taken % prefetchBatchSize === 0)
-    prefetchEventsIntoCpuCache(behind)
-  return behind.shift() ?? null
+  const { queuedEvents } = delayed
+  if (queuedEvents.length === 0) delayed.latest = -1
+  else if (queuedEvents.length >= prefetchBatchSize && ++delayed.taken % prefetchBatchSize === 0)
+    prefetchEventsIntoCpuCache(queuedEvents)
+  return queuedEvents.shift() ?? null
 }

@@ -45,7 +45,7 @@ export interface EmbeddedConnectionState {
 
 /** The single connection to an embedded database. */
 export class EmbeddedConnection {
-  readonly answer: PgResponseParser
+  readonly response: PgResponseParser
   readonly port: PostgresTransport
   readonly #channel: EmbeddedPgWireChannel
   readonly #options: EmbeddedConnectionOptions
@@ -55,7 +55,7 @@ export class EmbeddedConnection {
     this.port = port
     this.#channel = new EmbeddedPgWireChannel(port, options.dates)
     this.#options = options
-    this.answer = this.#channel.answer
+    this.response = this.#channel.response
     this.sessions = new SessionMultiplexer({
       command: (sql) => this.#channel.commandUnlessTerminated(sql),
       ...options,
@@ -69,11 +69,11 @@ export class EmbeddedConnection {
 
   /** Whether no transaction is open. */
   get isIdle(): boolean {
-    return this.answer.status === PgTransactionStatus.idle
+    return this.response.status === PgTransactionStatus.idle
   }
 
   /**
-   * Executes one statement for a session and stores the response in {@link answer}. Returns the
+   * Executes one statement for a session and stores the response in {@link response}. Returns the
    * classified statement, or null if it was rejected before execution. Only the actor may begin or
    * end a transaction, which it does by setting `isControl`. `driver` receives the text form.
    */
@@ -86,7 +86,7 @@ export class EmbeddedConnection {
   ): SqlStatementInfo | null {
     const statement = this.#run(session, sql, params, isControl, driver)
     if (statement !== null) this.#afterStatement(statement)
-    if (statement?.isPlan && driver !== null) driver.rows = formatPlanCells(this.answer.rows)
+    if (statement?.isPlan && driver !== null) driver.rows = formatPlanCells(this.response.rows)
     return statement
   }
 
@@ -95,7 +95,7 @@ export class EmbeddedConnection {
     const statements = tokenizeSqlStatements(sql)
     const rejection = getUnsupportedScriptError(sql, statements)
     if (rejection !== null) {
-      this.answer.setError(rejection)
+      this.response.setError(rejection)
       return
     }
     this.#enterSession(session)
@@ -105,7 +105,7 @@ export class EmbeddedConnection {
     this.#trackSessionEffects(inferSessionEffects(sql, statements))
     // A dump starts by clearing the search path, which must not affect later statements.
     this.sessions.invalidateRole()
-    if (this.answer.error !== null || !this.isIdle) return
+    if (this.response.error !== null || !this.isIdle) return
     this.#installTriggers()
   }
 
@@ -130,15 +130,15 @@ export class EmbeddedConnection {
   }
 
   /**
-   * Runs an internal query in a session without changing {@link answer}. Returns no rows if the
+   * Runs an internal query in a session without changing {@link response}. Returns no rows if the
    * transaction has failed or the backend has terminated.
    */
   queryInSession(session: DbSession, sql: string): readonly unknown[] {
     let rows: readonly unknown[] = []
-    if (this.fatal !== null || this.answer.status === PgTransactionStatus.failed) return rows
+    if (this.fatal !== null || this.response.status === PgTransactionStatus.failed) return rows
     this.#preserveResponse(() => {
       this.#run(session, sql, [], false)
-      rows = this.answer.rows
+      rows = this.response.rows
     })
     return rows
   }
@@ -154,7 +154,7 @@ export class EmbeddedConnection {
     return { sessions: this.sessions.state() }
   }
 
-  /** Returns null if the statement was not sent; {@link answer} then holds the error. */
+  /** Returns null if the statement was not sent; {@link response} then holds the error. */
   #run(
     session: DbSession,
     sql: string,
@@ -169,7 +169,7 @@ export class EmbeddedConnection {
     if (statement.discardsTables && this.sessions.othersHaveTables)
       rejection ??= discardTempTablesError
     if (rejection !== null) {
-      this.answer.setError(rejection)
+      this.response.setError(rejection)
       return null
     }
     if (isControl) {
@@ -185,10 +185,10 @@ export class EmbeddedConnection {
     isPlan,
     sessionEffects: leaves,
   }: SqlStatementInfo): void {
-    if (isPlan) this.answer.rows = removeHistoryTriggersFromPlan(this.answer.rows)
+    if (isPlan) this.response.rows = removeHistoryTriggersFromPlan(this.response.rows)
     this.#trackSessionEffects(leaves)
     if (upsets) this.sessions.invalidateRole()
-    if (kind === 'schema' && this.answer.error === null) this.#installTriggers()
+    if (kind === 'schema' && this.response.error === null) this.#installTriggers()
   }
 
   /**
@@ -196,7 +196,7 @@ export class EmbeddedConnection {
    * that it acquired.
    */
   #trackSessionEffects(leaves: SqlSessionEffects | null): void {
-    const { error, session } = this.answer
+    const { error, session } = this.response
     if (error === null) this.sessions.trackEffects(leaves)
     this.sessions.trackNotices(session)
   }
@@ -211,11 +211,11 @@ export class EmbeddedConnection {
 
   /** Runs an internal operation, which must succeed, and then restores the previous response. */
   #preserveResponse(operation: () => void): void {
-    const { rows, tag, told, session, sleptUs, error } = this.answer
+    const { rows, tag, rowChanges, session, sleptUs, error } = this.response
     operation()
     if (this.fatal !== null) return
-    assertInternalSqlSucceeded(this.answer.error)
-    Object.assign(this.answer, { rows, tag, told, session, sleptUs, error })
+    assertInternalSqlSucceeded(this.response.error)
+    Object.assign(this.response, { rows, tag, rowChanges, session, sleptUs, error })
   }
 
   /**

@@ -39,7 +39,7 @@ export interface SqlExecutionOptions {
 /** What the execution of one job needs to know about the run. */
 export interface DatabaseJobContext {
   nowUs(): number
-  slownessOf(job: DatabaseJob): number
+  getSlowdownFactor(job: DatabaseJob): number
   /** Reports a warning at the line of the job. */
   warn(job: DatabaseJob, message: string): void
 }
@@ -184,7 +184,7 @@ export class EmbeddedSqlJobExecutor {
     // A job that must wait for an advisory lock runs again later.
     if (this.#deadline === null || job.error?.code === sessionNoticeCodes.taken) return false
     const context = this.#context
-    return wouldMissDeadline(job, this.#deadline, context.nowUs(), context.slownessOf(job))
+    return wouldMissDeadline(job, this.#deadline, context.nowUs(), context.getSlowdownFactor(job))
   }
 
   /** Makes the job fail if it took too long, and returns whether it did. */
@@ -195,7 +195,7 @@ export class EmbeddedSqlJobExecutor {
     const isLate = this.#missesDeadline(job)
     this.#deadline = null
     if (isLate)
-      failJobAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
+      failJobAtDeadline(job, deadline, this.#context.nowUs(), this.#context.getSlowdownFactor(job))
     return isLate
   }
 
@@ -236,13 +236,13 @@ export class EmbeddedSqlJobExecutor {
     const command = job.control === 'commit' ? 'commit' : 'rollback'
     this.#connection.execute(session, command, [], true)
     this.#copyResponse(job)
-    const { tag, told: rowNotices } = this.#connection.answer
+    const { tag, rowChanges: rowNotices } = this.#connection.response
     // Deferred triggers change rows during the commit.
     this.#history?.add(rowNotices)
     if (!this.#connection.isIdle) this.#connection.execute(session, 'rollback', [], true)
     this.#release(transaction)
     const isCommitted = command === 'commit' && job.error === null && tag === 'COMMIT'
-    if (isCommitted && transaction.wrote) job.costUs += this.#options.costs.commitUs
+    if (isCommitted && transaction.hasWritten) job.costUs += this.#options.costs.commitUs
     if (command === 'commit' && job.error === null && !isCommitted)
       this.#fail(job, transactionMisuseErrors.rolledBack)
     return this.#history?.end(isCommitted) ?? []
@@ -256,9 +256,9 @@ export class EmbeddedSqlJobExecutor {
     if (this.#enforceDeadline(job))
       this.#connection.execute(job.session, abortTransactionSql, [], true)
     if (job.error === null && statement !== null) {
-      this.#history?.recordStatement(statement, this.#connection.answer.told)
+      this.#history?.recordStatement(statement, this.#connection.response.rowChanges)
     }
-    transaction.wrote ||= this.#hasWritten
+    transaction.hasWritten ||= this.#hasWritten
     if (this.#connection.isIdle) {
       // A procedure ended the transaction, or the backend terminated.
       this.#release(transaction)
@@ -276,8 +276,8 @@ export class EmbeddedSqlJobExecutor {
     }
     if (mentionsVacuum(job.sql)) this.#connection.queryInSession(session, flushWalSql)
     this.#executeStatement(job)
-    const { answer } = this.#connection
-    this.#history?.add(answer.told)
+    const { response } = this.#connection
+    this.#history?.add(response.rowChanges)
     if (!this.#connection.isIdle) {
       this.#connection.execute(session, 'rollback', [], true)
       this.#fail(job, transactionMisuseErrors.begunAlone)
@@ -290,7 +290,7 @@ export class EmbeddedSqlJobExecutor {
   #executeInBlock(job: DatabaseJob): readonly CommittedRowChange[] | null {
     const { session } = job
     const connection = this.#connection
-    const { answer } = connection
+    const { response } = connection
     connection.execute(session, 'begin', [], true)
     this.#executeStatement(job)
     if (needsAutocommit(job.error)) {
@@ -298,11 +298,11 @@ export class EmbeddedSqlJobExecutor {
       job.costUs = this.#options.costs.statementUs
       return null
     }
-    this.#history?.add(answer.told)
+    this.#history?.add(response.rowChanges)
     this.#enforceDeadline(job)
     connection.execute(session, job.error === null ? 'commit' : 'rollback', [], true)
-    this.#history?.add(answer.told)
-    if (answer.error !== null) this.#fail(job, answer.error)
+    this.#history?.add(response.rowChanges)
+    if (response.error !== null) this.#fail(job, response.error)
     if (job.error === null && this.#hasWritten) job.costUs += this.#options.costs.commitUs
     return this.#history?.end(job.error === null) ?? []
   }
@@ -317,7 +317,7 @@ export class EmbeddedSqlJobExecutor {
     if (mentionsVacuum(job.sql)) this.#connection.queryInSession(session, flushWalSql)
     this.#connection.executeScript(session, job.sql)
     this.#copyResponse(job)
-    this.#history?.add(this.#connection.answer.told)
+    this.#history?.add(this.#connection.response.rowChanges)
     if (!this.#connection.isIdle) {
       this.#connection.execute(session, 'rollback', [], true)
       this.#fail(job, transactionMisuseErrors.leftOpen)
@@ -337,7 +337,7 @@ export class EmbeddedSqlJobExecutor {
     this.#copyResponse(job)
     if (driver !== null && job.result !== null) job.result.driver = driver
     this.#hasWritten =
-      isWriteCommand(statement, connection.answer.tag) ||
+      isWriteCommand(statement, connection.response.tag) ||
       this.#port.nextTransactionId !== transactionId
     this.#wasSetting = statement?.kind === 'session'
     return statement
@@ -345,13 +345,13 @@ export class EmbeddedSqlJobExecutor {
 
   /** Copies the connection's response and its cost to the job. */
   #copyResponse(job: DatabaseJob): void {
-    const { answer } = this.#connection
+    const { response } = this.#connection
     job.error =
-      answer.error && addPgErrorHint(answer.error, job.session.service, this.#options.owners)
-    job.costUs += answer.sleptUs + this.#port.waitedUs
-    this.hasUnlocked ||= answer.session.some(({ code }) => code === sessionNoticeCodes.unlock)
-    if (answer.error !== null) return
-    const { rows, rowCount } = answer
+      response.error && addPgErrorHint(response.error, job.session.service, this.#options.owners)
+    job.costUs += response.sleptUs + this.#port.waitedUs
+    this.hasUnlocked ||= response.session.some(({ code }) => code === sessionNoticeCodes.unlock)
+    if (response.error !== null) return
+    const { rows, rowCount } = response
     job.result = { rows, rowCount }
     job.costUs += rowCount * this.#options.costs.rowUs
   }

@@ -86,7 +86,7 @@ export class PageAccessCounter {
   }
 
   #read(session: DbSession): Map<number, Counters> | null {
-    if (this.#connection.answer.status === PgTransactionStatus.failed) return null
+    if (this.#connection.response.status === PgTransactionStatus.failed) return null
     const rows = this.#connection.queryInSession(session, countersSql) as Counters[]
     return new Map(rows.map((row) => [row.id, row]))
   }

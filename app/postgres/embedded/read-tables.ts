@@ -101,11 +101,11 @@ export interface EndOfRunTables {
   /** Rows by service and table name. Each table is read on first access. */
   readonly tables: RowsByServiceTable
   /** The same rows for display. Timestamps are strings, because a `Date` has no microseconds. */
-  readonly shown: RowsByServiceTable
+  readonly displayTables: RowsByServiceTable
   /** The schema of every table, including tables created during the run, without rows. */
-  readonly shapes: readonly TableDefinition[]
+  readonly tableDefinitions: readonly TableDefinition[]
   /** The accessed entries of {@link tables} that were truncated. */
-  readonly cut: readonly TableLocation[]
+  readonly truncatedTables: readonly TableLocation[]
 }
 
 /**
@@ -118,9 +118,9 @@ export function readFinalTables(
   initialSchema: CachedSchema | null,
 ): EndOfRunTables {
   const tables: RowsByServiceTable = {}
-  const shown: RowsByServiceTable = {}
-  const shapes: TableDefinition[] = []
-  const cut: TableLocation[] = []
+  const displayTables: RowsByServiceTable = {}
+  const tableDefinitions: TableDefinition[] = []
+  const truncatedTables: TableLocation[] = []
   for (const row of listCatalogTables(connection, initialSchema)) {
     const location = locateTable(row.schema, row.table)
     const sql = `select orrery_row.* ${buildFromSql(row)} limit ${finalRowsLimit + 1}`
@@ -128,21 +128,21 @@ export function readFinalTables(
       const rows = connection.queryAsOwner(sql, times)
       if (rows.length > finalRowsLimit) {
         rows.length = finalRowsLimit
-        if (times !== null) cut.push(location)
+        if (times !== null) truncatedTables.push(location)
       }
       return rows
     }
-    shapes.push(toTableDefinition(toTableState(row, []), locateTable))
+    tableDefinitions.push(toTableDefinition(toTableState(row, []), locateTable))
     tables[location.service] ??= {}
-    shown[location.service] ??= {}
+    displayTables[location.service] ??= {}
     const serviceTables = tables[location.service]!
     defineLazy(serviceTables, location.table, read)
-    defineLazy(shown[location.service]!, location.table, () => {
+    defineLazy(displayTables[location.service]!, location.table, () => {
       const rows = serviceTables[location.table]!
       return rows.some(hasTime) ? read(null) : rows
     })
   }
-  return { tables, shown, shapes, cut }
+  return { tables, displayTables, tableDefinitions, truncatedTables }
 }
 
 const hasTime = (row: unknown): boolean => Object.values(row as object).some(isTime)

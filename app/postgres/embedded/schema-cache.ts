@@ -45,12 +45,12 @@ export function listCatalogTables(
   connection: EmbeddedConnection,
   cached: CachedSchema | null,
 ): readonly CatalogTable[] {
-  if (cached?.mark !== undefined && connection.port.catalogueMark === cached.mark)
+  if (cached?.mark !== undefined && connection.port.catalogVersion === cached.mark)
     return cached.tables
   return connection.queryAsOwner(tablesSql) as CatalogTable[]
 }
 
 /** Reads the tables and the catalog's version marker for later reuse. */
 export function readDatabaseSchema(connection: EmbeddedConnection): CachedSchema {
-  return { tables: listCatalogTables(connection, null), mark: connection.port.catalogueMark }
+  return { tables: listCatalogTables(connection, null), mark: connection.port.catalogVersion }
 }

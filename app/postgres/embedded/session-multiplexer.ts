@@ -29,11 +29,11 @@ export interface SavedSessionState {
 /** The state that {@link SessionMultiplexer.reset} restores. */
 export interface SessionMultiplexerState {
   readonly settings: readonly string[]
-  readonly things: readonly SessionStateKind[]
+  readonly stateKinds: readonly SessionStateKind[]
   /** The session state left by each service's migrations, which its first session inherits. */
   readonly left: ReadonlyMap<string, SavedSessionState>
   /** The service whose role the connection is using. */
-  readonly acts: string | null
+  readonly activeService: string | null
 }
 
 /** The connection that the sessions share. */
@@ -97,7 +97,7 @@ export class SessionMultiplexer {
   trackEffects(effects: SqlSessionEffects | null): void {
     if (effects === null) return
     for (const name of effects.settings) this.#settings.add(name)
-    for (const kind of effects.things) this.#stateKinds.add(kind)
+    for (const kind of effects.stateKinds) this.#stateKinds.add(kind)
   }
 
   /** Starts tracking the settings and locks that SQL functions reported in notices. */
@@ -143,19 +143,19 @@ export class SessionMultiplexer {
     const left = new Map([...this.#saved].map(([{ service }, held]) => [service, held]))
     return {
       settings: [...this.#settings],
-      things: [...this.#stateKinds],
+      stateKinds: [...this.#stateKinds],
       left,
-      acts: this.#activeService,
+      activeService: this.#activeService,
     }
   }
 
-  reset({ settings, things, left, acts }: SessionMultiplexerState): void {
+  reset({ settings, stateKinds, left, activeService }: SessionMultiplexerState): void {
     this.#active = null
     // Row change reporting is enabled together with the role.
-    this.#activeService = this.#connection.history ? null : acts
+    this.#activeService = this.#connection.history ? null : activeService
     this.#settings.clear()
     this.#stateKinds.clear()
-    this.trackEffects({ settings, things })
+    this.trackEffects({ settings, stateKinds })
     this.#saved.clear()
     this.#inherited.clear()
     for (const [service, held] of left) this.#inherited.set(service, held)

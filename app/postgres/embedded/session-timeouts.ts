@@ -53,7 +53,7 @@ export class SessionTimeouts {
     for (const name of this.#used.names) {
       values.set(name, parseShowTimeoutUs(connection.queryInSession(session, `show ${name}`)))
     }
-    const hasFailed = connection.answer.status === PgTransactionStatus.failed
+    const hasFailed = connection.response.status === PgTransactionStatus.failed
     timeouts.update(hasFailed ? null : values, !connection.isIdle, nowUs)
   }
 

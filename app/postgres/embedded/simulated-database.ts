@@ -59,7 +59,7 @@ export interface EmbeddedDatabaseActorState {
   readonly applied: ReadonlySet<string>
   readonly connection: EmbeddedConnectionState
   readonly tables: readonly TableTextSnapshot[]
-  readonly shapes: readonly TableDefinition[]
+  readonly tableDefinitions: readonly TableDefinition[]
   /** The tables that exist when a run begins. */
   readonly catalogue: CachedSchema
 }
@@ -104,7 +104,7 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     this.#history = options.history ? new RowChangeLog(this.#locateTable) : null
     this.#execution = new EmbeddedSqlJobExecutor(this.connection, port, this.#history, options, {
       nowUs: () => host.nowUs(),
-      slownessOf: (job) => host.timers?.slownessOf(job as J) ?? 1,
+      getSlowdownFactor: (job) => host.timers?.getSlowdownFactor(job as J) ?? 1,
       warn: (job, message) => this.#warnings.warn(job, message),
     })
   }
@@ -127,7 +127,7 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     for (const service of this.#options.services) this.connection.createRole(service)
     // Tracking must start before the first `nextval`, and it slows down every change of session.
     if (this.#options.readsSequences) {
-      this.connection.sessions.trackEffects({ settings: [], things: ['sequences'] })
+      this.connection.sessions.trackEffects({ settings: [], stateKinds: ['sequences'] })
     }
   }
 
@@ -150,7 +150,7 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
   }
 
   /** Returns the warnings for a run that ended at `endUs`. */
-  remarks(endUs: number): RunWarning[] {
+  getWarnings(endUs: number): RunWarning[] {
     return this.#warnings.list(this.#execution.holder, endUs)
   }
 
@@ -160,7 +160,7 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     if (job !== this.#running && !job.session.isOpen) return
     if (job !== this.#running) throw new Error('A job finished although it was not running.')
     this.#running = null
-    if (job.control !== 'gone') this.#host.answer(job)
+    if (job.control !== 'gone') this.#host.respond(job)
     if (this.#execution.timeouts.isInUse) this.#applyTimeouts(job)
     this.#runNext()
   }
@@ -184,14 +184,14 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     const nowUs = this.#host.nowUs()
     const wait = this.#lockWaits.get(job)
     const idle = this.#idleDeadline
-    if (wait !== undefined && this.isAsleep(job)) {
+    if (wait !== undefined && this.isWaitingForAdvisoryLock(job)) {
       this.#lockWaiters.remove(job)
       if (isConnectionClosingTimeout(wait.deadline.error)) {
         // The session can be reset only between transactions, so the job fails when its turn comes.
         this.#queue.push(job)
       } else {
         this.#failLockWait(job, wait.deadline)
-        this.#host.answer(job)
+        this.#host.respond(job)
       }
     } else if (idle !== null && idle.atUs <= nowUs && job.transaction === this.#execution.holder) {
       this.#terminate(job, idle.error)
@@ -232,7 +232,7 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
    * Whether a job is waiting for another session's advisory lock, which can legitimately last
    * forever.
    */
-  isAsleep(job: J): boolean {
+  isWaitingForAdvisoryLock(job: J): boolean {
     return this.#lockWaiters.getLockHolder(job) !== undefined
   }
 
@@ -275,7 +275,7 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     this.#queue.replace(this.#queue.list().filter((waiting) => waiting !== job))
     abandonDatabaseJob(job)
     job.error = createPgError(code, `the statement ${reason}`)
-    this.#host.answer(job)
+    this.#host.respond(job)
   }
 
   /**
@@ -315,9 +315,9 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     this.assertNotStuck()
     const catalogue = readDatabaseSchema(this.connection)
     const tables = readInitialTables(this.connection, catalogue)
-    const shapes = tables.map((table) => toTableDefinition(table, this.#locateTable))
+    const tableDefinitions = tables.map((table) => toTableDefinition(table, this.#locateTable))
     const connection = this.connection.state()
-    return { applied: new Set(this.applied), connection, tables, shapes, catalogue }
+    return { applied: new Set(this.applied), connection, tables, tableDefinitions, catalogue }
   }
 
   /**
@@ -370,7 +370,7 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     if (this.#execution.timeouts.isInUse && wait === undefined) this.#warnOfQueueing(job, nowUs)
     const changes = this.#execution.execute(job, wait?.sinceUs ?? nowUs)
     if (holder === null && this.#execution.holder !== null) {
-      this.#warnings.begun(this.#execution.holder, nowUs)
+      this.#warnings.recordTransactionStart(this.#execution.holder, nowUs)
     }
     if (job.error === null) {
       if (listenPattern.test(job.sql)) this.#warnings.warnAboutListen(job)

@@ -33,7 +33,7 @@ export class EmbeddedDatabaseWarningCollector {
   }
 
   /** Records that a transaction has acquired the connection. */
-  begun(transaction: DbTransaction, nowUs: number): void {
+  recordTransactionStart(transaction: DbTransaction, nowUs: number): void {
     const waitedUs = nowUs - (this.#arrivedUs.get(transaction) ?? nowUs)
     this.#arrivedUs.delete(transaction)
     this.#openedUs = nowUs

@@ -16,24 +16,24 @@ import {
 import type { PostgresTransport } from '../wire/transport-interface.ts'
 
 /**
- * Exchanges wire protocol messages with the embedded backend. {@link answer} holds the latest
+ * Exchanges wire protocol messages with the embedded backend. {@link response} holds the latest
  * response.
  */
 export class EmbeddedPgWireChannel {
-  readonly answer: PgResponseParser
+  readonly response: PgResponseParser
   readonly wire: PgMessageWriter
   /** The reason the backend terminated, or null while it is running. */
   fatal: string | null = null
 
   constructor(port: PostgresTransport, dates: RealmDateConstructor) {
-    this.answer = new PgResponseParser(port, dates)
+    this.response = new PgResponseParser(port, dates)
     this.wire = new PgMessageWriter(port)
   }
 
   /** Resets the channel after the database has been restored. */
   reset(): void {
     this.wire.clear()
-    this.answer.status = PgTransactionStatus.idle
+    this.response.status = PgTransactionStatus.idle
     this.fatal = null
   }
 
@@ -42,7 +42,7 @@ export class EmbeddedPgWireChannel {
    * literals such as `'now'`, the search path, and the plan never come from an earlier call.
    */
   execute(sql: string, params: EncodedSqlParams, driver: DriverResult | null = null): void {
-    const { answer, wire } = this
+    const { response, wire } = this
     const description = createEmptyPgDescription()
     // The text of a date or an array depends on whether the parameter has a JSON type.
     if (params.some((param) => param instanceof AmbiguousJsonParam)) {
@@ -50,7 +50,7 @@ export class EmbeddedPgWireChannel {
       wire.describe('')
       wire.sync()
       this.send(description)
-      if (answer.error !== null) return
+      if (response.error !== null) return
     }
     wire.parse('', sql)
     wire.bind('', params, description.types)
@@ -59,15 +59,15 @@ export class EmbeddedPgWireChannel {
     wire.sync()
     description.driver = driver
     this.send(description)
-    answer.error = explainSqlParameterCountMismatch(answer.error, params.length)
+    response.error = explainSqlParameterCountMismatch(response.error, params.length)
   }
 
   /** Executes an internal statement and returns its rows. Throws if the statement fails. */
   command(sql: string, times?: TimestampConstructor): unknown[] {
     this.wire.query(sql)
     this.send(createEmptyPgDescription(), times)
-    assertInternalSqlSucceeded(this.answer.error)
-    return this.answer.rows
+    assertInternalSqlSucceeded(this.response.error)
+    return this.response.rows
   }
 
   /**
@@ -83,14 +83,14 @@ export class EmbeddedPgWireChannel {
     }
   }
 
-  /** Sends the messages in {@link wire} and reads the response into {@link answer}. */
+  /** Sends the messages in {@link wire} and reads the response into {@link response}. */
   send(
     description: PgStatementDescription = createEmptyPgDescription(),
     times?: TimestampConstructor,
   ): void {
     if (this.fatal === null) {
       try {
-        this.answer.read(this.wire.send(), description, times)
+        this.response.read(this.wire.send(), description, times)
         return
       } catch (thrown) {
         // The port's error belongs to another realm, so only its message is retained.
@@ -98,7 +98,7 @@ export class EmbeddedPgWireChannel {
       }
     }
     this.wire.clear()
-    this.answer.setError(createBackendTerminatedError(this.fatal))
-    this.answer.status = PgTransactionStatus.idle
+    this.response.setError(createBackendTerminatedError(this.fatal))
+    this.response.status = PgTransactionStatus.idle
   }
 }

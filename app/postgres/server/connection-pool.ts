@@ -20,14 +20,16 @@ export function findPoolExhaustion<J extends DatabaseJob>(
   { session, connections, queue }: InstanceConnectionPool<J>,
   size: number,
   nowUs: number,
-): { readonly remark: RunWarning; readonly seats: readonly PooledPgConnection<J>[] } | null {
+): { readonly warning: RunWarning; readonly connections: readonly PooledPgConnection<J>[] } | null {
   const isIdle = ({ job, connection }: PooledPgConnection<J>) =>
     job === null && connection.transaction !== null
   if (queue.length === 0 || connections.length < size || !connections.every(isIdle)) return null
   const waiting = queue.list()
   // Further transactions from the line that opened these ones are ordinary load, not nested use.
-  const findNestedJob = ({ opener, connection }: PooledPgConnection<J>) =>
-    waiting.find((job) => job.request === opener && job.line !== connection.transaction!.line)
+  const findNestedJob = ({ openingRequest, connection }: PooledPgConnection<J>) =>
+    waiting.find(
+      (job) => job.request === openingRequest && job.line !== connection.transaction!.line,
+    )
   const isNested = connections.every(findNestedJob)
   if (!isNested && connections.some(({ startedUs }) => nowUs - startedUs < stuckUs)) return null
   const { line } = isNested
@@ -38,5 +40,5 @@ export function findPoolExhaustion<J extends DatabaseJob>(
   const advice = isNested
     ? 'This call needs a second connection while its request holds one, so the pool deadlocks if the transaction awaits it. Inside a transaction, use tx.query instead of db.query or db.transaction.'
     : 'Keep slow calls out of the transaction that starts here.'
-  return { remark: { message: `${state} ${advice}`, file, line, service }, seats: connections }
+  return { warning: { message: `${state} ${advice}`, file, line, service }, connections }
 }

@@ -58,7 +58,7 @@ export class PgConnectionStepper<J extends DatabaseJob> {
       usedTimeouts,
       normalizeError: (error) => this.#normalizeError(error),
       nowUs: () => host.nowUs(),
-      slownessOf: (job) => host.timers?.slownessOf(job as J) ?? 1,
+      getSlowdownFactor: (job) => host.timers?.getSlowdownFactor(job as J) ?? 1,
       warn: (job, message) => warnings.warn(job, message),
     }
     this.#createChangeLog()?.start(tables)
@@ -153,20 +153,20 @@ export class PgConnectionStepper<J extends DatabaseJob> {
   #startLockWait(active: PooledPgConnection<J>): void {
     const nowUs = this.#host.nowUs()
     active.wait(nowUs)
-    this.#warnings.waits(active.job!)
+    this.#warnings.recordLockWait(active.job!)
     if (active.deadline === null) return
     this.#host.timers?.expireAfter(Math.max(0, active.deadline.atUs - nowUs), active.job!)
   }
 
   /**
-   * Resumes unblocked connections. `heldUs` delays them until the job that unblocked them has
-   * finished.
+   * Resumes unblocked connections. `unblockDelayUs` delays them until the job that unblocked them
+   * has finished.
    */
-  #resume(unblocked: readonly PooledPgConnection<J>[], heldUs: number): void {
+  #resume(unblocked: readonly PooledPgConnection<J>[], unblockDelayUs: number): void {
     for (const active of unblocked) {
       active.waitsSinceUs = null
       active.deadline = null
-      active.heldUs += heldUs
+      active.unblockDelayUs += unblockDelayUs
       this.#advance(active)
     }
   }
@@ -180,7 +180,7 @@ export class PgConnectionStepper<J extends DatabaseJob> {
   #complete(active: PooledPgConnection<J>, changes: readonly CommittedRowChange[]): void {
     const job = active.job!
     active.work = null
-    job.costUs += active.heldUs
+    job.costUs += active.unblockDelayUs
     this.#warnings.executed(job)
     this.#host.executed(job)
     if (changes.length > 0) this.#host.changed(changes, job)

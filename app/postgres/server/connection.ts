@@ -40,12 +40,12 @@ export type PgRequestResponseGenerator<T> = Generator<void, T, void>
 const changesStatisticsPattern = /^\s*(analyze|vacuum|cluster|reindex)\b/i
 
 /**
- * A connection to a real server, on which any request may block on a lock. {@link answer} holds the
- * latest response.
+ * A connection to a real server, on which any request may block on a lock. {@link response} holds
+ * the latest response.
  */
 export class PgServerConnection {
   readonly line: PgConnectionTransport
-  readonly answer: PgResponseParser
+  readonly response: PgResponseParser
   /** The open transaction, if any. */
   transaction: DbTransaction | null = null
   readonly timeouts = new ConnectionTimeouts()
@@ -56,14 +56,14 @@ export class PgServerConnection {
 
   constructor(line: PgConnectionTransport, markDirty: () => void) {
     this.line = line
-    this.answer = new PgResponseParser(line, Date)
+    this.response = new PgResponseParser(line, Date)
     this.#wire = new PgMessageWriter(line)
     this.#markDirty = markDirty
   }
 
   /** Whether no transaction is open. */
   get isIdle(): boolean {
-    return this.answer.status === PgTransactionStatus.idle
+    return this.response.status === PgTransactionStatus.idle
   }
 
   /**
@@ -78,14 +78,14 @@ export class PgServerConnection {
     const statement = classifyStatement(sql)
     const rejection = getUnsupportedStatementError(statement, this.isIdle)
     if (rejection !== null) {
-      this.answer.setError(rejection)
+      this.response.setError(rejection)
       return null
     }
     if (this.isIdle && mentionsVacuum(sql)) yield* this.#queryInternal(flushWalSql)
     // Parameter types are needed only for values whose encoding depends on the type.
     const needsTypes = params.some((param) => param instanceof AmbiguousJsonParam)
     const types = needsTypes ? yield* this.#describeParamTypes(sql) : []
-    if (this.answer.error !== null && needsTypes) return null
+    if (this.response.error !== null && needsTypes) return null
     const wire = this.#wire
     wire.parse('', sql)
     wire.bind('', params, types)
@@ -98,13 +98,13 @@ export class PgServerConnection {
     }
     wire.sync()
     yield* this.#exchange(createEmptyPgDescription(driver), true)
-    this.answer.error = explainSqlParameterCountMismatch(this.answer.error, params.length)
+    this.response.error = explainSqlParameterCountMismatch(this.response.error, params.length)
     if (changesStatisticsPattern.test(sql)) this.#markDirty()
-    if (statement.isPlan) this.answer.rows = removeHistoryTriggersFromPlan(this.answer.rows)
-    if (statement.isPlan && driver !== null) driver.rows = formatPlanCells(this.answer.rows)
+    if (statement.isPlan) this.response.rows = removeHistoryTriggersFromPlan(this.response.rows)
+    if (statement.isPlan && driver !== null) driver.rows = formatPlanCells(this.response.rows)
     // The server port rewrites SHOW for a timeout into a SELECT.
     if (statement.command === 'show' && driver !== null) driver.tag = 'SHOW'
-    if (this.answer.error !== null) return statement
+    if (this.response.error !== null) return statement
     if (statement.resetsSession) yield* this.#queryInternal(this.setupSql)
     if (statement.kind === 'schema') yield* this.#queryInternal(installRowHistoryTriggersSql)
     return statement
@@ -125,7 +125,7 @@ export class PgServerConnection {
   /** Reads the current values of these timeouts. Unlike a query, `SHOW` takes no snapshot. */
   *readTimeouts(names: Iterable<PgTimeoutName>, nowUs: number): PgRequestResponseGenerator<void> {
     const values =
-      this.answer.status === PgTransactionStatus.failed ? null : new Map<PgTimeoutName, number>()
+      this.response.status === PgTransactionStatus.failed ? null : new Map<PgTimeoutName, number>()
     for (const name of values === null ? [] : [...names]) {
       values!.set(name, parseShowTimeoutUs(yield* this.#queryInternal(`show orrery.${name}`)))
     }
@@ -137,12 +137,12 @@ export class PgServerConnection {
     const statements = tokenizeSqlStatements(sql)
     const rejection = getUnsupportedScriptError(sql, statements)
     if (rejection !== null) {
-      this.answer.setError(rejection)
+      this.response.setError(rejection)
       return
     }
     this.#wire.query(sql)
     yield* this.#exchange()
-    if (this.answer.error === null && this.isIdle)
+    if (this.response.error === null && this.isIdle)
       yield* this.#queryInternal(installRowHistoryTriggersSql)
   }
 
@@ -157,12 +157,12 @@ export class PgServerConnection {
 
   /** Runs internal statements without changing the last response. */
   *#queryInternal(sql: string): PgRequestResponseGenerator<readonly unknown[]> {
-    const { rows, tag, told, session, sleptUs } = this.answer
+    const { rows, tag, rowChanges, session, sleptUs } = this.response
     this.#wire.query(sql)
     yield* this.#exchange()
-    assertInternalSqlSucceeded(this.answer.error)
-    const internalRows = this.answer.rows
-    Object.assign(this.answer, { rows, tag, told, session, sleptUs })
+    assertInternalSqlSucceeded(this.response.error)
+    const internalRows = this.response.rows
+    Object.assign(this.response, { rows, tag, rowChanges, session, sleptUs })
     return internalRows
   }
 
@@ -172,6 +172,6 @@ export class PgServerConnection {
   ): PgRequestResponseGenerator<void> {
     this.#wire.send()
     yield
-    this.answer.read(this.line.answered, description, Date, keepsFirst)
+    this.response.read(this.line.responseLength, description, Date, keepsFirst)
   }
 }

@@ -93,7 +93,7 @@ export class PgServerJobExecutor {
       job,
       this.#deadline,
       this.#context.nowUs(),
-      this.#context.slownessOf(job),
+      this.#context.getSlowdownFactor(job),
     )
   }
 
@@ -102,7 +102,7 @@ export class PgServerJobExecutor {
     const deadline = this.#missesDeadline(job) ? this.#deadline : null
     this.#deadline = null
     if (deadline === null) return false
-    failJobAtDeadline(job, deadline, this.#context.nowUs(), this.#context.slownessOf(job))
+    failJobAtDeadline(job, deadline, this.#context.nowUs(), this.#context.getSlowdownFactor(job))
     return true
   }
 
@@ -145,13 +145,13 @@ export class PgServerJobExecutor {
     const connection = this.#connection
     yield* connection.control(command)
     this.#copyResponse(job)
-    const { tag, told: rowNotices } = connection.answer
+    const { tag, rowChanges: rowNotices } = connection.response
     // Deferred triggers change rows during the commit.
     this.#history?.add(rowNotices)
     if (!connection.isIdle) yield* connection.control('rollback')
     this.#release(transaction)
     const isCommitted = command === 'commit' && job.error === null && tag === 'COMMIT'
-    if (isCommitted && transaction.wrote) job.costUs += this.#context.costs.commitUs
+    if (isCommitted && transaction.hasWritten) job.costUs += this.#context.costs.commitUs
     if (command === 'commit' && job.error === null && !isCommitted)
       fail(job, transactionMisuseErrors.rolledBack)
     return this.#history?.end(isCommitted) ?? []
@@ -164,9 +164,9 @@ export class PgServerJobExecutor {
     const statement = yield* this.#executeStatement(job)
     if (this.#enforceDeadline(job)) yield* this.#connection.abort()
     if (job.error === null && statement !== null) {
-      this.#history?.recordStatement(statement, this.#connection.answer.told)
+      this.#history?.recordStatement(statement, this.#connection.response.rowChanges)
     }
-    transaction.wrote ||= this.#hasWritten
+    transaction.hasWritten ||= this.#hasWritten
     if (!this.#connection.isIdle) return []
     // A procedure ended the transaction.
     this.#release(transaction)
@@ -180,7 +180,7 @@ export class PgServerJobExecutor {
       if (changes !== null) return changes
     }
     yield* this.#executeStatement(job)
-    this.#history?.add(this.#connection.answer.told)
+    this.#history?.add(this.#connection.response.rowChanges)
     if (!this.#connection.isIdle) {
       yield* this.#connection.control('rollback')
       fail(job, transactionMisuseErrors.begunAlone)
@@ -194,8 +194,8 @@ export class PgServerJobExecutor {
     job: DatabaseJob,
   ): PgRequestResponseGenerator<readonly CommittedRowChange[] | null> {
     const connection = this.#connection
-    const { answer } = connection
-    const { costs, normalizeError: told } = this.#context
+    const { response } = connection
+    const { costs, normalizeError } = this.#context
     yield* connection.control('begin')
     yield* this.#executeStatement(job)
     if (needsAutocommit(job.error)) {
@@ -203,11 +203,11 @@ export class PgServerJobExecutor {
       job.costUs = costs.statementUs
       return null
     }
-    this.#history?.add(answer.told)
+    this.#history?.add(response.rowChanges)
     this.#enforceDeadline(job)
     yield* connection.control(job.error === null ? 'commit' : 'rollback')
-    this.#history?.add(answer.told)
-    if (answer.error !== null) fail(job, told(answer.error))
+    this.#history?.add(response.rowChanges)
+    if (response.error !== null) fail(job, normalizeError(response.error))
     if (job.error === null && this.#hasWritten) job.costUs += costs.commitUs
     return this.#history?.end(job.error === null) ?? []
   }
@@ -221,7 +221,7 @@ export class PgServerJobExecutor {
     }
     yield* this.#connection.script(job.sql)
     this.#copyResponse(job)
-    this.#history?.add(this.#connection.answer.told)
+    this.#history?.add(this.#connection.response.rowChanges)
     if (!this.#connection.isIdle) {
       yield* this.#connection.control('rollback')
       fail(job, transactionMisuseErrors.leftOpen)
@@ -236,7 +236,7 @@ export class PgServerJobExecutor {
     const statement = yield* this.#connection.execute(job.sql, job.params ?? [], driver)
     this.#copyResponse(job)
     if (driver !== null && job.result !== null) job.result.driver = driver
-    const { tag, session } = this.#connection.answer
+    const { tag, session } = this.#connection.response
     const hasNotice = (code: string) => session.some((notice) => notice.code === code)
     this.#hasWritten = isWriteCommand(statement, tag) || hasNotice(transactionProbeCodes.wrote)
     if (hasNotice(transactionProbeCodes.realTimeout))
@@ -246,12 +246,13 @@ export class PgServerJobExecutor {
 
   /** Copies the connection's response and its cost to the job. */
   #copyResponse(job: DatabaseJob): void {
-    const { answer } = this.#connection
-    const { costs, normalizeError: told, owners } = this.#context
-    job.error = answer.error && addPgErrorHint(told(answer.error), job.session.service, owners)
-    job.costUs += answer.sleptUs
-    if (answer.error !== null) return
-    const { rows, rowCount } = answer
+    const { response } = this.#connection
+    const { costs, normalizeError, owners } = this.#context
+    job.error =
+      response.error && addPgErrorHint(normalizeError(response.error), job.session.service, owners)
+    job.costUs += response.sleptUs
+    if (response.error !== null) return
+    const { rows, rowCount } = response
     job.result = { rows, rowCount }
     job.costUs += rowCount * costs.rowUs
   }

@@ -41,7 +41,7 @@ export function migratePgServer(
     executed: () => {},
     changed: () => {},
     finishAfter: (_us: number, job: DatabaseJob) => void finished.push(job),
-    answer: () => {},
+    respond: () => {},
   }
   const costs = { statementUs: 0, rowUs: 0, commitUs: 0 }
   const owners = new Map<string, string>()
@@ -90,7 +90,7 @@ export function migratePgServer(
     jobs.push(job)
   }
   // A migration that still waits for a lock is canceled here and is applied during the run instead.
-  server.rest()
+  server.resetSessions()
   const applied = jobs
     .filter(({ result }) => result !== null)
     .map(({ session, sql }) => getMigrationKey(session.service, sql))

@@ -27,15 +27,15 @@ export class PooledPgConnection<J extends DatabaseJob> {
   /** When its current job started, in virtual µs. */
   startedUs = 0
   /** The request that opened its transaction, or 0 for code outside a request. */
-  opener = 0
+  openingRequest = 0
   /** The error with which its lock wait was canceled. */
   cancelError: DatabaseErrorFields | null = null
   /** The remaining cost of the job that unblocked this connection. */
-  heldUs = 0
+  unblockDelayUs = 0
   /** The virtual time at which its transaction began. */
   openedUs = 0
   /** The disconnect job, which is handled when the current job has finished. */
-  gone: J | null = null
+  disconnectJob: J | null = null
 
   constructor(
     line: PgConnectionTransport,
@@ -46,10 +46,10 @@ export class PooledPgConnection<J extends DatabaseJob> {
   ) {
     this.port = line
     this.instance = instance
-    this.connection = new PgServerConnection(line, () => server.spoil())
+    this.connection = new PgServerConnection(line, () => server.markDirty())
     const normalizeError = (error: DatabaseErrorFields) =>
       this.cancelError ?? context.normalizeError(error)
-    const nowUs = () => context.nowUs() + this.heldUs
+    const nowUs = () => context.nowUs() + this.unblockDelayUs
     this.#execution = new PgServerJobExecutor(this.connection, history, {
       ...context,
       normalizeError,
@@ -59,21 +59,21 @@ export class PooledPgConnection<J extends DatabaseJob> {
 
   /** Whether the connection is available for the instance's next job. */
   get isFree(): boolean {
-    return this.job === null && this.connection.transaction === null && this.gone === null
+    return this.job === null && this.connection.transaction === null && this.disconnectJob === null
   }
 
   /** Starts a job at this virtual time. */
   begin(job: J, nowUs: number): void {
     this.job = job
     this.cancelError = null
-    this.heldUs = 0
+    this.unblockDelayUs = 0
     this.deadline = null
     this.startedUs = nowUs
     this.port.clock(nowUs)
     this.work = this.#execution.execute(job)
     if (job.control !== 'begin') return
     this.openedUs = nowUs
-    this.opener = job.request ?? 0
+    this.openingRequest = job.request ?? 0
   }
 
   /** Records the start of a lock wait. */

@@ -7,7 +7,7 @@ import type { PostgresTransport } from '../wire/transport-interface.ts'
 /** One connection. `exec` only sends; {@link PostgresServerControl.settle} waits for responses. */
 export interface PgConnectionTransport extends PostgresTransport {
   /** The length in bytes of the latest response in `answer`. */
-  readonly answered: number
+  readonly responseLength: number
   /** The backend's process ID, as it appears in error messages. */
   readonly process: number
 }
@@ -38,7 +38,7 @@ export interface PostgresServerControl {
   /** Returns the connections that hold the locks that this connection is waiting for. */
   blockersOf(connection: PgConnectionTransport): readonly PgConnectionTransport[]
   /** Ends all open transactions and statements, so that every table can be read. */
-  rest(): void
+  resetSessions(): void
   /** Records that a statement had an effect that reloading the tables does not undo. */
-  spoil(): void
+  markDirty(): void
 }

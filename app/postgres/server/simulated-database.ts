@@ -90,9 +90,9 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
   finished(job: J): void {
     const active = this.#stepper.findConnection(job)
     if (active !== undefined) active.job = null
-    if (job.control !== 'gone') this.#host.answer(job)
+    if (job.control !== 'gone') this.#host.respond(job)
     if (active === undefined) return
-    if (active.gone === null && isConnectionClosingTimeout(job.error)) {
+    if (active.disconnectJob === null && isConnectionClosingTimeout(job.error)) {
       this.#terminate(active, job, job.error!)
       return
     }
@@ -129,7 +129,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
     pool.connections.splice(pool.connections.indexOf(active), 1)
     for (const waiting of active.inbox.list()) this.#stepper.reject(waiting, error)
     active.inbox.replace([])
-    active.gone = this.#host.timers!.createRollback(job)
+    active.disconnectJob = this.#host.timers!.createRollback(job)
     this.#host.timers?.onTerminated?.(job, error)
     this.#runNext(active)
     this.#drainQueue(pool)
@@ -158,7 +158,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
   }
 
   /** Whether a job is waiting for an advisory lock, which a standby may do forever. */
-  isAsleep(job: J): boolean {
+  isWaitingForAdvisoryLock(job: J): boolean {
     return this.waitingFor(job) !== null && /advisory/i.test(job.sql)
   }
 
@@ -189,18 +189,18 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
   }
 
   /** Returns the warnings for a run that ended at `endUs`. */
-  remarks(endUs: number): RunWarning[] {
+  getWarnings(endUs: number): RunWarning[] {
     const size = this.#server.connections
     const exhausted = [...this.#pools.values()].flatMap(
       (pool) => findPoolExhaustion(pool, size, endUs) ?? [],
     )
     // The warning about a pool replaces the warnings about each of its transactions.
     const explained = new Set(
-      exhausted.flatMap(({ seats: connectionsInPool }) => connectionsInPool),
+      exhausted.flatMap(({ connections: connectionsInPool }) => connectionsInPool),
     )
     const others = this.#stepper.connections.filter((active) => !explained.has(active))
     const warnings = this.#warnings.list(others, endUs, (job) => this.waitingFor(job))
-    return [...exhausted.map(({ remark: warning }) => warning), ...warnings]
+    return [...exhausted.map(({ warning }) => warning), ...warnings]
   }
 
   /** Returns the committed rows of every table. The run cannot continue afterward. */
@@ -213,7 +213,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
     this.#lastWaits ??= new Map(
       waits.flatMap(([job, reason]) => (reason === null ? [] : [[job, reason]])),
     )
-    this.#server.rest()
+    this.#server.resetSessions()
     const { dates, isShared } = this.#options
     const connection = new OwnerConnection(this.#owner, { dates, isShared, history: false })
     return readFinalTables(connection, this.#stepper.locateTable, null)
@@ -245,11 +245,11 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
 
   /** Starts the next job on a connection whose previous job has finished. */
   #runNext(active: PooledPgConnection<J>): void {
-    const { connection, inbox, gone, job } = active
+    const { connection, inbox, disconnectJob, job } = active
     if (job !== null) return
     const isOpen = connection.transaction !== null
-    if (gone !== null) {
-      if (isOpen) this.#stepper.run(active, { ...gone })
+    if (disconnectJob !== null) {
+      if (isOpen) this.#stepper.run(active, { ...disconnectJob })
       else this.#stepper.close(active)
       return
     }
@@ -272,7 +272,7 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
     for (const waiting of queue.list()) abandonDatabaseJob(waiting)
     queue.replace([])
     for (const active of connectionsInPool.splice(0)) {
-      active.gone = job
+      active.disconnectJob = job
       active.inbox.replace([])
       this.#runNext(active)
     }

@@ -17,7 +17,7 @@ const job: DatabaseJob = {
 test('warns that a run with lock waits is not reproducible if backends cannot be suspended', () => {
   const collectWarnings = (isRepeatable: boolean, waits: boolean) => {
     const collector = new PgServerWarningCollector<DatabaseJob>(isRepeatable)
-    if (waits) collector.waits(job)
+    if (waits) collector.recordLockWait(job)
     return collector.list([], 0, () => null).map(({ message, line }) => `${line} ${message}`)
   }
   expect(collectWarnings(true, true)).toEqual([])

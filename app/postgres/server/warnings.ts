@@ -39,7 +39,7 @@ export class PgServerWarningCollector<J extends DatabaseJob> {
   }
 
   /** Records that a job has started to wait for a lock. */
-  waits(job: J): void {
+  recordLockWait(job: J): void {
     this.#firstWait ??= job
   }
 

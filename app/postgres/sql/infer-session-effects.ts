@@ -18,7 +18,7 @@ export type SessionStateKind =
  */
 export interface SqlSessionEffects {
   readonly settings: readonly string[]
-  readonly things: readonly SessionStateKind[]
+  readonly stateKinds: readonly SessionStateKind[]
 }
 
 const setSource = String.raw`set\s+(?:session\s+)?("?[a-z_][\w.$"]*)`
@@ -80,5 +80,5 @@ export function inferSessionEffects(
     }
   }
   if (mentionsCurrvalOrLastval(text)) things.add('sequences')
-  return settings.length + things.size === 0 ? null : { settings, things: [...things] }
+  return settings.length + things.size === 0 ? null : { settings, stateKinds: [...things] }
 }

@@ -68,7 +68,7 @@ export function decodePgCell(
   to: number,
   dates: TimestampConstructor,
 ): unknown {
-  const bytes = port.answer
+  const bytes = port.responseBuffer
   switch (cell) {
     case PgColumnDecoder.integer:
       return parseInteger(bytes, from, to)

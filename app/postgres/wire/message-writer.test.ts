@@ -7,26 +7,26 @@ import type { PostgresTransport } from './transport-interface.ts'
 function createRecordingPort(bytes: number): PostgresTransport & { sent: string[] } {
   return {
     sent: [],
-    out: new Uint8Array(bytes),
-    answer: new Uint8Array(0),
+    requestBuffer: new Uint8Array(bytes),
+    responseBuffer: new Uint8Array(0),
     waitedUs: 0,
     rewind: () => false,
     exec(length) {
-      const characters = Array.from(this.out.subarray(0, length), (byte) =>
+      const characters = Array.from(this.requestBuffer.subarray(0, length), (byte) =>
         byte > 32 && byte < 127 ? String.fromCharCode(byte) : `\\${byte.toString(16)}`,
       )
       this.sent.push(characters.join(''))
       return 0
     },
     grow(minBytes) {
-      if (this.out.length >= minBytes) return
+      if (this.requestBuffer.length >= minBytes) return
       const larger = new Uint8Array(minBytes)
-      larger.set(this.out)
-      this.out = larger
+      larger.set(this.requestBuffer)
+      this.requestBuffer = larger
     },
     text: () => '',
     write(text, at) {
-      return new TextEncoder().encodeInto(text, this.out.subarray(at)).written
+      return new TextEncoder().encodeInto(text, this.requestBuffer.subarray(at)).written
     },
     clock() {},
   }

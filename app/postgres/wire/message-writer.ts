@@ -142,13 +142,13 @@ export class PgMessageWriter {
   }
 
   #byte(value: number): void {
-    this.#port.out[this.#offset++] = value
+    this.#port.requestBuffer[this.#offset++] = value
   }
 
   #int16(value: number): void {
-    const { out } = this.#port
-    out[this.#offset++] = value >>> 8
-    out[this.#offset++] = value
+    const { requestBuffer } = this.#port
+    requestBuffer[this.#offset++] = value >>> 8
+    requestBuffer[this.#offset++] = value
   }
 
   #int32(value: number): void {
@@ -157,15 +157,15 @@ export class PgMessageWriter {
   }
 
   #int32At(at: number, value: number): void {
-    const { out } = this.#port
-    out[at] = value >>> 24
-    out[at + 1] = value >>> 16
-    out[at + 2] = value >>> 8
-    out[at + 3] = value
+    const { requestBuffer } = this.#port
+    requestBuffer[at] = value >>> 24
+    requestBuffer[at + 1] = value >>> 16
+    requestBuffer[at + 2] = value >>> 8
+    requestBuffer[at + 3] = value
   }
 
   #text(text: string): void {
-    const { out } = this.#port
+    const { requestBuffer } = this.#port
     const { length } = text
     const from = this.#offset
     let i = 0
@@ -173,10 +173,10 @@ export class PgMessageWriter {
       for (; i < length; i++) {
         const code = text.charCodeAt(i)
         if (code > 127) break
-        out[from + i] = code
+        requestBuffer[from + i] = code
       }
     }
     this.#offset = i === length ? from + length : from + this.#port.write(text, from)
-    out[this.#offset++] = 0
+    requestBuffer[this.#offset++] = 0
   }
 }

@@ -47,7 +47,7 @@ const ready = (status: string) => message('Z', [status.charCodeAt(0)])
 function parse(...messages: number[][]) {
   const bytes = Uint8Array.from(messages.flat())
   const port = {
-    answer: bytes,
+    responseBuffer: bytes,
     text: (from: number, to: number) => new TextDecoder().decode(bytes.subarray(from, to)),
   } as PostgresTransport
   const answer = new PgResponseParser(port, Date)
@@ -160,7 +160,9 @@ test('collects sleep and row change notices, and ignores other notices', () => {
     ready('T'),
   )
   expect(answer.sleptUs).toBe(1_500_000 + 1e15)
-  expect(answer.told).toEqual([{ code: 'HISTI', schema: 'public', table: 'orders', row: '(1,"")' }])
+  expect(answer.rowChanges).toEqual([
+    { code: 'HISTI', schema: 'public', table: 'orders', row: '(1,"")' },
+  ])
   expect(answer.error).toBeNull()
 })
 

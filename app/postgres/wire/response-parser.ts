@@ -102,7 +102,7 @@ export class PgResponseParser {
   /** The {@link PgTransactionStatus} after the last message. */
   status: number = PgTransactionStatus.idle
   sleptUs = 0
-  told: RowChangeNotice[] = []
+  rowChanges: RowChangeNotice[] = []
   /** The notices about changes to session state. */
   session: { readonly code: string; readonly text: string }[] = []
   readonly #port: PostgresTransport
@@ -132,7 +132,7 @@ export class PgResponseParser {
     keepsFirst = false,
   ): void {
     const port = this.#port
-    const bytes = port.answer
+    const bytes = port.responseBuffer
     this.#clear(null)
     let offset = 0
     while (offset < length) {
@@ -182,7 +182,7 @@ export class PgResponseParser {
     this.tag = ''
     this.error = error
     this.sleptUs = 0
-    this.told = []
+    this.rowChanges = []
     this.session = []
   }
 
@@ -192,7 +192,7 @@ export class PgResponseParser {
     times: TimestampConstructor,
   ): unknown {
     const port = this.#port
-    const bytes = port.answer
+    const bytes = port.responseBuffer
     const row: Record<string, unknown> = {}
     let offset = from + 2
     for (let i = 0; i < columns.length; i++) {
@@ -209,7 +209,7 @@ export class PgResponseParser {
   }
 
   #readTextCells(from: number): (string | null)[] {
-    const bytes = this.#port.answer
+    const bytes = this.#port.responseBuffer
     const cells: (string | null)[] = []
     let offset = from + 2
     for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
@@ -222,7 +222,7 @@ export class PgResponseParser {
   }
 
   #readDescription(from: number, description: PgStatementDescription): void {
-    const bytes = this.#port.answer
+    const bytes = this.#port.responseBuffer
     const columns: string[] = []
     const cells: number[] = []
     let offset = from + 2
@@ -250,7 +250,7 @@ export class PgResponseParser {
       this.sleptUs += Math.round(seconds * 1e6)
     } else if (code.startsWith('HIST')) {
       const schema = fields.get('s') ?? ''
-      this.told.push({ code, schema, table: fields.get('t') ?? '', row: text })
+      this.rowChanges.push({ code, schema, table: fields.get('t') ?? '', row: text })
     } else if (code.startsWith('SESS')) {
       this.session.push({ code, text })
     }
@@ -269,7 +269,7 @@ const optionalFields = [
 
 /** Reads the fields of an error or a notice, keyed by protocol code. */
 function readFields(port: PostgresTransport, from: number): Map<string, string> {
-  const bytes = port.answer
+  const bytes = port.responseBuffer
   const fields = new Map<string, string>()
   for (let offset = from; bytes[offset] !== 0; ) {
     const end = bytes.indexOf(0, offset)

@@ -57,12 +57,12 @@ export function executeSqlAsText(
     wire.execute(Math.min(remaining, batchRows))
     wire.sync()
     reader.read(wire.send())
-    if (!reader.isSuspended || reader.answer.cut !== '') return reader.answer
+    if (!reader.isSuspended || reader.result.cut !== '') return reader.result
   }
 }
 
 class TextResultReader {
-  readonly answer: TextQueryResult = {
+  readonly result: TextQueryResult = {
     columns: [],
     rows: [],
     tag: '',
@@ -81,33 +81,33 @@ class TextResultReader {
   }
 
   read(length: number): void {
-    const { answer } = this.#port
+    const { responseBuffer } = this.#port
     this.isSuspended = false
     let offset = 0
     while (offset < length) {
-      this.#handleMessage(answer[offset]!, offset + 5)
-      offset += 1 + int32(answer, offset + 1)
-      if (answer[offset] === pgMessageTypes.ready) return
+      this.#handleMessage(responseBuffer[offset]!, offset + 5)
+      offset += 1 + int32(responseBuffer, offset + 1)
+      if (responseBuffer[offset] === pgMessageTypes.ready) return
     }
   }
 
   #handleMessage(kind: number, body: number): void {
-    const { answer } = this
+    const { result } = this
     switch (kind) {
       case pgMessageTypes.rowDescription:
-        answer.columns = this.#readColumns(body)
+        result.columns = this.#readColumns(body)
         break
       case pgMessageTypes.dataRow:
         this.#readRow(body)
         break
       case pgMessageTypes.commandComplete:
-        answer.tag = this.#readString(body)
+        result.tag = this.#readString(body)
         break
       case pgMessageTypes.suspended:
         this.isSuspended = true
         break
       case pgMessageTypes.error:
-        answer.error ??= parsePgErrorAt(this.#port, body)
+        result.error ??= parsePgErrorAt(this.#port, body)
         break
       default:
         break
@@ -115,7 +115,7 @@ class TextResultReader {
   }
 
   #readColumns(from: number): SqlTextResultColumn[] {
-    const bytes = this.#port.answer
+    const bytes = this.#port.responseBuffer
     const columns: SqlTextResultColumn[] = []
     let offset = from + 2
     for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
@@ -130,12 +130,12 @@ class TextResultReader {
   }
 
   #readRow(from: number): void {
-    const { answer } = this
+    const { result } = this
     const { rows, bytes: maxBytes, cellBytes } = this.#limits
-    if (answer.rows.length >= rows) answer.cut ||= 'rows'
-    else if (this.#bytes > maxBytes) answer.cut ||= 'bytes'
-    if (answer.cut !== '') return
-    const { answer: bytes } = this.#port
+    if (result.rows.length >= rows) result.cut ||= 'rows'
+    else if (this.#bytes > maxBytes) result.cut ||= 'bytes'
+    if (result.cut !== '') return
+    const { responseBuffer: bytes } = this.#port
     const row: (string | null)[] = []
     let offset = from + 2
     for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
@@ -144,19 +144,19 @@ class TextResultReader {
       row.push(length < 0 ? null : this.#readCell(offset, length, cellBytes))
       if (length > 0) offset += length
     }
-    answer.rows.push(row)
+    result.rows.push(row)
   }
 
   #readCell(offset: number, length: number, maxBytes: number): string {
     this.#bytes += Math.min(length, maxBytes)
     if (length <= maxBytes) return this.#port.text(offset, offset + length)
-    this.answer.shortened = true
+    this.result.shortened = true
     // Drop a multibyte character that the limit split.
     return `${this.#port.text(offset, offset + maxBytes).replace(/\ufffd$/, '')}…`
   }
 
   #readString(from: number): string {
-    return this.#port.text(from, this.#port.answer.indexOf(0, from))
+    return this.#port.text(from, this.#port.responseBuffer.indexOf(0, from))
   }
 }
 

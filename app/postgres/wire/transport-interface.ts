@@ -4,15 +4,15 @@
  */
 export interface PostgresTransport {
   /** The request buffer, which the actor fills before {@link exec}. Growing replaces it. */
-  out: Uint8Array
+  requestBuffer: Uint8Array
   /** The response to the last {@link exec}. Growing replaces this buffer. */
-  answer: Uint8Array
+  responseBuffer: Uint8Array
   /**
-   * Executes `out[0..length)` and returns the number of bytes in `answer`. Throws if the backend
-   * has terminated.
+   * Executes `out[0..length)` and returns the number of bytes in `responseBuffer`. Throws if the
+   * backend has terminated.
    */
   exec(length: number): number
-  /** Grows `out` to at least `bytes`, preserving its contents. */
+  /** Grows `requestBuffer` to at least `bytes`, preserving its contents. */
   grow(bytes: number): void
   /** Decodes `answer[from..to)` as UTF-8. */
   text(from: number, to: number): string
@@ -30,7 +30,7 @@ export interface PostgresTransport {
   /**
    * A version marker that changes with each committed catalog change, if the port can detect that.
    */
-  readonly catalogueMark?: number
+  readonly catalogVersion?: number
   /** The next transaction ID, if the port can read it. PostgreSQL assigns one at a first write. */
   readonly nextTransactionId?: number
 }

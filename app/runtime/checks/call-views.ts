@@ -16,7 +16,7 @@ class CallRecord implements CallView {
   outcome: CallView['outcome'] = 'pending'
   startedMs: number | undefined = undefined
   /** The trace row at which the callee responded. */
-  answered = 0
+  responseRow = 0
 
   constructor(reader: TraceReader, row: number, calls: CallViewIndex) {
     this.#reader = reader
@@ -46,12 +46,12 @@ class CallRecord implements CallView {
     return this.endEvent < 0 ? undefined : this.#reader.time(this.endEvent) / 1000
   }
   get result(): unknown {
-    return this.outcome === 'ok' ? this.#reader.payload(this.answered) : undefined
+    return this.outcome === 'ok' ? this.#reader.payload(this.responseRow) : undefined
   }
   get error(): string | undefined {
     if (this.outcome === 'ok' || this.outcome === 'pending') return undefined
     // Report the handler's original error message, whether or not the call crossed a network link.
-    const errorRow = this.outcome === 'failed' ? this.answered : this.endEvent
+    const errorRow = this.outcome === 'failed' ? this.responseRow : this.endEvent
     const payload = this.#reader.payload(errorRow) as { message?: string } | undefined
     return payload?.message ?? ''
   }
@@ -72,7 +72,7 @@ class CallRecord implements CallView {
     return this.#reader.payloadBytes(this.event)
   }
   get resultBytes(): number {
-    return this.outcome === 'ok' ? this.#reader.payloadBytes(this.answered) : 0
+    return this.outcome === 'ok' ? this.#reader.payloadBytes(this.responseRow) : 0
   }
 }
 
@@ -100,7 +100,7 @@ export class CallViewIndex {
       this.#handlers = new HandlerByRowIndex(reader)
       this.#handlers.extend(reader.count)
     }
-    const handler = this.#handlers.of(row)
+    const handler = this.#handlers.getArrivalRow(row)
     if (handler === 0) return undefined
     switch (reader.kind(handler)) {
       case EventKind.arrive:
@@ -151,7 +151,7 @@ export class CallViewIndex {
     const call = this.#callsByRow[reader.value(row)]
     if (call === undefined || call.outcome !== 'pending') return
     if (kind === EventKind.reply || kind === EventKind.fail) {
-      call.answered = row
+      call.responseRow = row
       // Without a network link, the response row ends the call, unless a fault affects the
       // response.
       if (reader.kind(call.event) !== EventKind.arrive || hasMessageFault(reader, row)) return

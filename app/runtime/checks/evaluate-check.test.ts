@@ -13,19 +13,19 @@ const sql = labDefinitionBuilders.sql as typeof Sql
 
 const empty = { reader: new TraceReader(), tables: { shop: { orders: [{ id: 'o-1' }] } } }
 const view = createRunView({ ...empty, knobs: { rate: 5 }, scenario: 'calm', endMs: 1_000 })
-const rest = { requests: new UntracedRequestLog(), isMissed: false }
+const remainder = { requests: new UntracedRequestLog(), isMissed: false }
 const completeRun: CheckEvaluationContext = {
   view,
-  rest,
+  remainder,
   lastEvent: 9,
-  cut: null,
-  cutForSql: null,
-  ask: undefined,
+  truncationPoint: null,
+  sqlTruncationPoint: null,
+  executeQuery: undefined,
 }
 const cut: CheckEvaluationContext = {
   ...completeRun,
-  cut: '0.5 s, event 9 of 20',
-  cutForSql: '0.5 s, event 9 of 20',
+  truncationPoint: '0.5 s, event 9 of 20',
+  sqlTruncationPoint: '0.5 s, event 9 of 20',
 }
 const findViolation = (run: Run) => {
   run.events('crash')

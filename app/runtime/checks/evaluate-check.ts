@@ -16,21 +16,21 @@ import { type CheckQueryExecutor, evaluateSqlCheck, queryReadsTraceTables } from
 export interface CheckEvaluationContext {
   readonly view: Run
   /** The data that is available beyond the end of a truncated trace. */
-  readonly rest: DataBeyondTruncatedTrace
+  readonly remainder: DataBeyondTruncatedTrace
   /** The last row of the trace, which is the default event of a witness. */
   readonly lastEvent: number
   /**
    * Where the trace was truncated, or null if it is complete. See
    * {@link formatTraceTruncationPoint}.
    */
-  readonly cut: string | null
+  readonly truncationPoint: string | null
   /**
-   * Like `cut`, but for SQL checks. Their tables contain only the displayed rows, which can be
-   * fewer.
+   * Like `truncationPoint`, but for SQL checks. Their tables contain only the displayed rows, which
+   * can be fewer.
    */
-  readonly cutForSql: string | null
+  readonly sqlTruncationPoint: string | null
   /** Undefined if the lab has no SQL checks. */
-  readonly ask: CheckQueryExecutor | undefined
+  readonly executeQuery: CheckQueryExecutor | undefined
 }
 
 /** Describes the point at which a trace was truncated. */
@@ -45,18 +45,19 @@ export function formatTraceTruncationPoint(
 
 /** Evaluates a check. Returns null if the check does not apply to this run. */
 export function evaluateCheck(check: Check, run: CheckEvaluationContext): CheckResult | null {
-  const { rest } = run
-  rest.isMissed = false
-  const view = run.cut === null ? run.view : trackIncompleteReads(run.view, rest)
+  const { remainder } = run
+  remainder.isMissed = false
+  const view = run.truncationPoint === null ? run.view : trackIncompleteReads(run.view, remainder)
   resetLabLoopBudget()
   try {
     const applies = check.when?.(view) ?? true
-    if (rest.isMissed) return createUnevaluatedResult(check, run, formatTruncationReason(run.cut))
+    if (remainder.isMissed)
+      return createUnevaluatedResult(check, run, formatTruncationReason(run.truncationPoint))
     if (!applies) return null
     if (check.sql !== undefined) {
-      const until = queryReadsTraceTables(check.sql) ? run.cutForSql : null
+      const until = queryReadsTraceTables(check.sql) ? run.sqlTruncationPoint : null
       if (until !== null) return createUnevaluatedResult(check, run, formatTruncationReason(until))
-      return evaluateSqlCheck(check, run.lastEvent, run.ask)
+      return evaluateSqlCheck(check, run.lastEvent, run.executeQuery)
     }
     const returned: unknown = check.test(view)
     if (typeof returned === 'boolean' && check.kind !== 'sometimes') {
@@ -64,15 +65,17 @@ export function evaluateCheck(check: Check, run: CheckEvaluationContext): CheckR
       return createUnevaluatedResult(check, run, `the check returned ${returned}. ${advice}`)
     }
     const found = toWitnessList(returned)
-    return rest.isMissed
-      ? createUnevaluatedResult(check, run, formatTruncationReason(run.cut))
+    return remainder.isMissed
+      ? createUnevaluatedResult(check, run, formatTruncationReason(run.truncationPoint))
       : createResult(check, found, run.lastEvent)
   } catch (error) {
     // The truncated trace might have caused the exception.
     return createUnevaluatedResult(
       check,
       run,
-      rest.isMissed ? formatTruncationReason(run.cut) : formatCheckException(error),
+      remainder.isMissed
+        ? formatTruncationReason(run.truncationPoint)
+        : formatCheckException(error),
     )
   }
 }
@@ -82,17 +85,19 @@ export function evaluateRunMeasurement(
   measure: (view: Run) => number,
   run: CheckEvaluationContext,
 ): number | string {
-  const { rest, cut, view } = run
-  rest.isMissed = false
+  const { remainder, truncationPoint, view } = run
+  remainder.isMissed = false
   resetLabLoopBudget()
   try {
-    const value = measure(cut === null ? view : trackIncompleteReads(view, rest))
-    if (rest.isMissed) return formatTruncationReason(cut)
+    const value = measure(truncationPoint === null ? view : trackIncompleteReads(view, remainder))
+    if (remainder.isMissed) return formatTruncationReason(truncationPoint)
     return Number.isFinite(value)
       ? value
       : `the measure function returned ${value} instead of a finite number`
   } catch (error) {
-    return rest.isMissed ? formatTruncationReason(cut) : formatCheckException(error)
+    return remainder.isMissed
+      ? formatTruncationReason(truncationPoint)
+      : formatCheckException(error)
   }
 }
 
@@ -175,11 +180,11 @@ export function formatCheckException(error: unknown): string {
  * Wraps the view of a truncated trace to detect reads of incomplete data. Only the load's requests
  * are complete, so reading other trace data sets `isMissed`.
  */
-function trackIncompleteReads(view: Run, rest: DataBeyondTruncatedTrace): Run {
+function trackIncompleteReads(view: Run, remainder: DataBeyondTruncatedTrace): Run {
   const markIncomplete =
     <Args extends unknown[], Result>(read: (...args: Args) => Result) =>
     (...args: Args): Result => {
-      rest.isMissed = true
+      remainder.isMissed = true
       return read(...args)
     }
   return {

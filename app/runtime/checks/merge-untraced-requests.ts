@@ -19,9 +19,9 @@ class UntracedRequestView implements CallView {
   readonly #remainder: DataBeyondTruncatedTrace
   readonly #index: number
 
-  constructor(reader: TraceReader, rest: DataBeyondTruncatedTrace, index: number) {
+  constructor(reader: TraceReader, remainder: DataBeyondTruncatedTrace, index: number) {
     this.#reader = reader
-    this.#remainder = rest
+    this.#remainder = remainder
     this.#index = index
   }
   get event(): number {
@@ -93,11 +93,11 @@ class UntracedRequestView implements CallView {
 export function mergeUntracedRequests(
   traced: readonly CallView[],
   reader: TraceReader,
-  rest: DataBeyondTruncatedTrace,
+  remainder: DataBeyondTruncatedTrace,
 ): CallView[] {
   const untraced = new Map<number, UntracedRequestView>()
-  for (let index = 0; index < rest.requests.count; index++) {
-    untraced.set(rest.requests.row(index), new UntracedRequestView(reader, rest, index))
+  for (let index = 0; index < remainder.requests.count; index++) {
+    untraced.set(remainder.requests.row(index), new UntracedRequestView(reader, remainder, index))
   }
   const all = traced.map((call) => {
     const ended = untraced.get(call.event)

@@ -67,7 +67,7 @@ export interface RunViewInput {
   /** Called when a check reads a metric. Returns null if the run recorded none. */
   readonly measures?: () => RunMetricData | null
   /** What happened after a truncated trace ended, or null if the trace is complete. */
-  readonly rest?: DataBeyondTruncatedTrace | null
+  readonly remainder?: DataBeyondTruncatedTrace | null
 }
 
 /** Memoizes a lookup. Each call returns a copy, so the caller may sort it. */
@@ -84,7 +84,7 @@ function memoize<T>(find: (key: string) => T[]): (key: string) => T[] {
 }
 
 /** Creates lazy queries over the trace. Nothing is computed until a check requests it. */
-function createQueries(reader: TraceReader, rest: DataBeyondTruncatedTrace | null) {
+function createQueries(reader: TraceReader, remainder: DataBeyondTruncatedTrace | null) {
   let calls: CallViewIndex | undefined
   let published: Map<string, MessageView[]> | undefined
   let delivered: Map<string, MessageView[]> | undefined
@@ -96,7 +96,7 @@ function createQueries(reader: TraceReader, rest: DataBeyondTruncatedTrace | nul
   return {
     requests: memoize((): CallView[] => {
       const recorded = allCalls().filter(isLoad)
-      return rest === null ? recorded : mergeUntracedRequests(recorded, reader, rest)
+      return remainder === null ? recorded : mergeUntracedRequests(recorded, reader, remainder)
     }),
     callsTo: memoize((service) => allCalls().filter((call) => call.service === service)),
     published: (name: string) => {
@@ -149,8 +149,8 @@ function createStateReader(reader: TraceReader): Run['state'] {
 
 /** Creates the view that checks receive. */
 export function createRunView(input: RunViewInput): Run {
-  const { reader, tables, knobs, scenario, endMs, measures, rest = null } = input
-  const { requests, callsTo, published, delivered, events } = createQueries(reader, rest)
+  const { reader, tables, knobs, scenario, endMs, measures, remainder = null } = input
+  const { requests, callsTo, published, delivered, events } = createQueries(reader, remainder)
   return {
     knobs,
     scenario,

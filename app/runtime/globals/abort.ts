@@ -79,15 +79,15 @@ export class AbortSignal extends EventTarget {
     if (typeof signals?.[Symbol.iterator] !== 'function') {
       throw createNodeArgumentTypeError('signals', 'an iterable of AbortSignal', signals)
     }
-    const given = [...signals]
-    for (const [index, one] of given.entries()) {
+    const sourceSignals = [...signals]
+    for (const [index, one] of sourceSignals.entries()) {
       if (one instanceof AbortSignal) continue
       throw createNodeArgumentTypeError(`signals[${index}]`, 'an instance of AbortSignal', one)
     }
     const any = new AbortSignal(constructorKey)
-    const aborted = given.find((one) => one.#aborted)
+    const aborted = sourceSignals.find((one) => one.#aborted)
     if (aborted !== undefined) return AbortSignal.abort(aborted.#reason)
-    any.#sources = [...new Set(given.flatMap((one) => one.#sources ?? [one]))]
+    any.#sources = [...new Set(sourceSignals.flatMap((one) => one.#sources ?? [one]))]
     for (const source of any.#sources) source.#dependents.push(any)
     return any
   }

@@ -84,7 +84,7 @@ function trackInstanceSwitches(sim: Simulation): void {
   })
 }
 
-const chance = () => running?.current?.random ?? fallbackRandom
+const getRandom = () => running?.current?.random ?? fallbackRandom
 
 function nowMs(): number {
   return runEpochMs + (running === null ? 0 : Math.floor(readVirtualClockUs(running) / 1000))
@@ -98,7 +98,7 @@ const sinceMs = () => (running === null ? 0 : readVirtualClockUs(running) / 1000
 export const nativePromiseThen = Promise.prototype.then
 
 /** Runs a task in the current instance after a delay in virtual milliseconds. */
-function later(ms: number, task: () => void): void {
+function scheduleTimeout(ms: number, task: () => void): void {
   const sim = running
   if (!sim?.current?.alive) return
   const timer = { task, args: [], everyUs: 0, exclusive: false, running: false, stopped: false }
@@ -123,8 +123,8 @@ export function installDeterministicGlobals(
   installFixedLocale()
   removeUnlistedBuiltins(realm)
   installDate(realm)
-  Math.random = () => chance().float()
-  installWebGlobals(realm, { platform, chance, later, sinceMs })
+  Math.random = () => getRandom().float()
+  installWebGlobals(realm, { platform, getRandom, scheduleTimeout, sinceMs })
   installThen()
   installStackTraceFormatter()
   const engineBuiltins = [

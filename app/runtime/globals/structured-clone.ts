@@ -48,7 +48,7 @@ const cloneFields = (value: object, clones: Map<object, unknown>) =>
 function cloneView(view: ArrayBufferView, clones: Map<object, unknown>): ArrayBufferView {
   const { buffer, byteOffset, byteLength } = view
   const bytes = cloneValue(buffer, clones) as ArrayBuffer
-  const Kind = view.constructor as new (...how: unknown[]) => ArrayBufferView
+  const Kind = view.constructor as new (...constructorArgs: unknown[]) => ArrayBufferView
   const length = (view as Uint8Array).length ?? byteLength
   return new Kind(bytes, byteOffset, length)
 }

@@ -39,8 +39,9 @@ function parsePairs(from: unknown): Pair[] {
         : [decodeComponent(part.slice(0, at)), decodeComponent(part.slice(at + 1))]
     })
   }
-  const given = Symbol.iterator in from ? [...(from as Iterable<Pair>)] : Object.entries(from)
-  return given.map((pair): Pair => {
+  const initialPairs =
+    Symbol.iterator in from ? [...(from as Iterable<Pair>)] : Object.entries(from)
+  return initialPairs.map((pair): Pair => {
     const [name, value, ...more] = pair
     if (more.length > 0 || pair.length < 2) {
       throw new TypeError('Each query pair must be an iterable [name, value] tuple')

@@ -23,17 +23,17 @@ import { URLSearchParams } from './url-search-params.ts'
 export interface WebGlobalDependencies {
   readonly platform: HostFunctions
   /** Returns the random number generator of the running instance. */
-  readonly chance: () => SeededRandom
-  readonly later: VirtualTimeoutScheduler
+  readonly getRandom: () => SeededRandom
+  readonly scheduleTimeout: VirtualTimeoutScheduler
   /** Returns the virtual milliseconds since the start of the run. */
   readonly sinceMs: () => number
 }
 
 export function installWebGlobals(
   realm: object,
-  { platform, chance, later, sinceMs }: WebGlobalDependencies,
+  { platform, getRandom, scheduleTimeout, sinceMs }: WebGlobalDependencies,
 ): void {
-  setAbortTimeoutScheduler(later)
+  setAbortTimeoutScheduler(scheduleTimeout)
   const globals = {
     ...{ URL: createUrlClass(platform), URLSearchParams, ...createEncodingGlobals(platform) },
     ...{ Event, CustomEvent, EventTarget, AbortController, AbortSignal, DOMException },
@@ -45,20 +45,20 @@ export function installWebGlobals(
       void Promise.resolve().then(() => void task())
     },
     performance: Object.freeze({ now: sinceMs, timeOrigin: runEpochMs }),
-    crypto: createCrypto(platform, chance),
+    crypto: createCrypto(platform, getRandom),
   }
   for (const [name, value] of Object.entries(globals)) {
     Object.defineProperty(realm, name, { value, writable: true, configurable: true })
   }
 }
 
-function createCrypto(platform: HostFunctions, chance: () => SeededRandom): object {
+function createCrypto(platform: HostFunctions, getRandom: () => SeededRandom): object {
   const fill = (bytes: Uint8Array) => {
-    const random = chance()
+    const random = getRandom()
     for (let i = 0; i < bytes.length; i++) bytes[i] = random.below(256)
   }
   return Object.freeze({
-    randomUUID: () => randomUUID(chance()),
+    randomUUID: () => randomUUID(getRandom()),
     getRandomValues: <T extends ArrayBufferView>(into: T): T => {
       fill(toUint8Array(into))
       return into

@@ -64,8 +64,8 @@ const groups: readonly (readonly [names: readonly string[], create: BindingFacto
 ]
 /** Maps each SDK name and its variants to an index in {@link groups}. */
 const groupIndexByName = new Map(
-  groups.flatMap(([words], i) =>
-    words.flatMap((name) =>
+  groups.flatMap(([sdkNames], i) =>
+    sdkNames.flatMap((name) =>
       [name, `$${name}`, `$$${name}`].map((variant) => [variant, i] as const),
     ),
   ),
@@ -74,7 +74,7 @@ const groupIndexByName = new Map(
 /** All names that {@link createSdkBindingLookup} can create. */
 export const allSdkBindingNames: readonly string[] = [...groupIndexByName.keys()]
 
-let shared: { readonly sim: Simulation; readonly words: SdkBindings } | null = null
+let shared: { readonly sim: Simulation; readonly bindings: SdkBindings } | null = null
 
 /**
  * Returns the bindings that all instances of a run share. Sharing keeps them in the CPU cache when
@@ -82,16 +82,16 @@ let shared: { readonly sim: Simulation; readonly words: SdkBindings } | null = n
  * call.
  */
 function getSharedBindings(sim: Simulation): SdkBindings {
-  if (shared?.sim === sim) return shared.words
+  if (shared?.sim === sim) return shared.bindings
   const waits = {
     $$sleep: createCoroutineSleepOrWork(sim, 'sleep', scheduleSleep),
     $$work: createCoroutineSleepOrWork(sim, 'work', scheduleCpuWork),
   }
   shared = {
     sim,
-    words: { ...createRequestContextHooks(sim), $$call: createCoroutineCall(sim), ...waits },
+    bindings: { ...createRequestContextHooks(sim), $$call: createCoroutineCall(sim), ...waits },
   }
-  return shared.words
+  return shared.bindings
 }
 
 /**
@@ -125,17 +125,17 @@ export function createInstanceInfoBindings(
       service: service.name,
       instance: instance.name,
       version: instance.version,
-      place: instance.replica.place,
+      place: instance.replica.region,
       replicas: service.declared,
     }),
     state: createTracedState(sim, instance),
     random: createSdkRandom(sim, instance),
-    knob: (given: string) => {
+    knob: (knobName: string) => {
       const id = checkArgument(
         { sim, instance, name: 'knob', line: 0 },
         'id',
         commonArgumentRules.name,
-        given,
+        knobName,
       )
       if (id in knobs) return knobs[id]
       const known = Object.keys(knobs).join(', ') || 'none'
@@ -147,7 +147,7 @@ export function createInstanceInfoBindings(
       if (place !== undefined) checkArgument(site, 'place', commonArgumentRules.label, place)
       const { replicas } = sim.deployment.service(name)
       const matching =
-        place === undefined ? replicas : replicas.filter((replica) => replica.place === place)
+        place === undefined ? replicas : replicas.filter((replica) => replica.region === place)
       return matching.map((replica) => replica.name)
     },
   }
@@ -185,7 +185,7 @@ function createLocalBrokerClient(sim: Simulation, instance: ServiceInstance): Br
         latestPromiseResolvers.resolve,
         wrapReject(latestPromiseResolvers.reject, line),
       ]
-      sim.messaging.connections.declare(instance, { asked: declaration, line, resolve, reject })
+      sim.messaging.connections.declare(instance, { declaration, line, resolve, reject })
       return declared
     },
     take: (request) => registerLocalConsumer(sim, instance, request),

@@ -34,7 +34,7 @@ export function createDatabaseBindings(
     control: StatementRequest['control'],
     line: number,
     sql: string,
-    given: unknown,
+    argument: unknown,
     transaction: DbTransaction | null,
   ): Promise<unknown> => {
     if (!instance.alive) return createNeverSettlingPromise()
@@ -45,16 +45,23 @@ export function createDatabaseBindings(
     }
     const site = { sim, instance, name: control === 'migrate' ? 'db.migrate' : 'db.query', line }
     checkArgument(site, 'sql', commonArgumentRules.string, sql)
-    const encoded = encodeSqlParams(given)
+    const encoded = encodeSqlParams(argument)
     if (!encoded.ok) throw new TypeError(`db.query: ${encoded.message}`)
     const side = sim.crashPoints.countCall(instance, getCrashPointName(control), sql, line)
     if (side === 1) return createNeverSettlingPromise()
     const { params } = encoded
-    const statement: StatementRequest = { control, sql, params, shown: given, transaction, line }
+    const statement: StatementRequest = {
+      control,
+      sql,
+      params,
+      tracedParams: argument,
+      transaction,
+      line,
+    }
     const promise = new Promise<QueryResult>((resolve, reject) => {
       const onError = (fields: DatabaseErrorFields) =>
         reject(createDatabaseError(fields, instance.program, line))
-      databases.ask(instance, statement, resolve, onError)
+      databases.sendStatement(instance, statement, resolve, onError)
     })
     if (side === 2) sim.crashPoints.crashAfterCall(instance)
     return promise

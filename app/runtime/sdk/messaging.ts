@@ -103,8 +103,8 @@ function snapshot<T>(value: T): T {
 }
 
 /** Validates and copies the options of a declaration, because the broker stores them. */
-function copyOptions<T extends object>(site: SdkCallSite, schema: OptionRules, given?: T): T {
-  const options = checkOptions(site, schema, given) ?? {}
+function copyOptions<T extends object>(site: SdkCallSite, schema: OptionRules, argument?: T): T {
+  const options = checkOptions(site, schema, argument) ?? {}
   // Each option is copied separately first, so that an error can name the option.
   for (const [name, value] of Object.entries(options)) copyArgument(site, `options.${name}`, value)
   return copyArgument(site, 'options', options) as T
@@ -168,12 +168,12 @@ export function createMessagingBindings(
   const createDeclarer =
     <Args extends unknown[]>(
       functionName: string,
-      buildDeclaration: (site: SdkCallSite, ...given: Args) => BrokerDeclaration,
+      buildDeclaration: (site: SdkCallSite, ...argument: Args) => BrokerDeclaration,
     ) =>
-    (line: number, ...given: Args) => {
+    (line: number, ...argument: Args) => {
       if (!instance.alive) return createNeverSettlingPromise()
       const site = createSite(functionName, line)
-      return broker.declare(buildDeclaration(site, ...given), line)
+      return broker.declare(buildDeclaration(site, ...argument), line)
     }
   const $exchange = createDeclarer('exchange', (site, name: string, options?: ExchangeSpec) => ({
     name: checkArgument(site, 'name', commonArgumentRules.name, name),
@@ -240,8 +240,8 @@ export function registerLocalConsumer(
     run,
     concurrency: prefetch,
     maxHandlers: concurrency,
-    working: 0,
-    ahead: prefetch > concurrency ? new Deque() : null,
+    activeHandlers: 0,
+    prefetched: prefetch > concurrency ? new Deque() : null,
     ackTimeoutUs: msToUs(options.ackTimeoutMs ?? 30_000),
     maxAttempts: options.maxAttempts ?? Number.POSITIVE_INFINITY,
     retryDelayUs: msToUs(options.retryDelayMs ?? 100),

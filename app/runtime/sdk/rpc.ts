@@ -128,8 +128,8 @@ export type CallFunction = (
 /** Creates the coroutine variant of `call`, which all instances of a run share. */
 export function createCoroutineCall(sim: Simulation): CallFunction {
   return (line, target, method, payload, options) => {
-    const handled = sim.handled!
-    sendCall(sim, handled.at!, line, target, method, payload, options, handled, handled)
+    const currentCall = sim.currentCall!
+    sendCall(sim, currentCall.at!, line, target, method, payload, options, currentCall, currentCall)
   }
 }
 

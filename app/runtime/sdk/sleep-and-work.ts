@@ -79,7 +79,7 @@ export function createCoroutineSleepOrWork(
   kind: WaitKind,
   begin: StartWait<AwaitContinuation>,
 ): (line: number, ms: number) => void {
-  return (line, ms) => wait(sim, sim.handled!.at!, kind, begin, line, ms, sim.handled!)
+  return (line, ms) => wait(sim, sim.currentCall!.at!, kind, begin, line, ms, sim.currentCall!)
 }
 
 /** Creates `sleep` and `work` for an instance. */

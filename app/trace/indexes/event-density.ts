@@ -20,7 +20,7 @@ export interface LaneDensityStrip {
 
 /** The event density of a growing trace. */
 export class EventDensityIndex {
-  seen = 0
+  indexedRows = 0
   binUs = 16
   readonly #trace: TraceReader
   /** The bins of each lane. Lane 0 holds the totals. */
@@ -37,7 +37,7 @@ export class EventDensityIndex {
       this.#counts.push(new Uint32Array(binCount))
     }
     const all = this.#counts[0]!
-    for (let row = this.seen + 1; row <= to; row++) {
+    for (let row = this.indexedRows + 1; row <= to; row++) {
       const time = trace.time(row)
       while (time >= this.binUs * binCount) this.#widen()
       const bin = Math.floor(time / this.binUs)
@@ -45,7 +45,7 @@ export class EventDensityIndex {
       const lane = trace.instance(row)
       if (lane !== 0) this.#counts[lane]![bin]!++
     }
-    this.seen = Math.max(this.seen, to)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   #widen(): void {

@@ -22,7 +22,9 @@ test('indexes only the counter increments that have an event time', async () => 
   })
   const index = new EventTimeMetricIndex(trace)
   index.extend(trace.count)
-  const samples = index.getSamples('board.votes').map(({ toldUs, atMs, by }) => [toldUs, atMs, by])
+  const samples = index
+    .getSamples('board.votes')
+    .map(({ recordedUs, atMs, by }) => [recordedUs, atMs, by])
   expect(samples).toEqual([
     [0, 3, 2],
     [10_000, 4, 1],

@@ -3,17 +3,19 @@ import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 import { Uint32List } from '../uint32-list.ts'
 
-/** An increment of `by` with event time `atMs`, recorded in `row` at processing time `toldUs`. */
+/**
+ * An increment of `by` with event time `atMs`, recorded in `row` at processing time `recordedUs`.
+ */
 export interface EventTimeSample {
   readonly row: number
-  readonly toldUs: number
+  readonly recordedUs: number
   readonly atMs: number
   readonly by: number
 }
 
 /** The event-time samples of a growing trace. */
 export class EventTimeMetricIndex {
-  seen = 0
+  indexedRows = 0
   /** The rows of all samples. */
   readonly rows = new Uint32List()
   readonly #trace: TraceReader
@@ -29,7 +31,7 @@ export class EventTimeMetricIndex {
   /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
-    for (let row = this.seen + 1; row <= to; row++) {
+    for (let row = this.indexedRows + 1; row <= to; row++) {
       if (trace.kind(row) !== EventKind.count) continue
       const metric = trace.nameIndex(row)
       const rows = this.#byMetric.get(metric) ?? new Uint32List()
@@ -37,7 +39,7 @@ export class EventTimeMetricIndex {
       this.#byMetric.set(metric, rows)
       this.rows.push(row)
     }
-    this.seen = Math.max(this.seen, to)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   /** Returns all samples of a metric in recording order. */
@@ -49,7 +51,7 @@ export class EventTimeMetricIndex {
     for (let i = samples.length; i < (rows?.length ?? 0); i++) {
       const row = rows!.at(i)
       const { atMs } = trace.payload(row) as { atMs: number }
-      samples.push({ row, toldUs: trace.time(row), atMs, by: trace.value(row) })
+      samples.push({ row, recordedUs: trace.time(row), atMs, by: trace.value(row) })
     }
     return samples
   }

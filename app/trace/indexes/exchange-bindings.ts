@@ -17,7 +17,7 @@ export interface DeclaredBinding {
 
 /** All exchanges and bindings declared so far in a growing trace. */
 export class ExchangeBindingIndex {
-  seen = 0
+  indexedRows = 0
   readonly all: DeclaredBinding[] = []
   /** Maps each exchange to its type. */
   readonly types = new Map<string, string>()
@@ -30,11 +30,11 @@ export class ExchangeBindingIndex {
   /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
-    for (let row = this.seen + 1; row <= to; row++) {
+    for (let row = this.indexedRows + 1; row <= to; row++) {
       if (trace.kind(row) === EventKind.declare)
         this.#indexDeclaration(trace.name(row), trace.payload(row))
     }
-    this.seen = Math.max(this.seen, to)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   #indexDeclaration(name: string, payload: unknown): void {

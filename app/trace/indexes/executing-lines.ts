@@ -20,7 +20,7 @@ export interface ExecutingLocation {
 
 /** The executing lines of a growing trace. */
 export class ExecutingLineIndex {
-  seen = 0
+  indexedRows = 0
   readonly #trace: TraceReader
   /** For each lane, the rows that have a source line, in ascending order. */
   readonly #located: Uint32List[] = []
@@ -41,13 +41,13 @@ export class ExecutingLineIndex {
       this.#crashes.push(new Uint32List())
       this.#launched.push(new Uint32List())
     }
-    for (let row = this.seen + 1; row <= to; row++) {
+    for (let row = this.indexedRows + 1; row <= to; row++) {
       const kind = trace.kind(row)
       if (kind === EventKind.launch) this.#launched[trace.peer(row)]?.push(row)
       if (terminatesInstance(kind)) this.#crashes[trace.instance(row)]?.push(row)
       else if (trace.line(row) !== 0) this.#located[trace.instance(row)]?.push(row)
     }
-    this.seen = Math.max(this.seen, to)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   /** Returns the service version that an instance is running or starting at a row. */
@@ -87,7 +87,7 @@ export class ExecutingLineIndex {
    * Returns the current location in a file. It prefers the row's own instance, and otherwise uses
    * the most recently active instance that runs the file.
    */
-  ofFile(file: string, row: number): ExecutingLocation | null {
+  findInFile(file: string, row: number): ExecutingLocation | null {
     const trace = this.#trace
     if (row > 0 && row <= trace.count) {
       const current = this.at(trace.instance(row), row)

@@ -43,13 +43,13 @@ export class HandlerByRowIndex {
     this.#trace = trace
   }
 
-  get seen(): number {
+  get indexedRows(): number {
     return this.#handlers.length
   }
 
   /** Indexes the rows up to `to`. */
   extend(to: number): void {
-    for (let row = this.seen + 1; row <= to; row++) {
+    for (let row = this.indexedRows + 1; row <= to; row++) {
       this.#handlers.push(this.#find(row))
       if (this.#open !== null) this.#trackActive(this.#open, row)
     }
@@ -58,7 +58,7 @@ export class HandlerByRowIndex {
   /**
    * Returns the arrival row of a row's handler, or 0 if it has none. An arrival row returns itself.
    */
-  of(row: number): number {
+  getArrivalRow(row: number): number {
     return row === 0 ? 0 : this.#handlers.at(row - 1)
   }
 
@@ -78,7 +78,9 @@ export class HandlerByRowIndex {
     const call = findRequestRow(trace, row)
     if (kind === EventKind.ack || kind === EventKind.nack) return call
     if (kind === EventKind.reply || kind === EventKind.fail) return this.#findResponder(row, call)
-    const before = this.of(call !== 0 && kind !== EventKind.start ? call : trace.parent(row))
+    const before = this.getArrivalRow(
+      call !== 0 && kind !== EventKind.start ? call : trace.parent(row),
+    )
     const handler = this.#leaveStoredWork(row, before)
     // Lifecycle and fault events belong to no request, regardless of what caused them.
     const isSameRequest =
@@ -112,7 +114,7 @@ export class HandlerByRowIndex {
    */
   #trackActive(open: Map<number, number>, row: number): void {
     const kind = this.#trace.kind(row)
-    const handler = this.of(row)
+    const handler = this.getArrivalRow(row)
     if (handler === 0 || (handler !== row && !responseKinds.has(kind))) return
     const key = getHandlerKey(this.#getRequest(handler), this.laneOf(handler))
     if (handler !== row) {
@@ -125,7 +127,7 @@ export class HandlerByRowIndex {
     const trace = this.#trace
     if (handler === 0 || trace.kind(handler) !== EventKind.rejoin) return handler
     if (trace.request(handler) === trace.request(row)) return handler
-    return this.#leaveStoredWork(row, this.of(trace.parent(handler)))
+    return this.#leaveStoredWork(row, this.getArrivalRow(trace.parent(handler)))
   }
 
   /** If a call is duplicated, the response to the first copy is the one that counts. */
@@ -144,7 +146,7 @@ export class HandlerByRowIndex {
     this.#received.delete(call)
     // The response to a duplicate follows the first response, so only its parent identifies the
     // handler.
-    return received ?? this.of(trace.parent(row))
+    return received ?? this.getArrivalRow(trace.parent(row))
   }
 
   /**
@@ -154,7 +156,7 @@ export class HandlerByRowIndex {
   respondsImmediately(row: number): boolean {
     const trace = this.#trace
     if (trace.lane(trace.peer(row)).kind !== 'load') return false
-    const handler = this.of(row)
+    const handler = this.getArrivalRow(row)
     return handler !== 0 && trace.kind(handler) === EventKind.arrive && !hasMessageFault(trace, row)
   }
 }

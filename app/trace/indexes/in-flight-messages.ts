@@ -22,14 +22,14 @@ import {
 } from './open-interval-counter.ts'
 
 /**
- * A message in flight. `left` is its send row. `landed` is the row at which it arrives or is lost,
- * or 0 if there is none.
+ * A message in flight. `left` is its send row. `arrivalRow` is the row at which it arrives or is
+ * lost, or 0 if there is none.
  */
 export interface InFlightMessage {
   readonly from: number
   readonly to: number
   readonly left: number
-  readonly landed: number
+  readonly arrivalRow: number
 }
 
 /** The number of messages in flight from one lane to another. */
@@ -42,7 +42,7 @@ export interface InFlightLinkCount {
 /** The numbers of queued and active handlers at an instance. */
 export interface InstanceLoad {
   readonly waiting: number
-  readonly working: number
+  readonly activeHandlers: number
 }
 
 /** The number of messages waiting at the broker for a topic or queue. */
@@ -55,7 +55,7 @@ const pairBase = 65_536
 
 /** The work in progress in a growing trace. */
 export class InFlightMessageIndex {
-  seen = 0
+  indexedRows = 0
   readonly #trace: TraceReader
   readonly #handlers: HandlerByRowIndex
   readonly #flows = new Map<number, LinkMessageIntervals>()
@@ -83,8 +83,8 @@ export class InFlightMessageIndex {
 
   /** Indexes the rows up to `to`. */
   extend(to: number): void {
-    for (let row = this.seen + 1; row <= to; row++) this.#indexRow(row)
-    this.seen = Math.max(this.seen, to)
+    for (let row = this.indexedRows + 1; row <= to; row++) this.#indexRow(row)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   /** Returns the links that have messages in flight at a row. */
@@ -98,15 +98,15 @@ export class InFlightMessageIndex {
   }
 
   /** Returns up to `maxPerLink` messages in flight on each link at a row, newest first. */
-  flightsAt(row: number, maxPerLink = 12): InFlightMessage[] {
+  listMessagesAt(row: number, maxPerLink = 12): InFlightMessage[] {
     const found: InFlightMessage[] = []
     for (const [link, flights] of this.#flows) {
       const [from, to] = [Math.floor(link / pairBase), link % pairBase]
       let left = Math.min(maxPerLink, flights.countAt(row))
       for (let index = flights.opened.countUpTo(row) - 1; left > 0 && index >= 0; index--) {
-        const landed = flights.landings.at(index)
-        if (landed !== 0 && landed <= row) continue
-        found.push({ from, to, left: flights.opened.at(index), landed })
+        const arrivalRow = flights.arrivalRows.at(index)
+        if (arrivalRow !== 0 && arrivalRow <= row) continue
+        found.push({ from, to, left: flights.opened.at(index), arrivalRow })
         left--
       }
     }
@@ -125,7 +125,7 @@ export class InFlightMessageIndex {
   loadAt(lane: number, row: number): InstanceLoad {
     return {
       waiting: this.#waiting.get(lane)?.countAt(row) ?? 0,
-      working: this.#working.get(lane)?.countAt(row) ?? 0,
+      activeHandlers: this.#working.get(lane)?.countAt(row) ?? 0,
     }
   }
 
@@ -199,7 +199,7 @@ export class InFlightMessageIndex {
 
   /** The first row that a handler produces shows that it has started. */
   #begin(row: number): void {
-    const handler = this.#handlers.of(row)
+    const handler = this.#handlers.getArrivalRow(row)
     if (handler === row || !this.#arrived.delete(handler)) return
     const lane = this.#handlers.laneOf(handler)
     getOpenIntervalCounter(this.#waiting, lane).closed.push(row)
@@ -208,7 +208,7 @@ export class InFlightMessageIndex {
   }
 
   #finish(row: number): void {
-    const handler = this.#handlers.of(row)
+    const handler = this.#handlers.getArrivalRow(row)
     if (!this.#begun.delete(handler)) return
     getOpenIntervalCounter(this.#working, this.#handlers.laneOf(handler)).closed.push(row)
   }
@@ -220,7 +220,7 @@ export class InFlightMessageIndex {
     const flights = this.#link(from, to)
     this.#inFlight.set(row, { flights, index: flights.opened.length })
     flights.opened.push(row)
-    flights.landings.push(0)
+    flights.arrivalRows.push(0)
   }
 
   #link(from: number, to: number): LinkMessageIntervals {
@@ -239,7 +239,7 @@ export class InFlightMessageIndex {
     const kind = this.#trace.kind(row)
     if (kind !== EventKind.reply && kind !== EventKind.fail) return false
     const call = findRequestRow(this.#trace, row)
-    const isDuplicate = this.#duplicates.delete(this.#handlers.of(row))
+    const isDuplicate = this.#duplicates.delete(this.#handlers.getArrivalRow(row))
     return isDuplicate || this.#timedOut.delete(call) || this.#handlers.respondsImmediately(row)
   }
 
@@ -258,7 +258,7 @@ export class InFlightMessageIndex {
     }
     this.#inFlight.delete(departure)
     flight.flights.closed.push(row)
-    flight.flights.landings.set(flight.index, row)
+    flight.flights.arrivalRows.set(flight.index, row)
   }
 
   /** Handles a failed call. The callee may still be processing it. */

@@ -34,7 +34,7 @@ test('attributes the code after a response to the handler that made the call', (
     9  order  log     <10 'a timer of its own'
   `)
   const handlers = indexHandlers(trace)
-  expect([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11].map((row) => handlers.of(row))).toEqual([
+  expect([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11].map((row) => handlers.getArrivalRow(row))).toEqual([
     1, 1, 3, 3, 3, 3, 3, 1, 1, 10, 10,
   ])
   expect(handlers.laneOf(1)).toBe(trace.instance(2))
@@ -54,8 +54,8 @@ test('attributes a call that is lost in a crash to the handler that made it', ()
     8  a  log      <7 #1 'what now'
   `)
   const handlers = indexHandlers(trace)
-  expect(handlers.of(7)).toBe(1)
-  expect(handlers.of(8)).toBe(1)
+  expect(handlers.getArrivalRow(7)).toBe(1)
+  expect(handlers.getArrivalRow(8)).toBe(1)
 })
 
 function indexInFlight(trace: TraceReader): InFlightMessageIndex {
@@ -80,12 +80,12 @@ test('tracks a call while it is in flight, queued, active, and returning', () =>
   const shop = 1
   const order = 2
   const at = (row: number) => {
-    const { waiting, working } = queues.loadAt(order, row)
+    const { waiting, activeHandlers } = queues.loadAt(order, row)
     const flows = queues.flowsAt(row).map(({ from, to, count }) => `${from}→${to}:${count}`)
-    return `${flows.join(' ') || '–'} ${waiting} ${working}`
+    return `${flows.join(' ') || '–'} ${waiting} ${activeHandlers}`
   }
-  expect(queues.flightsAt(1)).toEqual([{ from: shop, to: order, left: 1, landed: 2 }])
-  expect(queues.flightsAt(2)).toEqual([])
+  expect(queues.listMessagesAt(1)).toEqual([{ from: shop, to: order, left: 1, arrivalRow: 2 }])
+  expect(queues.listMessagesAt(2)).toEqual([])
   expect([1, 2, 3, 4, 5, 6, 7].map(at)).toEqual([
     `${shop}→${order}:1 0 0`,
     '– 1 0',
@@ -112,10 +112,10 @@ test("clears active work at a crash and keeps the broker's backlog", () => {
   const backlog = [1, 2, 3, 4, 5, 6, 7].map((row) => queues.backlogsAt(row)[0]?.count ?? 0)
   expect(backlog).toEqual([0, 2, 1, 1, 2, 1, 1])
   const [stock, email] = [3, 4]
-  expect(queues.loadAt(stock, 3).working).toBe(1)
-  expect(queues.loadAt(stock, 4).working).toBe(0)
-  expect(queues.loadAt(email, 6).working).toBe(1)
-  expect(queues.loadAt(email, 7).working).toBe(0)
+  expect(queues.loadAt(stock, 3).activeHandlers).toBe(1)
+  expect(queues.loadAt(stock, 4).activeHandlers).toBe(0)
+  expect(queues.loadAt(email, 6).activeHandlers).toBe(1)
+  expect(queues.loadAt(email, 7).activeHandlers).toBe(0)
 })
 
 test('leaves nothing in flight after refused, dropped, and timed-out calls', () => {
@@ -141,7 +141,7 @@ test('leaves nothing in flight after refused, dropped, and timed-out calls', () 
   expect(queues.flowsAt(3)).toHaveLength(1)
   expect(queues.flowsAt(12)).toHaveLength(1)
   expect(queues.flowsAt(trace.count)).toEqual([])
-  expect(queues.loadAt(2, trace.count)).toEqual({ waiting: 0, working: 0 })
+  expect(queues.loadAt(2, trace.count)).toEqual({ waiting: 0, activeHandlers: 0 })
   expect(queues.links).toEqual([
     { from: 1, to: 2 },
     { from: 2, to: 1 },
@@ -155,7 +155,11 @@ test("hides an unused broker and lists services in the lab's order", () => {
   `)
   const lanes = new LaneOrderIndex(trace)
   lanes.extend(trace.count)
-  expect(lanes.shown.map((lane) => trace.lane(lane).name)).toEqual(['shop', 'order', 'email'])
+  expect(lanes.visibleLanes.map((lane) => trace.lane(lane).name)).toEqual([
+    'shop',
+    'order',
+    'email',
+  ])
   expect(listTraceServices(trace)).toEqual(['email', 'order'])
 })
 
@@ -197,7 +201,7 @@ test('tracks a crash until its restart and a partition until it heals', () => {
   expect(kinds(4)).toEqual(['pause', 'partition'])
   expect(kinds(5)).toEqual(['pause'])
   expect(outages.all.at(-1)).toMatchObject({ from: 6, to: Number.POSITIVE_INFINITY })
-  expect(outages.within(5, 6).map(({ from }) => from)).toEqual([2, 6])
+  expect(outages.listInRange(5, 6).map(({ from }) => from)).toEqual([2, 6])
 })
 
 test('reports the last line of each instance, including after a crash', () => {
@@ -212,10 +216,10 @@ test('reports the last line of each instance, including after a crash', () => {
   lines.extend(trace.count)
   expect(lines.at(1, 3)).toMatchObject({ file: 'order.ts', line: 12, row: 1, now: false })
   expect(lines.at(1, 4)).toMatchObject({ line: 12, row: 4, now: true })
-  expect(lines.ofFile('order.ts', 3)).toMatchObject({ line: 14, row: 2 })
-  expect(lines.ofFile('order.ts', 1)).toMatchObject({ line: 12, now: true })
-  expect(lines.ofFile('order.ts', 5)).toMatchObject({ lane: 2, line: 14 })
-  expect(lines.ofFile('email.ts', 5)).toBeNull()
+  expect(lines.findInFile('order.ts', 3)).toMatchObject({ line: 14, row: 2 })
+  expect(lines.findInFile('order.ts', 1)).toMatchObject({ line: 12, now: true })
+  expect(lines.findInFile('order.ts', 5)).toMatchObject({ lane: 2, line: 14 })
+  expect(lines.findInFile('email.ts', 5)).toBeNull()
   expect(lines.at(3, 2)).toBeNull()
 })
 
@@ -316,7 +320,7 @@ test('follows the critical path through stored work', () => {
   `)
   const handlers = indexHandlers(trace)
   // The relay's next statement belongs to its timer again.
-  expect([10, 12, 13].map((row) => handlers.of(row))).toEqual([9, 9, 8])
+  expect([10, 12, 13].map((row) => handlers.getArrivalRow(row))).toEqual([9, 9, 8])
   const { spans } = buildRequestSpans(trace, handlers, new OutageIndex(trace), 1)
   const path = computeCriticalPath(trace, spans)
   const lines = spans.map((span) => {

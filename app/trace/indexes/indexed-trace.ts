@@ -66,8 +66,8 @@ export class IndexedTrace {
   }
 
   /** True if there are new rows to index or steps to rebuild. */
-  get behind(): boolean {
-    return this.rows < this.#count || this.steps.seen < this.rows
+  get needsIndexing(): boolean {
+    return this.rows < this.#count || this.steps.indexedRows < this.rows
   }
 
   /**
@@ -75,10 +75,10 @@ export class IndexedTrace {
    * work remains.
    */
   indexRows(shouldYield: () => boolean): boolean {
-    while (this.behind) {
+    while (this.needsIndexing) {
       if (this.rows < this.#count) this.#indexSlice()
-      else this.steps.extend(Math.min(this.rows, this.steps.seen + rowsPerSlice * 4))
-      if (shouldYield()) return !this.behind
+      else this.steps.extend(Math.min(this.rows, this.steps.indexedRows + rowsPerSlice * 4))
+      if (shouldYield()) return !this.needsIndexing
     }
     return true
   }
@@ -97,7 +97,7 @@ export class IndexedTrace {
     this.partitions.extend(to)
     this.bindings.extend(to)
     // Steps for a new filter catch up separately, so extend them here only if they are current.
-    if (this.steps.seen === this.rows) this.steps.extend(to)
+    if (this.steps.indexedRows === this.rows) this.steps.extend(to)
     this.rows = to
   }
 }

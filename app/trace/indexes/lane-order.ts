@@ -4,7 +4,7 @@ import type { TraceReader } from '../reader.ts'
 
 /** The lane order of a growing trace. */
 export class LaneOrderIndex {
-  seen = 0
+  indexedRows = 0
   readonly #trace: TraceReader
   readonly #activeLanes: number[] = []
   /** The first row of each lane. */
@@ -21,14 +21,14 @@ export class LaneOrderIndex {
   /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
-    for (let row = this.seen + 1; row <= to; row++) {
+    for (let row = this.indexedRows + 1; row <= to; row++) {
       const lane = trace.instance(row)
       this.#first[lane] ??= row
       if (trace.kind(row) >= EventKind.query) continue
       this.#markActive(lane)
       this.#markActive(trace.peer(row))
     }
-    this.seen = Math.max(this.seen, to)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   #markActive(lane: number): void {
@@ -69,7 +69,7 @@ export class LaneOrderIndex {
   }
 
   /** The lanes that get a column. Loads and brokers without messages are omitted. */
-  get shown(): readonly number[] {
+  get visibleLanes(): readonly number[] {
     return this.order.filter(
       (lane) => this.#known.has(lane) || /service|database/.test(this.#trace.lane(lane).kind),
     )

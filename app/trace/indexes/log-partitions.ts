@@ -44,7 +44,7 @@ interface Partition {
 
 /** The log partitions of a growing trace. */
 export class LogPartitionIndex {
-  seen = 0
+  indexedRows = 0
   /** The number of partitions seen so far. */
   count = 0
   readonly #trace: TraceReader
@@ -57,12 +57,12 @@ export class LogPartitionIndex {
   /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
-    for (let row = this.seen + 1; row <= to; row++) {
+    for (let row = this.indexedRows + 1; row <= to; row++) {
       const kind = trace.kind(row)
       if (kind === EventKind.route || kind === EventKind.offset || kind === EventKind.assign)
         this.#indexRow(row)
     }
-    this.seen = Math.max(this.seen, to)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   #indexRow(row: number): void {

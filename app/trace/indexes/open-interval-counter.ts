@@ -17,7 +17,7 @@ export class LinkMessageIntervals extends OpenIntervalCounter {
    * For each entry of {@link opened}, the row at which the message arrived or was lost, or 0 while
    * it is in flight.
    */
-  readonly landings = new Uint32List()
+  readonly arrivalRows = new Uint32List()
 }
 
 /** Returns the counter for a key, and creates it on first use. */

@@ -48,7 +48,7 @@ export const isInstanceDownOutage = (kind: OutageKind): boolean =>
 /** The outages of a growing trace, in start order. */
 export class OutageIndex {
   readonly all: Outage[] = []
-  seen = 0
+  indexedRows = 0
   readonly #trace: TraceReader
   readonly #open: Outage[] = []
 
@@ -59,14 +59,14 @@ export class OutageIndex {
   /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
-    for (let row = this.seen + 1; row <= to; row++) {
+    for (let row = this.indexedRows + 1; row <= to; row++) {
       const code = trace.kind(row)
       if (code < EventKind.ready) continue
       for (const kind of endedByKind.get(code) ?? []) this.#end(kind, row)
       const kind = startedByKind.get(code)
       if (kind !== undefined) this.#begin(kind, row)
     }
-    this.seen = Math.max(this.seen, to)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   #begin(kind: OutageKind, row: number): void {
@@ -96,12 +96,12 @@ export class OutageIndex {
   }
 
   /** Returns the outages that are active at any row from `from` to `to`. */
-  within(from: number, to: number): Outage[] {
+  listInRange(from: number, to: number): Outage[] {
     return this.all.filter((outage) => outage.from <= to && outage.to > from)
   }
 
   /** Returns the outages that are active at a row. */
   at(row: number): Outage[] {
-    return this.within(row, row)
+    return this.listInRange(row, row)
   }
 }

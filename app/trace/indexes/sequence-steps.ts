@@ -155,7 +155,7 @@ const defaultFilter: SequenceStepFilter = { show: defaultStepFilterFlags, reques
 export class SequenceStepIndex {
   readonly filter: SequenceStepFilter
   /** The number of rows indexed so far. */
-  seen = 0
+  indexedRows = 0
   readonly #trace: TraceReader
   readonly #handlers: HandlerByRowIndex
   readonly #rows = new Uint32List()
@@ -182,8 +182,8 @@ export class SequenceStepIndex {
 
   /** Indexes the rows up to `to`. */
   extend(to: number): void {
-    for (let row = this.seen + 1; row <= to; row++) this.#indexRow(row)
-    this.seen = Math.max(this.seen, to)
+    for (let row = this.indexedRows + 1; row <= to; row++) this.#indexRow(row)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   at(index: number): SequenceStep {

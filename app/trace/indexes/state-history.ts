@@ -14,7 +14,7 @@ export interface InstanceStateValue {
 
 /** The state history of a growing trace. */
 export class StateHistoryIndex {
-  seen = 0
+  indexedRows = 0
   readonly #trace: TraceReader
   /** For each lane and name, the rows that set the value. Names are in order of first use. */
   readonly #writes: Map<number, Uint32List>[] = []
@@ -32,12 +32,12 @@ export class StateHistoryIndex {
       this.#writes.push(new Map())
       this.#crashes.push(new Uint32List())
     }
-    for (let row = this.seen + 1; row <= to; row++) {
+    for (let row = this.indexedRows + 1; row <= to; row++) {
       const kind = trace.kind(row)
       if (terminatesInstance(kind)) this.#crashes[trace.instance(row)]!.push(row)
       else if (kind === EventKind.state) this.#addWrite(row)
     }
-    this.seen = Math.max(this.seen, to)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   #addWrite(row: number): void {
@@ -57,11 +57,11 @@ export class StateHistoryIndex {
    * Returns every value that an instance set for each name, oldest first. Undefined marks a
    * deletion.
    */
-  histories(lane: number): { name: string; told: { row: number; value: unknown }[] }[] {
+  histories(lane: number): { name: string; changes: { row: number; value: unknown }[] }[] {
     const trace = this.#trace
     return [...(this.#writes[lane] ?? [])].map(([name, rows]) => ({
       name: trace.names[name] ?? '',
-      told: Array.from({ length: rows.length }, (_, i) => {
+      changes: Array.from({ length: rows.length }, (_, i) => {
         const row = rows.at(i)
         return { row, value: trace.hasPayload(row) ? trace.payload(row) : undefined }
       }),

@@ -24,7 +24,7 @@ const minWindowUs = 100_000
 
 /** The traffic of a growing trace, in order of first message. */
 export class TrafficIndex {
-  seen = 0
+  indexedRows = 0
   readonly #trace: TraceReader
   readonly #routes = new Map<number, TrafficRoute>()
   /** For each load, the rows at which it sent a request. */
@@ -82,7 +82,7 @@ export class TrafficIndex {
   /** Indexes the rows up to `to`. */
   extend(to: number): void {
     const trace = this.#trace
-    for (let row = this.seen + 1; row <= to; row++) {
+    for (let row = this.indexedRows + 1; row <= to; row++) {
       const kind = trace.kind(row)
       if (kind === EventKind.send || kind === EventKind.arrive) {
         const { from, to } = getMessageEndpoints(trace, row)
@@ -99,7 +99,7 @@ export class TrafficIndex {
         this.#add(2 * keyBase * keyBase + to * keyBase + trace.nameIndex(row), row, 0, to)
       }
     }
-    this.seen = Math.max(this.seen, to)
+    this.indexedRows = Math.max(this.indexedRows, to)
   }
 
   #add(key: number, row: number, from: number, to: number): void {

@@ -8,11 +8,11 @@ import { drawTextNodeAsSvg } from './text.ts'
 /** The values that an element passes to its descendants. */
 interface Inherited {
   readonly scale: number
-  readonly cutAt: number
+  readonly truncateAtX: number
   readonly decoration: string
 }
 
-const rootInherited: Inherited = { scale: 1, cutAt: Number.POSITIVE_INFINITY, decoration: '' }
+const rootInherited: Inherited = { scale: 1, truncateAtX: Number.POSITIVE_INFINITY, decoration: '' }
 
 /**
  * Draws an element and its visible descendants, except those marked `data-picture="none"`. A
@@ -69,16 +69,16 @@ function computeInherited(
   style: CSSStyleDeclaration,
   parent: Inherited,
 ): Inherited {
-  let { scale, cutAt, decoration } = parent
+  let { scale, truncateAtX, decoration } = parent
   if (style.transform !== 'none') scale *= new DOMMatrix(style.transform).a
   if (style.textOverflow === 'ellipsis' && style.overflowX !== 'visible') {
     const { right } = source.getBoundingClientRect()
     const edge = parseCssLength(style.paddingRight) + parseCssLength(style.borderRightWidth)
-    cutAt = Math.min(cutAt, right - edge * scale)
+    truncateAtX = Math.min(truncateAtX, right - edge * scale)
   }
   const line = style.textDecorationLine
   if (line !== 'none' && source.localName !== 'a') decoration = line
-  return { scale, cutAt, decoration }
+  return { scale, truncateAtX, decoration }
 }
 
 /** Returns whether the element clips overflowing content. */

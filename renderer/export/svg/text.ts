@@ -11,7 +11,7 @@ export interface SvgTextContext {
   /** The accumulated CSS transform scale. */
   readonly scale: number
   /** The viewport x coordinate beyond which text is truncated with `…`, or Infinity. */
-  readonly cutAt: number
+  readonly truncateAtX: number
   /** The `text-decoration-line` of the nearest element that sets one. */
   readonly decoration: string
 }
@@ -106,11 +106,11 @@ function splitIntoLines(node: Text, keepsSpaces: boolean): Line[] {
 function truncateLine(
   node: Text,
   { text, rect }: Line,
-  { cutAt, style, scale }: SvgTextContext,
+  { truncateAtX, style, scale }: SvgTextContext,
 ): string {
-  if (rect.right <= cutAt + 0.5) return text
-  if (rect.left >= cutAt) return ''
-  const availablePx = cutAt - rect.left - measureTextWidthPx('…', style) * scale
+  if (rect.right <= truncateAtX + 0.5) return text
+  if (rect.left >= truncateAtX) return ''
+  const availablePx = truncateAtX - rect.left - measureTextWidthPx('…', style) * scale
   const range = document.createRange()
   const first = node.data.search(/\S/)
   let low = 0

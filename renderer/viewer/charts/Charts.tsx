@@ -39,21 +39,21 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
   )
   const services = useMemo(() => listTraceServices(reader), [reader])
   const diff = useRunDiff()
-  const readings = useRun((run) => run.readings)
-  const observationCount = useRun((run) => run.readings.eventTimeMetrics.rows.length)
+  const indexes = useRun((run) => run.indexes)
+  const observationCount = useRun((run) => run.indexes.eventTimeMetrics.rows.length)
   const charts = useMemo(() => {
     const buildCharts = (
       metrics: typeof series,
-      { eventTimeMetrics: eventTimeIndex }: typeof readings,
+      { eventTimeMetrics: eventTimeIndex }: typeof indexes,
     ) =>
       buildMetricCharts(metrics, declaredCharts ?? [], services, (metric) =>
         eventTimeIndex.getSamples(metric),
       )
-    const currentCharts = buildCharts(series, readings)
+    const currentCharts = buildCharts(series, indexes)
     return diff
-      ? overlayComparedCharts(currentCharts, buildCharts(diff.b.series, diff.b.readings))
+      ? overlayComparedCharts(currentCharts, buildCharts(diff.b.series, diff.b.indexes))
       : currentCharts
-  }, [series, declaredCharts, services, diff, readings, observationCount])
+  }, [series, declaredCharts, services, diff, indexes, observationCount])
   const containerRef = useRef<HTMLElement>(null)
   const chartRequest = useStore(panesStore, (state) => state.chart)
   const requestedChart =
@@ -105,7 +105,7 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
           chart={chart}
           services={services}
           isMain={chart === main}
-          isMeant={chart === requestedChart}
+          isRequested={chart === requestedChart}
         />
       ))}
       <LatencyDistributionCharts />
@@ -139,7 +139,7 @@ function useChartAtCursor(fullChart: MetricChart): MetricChart {
   const isWindowed = fullChart.windowMs !== undefined
   const isCompared = isWindowed && fullChart.lines.some(({ other: diff }) => diff)
   const row = useRun((run) =>
-    isWindowed ? run.readings.eventTimeMetrics.rows.lastUpTo(run.cursorRow) : 0,
+    isWindowed ? run.indexes.eventTimeMetrics.rows.lastUpTo(run.cursorRow) : 0,
   )
   const nowUs = useRun((run) => (isCompared ? run.nowUs : 0))
   const chart = useMemo(() => limitChartToCursor(fullChart, row, nowUs), [fullChart, row, nowUs])
@@ -151,10 +151,10 @@ function ChartView(props: {
   chart: MetricChart
   services: readonly string[]
   isMain: boolean
-  isMeant: boolean
+  isRequested: boolean
   SaveMenu: ComponentType<{ title: string }>
 }) {
-  const { SaveMenu, chart: fullChart, services, isMain, isMeant } = props
+  const { SaveMenu, chart: fullChart, services, isMain, isRequested } = props
   const chart = useChartAtCursor(fullChart)
   const [asTable, setAsTable] = useState(false)
   const endMs = useRun(getRunEndUs) / 1_000
@@ -174,7 +174,7 @@ function ChartView(props: {
     )
   }
   return (
-    <figure className={`chart${isMain ? ' main' : ''}${isMeant ? ' meant' : ''}`}>
+    <figure className={`chart${isMain ? ' main' : ''}${isRequested ? ' meant' : ''}`}>
       <figcaption>
         <b className="cut" title={chart.title}>
           {chart.title}
@@ -191,7 +191,7 @@ function ChartView(props: {
         <ChartDataTable chart={chart} />
       ) : (
         <div className="chart-plot">
-          <MetricLineChart chart={chart} whole={fullChart} colours={colours} endMs={endMs} />
+          <MetricLineChart chart={chart} fullChart={fullChart} colours={colours} endMs={endMs} />
           <CrashOverlay endMs={endMs} />
           <Playhead endMs={endMs} />
         </div>
@@ -222,18 +222,18 @@ const maxCrashes = 50
 
 /** Shades the periods in which an instance was down, which often explain changes in the lines. */
 const CrashOverlay = memo(function CrashOverlay({ endMs }: { endMs: number }) {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const rows = useRun((run) => run.rows)
   const hasEnded = useRun((run) => run.result !== null)
   const spans = useMemo(() => {
     if (!hasEnded || endMs === 0) return []
-    const { outages, trace } = readings
+    const { outages, trace } = indexes
     const share = (row: number) => trace.time(Math.max(1, Math.min(rows, row))) / 1_000 / endMs
     return outages.all
       .filter(({ kind }) => kind === 'crash')
       .slice(0, maxCrashes)
       .map(({ from, to }) => ({ from: share(from), to: to > rows ? 1 : share(to) }))
-  }, [readings, rows, hasEnded, endMs])
+  }, [indexes, rows, hasEnded, endMs])
   return (
     <div className="chart-crashes" style={chartPlotInsets} aria-hidden="true">
       {spans.map(({ from, to }, i) => (

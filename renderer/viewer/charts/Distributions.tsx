@@ -22,12 +22,12 @@ const formatLatency = (ms: number) => formatDuration(ms * 1_000)
 
 /** Shows a latency histogram and a percentile curve for the most frequent request types. */
 export const LatencyDistributionCharts = memo(function Distributions() {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const isDone = useRun(({ result }) => result !== null)
   const rows = useRun((run) => run.rows)
   const distributions = useMemo(
-    () => (isDone && rows === readings.trace.count ? computeLatencyDistributions(readings) : []),
-    [readings, isDone, rows],
+    () => (isDone && rows === indexes.trace.count ? computeLatencyDistributions(indexes) : []),
+    [indexes, isDone, rows],
   )
   return distributions.flatMap((distribution) => [
     <Histogram key={`${distribution.name} histogram`} distribution={distribution} />,
@@ -36,7 +36,7 @@ export const LatencyDistributionCharts = memo(function Distributions() {
 })
 
 function Histogram({ distribution }: { distribution: RequestLatencyDistribution }) {
-  const { name, tookMs } = distribution
+  const { name, latenciesMs } = distribution
   const bars = computeLatencyHistogram(distribution, bucketCount)
   const maxCount = Math.max(...bars.map(({ count }) => count))
   const width = size.width / bucketCount
@@ -45,13 +45,16 @@ function Histogram({ distribution }: { distribution: RequestLatencyDistribution 
   const x = (ms: number) =>
     (Math.log(Math.max(minMs, ms) / minMs) / Math.log(maxMs / minMs)) * size.width
   const descriptions = markedQuantiles.map((share) =>
-    t('charts.within', { share: share * 100, ms: formatLatency(getSortedQuantile(tookMs, share)) }),
+    t('charts.within', {
+      share: share * 100,
+      ms: formatLatency(getSortedQuantile(latenciesMs, share)),
+    }),
   )
   return (
     <figure className="chart">
       <figcaption>
         <b className="cut">{t('charts.howLongTook', { name })}</b>
-        <span className="dim">{t('charts.answered', { count: tookMs.length })}</span>
+        <span className="dim">{t('charts.answered', { count: latenciesMs.length })}</span>
       </figcaption>
       <svg
         className="chart-own"
@@ -81,8 +84,9 @@ function Histogram({ distribution }: { distribution: RequestLatencyDistribution 
           </rect>
         ))}
         {markedQuantiles.map((share, i) => {
-          const markX = x(getSortedQuantile(tookMs, share))
-          const previousX = i === 0 ? -99 : x(getSortedQuantile(tookMs, markedQuantiles[i - 1]!))
+          const markX = x(getSortedQuantile(latenciesMs, share))
+          const previousX =
+            i === 0 ? -99 : x(getSortedQuantile(latenciesMs, markedQuantiles[i - 1]!))
           return (
             <g key={share}>
               <path className="histogram-mark" d={`M${markX} 12V${size.height}`} />
@@ -107,17 +111,17 @@ function Histogram({ distribution }: { distribution: RequestLatencyDistribution 
 }
 
 function Percentiles({
-  distribution: { name, tookMs },
+  distribution: { name, latenciesMs },
 }: {
   distribution: RequestLatencyDistribution
 }) {
-  const maxMs = tookMs.at(-1)!
+  const maxMs = latenciesMs.at(-1)!
   const step = size.width / (curveQuantiles.length - 1)
   const y = (ms: number) => size.height - (ms / maxMs) * (size.height - 12)
   const points = curveQuantiles.map((share, i) => ({
     share,
     x: i * step,
-    ms: getSortedQuantile(tookMs, share),
+    ms: getSortedQuantile(latenciesMs, share),
   }))
   const path = points.map(({ x, ms }, i) => `${i === 0 ? 'M' : 'L'}${x} ${y(ms)}`).join('')
   return (

@@ -29,20 +29,20 @@ const baseLineProps = {
 
 /**
  * Draws a chart's lines once per run; the cursor is a separate overlay. An event-time chart is
- * redrawn whenever its known data changes, and takes its y-axis from `whole`.
+ * redrawn whenever its known data changes, and takes its y-axis from `fullChart`.
  */
 export const MetricLineChart = memo(function LineDrawing(props: {
   chart: MetricChart
-  whole: MetricChart
+  fullChart: MetricChart
   colours: readonly string[]
   endMs: number
 }) {
-  const { chart, whole, colours, endMs } = props
+  const { chart, fullChart, colours, endMs } = props
   const isWindowed = chart.windowMs !== undefined
   const type = isWindowed ? 'stepAfter' : 'linear'
   const data = useMemo(() => mergePointsByTime(chart), [chart])
   const ticks = useMemo(() => computeTimeTicks(endMs), [endMs])
-  const valueTicks = useMemo(() => computeValueTicks(whole), [whole])
+  const valueTicks = useMemo(() => computeValueTicks(fullChart), [fullChart])
   return (
     <ResponsiveContainer width="100%" height="100%" debounce={50}>
       <LineChart data={data} margin={marginPx} accessibilityLayer={false}>

@@ -17,14 +17,14 @@ const intensities = [18, 78, 48, 34, 62, 92] as const
  * color.
  */
 export const StateTimelineChart = memo(function States() {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const isDone = useRun(({ result }) => result !== null)
   const rows = useRun((run) => run.rows)
   const endMs = useRun(getRunEndUs) / 1_000
   const lanes = useDisplayedLanes()
   const lines = useMemo(
-    () => (isDone && rows === readings.trace.count ? buildStateTimelines(readings, endMs) : []),
-    [readings, isDone, rows, endMs],
+    () => (isDone && rows === indexes.trace.count ? buildStateTimelines(indexes, endMs) : []),
+    [indexes, isDone, rows, endMs],
   )
   if (lines.length === 0) return null
   const getColor = (service: string) => lanes.find(({ lane }) => lane.service === service)?.colour
@@ -34,13 +34,13 @@ export const StateTimelineChart = memo(function States() {
         <b>{t('charts.states')}</b>
         <span className="dim">{t('charts.over', { lasting: formatDuration(endMs * 1_000) })}</span>
       </figcaption>
-      {lines.map(({ label, service, stays }) => {
-        const values = [...new Set(stays.map(({ value }) => value))]
+      {lines.map(({ label, service, intervals }) => {
+        const values = [...new Set(intervals.map(({ value }) => value))]
         return (
           <div key={label} className="state-line">
             <span className="cut">{label}</span>
             <div>
-              {stays.map(({ fromMs, toMs, value }) => (
+              {intervals.map(({ fromMs, toMs, value }) => (
                 <i
                   key={fromMs}
                   title={t('charts.fromTo', {

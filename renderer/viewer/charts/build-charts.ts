@@ -17,11 +17,11 @@ export interface ChartLine {
   /** The matching points of the compared run, which are drawn thin and dotted. */
   readonly other?: ChartLine['points']
   /**
-   * The observations behind the points of an event-time chart. `otherTold` holds those of the
+   * The observations behind the points of an event-time chart. `comparedSamples` holds those of the
    * compared run.
    */
-  readonly told?: readonly EventTimeSample[]
-  readonly otherTold?: readonly EventTimeSample[]
+  readonly samples?: readonly EventTimeSample[]
+  readonly comparedSamples?: readonly EventTimeSample[]
 }
 
 export interface MetricChart {
@@ -72,7 +72,7 @@ export function buildMetricCharts(
         // Lines with equal values overlap, so each gets a different dash pattern.
         const dash = dashes[i % dashes.length]!
         const service = findService(name, services)
-        return { label: name, service, dash, points: points[i]!, told: observations[i]! }
+        return { label: name, service, dash, points: points[i]!, samples: observations[i]! }
       })
       charts.push({ ...createChart(`lab-${title}`, title, unit, lines), windowMs })
       continue
@@ -154,7 +154,11 @@ export function overlayComparedCharts(
     const lines = chart.lines.map((line) => {
       const match = other.lines.find(({ label }) => label === line.label)
       if (match === undefined) return line
-      return { ...line, other: match.points, ...(match.told && { otherTold: match.told }) }
+      return {
+        ...line,
+        other: match.points,
+        ...(match.samples && { comparedSamples: match.samples }),
+      }
     })
     return { ...chart, lines }
   })

@@ -10,14 +10,14 @@ import {
 import { buildStateTimelines } from './state-timelines.ts'
 
 function indexTrace(text: string): IndexedTrace {
-  const readings = new IndexedTrace()
-  for (const part of parseTestTraceToWriter(text).parts()) readings.trace.append(part)
-  readings.indexRows(() => false)
-  return readings
+  const indexes = new IndexedTrace()
+  for (const part of parseTestTraceToWriter(text).parts()) indexes.trace.append(part)
+  indexes.indexRows(() => false)
+  return indexes
 }
 
 test('charts a state that alternates between a few values, and ends its interval at a crash', () => {
-  const readings = indexTrace(`
+  const indexes = indexTrace(`
     service checkout
     1000  checkout  state  breaker 'closed'
     1000  checkout  state  failures {"n":1}
@@ -27,11 +27,11 @@ test('charts a state that alternates between a few values, and ends its interval
     7000  checkout  restart
     8000  checkout  state  breaker 'closed'
   `)
-  expect(buildStateTimelines(readings, 10)).toEqual([
+  expect(buildStateTimelines(indexes, 10)).toEqual([
     {
       label: 'checkout breaker',
       service: 'checkout',
-      stays: [
+      intervals: [
         { fromMs: 1, toMs: 4, value: 'closed' },
         { fromMs: 4, toMs: 6, value: 'open' },
         { fromMs: 8, toMs: 10, value: 'closed' },
@@ -46,19 +46,19 @@ test('measures the latency of external requests and excludes rejected ones', () 
     const call = 1 + 2 * i
     return `${timeUs}  shop  arrive →order place\n${timeUs + 1_000 * (i + 1)}  order reply →shop place <${call} =${call}`
   })
-  const readings = indexTrace(`
+  const indexes = indexTrace(`
     load shop · service order
     ${calls.join('\n')}
     9000000  shop  arrive →order place
     9000000  shop  reject →order place =81 {"code":"refused"}
   `)
-  const [distribution, ...rest] = computeLatencyDistributions(readings)
+  const [distribution, ...rest] = computeLatencyDistributions(indexes)
   expect(rest).toEqual([])
   expect(distribution!.name).toBe('shop.place')
-  expect(distribution!.tookMs).toHaveLength(40)
-  expect([0.5, 0.95, 1].map((share) => getSortedQuantile(distribution!.tookMs, share))).toEqual([
-    20, 38, 40,
-  ])
+  expect(distribution!.latenciesMs).toHaveLength(40)
+  expect(
+    [0.5, 0.95, 1].map((share) => getSortedQuantile(distribution!.latenciesMs, share)),
+  ).toEqual([20, 38, 40])
   const columns = computeLatencyHistogram(distribution!, 10)
   expect(columns.reduce((sum, { count }) => sum + count, 0)).toBe(40)
   expect(columns[0]!.fromMs).toBe(1)

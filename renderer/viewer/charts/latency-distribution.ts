@@ -9,7 +9,7 @@ export interface RequestLatencyDistribution {
   /** The load and method, such as `clients.get`. */
   readonly name: string
   /** Latencies in ascending order. */
-  readonly tookMs: Float64Array
+  readonly latenciesMs: Float64Array
 }
 
 const maxDistributions = 2
@@ -42,7 +42,7 @@ export function computeLatencyDistributions({ trace }: IndexedTrace): RequestLat
     .filter(([, latencies]) => latencies.length >= minSamples)
     .sort(([, a], [, b]) => b.length - a.length)
     .slice(0, maxDistributions)
-    .map(([name, latencies]) => ({ name, tookMs: Float64Array.from(latencies).sort() }))
+    .map(([name, latencies]) => ({ name, latenciesMs: Float64Array.from(latencies).sort() }))
 }
 
 /** Returns the nearest-rank quantile of sorted values. `fraction` ranges from 0 to 1. */
@@ -61,14 +61,14 @@ export interface LatencyHistogramBucket {
  * than typical ones.
  */
 export function computeLatencyHistogram(
-  { tookMs }: RequestLatencyDistribution,
+  { latenciesMs }: RequestLatencyDistribution,
   bucketCount: number,
 ): LatencyHistogramBucket[] {
-  const minMs = Math.max(0.01, tookMs[0]!)
-  const maxMs = Math.max(minMs * 1.2, tookMs.at(-1)!)
+  const minMs = Math.max(0.01, latenciesMs[0]!)
+  const maxMs = Math.max(minMs * 1.2, latenciesMs.at(-1)!)
   const ratio = (maxMs / minMs) ** (1 / bucketCount)
   const counts = new Array<number>(bucketCount).fill(0)
-  for (const ms of tookMs) {
+  for (const ms of latenciesMs) {
     const bucket = Math.floor(Math.log(Math.max(minMs, ms) / minMs) / Math.log(ratio) + 1e-9)
     counts[Math.min(bucketCount - 1, bucket)]!++
   }

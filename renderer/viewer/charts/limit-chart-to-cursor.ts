@@ -9,14 +9,14 @@ export function limitChartToCursor(chart: MetricChart, row: number, nowUs: numbe
   const { lines, windowMs } = chart
   if (windowMs === undefined) return chart
   const currentPoints = sumByEventTimeWindow(
-    lines.map(({ told: observations = [] }) => observations),
+    lines.map(({ samples: observations = [] }) => observations),
     windowMs,
     (observation) => observation.row <= row,
   )
   const comparedPoints = sumByEventTimeWindow(
-    lines.map(({ otherTold: observations = [] }) => observations),
+    lines.map(({ comparedSamples: observations = [] }) => observations),
     windowMs,
-    (observation) => observation.toldUs <= nowUs,
+    (observation) => observation.recordedUs <= nowUs,
   )
   return {
     ...chart,

@@ -15,7 +15,7 @@ export interface StateVariableTimeline {
   /** The instance and variable, such as `checkout breaker`. */
   readonly label: string
   readonly service: string
-  readonly stays: readonly StateValueInterval[]
+  readonly intervals: readonly StateValueInterval[]
 }
 
 const maxDistinctValues = 6
@@ -28,11 +28,11 @@ export function buildStateTimelines(
   endMs: number,
 ): StateVariableTimeline[] {
   const lines: StateVariableTimeline[] = []
-  for (const lane of lanes.shown) {
+  for (const lane of lanes.visibleLanes) {
     const { name: instance, service, kind } = trace.lane(lane)
     if (kind !== 'service' || values.countOf(lane) > maxLines) continue
     const crashes = values.crashesOf(lane)
-    for (const { name, told: updates } of values.histories(lane)) {
+    for (const { name, changes: updates } of values.histories(lane)) {
       const labels = new Set(updates.map(({ value }) => toLabel(value)))
       if (labels.has(null) || labels.size < 2 || labels.size > maxDistinctValues) continue
       if (updates.length > maxUpdates) continue
@@ -48,7 +48,7 @@ export function buildStateTimelines(
               : getTimeMs(next)
         return value === undefined ? [] : [{ fromMs: getTimeMs(row), toMs, value: toLabel(value)! }]
       })
-      lines.push({ label: `${instance} ${name}`, service, stays: intervals })
+      lines.push({ label: `${instance} ${name}`, service, intervals })
     }
   }
   return lines.slice(0, maxLines)

@@ -5,10 +5,10 @@ import { limitChartToCursor } from './limit-chart-to-cursor.ts'
 test('adds a late event to its window only after it has been reported', () => {
   const votes = { name: 'stream.votes', kind: 'count' as const, stepMs: 10, points: [] }
   const observations = [
-    { row: 1, toldUs: 2_000, atMs: 1, by: 1 },
-    { row: 2, toldUs: 12_000, atMs: 11, by: 2 },
+    { row: 1, recordedUs: 2_000, atMs: 1, by: 1 },
+    { row: 2, recordedUs: 12_000, atMs: 11, by: 2 },
     // This event belongs to the first window but is reported long after that window ended.
-    { row: 7, toldUs: 40_000, atMs: 9, by: 5 },
+    { row: 7, recordedUs: 40_000, atMs: 9, by: 5 },
   ]
   const declared = [{ title: 'Votes', unit: 'in 10 ms', series: ['stream.votes'], windowMs: 10 }]
   const [chart] = buildMetricCharts([votes], declared, ['stream'], () => observations)

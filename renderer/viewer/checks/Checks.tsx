@@ -52,7 +52,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
           />
         ))}
       </ul>
-      {spec && result.host !== 'threads' && <CrossRunChecks of={spec} />}
+      {spec && result.host !== 'threads' && <CrossRunChecks request={spec} />}
       {result.checks.length === 0 && !problem && (
         <EmptyState>{t('checks.thisLabChecksNothing')}</EmptyState>
       )}
@@ -71,7 +71,7 @@ function CheckItem({
 }) {
   const store = useRunStore()
   const rows = useRun((run) => run.rows)
-  const { words: description, link } = describeCheckOutcome(check, events)
+  const { label: description, link } = describeCheckOutcome(check, events)
   const row = Math.min(check.witness?.event ?? rows, rows)
   return (
     <li className={getCheckResultLabel(check).replace(' ', '-')}>

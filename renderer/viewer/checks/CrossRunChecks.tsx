@@ -16,13 +16,13 @@ import {
  * Lists the lab's checks that compare several runs. They are evaluated on demand, and each run can
  * be opened.
  */
-export function CrossRunChecks({ of: request }: { of: ApiParams<'startRun'> }) {
+export function CrossRunChecks({ request }: { request: ApiParams<'startRun'> }) {
   const comparisons = useStore(
     labStore,
     ({ contents }) => contents?.summary.description?.comparisons,
   )
   const state = useStore(crossRunChecksStore, (item) => item)
-  const isRequested = state.of === request
+  const isRequested = state.request === request
   const results = isRequested ? state.results : null
   if (comparisons === undefined || comparisons.length === 0) return null
   return (
@@ -44,7 +44,7 @@ export function CrossRunChecks({ of: request }: { of: ApiParams<'startRun'> }) {
       <ul className="checks" aria-label={t('checks.overSeveralRuns')}>
         {comparisons.map(({ name, runs }) => {
           const result = results?.find((item) => item.name === name)
-          return <ComparisonItem key={name} {...{ name, runs, result, of: request }} />
+          return <ComparisonItem key={name} {...{ name, runs, result, request }} />
         })}
       </ul>
     </>
@@ -60,9 +60,9 @@ function ComparisonItem(props: {
   name: string
   runs: readonly string[]
   result: ComparisonResult | undefined
-  of: ApiParams<'startRun'>
+  request: ApiParams<'startRun'>
 }) {
-  const { name, runs, result, of: request } = props
+  const { name, runs, result, request } = props
   const [icon, outcome] = getOutcome(result)
   return (
     <li className={outcome.replace(' ', '-')}>
@@ -76,7 +76,7 @@ function ComparisonItem(props: {
           {result === undefined && t('checks.compares', { runs: runs.join(', ') })}
           {result?.judged === false && result.because}
           {result?.judged &&
-            result.runs.map((run) => <MeasuredRunLink key={run.name} {...{ run, of: request }} />)}
+            result.runs.map((run) => <MeasuredRunLink key={run.name} {...{ run, request }} />)}
           {result?.judged && result.unit}
         </p>
       </div>
@@ -85,7 +85,7 @@ function ComparisonItem(props: {
 }
 
 /** Shows a run's measured value, with a link that makes it the current run. */
-function MeasuredRunLink({ run, of: request }: { run: ComparisonRun; of: ApiParams<'startRun'> }) {
+function MeasuredRunLink({ run, request }: { run: ComparisonRun; request: ApiParams<'startRun'> }) {
   return (
     <>
       {run.name} <b className="num">{formatCount(run.value)}</b>{' '}

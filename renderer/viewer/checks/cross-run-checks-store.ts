@@ -12,14 +12,14 @@ type RunRequest = ApiParams<'startRun'>
 /** The evaluation belongs to one run, whose seed and code all of the compared runs use. */
 export interface CrossRunChecksState {
   /** The request of that run, or null until an evaluation is requested. */
-  of: RunRequest | null
+  request: RunRequest | null
   run: number | null
   /** Null while the runs are in progress. */
   results: readonly ComparisonResult[] | null
   problem: string | null
 }
 
-const initialState: CrossRunChecksState = { of: null, run: null, results: null, problem: null }
+const initialState: CrossRunChecksState = { request: null, run: null, results: null, problem: null }
 
 /** The most recent evaluation. */
 export const crossRunChecksStore = createStore<CrossRunChecksState>(initialState)
@@ -34,7 +34,7 @@ function listen(): void {
     // The result can arrive before the response that assigns the run ID. In that case it is
     // recognized by its `comparisons` field.
     const isOurs = state.run === null ? comparisons !== undefined : state.run === run
-    if (state.of === null || state.results !== null || !isOurs) return
+    if (state.request === null || state.results !== null || !isOurs) return
     crossRunChecksStore.set({ run, results: comparisons ?? [], problem: error?.message ?? null })
   })
 }
@@ -42,15 +42,15 @@ function listen(): void {
 /** Runs all of the lab's comparisons with the seed and code of the given run. */
 export async function evaluateCrossRunChecks(request: RunRequest): Promise<void> {
   listen()
-  crossRunChecksStore.set({ ...initialState, of: request })
+  crossRunChecksStore.set({ ...initialState, request })
   const { lab, variant, base, scenario, seed, code, definition } = request
   const params = { lab, variant, base, scenario, seed, code, definition, knobs: {}, faults: [] }
   try {
     const { run } = await getRpcClient().startSweep({ ...params, mode: 'comparisons', seeds: 1 })
-    if (crossRunChecksStore.get().of === request) crossRunChecksStore.set({ run })
+    if (crossRunChecksStore.get().request === request) crossRunChecksStore.set({ run })
     else void getRpcClient().stopRun({ run })
   } catch (error) {
-    if (crossRunChecksStore.get().of !== request) return
+    if (crossRunChecksStore.get().request !== request) return
     crossRunChecksStore.set({ results: [], problem: toApiFailure(error).message })
   }
 }

@@ -56,7 +56,11 @@ export function RunLogPane() {
           {t('log.countLines', { count: log.found.length })}
         </span>
       </div>
-      {log.found.length === 0 && log.seen >= rows ? <EmptyLog log={log} /> : <LogLines log={log} />}
+      {log.found.length === 0 && log.searchedRows >= rows ? (
+        <EmptyLog log={log} />
+      ) : (
+        <LogLines log={log} />
+      )}
     </div>
   )
 }
@@ -90,7 +94,7 @@ function useLogRows(scope: LogEventScope, text: string): IncrementalLogSearch {
       rerender((count) => count + 1)
       if (!done) frame = requestAnimationFrame(search)
     }
-    if (log.seen < rows) frame = requestAnimationFrame(search)
+    if (log.searchedRows < rows) frame = requestAnimationFrame(search)
     return () => cancelAnimationFrame(frame)
   }, [log, rows])
   return log
@@ -109,7 +113,7 @@ function LogLines({ log }: { log: IncrementalLogSearch }) {
       count={log.found.length}
       cursor={cursor}
       isAt={cursor >= 0}
-      onGo={(index) => {
+      onNavigate={(index) => {
         store.pause()
         store.seek(log.found.at(index))
       }}

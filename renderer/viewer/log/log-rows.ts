@@ -49,7 +49,7 @@ const maxSearchedChars = 400
 export class IncrementalLogSearch {
   readonly query: LogSearchQuery
   readonly found = new Uint32List()
-  seen = 0
+  searchedRows = 0
   readonly #trace: TraceReader
   readonly #terms: readonly string[]
 
@@ -64,13 +64,14 @@ export class IncrementalLogSearch {
    * complete.
    */
   extend(to: number, isOverBudget: () => boolean): boolean {
-    while (this.seen < to) {
-      const end = Math.min(to, this.seen + rowsPerSlice)
-      for (let row = this.seen + 1; row <= end; row++) if (this.#matches(row)) this.found.push(row)
-      this.seen = end
+    while (this.searchedRows < to) {
+      const end = Math.min(to, this.searchedRows + rowsPerSlice)
+      for (let row = this.searchedRows + 1; row <= end; row++)
+        if (this.#matches(row)) this.found.push(row)
+      this.searchedRows = end
       if (isOverBudget()) break
     }
-    return this.seen >= to
+    return this.searchedRows >= to
   }
 
   #matches(row: number): boolean {

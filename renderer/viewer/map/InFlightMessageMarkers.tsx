@@ -18,13 +18,13 @@ const charWidthPx = 6.4
 /** Draws each in-flight message at its current position. */
 export function InFlightMessageMarkers(props: { map: MapLayout; lanes: LanesByMapNode }) {
   const { map, lanes } = props
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const row = useRun((run) => run.cursorRow)
   const nowUs = useRun((run) => run.nowUs)
   const colours = useLaneColours()
-  const { trace } = readings
+  const { trace } = indexes
   const followed = row === 0 ? 0 : trace.request(row)
-  return getInFlightMessages(readings, lanes, row, nowUs).map((message) => {
+  return getInFlightMessages(indexes, lanes, row, nowUs).map((message) => {
     const { key } = message
     const isFollowed = followed !== 0 && trace.request(key) === followed
     return (

@@ -17,25 +17,25 @@ const minWidthPx = 40
  * service is down.
  */
 export function LoadGeneratorCallLabels({ map, lanes }: { map: MapLayout; lanes: LanesByMapNode }) {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const row = useRun((run) => run.cursorRow)
-  const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.traffic.count))
+  const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.indexes.traffic.count))
   // The indexed trace is mutated in place, so the link count signals when to recompute.
   const names = useMemo(() => {
     const namesByNode = new Map<string, string>()
     if (linkCount === 0) return namesByNode
     for (const [nodeId, [lane]] of lanes) {
-      const calls = readings.traffic.all.filter(({ from }) => from === lane)
+      const calls = indexes.traffic.all.filter(({ from }) => from === lane)
       const [firstCall] = calls
       const isMixed = calls.some(({ name, hasOthers }) => hasOthers || name !== firstCall!.name)
       if (firstCall !== undefined)
         namesByNode.set(nodeId, isMixed ? `${firstCall.name} …` : firstCall.name)
     }
     return namesByNode
-  }, [readings, linkCount, lanes])
+  }, [indexes, linkCount, lanes])
   const isCrashed = (nodeId: string) =>
     (lanes.get(nodeId) ?? []).every(
-      (lane) => getInstanceSnapshot(readings, lane, row).state === 'crashed',
+      (lane) => getInstanceSnapshot(indexes, lane, row).state === 'crashed',
     )
   const findServiceBelow = ({ x, w, y, h }: MapCardLayout) =>
     map.cards.find((card) => {
@@ -47,7 +47,7 @@ export function LoadGeneratorCallLabels({ map, lanes }: { map: MapLayout; lanes:
   const loads = map.cards.filter(({ kind }) => kind === 'load')
   return loads.map((load) => {
     const service = findServiceBelow(load)
-    const name = names.get(load.party)
+    const name = names.get(load.nodeId)
     if (service === undefined || name === undefined) return null
     const left = load.x + load.w / 2 + gapPx
     const next = loads.filter(({ x, y }) => y === load.y && x > load.x).map(({ x, w }) => x + w / 2)
@@ -55,8 +55,8 @@ export function LoadGeneratorCallLabels({ map, lanes }: { map: MapLayout; lanes:
     if (width < minWidthPx) return null
     const style = { left, top: load.y + load.h, maxWidth: width, height: mapDimensionsPx.drop }
     return (
-      <span key={load.party} className="map-call cut" style={style}>
-        {isCrashed(service.party) ? <b>{t('map.noAnswer')}</b> : name}
+      <span key={load.nodeId} className="map-call cut" style={style}>
+        {isCrashed(service.nodeId) ? <b>{t('map.noAnswer')}</b> : name}
       </span>
     )
   })

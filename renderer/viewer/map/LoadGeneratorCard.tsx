@@ -9,8 +9,8 @@ interface LaneProps {
 
 /** The card for an external client, with its current request rate. */
 export function LoadGeneratorCard({ card, lanes, tabIndex, onFocus }: MapCardProps & LaneProps) {
-  const rate = useRun(({ readings, cursorRow }) =>
-    lanes.reduce((sum, lane) => sum + readings.traffic.rateAt(lane, cursorRow), 0),
+  const rate = useRun(({ indexes, cursorRow }) =>
+    lanes.reduce((sum, lane) => sum + indexes.traffic.rateAt(lane, cursorRow), 0),
   )
   return (
     <div

@@ -8,9 +8,9 @@ const visibleRecords = 8
 
 /** Shows one row per partition of a log, with its latest records and the consumers' progress. */
 export function LogPartitionRows({ topic }: { topic: string }) {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const row = useRun((run) => run.cursorRow)
-  return readings.partitions
+  return indexes.partitions
     .at(topic, row)
     .slice(0, maxDisplayedPartitions)
     .map((partition) => <PartitionRow key={partition.number} partition={partition} />)

@@ -11,12 +11,12 @@ const visibleSlots = 5
 
 /** The card for a topic or queue, or for the broker when it represents all of them. */
 export function QueueCard({ card, tabIndex, onFocus }: MapCardProps) {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const row = useRun((run) => run.cursorRow)
   const backlogs = new Map(
-    readings.queues.backlogsAt(row).map(({ name, count }) => [getQueueNodeId(name), count]),
+    indexes.queues.backlogsAt(row).map(({ name, count }) => [getQueueNodeId(name), count]),
   )
-  const queues = card.topics.length > 0 ? card.topics : [card.party]
+  const queues = card.topics.length > 0 ? card.topics : [card.nodeId]
   const total = queues.reduce((sum, id) => sum + (backlogs.get(id) ?? 0), 0)
   return (
     <div
@@ -28,7 +28,7 @@ export function QueueCard({ card, tabIndex, onFocus }: MapCardProps) {
       onFocus={onFocus}
     >
       {card.topics.length > 0 ? (
-        <BrokerQueueList card={card} waits={backlogs} />
+        <BrokerQueueList card={card} backlogs={backlogs} />
       ) : (
         <>
           <span className="cut">{card.name}</span>
@@ -41,7 +41,7 @@ export function QueueCard({ card, tabIndex, onFocus }: MapCardProps) {
 
 /** The details of an exchange, log, or queue, shown below its name. */
 function QueueDetails({ name, waiting }: { name: string; waiting: number }) {
-  const { bindings, partitions } = useRun((run) => run.readings)
+  const { bindings, partitions } = useRun((run) => run.indexes)
   const type = bindings.types.get(name)
   if (type !== undefined) return <span>{t('map.exchange', { type })}</span>
   if (partitions.countOf(name) > 0) return <LogPartitionRows topic={name} />
@@ -69,9 +69,9 @@ function BacklogSlots({ count }: { count: number }) {
 /** Lists as many queues as fit, longest first. */
 function BrokerQueueList(props: {
   card: MapCardProps['card']
-  waits: ReadonlyMap<string, number>
+  backlogs: ReadonlyMap<string, number>
 }) {
-  const { card, waits: backlogs } = props
+  const { card, backlogs } = props
   const sorted = [...card.topics].sort((a, b) => (backlogs.get(b) ?? 0) - (backlogs.get(a) ?? 0))
   const maxLines = 3 + card.lines
   const shown = sorted.length > maxLines ? sorted.slice(0, maxLines - 1) : sorted

@@ -8,9 +8,9 @@ import { computeRegionFrames } from './region-frames.ts'
  * region.
  */
 export function RegionFrames({ map, lanes }: { map: MapLayout; lanes: LanesByMapNode }) {
-  const trace = useRun((run) => run.readings.trace)
+  const trace = useRun((run) => run.indexes.trace)
   const getRegion = (nodeId: string) => trace.lane(lanes.get(nodeId)?.[0] ?? 0).place
-  return computeRegionFrames(map.cards, getRegion).map(({ place, x, y, w, h }) => (
-    <div key={place} className="map-frame" style={{ left: x, top: y, width: w, height: h }} />
+  return computeRegionFrames(map.cards, getRegion).map(({ region, x, y, w, h }) => (
+    <div key={region} className="map-frame" style={{ left: x, top: y, width: w, height: h }} />
   ))
 }

@@ -23,9 +23,9 @@ import { useSourceLineLookup } from './source-line-lookup.ts'
 
 /** The card for one instance of a service, or for all instances if they share a card. */
 export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) {
-  const { card, lanes, isApart, tabIndex, onFocus } = props
-  const readings = useRun((run) => run.readings)
-  const fullTrace = useRun((run) => (run.cover?.run ?? run).readings)
+  const { card, lanes, isUnused, tabIndex, onFocus } = props
+  const indexes = useRun((run) => run.indexes)
+  const fullTrace = useRun((run) => (run.cover?.run ?? run).indexes)
   const row = useRun((run) => run.cursorRow)
   const colours = useLaneColours()
   const getCodeLine = useSourceLineLookup()
@@ -33,13 +33,13 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
   const cardLanes = isShared ? lanes : [lanes[Math.max(0, card.replica - 1)]!]
   const instances = cardLanes
     .filter((lane) => lane !== undefined)
-    .map((lane) => getInstanceSnapshot(readings, lane, row, fullTrace))
+    .map((lane) => getInstanceSnapshot(indexes, lane, row, fullTrace))
   const [instance] = instances
   if (instance === undefined) return null
-  const activity = getInstanceActivity(readings, instance, row, isShared ? 0 : card.lines)
+  const activity = getInstanceActivity(indexes, instance, row, isShared ? 0 : card.lines)
   const line = isShared ? '' : getCodeLine(activity.executing)
   const { state } = isShared ? { state: 'idle' as const } : instance
-  const { service, place } = readings.trace.lane(instance.lane)
+  const { service, place } = indexes.trace.lane(instance.lane)
   const openCode = () => {
     showLabFile(activity.executing?.file ?? `${service}.ts`)
     showWindowView('code')
@@ -48,7 +48,7 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
     <div
       role="option"
       aria-selected={false}
-      className={`map-card service ${state}${isApart ? ' apart' : ''}`}
+      className={`map-card service ${state}${isUnused ? ' apart' : ''}`}
       style={getMapCardStyle(card, colours(instance.lane))}
       onClick={openCode}
       onDoubleClick={() => showRunView('tables')}
@@ -70,7 +70,7 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
           <span className="map-state">
             {state === 'crashed' && <Icon name="cross" size={11} />}
             <span className="cut">
-              {isApart
+              {isUnused
                 ? t('map.takesNoPart')
                 : isShared
                   ? formatInstanceCount(instances.filter(isPresent))
@@ -79,8 +79,8 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
           </span>
         </header>
         {isShared && <ReplicaChips instances={instances} />}
-        <InstanceDetails inside={activity} line={line} room={card.lines} now={row} />
-        {state === 'idle' && !isApart && activity.values.length < card.lines && (
+        <InstanceDetails activity={activity} line={line} availableLines={card.lines} now={row} />
+        {state === 'idle' && !isUnused && activity.values.length < card.lines && (
           <IdleHint lanes={lanes} cardLanes={cardLanes} />
         )}
       </div>
@@ -107,12 +107,12 @@ function formatInstanceCount(present: readonly InstanceSnapshot[]): string {
 /** The states in which an instance does no work. */
 const inactiveStates: ReadonlySet<string> = new Set(['crashed', 'frozen', 'starting', 'gone'])
 
-function formatStatus({ state, working, waiting }: InstanceSnapshot): string {
+function formatStatus({ state, activeHandlers, waiting }: InstanceSnapshot): string {
   if (state === 'absent') return t('map.notThereYet')
   if (inactiveStates.has(state)) return t('map.state', { state })
   const parts = [
     ...(state === 'slow' || state === 'draining' ? [t('map.state', { state })] : []),
-    t('map.works', { working }),
+    t('map.works', { working: activeHandlers }),
     ...(waiting > 0 ? [t('map.wait', { waiting })] : []),
   ]
   return parts.join(', ')
@@ -120,17 +120,17 @@ function formatStatus({ state, working, waiting }: InstanceSnapshot): string {
 
 /** Shows the executing line, followed by as many state values as fit. */
 function InstanceDetails(props: {
-  inside: InstanceActivity
+  activity: InstanceActivity
   line: string
-  room: number
+  availableLines: number
   now: number
 }) {
-  const { inside: activity, line, room, now } = props
+  const { activity, line, availableLines, now } = props
   const { executing, values } = activity
-  const shown = values.slice(0, room - (line === '' ? 0 : 1))
+  const shown = values.slice(0, availableLines - (line === '' ? 0 : 1))
   return (
     <>
-      {line !== '' && room > 0 && (
+      {line !== '' && availableLines > 0 && (
         <code className="map-line cut">
           <span>{executing!.line}</span> {line}
         </code>
@@ -144,22 +144,22 @@ function InstanceDetails(props: {
 
 /** Shows an idle instance's last HTTP response, or the calls and messages that it waits for. */
 function IdleHint({ lanes, cardLanes }: Record<'lanes' | 'cardLanes', readonly number[]>) {
-  const readings = useRun((run) => run.readings)
-  const responseRow = useRun(({ readings: { traffic }, cursorRow }) =>
+  const indexes = useRun((run) => run.indexes)
+  const responseRow = useRun(({ indexes: { traffic }, cursorRow }) =>
     Math.max(...cardLanes.map((lane) => traffic.findLastHttpResponse(lane, cursorRow))),
   )
-  const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.traffic.count))
+  const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.indexes.traffic.count))
   // The indexed trace is mutated in place, so the link count signals when to recompute.
   const names = useMemo(() => {
     const incoming =
-      linkCount === 0 ? [] : readings.traffic.all.filter(({ to }) => lanes.includes(to))
+      linkCount === 0 ? [] : indexes.traffic.all.filter(({ to }) => lanes.includes(to))
     return [...new Set(incoming.map(({ name }) => name))]
-  }, [readings, linkCount, lanes])
-  const status = readHttpResponse(readings.trace, responseRow)?.status
+  }, [indexes, linkCount, lanes])
+  const status = readHttpResponse(indexes.trace, responseRow)?.status
   if (status !== undefined) {
     return (
       <span className={status >= 500 ? 'map-fact failed' : 'map-fact'}>
-        <span className="cut">{readings.trace.name(responseRow)}</span>
+        <span className="cut">{indexes.trace.name(responseRow)}</span>
         <b className="num">{status}</b>
       </span>
     )

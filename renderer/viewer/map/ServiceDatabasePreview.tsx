@@ -14,13 +14,13 @@ export function ServiceDatabasePreview(props: {
   widthPx: number
 }) {
   const { lane, rows, widthPx } = props
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const shapes = useRun((run) => run.shapes)
   const row = useRun((run) => run.cursorRow)
-  const { name, service, database = '' } = readings.trace.lane(lane)
+  const { name, service, database = '' } = indexes.trace.lane(lane)
   // An instance may have its own database.
   const owner = shapes.some((shape) => shape.service === name) ? name : service
-  const state = getDatabaseFaultState(readings, database, row)
+  const state = getDatabaseFaultState(indexes, database, row)
   return (
     <div className={`map-disk ${state ?? ''}`}>
       <DatabaseTablePreviews

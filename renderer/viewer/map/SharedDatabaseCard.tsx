@@ -10,10 +10,10 @@ import { DatabaseTablePreviews } from './TablePreviews.tsx'
 
 /** The card for a shared database, with the tables of every service that uses it. */
 export function SharedDatabaseCard({ card, tabIndex, onFocus }: MapCardProps) {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const row = useRun((run) => run.cursorRow)
-  const name = parseDatabaseNodeId(card.party)!
-  const state = getDatabaseFaultState(readings, name, row)
+  const name = parseDatabaseNodeId(card.nodeId)!
+  const state = getDatabaseFaultState(indexes, name, row)
   const showTables = () => showRunView('tables')
   return (
     <div
@@ -34,7 +34,7 @@ export function SharedDatabaseCard({ card, tabIndex, onFocus }: MapCardProps) {
         {renderDatabaseFaultLabel(state) ?? <span className="map-state">{t('map.database')}</span>}
       </header>
       <DatabaseTablePreviews
-        owners={getDatabaseTableOwners(readings, name)}
+        owners={getDatabaseTableOwners(indexes, name)}
         rows={card.disk}
         widthPx={card.w}
       />

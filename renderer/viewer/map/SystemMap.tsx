@@ -37,15 +37,15 @@ export function SystemMap() {
 const emptySet: ReadonlySet<string> = new Set()
 
 function MapContent({ map }: { map: MapLayout }) {
-  const readings = useRun((run) => run.readings)
-  const laneCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.lanes.shown.length))
+  const indexes = useRun((run) => run.indexes)
+  const laneCount = useRun((run) => (run.rows === 0 ? 0 : run.indexes.lanes.visibleLanes.length))
   // The indexed trace is mutated in place, so the lane count signals when to recompute.
   const lanes = useMemo(
-    (): LanesByMapNode => (laneCount === 0 ? new Map() : groupLanesByNode(readings)),
-    [readings, laneCount],
+    (): LanesByMapNode => (laneCount === 0 ? new Map() : groupLanesByNode(indexes)),
+    [indexes, laneCount],
   )
-  const fullTrace = useRun(({ phase, cover, readings }) =>
-    phase === 'done' ? (cover?.run.readings ?? readings) : null,
+  const fullTrace = useRun(({ phase, cover, indexes }) =>
+    phase === 'done' ? (cover?.run.indexes ?? indexes) : null,
   )
   const linkCount = useRun(() => fullTrace?.traffic.count ?? 0)
   const unusedNodes = useMemo(
@@ -58,7 +58,7 @@ function MapContent({ map }: { map: MapLayout }) {
       <RegionFrames map={map} lanes={lanes} />
       <SystemMapEdges map={map} lanes={lanes} />
       <LoadGeneratorCallLabels map={map} lanes={lanes} />
-      <SystemMapCards map={map} lanes={lanes} apart={unusedNodes} />
+      <SystemMapCards map={map} lanes={lanes} unusedNodes={unusedNodes} />
       <InFlightMessageMarkers map={map} lanes={lanes} />
       <UnsentMessageMarkers map={map} lanes={lanes} />
     </div>

@@ -12,9 +12,9 @@ import { SharedDatabaseCard } from './SharedDatabaseCard.tsx'
 export function SystemMapCards(props: {
   map: MapLayout
   lanes: LanesByMapNode
-  apart: ReadonlySet<string>
+  unusedNodes: ReadonlySet<string>
 }) {
-  const { map, lanes, apart } = props
+  const { map, lanes, unusedNodes } = props
   const [focusedIndex, setFocusedIndex] = useState(0)
   const list = useRef<HTMLDivElement>(null)
   const handleKeyDown = (event: KeyboardEvent) => {
@@ -30,11 +30,11 @@ export function SystemMapCards(props: {
       {map.cards.map((card, i) => {
         const cardProps = {
           card,
-          isApart: apart.has(card.party),
+          isUnused: unusedNodes.has(card.nodeId),
           tabIndex: i === Math.min(focusedIndex, map.cards.length - 1) ? 0 : -1,
           onFocus: () => setFocusedIndex(i),
         }
-        return <CardByKind key={`${card.party} ${card.replica}`} {...cardProps} lanes={lanes} />
+        return <CardByKind key={`${card.nodeId} ${card.replica}`} {...cardProps} lanes={lanes} />
       })}
     </div>
   )
@@ -51,7 +51,7 @@ const keyDeltas: Readonly<Record<string, number>> = {
 
 function CardByKind(props: MapCardProps & { lanes: LanesByMapNode }) {
   const { lanes, ...cardProps } = props
-  const nodeLanes = lanes.get(cardProps.card.party)
+  const nodeLanes = lanes.get(cardProps.card.nodeId)
   if (cardProps.card.kind === 'queue') return <QueueCard {...cardProps} />
   if (cardProps.card.kind === 'disk') return <SharedDatabaseCard {...cardProps} />
   if (cardProps.card.kind === 'load')

@@ -11,15 +11,15 @@ const arrowheadPx = 6
 
 /** Draws the connections between nodes. A connection is red if no messages can get through. */
 export function SystemMapEdges({ map, lanes }: { map: MapLayout; lanes: LanesByMapNode }) {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const row = useRun((run) => run.cursorRow)
-  const partitions = getPartitionedNodePairs(readings, lanes, row)
-  const isCrashed = ({ party: nodeId, replica, kind }: MapCardLayout) => {
+  const partitions = getPartitionedNodePairs(indexes, lanes, row)
+  const isCrashed = ({ nodeId, replica, kind }: MapCardLayout) => {
     const database = parseDatabaseNodeId(nodeId)
-    if (database !== undefined) return getDatabaseFaultState(readings, database, row) === 'crashed'
+    if (database !== undefined) return getDatabaseFaultState(indexes, database, row) === 'crashed'
     const nodeLanes = lanes.get(nodeId) ?? []
     const cardLanes = replica === 0 ? nodeLanes : nodeLanes.slice(replica - 1, replica)
-    const states = cardLanes.map((lane) => getInstanceSnapshot(readings, lane, row).state)
+    const states = cardLanes.map((lane) => getInstanceSnapshot(indexes, lane, row).state)
     return kind === 'service' && states.every((state) => state === 'crashed')
   }
   const isQueue = (nodeId: string) =>
@@ -36,7 +36,7 @@ export function SystemMapEdges({ map, lanes }: { map: MapLayout; lanes: LanesByM
       {map.lines.map((line) => (
         <g key={line.path} className={isBlocked(line) ? 'cut-off' : undefined}>
           <path d={line.path} />
-          {line.tip && <Arrowhead path={line.path} />}
+          {line.hasArrowhead && <Arrowhead path={line.path} />}
           {line.tail && <Arrowhead path={line.path} isTail />}
           {isPartitioned(line) && <PartitionLabel path={line.path} />}
         </g>

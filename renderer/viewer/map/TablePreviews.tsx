@@ -29,7 +29,7 @@ export function DatabaseTablePreviews(props: {
   /** A label for the database's fault state. */
   faultLabel?: ReactNode
 }) {
-  const { owners: keepers, rows, widthPx, faultLabel: ails } = props
+  const { owners, rows, widthPx, faultLabel: ails } = props
   const tables = useRun((run) => run.tables)
   const shapes = useRun((run) => run.shapes)
   const changes = useRun((run) => run.changes)
@@ -38,14 +38,14 @@ export function DatabaseTablePreviews(props: {
   const isEnd = useRun((run) => run.cursorRow === run.rows && run.result !== null)
   const checks = useRun((run) => run.result?.checks)
   const missing = checks?.flatMap((check) => check.missing ?? []) ?? []
-  const sought = isEnd ? missing.map(({ value }) => value) : []
+  const missingKeys = isEnd ? missing.map(({ value }) => value) : []
   const request = row === 0 ? 0 : reader.request(row)
-  const ownedTables = tables?.seek(row).filter(({ service }) => keepers.has(service)) ?? []
+  const ownedTables = tables?.seek(row).filter(({ service }) => owners.has(service)) ?? []
   // The name and the rows each get a line, or share one if space is limited.
   const hasSeparateLines = rows >= 2 * ownedTables.length
   const availablePx = widthPx - paddingPx - (hasSeparateLines ? 0 : inlineLabelPx)
   const wantedLines = countExtraTablePreviewLines({
-    shapes: shapes.filter(({ service }) => keepers.has(service)),
+    shapes: shapes.filter(({ service }) => owners.has(service)),
     changes,
   })
   const lines = distributeTablePreviewLines(wantedLines, rows - 2 * ownedTables.length)
@@ -56,7 +56,7 @@ export function DatabaseTablePreviews(props: {
     const { service, table: name } = table
     const isSame = (candidate: { service: string; table: string }) =>
       candidate.service === service && candidate.table === name
-    const context = { row, follows, missing: missing.filter(isSame), isEnd, sought }
+    const context = { row, follows, missing: missing.filter(isSame), isEnd, missingKeys }
     const preview = buildTablePreview(
       table,
       shapes.find(isSame),
@@ -73,9 +73,9 @@ export function DatabaseTablePreviews(props: {
         title={t('map.of', { name, service })}
       >
         <TablePreviewRows
-          tray={preview}
+          preview={preview}
           lines={hasSeparateLines ? (lines[i] ?? 1) : 0}
-          ails={i === 0 && ails}
+          faultLabel={i === 0 && ails}
         />
       </div>
     )
@@ -87,13 +87,13 @@ const getTokenClass = ({ isFollowed, isFresh, isMissing }: TablePreviewToken): s
 
 /** If `lines` is 0, the tokens appear next to the table name. */
 function TablePreviewRows({
-  tray: preview,
+  preview,
   lines,
-  ails,
+  faultLabel,
 }: {
-  tray: TablePreviewData
+  preview: TablePreviewData
   lines: number
-  ails: ReactNode
+  faultLabel: ReactNode
 }) {
   const { table, count, tokens } = preview
   const cells = tokens.map((token) => (
@@ -106,8 +106,8 @@ function TablePreviewRows({
     <>
       <span className="map-fact">
         <span className="cut">{table}</span>
-        {ails}
-        {lines === 0 && !ails && <span className="map-tokens">{cells}</span>}
+        {faultLabel}
+        {lines === 0 && !faultLabel && <span className="map-tokens">{cells}</span>}
         <b className="num">{formatCount(count)}</b>
       </span>
       {lines > 0 && (

@@ -15,19 +15,19 @@ const minCaptionPathPx = 60
  * instance restarts.
  */
 export function UnsentMessageMarkers({ map, lanes }: { map: MapLayout; lanes: LanesByMapNode }) {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const row = useRun((run) => run.cursorRow)
   const getCodeLine = useSourceLineLookup()
   return [...lanes].flatMap(([nodeId, nodeLanes]) =>
     nodeLanes.map((lane, i) => {
-      const instance = getInstanceSnapshot(readings, lane, row)
+      const instance = getInstanceSnapshot(indexes, lane, row)
       if (instance.state !== 'crashed') return null
-      const activity = getInstanceActivity(readings, instance, row, 0)
-      const ghost = findUnsentMessage(readings, activity, getCodeLine(activity.executing))
+      const activity = getInstanceActivity(indexes, instance, row, 0)
+      const ghost = findUnsentMessage(indexes, activity, getCodeLine(activity.executing))
       if (ghost === undefined) return null
-      const from = { party: nodeId, replica: i + 1 }
+      const from = { nodeId, replica: i + 1 }
       const to = [getQueueNodeId(ghost.name), `service:${ghost.name}`]
-        .map((id) => ({ party: id, replica: 1 }))
+        .map((id) => ({ nodeId: id, replica: 1 }))
         .find((end) => findMapCardForEndpoint(map, end) !== undefined)
       const route = to && findMessagePath(map, from, to)
       return route && <GhostMessage key={lane} path={route.path} id={ghost.id} />

@@ -30,10 +30,10 @@ export const getQueueNodeId = (name: string): string => `queue:${name}`
 const deadLetterSuffix = '.dead'
 
 /** Groups the lanes of services and loads by node, with replicas in numerical order. */
-export function groupLanesByNode(readings: IndexedTrace): LanesByMapNode {
+export function groupLanesByNode(indexes: IndexedTrace): LanesByMapNode {
   const groups = new Map<string, number[]>()
-  for (const number of readings.lanes.shown) {
-    const lane = readings.trace.lane(number)
+  for (const number of indexes.lanes.visibleLanes) {
+    const lane = indexes.trace.lane(number)
     if (lane.kind === 'broker' || lane.kind === 'database') continue
     groups.set(getLaneNodeId(lane), [...(groups.get(getLaneNodeId(lane)) ?? []), number])
   }
@@ -45,38 +45,38 @@ export function groupLanesByNode(readings: IndexedTrace): LanesByMapNode {
  * Returns the nodes that sent and received nothing in the whole run, because the variant does not
  * use them.
  */
-export function findUnusedMapNodes(readings: IndexedTrace): ReadonlySet<string> {
-  const ends = readings.traffic.all.flatMap(({ from, to }) => [from, to])
-  const activeIds = new Set(ends.map((lane) => getLaneNodeId(readings.trace.lane(lane))))
-  return new Set([...groupLanesByNode(readings).keys()].filter((id) => !activeIds.has(id)))
+export function findUnusedMapNodes(indexes: IndexedTrace): ReadonlySet<string> {
+  const ends = indexes.traffic.all.flatMap(({ from, to }) => [from, to])
+  const activeIds = new Set(ends.map((lane) => getLaneNodeId(indexes.trace.lane(lane))))
+  return new Set([...groupLanesByNode(indexes).keys()].filter((id) => !activeIds.has(id)))
 }
 
 /** Builds the topology from the trace so far. `tables` are the tables that the services created. */
-export function buildSystemTopology(readings: IndexedTrace, tables: RunTableData): SystemTopology {
-  const lanes = groupLanesByNode(readings)
-  const messages = buildLinks(readings, lanes)
+export function buildSystemTopology(indexes: IndexedTrace, tables: RunTableData): SystemTopology {
+  const lanes = groupLanesByNode(indexes)
+  const messages = buildLinks(indexes, lanes)
   const queues = [...new Set(messages.flatMap(({ from, to }) => [from, to]))].filter(
     (id) => !lanes.has(id),
   )
-  const disks = findSharedDatabases(readings, lanes, tables)
+  const disks = findSharedDatabases(indexes, lanes, tables)
   const nodes = new Map<string, MapNode>()
   for (const [id, nodeLanes] of lanes) {
-    const { service, kind, place } = readings.trace.lane(nodeLanes[0]!)
+    const { service, kind, place } = indexes.trace.lane(nodeLanes[0]!)
     const name = place === undefined || place === service ? service : `${service} ${place}`
     if (kind !== 'service') nodes.set(id, { id, name, kind: 'load', place })
     else {
-      const values = Math.max(...nodeLanes.map((lane) => readings.values.countOf(lane)))
+      const values = Math.max(...nodeLanes.map((lane) => indexes.values.countOf(lane)))
       const isShared = disks.some(({ users }) => users.has(id))
-      const rows = isShared ? { disk: 0 } : getDatabasePreviewRows(readings, nodeLanes[0]!, tables)
+      const rows = isShared ? { disk: 0 } : getDatabasePreviewRows(indexes, nodeLanes[0]!, tables)
       const lines = 1 + Math.min(maxValues, values)
       nodes.set(id, { id, name, kind, place, replicas: nodeLanes.length, lines, ...rows })
     }
   }
-  for (const id of queues) nodes.set(id, createQueueNode(readings, id))
+  for (const id of queues) nodes.set(id, createQueueNode(indexes, id))
   for (const disk of disks) nodes.set(disk.id, createDatabaseMapNode(disk))
   const links = [...messages, ...disks.flatMap(getSharedDatabaseLinks)]
   return {
-    parties: sortByMessageFlow([...nodes.values()], links, countSentMessages(readings)),
+    parties: sortByMessageFlow([...nodes.values()], links, countSentMessages(indexes)),
     links,
   }
 }
@@ -96,29 +96,32 @@ function createQueueNode({ partitions, bindings }: IndexedTrace, id: string): Ma
   return { ...node, size: { w: Math.min(170, Math.round(bindingKeys.length * 6.3 + 14)), h: 74 } }
 }
 
-function buildLinks(readings: IndexedTrace, lanes: LanesByMapNode): MapNodeLink[] {
+function buildLinks(indexes: IndexedTrace, lanes: LanesByMapNode): MapNodeLink[] {
   const links = new Map<string, { from: string; to: string; between: [number, number][] }>()
   const add = (from: MapEndpoint, to: MapEndpoint) => {
-    const key = `${from.party} ${to.party}`
-    const link = links.get(key) ?? { from: from.party, to: to.party, between: [] }
+    const key = `${from.nodeId} ${to.nodeId}`
+    const link = links.get(key) ?? { from: from.nodeId, to: to.nodeId, between: [] }
     link.between.push([from.replica, to.replica])
     links.set(key, link)
   }
   const queues = new Set<string>()
-  for (const { from, to, name } of readings.traffic.all) {
-    const ends = [from, to].map((lane) => getMapEndpointForLane(readings, lanes, lane, name))
+  for (const { from, to, name } of indexes.traffic.all) {
+    const ends = [from, to].map((lane) => getMapEndpointForLane(indexes, lanes, lane, name))
     if (from === 0 || to === 0) queues.add(name)
     if (from !== to) add(ends[0]!, ends[1]!)
   }
-  for (const { exchange, to } of readings.bindings.all) {
-    add({ party: getQueueNodeId(exchange), replica: 1 }, { party: getQueueNodeId(to), replica: 1 })
+  for (const { exchange, to } of indexes.bindings.all) {
+    add(
+      { nodeId: getQueueNodeId(exchange), replica: 1 },
+      { nodeId: getQueueNodeId(to), replica: 1 },
+    )
   }
   for (const name of queues) {
     const sourceQueue = name.slice(0, -deadLetterSuffix.length)
     if (!name.endsWith(deadLetterSuffix) || !queues.has(sourceQueue)) continue
     add(
-      { party: getQueueNodeId(sourceQueue), replica: 1 },
-      { party: getQueueNodeId(name), replica: 1 },
+      { nodeId: getQueueNodeId(sourceQueue), replica: 1 },
+      { nodeId: getQueueNodeId(name), replica: 1 },
     )
   }
   return [...links.values()]
@@ -126,15 +129,15 @@ function buildLinks(readings: IndexedTrace, lanes: LanesByMapNode): MapNodeLink[
 
 /** Returns the map endpoint of a lane. For the broker, that is the named topic or queue. */
 export function getMapEndpointForLane(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   lanes: LanesByMapNode,
   lane: number,
   name: string,
 ): MapEndpoint {
-  const laneInfo = readings.trace.lane(lane)
-  if (lane === 0 || laneInfo.kind === 'broker') return { party: getQueueNodeId(name), replica: 1 }
+  const laneInfo = indexes.trace.lane(lane)
+  if (lane === 0 || laneInfo.kind === 'broker') return { nodeId: getQueueNodeId(name), replica: 1 }
   const nodeId = getLaneNodeId(laneInfo)
-  return { party: nodeId, replica: (lanes.get(nodeId)?.indexOf(lane) ?? 0) + 1 }
+  return { nodeId, replica: (lanes.get(nodeId)?.indexOf(lane) ?? 0) + 1 }
 }
 
 /** Counts the messages that each node sent. */

@@ -4,7 +4,7 @@ import type { MapCardLayout } from './layout/layout-types.ts'
 export interface MapCardProps {
   readonly card: MapCardLayout
   /** True if the node is unused in this run. */
-  readonly isApart: boolean
+  readonly isUnused: boolean
   readonly tabIndex: number
   readonly onFocus: () => void
 }

@@ -30,11 +30,11 @@ export const parseDatabaseNodeId = (nodeId: string): string | undefined =>
  * service.
  */
 export function findSharedDatabases(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   lanes: ReadonlyMap<string, readonly number[]>,
   { shapes, changes }: RunTableData,
 ): SharedDatabase[] {
-  const { trace } = readings
+  const { trace } = indexes
   const disks = new Map<string, Map<string, number[]>>()
   for (const [nodeId, nodeLanes] of lanes) {
     nodeLanes.forEach((lane, i) => {
@@ -47,7 +47,7 @@ export function findSharedDatabases(
   return [...disks].flatMap(([name, users]) => {
     const [first] = users.values()
     const isShared = users.size > 1 || (first!.length > 1 && first!.length <= maxSeparateReplicas)
-    const owners = getDatabaseTableOwners(readings, name)
+    const owners = getDatabaseTableOwners(indexes, name)
     const tables = { shapes: shapes.filter(({ service }) => owners.has(service)), changes }
     return isShared && tables.shapes.length > 0 ? [{ id: prefix + name, name, users, tables }] : []
   })

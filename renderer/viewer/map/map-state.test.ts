@@ -122,8 +122,8 @@ test('places a topic between its producer and consumer, and links it to its dead
 test("reports each instance's state at a row, including instances that have not joined yet", () => {
   const at = (row: number) =>
     lanes.get('service:server')!.map((lane) => {
-      const { name, state, waiting, working } = getInstanceSnapshot(readings, lane, row)
-      return `${name} ${state} ${waiting}/${working}`
+      const { name, state, waiting, activeHandlers } = getInstanceSnapshot(readings, lane, row)
+      return `${name} ${state} ${waiting}/${activeHandlers}`
     })
   expect(at(4)).toEqual(['server#1 idle 1/0', 'server#2 idle 0/0', 'server#3 absent 0/0'])
   expect(at(6)).toEqual(['server#1 working 0/1', 'server#2 crashed 0/0', 'server#3 absent 0/0'])
@@ -134,8 +134,8 @@ test('positions an in-flight message according to the playhead', () => {
   expect(getInFlightMessages(readings, lanes, 3, 150)).toEqual([
     {
       key: 3,
-      from: { party: 'load:shop', replica: 1 },
-      to: { party: 'service:server', replica: 1 },
+      from: { nodeId: 'load:shop', replica: 1 },
+      to: { nodeId: 'service:server', replica: 1 },
       share: 0.5,
       lost: false,
     },
@@ -218,7 +218,7 @@ test('previews the last rows or those around a change, and counts the rest', () 
   const keys = (event: number) => at(event).tokens.map(({ key }) => key)
   expect(keys(2)).toEqual(['o-1', 'o-2'])
   expect(keys(20)).toEqual(['o-17', 'o-18', 'o-19', 'o-20'])
-  expect(at(20)).toMatchObject({ count: 20, more: 16 })
+  expect(at(20)).toMatchObject({ count: 20, omittedRows: 16 })
   expect(at(20).tokens.map(({ isFresh, isFollowed }) => [isFresh, isFollowed])).toEqual([
     [false, false],
     [false, false],

@@ -32,9 +32,9 @@ export interface InstanceSnapshot {
   /** `v1`, or the version that the platform deployed. */
   readonly version: string
   readonly state: InstanceState
-  /** The number of queued calls and messages. `working` is the number in progress. */
+  /** The number of queued calls and messages. `activeHandlers` is the number in progress. */
   readonly waiting: number
-  readonly working: number
+  readonly activeHandlers: number
 }
 
 /**
@@ -42,18 +42,24 @@ export interface InstanceSnapshot {
  * join later.
  */
 export function getInstanceSnapshot(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   lane: number,
   row: number,
-  fullTrace = readings,
+  fullTrace = indexes,
 ): InstanceSnapshot {
-  const { name } = readings.trace.lane(lane)
-  const { waiting, working } = readings.queues.loadAt(lane, row)
-  const common = { lane, name, version: readings.lines.versionAt(lane, row), waiting, working }
-  const state = getOutageState(readings.outages.at(row), lane)
+  const { name } = indexes.trace.lane(lane)
+  const { waiting, activeHandlers } = indexes.queues.loadAt(lane, row)
+  const common = {
+    lane,
+    name,
+    version: indexes.lines.versionAt(lane, row),
+    waiting,
+    activeHandlers,
+  }
+  const state = getOutageState(indexes.outages.at(row), lane)
   if (state !== 'starting' && !hasJoined(fullTrace, lane, row))
     return { ...common, state: 'absent' }
-  return { ...common, state: state ?? (working > 0 ? 'working' : 'idle') }
+  return { ...common, state: state ?? (activeHandlers > 0 ? 'working' : 'idle') }
 }
 
 export type DatabaseFaultState = 'crashed' | 'frozen' | 'slow'
@@ -84,9 +90,9 @@ function getOutageState(outages: readonly Outage[], lane: number): InstanceState
 }
 
 /** Initially deployed instances load their code at time 0. Other instances join later. */
-function hasJoined(readings: IndexedTrace, lane: number, row: number): boolean {
-  const first = readings.lanes.firstRow(lane)
-  return first === 0 || first <= row || readings.trace.time(first) === 0
+function hasJoined(indexes: IndexedTrace, lane: number, row: number): boolean {
+  const first = indexes.lanes.firstRow(lane)
+  return first === 0 || first <= row || indexes.trace.time(first) === 0
 }
 
 /** An instance's executing line and its reported state values. */
@@ -99,35 +105,35 @@ export interface InstanceActivity {
  * Returns an instance's executing line and state values. An idle instance has no executing line.
  */
 export function getInstanceActivity(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   { lane, state }: InstanceSnapshot,
   row: number,
   maxValues: number,
 ): InstanceActivity {
   const isInactive = ['idle', 'absent', 'starting', 'gone'].includes(state)
-  const values = readings.values.at(lane, row, maxValues)
+  const values = indexes.values.at(lane, row, maxValues)
   // Numbered names such as `server#1` are sorted like their cards, regardless of which was reported
   // first.
   if (values.every(({ name }) => /\d$/.test(name))) {
     values.sort((a, b) => numericCollator.compare(a.name, b.name))
   }
-  return { executing: isInactive ? null : readings.lines.at(lane, row), values }
+  return { executing: isInactive ? null : indexes.lines.at(lane, row), values }
 }
 const numericCollator = new Intl.Collator('en', { numeric: true })
 
 /** Returns the pairs of nodes that are partitioned from each other, in both directions. */
 export function getPartitionedNodePairs(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   lanes: LanesByMapNode,
   row: number,
 ): ReadonlySet<string> {
   const pairs = new Set<string>()
-  for (const { kind, lane, peer } of readings.outages.at(row)) {
+  for (const { kind, lane, peer } of indexes.outages.at(row)) {
     if (kind !== 'partition') continue
     const [a, b] = [lane, peer].map((endLane) =>
-      readings.trace.lane(endLane).kind === 'broker'
+      indexes.trace.lane(endLane).kind === 'broker'
         ? 'broker'
-        : getMapEndpointForLane(readings, lanes, endLane, '').party,
+        : getMapEndpointForLane(indexes, lanes, endLane, '').nodeId,
     )
     pairs.add(`${a} ${b}`).add(`${b} ${a}`)
   }
@@ -147,23 +153,23 @@ export interface InFlightMapMessage {
 
 /** Returns the messages in flight at a row, positioned according to the playhead. */
 export function getInFlightMessages(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   lanes: LanesByMapNode,
   row: number,
   nowUs: number,
 ): InFlightMapMessage[] {
   if (row === 0) return []
-  const { trace } = readings
-  return readings.queues.flightsAt(row).map(({ from, to, left, landed }) => {
+  const { trace } = indexes
+  return indexes.queues.listMessagesAt(row).map(({ from, to, left, arrivalRow }) => {
     const start = trace.time(left)
     // A message that never arrives has no known position, so it is shown halfway.
-    const end = landed === 0 ? 0 : trace.time(landed)
-    const share = landed === 0 ? 0.5 : end === start ? 1 : (nowUs - start) / (end - start)
-    const kind = landed === 0 ? 0 : trace.kind(landed)
+    const end = arrivalRow === 0 ? 0 : trace.time(arrivalRow)
+    const share = arrivalRow === 0 ? 0.5 : end === start ? 1 : (nowUs - start) / (end - start)
+    const kind = arrivalRow === 0 ? 0 : trace.kind(arrivalRow)
     return {
       key: left,
-      from: getMapEndpointForLane(readings, lanes, from, trace.name(left)),
-      to: getMapEndpointForLane(readings, lanes, to, trace.name(left)),
+      from: getMapEndpointForLane(indexes, lanes, from, trace.name(left)),
+      to: getMapEndpointForLane(indexes, lanes, to, trace.name(left)),
       share: Math.max(0, Math.min(1, share)),
       lost: kind === EventKind.drop || kind === EventKind.reject,
     }
@@ -213,11 +219,11 @@ const sendCallPattern = /\b(publish|enqueue|call)\s*(?:<[^>]*>)?\(\s*['"`]([\w.-
  * line of the crash.
  */
 export function findUnsentMessage(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   { executing }: InstanceActivity,
   line: string,
 ): MessageUnsentAtCrash | undefined {
-  const { trace } = readings
+  const { trace } = indexes
   if (executing === null || trace.kind(executing.row) !== EventKind.crash) return undefined
   const reason = trace.payload(executing.row)
   if (typeof reason !== 'string' || !/^before (publish|call)\b/.test(reason)) return undefined

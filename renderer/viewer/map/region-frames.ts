@@ -2,7 +2,7 @@ import type { MapCardLayout } from './layout/layout-types.ts'
 
 /** The bounds of a region's frame, in pixels. */
 export interface RegionFrameBounds {
-  readonly place: string
+  readonly region: string
   readonly x: number
   readonly y: number
   readonly w: number
@@ -21,20 +21,20 @@ export function computeRegionFrames(
 ): RegionFrameBounds[] {
   const cardsByRegion = new Map<string, MapCardLayout[]>()
   for (const card of cards) {
-    const place = getRegion(card.party)
+    const place = getRegion(card.nodeId)
     if (place !== undefined) cardsByRegion.set(place, [...(cardsByRegion.get(place) ?? []), card])
   }
   const multiCardRegions = [...cardsByRegion].filter(([, regionCards]) => regionCards.length > 1)
-  const frames = multiCardRegions.map(([place, regionCards]): RegionFrameBounds => {
+  const frames = multiCardRegions.map(([region, regionCards]): RegionFrameBounds => {
     const x = Math.min(...regionCards.map((card) => card.x)) - paddingPx
     const y = Math.min(...regionCards.map((card) => card.y)) - paddingPx
     const w = Math.max(...regionCards.map((card) => card.x + card.w)) + paddingPx - x
     const h = Math.max(...regionCards.map((card) => card.y + card.h)) + paddingPx - y
-    return { place, x, y, w, h }
+    return { region, x, y, w, h }
   })
   return frames.filter(
     (frame) =>
-      !cards.some((card) => getRegion(card.party) !== frame.place && overlaps(card, frame)),
+      !cards.some((card) => getRegion(card.nodeId) !== frame.region && overlaps(card, frame)),
   )
 }
 

@@ -31,7 +31,7 @@ function findSource(
 export function useSourceLineLookup(): (location: ExecutingLocation | null) => string {
   const contents = useStore(labStore, (state) => state.contents)
   const providedCode = useContext(RunSourceCodeContext)
-  const spec = useRun((run) => run.ran)
+  const spec = useRun((run) => run.runRequest)
   return useMemo(() => {
     const files = new Map<string, readonly string[]>()
     return (location) => {

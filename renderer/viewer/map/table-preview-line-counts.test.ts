@@ -34,10 +34,10 @@ test("requests lines for each table's peak size and distributes the spare lines"
 })
 
 /** Returns the tokens of a 30-row table at the end of a run, on three lines of 150 px. */
-function getFinalTokens(prefix: string, sought: TablePreviewContext['sought'] = []) {
+function getFinalTokens(prefix: string, missingKeys: TablePreviewContext['missingKeys'] = []) {
   const tables = new TableHistory([createShape('orders')], inserts('orders', 30, prefix))
   tables.extend(100)
-  const context = { row: 99, follows: () => false, isEnd: true, sought }
+  const context = { row: 99, follows: () => false, isEnd: true, missingKeys }
   return buildTablePreview(
     tables.seek(99)[0]!,
     createShape('orders'),

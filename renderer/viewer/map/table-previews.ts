@@ -26,7 +26,7 @@ export interface TablePreviewContext {
   /** True at the end of the run, when an absent row can no longer arrive. */
   readonly isEnd?: boolean
   /** The keys of the rows that are missing from any table. */
-  readonly sought?: readonly MissingRow['value'][]
+  readonly missingKeys?: readonly MissingRow['value'][]
 }
 
 export interface TablePreviewSize {
@@ -38,7 +38,7 @@ export interface TablePreviewData {
   readonly table: string
   readonly count: number
   /** The number of rows that have no token. */
-  readonly more: number
+  readonly omittedRows: number
   readonly tokens: readonly TablePreviewToken[]
 }
 
@@ -89,9 +89,9 @@ function findMissingTokens(
 function findRelatedSlot(
   { slots }: TableSnapshot,
   shape: TableDefinition | undefined,
-  { sought = [] }: TablePreviewContext,
+  { missingKeys = [] }: TablePreviewContext,
 ) {
-  const name = sought.find((value) => Number.isNaN(Number(value)))
+  const name = missingKeys.find((value) => Number.isNaN(Number(value)))
   if (name === undefined || shape?.key.length !== 1) return undefined
   const slot = slots.findIndex((cells) => cells?.[shape.key[0]!] === name)
   return slot < 0 ? undefined : slot
@@ -167,7 +167,7 @@ export function buildTablePreview(
   return {
     table: table.table,
     count: table.count,
-    more: table.count - shownRows,
+    omittedRows: table.count - shownRows,
     tokens,
   }
 }

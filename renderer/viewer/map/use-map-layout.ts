@@ -14,8 +14,8 @@ const countLinks = ({ traffic, bindings, partitions }: IndexedTrace): number =>
 /** The topology of the last finished run of each lab and variant. */
 const systems = new Map<string, SystemTopology>()
 
-const getTopologyKey = ({ ran }: RunState): string =>
-  ran === null ? '' : `${ran.lab} ${ran.variant}`
+const getTopologyKey = ({ runRequest }: RunState): string =>
+  runRequest === null ? '' : `${runRequest.lab} ${runRequest.variant}`
 
 /**
  * Returns the run's topology. While a run is in progress, the previous run's topology is reused if
@@ -24,14 +24,14 @@ const getTopologyKey = ({ ran }: RunState): string =>
 function useTopology(): SystemTopology | null {
   // A covered run also uses its full trace, so that the map does not grow when the answer is
   // revealed.
-  const readings = useRun(({ cover, readings }) => cover?.run.readings ?? readings)
+  const indexes = useRun(({ cover, indexes }) => cover?.run.indexes ?? indexes)
   const key = useRun(getTopologyKey)
   const isEmpty = useRun((run) => run.rows === 0)
   const traffic = useRun((run) =>
-    run.rows === 0 ? 0 : countLinks((run.cover?.run ?? run).readings),
+    run.rows === 0 ? 0 : countLinks((run.cover?.run ?? run).indexes),
   )
   const lanes = useRun((run) =>
-    run.rows === 0 ? 0 : (run.cover?.run ?? run).readings.lanes.shown.length,
+    run.rows === 0 ? 0 : (run.cover?.run ?? run).indexes.lanes.visibleLanes.length,
   )
   const shapes = useRun((run) => run.shapes)
   const changes = useRun((run) => run.changes)
@@ -41,12 +41,12 @@ function useTopology(): SystemTopology | null {
     const cached = systems.get(key) ?? null
     if (isEmpty || lanes + traffic === 0) return cached
     const cachedIds = new Set(cached?.parties.map(({ id }) => id))
-    if (!isDone && [...groupLanesByNode(readings).keys()].every((id) => cachedIds.has(id)))
+    if (!isDone && [...groupLanesByNode(indexes).keys()].every((id) => cachedIds.has(id)))
       return cached
-    const system = buildSystemTopology(readings, { shapes, changes })
+    const system = buildSystemTopology(indexes, { shapes, changes })
     if (isDone) systems.set(key, system)
     return system
-  }, [readings, key, isEmpty, traffic, lanes, shapes, changes, isDone])
+  }, [indexes, key, isEmpty, traffic, lanes, shapes, changes, isDone])
 }
 
 /** Returns the current run's layout for the given size, or null until one is available. */

@@ -21,7 +21,7 @@ export interface SequenceMarkProps {
   at: number
   colour: string
   /** True if the step is after the cursor. */
-  later: boolean
+  isAfterCursor: boolean
   now: boolean
 }
 
@@ -41,11 +41,12 @@ export function SequenceMessageArrow(
     to: number
   },
 ) {
-  const { trace, step, shape, to, at, columns, colour, later, now } = props
+  const { trace, step, shape, to, at, columns, colour, isAfterCursor, now } = props
   const { label, failed } = describeMessageArrow(trace, step)
   const stroke = failed ? 'var(--fail)' : colour
   const x1 = getLifelineX(columns, at)
-  if (to === at) return <SelfMessage x={x1} colour={stroke} label={label} later={later} />
+  if (to === at)
+    return <SelfMessage x={x1} colour={stroke} label={label} isAfterCursor={isAfterCursor} />
   const x2 = to < 0 ? x1 + columns.pitch * 0.8 : getLifelineX(columns, to)
   const dir = x2 > x1 ? 1 : -1
   const lost = shape === SequenceStepShape.lost || to < 0
@@ -54,7 +55,7 @@ export function SequenceMessageArrow(
   const labelLayout = layOutLabel(label, x1, end, columns)
   return (
     <>
-      <g opacity={later ? 0.45 : 1}>
+      <g opacity={isAfterCursor ? 0.45 : 1}>
         <line
           x1={x1}
           x2={shape === SequenceStepShape.leaves ? end : end - dir * 3}
@@ -79,7 +80,7 @@ export function SequenceMessageArrow(
         textAnchor={labelLayout.anchor}
         className={getSequenceLabelClass({
           side: labelLayout.anchor !== 'middle',
-          later,
+          isAfterCursor,
           now,
           failed,
         })}
@@ -106,25 +107,28 @@ function layOutLabel(label: string, from: number, end: number, columns: Sequence
     return { x: (from + end) / 2, anchor: 'middle', text: label } as const
   }
   const [left, right] = [Math.min(from, end) - labelGapPx, Math.max(from, end) + labelGapPx]
-  const [roomLeft, roomRight] = [left - sequenceTimeColumnPx, columns.words - right - labelGapPx]
+  const [roomLeft, roomRight] = [
+    left - sequenceTimeColumnPx,
+    columns.descriptionX - right - labelGapPx,
+  ]
   return estimateLabelWidthPx(label) <= roomRight || roomRight >= roomLeft
     ? ({ x: right, anchor: 'start', text: truncateLabelToWidth(label, roomRight) } as const)
     : ({ x: left, anchor: 'end', text: truncateLabelToWidth(label, roomLeft) } as const)
 }
 
 /** A message that an instance sends to itself. */
-function SelfMessage(props: { x: number; colour: string; label: string; later: boolean }) {
-  const { x, colour, label, later } = props
+function SelfMessage(props: { x: number; colour: string; label: string; isAfterCursor: boolean }) {
+  const { x, colour, label, isAfterCursor } = props
   return (
     <>
-      <g opacity={later ? 0.45 : 1}>
+      <g opacity={isAfterCursor ? 0.45 : 1}>
         <path d={`M${x} -6h16v12h-10`} fill="none" stroke={colour} strokeWidth={1.5} />
         <path d={`M${x + 9} 2L${x + 3} 6l6 4z`} fill={colour} />
       </g>
       <text
         x={x + 22}
         y={3.5}
-        className={getSequenceLabelClass({ side: false, later, now: false, failed: false })}
+        className={getSequenceLabelClass({ side: false, isAfterCursor, now: false, failed: false })}
       >
         {label}
       </text>

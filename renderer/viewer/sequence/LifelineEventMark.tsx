@@ -9,13 +9,13 @@ import { getSequenceLabelClass } from './label-css-class.ts'
 export function SqlStatementMark(
   props: SequenceMarkProps & { trace: TraceReader; step: SequenceStep },
 ) {
-  const { trace, step, columns, at, colour, later, now } = props
+  const { trace, step, columns, at, colour, isAfterCursor, now } = props
   const { label, commits, failed } = describeSqlStatementMark(trace, step)
   const x = getLifelineX(columns, at)
   const stroke = failed ? 'var(--fail)' : colour
   return (
     <>
-      <g opacity={later ? 0.45 : 1}>
+      <g opacity={isAfterCursor ? 0.45 : 1}>
         <rect
           x={x - 5}
           y={-5}
@@ -28,22 +28,36 @@ export function SqlStatementMark(
         />
         {failed && <path d={`M${x - 2.5} -2.5l5 5m0-5l-5 5`} className="cross" />}
       </g>
-      <MarkLabel x={x} columns={columns} label={label} failed={failed} later={later} now={now} />
+      <MarkLabel
+        x={x}
+        columns={columns}
+        label={label}
+        failed={failed}
+        isAfterCursor={isAfterCursor}
+        now={now}
+      />
     </>
   )
 }
 
 /** Draws an event that involves only one lifeline. */
 export function LifelineEventMark(props: SequenceMarkProps & { trace: TraceReader; row: number }) {
-  const { trace, row, columns, at, colour, later, now } = props
+  const { trace, row, columns, at, colour, isAfterCursor, now } = props
   const { glyph, label, failed } = getLifelineMark(trace, row)
   const x = getLifelineX(columns, at)
   return (
     <>
-      <g opacity={later && glyph !== 'ring' ? 0.45 : 1}>
+      <g opacity={isAfterCursor && glyph !== 'ring' ? 0.45 : 1}>
         <GlyphShape x={x} glyph={glyph} colour={failed ? 'var(--fail)' : colour} />
       </g>
-      <MarkLabel x={x} columns={columns} label={label} failed={failed} later={later} now={now} />
+      <MarkLabel
+        x={x}
+        columns={columns}
+        label={label}
+        failed={failed}
+        isAfterCursor={isAfterCursor}
+        now={now}
+      />
     </>
   )
 }
@@ -95,13 +109,17 @@ function MarkLabel(props: {
   columns: SequenceMarkProps['columns']
   label: string
   failed: boolean
-  later: boolean
+  isAfterCursor: boolean
   now: boolean
 }) {
-  const { x, columns, label, failed, later, now } = props
+  const { x, columns, label, failed, isAfterCursor, now } = props
   return (
-    <text x={x + 12} y={3.5} className={getSequenceLabelClass({ side: true, later, now, failed })}>
-      {truncateLabelToWidth(label, columns.words - x - 20)}
+    <text
+      x={x + 12}
+      y={3.5}
+      className={getSequenceLabelClass({ side: true, isAfterCursor, now, failed })}
+    >
+      {truncateLabelToWidth(label, columns.descriptionX - x - 20)}
     </text>
   )
 }

@@ -40,12 +40,12 @@ export function SequenceDiagramPane() {
 
 function StepList({ lanes }: { lanes: readonly DisplayedLane[] }) {
   const store = useRunStore()
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const cursorRow = useRun((run) => run.cursorRow)
   // Steps change when rows arrive and when the filter changes, so both must trigger a render.
   const rows = useRun((run) => run.rows)
   useRun((run) => run.filter)
-  const { steps, trace } = readings
+  const { steps, trace } = indexes
   const cursor = steps.indexAt(cursorRow)
   const id = useId()
   const list = useVirtualList(steps.count, sequenceStepHeightPx, cursor, maxRenderedSequenceSteps)
@@ -53,7 +53,7 @@ function StepList({ lanes }: { lanes: readonly DisplayedLane[] }) {
     () => layOutSequenceColumns(list.widthPx, lanes.length),
     [list.widthPx, lanes.length],
   )
-  const visibleIndexes = Array.from({ length: list.shown }, (_, i) => list.top + i)
+  const visibleIndexes = Array.from({ length: list.visibleCount }, (_, i) => list.top + i)
   return (
     <div className="seq">
       {rows > 0 && <LaneHeaders lanes={lanes} columns={columns} />}
@@ -65,11 +65,11 @@ function StepList({ lanes }: { lanes: readonly DisplayedLane[] }) {
         role="listbox"
         aria-label={t('sequence.stepsOfTheRun')}
         aria-activedescendant={cursor >= 0 ? `${id}${cursor}` : undefined}
-        onKeyDown={(event) => handleKeyDown(event, store, Math.max(1, list.shown - 2))}
+        onKeyDown={(event) => handleKeyDown(event, store, Math.max(1, list.visibleCount - 2))}
         onContextMenu={createWhatIfMenuHandler(store)}
       >
         {rows === 0 && <EmptyState>{t('sequence.itIsStartingThe')}</EmptyState>}
-        <div role="presentation" style={{ height: list.spacerPx, width: columns.whole }}>
+        <div role="presentation" style={{ height: list.spacerPx, width: columns.totalWidth }}>
           <div className="seq-view" role="presentation" style={{ height: list.heightPx }}>
             {visibleIndexes.map((index) => (
               <SequenceStepRow
@@ -81,8 +81,8 @@ function StepList({ lanes }: { lanes: readonly DisplayedLane[] }) {
                 before={index === 0 ? 0 : steps.at(index - 1).row}
                 count={steps.count}
                 top={(index - list.top) * sequenceStepHeightPx - list.offsetPx}
-                words={columns.words}
-                place={index === cursor ? 'now' : index > cursor ? 'later' : 'past'}
+                descriptionX={columns.descriptionX}
+                position={index === cursor ? 'now' : index > cursor ? 'later' : 'past'}
                 onSeek={(row) => {
                   list.hold()
                   store.pause()
@@ -91,11 +91,11 @@ function StepList({ lanes }: { lanes: readonly DisplayedLane[] }) {
               />
             ))}
             <SequenceDiagramSvg
-              readings={readings}
+              indexes={indexes}
               lanes={lanes}
               columns={columns}
               top={list.top}
-              count={list.shown}
+              count={list.visibleCount}
               slots={list.slots}
               offsetPx={list.offsetPx}
               heightPx={list.heightPx}
@@ -145,11 +145,11 @@ function LaneHeaders({
  */
 function handleKeyDown(event: KeyboardEvent, store: RunStore, page: number): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return
-  const { readings, cursorRow } = store.state
+  const { indexes, cursorRow } = store.state
   const moveBySteps = (steps: number) => {
-    const target = readings.steps.indexAt(cursorRow) + steps
-    const last = readings.steps.count - 1
-    if (last >= 0) store.seek(readings.steps.at(Math.max(0, Math.min(last, target))).row)
+    const target = indexes.steps.indexAt(cursorRow) + steps
+    const last = indexes.steps.count - 1
+    if (last >= 0) store.seek(indexes.steps.at(Math.max(0, Math.min(last, target))).row)
   }
   const isShiftHeld = event.shiftKey
   if (event.key === 'ArrowDown') store.stepChange(1)

@@ -9,7 +9,7 @@ import { getSequenceStepLanes } from './event-marks.ts'
 import { LifelineEventMark, SqlStatementMark } from './LifelineEventMark.tsx'
 
 interface DrawingProps {
-  readings: IndexedTrace
+  indexes: IndexedTrace
   lanes: readonly DisplayedLane[]
   columns: SequenceColumnLayout
   /**
@@ -28,9 +28,9 @@ interface DrawingProps {
 
 /** Draws the lifelines, outages, and a mark or arrow for each visible step. */
 export function SequenceDiagramSvg(props: DrawingProps) {
-  const { readings, lanes, columns, top, count, slots, offsetPx, heightPx, cursor, cursorRow } =
+  const { indexes, lanes, columns, top, count, slots, offsetPx, heightPx, cursor, cursorRow } =
     props
-  const { steps } = readings
+  const { steps } = indexes
   return (
     <svg className="seq-drawing" width={columns.width} height={heightPx} aria-hidden="true">
       <defs>
@@ -57,14 +57,14 @@ export function SequenceDiagramSvg(props: DrawingProps) {
               transform={`translate(0 ${i * sequenceStepHeightPx + sequenceStepHeightPx / 2})`}
             >
               <StepMark
-                readings={readings}
+                indexes={indexes}
                 step={step}
                 lanes={lanes}
                 columns={columns}
                 // If the cursor is within a message's step, the message has been sent but has not
                 // arrived.
-                onItsWay={cursorRow >= step.first && cursorRow < step.row}
-                later={step.index > cursor}
+                isInFlight={cursorRow >= step.first && cursorRow < step.row}
+                isAfterCursor={step.index > cursor}
                 now={step.index === cursor}
               />
             </g>
@@ -79,13 +79,13 @@ export function SequenceDiagramSvg(props: DrawingProps) {
  * Draws outages on the lifelines: hatched where an instance crashed, and outlined where it was
  * otherwise unavailable.
  */
-function Outages({ readings, lanes, columns, top, count }: DrawingProps) {
-  const { steps, outages } = readings
+function Outages({ indexes, lanes, columns, top, count }: DrawingProps) {
+  const { steps, outages } = indexes
   if (count === 0) return null
   const last = steps.at(top + count - 1).row
   const y = (row: number) =>
     (steps.indexAt(row) - top) * sequenceStepHeightPx + sequenceStepHeightPx / 2
-  return outages.within(steps.at(top).first, last).map(({ kind, lane, from, to }) => {
+  return outages.listInRange(steps.at(top).first, last).map(({ kind, lane, from, to }) => {
     const laneIndex = lanes.findIndex(({ number }) => number === lane)
     if (laneIndex < 0 || !['crash', 'pause', 'gone', 'starting'].includes(kind)) return null
     const start = Math.max(-sequenceStepHeightPx, y(from))
@@ -115,27 +115,27 @@ function Outages({ readings, lanes, columns, top, count }: DrawingProps) {
 
 const StepMark = memo(
   function StepMark(props: {
-    readings: IndexedTrace
+    indexes: IndexedTrace
     step: SequenceStep
     lanes: readonly DisplayedLane[]
     columns: SequenceColumnLayout
-    onItsWay: boolean
-    later: boolean
+    isInFlight: boolean
+    isAfterCursor: boolean
     now: boolean
   }) {
-    const { readings, step, lanes, columns, later, now } = props
-    const { trace } = readings
+    const { indexes, step, lanes, columns, isAfterCursor, now } = props
+    const { trace } = indexes
     const ends = getSequenceStepLanes(trace, step)
     const from = lanes.findIndex(({ number }) => number === ends.from)
     const to = lanes.findIndex(({ number }) => number === ends.to)
     if (from < 0 && to < 0) return null
     const at = from < 0 ? to : from
-    const markProps = { columns, at, colour: lanes[at]!.colour, later, now }
+    const markProps = { columns, at, colour: lanes[at]!.colour, isAfterCursor, now }
     if (step.shape === SequenceStepShape.statement)
       return <SqlStatementMark trace={trace} step={step} {...markProps} />
     if (step.shape === SequenceStepShape.mark)
       return <LifelineEventMark trace={trace} row={step.row} {...markProps} />
-    const shape = props.onItsWay ? SequenceStepShape.leaves : step.shape
+    const shape = props.isInFlight ? SequenceStepShape.leaves : step.shape
     return (
       <SequenceMessageArrow
         trace={trace}
@@ -150,10 +150,10 @@ const StepMark = memo(
     a.step.index === b.step.index &&
     a.step.row === b.step.row &&
     a.step.shape === b.step.shape &&
-    a.onItsWay === b.onItsWay &&
-    a.later === b.later &&
+    a.isInFlight === b.isInFlight &&
+    a.isAfterCursor === b.isAfterCursor &&
     a.now === b.now &&
     a.lanes === b.lanes &&
     a.columns === b.columns &&
-    a.readings === b.readings,
+    a.indexes === b.indexes,
 )

@@ -21,11 +21,11 @@ export const SequenceStepRow = memo(
     before: number
     count: number
     top: number
-    words: number
-    place: 'past' | 'now' | 'later'
+    descriptionX: number
+    position: 'past' | 'now' | 'later'
     onSeek: (row: number) => void
   }) {
-    const { trace, step, before, place } = props
+    const { trace, step, before, position } = props
     const time = trace.time(step.row)
     const gap = before !== 0 && time - trace.time(before) > gapUs
     return (
@@ -34,10 +34,10 @@ export const SequenceStepRow = memo(
         id={props.id}
         role="option"
         tabIndex={-1}
-        aria-selected={place === 'now'}
+        aria-selected={position === 'now'}
         aria-setsize={props.count}
         aria-posinset={step.index + 1}
-        className={`step ${place}${gap ? ' gap' : ''}`}
+        className={`step ${position}${gap ? ' gap' : ''}`}
         style={{ transform: `translateY(${props.top}px)`, height: sequenceStepHeightPx }}
         onMouseDown={(event) => {
           // Focus stays on the list so that it continues to receive key presses.
@@ -50,7 +50,7 @@ export const SequenceStepRow = memo(
           {trace.lane(trace.instance(step.row)).name} {trace.kindName(step.row)}{' '}
           {formatEventPeer(trace, step.row)}
         </span>
-        <span className="step-words" style={{ left: props.words }}>
+        <span className="step-words" style={{ left: props.descriptionX }}>
           {describeEventDetail(trace, step.row)}
         </span>
       </div>
@@ -60,8 +60,8 @@ export const SequenceStepRow = memo(
     a.step.index === b.step.index &&
     a.step.row === b.step.row &&
     a.top === b.top &&
-    a.place === b.place &&
-    a.words === b.words &&
+    a.position === b.position &&
+    a.descriptionX === b.descriptionX &&
     a.count === b.count &&
     a.trace === b.trace,
 )

@@ -38,7 +38,7 @@ export function SequenceToolbar() {
           icon="branch"
           aria-label={t('sequence.whatIf')}
           keys={formatShortcut('what-if')}
-          tip={t('sequence.runOnFromThe')}
+          tooltip={t('sequence.runOnFromThe')}
           onClick={openWhatIfMenu}
         >
           <span className="what-if">{t('sequence.whatIf')}</span>

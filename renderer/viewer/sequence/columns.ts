@@ -20,11 +20,11 @@ export interface SequenceColumnLayout {
   /** The width of the diagram, including the time column. */
   readonly width: number
   /** The x coordinate at which the description column starts. */
-  readonly words: number
+  readonly descriptionX: number
   /**
    * The total width, which exceeds the pane if the lifelines do not fit at their minimum spacing.
    */
-  readonly whole: number
+  readonly totalWidth: number
 }
 
 /** Lays out the lifelines in a pane, reserving part of the width for descriptions. */
@@ -40,7 +40,12 @@ export function layOutSequenceColumns(panePx: number, lanes: number): SequenceCo
   const preferredPitch = Math.min(maxPitchPx, Math.max(comfortablePitchPx, proportionalPitch))
   const pitch = Math.max(minPitchPx, Math.min(preferredPitch, availablePitch))
   const width = Math.round(fixed + pitch * gaps)
-  return { pitch, width, words: width, whole: Math.max(panePx, width + minDescriptionPx) }
+  return {
+    pitch,
+    width,
+    descriptionX: width,
+    totalWidth: Math.max(panePx, width + minDescriptionPx),
+  }
 }
 
 /** Returns the x coordinate of a lifeline. */
@@ -61,7 +66,7 @@ export function getDescriptionHeaderX(
 ): number {
   const last = formatLaneHeader(names.at(-1) ?? '', columns.pitch)
   const end = getLifelineX(columns, names.length - 1) + 12 + last.length * headerCharPx
-  return Math.max(columns.words, Math.round(end) + 4)
+  return Math.max(columns.descriptionX, Math.round(end) + 4)
 }
 
 /**

@@ -34,45 +34,45 @@ export interface LifelineMarkStyle {
  */
 const marksByKind = new Map<
   number,
-  Omit<LifelineMarkStyle, 'label'> & { word: keyof UiMessages['marks'] | '' }
+  Omit<LifelineMarkStyle, 'label'> & { labelKey: keyof UiMessages['marks'] | '' }
 >([
-  [EventKind.crash, { glyph: 'dead', word: 'crash', failed: true }],
-  [EventKind.restart, { glyph: 'ring', word: 'restart', failed: false }],
-  [EventKind.launch, { glyph: 'triangle', word: 'startsAnother', failed: false }],
-  [EventKind.drain, { glyph: 'bars', word: 'stopsOne', failed: false }],
-  [EventKind.stop, { glyph: 'dead', word: 'gone', failed: false }],
-  [EventKind.obeyed, { glyph: 'dot', word: 'done', failed: false }],
-  [EventKind.ready, { glyph: 'ring', word: 'ready', failed: false }],
-  [EventKind.start, { glyph: 'triangle', word: 'begins', failed: false }],
-  [EventKind.nack, { glyph: 'cross', word: 'threw', failed: true }],
-  [EventKind.requeue, { glyph: 'ring', word: 'takenBack', failed: false }],
-  [EventKind.deadLetter, { glyph: 'cross', word: 'putAside', failed: true }],
-  [EventKind.route, { glyph: 'diamond', word: 'hasACopy', failed: false }],
-  [EventKind.offset, { glyph: 'dash', word: 'offsetAdvanced', failed: false }],
-  [EventKind.assign, { glyph: 'ring', word: 'reads', failed: false }],
-  [EventKind.declare, { glyph: 'dash', word: 'declares', failed: false }],
-  [EventKind.log, { glyph: 'dash', word: 'log', failed: false }],
-  [EventKind.state, { glyph: 'diamond', word: '', failed: false }],
-  [EventKind.count, { glyph: 'diamond', word: 'counts', failed: false }],
-  [EventKind.sleep, { glyph: 'bars', word: 'sleep', failed: false }],
-  [EventKind.wake, { glyph: 'dot', word: 'wakes', failed: false }],
-  [EventKind.work, { glyph: 'bars', word: 'work', failed: false }],
-  [EventKind.worked, { glyph: 'dot', word: 'done', failed: false }],
-  [EventKind.fire, { glyph: 'triangle', word: 'timer', failed: false }],
-  [EventKind.rejoin, { glyph: 'triangle', word: 'takenUp', failed: false }],
-  [EventKind.drop, { glyph: 'cross', word: 'lost', failed: true }],
-  [EventKind.duplicate, { glyph: 'diamond', word: 'copied', failed: false }],
-  [EventKind.delay, { glyph: 'diamond', word: 'delayed', failed: false }],
-  [EventKind.partition, { glyph: 'cross', word: 'cutOff', failed: true }],
-  [EventKind.heal, { glyph: 'ring', word: 'joined', failed: false }],
-  [EventKind.pause, { glyph: 'bars', word: 'frozen', failed: false }],
-  [EventKind.unpause, { glyph: 'ring', word: 'goesOn', failed: false }],
-  [EventKind.slow, { glyph: 'bars', word: 'slow', failed: false }],
-  [EventKind.unslow, { glyph: 'ring', word: 'fullSpeed', failed: false }],
-  [EventKind.disconnect, { glyph: 'cross', word: 'disconnected', failed: true }],
-  [EventKind.connect, { glyph: 'ring', word: 'connected', failed: false }],
-  [EventKind.uncaught, { glyph: 'cross', word: 'uncaught', failed: true }],
-  [EventKind.limit, { glyph: 'cross', word: 'limit', failed: true }],
+  [EventKind.crash, { glyph: 'dead', labelKey: 'crash', failed: true }],
+  [EventKind.restart, { glyph: 'ring', labelKey: 'restart', failed: false }],
+  [EventKind.launch, { glyph: 'triangle', labelKey: 'startsAnother', failed: false }],
+  [EventKind.drain, { glyph: 'bars', labelKey: 'stopsOne', failed: false }],
+  [EventKind.stop, { glyph: 'dead', labelKey: 'gone', failed: false }],
+  [EventKind.obeyed, { glyph: 'dot', labelKey: 'done', failed: false }],
+  [EventKind.ready, { glyph: 'ring', labelKey: 'ready', failed: false }],
+  [EventKind.start, { glyph: 'triangle', labelKey: 'begins', failed: false }],
+  [EventKind.nack, { glyph: 'cross', labelKey: 'threw', failed: true }],
+  [EventKind.requeue, { glyph: 'ring', labelKey: 'takenBack', failed: false }],
+  [EventKind.deadLetter, { glyph: 'cross', labelKey: 'putAside', failed: true }],
+  [EventKind.route, { glyph: 'diamond', labelKey: 'hasACopy', failed: false }],
+  [EventKind.offset, { glyph: 'dash', labelKey: 'offsetAdvanced', failed: false }],
+  [EventKind.assign, { glyph: 'ring', labelKey: 'reads', failed: false }],
+  [EventKind.declare, { glyph: 'dash', labelKey: 'declares', failed: false }],
+  [EventKind.log, { glyph: 'dash', labelKey: 'log', failed: false }],
+  [EventKind.state, { glyph: 'diamond', labelKey: '', failed: false }],
+  [EventKind.count, { glyph: 'diamond', labelKey: 'counts', failed: false }],
+  [EventKind.sleep, { glyph: 'bars', labelKey: 'sleep', failed: false }],
+  [EventKind.wake, { glyph: 'dot', labelKey: 'wakes', failed: false }],
+  [EventKind.work, { glyph: 'bars', labelKey: 'work', failed: false }],
+  [EventKind.worked, { glyph: 'dot', labelKey: 'done', failed: false }],
+  [EventKind.fire, { glyph: 'triangle', labelKey: 'timer', failed: false }],
+  [EventKind.rejoin, { glyph: 'triangle', labelKey: 'takenUp', failed: false }],
+  [EventKind.drop, { glyph: 'cross', labelKey: 'lost', failed: true }],
+  [EventKind.duplicate, { glyph: 'diamond', labelKey: 'copied', failed: false }],
+  [EventKind.delay, { glyph: 'diamond', labelKey: 'delayed', failed: false }],
+  [EventKind.partition, { glyph: 'cross', labelKey: 'cutOff', failed: true }],
+  [EventKind.heal, { glyph: 'ring', labelKey: 'joined', failed: false }],
+  [EventKind.pause, { glyph: 'bars', labelKey: 'frozen', failed: false }],
+  [EventKind.unpause, { glyph: 'ring', labelKey: 'goesOn', failed: false }],
+  [EventKind.slow, { glyph: 'bars', labelKey: 'slow', failed: false }],
+  [EventKind.unslow, { glyph: 'ring', labelKey: 'fullSpeed', failed: false }],
+  [EventKind.disconnect, { glyph: 'cross', labelKey: 'disconnected', failed: true }],
+  [EventKind.connect, { glyph: 'ring', labelKey: 'connected', failed: false }],
+  [EventKind.uncaught, { glyph: 'cross', labelKey: 'uncaught', failed: true }],
+  [EventKind.limit, { glyph: 'cross', labelKey: 'limit', failed: true }],
 ])
 
 export function getLifelineMark(trace: TraceReader, row: number): LifelineMarkStyle {
@@ -81,8 +81,8 @@ export function getLifelineMark(trace: TraceReader, row: number): LifelineMarkSt
     return { glyph: 'cross', label: getRejectionCode(trace, row), failed: true }
   const mark = marksByKind.get(kind)
   if (mark === undefined) return { glyph: 'dot', label: trace.kindName(row), failed: false }
-  const { glyph, word, failed } = mark
-  return { glyph, label: word === '' ? trace.name(row) : t(`marks.${word}`), failed }
+  const { glyph, labelKey, failed } = mark
+  return { glyph, label: labelKey === '' ? trace.name(row) : t(`marks.${labelKey}`), failed }
 }
 
 /** Returns the label of a message's arrow and whether the message reports a failure. */

@@ -2,7 +2,7 @@
 export function getSequenceLabelClass(flags: {
   /** True if the label is next to a mark instead of on an arrow. */
   side: boolean
-  later: boolean
+  isAfterCursor: boolean
   now: boolean
   failed: boolean
 }): string {

@@ -16,12 +16,12 @@ const unknownNameCodes = /^(42P01|3F000|42703)$/
 /** Shows the result of the query, or explains why there is none. */
 export function SqlQueryResult() {
   const {
-    answer: result,
+    result,
     failure,
     waiting,
-    asked: lastQuery,
-    whole: isWholeRun,
-    whose: scope,
+    lastRequest: lastQuery,
+    isWholeRun,
+    scope,
   } = useStore(sqlQueryStore, (state) => state)
   const phase = useRun((run) => run.phase)
   if (failure !== '') return <p className="sql-problem">{failure}</p>
@@ -32,7 +32,7 @@ export function SqlQueryResult() {
     }
     return lastQuery === null ? <p className="sql-hint">{t('tables.theAnswerIsOf')}</p> : null
   }
-  return <ResultTable answer={result} isWhole={isWholeRun && scope === traceTablesQueryScope} />
+  return <ResultTable result={result} isWhole={isWholeRun && scope === traceTablesQueryScope} />
 }
 
 /** Parses the result of `explain`. Returns null for any other result. */
@@ -42,10 +42,10 @@ const extractPlan = ({ columns, rows }: SqlAnswer) =>
     : null
 
 const ResultTable = memo(function ResultTable({
-  answer: result,
+  result,
   isWhole,
 }: {
-  answer: SqlAnswer
+  result: SqlAnswer
   isWhole: boolean
 }) {
   const { columns, rows, notes, problem, tag, at } = result

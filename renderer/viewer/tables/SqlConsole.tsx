@@ -26,7 +26,7 @@ const debounceMs = 120
 
 /** A SQL console that queries a service's tables, or the run's trace tables, as of the cursor. */
 export function SqlConsole() {
-  const { whole: isWholeRun, texts, waiting } = useStore(sqlQueryStore, (state) => state)
+  const { isWholeRun, texts, waiting } = useStore(sqlQueryStore, (state) => state)
   const lab = useStore(labStore, ({ id }) => id) ?? ''
   const run = useRun((state) => state.run)
   const cursorRow = useRun((state) => state.cursorRow)
@@ -45,7 +45,7 @@ export function SqlConsole() {
   const submit = (sql: string) => {
     if (run === null) return
     addToQueryHistory(sql)
-    void runSqlQuery({ lab, run, whose: chosen, at, sql })
+    void runSqlQuery({ lab, run, scope: chosen, at, sql })
   }
   useQueryRefresh(lab, chosen, at)
   return (
@@ -70,11 +70,11 @@ export function SqlConsole() {
         <Button
           onClick={() => submit(text)}
           keys={formatKeyChord('Mod+Enter', isMacOS)}
-          tip={t('tables.ask')}
+          tooltip={t('tables.ask')}
         >
           {t('tables.ask')}
         </Button>
-        <ScopeSelect chosen={chosen} whole={isWholeRun} services={services} />
+        <ScopeSelect chosen={chosen} isWholeRun={isWholeRun} services={services} />
         <QueryHistoryMenu onChoose={(sql) => setSqlQueryText(key, sql)} />
         <IconButton
           icon="database"
@@ -83,7 +83,7 @@ export function SqlConsole() {
           onClick={() => setShowReference(!showReference)}
         />
         <span className="grow" />
-        <QueryStatus waiting={waiting} whole={at === null} />
+        <QueryStatus waiting={waiting} isWholeRun={at === null} />
       </div>
       {showReference && <SqlSchemaReference scope={chosen} services={services} />}
       <SqlQueryResult />
@@ -97,10 +97,10 @@ const wholeRun = 'the whole run'
 /** Selects the tables to query: a service's, the run's up to the cursor, or the whole run's. */
 function ScopeSelect(props: {
   chosen: string
-  whole: boolean
+  isWholeRun: boolean
   services: readonly ServiceTables[]
 }) {
-  const { chosen, whole: isWholeRun, services } = props
+  const { chosen, isWholeRun, services } = props
   return (
     <Select
       label={t('tables.whoseTables')}
@@ -113,7 +113,12 @@ function ScopeSelect(props: {
       ]}
       onChange={(value) => {
         const scope = value === wholeRun ? traceTablesQueryScope : value
-        sqlQueryStore.set({ whose: scope, whole: value === wholeRun, answer: null, asked: null })
+        sqlQueryStore.set({
+          scope,
+          isWholeRun: value === wholeRun,
+          result: null,
+          lastRequest: null,
+        })
       }}
     />
   )
@@ -124,7 +129,7 @@ function ScopeSelect(props: {
  * this lab.
  */
 function useSelectedScope(services: readonly ServiceTables[]): string {
-  const scope = useStore(sqlQueryStore, (state) => state.whose)
+  const scope = useStore(sqlQueryStore, (state) => state.scope)
   return services.some(({ service }) => service === scope) ? scope : traceTablesQueryScope
 }
 
@@ -145,8 +150,8 @@ function QueryHistoryMenu({ onChoose }: { onChoose: (sql: string) => void }) {
 /**
  * Shows the row count, the event that the result applies to, and whether a query is in progress.
  */
-function QueryStatus({ waiting, whole: isWholeRun }: { waiting: boolean; whole: boolean }) {
-  const result = useStore(sqlQueryStore, (state) => state.answer)
+function QueryStatus({ waiting, isWholeRun }: { waiting: boolean; isWholeRun: boolean }) {
+  const result = useStore(sqlQueryStore, (state) => state.result)
   const { at = 0, rows = [], tag = '', problem = null } = result ?? {}
   const summary =
     result?.columns.length === 0 ? tag : t('tables.rows', { rows: rows.length, more: 0 })
@@ -168,14 +173,14 @@ function useQueryRefresh(lab: string, scope: string, at: number | null): void {
   const run = useRun((state) => state.run)
   const playing = useRun((state) => state.playing)
   const ended = useRun(({ phase }) => phase === 'done' || phase === 'failed')
-  const lastQuery = useStore(sqlQueryStore, (state) => state.asked)
+  const lastQuery = useStore(sqlQueryStore, (state) => state.lastRequest)
   useEffect(() => {
     if (lastQuery !== null && lastQuery.lab !== lab) {
-      sqlQueryStore.set({ asked: null, answer: null, failure: '' })
+      sqlQueryStore.set({ lastRequest: null, result: null, failure: '' })
       return undefined
     }
     if (lastQuery === null || run === null || playing || !ended) return undefined
-    const query = retargetSqlQueryToCursor(lastQuery, { lab, run, whose: scope, at })
+    const query = retargetSqlQueryToCursor(lastQuery, { lab, run, scope, at })
     if (query === null) return undefined
     const timer = setTimeout(() => void runSqlQuery(query), debounceMs)
     return () => clearTimeout(timer)

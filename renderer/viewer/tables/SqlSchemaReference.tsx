@@ -16,11 +16,11 @@ export function SqlSchemaReference(props: { scope: string; services: readonly Se
     <section className="sql-reference scroll" aria-label={t('tables.columns')} tabIndex={0}>
       {props.scope === traceTablesQueryScope ? (
         <>
-          {runSqlTables.map(({ name, says: description, columns }) => (
-            <TableEntry key={name} name={name} says={description}>
+          {runSqlTables.map(({ name, description, columns }) => (
+            <TableEntry key={name} name={name} description={description}>
               {columns.map((column) => (
                 <li key={column.name}>
-                  <b>{column.name}</b> <i>{column.type}</i> <span>{column.says}</span>
+                  <b>{column.name}</b> <i>{column.type}</i> <span>{column.description}</span>
                 </li>
               ))}
             </TableEntry>
@@ -45,7 +45,7 @@ function ServiceTableList({ service, tables, prefix }: ServiceTables & { prefix:
     <TableEntry
       key={name}
       name={`${prefix}${quoteSqlName(name)}`}
-      says={prefix === '' ? '' : t('tables.aTableOfAs', { service })}
+      description={prefix === '' ? '' : t('tables.aTableOfAs', { service })}
     >
       {columns.map((column) => (
         <li key={column}>
@@ -56,11 +56,11 @@ function ServiceTableList({ service, tables, prefix }: ServiceTables & { prefix:
   ))
 }
 
-function TableEntry(props: { name: string; says: string; children: React.ReactNode }) {
+function TableEntry(props: { name: string; description: string; children: React.ReactNode }) {
   return (
     <>
       <h4>{props.name}</h4>
-      {props.says && <p>{props.says}</p>}
+      {props.description && <p>{props.description}</p>}
       <ul>{props.children}</ul>
     </>
   )

@@ -34,7 +34,7 @@ export function SqlConsoleToggle() {
   return (
     <Button
       weight="quiet"
-      tip={t('tables.askEachServicesTables')}
+      tooltip={t('tables.askEachServicesTables')}
       keys={formatShortcut('sql')}
       aria-pressed={open}
       onClick={() => (open ? sqlQueryStore.set({ open: false }) : openConsole())}

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { retargetSqlQueryToCursor } from './query-store.ts'
 
 test('repeats a query only when the event or the run changes', () => {
-  const current = { lab: 'a', run: 1, whose: '', at: 5 }
+  const current = { lab: 'a', run: 1, scope: '', at: 5 }
   const lastQuery = { ...current, sql: 'select 1' }
   expect(retargetSqlQueryToCursor(lastQuery, current)).toBeNull()
   expect(retargetSqlQueryToCursor(lastQuery, { ...current, at: 6 })).toEqual({

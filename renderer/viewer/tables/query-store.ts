@@ -12,37 +12,37 @@ export interface SqlConsoleState {
   /** True if the console is shown instead of the table rows. */
   open: boolean
   /** The query scope: a service name, or `traceTablesQueryScope`. */
-  whose: string
+  scope: string
   /** True if the run's trace tables include events after the cursor. */
-  whole: boolean
+  isWholeRun: boolean
   /** The query text, keyed by `<lab> <scope>`. */
   texts: Readonly<Record<string, string>>
   /** Previous queries, newest first. */
   history: readonly string[]
   /** The last query, which is repeated when the cursor moves. */
-  asked: QueryRequest | null
+  lastRequest: QueryRequest | null
   waiting: boolean
-  answer: SqlQueryResult | null
+  result: SqlQueryResult | null
   /** The error message if the request to the main process failed. */
   failure: string
 }
 
 export const sqlQueryStore = createStore<SqlConsoleState>({
   open: false,
-  whose: traceTablesQueryScope,
-  whole: false,
+  scope: traceTablesQueryScope,
+  isWholeRun: false,
   texts: {},
   history: [],
-  asked: null,
+  lastRequest: null,
   waiting: false,
-  answer: null,
+  result: null,
   failure: '',
 })
 
 interface QueryRequest {
   readonly lab: string
   readonly run: number
-  readonly whose: string
+  readonly scope: string
   /** The event to query at, or null for the whole run. */
   readonly at: number | null
   readonly sql: string
@@ -67,20 +67,20 @@ let pendingQuery: QueryRequest | null = null
  * that started the first query resolves when none remain.
  */
 export async function runSqlQuery(query: QueryRequest): Promise<void> {
-  sqlQueryStore.set({ asked: query })
+  sqlQueryStore.set({ lastRequest: query })
   pendingQuery = query
   if (sqlQueryStore.get().waiting) return
   sqlQueryStore.set({ waiting: true })
   while (pendingQuery !== null) {
-    const { run, whose: scope, at, sql } = pendingQuery
+    const { run, scope, at, sql } = pendingQuery
     pendingQuery = null
     const service = scope === traceTablesQueryScope ? null : scope
     try {
-      const answer = await getRpcClient().queryTables({ run, service, at, sql })
-      if (pendingQuery === null) sqlQueryStore.set({ answer, failure: '' })
+      const result = await getRpcClient().queryTables({ run, service, at, sql })
+      if (pendingQuery === null) sqlQueryStore.set({ result, failure: '' })
     } catch (error) {
       const failure = error instanceof Error ? error.message : String(error)
-      if (pendingQuery === null) sqlQueryStore.set({ answer: null, failure })
+      if (pendingQuery === null) sqlQueryStore.set({ result: null, failure })
     }
   }
   sqlQueryStore.set({ waiting: false })

@@ -19,17 +19,17 @@ interface Props {
 }
 
 /** Shows the compared run on the same time axis and playhead as the current run. */
-export function ComparedRunTimeline({ found: diff, ...props }: Props & { found: RunDiff }) {
+export function ComparedRunTimeline({ diff, ...props }: Props & { diff: RunDiff }) {
   const [store] = useState(
     () => new RunStore({ client: getRpcClient, frames: browserFrameScheduler }),
   )
   useEffect(() => {
-    store.show(diff.b, diff.b.readings.trace.count)
+    store.show(diff.b, diff.b.indexes.trace.count)
     return () => store.clear()
   }, [store, diff])
   return (
     <>
-      <ComparedRunHeader found={diff} of="b" />
+      <ComparedRunHeader diff={diff} side="b" />
       <RunContext.Provider value={store}>
         <ComparedLanes {...props} />
       </RunContext.Provider>

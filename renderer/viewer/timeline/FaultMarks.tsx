@@ -49,10 +49,10 @@ export function TimelineFaultMarkers(props: {
   useStore(faultUndoStore, (state) => state)
   const trace = useRun((run) => run.reader)
   const messages = useRun((run) => run.messages)
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const hasResult = useRun((run) => run.result !== null)
   if (!hasResult || widthPx === 0) return null
-  const run = { trace, messages, outages: readings.outages }
+  const run = { trace, messages, outages: indexes.outages }
   return (
     <div className="fault-marks" style={{ height: heightPx }}>
       {listPlannedFaults()
@@ -92,7 +92,7 @@ interface MarkProps {
 }
 
 function FaultMarker({ at: index, planned, map, x, to, width }: MarkProps) {
-  const { fault, isScenarios } = planned
+  const { fault, isFromScenario } = planned
   const drag = useRef<Drag | null>(null)
   const isWindow = 'fromMs' in fault
   const msAt = (px: number) => map.timeOf((px - timelineMarginsPx.left) / width) / 1_000
@@ -118,14 +118,14 @@ function FaultMarker({ at: index, planned, map, x, to, width }: MarkProps) {
   }
   const text = formatFaultDescription(fault)
   const hint = isTimedFault(fault) ? t('time.dragItOrPress') : t('time.pressForAnother')
-  const label = isScenarios ? t('time.scenariosFault', { text }) : t('time.yourFault', { text })
+  const label = isFromScenario ? t('time.scenariosFault', { text }) : t('time.yourFault', { text })
   return (
     <>
       {isWindow && <i className="fault-window" style={{ left: x, width: Math.max(2, to - x) }} />}
       <WithTooltip label={t('time.deleteTakesItAway', { text, how: hint })}>
         <button
           type="button"
-          className={isScenarios ? 'fault-mark' : 'fault-mark own'}
+          className={isFromScenario ? 'fault-mark' : 'fault-mark own'}
           style={{ left: x }}
           aria-label={label}
           onPointerDown={(event) => startDrag(event, false)}

@@ -61,17 +61,17 @@ export const TimelineLanes = memo(function Lanes(props: Props) {
 
 /** Draws individual work and messages, or their density if there are too many. */
 function Activity({ map, widthPx, rows, tracks, trackOf }: Props) {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const { pitch, top } = layOutTimelineLanes(tracks.length)
   const [fromUs, toUs] = [map.segments[0]?.fromUs ?? 0, map.segments.at(-1)?.toUs ?? 0]
   // The indexed trace is mutated in place, so the row count signals when to recompute.
   const paths = useMemo(() => {
     const x = (us: number) => Math.round(timeToTimelineX(map, us, widthPx) * 10) / 10
     const y = (track: number) => top + (track + 0.5) * pitch
-    const activity = getTimelineActivityInRange(readings, { fromUs, toUs }, rows, trackOf)
+    const activity = getTimelineActivityInRange(indexes, { fromUs, toUs }, rows, trackOf)
     if (activity) return buildPaths(activity, tracks.length, x, y, pitch)
     const bars = tracks.map(({ lanes }, index) => {
-      const strips = readings.density.strips(lanes, map, Math.max(1, widthPx / columnPx))
+      const strips = indexes.density.strips(lanes, map, Math.max(1, widthPx / columnPx))
       const sum = strips[0]!.counts.map((_, i) =>
         strips.reduce((total, { counts }) => total + counts[i]!, 0),
       )
@@ -84,7 +84,7 @@ function Activity({ map, widthPx, rows, tracks, trackOf }: Props) {
       )
     })
     return { bars, hops: '', refusals: '' }
-  }, [readings, rows, map, widthPx, tracks, trackOf, fromUs, toUs, pitch, top])
+  }, [indexes, rows, map, widthPx, tracks, trackOf, fromUs, toUs, pitch, top])
   return (
     <>
       <path className="hop" d={paths.hops} />
@@ -125,7 +125,7 @@ function buildPaths(
 
 /** Draws the periods in which instances were down, paused, or slow. */
 function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
-  const { outages, trace } = useRun((run) => run.readings)
+  const { outages, trace } = useRun((run) => run.indexes)
   const { pitch, top } = layOutTimelineLanes(tracks.length)
   const [fromUs, toUs] = [map.segments[0]?.fromUs ?? 0, map.segments.at(-1)?.toUs ?? 0]
   const getTimeUs = (row: number) => (row > rows ? toUs : trace.time(Math.max(1, row)))

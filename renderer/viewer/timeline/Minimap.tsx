@@ -14,7 +14,7 @@ const maxMarkers = 200
 /** An overview of the whole run that shows event density, failures, and the visible range. */
 export function TimelineMinimap(props: { time: TimelineWindow; widthPx: number; rows: number }) {
   const { time, widthPx, rows } = props
-  const { endUs, span, isWhole } = time
+  const { endUs, span, showsWholeRun } = time
   const px = (us: number) => timelineMarginsPx.left + (us / endUs) * widthPx
   return (
     <>
@@ -23,7 +23,7 @@ export function TimelineMinimap(props: { time: TimelineWindow; widthPx: number; 
       </text>
       <Density endUs={endUs} widthPx={widthPx} rows={rows} />
       <FailureMarkers endUs={endUs} widthPx={widthPx} rows={rows} />
-      {!isWhole && (
+      {!showsWholeRun && (
         <rect
           className="brush"
           x={px(span.fromUs)}
@@ -44,11 +44,11 @@ interface Props {
 }
 
 const Density = memo(function Density({ endUs, widthPx, rows }: Props) {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   // The density index is mutated in place, so the row count signals when to recompute.
   const path = useMemo(() => {
     const linearMap = new TimelineScale([{ fromUs: 0, toUs: endUs, from: 0, to: 1, folded: false }])
-    const [all] = readings.density.strips([0], linearMap, Math.max(1, widthPx / columnPx))
+    const [all] = indexes.density.strips([0], linearMap, Math.max(1, widthPx / columnPx))
     return buildDensityStripPath(
       smoothDensityCounts(all!.counts),
       timelineMarginsPx.left,
@@ -56,15 +56,15 @@ const Density = memo(function Density({ endUs, widthPx, rows }: Props) {
       basePx,
       11,
     )
-  }, [readings, endUs, widthPx, rows])
+  }, [indexes, endUs, widthPx, rows])
   return <path className="density" d={path} />
 })
 
 /** Marks crashes, network partitions, and failed checks. */
 const FailureMarkers = memo(function FailureMarkers({ endUs, widthPx, rows }: Props) {
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const result = useRun((run) => run.result)
-  const { outages, trace } = readings
+  const { outages, trace } = indexes
   const px = (row: number) =>
     timelineMarginsPx.left + (trace.time(Math.max(1, Math.min(row, rows))) / endUs) * widthPx
   const faultXs = outages.all

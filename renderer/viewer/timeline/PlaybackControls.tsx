@@ -58,7 +58,7 @@ export function PlaybackControls() {
       {getNavigationButtons().map(({ id, icon, label }) => (
         <IconButton
           key={id}
-          inBar
+          inToolbar
           icon={id === 'play' && playing ? 'pause' : icon}
           label={id === 'play' && playing ? t('time.pause') : label}
           keys={formatShortcut(id)}
@@ -82,7 +82,7 @@ function SpeedMenu() {
       side="top"
       trigger={
         <Button
-          inBar
+          inToolbar
           weight="quiet"
           aria-label={t('time.speed', { speed: formatPlaybackSpeed(speed) })}
         >
@@ -108,13 +108,13 @@ function FailedButton() {
   const store = useRunStore()
   const result = useRun((run) => run.result)
   const cover = useRun((run) => run.cover)
-  if (cover?.isLifting) return <span className="dim readout">{t('time.theRunDecides')}</span>
+  if (cover?.isRevealing) return <span className="dim readout">{t('time.theRunDecides')}</span>
   if (cover !== null) {
     return (
       <Button
-        inBar
+        inToolbar
         weight="quiet"
-        tip={t('time.showItWithoutAn')}
+        tooltip={t('time.showItWithoutAn')}
         onClick={() => runCommand('uncover')}
       >
         {t('time.theRestIsCovered')}
@@ -131,10 +131,10 @@ function FailedButton() {
   }
   return (
     <Button
-      inBar
+      inToolbar
       weight="bad"
       icon="cross"
-      tip={t('time.nextFailedCheck')}
+      tooltip={t('time.nextFailedCheck')}
       keys={formatShortcut('next-failed')}
       onClick={() => store.nextFailed()}
     >
@@ -182,7 +182,7 @@ function RunStatus() {
   const problem = useRun(({ phase, problem, refused }) =>
     phase === 'failed' ? problem : (refused?.problem ?? null),
   )
-  const stall = useRun((run) => run.standing)
+  const stall = useRun((run) => run.stallMessage)
   const rows = useRun((run) => run.rows)
   if (problem !== null) {
     return (

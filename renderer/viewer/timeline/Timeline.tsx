@@ -51,7 +51,7 @@ export function RunTimeline() {
   const dragHandlers = useDrag(store, time, lanesPx)
   return (
     <>
-      {diff && <ComparedRunHeader found={diff} of="a" />}
+      {diff && <ComparedRunHeader diff={diff} side="a" />}
       <div className="time-frame" ref={ref}>
         <div
           ref={bar}
@@ -64,7 +64,7 @@ export function RunTimeline() {
           aria-valuenow={Math.round(nowUs)}
           aria-valuetext={formatAccessibleTime(nowUs, cursorRow, rows)}
           aria-disabled={rows === 0}
-          data-whole={time.isWhole}
+          data-whole={time.showsWholeRun}
           onKeyDown={(event) => handleKeyDown(event, store, time)}
           {...dragHandlers}
         >
@@ -87,7 +87,7 @@ export function RunTimeline() {
               </>
             )}
           </svg>
-          {diff && <ComparedRunTimeline found={diff} {...{ time, nowUs, lanesPx, widthPx }} />}
+          {diff && <ComparedRunTimeline diff={diff} {...{ time, nowUs, lanesPx, widthPx }} />}
         </div>
         {/*
          * The markers are siblings of the slider, because a slider must not contain interactive
@@ -177,7 +177,7 @@ function useDrag(store: RunStore, time: TimelineWindow, widthPx: number) {
       const isOn = (edge: number) => Math.abs(x - edge) <= gripPx
       const target = isOn(from) ? 'from' : isOn(to) ? 'to' : 'window'
       // A press outside the visible range centers the range on the pointer.
-      const isOutside = target === 'window' && (x < from || x > to) && !time.isWhole
+      const isOutside = target === 'window' && (x < from || x > to) && !time.showsWholeRun
       const half = (span.toUs - span.fromUs) / 2
       const next = isOutside ? panTimeRange(span, x * usPerPx - span.fromUs - half, endUs) : span
       drag.current = { hold: target, x, span: next }
@@ -218,7 +218,7 @@ function useWheel(
       if (event.ctrlKey || event.metaKey) {
         const aroundUs = map.timeOf(Math.max(0, Math.min(1, fraction)))
         time.show(zoomTimeRange(span, aroundUs, wheelZoom ** event.deltaY, endUs))
-      } else if (!time.isWhole) {
+      } else if (!time.showsWholeRun) {
         const by = ((event.deltaX || event.deltaY) / widthPx) * (span.toUs - span.fromUs)
         time.show(panTimeRange(span, by, endUs))
       }
@@ -235,7 +235,7 @@ const minPromptPx = 130
 function CoveredTime(props: { time: TimelineWindow; widthPx: number; height: number }) {
   const { time, widthPx, height } = props
   const fromUs = useRun(({ cover, reader }) =>
-    cover === null || cover.isLifting ? Number.POSITIVE_INFINITY : reader.time(cover.row),
+    cover === null || cover.isRevealing ? Number.POSITIVE_INFINITY : reader.time(cover.row),
   )
   if (fromUs >= time.span.toUs) return null
   const x = timeToTimelineX(time.map, Math.max(fromUs, time.span.fromUs), widthPx)

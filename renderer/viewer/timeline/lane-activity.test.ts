@@ -5,14 +5,14 @@ import { getTimelineActivityInRange, scanTimelineActivity } from './lane-activit
 import { findTimeRangeAroundRow, panTimeRange, zoomTimeRange } from './time-window.ts'
 
 function indexTrace(text: string): IndexedTrace {
-  const readings = new IndexedTrace()
-  for (const part of parseTestTraceToWriter(text).parts()) readings.trace.append(part)
-  readings.indexRows(() => false)
-  return readings
+  const indexes = new IndexedTrace()
+  for (const part of parseTestTraceToWriter(text).parts()) indexes.trace.append(part)
+  indexes.indexRows(() => false)
+  return indexes
 }
 
 test('ends work when its instance crashes, and marks calls to a crashed instance as refused', () => {
-  const readings = indexTrace(`
+  const indexes = indexTrace(`
     load shop · service order · service stock
     100  shop   arrive  →order place
     110  order  send    →stock take <1 #1
@@ -23,7 +23,7 @@ test('ends work when its instance crashes, and marks calls to a crashed instance
     300  shop   reject  →order place =6 {"code":"refused","message":"order is down"}
     500  order  restart <5
   `)
-  const { bars, hops, refusals } = scanTimelineActivity(readings, 1, 8, (lane) => lane - 1)
+  const { bars, hops, refusals } = scanTimelineActivity(indexes, 1, 8, (lane) => lane - 1)
   expect(bars.filter(({ track }) => track === 1)[0]).toEqual({ track: 1, fromUs: 100, toUs: 170 })
   expect(bars.find(({ track }) => track === 2)).toEqual({ track: 2, fromUs: 150, toUs: 160 })
   expect(hops).toContainEqual({ from: 1, to: 2, fromUs: 110, toUs: 150 })
@@ -31,18 +31,18 @@ test('ends work when its instance crashes, and marks calls to a crashed instance
 })
 
 test('shows no work for a handler that crashed before the range, even if it logs after the restart', () => {
-  const readings = indexTrace(`
+  const indexes = indexTrace(`
     load shop · service order
     100  shop   arrive   →order place
     170  order  crash    <1 #1 'at 170'
     500  order  restart  <2
     510  order  log      <1 #1 'undone'
   `)
-  expect(scanTimelineActivity(readings, 3, 4, (lane) => lane - 1).bars).toEqual([])
+  expect(scanTimelineActivity(indexes, 3, 4, (lane) => lane - 1).bars).toEqual([])
 })
 
 test('includes work that starts before the range and ends after it', () => {
-  const readings = indexTrace(`
+  const indexes = indexTrace(`
     load shop · service order · service stock
     100  shop   arrive  →order place
     110  order  work    <1 #1 4000
@@ -52,7 +52,7 @@ test('includes work that starts before the range and ends after it', () => {
     4110 order  reply   →shop place <5 #1 =1
   `)
   const { bars, hops } = getTimelineActivityInRange(
-    readings,
+    indexes,
     { fromUs: 1_000, toUs: 2_000 },
     6,
     (lane) => lane - 1,

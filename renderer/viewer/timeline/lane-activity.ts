@@ -40,16 +40,16 @@ const maxRows = 6_000
  * are also scanned, because long-running work may have no row inside the range.
  */
 export function getTimelineActivityInRange(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   { fromUs, toUs }: TimeRangeUs,
   rows: number,
   getTrack: (lane: number) => number,
 ): TimelineActivity | null {
-  const [first, last] = [readings.trace.rowAt(fromUs), Math.min(rows, readings.trace.rowAt(toUs))]
+  const [first, last] = [indexes.trace.rowAt(fromUs), Math.min(rows, indexes.trace.rowAt(toUs))]
   const marginRows = Math.floor((maxRows - (last - first)) / 2)
   if (marginRows < 0) return null
   const activity = scanTimelineActivity(
-    readings,
+    indexes,
     first - marginRows,
     Math.min(rows, last + marginRows),
     getTrack,
@@ -87,7 +87,7 @@ export function scanTimelineActivity(
   }
   for (let row = Math.max(1, from); row <= to; row++) {
     const kind = trace.kind(row)
-    const handler = handlers.of(row)
+    const handler = handlers.getArrivalRow(row)
     // Events attributed to a handler after its instance went down do not count as its work.
     if (handler !== 0 && !terminated.has(handler)) {
       const bar = bars.get(handler)

@@ -9,9 +9,9 @@ test("includes the cursor's time even where only timers fire", () => {
     (_, i) => `${500_000 + 1_000 * i} shop arrive →order place`,
   )
   const text = ['load shop · service order', '1000 order fire', ...calls, '900000 order fire']
-  const readings = new IndexedTrace()
-  for (const part of parseTestTraceToWriter(text.join('\n')).parts()) readings.trace.append(part)
-  readings.indexRows(() => false)
-  expect(findTimeRangeAroundRow(readings, 1, 2_000_000)!.fromUs).toBeLessThanOrEqual(1_000)
-  expect(findTimeRangeAroundRow(readings, 202, 2_000_000)!.toUs).toBeGreaterThanOrEqual(900_000)
+  const indexes = new IndexedTrace()
+  for (const part of parseTestTraceToWriter(text.join('\n')).parts()) indexes.trace.append(part)
+  indexes.indexRows(() => false)
+  expect(findTimeRangeAroundRow(indexes, 1, 2_000_000)!.fromUs).toBeLessThanOrEqual(1_000)
+  expect(findTimeRangeAroundRow(indexes, 202, 2_000_000)!.toUs).toBeGreaterThanOrEqual(900_000)
 })

@@ -26,11 +26,11 @@ const minSpanUs = 400
 
 /** Returns a range that shows a row in context, or null if that would be nearly the whole run. */
 export function findTimeRangeAroundRow(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   row: number,
   endUs: number,
 ): TimeRangeUs | null {
-  const { steps, trace, outages } = readings
+  const { steps, trace, outages } = indexes
   if (steps.count <= maxStepsForFullView) return null
   // Near the end of the run, the range includes more of the earlier steps.
   const stepIndex = Math.min(Math.max(0, steps.indexAt(row)), steps.count - stepsAfter)

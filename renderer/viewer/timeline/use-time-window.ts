@@ -29,7 +29,7 @@ export function getRunEndUs({
 }
 
 /** Returns the full indexed trace, even if only its beginning is shown. */
-const getFullTrace = ({ cover, readings }: RunState) => cover?.run.readings ?? readings
+const getFullTrace = ({ cover, indexes }: RunState) => cover?.run.indexes ?? indexes
 
 /** In a long range, idle time longer than a sixth of the range is collapsed to this width. */
 const foldPx = 54
@@ -42,7 +42,7 @@ const minFoldUs = 500_000
 export interface TimelineWindow {
   readonly endUs: number
   readonly span: TimeRangeUs
-  readonly isWhole: boolean
+  readonly showsWholeRun: boolean
   readonly map: TimelineScale
   show(span: TimeRangeUs | null): void
 }
@@ -53,19 +53,19 @@ export interface TimelineWindow {
  */
 export function useTimeWindow(widthPx: number, collapseIdle: boolean): TimelineWindow {
   const store = useRunStore()
-  const shownReadings = useRun((run) => run.readings)
-  const readings = useRun(getFullTrace)
+  const shownReadings = useRun((run) => run.indexes)
+  const indexes = useRun(getFullTrace)
   const rows = useRun((run) => run.rows)
   const endUs = useRun(getRunEndUs)
   const { span, run } = useStore(timeWindowStore, (state) => state)
-  const selectedSpan = run === readings ? span : null
+  const selectedSpan = run === indexes ? span : null
   useFollowedCursor(endUs)
   useCommandHandlers({
     'whole-time': () => {
       const { cursorRow } = store.state
       const contextSpan =
-        selectedSpan === null ? findTimeRangeAroundRow(readings, cursorRow, endUs) : null
-      timeWindowStore.set({ span: contextSpan, run: readings })
+        selectedSpan === null ? findTimeRangeAroundRow(indexes, cursorRow, endUs) : null
+      timeWindowStore.set({ span: contextSpan, run: indexes })
     },
   })
   const visibleSpan = selectedSpan ?? { fromUs: 0, toUs: endUs }
@@ -73,17 +73,17 @@ export function useTimeWindow(widthPx: number, collapseIdle: boolean): TimelineW
   // The density index is mutated in place, so the row count signals when to recompute.
   const map = useMemo(() => {
     // The covered part of a run would look idle, so a covered run is not collapsed.
-    const isLong = toUs - fromUs > longUs && shownReadings === readings && collapseIdle
+    const isLong = toUs - fromUs > longUs && shownReadings === indexes && collapseIdle
     const minFraction = isLong ? Math.max(foldedShare, minFoldUs / (toUs - fromUs)) : 2
     const folding = { least: minFraction, width: foldPx / Math.max(200, widthPx) }
     return shownReadings.density.windowMap(fromUs, toUs, folding)
-  }, [shownReadings, readings, rows, fromUs, toUs, widthPx, collapseIdle])
+  }, [shownReadings, indexes, rows, fromUs, toUs, widthPx, collapseIdle])
   return {
     endUs,
     span: visibleSpan,
-    isWhole: selectedSpan === null,
+    showsWholeRun: selectedSpan === null,
     map,
-    show: (next) => timeWindowStore.set({ span: next, run: readings }),
+    show: (next) => timeWindowStore.set({ span: next, run: indexes }),
   }
 }
 
@@ -91,7 +91,7 @@ export function useTimeWindow(widthPx: number, collapseIdle: boolean): TimelineW
 const edgeFraction = 0.04
 
 function useFollowedCursor(endUs: number): void {
-  const readings = useRun(getFullTrace)
+  const indexes = useRun(getFullTrace)
   const isDone = useRun(({ phase }) => phase === 'done' || phase === 'failed')
   const cursorRow = useRun((run) => run.cursorRow)
   const nowUs = useRun((run) => run.nowUs)
@@ -99,10 +99,10 @@ function useFollowedCursor(endUs: number): void {
   useEffect(() => {
     if (!isDone) return
     const { span, run } = timeWindowStore.get()
-    if (run !== readings) {
+    if (run !== indexes) {
       timeWindowStore.set({
-        span: findTimeRangeAroundRow(readings, cursorRow, endUs),
-        run: readings,
+        span: findTimeRangeAroundRow(indexes, cursorRow, endUs),
+        run: indexes,
       })
       return
     }
@@ -111,8 +111,8 @@ function useFollowedCursor(endUs: number): void {
     if (nowUs >= span.fromUs && nowUs <= span.toUs - edge) return
     const next = playing
       ? panTimeRange(span, nowUs - span.fromUs - (span.toUs - span.fromUs) / 6, endUs)
-      : findTimeRangeAroundRow(readings, cursorRow, endUs)
+      : findTimeRangeAroundRow(indexes, cursorRow, endUs)
     if (next?.fromUs !== span.fromUs || next?.toUs !== span.toUs)
       timeWindowStore.set({ span: next })
-  }, [readings, isDone, cursorRow, nowUs, playing, endUs])
+  }, [indexes, isDone, cursorRow, nowUs, playing, endUs])
 }

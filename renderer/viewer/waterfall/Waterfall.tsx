@@ -23,17 +23,17 @@ const rowPx = 22
 /** Shows the request that the event at the cursor belongs to as a waterfall of spans. */
 export function RequestWaterfall() {
   const store = useRunStore()
-  const readings = useRun((run) => run.readings)
+  const indexes = useRun((run) => run.indexes)
   const rows = useRun((run) => run.rows)
   const cursorRow = useRun((run) => run.cursorRow)
   const filteredRequest = useRun((run) => run.filter.request)
-  const request = filteredRequest || findOwningRequest(readings.trace, cursorRow)
-  const { spans, cut: isTruncated } = useMemo(
+  const request = filteredRequest || findOwningRequest(indexes.trace, cursorRow)
+  const { spans, isTruncated } = useMemo(
     () =>
       request === 0 || rows === 0
-        ? { spans: [], cut: false }
-        : buildRequestSpans(readings.trace, readings.handlers, readings.outages, request),
-    [readings, rows, request],
+        ? { spans: [], isTruncated: false }
+        : buildRequestSpans(indexes.trace, indexes.handlers, indexes.outages, request),
+    [indexes, rows, request],
   )
   if (rows === 0) {
     return (
@@ -150,7 +150,7 @@ function SpanList({ spans }: { spans: readonly RequestSpan[] }) {
     >
       <div role="presentation" style={{ height: list.spacerPx }}>
         <div className="seq-view" role="presentation" style={{ height: list.heightPx }}>
-          {Array.from({ length: list.shown }, (_, i) => list.top + i).map((index) => {
+          {Array.from({ length: list.visibleCount }, (_, i) => list.top + i).map((index) => {
             const span = spans[index]!
             return (
               <SpanLine
@@ -165,7 +165,7 @@ function SpanList({ spans }: { spans: readonly RequestSpan[] }) {
                 colour={colours(span.lane)}
                 left={toPercent(span.fromUs)}
                 right={toPercent(span.toUs ?? toUs)}
-                waits={path.get(span)}
+                criticalIntervals={path.get(span)}
                 share={toPercent}
                 onSeek={() => {
                   list.hold()
@@ -208,16 +208,16 @@ function SpanLine(props: {
   left: string
   right: string
   /** The parts of the critical path that this span accounts for. */
-  waits: readonly CriticalPathInterval[] | undefined
+  criticalIntervals: readonly CriticalPathInterval[] | undefined
   share: (timeUs: number) => string
   onSeek: () => void
 }) {
-  const { span, lane, left, right, colour, waits = [], share: toPercent } = props
+  const { span, lane, left, right, colour, criticalIntervals = [], share: toPercent } = props
   const name = getKindLabels()[span.kind] ?? formatSqlStatement(span.name, undefined, 80)
   const durationText =
     span.toUs === null ? t('waterfall.neverEnded') : formatDuration(span.toUs - span.fromUs)
   const isIdle = span.kind === 'queued' || span.kind === 'stored' || span.kind === 'sleep'
-  const criticalUs = waits.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0)
+  const criticalUs = criticalIntervals.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0)
   return (
     <div
       id={props.id}
@@ -253,7 +253,7 @@ function SpanLine(props: {
           className={`span-bar ${span.kind}${isIdle ? ' waits' : ''}${span.failed ? ' failed' : ''}`}
           style={{ left, right: `calc(100% - ${right})`, borderColor: colour, color: colour }}
         />
-        {waits.map(({ fromUs, toUs }) => (
+        {criticalIntervals.map(({ fromUs, toUs }) => (
           <i
             key={fromUs}
             className="span-critical"

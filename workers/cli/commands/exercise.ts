@@ -70,7 +70,7 @@ async function grade(
     const code = readCodeFolder(from!, lab, variant, (line) => terminal.warnOnce(line))
     let latest: SweepProgress | null = null
     const end = terminal.progress(() => formatProgress(id, latest), json ? 'never' : 'once')
-    const work = supervisor.judge({ lab, exercise: id, code }, (report) => {
+    const work = supervisor.grade({ lab, exercise: id, code }, (report) => {
       if (report.type === 'sweep-progress') latest = report
     })
     context.setActiveJob(work)

@@ -32,7 +32,7 @@ type NoteRequest = Extract<CliRequest, { command: 'note' }>
 interface LinkedFile {
   readonly file: 'note.md' | 'cards.md'
   readonly text: string
-  prove(makeRun: LessonRunner, what?: 'instants'): Promise<readonly NoteAssertion[]>
+  verify(makeRun: LessonRunner, what?: 'instants'): Promise<readonly NoteAssertion[]>
 }
 
 /** Returns the exit code, which is 1 if any link or number is wrong. */
@@ -55,11 +55,11 @@ export async function executeVerifyNoteCommand(
   const makeRun = makeRuns()
   const others = Array.from({ length: seeds }, (_, index) => index + 1)
   const results: AssertionResult[] = []
-  for (const { file, text, prove } of listLinkedFiles(lab, described.lab)) {
-    const assertions = await prove(makeRun)
+  for (const { file, text, verify } of listLinkedFiles(lab, described.lab)) {
+    const assertions = await verify(makeRun)
     const missing = await findLinksMissingOnSeeds(
       others,
-      (make) => prove(make, 'instants'),
+      (runner) => verify(runner, 'instants'),
       makeRuns,
     )
     const corrected = write ? updateLiveNumbers(text, assertions) : text
@@ -104,11 +104,15 @@ function listLinkedFiles({ files }: LabFiles, lab: LabDescription): readonly Lin
   const head = parseNote(note)
   const figures = head.ok ? head.value.figures : {}
   return [
-    { file: 'note.md', text: note, prove: (make, what) => verifyNoteLinks(note, lab, make, what) },
+    {
+      file: 'note.md',
+      text: note,
+      verify: (runner, what) => verifyNoteLinks(note, lab, runner, what),
+    },
     {
       file: 'cards.md',
       text: cards,
-      prove: (make, what) => verifyCardLinks(cards, figures, lab, make, what),
+      verify: (runner, what) => verifyCardLinks(cards, figures, lab, runner, what),
     },
   ]
 }

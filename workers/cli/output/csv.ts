@@ -17,13 +17,13 @@ export async function writeRunCsvFiles(folder: string, done: RunDoneReport): Pro
   tables.extend(changes.length)
   const last = tables.seek(Number.POSITIVE_INFINITY)
   const files = [
-    { name: 'metrics.csv', pieces: writeMetricSeriesCsv(series) },
-    { name: 'totals.csv', pieces: writeMetricTotalsCsv(result.metrics) },
+    { name: 'metrics.csv', chunks: writeMetricSeriesCsv(series) },
+    { name: 'totals.csv', chunks: writeMetricTotalsCsv(result.metrics) },
     ...createTableCsvFiles(last),
   ]
   const replaced: string[] = []
-  for (const { name, pieces } of files) {
-    if (await writeFileFromChunks(path.join(folder, name), pieces)) replaced.push(name)
+  for (const { name, chunks } of files) {
+    if (await writeFileFromChunks(path.join(folder, name), chunks)) replaced.push(name)
   }
   const names = files.map(({ name }) => name).join(', ')
   return [

@@ -5,8 +5,9 @@ export function formatFaultForTerminal(fault: Fault): string {
   switch (fault.kind) {
     case 'crash': {
       const { when, restartAfterMs, losesDisk } = fault
-      const later = restartAfterMs === undefined ? '' : ` and restarts after ${restartAfterMs} ms`
-      const recovery = `${losesDisk ? ' with disk loss' : ''}${later}`
+      const restartSuffix =
+        restartAfterMs === undefined ? '' : ` and restarts after ${restartAfterMs} ms`
+      const recovery = `${losesDisk ? ' with disk loss' : ''}${restartSuffix}`
       if ('atMs' in when) return `${fault.target} crashes at ${when.atMs} ms${recovery}`
       if ('event' in when)
         return `${fault.target} crashes right after event ${when.event}${recovery}`

@@ -23,8 +23,8 @@ test('a run passes only if a check verified something', () => {
   expect(evaluateRun({ checks: [passed], idleFaults: [fault] }, true).gaps).toHaveLength(1)
 })
 
-const audit = (place: number, checks: CheckResult[], extra = {}): SweepAudit =>
-  auditRun({ place, seed: place, faults: [] }, { checks, error: null, idleFaults: [], ...extra })
+const audit = (index: number, checks: CheckResult[], extra = {}): SweepAudit =>
+  auditRun({ index, seed: index, faults: [] }, { checks, error: null, idleFaults: [], ...extra })
 
 function listSweepGaps(options: Partial<SweepSpec>, overrides: Partial<SweepResult>): string {
   const base = { lab: { id: 'a', files: {} }, variant: '', scenario: '', seed: 1, knobs: {} }

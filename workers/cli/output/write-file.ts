@@ -60,11 +60,11 @@ function withWriteAccess(folder: string, operation: () => void): void {
  */
 export async function writeFileFromChunks(
   file: string,
-  pieces: Iterable<string>,
+  chunks: Iterable<string>,
 ): Promise<boolean> {
   const temporary = `${file}.${randomBytes(4).toString('hex')}.tmp`
   try {
-    await pipeline(Readable.from(pieces), createWriteStream(temporary))
+    await pipeline(Readable.from(chunks), createWriteStream(temporary))
     const replaced = existsSync(file)
     renameSync(temporary, file)
     return replaced

@@ -71,7 +71,7 @@ async function initialize(): Promise<Uint8Array> {
   return dump(await PGlite.create({ initDbStartParams: initdbParameters }))
 }
 
-async function dump(pg: { dumpDataDir(how: 'none'): Promise<Blob> }): Promise<Uint8Array> {
+async function dump(pg: { dumpDataDir(compression: 'none'): Promise<Blob> }): Promise<Uint8Array> {
   return new Uint8Array(await (await pg.dumpDataDir('none')).arrayBuffer())
 }
 

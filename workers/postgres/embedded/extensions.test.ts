@@ -28,7 +28,7 @@ async function openDatabase(bundles: readonly string[], sql: string) {
   for (const bundle of bundles) newDatabase.addExtension(bundle)
   const newScheduler = new TestDatabaseScheduler(newDatabase)
   return {
-    made: newDatabase,
+    newDatabase,
     timeline: newScheduler,
     prepared: newScheduler.prepare(newDatabase, { order: sql }),
   }
@@ -36,7 +36,7 @@ async function openDatabase(bundles: readonly string[], sql: string) {
 
 beforeAll(async () => {
   const {
-    made: newDatabase,
+    newDatabase,
     timeline: newScheduler,
     prepared,
   } = await openDatabase(findPgExtensionBundles(migration), migration)
@@ -77,7 +77,7 @@ test('returns the same results from extension functions after a restore', () => 
 test('produces byte-identical databases from the same steps', async () => {
   scheduler.restart(database, state)
   const {
-    made: newDatabase,
+    newDatabase,
     timeline: newScheduler,
     prepared,
   } = await openDatabase(findPgExtensionBundles(migration), migration)
@@ -99,7 +99,7 @@ test('lets a service create every bundled extension', async () => {
     shipped.map((name) => name.slice(0, -'.tar.gz'.length)).sort(),
   )
   const sql = [...pgExtensionBundles.keys()].map((name) => `create extension "${name}"`).join(';')
-  const { made: newDatabase, timeline: newScheduler } = await openDatabase([...bundles].sort(), sql)
+  const { newDatabase, timeline: newScheduler } = await openDatabase([...bundles].sort(), sql)
   expect(newScheduler.query(orderSession, 'select count(*) from pg_extension')).toEqual([
     { count: pgExtensionBundles.size + 1 },
   ])

@@ -39,7 +39,7 @@ const takeChanges = () =>
   })
 
 test('includes the initial rows in the table shapes', () => {
-  expect(state.shapes.map(({ table, key, rows }) => ({ table, key, rows }))).toEqual([
+  expect(state.tableDefinitions.map(({ table, key, rows }) => ({ table, key, rows }))).toEqual([
     {
       table: 'items',
       key: [0],
@@ -253,8 +253,8 @@ function recordResponses(scheduler: TestDatabaseScheduler, seed: number) {
   port.exec = (length) => {
     const size = exec.call(port, length)
     for (let at = 0; at < size; ) {
-      const end = at + 1 + port.answer.readInt32BE(at + 1)
-      const response = port.answer.toString('latin1', at, end)
+      const end = at + 1 + port.responseBuffer.readInt32BE(at + 1)
+      const response = port.responseBuffer.toString('latin1', at, end)
       // A plan lists the triggers that ran, and the actor removes those lines.
       const isHistory = /^N.*HIST|Trigger orrery_|"Triggers":/s.test(response)
       if (!isHistory) responses.push(response)

@@ -56,9 +56,9 @@ test.each([
   ['select 1 as one into u', true],
   ["do $$ begin execute 'drop table t'; end $$", true],
 ])('`%s` changes the catalog version: %s', (sql, isChanged) => {
-  const before = database.port.catalogueMark
+  const before = database.port.catalogVersion
   expect(queryPrintableText(database, sql)).not.toContain('ERROR')
-  expect(database.port.catalogueMark !== before).toBe(isChanged)
+  expect(database.port.catalogVersion !== before).toBe(isChanged)
 })
 
 test.each([

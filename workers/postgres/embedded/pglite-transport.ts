@@ -66,7 +66,7 @@ export class PgliteTransport extends PgWireBuffers implements PostgresTransport 
   repeat(timeUs: number, bytes: Uint8Array, isTimed = true): number {
     if (isTimed) this.clock(timeUs)
     this.grow(bytes.length)
-    this.out.set(bytes)
+    this.requestBuffer.set(bytes)
     return this.exec(bytes.length)
   }
 
@@ -74,7 +74,7 @@ export class PgliteTransport extends PgWireBuffers implements PostgresTransport 
     return this.env.waitedUs
   }
 
-  get catalogueMark(): number {
+  get catalogVersion(): number {
     return readCatalogInvalidationCount(this.#module!)
   }
 
@@ -90,7 +90,7 @@ export class PgliteTransport extends PgWireBuffers implements PostgresTransport 
   exec(length: number): number {
     const module = this.#module
     if (this.ended !== null || module === null) throw new BackendEnded(this.ended ?? 'closed')
-    this.watch?.(this.env.timeUs, this.out.subarray(0, length), this.#isTimed)
+    this.watch?.(this.env.timeUs, this.requestBuffer.subarray(0, length), this.#isTimed)
     this.#isTimed = false
     this.#length = length
     this.#read = 0
@@ -110,19 +110,19 @@ export class PgliteTransport extends PgWireBuffers implements PostgresTransport 
 
   #toPostgres(at: number, capacity: number): number {
     const count = Math.min(this.#length - this.#read, capacity)
-    this.#module!.HEAPU8.set(this.out.subarray(this.#read, this.#read + count), at)
+    this.#module!.HEAPU8.set(this.requestBuffer.subarray(this.#read, this.#read + count), at)
     this.#read += count
     return count
   }
 
   #fromPostgres(at: number, length: number): number {
     const end = this.#written + length
-    if (end > this.answer.length) {
-      const larger = Buffer.allocUnsafe(Math.max(end, 2 * this.answer.length))
-      larger.set(this.answer.subarray(0, this.#written))
-      this.answer = larger
+    if (end > this.responseBuffer.length) {
+      const larger = Buffer.allocUnsafe(Math.max(end, 2 * this.responseBuffer.length))
+      larger.set(this.responseBuffer.subarray(0, this.#written))
+      this.responseBuffer = larger
     }
-    this.answer.set(this.#module!.HEAPU8.subarray(at, at + length), this.#written)
+    this.responseBuffer.set(this.#module!.HEAPU8.subarray(at, at + length), this.#written)
     this.#written = end
     return length
   }

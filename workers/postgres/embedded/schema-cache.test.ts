@@ -30,7 +30,7 @@ const names = new Set(['orders', 'notes', 'goods', 'bills'])
 
 /** Reads the tables and asserts that the cached and uncached lists give the same copies. */
 function readTables() {
-  const { tables, shapes } = scheduler.actor.finalTables()
+  const { tables, tableDefinitions } = scheduler.actor.finalTables()
   const copyTables = (cachedList?: CachedTableList) =>
     copyFinalTables(database, owners, names, cachedList).map(({ rows, ...metadata }) => [
       metadata,
@@ -38,7 +38,7 @@ function readTables() {
     ])
   const [withList, without] = [copyTables(listed), copyTables()]
   expect(withList).toEqual(without)
-  return { tables: { ...tables.order }, shapes, copies: without }
+  return { tables: { ...tables.order }, shapes: tableDefinitions, copies: without }
 }
 
 describe('reads the final tables after a schema change', () => {
@@ -61,7 +61,7 @@ describe('reads the final tables after a schema change', () => {
     // Compare with an actor that has no cached list.
     const uncached = new TestDatabaseScheduler(database)
     expect({ ...uncached.actor.finalTables().tables.order }).toEqual(changed.tables)
-    expect(uncached.actor.finalTables().shapes).toEqual(changed.shapes)
+    expect(uncached.actor.finalTables().tableDefinitions).toEqual(changed.shapes)
   })
 })
 

@@ -308,7 +308,7 @@ test.each([
   scheduler.query(sessionA, 'create sequence s')
   scheduler.send(10, sessionA, sql, [], { line: 3 })
   scheduler.run()
-  expect(scheduler.actor.remarks(scheduler.nowUs())).toMatchObject([
+  expect(scheduler.actor.getWarnings(scheduler.nowUs())).toMatchObject([
     { line: 3, message: expect.stringContaining(text) },
   ])
 })

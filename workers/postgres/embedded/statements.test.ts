@@ -212,38 +212,38 @@ test('orders final tables by key and excludes an open transaction', () => {
     [21, insert, [9]],
   ])
   scheduler.run()
-  const { tables, cut, shapes } = scheduler.actor.finalTables()
-  expect(shapes).toEqual(state.shapes)
+  const { tables, truncatedTables, tableDefinitions } = scheduler.actor.finalTables()
+  expect(tableDefinitions).toEqual(state.tableDefinitions)
   expect(tables).toEqual({
     order: {
       orders: [1, 2, 3].map((id) => ({ id, item: 'tea' })),
       lines: [],
     },
   })
-  expect(cut).toEqual([])
+  expect(truncatedTables).toEqual([])
 })
 
 test('displays final timestamps with the microseconds that a Date drops', () => {
   const at = ['2026-01-02 03:04:05.123456+00', 'infinity', '2026-01-02 03:04:05.12+00']
   scheduler.query(sessionA, 'create table times (at timestamptz[])')
   scheduler.query(sessionA, 'insert into times values ($1)', [at])
-  const { tables, shown } = scheduler.actor.finalTables()
+  const { tables, displayTables } = scheduler.actor.finalTables()
   const iso = (ms: string) => `2026-01-02T03:04:05.${ms}Z`
   expect(tables.order!.times).toEqual([
     { at: [new Date(iso('123')), 'infinity', new Date(iso('120'))] },
   ])
-  expect(shown.order!.times).toEqual([{ at: [iso('123456'), 'infinity', iso('120')] }])
+  expect(displayTables.order!.times).toEqual([{ at: [iso('123456'), 'infinity', iso('120')] }])
 })
 
 test('truncates and reports a table that exceeds the row limit', () => {
   scheduler.query(sessionA, 'insert into orders select generate_series(1, 10001)')
-  const { tables, cut } = scheduler.actor.finalTables()
+  const { tables, truncatedTables } = scheduler.actor.finalTables()
   expect(tables.order!.orders!.length).toBe(10_000)
-  expect(cut).toEqual([{ service: 'order', table: 'orders' }])
+  expect(truncatedTables).toEqual([{ service: 'order', table: 'orders' }])
 })
 
 test('describes the columns, keys, and initial rows of each table', async () => {
-  expect(state.shapes).toEqual([
+  expect(state.tableDefinitions).toEqual([
     { service: 'order', table: 'orders', columns: ['id', 'item'], key: [0], rows: [] },
     { service: 'order', table: 'lines', columns: ['id'], key: [], rows: [] },
   ])

@@ -40,7 +40,7 @@ export async function loadTestPostgresImage(): Promise<Uint8Array> {
 export function queryRawBytes({ port }: EmbeddedDatabase, sql: string): Uint8Array {
   const wire = new PgMessageWriter(port)
   wire.query(sql)
-  return port.answer.subarray(0, wire.send())
+  return port.responseBuffer.subarray(0, wire.send())
 }
 
 /** Sends a query and returns the printable parts of the response. */

@@ -31,10 +31,10 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   readonly executions: string[] = []
   readonly changes: CommittedRowChange[] = []
   /** The factor by which all costs are multiplied, as under a `slow` fault. */
-  slowness = 1
+  slowdownFactor = 1
   readonly timers: DatabaseTimeoutHost<TestDatabaseJob> = {
     expireAfter: (us, job) => this.#schedule(this.#nowUs + us, () => this.actor.expire(job)),
-    slownessOf: () => this.slowness,
+    getSlowdownFactor: () => this.slowdownFactor,
     createRollback: (job) => ({ ...job, control: 'gone', sql: '', transaction: null }),
   }
   #nowUs = 0
@@ -79,7 +79,7 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
     this.changes.length = 0
     this.#events = []
     this.#nowUs = 0
-    this.slowness = 1
+    this.slowdownFactor = 1
   }
 
   /** Schedules a job to arrive at `atMs`. */
@@ -171,10 +171,12 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   }
 
   finishAfter(costUs: number, job: TestDatabaseJob): void {
-    this.#schedule(this.#nowUs + Math.round(costUs * this.slowness), () => this.actor.finished(job))
+    this.#schedule(this.#nowUs + Math.round(costUs * this.slowdownFactor), () =>
+      this.actor.finished(job),
+    )
   }
 
-  answer(job: TestDatabaseJob): void {
+  respond(job: TestDatabaseJob): void {
     if (job.isAnswered) throw new Error('a job was completed twice')
     job.isAnswered = true
   }

@@ -33,7 +33,7 @@ const slowInsert = 'insert into t select 1 from pg_sleep(0.4)'
 const slept = [{ pg_sleep: '' }]
 const getCodes = (jobs: readonly TestDatabaseJob[]) => jobs.map(({ error }) => error?.code ?? 'ok')
 const listWarnings = () =>
-  scheduler.actor.remarks(scheduler.nowUs()).map(({ line, message }) => [line, message])
+  scheduler.actor.getWarnings(scheduler.nowUs()).map(({ line, message }) => [line, message])
 
 describe('statement_timeout', () => {
   test('cancels a slow statement at the limit and rolls it back', () => {
@@ -91,7 +91,7 @@ describe('statement_timeout', () => {
 
   test('counts the time that a slow database adds', () => {
     scheduler.query(sessionA, 'set statement_timeout = 100')
-    scheduler.slowness = 10
+    scheduler.slowdownFactor = 10
     const startUs = scheduler.nowUs()
     expect(scheduler.query(sessionA, 'select pg_sleep(0.02)')).toBe(canceled)
     expect(scheduler.nowUs() - startUs).toBe(100_000)

@@ -30,7 +30,7 @@ const buy = (line: number, atMs: number, untilMs: number) =>
   ])
 const collectWarnings = () => {
   scheduler.run()
-  return scheduler.actor.remarks(5_000_000).map(({ line, message }) => `${line}: ${message}`)
+  return scheduler.actor.getWarnings(5_000_000).map(({ line, message }) => `${line}: ${message}`)
 }
 
 test('reports queued transactions by line, with the longest wait', () => {

@@ -1,29 +1,29 @@
 /**
- * The request (`out`) and response (`answer`) buffers of a connection. Subclasses provide the
- * transport.
+ * The request (`requestBuffer`) and response (`responseBuffer`) buffers of a connection. Subclasses
+ * provide the transport.
  */
 export class PgWireBuffers {
-  out: Uint8Array
-  answer: Buffer
+  requestBuffer: Uint8Array
+  responseBuffer: Buffer
   readonly #encoder = new TextEncoder()
 
   constructor(outBytes: number, answerBytes: number) {
-    this.out = new Uint8Array(outBytes)
-    this.answer = Buffer.allocUnsafe(answerBytes)
+    this.requestBuffer = new Uint8Array(outBytes)
+    this.responseBuffer = Buffer.allocUnsafe(answerBytes)
   }
 
   grow(bytes: number): void {
-    if (this.out.length >= bytes) return
-    const larger = new Uint8Array(Math.max(bytes, 2 * this.out.length))
-    larger.set(this.out)
-    this.out = larger
+    if (this.requestBuffer.length >= bytes) return
+    const larger = new Uint8Array(Math.max(bytes, 2 * this.requestBuffer.length))
+    larger.set(this.requestBuffer)
+    this.requestBuffer = larger
   }
 
   text(from: number, to: number): string {
-    return this.answer.toString('utf8', from, to)
+    return this.responseBuffer.toString('utf8', from, to)
   }
 
   write(text: string, at: number): number {
-    return this.#encoder.encodeInto(text, this.out.subarray(at)).written
+    return this.#encoder.encodeInto(text, this.requestBuffer.subarray(at)).written
   }
 }

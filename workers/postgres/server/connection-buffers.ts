@@ -31,20 +31,20 @@ export class ServerConnectionBuffers extends PgWireBuffers implements PgConnecti
     return this.connected.process
   }
 
-  get answered(): number {
-    return this.answer.length
+  get responseLength(): number {
+    return this.responseBuffer.length
   }
 
   /** Stores a response. */
   setResponse(bytes: Uint8Array): void {
-    this.answer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+    this.responseBuffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   }
 
   exec(length: number): number {
     const timeUs = this.#timeUs
     this.#timeUs = null
     try {
-      return this.#send(this.out.slice(0, length), timeUs)
+      return this.#send(this.requestBuffer.slice(0, length), timeUs)
     } catch (error) {
       this.ended = (error as Error).message
       throw error

@@ -49,7 +49,7 @@ export class SocketConnection {
   /** Whether no transaction is open. */
   isIdle = true
   /** The response to the last batch. */
-  answer: Buffer = Buffer.alloc(0)
+  responseBuffer: Buffer = Buffer.alloc(0)
   readonly #socket: Socket
   readonly #password: string
   #bytes: Buffer[] = []
@@ -83,7 +83,7 @@ export class SocketConnection {
     const connection = new SocketConnection(address, user, settings)
     await connection.waitUntilSettled()
     if (connection.state === 'gone')
-      throw new Error(findErrorMessage(connection.answer) || 'the server did not respond')
+      throw new Error(findErrorMessage(connection.responseBuffer) || 'the server did not respond')
     return connection
   }
 
@@ -91,7 +91,7 @@ export class SocketConnection {
     return this.state === 'running'
   }
 
-  /** Sends messages. The first `unread` responses are omitted from {@link answer}. */
+  /** Sends messages. The first `unread` responses are omitted from {@link responseBuffer}. */
   send(bytes: Uint8Array, unread = 0): void {
     this.state = 'running'
     this.#bytes = []
@@ -125,9 +125,9 @@ export class SocketConnection {
   async query(sql: string): Promise<string[]> {
     this.send(encodeMessage('Q', sql))
     await this.waitForResponse()
-    const failure = findErrorMessage(this.answer)
+    const failure = findErrorMessage(this.responseBuffer)
     if (failure !== '' || this.state === 'gone') throw new Error(`${failure}: ${sql}`)
-    return [...readPgMessages(this.answer)]
+    return [...readPgMessages(this.responseBuffer)]
       .filter(({ kind }) => kind === pgMessageTypes.dataRow)
       .map(({ body }) => body.toString('utf8', 6, 6 + body.readInt32BE(2)))
   }
@@ -139,7 +139,7 @@ export class SocketConnection {
   #setState(state: SocketConnectionState): void {
     this.state = state
     if (state === 'running') return
-    this.answer = Buffer.concat(this.#bytes)
+    this.responseBuffer = Buffer.concat(this.#bytes)
     this.#onStateChange()
   }
 

@@ -25,7 +25,7 @@ export function copyServerTables(
     const wire = new PgMessageWriter(port)
     wire.query(`copy (select * from ${qualifiedName}) to stdout`)
     wire.send()
-    const messages = [...readPgMessages(port.answer)]
+    const messages = [...readPgMessages(port.responseBuffer)]
     if (messages.some(({ kind }) => kind === pgMessageTypes.error)) return []
     const rows = messages.filter(({ kind }) => kind === copyData).map(({ body }) => body)
     return { service, table, columns, rows: new Uint8Array(Buffer.concat(rows)) }

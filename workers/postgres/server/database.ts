@@ -127,12 +127,12 @@ export class ServerDatabase implements PostgresServerControl {
 
   /** Repeats an operation that was recorded on another server. */
   repeat(operation: PgServerOperation): void {
-    if (operation.what === 'open') this.open(operation.service, operation.sql)
-    else if (operation.what === 'rest') this.rest()
+    if (operation.kind === 'open') this.open(operation.service, operation.sql)
+    else if (operation.kind === 'rest') this.resetSessions()
     else {
       const line = this.#runConnections[operation.line]!
-      if (operation.what === 'leave') this.leave(line)
-      else if (operation.what === 'cancel') this.cancel(line)
+      if (operation.kind === 'leave') this.leave(line)
+      else if (operation.kind === 'cancel') this.cancel(line)
       else this.send(line, operation.bytes, operation.timeUs)
     }
     this.settle()
@@ -161,7 +161,7 @@ export class ServerDatabase implements PostgresServerControl {
         })
         if (settled.length === 0) settled.push(...this.#thread.call('cancel', line))
         port.setResponse(settled[0]!.bytes)
-        return port.answered
+        return port.responseLength
       },
     )
     return port
@@ -199,7 +199,7 @@ export class ServerDatabase implements PostgresServerControl {
   // The following methods implement the operations of a run.
 
   open(service: string, sql: string): PgConnectionTransport {
-    this.#record({ what: 'open', service, sql })
+    this.#record({ kind: 'open', service, sql })
     const index = this.#runConnections.length
     const connected = this.#takeConnection(getServiceLogin(service))
     const { line } = connected
@@ -228,7 +228,7 @@ export class ServerDatabase implements PostgresServerControl {
   /** Sends a request on a connection at a virtual time. */
   send(line: PgConnectionTransport, bytes: Uint8Array, timeUs: number | null): void {
     const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
-    this.#record({ what: 'send', line: index, bytes, timeUs })
+    this.#record({ kind: 'send', line: index, bytes, timeUs })
     this.#step(
       this.#runConnections[index]!.connected.line,
       rewriteMessagesForVirtualTime(bytes),
@@ -238,7 +238,7 @@ export class ServerDatabase implements PostgresServerControl {
 
   leave(line: PgConnectionTransport): void {
     const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
-    this.#record({ what: 'leave', line: index })
+    this.#record({ kind: 'leave', line: index })
     const { connected } = this.#runConnections[index]!
     this.#step(connected.line, resetSessionMessages, null)
     this.#free.push(this.#connected.find((login) => login.line === connected.line)!)
@@ -257,7 +257,7 @@ export class ServerDatabase implements PostgresServerControl {
 
   cancel(line: PgConnectionTransport): void {
     const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
-    this.#record({ what: 'cancel', line: index })
+    this.#record({ kind: 'cancel', line: index })
     this.#settled.push(...this.#thread.call('cancel', this.#runConnections[index]!.connected.line))
   }
 
@@ -267,13 +267,13 @@ export class ServerDatabase implements PostgresServerControl {
     return this.#runConnections.filter((candidate) => blockers.includes(candidate.connected.line))
   }
 
-  rest(): void {
+  resetSessions(): void {
     // After a run, this call only releases locks, so it is not part of the run's log.
-    if (!this.#isPrepared) this.setup.push({ what: 'rest' })
+    if (!this.#isPrepared) this.setup.push({ kind: 'rest' })
     this.#thread.call('rest')
   }
 
-  spoil(): void {
+  markDirty(): void {
     this.#isDirty = true
   }
 

@@ -119,7 +119,7 @@ export class LockstepPgConnections {
   }
 
   /** Cancels all blocked statements and resets every session. */
-  async rest(): Promise<void> {
+  async resetSessions(): Promise<void> {
     while (this.#waiting.length > 0) await this.cancel(this.#connections.indexOf(this.#waiting[0]!))
     for (const line of this.#connections) {
       line.send(resetSessionMessages)
@@ -151,7 +151,7 @@ export class LockstepPgConnections {
     if (await this.#suspendIfBlocked(line)) this.#waiting.push(line)
     // The connection acquired the lock in the meantime and is still running.
     else if (line.isRunning) await this.#settle(line, settled)
-    else settled.push({ line: this.#connections.indexOf(line), bytes: line.answer })
+    else settled.push({ line: this.#connections.indexOf(line), bytes: line.responseBuffer })
   }
 
   /**

@@ -4,12 +4,12 @@ import type { PostgresLaunchOptions } from './launch.ts'
 
 /** One operation. `line` is the index of a connection in the order in which the run opened them. */
 export type PgServerOperation =
-  | { readonly what: 'open'; readonly service: string; readonly sql: string }
-  | { readonly what: 'rest' }
-  | { readonly what: 'leave'; readonly line: number }
-  | { readonly what: 'cancel'; readonly line: number }
+  | { readonly kind: 'open'; readonly service: string; readonly sql: string }
+  | { readonly kind: 'rest' }
+  | { readonly kind: 'leave'; readonly line: number }
+  | { readonly kind: 'cancel'; readonly line: number }
   | {
-      readonly what: 'send'
+      readonly kind: 'send'
       readonly line: number
       readonly bytes: Uint8Array
       readonly timeUs: number | null
@@ -21,7 +21,7 @@ export interface PgServerOperationLogData {
   readonly events: readonly number[]
   readonly operations: readonly PgServerOperation[]
   /** The first event omitted because the log was full, or Infinity if the log is complete. */
-  readonly cutAt: number
+  readonly firstOmittedEvent: number
   /** The approximate memory usage. */
   readonly bytes: number
 }
@@ -31,7 +31,7 @@ export interface PgServerOperationLogData {
  * event.
  */
 export interface PgServerRunRecording {
-  readonly place: PostgresLaunchOptions
+  readonly launchOptions: PostgresLaunchOptions
   readonly tenants: DatabaseTenants
   /** The operations that applied the migrations before the first run. */
   readonly setup: readonly PgServerOperation[]
@@ -53,7 +53,7 @@ export class PgServerOperationLog {
   #cutAt = Number.POSITIVE_INFINITY
 
   add(event: number, operation: PgServerOperation): void {
-    this.#bytes += overheadBytes + (operation.what === 'send' ? operation.bytes.length : 0)
+    this.#bytes += overheadBytes + (operation.kind === 'send' ? operation.bytes.length : 0)
     if (this.#bytes > maxBytes) this.#cutAt = Math.min(this.#cutAt, event)
     if (event >= this.#cutAt) return
     this.#events.push(event)
@@ -64,7 +64,7 @@ export class PgServerOperationLog {
     return {
       events: this.#events,
       operations: this.#operations,
-      cutAt: this.#cutAt,
+      firstOmittedEvent: this.#cutAt,
       bytes: this.#bytes,
     }
   }
@@ -74,5 +74,5 @@ export class PgServerOperationLog {
 export interface RecordedPgServerDatabase {
   readonly services: readonly string[]
   readonly isShared: boolean
-  readonly story: PgServerRunRecording
+  readonly recording: PgServerRunRecording
 }

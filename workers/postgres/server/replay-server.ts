@@ -52,9 +52,9 @@ export class PgReplayServer {
 
   #seek(recorded: RecordedPgServerDatabase, event: number): ServerDatabase {
     const database = this.#getDatabase(recorded)
-    const { events, operations } = recorded.story.log
+    const { events, operations } = recorded.recording.log
     if ((events[this.#replayed - 1] ?? 0) > event) {
-      database.restore(recorded.story.seed)
+      database.restore(recorded.recording.seed)
       this.#replayed = 0
     }
     while (this.#replayed < operations.length && events[this.#replayed]! <= event) {
@@ -68,8 +68,8 @@ export class PgReplayServer {
     if (this.#database !== null && this.#recorded === recorded) return this.#database
     this.#database?.close()
     this.#database = null
-    const { place, tenants, setup, seed } = recorded.story
-    const database = new ServerDatabase(this.#program, place, {
+    const { launchOptions, tenants, setup, seed } = recorded.recording
+    const database = new ServerDatabase(this.#program, launchOptions, {
       tenants,
       connections: 0,
       isExact: true,

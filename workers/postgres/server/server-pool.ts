@@ -72,7 +72,7 @@ export class PostgresServerPool {
         message: formatMissingPostgresMessage(this.#servers?.machine.postgres ?? ''),
       }
     this.#evict(inUse)
-    options.doing?.({ what: 'the startup of a PostgreSQL server' })
+    options.onActivity?.({ what: 'the startup of a PostgreSQL server' })
     let database: ServerDatabase
     try {
       database = new ServerDatabase(new URL(this.#servers!.program), launchOptions, {
@@ -115,7 +115,7 @@ export class PostgresServerPool {
   copyFinalTables(prepared: PreparedDatabase, names: ReadonlySet<string>): CopiedTable[] {
     const database = this.#findDatabase(prepared)
     if (database === undefined || names.size === 0) return []
-    database.rest()
+    database.resetSessions()
     return copyServerTables(database.port, prepared, names)
   }
 
@@ -134,7 +134,7 @@ export class PostgresServerPool {
     return () => {
       database.watch = null
       return {
-        place: launchOptions,
+        launchOptions,
         tenants: database.tenants,
         setup: database.setup,
         seed,

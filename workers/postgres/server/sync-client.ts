@@ -19,11 +19,11 @@ export class SyncPostgresServerClient {
   readonly #worker: Worker
 
   /** `program` is the built `postgres-server.worker.js`. */
-  constructor(program: URL, place: PostgresLaunchOptions) {
+  constructor(program: URL, launchOptions: PostgresLaunchOptions) {
     const { port1, port2 } = new MessageChannel()
     const data: PostgresServerWorkerData = {
-      place,
-      answered: this.#responseSignal.shared,
+      launchOptions,
+      responseSignal: this.#responseSignal.shared,
       port: port2,
     }
     this.#port = port1

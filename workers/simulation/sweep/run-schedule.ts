@@ -37,7 +37,7 @@ export async function runWithFingerprint(
   const prepared = await runner.prepare(spec)
   if (isRunProblem(prepared)) return prepared
   memory.releaseAll()
-  const recording = createRecording(memory, prepared.parts)
+  const recording = createRecording(memory, prepared.inputs)
   const options = { ...recording.options, hash: createTraceHash() }
   const ready = await runner.begin(prepared, { ...recording, options })
   if (isRunProblem(ready)) return ready
@@ -85,16 +85,16 @@ async function runOnce(
 ): Promise<EvaluatedScheduleRun | RunProblem> {
   memory.releaseAll()
   const { keepsMetrics } = memory
-  const parts = {
-    ...prepared.parts,
+  const inputs = {
+    ...prepared.inputs,
     seed,
-    faults: [...prepared.parts.faults, ...faults],
+    faults: [...prepared.inputs.faults, ...faults],
     keepsMetrics,
   }
-  const ready = await runner.begin({ ...prepared, parts }, createRecording(memory, parts))
+  const ready = await runner.begin({ ...prepared, inputs }, createRecording(memory, inputs))
   if (isRunProblem(ready)) return ready
   const { session } = ready
   watch?.(session)
   await runner.advance(session)
-  return { session, outcome: await runner.judge(prepared, ready, exercise) }
+  return { session, outcome: await runner.evaluateChecks(prepared, ready, exercise) }
 }

@@ -157,7 +157,7 @@ class SweepExecutor {
     this.coverage.addSeed(source.scope)
     for (let plan = source.next(); plan !== null; plan = source.next()) {
       const { number, faults, watched } = plan
-      const schedule = { place: number * seeds + index, seed, faults }
+      const schedule = { index: number * seeds + index, seed, faults }
       const completed = await runSweepSchedule(
         this.#runner,
         prepared,

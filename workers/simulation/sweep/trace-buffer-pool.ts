@@ -3,7 +3,7 @@ import type { SimulationThreadMessage } from '../messages.ts'
 
 /** The number of float64 fields in the header that is shared with the process. */
 const headerFieldCount = 8
-const silentPorts = { named: () => {}, joined: () => {} }
+const silentPorts = { onNameAdded: () => {}, onLaneAdded: () => {} }
 
 /** The trace buffers that the runs of a sweep reuse, and the header that they share. */
 export class TraceBufferPool {
@@ -12,7 +12,7 @@ export class TraceBufferPool {
    * Names and lanes are reported only for the first run, because later runs have nearly the same
    * ones.
    */
-  ports: Pick<TraceRecorderCallbacks, 'named' | 'joined'>
+  ports: Pick<TraceRecorderCallbacks, 'onNameAdded' | 'onLaneAdded'>
   /** Set once a check has turned out to need metrics, so that later runs record them. */
   keepsMetrics = false
   readonly #buffers = new Map<number, ArrayBuffer[]>()
@@ -22,8 +22,8 @@ export class TraceBufferPool {
     const header = new SharedArrayBuffer(headerFieldCount * 8)
     this.header = new Float64Array(header)
     this.ports = {
-      named: (name) => post({ type: 'name', name }),
-      joined: (lane) => post({ type: 'lane', lane: { ...lane } }),
+      onNameAdded: (name) => post({ type: 'name', name }),
+      onLaneAdded: (lane) => post({ type: 'lane', lane: { ...lane } }),
     }
     post({ type: 'begin', run, header })
   }

@@ -197,7 +197,7 @@ export class DriverSession {
       control,
       sql,
       params: isStatement ? query.params : null,
-      shown: isStatement ? query.shown : modes,
+      tracedParams: isStatement ? query.shown : modes,
       transaction: this.#transaction,
       line,
       session: this.#session,
@@ -205,7 +205,7 @@ export class DriverSession {
     const respond = (error: DatabaseErrorFields | null, result = createTagResult('')): void => {
       if (!this.#isClosed && instance.alive) done(error, result)
     }
-    this.#port.ask(instance, request, ({ driver }) => respond(null, driver), respond)
+    this.#port.sendStatement(instance, request, ({ driver }) => respond(null, driver), respond)
     if (crashSide === 2) sim.crashPoints.crashAfterCall(instance)
   }
 }

@@ -10,7 +10,7 @@ export interface LayoutColumnEntry {
   /** Edges to the next column. */
   readonly next: LayoutEdgeSegment[]
   /** Edges within the same column. */
-  readonly beside: LayoutEdgeSegment[]
+  readonly sameColumnEdges: LayoutEdgeSegment[]
 }
 /** An edge, or the segment of it between two adjacent columns. */
 export interface LayoutEdgeSegment {
@@ -29,7 +29,7 @@ export function buildLayoutLayers(
   const layers: LayoutColumnEntry[][] = []
   const slotByNode = new Map<LayoutNode, LayoutColumnEntry>()
   const addSlot = (rank: number, node: LayoutNode | null): LayoutColumnEntry => {
-    const item: LayoutColumnEntry = { node, next: [], beside: [] }
+    const item: LayoutColumnEntry = { node, next: [], sameColumnEdges: [] }
     while (layers.length <= rank) layers.push([])
     layers[rank]!.push(item)
     return item
@@ -40,7 +40,7 @@ export function buildLayoutLayers(
     let left = slotByNode.get(a)!
     const right = slotByNode.get(b)!
     if (getRank(a) === getRank(b)) {
-      left.beside.push({ to: right, edge })
+      left.sameColumnEdges.push({ to: right, edge })
       continue
     }
     for (let rank = getRank(a) + 1; rank < getRank(b); rank++) {
@@ -57,24 +57,24 @@ export function buildLayoutLayers(
 export interface LayerOrderScore {
   readonly crossings: number
   /** The penalty for related nodes that are not adjacent. */
-  readonly apart: number
+  readonly separationPenalty: number
 }
 
 /** Sums the ordering score over all columns. */
 export function scoreLayerOrder(layers: LayoutLayers): LayerOrderScore {
-  let [crossings, apart] = [0, 0]
+  let [crossings, separationPenalty] = [0, 0]
   for (let n = 0; n < layers.length; n++) {
     const score = scoreLayer(layers, n)
     crossings += score.crossings
-    apart += score.apart
+    separationPenalty += score.separationPenalty
   }
-  return { crossings, apart }
+  return { crossings, separationPenalty }
 }
 
 /** Counts the crossings between a column and the next, and the separation within the column. */
 function scoreLayer(layers: LayoutLayers, n: number): LayerOrderScore {
   const layer = layers[n]
-  if (layer === undefined) return { crossings: 0, apart: 0 }
+  if (layer === undefined) return { crossings: 0, separationPenalty: 0 }
   const positions = new Map<LayoutColumnEntry, number>()
   layers[n + 1]?.forEach((item, i) => {
     positions.set(item, i)
@@ -92,14 +92,14 @@ function scoreLayer(layers: LayoutLayers, n: number): LayerOrderScore {
       tos.push(to)
     }
   })
-  return { crossings, apart: scoreSeparation(layer) }
+  return { crossings, separationPenalty: scoreSeparation(layer) }
 }
 
 function scoreSeparation(layer: readonly LayoutColumnEntry[]): number {
   let apart = 0
   const seen = new Set<string>()
-  layer.forEach(({ node, beside }, i) => {
-    for (const { to } of beside) {
+  layer.forEach(({ node, sameColumnEdges }, i) => {
+    for (const { to } of sameColumnEdges) {
       const other = layer.indexOf(to)
       const lower = layer[Math.max(i, other)]!.node!
       const isFar = Math.abs(i - other) !== 1
@@ -107,17 +107,18 @@ function scoreSeparation(layer: readonly LayoutColumnEntry[]): number {
         apart += 3
     }
     if (node === null) return
-    const group = node.party
+    const group = node.mapNode
     const before = layer[i - 1]?.node
-    if (before?.party !== group && seen.has(group.id)) apart++
+    if (before?.mapNode !== group && seen.has(group.id)) apart++
     // A very small penalty keeps replicas in numerical order when that costs nothing else.
-    if (before?.party === group && node.replica < before.replica) apart += 0.02
+    if (before?.mapNode === group && node.replica < before.replica) apart += 0.02
     seen.add(group.id)
   })
   return apart
 }
 
-const getTotalScore = ({ crossings, apart }: LayerOrderScore): number => crossings + apart
+const getTotalScore = ({ crossings, separationPenalty }: LayerOrderScore): number =>
+  crossings + separationPenalty
 const cloneLayers = (layers: LayoutLayers): LayoutColumnEntry[][] =>
   layers.map((layer) => [...layer])
 

@@ -50,8 +50,8 @@ function buildLoadLines(
     const load = cards.get(loadNode)![0]!
     const [x, bottom] = [load.x + load.w / 2, load.y + load.h]
     const line = {
-      from: loadNode.party.id,
-      to: node.party.id,
+      from: loadNode.mapNode.id,
+      to: node.mapNode.id,
       tail: false,
       kind: 'line',
       starts: [load],
@@ -62,13 +62,13 @@ function buildLoadLines(
       return {
         ...line,
         path: `${start}V${roundCoordinate(nodeCards[0]!.y)}`,
-        tip: true,
+        hasArrowhead: true,
         rails: [null, null],
       }
     }
     const rail = rails.getOrCreate(node, routes.chooseRailSide(node))
     const path = `${start}V${roundCoordinate(bottom + mapDimensionsPx.drop / 2)}H${roundCoordinate(rail.x)}V${roundCoordinate(rail.top)}`
-    return { ...line, path, tip: false, rails: [null, rail.x] }
+    return { ...line, path, hasArrowhead: false, rails: [null, rail.x] }
   })
 }
 
@@ -185,10 +185,10 @@ class EdgePathBuilder {
       ? `M${roundCoordinate(from.x + from.w)} ${start}C${out} ${start} ${out} ${end} ${roundCoordinate(to.x + to.w)} ${end}`
       : `M${roundCoordinate((left + right) / 2)} ${roundCoordinate(isDown ? from.y + from.h : from.y)}V${roundCoordinate(isDown ? to.y : to.y + to.h)}`
     return {
-      from: edge.a.party.id,
-      to: edge.b.party.id,
+      from: edge.a.mapNode.id,
+      to: edge.b.mapNode.id,
       path,
-      tip: true,
+      hasArrowhead: true,
       tail: edge.back,
       kind: 'line',
       starts: sourceCards,
@@ -199,13 +199,13 @@ class EdgePathBuilder {
 
   /** Builds a line between columns. */
   #buildHorizontalLine({ edge, items }: LayoutEdgeRoute, start: Port, stop: Port): MapEdgeLayout {
-    if (stop.rail) stop.rail.into = true
-    if (start.rail && edge.back) start.rail.into = true
+    if (stop.rail) stop.rail.isIncoming = true
+    if (start.rail && edge.back) start.rail.isIncoming = true
     return {
-      from: edge.a.party.id,
-      to: edge.b.party.id,
+      from: edge.a.mapNode.id,
+      to: edge.b.mapNode.id,
       path: this.#buildPath(items, start.at, stop.at),
-      tip: stop.rail === undefined,
+      hasArrowhead: stop.rail === undefined,
       tail: edge.back && start.rail === undefined,
       kind: 'line',
       starts: start.cards,

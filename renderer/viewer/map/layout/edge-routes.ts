@@ -81,7 +81,7 @@ export class LayoutEdgeRoutes {
             left: this.#estimateRailCrossings(node, 'left'),
             right: this.#estimateRailCrossings(node, 'right'),
           }
-        : countInnerReplicaEdges(graph, node.party.id, getLayoutNodeRanks(layers))
+        : countInnerReplicaEdges(graph, node.mapNode.id, getLayoutNodeRanks(layers))
     return right <= left ? 'right' : 'left'
   }
 

@@ -13,7 +13,7 @@ export interface DisplayedMapNode extends MapNode {
 /** A card, or a stack of cards, that is positioned as a unit. */
 export interface LayoutNode {
   readonly index: number
-  readonly party: DisplayedMapNode
+  readonly mapNode: DisplayedMapNode
   /** The replica number, or 0 for all replicas. */
   readonly replica: number
   /** The number of cards stacked vertically for equivalent replicas. */
@@ -41,13 +41,13 @@ export interface MapLayoutGraph {
   /** The cost of the graph options, which does not depend on positions. */
   readonly fixed: number
   /** True if some replicas are positioned independently because their callers differ. */
-  readonly loose: boolean
+  readonly hasIndependentReplicas: boolean
 }
 
 /** The alternatives that the layout search tries. */
 export interface LayoutGraphOptions {
   /** The maximum number of replicas that get one card each. */
-  readonly most: number
+  readonly maxReplicaCards: number
   readonly oneBroker: boolean
   /** Attaches each load above the card that it calls. */
   readonly above: boolean
@@ -60,7 +60,7 @@ export function buildLayoutGraph(
   { parties, links }: SystemTopology,
   options: LayoutGraphOptions,
 ): MapLayoutGraph {
-  const { most: maxReplicaCards, oneBroker, above, merged } = options
+  const { maxReplicaCards, oneBroker, above, merged } = options
   const queues = parties.filter(({ kind }) => kind === 'queue')
   const broker: DisplayedMapNode = {
     id: 'broker',
@@ -70,9 +70,9 @@ export function buildLayoutGraph(
     topics: queues,
   }
   const displayNodeById = new Map(
-    parties.map((party): [string, DisplayedMapNode] => [
-      party.id,
-      oneBroker && party.kind === 'queue' ? broker : party,
+    parties.map((mapNode): [string, DisplayedMapNode] => [
+      mapNode.id,
+      oneBroker && mapNode.kind === 'queue' ? broker : mapNode,
     ]),
   )
   const shown = [...new Set(displayNodeById.values())]
@@ -80,21 +80,21 @@ export function buildLayoutGraph(
     merged
       ? []
       : shown
-          .filter((party) => hasDistinctReplicaPeers(party, links, maxReplicaCards))
+          .filter((mapNode) => hasDistinctReplicaPeers(mapNode, links, maxReplicaCards))
           .map(({ id }) => id),
   )
   const nodes: LayoutNode[] = []
-  for (const party of shown) {
+  for (const mapNode of shown) {
     nodes.push(
       ...createLayoutNodes(
-        party,
+        mapNode,
         nodes.length,
-        distinctIds.has(party.id) ? 'loose' : maxReplicaCards,
+        distinctIds.has(mapNode.id) ? 'loose' : maxReplicaCards,
       ),
     )
   }
-  const edges = createEdges(links, displayNodeById, (party, replica) =>
-    nodes.find((node) => node.party === party && (node.replica || replica) === replica),
+  const edges = createEdges(links, displayNodeById, (mapNode, replica) =>
+    nodes.find((node) => node.mapNode === mapNode && (node.replica || replica) === replica),
   )
   const attachedLoads = above ? attachLoads(nodes, edges) : new Map<LayoutNode, LayoutEdge>()
   const attachedEdges = new Set(attachedLoads.values())
@@ -106,31 +106,31 @@ export function buildLayoutGraph(
   return {
     nodes: freeNodes,
     edges: edges.filter((edge) => !attachedEdges.has(edge)),
-    groups: [...new Set(freeNodes.map(({ party }) => party.id))],
+    groups: [...new Set(freeNodes.map(({ mapNode }) => mapNode.id))],
     fixed:
       grouped +
       (oneBroker ? layoutPenalties.oneBroker : 0) +
       (above ? 0 : layoutPenalties.loadsLeft) +
       (merged ? layoutPenalties.merged : 0),
-    loose: distinctIds.size > 0,
+    hasIndependentReplicas: distinctIds.size > 0,
   }
 }
 
 function createLayoutNodes(
-  party: DisplayedMapNode,
+  mapNode: DisplayedMapNode,
   firstIndex: number,
   maxReplicaCards: number | 'loose',
 ): LayoutNode[] {
   const node = (replica: number, stacked: number, chips: number): LayoutNode => ({
     index: firstIndex + Math.max(0, replica - 1),
-    party,
+    mapNode,
     replica,
     stacked,
     chips,
     attachedLoads: [],
     mesh: false,
   })
-  const { replicas = 1 } = party
+  const { replicas = 1 } = mapNode
   if (maxReplicaCards === 'loose')
     return Array.from({ length: replicas }, (_, i) => node(i + 1, 1, 0))
   return [replicas > maxReplicaCards ? node(0, 1, replicas) : node(0, replicas, 0)]
@@ -139,7 +139,7 @@ function createLayoutNodes(
 function createEdges(
   links: readonly MapNodeLink[],
   displayNodeById: ReadonlyMap<string, DisplayedMapNode>,
-  findNode: (party: DisplayedMapNode, replica: number) => LayoutNode | undefined,
+  findNode: (mapNode: DisplayedMapNode, replica: number) => LayoutNode | undefined,
 ): LayoutEdge[] {
   const edges = new Map<string, LayoutEdge>()
   for (const { from, to, between } of links) {
@@ -170,7 +170,7 @@ function attachLoads(
 ): Map<LayoutNode, LayoutEdge> {
   const attachedLoads = new Map<LayoutNode, LayoutEdge>()
   for (const node of nodes) {
-    if (node.party.kind !== 'load') continue
+    if (node.mapNode.kind !== 'load') continue
     const [edge, ...rest] = edges.filter(({ a, b }) => a === node || b === node)
     if (edge === undefined || rest.length > 0 || edge.a !== node) continue
     edge.b.attachedLoads.push(node)

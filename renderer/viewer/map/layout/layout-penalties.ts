@@ -17,8 +17,8 @@ export function addLayoutPositionPenalties(
     for (const { to } of item.next) {
       penalties.slope += Math.abs(getEdgePortY(getBox(item)) - getEdgePortY(getBox(to)))
     }
-    penalties.beside += item.beside.length
-    penalties.upwards += item.beside.filter(
+    penalties.beside += item.sameColumnEdges.length
+    penalties.upwards += item.sameColumnEdges.filter(
       ({ to, edge }) => !edge.back && getBox(to).y < getBox(item).y,
     ).length
   }
@@ -28,7 +28,7 @@ export function addLayoutPositionPenalties(
     ({ a, b, back }) => getRank(a) > getRank(b) && !back,
   ).length
   // A map should start where the loads enter and end with the unconnected nodes.
-  const isLoad = (node: LayoutNode | null) => node?.party.kind === 'load'
+  const isLoad = (node: LayoutNode | null) => node?.mapNode.kind === 'load'
   const entry = graph.nodes.find((node) => isLoad(node) || node.attachedLoads.length > 0)
   if (entry !== undefined && getRank(entry) !== 0) penalties.entry = 1
   // A load above a service appears to call it.
@@ -47,7 +47,7 @@ export function addLayoutPositionPenalties(
   // Replicas that communicate are joined by a rail, which the lines of the inner replicas would
   // cross.
   const meshes = graph.nodes.filter(({ mesh, stacked }) => mesh && stacked === 1)
-  for (const serviceId of new Set(meshes.map((node) => node.party.id))) {
+  for (const serviceId of new Set(meshes.map((node) => node.mapNode.id))) {
     const { left, right } = countInnerReplicaEdges(graph, serviceId, ranks)
     penalties.crossing += Math.min(left, right)
   }
@@ -58,7 +58,7 @@ function countMisplacedCards(
   items: readonly LayoutColumnEntry[],
   getBox: (item: LayoutColumnEntry) => LayoutSlotBox,
 ): number {
-  const getRegion = ({ node }: LayoutColumnEntry) => node?.party.place
+  const getRegion = ({ node }: LayoutColumnEntry) => node?.mapNode.place
   const cards = items.filter(({ node }) => node !== null)
   let misplaced = 0
   for (const place of new Set(cards.map(getRegion))) {
@@ -93,7 +93,7 @@ export function countInnerReplicaEdges(
   serviceId: string,
   ranks: ReadonlyMap<LayoutNode, number>,
 ): { left: number; right: number } {
-  const inner = new Set(nodes.filter((node) => node.party.id === serviceId).slice(1, -1))
+  const inner = new Set(nodes.filter((node) => node.mapNode.id === serviceId).slice(1, -1))
   const count = { right: 0, left: 0 }
   for (const { a, b } of edges) {
     const isForward = ranks.get(b)! > ranks.get(a)!

@@ -3,7 +3,7 @@ import type { MapNode } from './topology.ts'
 
 /** A positioned card, in pixels. */
 export interface MapCardLayout {
-  readonly party: string
+  readonly nodeId: string
   readonly name: string
   readonly kind: MapNode['kind']
   /** The replica number, or 0 for all replicas. */
@@ -30,7 +30,7 @@ export interface MapEdgeLayout {
    * Whether there is an arrowhead at the end. `tail` adds one at the start when the nodes call each
    * other.
    */
-  readonly tip: boolean
+  readonly hasArrowhead: boolean
   readonly tail: boolean
   /** A rail joins the replicas of a service. */
   readonly kind: 'line' | 'rail'

@@ -80,7 +80,7 @@ function findDefects(map: MapLayout, { links }: SystemTopology): string[] {
   })
   for (const { from, to, between } of links) {
     for (const [i, j] of between) {
-      const defect = findPathDefect(map, { party: from, replica: i }, { party: to, replica: j })
+      const defect = findPathDefect(map, { nodeId: from, replica: i }, { nodeId: to, replica: j })
       if (defect !== undefined) defects.push(defect)
     }
   }
@@ -92,7 +92,7 @@ function findPathDefect(map: MapLayout, from: MapEndpoint, to: MapEndpoint): str
   const [start, end] = [findMapCardForEndpoint(map, from)!, findMapCardForEndpoint(map, to)!]
   if (start === end) return undefined
   const route = findMessagePath(map, from, to)
-  const name = `${from.party} ${from.replica} → ${to.party} ${to.replica}`
+  const name = `${from.nodeId} ${from.replica} → ${to.nodeId} ${to.replica}`
   if (route === undefined) return `${name} has no way`
   const points = flattenSvgPath(route.path)
   if (route.back) points.reverse()

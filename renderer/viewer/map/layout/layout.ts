@@ -108,9 +108,9 @@ function createCards(
       ...createBaseCard(node),
       replica: stacked > 1 ? i + 1 : node.replica,
       x: box.x,
-      y: box.y + box.lead + i * (box.each + mapDimensionsPx.above),
+      y: box.y + box.topPadding + i * (box.cardHeight + mapDimensionsPx.above),
       w: box.w,
-      h: stacked > 1 ? box.each : box.h - box.lead,
+      h: stacked > 1 ? box.cardHeight : box.h - box.topPadding,
       ...box.gain,
     }))
     cards.set(node, nodeCards)
@@ -124,13 +124,13 @@ function createCards(
   return cards
 }
 
-const createBaseCard = ({ party, replica, chips }: LayoutNode) => ({
-  party: party.id,
-  name: party.name,
-  kind: party.kind,
+const createBaseCard = ({ mapNode, replica, chips }: LayoutNode) => ({
+  nodeId: mapNode.id,
+  name: mapNode.name,
+  kind: mapNode.kind,
   replica,
   chips,
-  topics: party.topics?.map(({ id }) => id) ?? [],
+  topics: mapNode.topics?.map(({ id }) => id) ?? [],
   lines: 0,
   disk: 0,
 })

@@ -9,7 +9,7 @@ import {
 
 /** A sender or receiver: a node ID and a one-based replica number. */
 export interface MapEndpoint {
-  readonly party: string
+  readonly nodeId: string
   readonly replica: number
 }
 
@@ -22,11 +22,11 @@ export interface MapMessagePath {
 /** Finds the card that shows a node's replica. */
 export function findMapCardForEndpoint(
   { cards }: MapLayout,
-  { party, replica }: MapEndpoint,
+  { nodeId, replica }: MapEndpoint,
 ): MapCardLayout | undefined {
   return cards.find(
     (card) =>
-      (card.party === party || card.topics.includes(party)) &&
+      (card.nodeId === nodeId || card.topics.includes(nodeId)) &&
       (card.replica === 0 || card.replica === replica),
   )
 }

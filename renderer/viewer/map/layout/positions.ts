@@ -29,8 +29,8 @@ export interface MapLayoutCandidate {
 const penaltyNames = Object.keys(layoutPenalties) as (keyof LayoutPenaltyCounts)[]
 
 /** Returns the width that a load's name needs. */
-export const getLoadGeneratorCardWidth = ({ party }: LayoutNode): number =>
-  Math.max(76, Math.round(party.name.length * 6.9 + 18))
+export const getLoadGeneratorCardWidth = ({ mapNode }: LayoutNode): number =>
+  Math.max(76, Math.round(mapNode.name.length * 6.9 + 18))
 /** Returns the total width of the loads attached to a card. */
 export const getAttachedLoadGeneratorsWidth = ({ attachedLoads: loads }: LayoutNode): number =>
   loads.reduce((sum, load) => sum + getLoadGeneratorCardWidth(load) + 8, -8)
@@ -38,19 +38,19 @@ export const getAttachedLoadGeneratorsWidth = ({ attachedLoads: loads }: LayoutN
 /** Returns the minimum and maximum widths. */
 function getWidthRange({ node }: LayoutColumnEntry): readonly [number, number] {
   if (node === null) return [0, 0]
-  const { party } = node
-  if (party.kind === 'load') return [getLoadGeneratorCardWidth(node), 130]
-  if (party.kind === 'queue' && party.topics === undefined) {
+  const { mapNode } = node
+  if (mapNode.kind === 'load') return [getLoadGeneratorCardWidth(node), 130]
+  if (mapNode.kind === 'queue' && mapNode.topics === undefined) {
     const queueWidth = Math.max(
       mapDimensionsPx.queue,
-      party.size?.w ?? 0,
-      Math.round(party.name.length * 6.3 + 12),
+      mapNode.size?.w ?? 0,
+      Math.round(mapNode.name.length * 6.3 + 12),
     )
     return [queueWidth, queueWidth]
   }
   const name = Math.max(
     mapDimensionsPx.card,
-    Math.min(200, Math.round(party.name.length * 7.6 + 76)),
+    Math.min(200, Math.round(mapNode.name.length * 7.6 + 76)),
   )
   const loads = getAttachedLoadGeneratorsWidth(node) + (node.stacked > 1 ? mapDimensionsPx.rail : 0)
   return [Math.max(name, loads), Math.max(mapDimensionsPx.widest, loads)]
@@ -59,11 +59,11 @@ function getWidthRange({ node }: LayoutColumnEntry): readonly [number, number] {
 /** Returns the height without any optional lines. */
 function getMinHeight({ node }: LayoutColumnEntry, width: number): number {
   if (node === null) return mapDimensionsPx.slot
-  const { party, attachedLoads: loads, chips, stacked } = node
-  if (party.kind === 'load') return mapDimensionsPx.load
-  if (party.topics !== undefined)
-    return mapDimensionsPx.head + mapDimensionsPx.line * Math.min(3, party.topics.length)
-  if (party.kind === 'queue') return party.size?.h ?? mapDimensionsPx.queueHigh
+  const { mapNode, attachedLoads: loads, chips, stacked } = node
+  if (mapNode.kind === 'load') return mapDimensionsPx.load
+  if (mapNode.topics !== undefined)
+    return mapDimensionsPx.head + mapDimensionsPx.line * Math.min(3, mapNode.topics.length)
+  if (mapNode.kind === 'queue') return mapNode.size?.h ?? mapDimensionsPx.queueHigh
   const lead = loads.length > 0 ? mapDimensionsPx.load + mapDimensionsPx.drop : 0
   const rows =
     chips > 0 ? Math.ceil(chips / countReplicaChipsPerRow(width)) * mapDimensionsPx.chipRow + 6 : 0
@@ -75,7 +75,7 @@ function getMinHeight({ node }: LayoutColumnEntry, width: number): number {
 /** Returns the optional detail lines and database rows that a card can use. */
 function getPreferredRows({ node }: LayoutColumnEntry): MapCardExtraRows {
   if (node === null) return { lines: 0, disk: 0 }
-  const { topics, kind, lines = 0, disk = 0 } = node.party
+  const { topics, kind, lines = 0, disk = 0 } = node.mapNode
   if (topics !== undefined) return { lines: topics.length - 3, disk: 0 }
   return kind === 'service' || kind === 'disk' ? { lines, disk } : { lines: 0, disk: 0 }
 }
@@ -122,9 +122,9 @@ export function positionLayoutCards(
     for (const penalty of penaltyNames) cost += layoutPenalties[penalty] * penalties[penalty]
     return cost
   }
-  const { crossings, apart } = scoreLayerOrder(layers)
+  const { crossings, separationPenalty } = scoreLayerOrder(layers)
   penalties.crossing = crossings
-  penalties.apart = apart
+  penalties.apart = separationPenalty
   penalties.turn = layers.length > columns ? 1 : 0
   if (getCost() >= limit) return undefined
   const placedLayers = assignLayersToBands(layers, columns)
@@ -261,7 +261,7 @@ function createBoxes(
       penalties.lostLine += preferred.lines - gain.lines
       penalties.lostRow += Math.max(0, preferred.disk - gain.disk)
       const w = getSlotWidth(item, columnLayout, column)
-      if (item.node?.party.kind === 'service') penalties.narrow += Math.max(0, 210 - w)
+      if (item.node?.mapNode.kind === 'service') penalties.narrow += Math.max(0, 210 - w)
       const rim = gain.disk > 0 ? mapDimensionsPx.rim : gain.lines > 0 ? 4 : 0
       const extraHeight = mapDimensionsPx.line * (gain.lines + gain.disk) + rim
       boxes.set(item, {
@@ -271,11 +271,11 @@ function createBoxes(
         right: left + room,
         w,
         h: getMinHeight(item, w) + extraHeight * (item.node?.stacked ?? 1),
-        lead:
+        topPadding:
           (item.node?.attachedLoads.length ?? 0) > 0
             ? mapDimensionsPx.load + mapDimensionsPx.drop
             : 0,
-        each: mapDimensionsPx.head + extraHeight,
+        cardHeight: mapDimensionsPx.head + extraHeight,
         gain,
         band,
       })
@@ -316,7 +316,7 @@ function distributeRows(
   }
   for (let round = 0; round < maxSpareRows; round++) {
     for (const [{ node }, gain] of gains) {
-      const { disk = 0, spare = 0 } = node?.party ?? {}
+      const { disk = 0, spare = 0 } = node?.mapNode ?? {}
       const neededPx = (node?.stacked ?? 1) * mapDimensionsPx.line
       if (gain.disk < disk || gain.disk >= disk + spare || rest < neededPx) continue
       rest -= neededPx

@@ -19,7 +19,7 @@ export interface ReplicaEdgeBundle {
   readonly bottom: number
   readonly cards: readonly MapCardLayout[]
   /** True if messages arrive through the rail. */
-  into: boolean
+  isIncoming: boolean
 }
 
 /** The rails of a map, which are created on demand. */
@@ -32,7 +32,7 @@ export class ReplicaEdgeBundleRegistry {
     for (const node of cards.keys()) {
       const isCalledFromAbove = node.stacked > 1 && node.attachedLoads.length > 0
       if (node.mesh || isCalledFromAbove)
-        this.getOrCreate(node, routes.chooseRailSide(node)).into = true
+        this.getOrCreate(node, routes.chooseRailSide(node)).isIncoming = true
     }
   }
 
@@ -48,8 +48,8 @@ export class ReplicaEdgeBundleRegistry {
     const cards =
       node.stacked > 1
         ? this.#cards.get(node)!
-        : [...this.#cards].flatMap(([{ party }, nodeCards]) =>
-            party === node.party ? nodeCards : [],
+        : [...this.#cards].flatMap(([{ mapNode }, nodeCards]) =>
+            mapNode === node.mapNode ? nodeCards : [],
           )
     const [first, last] = [cards[0]!, cards.at(-1)!]
     const rail = {
@@ -58,7 +58,7 @@ export class ReplicaEdgeBundleRegistry {
       top: getMapCardCenterY(first),
       bottom: getMapCardCenterY(last),
       cards,
-      into: false,
+      isIncoming: false,
     }
     this.#rails.set(key, rail)
     return rail
@@ -66,19 +66,29 @@ export class ReplicaEdgeBundleRegistry {
 
   /** Returns the lines that draw each rail, including a stub to each card. */
   lines(): MapEdgeLayout[] {
-    return [...this.#rails.values()].flatMap(({ x, top, bottom, cards, into }) => {
-      const party = cards[0]!.party
-      const line = { from: party, to: party, tail: false, kind: 'rail' } as const
+    return [...this.#rails.values()].flatMap(({ x, top, bottom, cards, isIncoming }) => {
+      const nodeId = cards[0]!.nodeId
+      const line = { from: nodeId, to: nodeId, tail: false, kind: 'rail' } as const
       const stubs = cards.map((card): MapEdgeLayout => {
         const side = x < card.x ? card.x : card.x + card.w
         const path = `M${roundCoordinate(x)} ${roundCoordinate(getMapCardCenterY(card))}H${roundCoordinate(side)}`
-        return { ...line, path, tip: into, starts: [], stops: [card], rails: [null, null] }
+        return {
+          ...line,
+          path,
+          hasArrowhead: isIncoming,
+          starts: [],
+          stops: [card],
+          rails: [null, null],
+        }
       })
       const path = `M${roundCoordinate(x)} ${roundCoordinate(top)}V${roundCoordinate(bottom)}`
-      return [{ ...line, path, tip: false, starts: cards, stops: cards, rails: [x, x] }, ...stubs]
+      return [
+        { ...line, path, hasArrowhead: false, starts: cards, stops: cards, rails: [x, x] },
+        ...stubs,
+      ]
     })
   }
 }
 
-const getRailKey = ({ party, stacked, index }: LayoutNode, side: string): string =>
-  `${party.id} ${side} ${stacked > 1 ? index : ''}`
+const getRailKey = ({ mapNode, stacked, index }: LayoutNode, side: string): string =>
+  `${mapNode.id} ${side} ${stacked > 1 ? index : ''}`

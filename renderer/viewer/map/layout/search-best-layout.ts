@@ -24,7 +24,7 @@ export function searchBestMapLayout(
   for (const options of listGraphOptions(system)) {
     const graph = buildLayoutGraph(system, options)
     // Separate lines per replica show the call pattern, but too many of them are unreadable.
-    if (!options.merged && graph.loose && graph.edges.length > 14) continue
+    if (!options.merged && graph.hasIndependentReplicas && graph.edges.length > 14) continue
     const candidate = hillClimb(graph, stage)
     if (best === undefined || candidate.cost < best.cost - 1e-6) best = candidate
   }
@@ -36,12 +36,12 @@ function listGraphOptions({ parties, links }: SystemTopology): LayoutGraphOption
   const hasFewReplicas = parties.some(({ replicas = 1 }) => replicas > 1 && replicas <= 6)
   const brokers = queues > 5 ? [true] : queues > 1 ? [false, true] : [false]
   return brokers.flatMap((oneBroker) =>
-    (hasFewReplicas ? [6, 1] : [6]).flatMap((most) =>
+    (hasFewReplicas ? [6, 1] : [6]).flatMap((maxReplicaCards) =>
       [true, false].flatMap((above) =>
-        (parties.some((party) => hasDistinctReplicaPeers(party, links, most))
+        (parties.some((mapNode) => hasDistinctReplicaPeers(mapNode, links, maxReplicaCards))
           ? [false, true]
           : [false]
-        ).map((merged) => ({ oneBroker, most, above, merged })),
+        ).map((merged) => ({ oneBroker, maxReplicaCards, above, merged })),
       ),
     ),
   )
@@ -71,13 +71,13 @@ function hillClimb(graph: MapLayoutGraph, stage: MapViewportSize): MapLayoutCand
 
 /** Returns the connected part of the graph, or the whole graph if nothing is connected. */
 function getConnectedSubgraph(graph: MapLayoutGraph): MapLayoutGraph {
-  const connectedIds = new Set(graph.edges.flatMap(({ a, b }) => [a.party.id, b.party.id]))
-  for (const { party, attachedLoads: loads } of graph.nodes)
-    if (loads.length > 0) connectedIds.add(party.id)
+  const connectedIds = new Set(graph.edges.flatMap(({ a, b }) => [a.mapNode.id, b.mapNode.id]))
+  for (const { mapNode, attachedLoads: loads } of graph.nodes)
+    if (loads.length > 0) connectedIds.add(mapNode.id)
   if (connectedIds.size === 0) return graph
   return {
     ...graph,
-    nodes: graph.nodes.filter(({ party }) => connectedIds.has(party.id)),
+    nodes: graph.nodes.filter(({ mapNode }) => connectedIds.has(mapNode.id)),
     groups: graph.groups.filter((id) => connectedIds.has(id)),
   }
 }
@@ -103,12 +103,12 @@ function improveRanks(
   let remainingTries = getSearchBudget(graph)
   for (let isBetter = true, sweeps = 0; isBetter && sweeps < 6; sweeps++) {
     isBetter = false
-    for (const party of parties) {
+    for (const mapNode of parties) {
       const last = Math.max(...ranks.values())
       for (let rank = -1; rank <= last + 1 && remainingTries > 0; rank++) {
-        if (rank === ranks.get(party)) continue
+        if (rank === ranks.get(mapNode)) continue
         remainingTries--
-        const next = new Map(ranks).set(party, rank)
+        const next = new Map(ranks).set(mapNode, rank)
         const candidate = layOutRanks(graph, next, stage, plan.cost - 1e-6)
         if (candidate === undefined) continue
         const minRank = Math.min(...next.values())
@@ -125,12 +125,12 @@ function improveRanks(
 function rankByLongestPath({ groups, edges }: MapLayoutGraph): Ranks {
   const ranks = new Map(groups.map((id) => [id, 0]))
   const isForwards = ({ a, b }: LayoutEdge) =>
-    groups.indexOf(a.party.id) < groups.indexOf(b.party.id)
+    groups.indexOf(a.mapNode.id) < groups.indexOf(b.mapNode.id)
   for (const _ of groups) {
     for (const edge of edges) {
       const [from, to] = isForwards(edge) ? [edge.a, edge.b] : [edge.b, edge.a]
-      const next = Math.max(ranks.get(to.party.id)!, ranks.get(from.party.id)! + 1)
-      ranks.set(to.party.id, next)
+      const next = Math.max(ranks.get(to.mapNode.id)!, ranks.get(from.mapNode.id)! + 1)
+      ranks.set(to.mapNode.id, next)
     }
   }
   return ranks
@@ -138,13 +138,13 @@ function rankByLongestPath({ groups, edges }: MapLayoutGraph): Ranks {
 
 /** Ranks each node by its shortest path from a node that has no callers. */
 function rankByShortestPath({ groups, edges }: MapLayoutGraph): Ranks {
-  const called = new Set(edges.map(({ b }) => b.party.id))
+  const called = new Set(edges.map(({ b }) => b.mapNode.id))
   const ranks = new Map(groups.filter((id) => !called.has(id)).map((id) => [id, 0]))
   if (ranks.size === 0) ranks.set(groups[0]!, 0)
   for (let depth = 0; depth < groups.length; depth++) {
     for (const { a, b } of edges) {
-      if (ranks.get(a.party.id) === depth && !ranks.has(b.party.id)) {
-        ranks.set(b.party.id, depth + 1)
+      if (ranks.get(a.mapNode.id) === depth && !ranks.has(b.mapNode.id)) {
+        ranks.set(b.mapNode.id, depth + 1)
       }
     }
   }
@@ -164,7 +164,7 @@ function layOutRanks(
   limit = Number.POSITIVE_INFINITY,
 ): MapLayoutCandidate | undefined {
   const used = [...new Set(ranks.values())].sort((a, b) => a - b)
-  const getRank = ({ party }: LayoutNode) => used.indexOf(ranks.get(party.id)!)
+  const getRank = ({ mapNode }: LayoutNode) => used.indexOf(ranks.get(mapNode.id)!)
   // A lower bound on the cost rejects most rankings before anything is positioned.
   let lowerBound = graph.fixed
   for (const { a, b, back } of graph.edges) {

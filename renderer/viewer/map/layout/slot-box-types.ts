@@ -12,9 +12,9 @@ export interface LayoutSlotBox {
   readonly w: number
   readonly h: number
   /** The space reserved above the card for attached loads. */
-  readonly lead: number
+  readonly topPadding: number
   /** The height of each card in a stack. */
-  readonly each: number
+  readonly cardHeight: number
   /** The detail lines and database rows that fit. */
   readonly gain: Readonly<MapCardExtraRows>
   /** 1 if the box is in the second band, after the layout wraps at the right edge. */

@@ -9,12 +9,14 @@ export function getGapBelowLayoutSlot(items: readonly LayoutColumnEntry[], i: nu
   const [item, next] = [items[i], items[i + 1]]
   if (item === undefined || next === undefined) return 0
   const isJoined =
-    item.beside.some(({ to }) => to === next) || next.beside.some(({ to }) => to === item)
+    item.sameColumnEdges.some(({ to }) => to === next) ||
+    next.sameColumnEdges.some(({ to }) => to === item)
   return isJoined ? mapDimensionsPx.beside : mapDimensionsPx.above
 }
 
 /** Returns the y coordinate at which lines attach to a box. */
-export const getEdgePortY = ({ y, h, lead }: LayoutSlotBox): number => y + lead + (h - lead) / 2
+export const getEdgePortY = ({ y, h, topPadding }: LayoutSlotBox): number =>
+  y + topPadding + (h - topPadding) / 2
 
 type Boxes = ReadonlyMap<LayoutColumnEntry, LayoutSlotBox>
 
@@ -128,7 +130,7 @@ function getPreferredY(
   if (neighbors.length === 0) return box.y
   const middle =
     neighbors.reduce((sum, item) => sum + getEdgePortY(boxes.get(item)!), 0) / neighbors.length
-  return middle - box.lead - (box.h - box.lead) / 2
+  return middle - box.topPadding - (box.h - box.topPadding) / 2
 }
 
 /** Straightens nearly straight lines where there is room to move. */
