@@ -4,23 +4,23 @@
  * @property {string} name
  * @property {boolean} [isSlow] Whether only `npm run test:determinism` uses this configuration.
  * @property {import('./fingerprints.ts').FingerprintRequest} request
- * @property {import('./program.mjs').LaunchOptions} how
+ * @property {import('./program.mjs').LaunchOptions} launchOptions
  */
 
 /**
  * Time zones and locales. `npm test` repeats all golden runs in each of them.
  * @type {readonly [Configuration, Configuration]}
  */
-export const places = [
+export const localeConfigurations = [
   {
     name: 'Kolkata time zone, Turkish locale',
     request: {},
-    how: { env: { TZ: 'Asia/Kolkata', LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' } },
+    launchOptions: { env: { TZ: 'Asia/Kolkata', LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' } },
   },
   {
     name: 'Newfoundland time zone, Arabic locale',
     request: {},
-    how: { env: { TZ: 'America/St_Johns', LANG: 'ar_EG.UTF-8', LC_ALL: '' } },
+    launchOptions: { env: { TZ: 'America/St_Johns', LANG: 'ar_EG.UTF-8', LC_ALL: '' } },
   },
 ]
 
@@ -28,34 +28,34 @@ export const places = [
  * Garbage collector and compiler settings.
  * @type {readonly Configuration[]}
  */
-export const ways = [
+export const runtimeConfigurations = [
   {
     name: 'frequent and forced garbage collection (labs without a database)',
     request: { collecting: true, withoutDatabases: true },
-    how: { flags: ['--expose-gc', '--gc-interval=5000', '--max-semi-space-size=1'] },
+    launchOptions: { flags: ['--expose-gc', '--gc-interval=5000', '--max-semi-space-size=1'] },
   },
   {
     name: 'forced garbage collection between slices, with a small young generation',
     isSlow: true,
     request: { collecting: true },
-    how: { flags: ['--expose-gc', '--max-semi-space-size=1', '--min-semi-space-size=1'] },
+    launchOptions: { flags: ['--expose-gc', '--max-semi-space-size=1', '--min-semi-space-size=1'] },
   },
   {
     name: 'garbage collection every 20,000 allocations',
     isSlow: true,
     request: {},
-    how: { flags: ['--gc-interval=20000'] },
+    launchOptions: { flags: ['--gc-interval=20000'] },
   },
   {
     name: 'interpreted JavaScript, with default WebAssembly settings',
     isSlow: true,
     request: {},
-    how: { flags: ['--no-opt', '--no-sparkplug'] },
+    launchOptions: { flags: ['--no-opt', '--no-sparkplug'] },
   },
   {
     name: 'no WebAssembly tier-up, with different hash and random seeds',
     isSlow: true,
     request: {},
-    how: { flags: ['--no-wasm-tier-up', '--hash-seed=7', '--random-seed=9'] },
+    launchOptions: { flags: ['--no-wasm-tier-up', '--hash-seed=7', '--random-seed=9'] },
   },
 ]

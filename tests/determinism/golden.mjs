@@ -2,20 +2,22 @@
  * Maintains `golden.json`, which contains the expected fingerprints of the shipped labs.
  *
  * `--write [lab …]` records the current fingerprints of the given labs, or of all labs.
- * `--ways` (`npm run test:determinism`) repeats every golden run in each configuration that must
- * not affect the result. `npm test` covers only a sample of these combinations.
+ * `--configurations` (`npm run test:determinism`) repeats every golden run in each configuration
+ * that must not affect the result. `npm test` covers only a sample of these combinations.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { places, ways } from './configurations.mjs'
+import { localeConfigurations, runtimeConfigurations } from './configurations.mjs'
 import { buildProgram, fingerprints } from './program.mjs'
 
 const file = fileURLToPath(new URL('golden.json', import.meta.url))
 /** @type {import('./runs.ts').FingerprintsByLab} */
 const expected = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {}
 const [mode, ...labs] = process.argv.slice(2)
-if (mode !== '--write' && mode !== '--ways') {
-  process.stderr.write('Usage: node tests/determinism/golden.mjs --write [lab …] | --ways\n')
+if (mode !== '--write' && mode !== '--configurations') {
+  process.stderr.write(
+    'Usage: node tests/determinism/golden.mjs --write [lab …] | --configurations\n',
+  )
   process.exit(2)
 }
 await buildProgram()
@@ -46,8 +48,11 @@ async function writeGoldenFile() {
 }
 
 async function verifyConfigurations() {
-  for (const { name, request, how } of [...ways, ...places]) {
-    const actual = await fingerprints(request, how)
+  for (const { name, request, launchOptions } of [
+    ...runtimeConfigurations,
+    ...localeConfigurations,
+  ]) {
+    const actual = await fingerprints(request, launchOptions)
     const results = Object.entries(actual).flatMap(([lab, { runs }]) =>
       Object.entries(runs).map(([key, fingerprint]) => ({ lab, key, fingerprint })),
     )

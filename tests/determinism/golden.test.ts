@@ -10,7 +10,7 @@ import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { getCachedTestResult, getLabCodeFiles } from '../support/result-cache.ts'
 import { repositoryRoot } from '../support/source-files.ts'
-import { places } from './configurations.mjs'
+import { localeConfigurations } from './configurations.mjs'
 import written from './golden.json' with { type: 'json' }
 import { buildProgram, fingerprints } from './program.mjs'
 import { describeFingerprintChanges, type FingerprintsByLab, goldenSeeds } from './runs.ts'
@@ -47,8 +47,8 @@ test('matches the golden fingerprints of every lab and repeats the first run of 
   const labs = candidates.map(({ id }) => id)
   const differently = { labs, otherwiseRecorded: true, backwards: true, every: goldenSeeds.length }
   const [once, again] = await Promise.all([
-    fingerprints({ labs }, places[0].how),
-    fingerprints(differently, places[1].how),
+    fingerprints({ labs }, localeConfigurations[0].launchOptions),
+    fingerprints(differently, localeConfigurations[1].launchOptions),
   ])
   const others = listLabIds(patterns).filter((id) => !labs.includes(id))
   const expected = Object.entries(golden).filter(([id]) => !others.includes(id))

@@ -3,7 +3,7 @@
  * few runs of each lab. `npm run test:determinism` covers all runs.
  */
 import { beforeAll, expect, test } from 'vitest'
-import { ways } from './configurations.mjs'
+import { runtimeConfigurations } from './configurations.mjs'
 import golden from './golden.json' with { type: 'json' }
 import { buildProgram, fingerprints, jitless } from './program.mjs'
 import { describeFingerprintChanges } from './runs.ts'
@@ -13,11 +13,11 @@ const every = Number(process.env.ORRERY_EVERY ?? 20)
 
 beforeAll(buildProgram)
 
-test.each(ways.filter(({ isSlow = false }) => !isSlow))(
+test.each(runtimeConfigurations.filter(({ isSlow = false }) => !isSlow))(
   'matches the golden fingerprints: $name',
   { timeout },
-  async ({ request, how }) => {
-    const found = await fingerprints({ ...request, every }, how)
+  async ({ request, launchOptions }) => {
+    const found = await fingerprints({ ...request, every }, launchOptions)
     expect(Object.keys(found).length).toBeGreaterThan(4)
     expect(describeFingerprintChanges(golden, found, false).join('\n')).toBe('')
   },
