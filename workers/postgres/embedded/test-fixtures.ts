@@ -18,7 +18,7 @@ import type { EmscriptenFileNode } from './pglite-types.ts'
 export async function loadTestPostgresImage(): Promise<Uint8Array> {
   const hash = createHash('sha256').update(imageBootstrapSql)
   for (const name of [
-    'image.ts',
+    'build-startup-image.ts',
     'image-format.ts',
     'pglite-module.ts',
     'data-directory.ts',
