@@ -33,9 +33,9 @@ function createSpec(
 ): RunSpec {
   return { ...createDatabaseSpec({ 'app.ts': prelude + source }, lab), faults, host }
 }
-async function run(source: string, options: Options = {}) {
+async function run(source: string, options: Options = {}, errorCode?: string) {
   const outcome = await runProgram(supervisor, createSpec(source, options))
-  expect(outcome.result.error).toBeNull()
+  expect(outcome.result.error?.code).toBe(errorCode)
   return outcome
 }
 const listRows = (trace: TraceReader, kind: number): number[] =>
@@ -199,6 +199,7 @@ test('a pool without an error listener has an uncaught error when the disk is lo
     `const pool = new pg.Pool()
     handle('go', (n) => pool.query('insert into t values ($1)', [n]).then(() => {}))`,
     { faults: [crashDatabase(250, 10, true)] },
+    'uncaught',
   )
   expect(result.uncaught.map(({ message }) => message)).toEqual([
     expect.stringContaining('Connection terminated unexpectedly'),
@@ -218,6 +219,7 @@ test('warnings and errors name the line of the call', async () => {
       void client.query('select nope')
     })`,
     { endMs: 7_000 },
+    'uncaught',
   )
   expect(texts).toEqual([expect.stringMatching(/line 6 .* on another connection of app.*sessions/)])
   expect(result.uncaught).toMatchObject([{ file: 'app.ts', line: 8 }])

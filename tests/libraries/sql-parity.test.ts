@@ -19,7 +19,7 @@ async function runProbesOnNode(): Promise<Record<string, unknown>> {
     const config = { ...address, password, user: postgresSuperuserName, database: 'postgres' }
     const results: Record<string, unknown> = {}
     for (const name of sqlProbeNames) {
-      const { default: probe } = await import(`./sql-probes/${name}.ts`)
+      const { probe } = await import(`./sql-probes/${name}.ts`)
       results[name] = JSON.parse(JSON.stringify(await probe(config)))
     }
     return results

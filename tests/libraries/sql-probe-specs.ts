@@ -31,7 +31,7 @@ export function createSqlProbeSpec(options?: DatabaseLabOptions): RunSpec {
   for (const [i, name] of sqlProbeNames.entries()) {
     const file = path.join(import.meta.dirname, 'sql-probes', `${name}.ts`)
     files[`lib/${name}.ts`] = readFileSync(file, 'utf8')
-    service += `import probe${i} from './lib/${name}.ts'\n`
+    service += `import { probe as probe${i} } from './lib/${name}.ts'\n`
     service += `log(JSON.stringify(await probe${i}({ host: 'ignored', password: 'ignored' })))\n`
   }
   return createDatabaseSpec({ 'app.ts': service, ...files }, { endMs: 3_000, ...options })

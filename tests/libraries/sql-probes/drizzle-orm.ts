@@ -18,7 +18,7 @@ const ofEntry = relations(entries, ({ one }) => ({
   account: one(accounts, { fields: [entries.accountId], references: [accounts.id] }),
 }))
 
-export default async function probe(config: ClientConfig): Promise<unknown> {
+export async function probe(config: ClientConfig): Promise<unknown> {
   const schema = { accounts, entries, ofAccount, ofEntry }
   const db = drizzle({ connection: { ...config, max: 2 }, schema })
   await db.execute(sql`

@@ -20,7 +20,7 @@ async function createTables(db: Kysely<Schema>): Promise<void> {
   )
 }
 
-export default async function probe(config: pg.ClientConfig): Promise<unknown> {
+export async function probe(config: pg.ClientConfig): Promise<unknown> {
   const pool = new pg.Pool({ ...config, max: 2 })
   const db = new Kysely<Schema>({ dialect: new PostgresDialect({ pool }) })
   const provider = { getMigrations: async () => ({ first: { up: createTables } }) }

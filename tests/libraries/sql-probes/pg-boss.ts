@@ -10,7 +10,7 @@ async function sendInTransaction(boss: PgBoss, client: pg.Client, command: strin
   await client.query(command)
 }
 
-export default async function probe(config: pg.ClientConfig): Promise<unknown> {
+export async function probe(config: pg.ClientConfig): Promise<unknown> {
   const boss = new PgBoss(config as PgBoss.ConstructorOptions)
   const errors: string[] = []
   boss.on('error', (error) => errors.push(error.message))

@@ -42,7 +42,7 @@ async function probeValues(pool: pg.Pool): Promise<unknown> {
     await pool.query({ text: 'select 1', types: broken } as never).catch(describeError),
     await run(pool, 'select $1::jsonb', [[1, 2]]).then((error) => (error as { code: string }).code),
     await run(pool, 'explain (costs off, format json) select 1'),
-    await pool.query('select $1', 5 as never).catch(describeError),
+    await run(pool, 'select $1', 5 as never),
     [pg.escapeIdentifier('a"b'), pg.escapeLiteral("it's"), pg.escapeLiteral('a\\b')],
   ]
 }
@@ -129,7 +129,7 @@ async function probePool(config: pg.ClientConfig): Promise<unknown> {
   return results
 }
 
-export default async function probe(config: pg.ClientConfig): Promise<unknown> {
+export async function probe(config: pg.ClientConfig): Promise<unknown> {
   const pool = new pg.Pool(config)
   const schema = await run(
     pool,

@@ -61,7 +61,7 @@ function findUnsupportedFeature(tokens: readonly string[]): string | null {
   if (kind === 'copyIn' || (tokens[0] === 'copy' && tokens.includes('stdout'))) {
     return 'COPY is not available in the simulation. Use INSERT or SELECT instead'
   }
-  if ((kind !== 'commit' && kind !== 'rollback') || tokens[0] === undefined) return null
+  if (kind !== 'commit' && kind !== 'rollback') return null
   if (tokens[0] === 'prepare' || tokens[1] === 'prepared') {
     return 'Prepared transactions are not available in the simulation. Use COMMIT or ROLLBACK'
   }
