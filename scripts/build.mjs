@@ -19,7 +19,7 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { acquireLock } from './build-lock.mjs'
+import { acquireBuildLock } from './build-lock.mjs'
 import { getErrorCode } from './error-code.mjs'
 import { appendLicences } from './licences.mjs'
 
@@ -104,7 +104,8 @@ function hashLibraryInputs() {
 
 function hashAppInputs() {
   const folders = ['app', 'workers', 'main', 'renderer', 'resources', 'patterns']
-  return hashFiles([...buildInputs, 'electron.vite.config.ts', ...folders.flatMap(listSources)])
+  const configuration = ['electron.vite.config.ts', 'scripts/library-types.ts']
+  return hashFiles([...buildInputs, ...configuration, ...folders.flatMap(listSources)])
 }
 
 async function buildWorkers() {
@@ -323,7 +324,7 @@ async function main(args) {
   // The app also needs the workers, because they generate the lab descriptions.
   const selected = targets.filter((target) => requested !== 'workers' || target.name === requested)
   if (selected.every(isFresh)) return 0
-  unlock = await acquireLock(out)
+  unlock = await acquireBuildLock(out)
   for (const target of selected) {
     if (isFresh(target)) continue
     const startedMs = Date.now()

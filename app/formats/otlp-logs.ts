@@ -7,12 +7,13 @@ import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { describeEventDetail } from '../trace/text/describe-event.ts'
 import { formatSpanId } from '../trace/traceparent.ts'
-import { stringifyLosslessJson } from './json.ts'
+import { buildExportSpans, type ExportSpanIndex } from './export-spans.ts'
+import { stringifyLosslessJson } from './lossless-json.ts'
 import {
   buildOtlpResource,
   type ExportedRunInfo,
   formatOtlpTraceId,
-  groupByLane,
+  groupByTraceLane,
   otlpInstrumentationScope,
   type RunWithTraceIdPrefix,
   toOtlpKeyValues,
@@ -20,7 +21,6 @@ import {
   withTraceIdPrefix,
   writeJsonArrayItems,
 } from './otlp.ts'
-import { buildExportSpans, type ExportSpanIndex } from './spans.ts'
 
 /** Yields `{ resourceLogs: [ … ] }` in chunks, with one resource per lane. */
 export function* writeOtlpLogs(trace: TraceReader, head: ExportedRunInfo): Generator<string> {
@@ -28,7 +28,7 @@ export function* writeOtlpLogs(trace: TraceReader, head: ExportedRunInfo): Gener
   const spans = buildExportSpans(trace)
   yield '{"resourceLogs":['
   let separator = ''
-  for (const [lane, rows] of groupByLane(findLogRows(trace), (row) => trace.instance(row))) {
+  for (const [lane, rows] of groupByTraceLane(findLogRows(trace), (row) => trace.instance(row))) {
     yield `${separator}\n{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
     yield `"scopeLogs":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"logRecords":[`
     yield* writeJsonArrayItems(rows, (row) =>

@@ -1,6 +1,5 @@
 /** Lab files as different editors and operating systems save them. */
 import { expect, test } from 'vitest'
-import { parseCards } from './cards.ts'
 import { parseGlossary } from './glossary.ts'
 import {
   describeUnusedEdits,
@@ -8,6 +7,7 @@ import {
   resolveVariantFiles,
   validateLabFolder,
 } from './lab-files.ts'
+import { parseFlashcards } from './parse-flashcards.ts'
 import { parseNote } from './parse-note.ts'
 
 const note = `---
@@ -33,7 +33,7 @@ test.each<[string, (text: string) => string]>([
 ])('lessons, cards, and the glossary are read the same with %s', (_, save) => {
   for (const [parse, text] of [
     [parseNote, note],
-    [parseCards, cards],
+    [parseFlashcards, cards],
     [parseGlossary, cards],
   ] as const) {
     expect(parse(text).ok).toBe(true)

@@ -1,17 +1,17 @@
 /** Parses a replay file. The file is untrusted, so every defect produces an error message. */
 import { z } from 'zod'
 import { parseLenientJson } from '../formats/lenient-json.ts'
-import { formatList } from '../lab/suggestions.ts'
+import { formatList } from '../lab/name-suggestions.ts'
 import {
+  codeFileNameSchema,
   faultSchema,
   knobValuesSchema,
   labIdSchema,
   seedSchema,
-  serviceFileNameSchema,
   sourceTextSchema,
   variantIdSchema,
 } from '../protocol/schemas.ts'
-import { maxReplayCharacters, type Replay, replayFormatVersion } from './replay.ts'
+import { maxReplayCharacters, type Replay, replayFormatVersion } from './replay-format.ts'
 
 const name = z.string().min(1).max(100)
 const digest = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))
@@ -38,7 +38,7 @@ const replayFileSchema = z.strictObject({
   libraries: z.record(packageName, libraryVersion).optional(),
   fingerprint: digest(64),
   events: z.int().nonnegative(),
-  code: z.record(serviceFileNameSchema, source.pipe(sourceTextSchema)).default({}),
+  code: z.record(codeFileNameSchema, source.pipe(sourceTextSchema)).default({}),
   batches: z.array(digest(16)).max(100_000).default([]),
   rows: z.array(z.string().regex(/^[A-Za-z0-9+/=]{1,100}$/)).default([]),
 })
@@ -77,11 +77,14 @@ const expectedFormats = new Map([
   ['lab', 'a lab\'s ID of up to 64 lowercase letters, digits, and hyphens, such as "pagination"'],
   ['variant', 'a name of up to 64 lowercase letters, digits, and hyphens, such as "pattern"'],
   ['shipped', '16 lowercase hexadecimal digits'],
-  ['libraries', 'a package name with a version such as "9.0.0" and a hash of 16 hexadecimal digits'],
+  [
+    'libraries',
+    'a package name with a version such as "9.0.0" and a hash of 16 hexadecimal digits',
+  ],
   ['fingerprint', '64 lowercase hexadecimal digits'],
   ['batches', '16 lowercase hexadecimal digits'],
   ['rows', 'a line of up to 100 Base64 characters'],
-  ['code', 'the name of a service file without a folder, such as "order.ts"'],
+  ['code', 'a service file such as "order.ts" or a module such as "lib/retry.ts"'],
 ])
 
 function describeSchemaError({ issues }: z.ZodError): string {

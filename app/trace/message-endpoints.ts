@@ -88,7 +88,7 @@ const departureKindsByArrival: ReadonlyMap<number, readonly number[]> = new Map<
 /**
  * Returns the row that sent the message that arrives or is lost at `row`, or 0 if there is none.
  */
-export function findDepartureRow(trace: TraceReader, row: number): number {
+export function findMessageSendRow(trace: TraceReader, row: number): number {
   const kinds = departureKindsByArrival.get(trace.kind(row))
   if (kinds === undefined) return 0
   const parent = trace.parent(row)
@@ -119,8 +119,8 @@ export function findRequestRow(trace: TraceReader, row: number): number {
 }
 
 /**
- * Returns the error code of a rejected call (`refused`, `failed`, `timeout`, or `lost`), or '' if
- * it was not recorded.
+ * Returns the error code of a rejected call (`refused`, `failed`, `timeout`, `lost`, or `aborted`),
+ * or '' if it was not recorded.
  */
 export function getRejectionCode(trace: TraceReader, row: number): string {
   const payload = trace.payload(row)

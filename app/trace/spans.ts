@@ -8,8 +8,9 @@
  */
 
 import { EventKind } from './format.ts'
-import type { HandlerIndex } from './indexes/handlers.ts'
-import { isDownOutage, type OutageIndex } from './indexes/outages.ts'
+import { readHttpResponse } from './http-rows.ts'
+import type { HandlerByRowIndex } from './indexes/handler-by-row.ts'
+import { isInstanceDownOutage, type OutageIndex } from './indexes/outages.ts'
 import { findRequestRow } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'
 import { findStatementRow } from './text/describe-event.ts'
@@ -39,6 +40,8 @@ export interface RequestSpan {
   readonly depth: number
   /** True if the span ended with an error or its instance went down. */
   readonly failed: boolean
+  /** The status of the HTTP response that ended the span. */
+  readonly httpStatus?: number
 }
 
 interface SpanNode {
@@ -57,7 +60,7 @@ export const maxSpansPerRequest = 2_000
 /** Returns the spans of one request in display order, with each parent before its children. */
 export function buildRequestSpans(
   trace: TraceReader,
-  handlers: HandlerIndex,
+  handlers: HandlerByRowIndex,
   outages: OutageIndex,
   request: number,
 ): { spans: RequestSpan[]; cut: boolean } {
@@ -87,7 +90,7 @@ export interface SpanWithParent extends RequestSpan {
 /** Returns the spans of a whole trace, with the roots in start order. */
 export function buildAllRequestSpans(
   trace: TraceReader,
-  handlers: HandlerIndex,
+  handlers: HandlerByRowIndex,
   outages: OutageIndex,
 ): SpanWithParent[] {
   const builder = new SpanBuilder(trace, handlers, Number.POSITIVE_INFINITY)
@@ -114,6 +117,7 @@ function appendSpans(
 
 function toSpan(trace: TraceReader, node: SpanNode, depth: number): RequestSpan {
   const { kind, row, endRow, lane, failed } = node
+  const response = readHttpResponse(trace, endRow)
   return {
     kind,
     row,
@@ -125,6 +129,7 @@ function toSpan(trace: TraceReader, node: SpanNode, depth: number): RequestSpan 
     name: kind === 'stored' ? '' : trace.name(row),
     depth,
     failed,
+    ...(response && { httpStatus: response.status }),
   }
 }
 
@@ -140,7 +145,7 @@ class SpanBuilder {
   readonly roots: SpanNode[] = []
   cut = false
   readonly #trace: TraceReader
-  readonly #handlers: HandlerIndex
+  readonly #handlers: HandlerByRowIndex
   readonly #maxSpans: number
   /**
    * The spans by start row. Handlers are separate, because one row can start both a call and its
@@ -149,7 +154,7 @@ class SpanBuilder {
   readonly #spans = new Map<number, SpanNode>()
   readonly #handling = new Map<number, SpanNode>()
 
-  constructor(trace: TraceReader, handlers: HandlerIndex, maxSpans: number) {
+  constructor(trace: TraceReader, handlers: HandlerByRowIndex, maxSpans: number) {
     this.#trace = trace
     this.#handlers = handlers
     this.#maxSpans = maxSpans
@@ -286,7 +291,7 @@ class SpanBuilder {
 
   /** Ends the open spans of each instance at its crash. */
   endCrashedSpans(outages: OutageIndex): void {
-    const crashes = outages.all.filter(({ kind }) => isDownOutage(kind))
+    const crashes = outages.all.filter(({ kind }) => isInstanceDownOutage(kind))
     if (crashes.length === 0) return
     for (const node of [...this.#spans.values(), ...this.#handling.values()]) {
       if (node.endRow !== 0) continue

@@ -1,16 +1,22 @@
 /** Operations that create, rename, and remove custom labs and their services. */
 
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showError, showNotice } from '../store/client.ts'
-import { hashFileContent } from '../store/drafts.ts'
+import { hashFileContent } from '../store/file-drafts.ts'
 import { reloadLabFiles } from '../store/file-sync.ts'
-import { catalogueStore, flushEdits, labStore, openLab, showLabFile } from '../store/lab.ts'
+import {
+  catalogueStore,
+  flushPendingCodeEdits,
+  labStore,
+  openLab,
+  showLabFile,
+} from '../store/lab.ts'
+import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
 /** Copies the open lab, including the user's edits, and opens the copy. */
-export async function copyOpenLab(): Promise<void> {
+export async function duplicateOpenLab(): Promise<void> {
   const { id } = labStore.get()
   if (id === null) return
-  await flushEdits()
+  await flushPendingCodeEdits()
   try {
     const { lab, folder } = await getRpcClient().copyLab({ lab: id })
     await reloadCatalogue()
@@ -38,7 +44,7 @@ export async function renameCustomLab(lab: string, title: string): Promise<void>
  * later recover the lab from its folder.
  */
 export async function removeCustomLab(lab: string, title: string): Promise<void> {
-  await flushEdits()
+  await flushPendingCodeEdits()
   try {
     const { folder } = await getRpcClient().removeLab({ lab })
     location.hash = '#/'
@@ -77,7 +83,7 @@ export async function addServiceFile(service: string): Promise<void> {
   showNotice(t('own.isThere', { file, entry: `services: { ${service}: {}, … }` }))
 }
 
-/** Removes a service file from the open lab. */
+/** Removes a service file or a module from the open lab. */
 export async function removeServiceFile(file: string): Promise<void> {
   const text = labStore.get().contents?.variants.pattern?.[file]
   if (text === undefined || !(await saveServiceFile(file, null))) return
@@ -87,14 +93,14 @@ export async function removeServiceFile(file: string): Promise<void> {
 }
 
 /**
- * Writes a service file, or deletes it if `text` is null. Returns true if that succeeded and the
- * lab is still open.
+ * Writes a file in `services/`, or deletes it if `text` is null. Returns true if that succeeded and
+ * the lab is still open.
  */
 async function saveServiceFile(file: string, text: string | null): Promise<boolean> {
   const { id, contents } = labStore.get()
   if (id === null) return false
   const baseHash = hashFileContent(contents?.variants.pattern?.[file])
-  await flushEdits()
+  await flushPendingCodeEdits()
   try {
     await getRpcClient().saveLabFile({ lab: id, file: `services/${file}`, text, baseHash })
     await reloadLabFiles()

@@ -1,20 +1,28 @@
 import { useEffect, useRef, useState } from 'react'
-import { type DisplayedFile, toMonacoDecorations } from './code-view.ts'
-import { findExecutingAnnotation } from './decorations.ts'
+import { findExecutingLineAnnotation } from './decorations.ts'
 import { LineAnnotation } from './line-annotation.ts'
-import { type FileRevision, getEditorModel, setModelRevision, switchModelsToLab } from './models.ts'
 import { editorOptions, monaco } from './monaco.ts'
+import { type DisplayedFile, toMonacoDecorations } from './monaco-code-view.ts'
+import {
+  type FileRevision,
+  getEditorModel,
+  setEditorModelRevision,
+  switchEditorModelsToLab,
+  syncVariantModels,
+} from './monaco-models.ts'
 
 /** Shows two variants of a file as an inline diff. */
 export function InlineDiff(props: {
   lab: string
   before: FileRevision
   after: DisplayedFile
+  /** All files of the variant of `after`, which its imports can refer to. */
+  siblings: readonly FileRevision[]
   /** Whether `after` can be edited. `before` is always read-only. */
   editable: boolean
   onEdit: (variant: string, file: string, text: string) => number
 }) {
-  const { lab, before, after, editable } = props
+  const { lab, before, after, siblings, editable } = props
   const element = useRef<HTMLDivElement>(null)
   const latest = useRef(props)
   latest.current = props
@@ -23,15 +31,16 @@ export function InlineDiff(props: {
     const created = new InlineDiffView(element.current!, (text) => {
       const { variant, file } = latest.current.after
       if (!latest.current.editable) return
-      setModelRevision(variant, file, latest.current.onEdit(variant, file, text))
+      setEditorModelRevision(variant, file, latest.current.onEdit(variant, file, text))
     })
     setView(created)
     return () => created.dispose()
   }, [])
   useEffect(() => {
-    switchModelsToLab(lab)
+    switchEditorModelsToLab(lab)
     view?.show(before, after, editable)
-  }, [view, lab, before, after, editable])
+    syncVariantModels(siblings)
+  }, [view, lab, before, after, siblings, editable])
   return <div ref={element} className="code-view" />
 }
 
@@ -81,7 +90,7 @@ class InlineDiffView {
     }
     const marks = after.marks.filter(({ kind }) => kind !== 'footnote')
     this.#marks.set(marks.flatMap(toMonacoDecorations))
-    this.#note.show(findExecutingAnnotation(marks))
+    this.#note.show(findExecutingLineAnnotation(marks))
     const line = marks.find(({ kind }) => kind === 'executing')?.line ?? 0
     const isMoved = line !== this.#line
     this.#line = line

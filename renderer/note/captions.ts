@@ -1,8 +1,9 @@
 /** Splits a lesson into captions, each of which is a sentence that links to an event. */
-import type { MarkdownInline } from '../../app/note/inline-types.ts'
-import { iterateLessonLinks } from '../../app/note/links.ts'
+
+import { iterateLessonLinks } from '../../app/note/find-lesson-links.ts'
+import type { MarkdownInline } from '../../app/note/markdown-inline-types.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
-import type { LessonMoment } from './moments.ts'
+import type { LessonRunAnchor } from './lesson-run-anchors.ts'
 
 export interface LessonCaption {
   /** The index of the caption's moment. */
@@ -16,7 +17,9 @@ export interface LessonCaption {
 }
 
 /** Returns the captions in reading order. Sentences without an event link are omitted. */
-export function extractCaptions(moments: readonly LessonMoment[]): readonly LessonCaption[] {
+export function extractLessonCaptions(
+  moments: readonly LessonRunAnchor[],
+): readonly LessonCaption[] {
   return moments.flatMap(({ block, instants }, at): readonly LessonCaption[] => {
     if (block.kind !== 'paragraph') return [{ at, instant: instants[0]!, inside: null }]
     return splitSentences(block.inside).flatMap((inside) => {

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { LabsSheet } from '../catalogue/LabsSheet.tsx'
+import { LabSwitcherDialog } from '../catalogue/LabSwitcherDialog.tsx'
 import { KeyboardShortcutsDialog } from '../commands/KeyboardShortcutsDialog.tsx'
 import { ConsentBar } from '../consent/ConsentBar.tsx'
 import { ErrorBoundary } from '../controls/ErrorBoundary.tsx'
@@ -10,6 +10,7 @@ import { TooltipProvider } from '../controls/Tooltip.tsx'
 import { useStore } from '../create-store.ts'
 import { CustomLabDialog } from '../custom-labs/CustomLabDialog.tsx'
 import { useCustomLabCommands } from '../custom-labs/custom-lab-commands.ts'
+import { NewFileDialog } from '../editor/NewFileDialog.tsx'
 import { HomePage } from '../home/HomePage.tsx'
 import { t } from '../i18n/translate.ts'
 import { LazyDiagram } from '../note/MarkdownBlocks.tsx'
@@ -17,16 +18,16 @@ import { SimulationModelDialog } from '../note/SimulationModelDialog.tsx'
 import { SavedReplaysDialog } from '../replay/SavedReplays.tsx'
 import { labStore } from '../store/lab.ts'
 import { panesStore } from '../store/panes.ts'
-import { showWindowView, type WindowViewId, windowViewStore } from '../store/view.ts'
+import { showWindowView, type WindowViewId, windowViewStore } from '../store/window-view.ts'
 import { NewFlashcardDialog } from '../study/NewFlashcardDialog.tsx'
 import { SweepDialog } from '../sweep/SweepDialog.tsx'
 import { AboutAndDataDialogs } from './About.tsx'
+import { useGlobalCommands } from './global-commands.ts'
 import { LessonPane } from './LessonPane.tsx'
 import { computeWindowLayout, type WindowLayout } from './layout.ts'
 import { NoticeStack } from './NoticeStack.tsx'
 import { TopBar } from './TopBar.tsx'
 import { OnboardingTour } from './Tour.tsx'
-import { useGlobalCommands } from './window-actions.ts'
 import './app.css'
 
 // The run panes are half of the bundle, so they load lazily and the lesson appears first.
@@ -181,13 +182,14 @@ function Dialogs() {
   return (
     <>
       <Palette open={dialog === 'palette'} onClose={close} />
-      <LabsSheet open={dialog === 'labs'} onClose={close} />
+      <LabSwitcherDialog open={dialog === 'labs'} onClose={close} />
       <KeyboardShortcutsDialog open={dialog === 'keys'} onClose={close} />
       <AboutAndDataDialogs open={dialog === 'about'} onClose={close} />
       <SavedReplaysDialog open={dialog === 'kept-replays'} onClose={close} />
       <SimulationModelDialog open={dialog === 'simulation-page'} onClose={close} />
       <SweepDialog open={dialog === 'search'} onClose={close} />
       <NewFlashcardDialog open={dialog === 'new-card'} onClose={close} />
+      <NewFileDialog open={dialog === 'new-file'} onClose={close} />
       <CustomLabDialog open={dialog === 'own-lab'} onClose={close} />
       <OnboardingTour open={dialog === 'tour'} onClose={close} />
     </>

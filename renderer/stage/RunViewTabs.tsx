@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { isCheckViolated } from '../../app/protocol/run.ts'
+import { isCheckViolated } from '../../app/protocol/run-types.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
@@ -10,7 +10,7 @@ import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { CodePane } from '../editor/CodePane.tsx'
 import { CodeToolbar } from '../editor/CodeToolbar.tsx'
-import { isFileCompared } from '../editor/compared-code.ts'
+import { isFileCompared } from '../editor/variant-comparison.ts'
 import { ExportChartMenu, ExportViewMenu } from '../export/ExportMenu.tsx'
 import { getViewDisplayName } from '../export/exportable-views.ts'
 import { t } from '../i18n/translate.ts'
@@ -21,7 +21,7 @@ import { CheckResultSummary, RunChecksPane } from '../viewer/checks/Checks.tsx'
 import { RunLogPane } from '../viewer/log/Log.tsx'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
 import { EventDetailPanel } from '../viewer/sequence/EventDetailPanel.tsx'
-import { SequenceDiagramPane } from '../viewer/sequence/Sequence.tsx'
+import { SequenceDiagramPane } from '../viewer/sequence/SequenceDiagramPane.tsx'
 import { SequenceToolbar } from '../viewer/sequence/SequenceToolbar.tsx'
 import { SqlConsoleToggle, TablesPane } from '../viewer/tables/TablesPane.tsx'
 import { RequestWaterfall } from '../viewer/waterfall/Waterfall.tsx'
@@ -105,7 +105,7 @@ function Tools({ view }: { view: RunView }) {
 }
 
 /** Shows a single view with a heading instead of tabs. */
-export function TitledRunView({ id, tools }: { id: RunView; tools?: ReactNode }) {
+export function RunViewWithHeading({ id, tools }: { id: RunView; tools?: ReactNode }) {
   return (
     <div className="col">
       <div className="tabbar">

@@ -2,14 +2,14 @@ import type { ReactNode } from 'react'
 import { useRunDiff } from '../compare/use-run-diff.ts'
 import { type SplitPaneConfig, SplitPanes } from '../controls/SplitPanes.tsx'
 import { useStore } from '../create-store.ts'
-import { isFileCompared } from '../editor/compared-code.ts'
+import { isFileCompared } from '../editor/variant-comparison.ts'
 import { ExportViewMenu } from '../export/ExportMenu.tsx'
 import { useExportCommands } from '../export/use-export-commands.ts'
 import { t } from '../i18n/translate.ts'
 import { LessonCaptionBar } from '../note/LessonCaptionBar.tsx'
 import { ReplayStatusBar } from '../replay/ReplayStatusBar.tsx'
 import { RunBranchBar } from '../run-history/RunBranchBar.tsx'
-import { WhatIfMenu } from '../run-history/WhatIf.tsx'
+import { WhatIfMenu } from '../run-history/WhatIfMenu.tsx'
 import { labStore } from '../store/lab.ts'
 import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/panes.ts'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
@@ -19,9 +19,9 @@ import { RunProgressBar } from '../viewer/timeline/RunProgress.tsx'
 import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
 import { ExperimentPanel } from './ExperimentPanel.tsx'
 import { RunHistoryPanel } from './RunHistoryPanel.tsx'
-import { RunViewTabs, TitledRunView } from './RunViewTabs.tsx'
+import { RunViewTabs, RunViewWithHeading } from './RunViewTabs.tsx'
 import { SimulationToolbar } from './SimulationToolbar.tsx'
-import { useSimulationViewCommands } from './stage-actions.ts'
+import { useSimulationViewCommands } from './simulation-view-commands.ts'
 import './stage.css'
 
 /** The number of panes below the map. */
@@ -241,14 +241,14 @@ function ThreePanes() {
           label: t('stage.tablesWidth'),
           size: 330,
           min: 200,
-          content: <TitledRunView id="tables" tools={<SqlConsoleToggle />} />,
+          content: <RunViewWithHeading id="tables" tools={<SqlConsoleToggle />} />,
         },
         {
           id: 'checks',
           label: t('stage.checksWidth'),
           size: 330,
           min: 180,
-          content: <TitledRunView id="checks" />,
+          content: <RunViewWithHeading id="checks" />,
         },
       ]}
     />

@@ -26,7 +26,7 @@ const run = (service: string, host: 'simulation' | 'threads' = 'simulation') => 
 test.each(['simulation', 'threads'] as const)('loads every specifier (%s)', async (host) => {
   const lines = specifiers.map(
     (specifier, i) => `import * as module${i} from '${specifier}'
-      if (Reflect.ownKeys(module${i}).length > 0) log('${specifier}')`,
+      if (Reflect.ownKeys(module${i}.default ?? module${i}).length > 0) log('${specifier}')`,
   )
   const { result, texts } = await run(lines.join('\n'), host)
   expect(result).toMatchObject({ error: null, uncaught: [] })

@@ -1,4 +1,8 @@
-import { getServiceOfInstance, matchesTarget, placeTargetPrefix } from '../../trace/target-names.ts'
+import {
+  getServiceOfInstance,
+  matchesFaultTarget,
+  regionTargetPrefix,
+} from '../../trace/fault-target-names.ts'
 import type { DeployedService, Replica } from './instance.ts'
 
 /** Holds a run's services and replicas and resolves names to them. */
@@ -38,7 +42,7 @@ export class Deployment {
    * parameters can change the number of replicas.
    */
   resolveTarget(name: string): readonly Replica[] {
-    if (!name.startsWith(placeTargetPrefix)) this.service(getServiceOfInstance(name))
+    if (!name.startsWith(regionTargetPrefix)) this.service(getServiceOfInstance(name))
     return [...this.replicas.values()].filter(
       (replica) => isPresent(replica) && replicaMatchesTarget(replica, name),
     )
@@ -48,7 +52,7 @@ export class Deployment {
 const isPresent = ({ standing }: Replica) => standing === 'deployed' || standing === 'leaving'
 
 export function replicaMatchesTarget({ name, service, place }: Replica, target: string): boolean {
-  return matchesTarget(target, { name, service: service.name, place })
+  return matchesFaultTarget(target, { name, service: service.name, place })
 }
 
 /** Selects the next live replica round robin. Returns null if all are down. */

@@ -1,17 +1,17 @@
 import { useMemo } from 'react'
+import { initialServiceVersion } from '../../../app/trace/fault-target-names.ts'
+import { readHttpResponse } from '../../../app/trace/http-rows.ts'
 import type { InstanceStateValue } from '../../../app/trace/indexes/state-history.ts'
-import { initialServiceVersion } from '../../../app/trace/target-names.ts'
 import { formatValue } from '../../../app/trace/text/format-value.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { showLabFile } from '../../store/lab.ts'
 import { showRunView } from '../../store/panes.ts'
-import { showWindowView } from '../../store/view.ts'
-import { useLaneColours } from '../use-lanes.ts'
+import { showWindowView } from '../../store/window-view.ts'
+import { useLaneColours } from '../use-displayed-lanes.ts'
 import { getMapCardStyle } from './card-position.ts'
 import type { MapCardProps } from './card-props.ts'
-import { useSourceLineLookup } from './code-line.ts'
 import {
   getInstanceActivity,
   getInstanceSnapshot,
@@ -19,6 +19,7 @@ import {
   type InstanceSnapshot,
 } from './map-state.ts'
 import { ServiceDatabasePreview } from './ServiceDatabasePreview.tsx'
+import { useSourceLineLookup } from './source-line-lookup.ts'
 
 /** The card for one instance of a service, or for all instances if they share a card. */
 export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) {
@@ -80,7 +81,7 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
         {isShared && <ReplicaChips instances={instances} />}
         <InstanceDetails inside={activity} line={line} room={card.lines} now={row} />
         {state === 'idle' && !isApart && activity.values.length < card.lines && (
-          <IdleHint lanes={lanes} />
+          <IdleHint lanes={lanes} cardLanes={cardLanes} />
         )}
       </div>
       {card.disk > 0 && (
@@ -141,9 +142,12 @@ function InstanceDetails(props: {
   )
 }
 
-/** Lists the calls and messages that an idle service waits for. */
-function IdleHint({ lanes }: { lanes: readonly number[] }) {
+/** Shows an idle instance's last HTTP response, or the calls and messages that it waits for. */
+function IdleHint({ lanes, cardLanes }: Record<'lanes' | 'cardLanes', readonly number[]>) {
   const readings = useRun((run) => run.readings)
+  const responseRow = useRun(({ readings: { traffic }, cursorRow }) =>
+    Math.max(...cardLanes.map((lane) => traffic.findLastHttpResponse(lane, cursorRow))),
+  )
   const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.traffic.count))
   // The indexed trace is mutated in place, so the link count signals when to recompute.
   const names = useMemo(() => {
@@ -151,6 +155,15 @@ function IdleHint({ lanes }: { lanes: readonly number[] }) {
       linkCount === 0 ? [] : readings.traffic.all.filter(({ to }) => lanes.includes(to))
     return [...new Set(incoming.map(({ name }) => name))]
   }, [readings, linkCount, lanes])
+  const status = readHttpResponse(readings.trace, responseRow)?.status
+  if (status !== undefined) {
+    return (
+      <span className={status >= 500 ? 'map-fact failed' : 'map-fact'}>
+        <span className="cut">{readings.trace.name(responseRow)}</span>
+        <b className="num">{status}</b>
+      </span>
+    )
+  }
   if (names.length === 0) return null
   return <span className="map-rests cut">{t('map.waitsFor', { names: names.join(', ') })}</span>
 }

@@ -1,20 +1,20 @@
 /** The `compare` command shows where two runs of one schedule diverge and what each one costs. */
 
 import path from 'node:path'
-import { alignRuns } from '../../../app/compare/alignment.ts'
+import { alignRuns } from '../../../app/compare/align-runs.ts'
 import { buildCostTable } from '../../../app/compare/cost-table.ts'
-import { computeRunCosts } from '../../../app/compare/costs.ts'
 import { findFirstDivergence } from '../../../app/compare/divergence.ts'
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
-import { suggestAlternatives } from '../../../app/lab/suggestions.ts'
-import type { LabProcessReport } from '../../../app/protocol/messages.ts'
-import type { RunProgress, RunSpec } from '../../../app/protocol/run.ts'
-import { labHasChanged, type Replay, replayToRunSpec } from '../../../app/replay/replay.ts'
+import { computeRunCosts } from '../../../app/compare/run-costs.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import { suggestAlternatives } from '../../../app/lab/name-suggestions.ts'
+import type { LabProcessReport } from '../../../app/protocol/lab-process-messages.ts'
+import type { RunProgress, RunSpec } from '../../../app/protocol/run-types.ts'
+import { labHasChanged, type Replay, replayToRunSpec } from '../../../app/replay/replay-format.ts'
 import type { TracePart } from '../../../app/trace/format.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
 import { formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
-import type { CliRequest, RunArgs } from '../args/request.ts'
+import type { CliRequest, RunArgs } from '../args/parsed-command-types.ts'
 import { loadReplayLab } from '../load-lab.ts'
 import {
   type ComparedRun,
@@ -23,14 +23,18 @@ import {
 } from '../output/diff-report.ts'
 import { formatProblemLine, formatReplayCommand, formatRerunCommand } from '../output/run-report.ts'
 import { formatElapsedMs, groupDigits } from '../output/table.ts'
-import { type CommandContext, getDefaultScenarioId, resolveCliRun } from '../resolve-run.ts'
+import {
+  type CliCommandContext,
+  getDefaultScenarioId,
+  resolveCliRun,
+} from '../resolve-run-arguments.ts'
 import { readReplayFile, unwrapOrThrowUsageError, warnAboutReplayCode } from './replay.ts'
 
 type CompareRequest = Extract<CliRequest, { command: 'compare' }>
 
 /** Returns the exit code, which is 1 if either run did not complete. */
 export async function executeCompareCommand(
-  context: CommandContext,
+  context: CliCommandContext,
   request: CompareRequest,
 ): Promise<number> {
   const { terminal } = context
@@ -76,7 +80,7 @@ interface Sides {
 
 /** Resolves both runs. They share the schedule and every setting that no `--with-` flag changes. */
 async function resolveSides(
-  context: CommandContext,
+  context: CliCommandContext,
   { run, with: other }: Extract<CompareRequest, { run: RunArgs }>,
 ): Promise<Sides> {
   const variantA = run.variant || 'pattern'
@@ -113,7 +117,7 @@ function createSide(spec: RunSpec, code: string | null, knobs: ReadonlyMap<strin
 
 /** Loads both runs from replay files. */
 function loadReplaySides(
-  context: CommandContext,
+  context: CliCommandContext,
   { files, lab: labArgument }: Extract<CompareRequest, { files: unknown }>,
 ): Sides {
   const replays = files.map(readReplayFile) as [Replay, Replay]
@@ -138,7 +142,7 @@ function loadReplaySides(
 
 /** Executes one side and collects its trace. */
 async function runSide(
-  context: CommandContext,
+  context: CliCommandContext,
   side: Side,
   isForScript: boolean,
 ): Promise<ComparedRun> {

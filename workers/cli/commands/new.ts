@@ -1,22 +1,22 @@
 /** The `new` command creates a lab in a folder, and the `types` command updates its SDK types. */
 import { lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
-import { formatList } from '../../../app/lab/suggestions.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import { formatList } from '../../../app/lab/name-suggestions.ts'
 import { readLabFiles } from '../../read-labs.ts'
-import type { CliRequest } from '../args/request.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { declarationFiles, declarationsFolder, tsconfigText } from '../lab-folder/editor-types.ts'
 import { joinFolderPath, normalizeFolderArgument, statIfPresent } from '../lab-folder/paths.ts'
 import { cliCommandPrefix } from '../program-name.ts'
-import type { CommandContext } from '../resolve-run.ts'
+import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
 
 type FolderRequest = Extract<CliRequest, { command: 'new' | 'types' }>
 
 /** Returns the exit code. If any of the files already exists, nothing is written. */
 export async function executeNewCommand(
-  { terminal, folder: shippedLabs }: CommandContext,
+  { terminal, folder: shippedLabs }: CliCommandContext,
   request: FolderRequest,
 ): Promise<number> {
   const folder = normalizeFolderArgument(request.folder)
@@ -51,7 +51,7 @@ export async function executeNewCommand(
 
 /** Returns the exit code. An existing `tsconfig.json` belongs to the user and is not changed. */
 export async function executeTypesCommand(
-  { terminal }: CommandContext,
+  { terminal }: CliCommandContext,
   request: FolderRequest,
 ): Promise<number> {
   const folder = normalizeFolderArgument(request.folder)

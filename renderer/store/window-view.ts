@@ -1,0 +1,32 @@
+/** Tracks the active view of the single-view layout and the open dialog. */
+
+import { createStore } from '../create-store.ts'
+import { showRunView } from './panes.ts'
+
+/** The views of a small window in tab order. */
+export const windowViewIds = ['note', 'code', 'run'] as const
+export type WindowViewId = (typeof windowViewIds)[number]
+
+export type DialogId =
+  | 'labs'
+  | 'palette'
+  | 'keys'
+  | 'tour'
+  | 'about'
+  | 'simulation-page'
+  | 'kept-replays'
+  | 'search'
+  | 'new-card'
+  | 'new-file'
+  | 'own-lab'
+
+export const windowViewStore = createStore<{
+  view: WindowViewId
+  dialog: DialogId | null
+}>({ view: 'note', dialog: null })
+
+/** Activates a view. In the single-view layout, it fills the window. */
+export function showWindowView(view: WindowViewId): void {
+  if (view === 'code') showRunView('code')
+  windowViewStore.set({ view })
+}
