@@ -123,7 +123,10 @@ async function pasteCode({ page, lines, status }: AppPageObject, text: string): 
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
   await page.keyboard.press('Escape')
   await lines.click()
-  for (const key of ['a', 'v', 'Home']) await page.keyboard.press(`ControlOrMeta+${key}`)
+  for (const key of ['ControlOrMeta+a', 'Delete', 'ControlOrMeta+v']) await page.keyboard.press(key)
+  // Monaco pastes asynchronously and cancels the paste if the cursor moves first.
+  await expect(lines).toContainText('throw error')
+  await page.keyboard.press('ControlOrMeta+Home')
   await expect(status).toContainText('Saved')
 }
 

@@ -4,8 +4,6 @@
  */
 import * as monaco from 'monaco-editor/editor'
 import * as ts from 'monaco-editor/languages/features/typescript/register'
-// This import must be static. If Monaco had to download the module, `getTypeScriptWorker` could
-// reject because the language is not registered yet.
 import { flattenDiagnosticMessageText } from 'monaco-editor/languages/features/typescript/tsMode'
 import { parseModelUri } from './model-uri.ts'
 
@@ -48,7 +46,9 @@ async function checkModels(startedAt: number): Promise<void> {
   if (models.length === 0) return
   // The visible file is checked first.
   models.sort((a, b) => Number(b.isAttachedToEditor()) - Number(a.isAttachedToEditor()))
-  const getWorker = await ts.getTypeScriptWorker()
+  // Monaco registers the language asynchronously after the first model, and rejects until then.
+  const getWorker = await ts.getTypeScriptWorker().catch(() => null)
+  if (getWorker === null) return scheduleCheck(typingPauseMs)
   const worker = await getWorker(...models.map(({ uri }) => uri))
   for (const model of models) {
     if (generation !== startedAt) return
