@@ -89,14 +89,19 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ page, 
   await test.step('the run passes its checks', async () => {
     await panes.bar.getByRole('button', { name: 'Run', exact: true }).click()
     await panes.waitForRunEnd()
-    await expect(panes.checks).toContainText('9 passed')
+    await expect(panes.checks).toContainText('while it is open, payments gets no call')
     await expect(panes.checks.locator('li.failed')).toHaveCount(0)
   })
 
   await test.step("a call that the library starts leads to the user's line", async () => {
     await panes.dragTo(0.1)
-    const selected = panes.steps.getByRole('option', { selected: true })
-    await panes.stepUntil(async () => /charge/.test(await selected.innerText()) && isAtCall(panes))
+    const stepAndCheck = async () => {
+      await page.keyboard.press('ArrowRight')
+      await panes.waitForRender()
+      return readExecutingLine(panes)
+    }
+    // The interval lets the editor follow the cursor to another file.
+    await expect.poll(stepAndCheck, { intervals: [200] }).toMatch(/call\('payments',.*\n.*charge/)
     await capture('step')
   })
 
@@ -130,10 +135,12 @@ async function pasteCode({ page, lines, status }: AppPageObject, text: string): 
   await expect(status).toContainText('Saved')
 }
 
-/** Returns whether the editor marks the line that calls the payment service as executing. */
-async function isAtCall({ code, lines }: AppPageObject): Promise<boolean> {
-  const marks = code.locator('.mark-line')
-  if ((await marks.count()) === 0) return false
-  const line = lines.locator('.view-line', { hasText: "call('payments'" })
-  return (await marks.first().boundingBox())?.y === (await line.boundingBox())?.y
+/** Returns the executing line of the editor and, below it, the description of its event. */
+function readExecutingLine({ code }: AppPageObject): Promise<string> {
+  return code.evaluate((pane) => {
+    const top = pane.querySelector('.mark-line')?.getBoundingClientRect().top
+    const rows = [...pane.querySelectorAll('.view-line')]
+    const row = rows.find((candidate) => candidate.getBoundingClientRect().top === top)
+    return `${row?.textContent}\n${pane.querySelector('.line-note')?.textContent}`
+  })
 }
