@@ -15,7 +15,7 @@ export interface HttpLabSources {
   readonly endMs?: number
 }
 
-export function createHttpLab(sources: HttpLabSources): LabFiles {
+function createHttpLab(sources: HttpLabSources): LabFiles {
   const { server, client = '', checks = '', replicas = 1, endMs = 5_000 } = sources
   const { load = "burst({ to: 'client', method: 'go', size: 1, startMs: 10 })" } = sources
   return {
