@@ -1,21 +1,21 @@
 /** Methods for grading exercise submissions and showing solutions. */
 import { z } from 'zod'
 import type { DiffHunk } from '../exercise/solution-diff.ts'
-import type { GradingDoneReport } from '../protocol/exercise.ts'
+import type { GradingDoneReport } from '../protocol/exercise-types.ts'
 import {
+  codeFileNameSchema,
+  createTitledObjectSchema,
+  createUnvalidatedSchema,
   exerciseIdSchema,
   labIdSchema,
   labProgressSchema,
-  serviceFileNameSchema,
   sourceTextSchema,
-  titledObjectSchema,
-  uncheckedSchema,
 } from '../protocol/schemas.ts'
-import type { SweepProgress } from '../protocol/sweep.ts'
+import type { SweepProgress } from '../protocol/sweep-types.ts'
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }
 
-const result = titledObjectSchema('ExerciseResult', {
+const result = createTitledObjectSchema('ExerciseResult', {
   ...exerciseKey,
   at: z.iso.datetime(),
   solved: z.boolean(),
@@ -42,7 +42,7 @@ export const exerciseMethods = {
     params: z.strictObject({
       ...exerciseKey,
       /** Files that override the user's files, whether or not they are saved. */
-      code: z.record(serviceFileNameSchema, sourceTextSchema).optional(),
+      code: z.record(codeFileNameSchema, sourceTextSchema).optional(),
       /** The number of seeds for the exercise's main run. Defaults to a small number. */
       seeds: z.int().min(1).max(1_000).optional(),
     }),
@@ -57,7 +57,7 @@ export const exerciseMethods = {
   exerciseSolution: {
     params: z.strictObject(exerciseKey),
     result: z.object({
-      changes: z.array(uncheckedSchema<DiffHunk>('Change')),
+      changes: z.array(createUnvalidatedSchema<DiffHunk>('Change')),
       /** The Markdown answer to the task's closing question, or an empty string. */
       answer: z.string(),
     }),
@@ -72,11 +72,11 @@ export const exerciseMethods = {
 
 export const exerciseEvents = {
   judging: {
-    payload: uncheckedSchema<SweepProgress>('SweepProgress'),
+    payload: createUnvalidatedSchema<SweepProgress>('SweepProgress'),
     says: 'Reports grading progress to the window that requested it, several times per second.',
   },
   judged: {
-    payload: uncheckedSchema<GradingDoneReport>('Judged'),
+    payload: createUnvalidatedSchema<GradingDoneReport>('Judged'),
     says: 'Reports the verdict on a submission and the failing run, if any. It is always the last event of grading.',
   },
 }

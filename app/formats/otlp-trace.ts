@@ -8,12 +8,13 @@ import { getRouteOfCall, type HttpRequestMessage } from '../trace/http.ts'
 import { readHttpRequest, readHttpResponse } from '../trace/http-rows.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatSpanId } from '../trace/traceparent.ts'
-import { stringifyLosslessJson } from './json.ts'
+import { buildExportSpans, type ExportSpan, type ExportSpanIndex } from './export-spans.ts'
+import { stringifyLosslessJson } from './lossless-json.ts'
 import {
   buildOtlpResource,
   type ExportedRunInfo,
   formatOtlpTraceId,
-  groupByLane,
+  groupByTraceLane,
   type OtlpAttributes,
   otlpInstrumentationScope,
   type RunWithTraceIdPrefix,
@@ -22,7 +23,6 @@ import {
   withTraceIdPrefix,
   writeJsonArrayItems,
 } from './otlp.ts'
-import { buildExportSpans, type ExportSpan, type ExportSpanIndex } from './spans.ts'
 
 interface ExportContext {
   readonly trace: TraceReader
@@ -51,7 +51,7 @@ export function* writeOtlpTrace(trace: TraceReader, run: ExportedRunInfo): Gener
   }
   yield '{"resourceSpans":['
   let separator = ''
-  for (const [lane, laneSpans] of groupByLane(spans.all, (span) => span.lane)) {
+  for (const [lane, laneSpans] of groupByTraceLane(spans.all, (span) => span.lane)) {
     yield `${separator}\n{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
     yield `"scopeSpans":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"spans":[`
     yield* writeJsonArrayItems(laneSpans, (span) => stringifyLosslessJson(buildSpan(context, span)))

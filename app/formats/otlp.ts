@@ -4,12 +4,12 @@
  * integers are decimal strings, and field names are lowerCamelCase.
  */
 
-import type { RunResult } from '../protocol/run.ts'
 import { runEpochMs } from '../protocol/run-epoch.ts'
+import type { RunResult } from '../protocol/run-types.ts'
 import type { TraceLane } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatSpanId } from '../trace/traceparent.ts'
-import type { ExportSpan } from './spans.ts'
+import type { ExportSpan } from './export-spans.ts'
 
 /** The fields that identify a run in an exported file. */
 export type ExportedRunInfo = Pick<
@@ -93,7 +93,7 @@ export function buildOtlpResource({ service, name, kind }: TraceLane, run: Expor
 export const otlpInstrumentationScope = { name: 'orrery' } as const
 
 /** Groups items by lane, in order of first appearance. */
-export function groupByLane<Item>(
+export function groupByTraceLane<Item>(
   items: Iterable<Item>,
   laneOf: (item: Item) => number,
 ): Map<number, Item[]> {

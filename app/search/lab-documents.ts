@@ -1,16 +1,17 @@
 /** Converts a lab's lesson, exercises, cards, and code into search documents. */
-import type { AuthoredFlashcard } from '../lab/cards.ts'
+
 import type { GlossaryTerm } from '../lab/glossary.ts'
-import { patternVariant } from '../lab/lab-files.ts'
+import { patternVariantId } from '../lab/lab-files.ts'
+import type { AuthoredFlashcard } from '../lab/parse-flashcards.ts'
 import type { ParsedNote } from '../lab/parse-note.ts'
-import type { MarkdownInline } from '../note/inline-types.ts'
+import type { MarkdownInline } from '../note/markdown-inline-types.ts'
 import {
   extractMarkdownSection,
   type MarkdownBlock,
   parseCardMarkdown,
   parseMarkdownBlocks,
-} from '../note/parse-blocks.ts'
-import { inlinesToPlainText } from '../note/parse-inline.ts'
+} from '../note/parse-markdown-blocks.ts'
+import { inlinesToPlainText } from '../note/parse-markdown-inline.ts'
 import type { SearchDocument } from './search-index.ts'
 
 /** The location that a search hit opens. */
@@ -125,9 +126,9 @@ export function createUserSearchDocuments(
 
 function createCodeDocuments(lab: string, files: SearchableLab['files']): readonly LabDocument[] {
   return Object.entries(files).flatMap(([path, text]): readonly LabDocument[] => {
-    const [, folder, file] = /^([a-z0-9-]+)\/([^/]+\.ts)$/.exec(path) ?? []
+    const [, folder, file] = /^([a-z0-9-]+)\/(.+\.ts)$/.exec(path) ?? []
     if (folder === undefined || file === undefined) return []
-    const variant = folder === 'services' ? patternVariant : folder
+    const variant = folder === 'services' ? patternVariantId : folder
     const place = { kind: 'code', lab, variant, file } as const
     return [{ kind: 'code', lab, title: file, text, place }]
   })

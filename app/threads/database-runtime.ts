@@ -3,7 +3,10 @@
  * time, and the simulation's modeled costs are not added.
  */
 import { createConnectResult } from '../postgres/driver-port.ts'
-import { DatabaseActor, type DatabaseActorOptions } from '../postgres/embedded/actor.ts'
+import {
+  EmbeddedDatabaseActor,
+  type EmbeddedDatabaseActorOptions,
+} from '../postgres/embedded/simulated-database.ts'
 import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import {
   type CommittedRowChange,
@@ -14,12 +17,12 @@ import {
   DbTransaction,
 } from '../postgres/session-types.ts'
 import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
-import type { RunWarning } from '../protocol/run.ts'
+import type { RunWarning } from '../protocol/run-types.ts'
 import { EventKind, type TableDefinition, type TableRowChange } from '../trace/format.ts'
-import type { ControlFlags } from './control-flags.ts'
 import { type DatabaseThreadRequest, deserializeSqlParams } from './database-client.ts'
 import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
 import type { RealTimeScheduler } from './real-time-simulation.ts'
+import type { SharedFaultFlags } from './shared-fault-flags.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
 
 /** Identifies an instance's new connection. */
@@ -38,7 +41,7 @@ export interface DatabaseRuntimeOptions {
   readonly owns: (service: string, table: string) => void
   readonly recorder: SharedTraceRecorder
   readonly agenda: RealTimeScheduler
-  readonly levers: ControlFlags
+  readonly levers: SharedFaultFlags
   readonly header: Float64Array
   /** Schedules a task after a delay in milliseconds. */
   readonly later: (ms: number, task: () => void) => void
@@ -88,7 +91,7 @@ export class DatabaseThreadRuntime
   readonly timers: DatabaseTimeoutHost<RuntimeJob> = this
   readonly changes: TableRowChange[] = []
   readonly #options: DatabaseRuntimeOptions
-  readonly #actor: DatabaseActor<RuntimeJob>
+  readonly #actor: EmbeddedDatabaseActor<RuntimeJob>
   readonly #shapes: readonly TableDefinition[]
   readonly #clients = new Map<number, Client>()
   readonly #openers = new Map<DbTransaction, number>()
@@ -98,7 +101,7 @@ export class DatabaseThreadRuntime
     this.#options = parts
     const { prepared, history, owners, owns } = parts
     const { port, services, isShared, state } = prepared
-    const options: DatabaseActorOptions = {
+    const options: EmbeddedDatabaseActorOptions = {
       dates: Date,
       services,
       isShared,
@@ -106,7 +109,7 @@ export class DatabaseThreadRuntime
       owners,
       costs: zeroCosts,
     }
-    this.#actor = new DatabaseActor<RuntimeJob>(port, this, options)
+    this.#actor = new EmbeddedDatabaseActor<RuntimeJob>(port, this, options)
     for (const { service, table } of state.shapes) owns(service, table)
     this.#shapes = state.shapes
     this.#actor.reset(state)

@@ -4,10 +4,10 @@
  */
 import { copyFileSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { createError } from '../../app/contract/errors.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
 import type { Json } from '../../app/protocol/schemas.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
-import { decodeLooseJson, isJsonObject } from './damaged-text.ts'
+import { decodeLooseJson, isJsonObject } from './decode-damaged-files.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 
 /** Shows the user a message about a file, with details for a bug report. */
@@ -54,7 +54,7 @@ export class JsonObjectFile {
     }
     this.#entries = entries
     if (this.#readError !== null) {
-      throw createError(
+      throw createOrreryError(
         'storage',
         `${this.#name} could not be saved: ${this.#readError}.`,
         this.#file,
@@ -62,7 +62,7 @@ export class JsonObjectFile {
     }
     if (this.#needsBackup && this.#backUp() === null) {
       const reason = 'it is damaged, and a backup copy could not be written'
-      throw createError('storage', `${this.#name} could not be saved: ${reason}.`, this.#file)
+      throw createOrreryError('storage', `${this.#name} could not be saved: ${reason}.`, this.#file)
     }
     const text = `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`
     await this.#writer.save(this.#file, text)

@@ -1,17 +1,18 @@
 import { useEffect, useRef, useState } from 'react'
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
-import { editorPositionStore } from '../store/editor-position.ts'
-import { type CodeViewListener, type DisplayedFile, MonacoCodeView } from './code-view.ts'
-import { type FileRevision, getEditorModel, parseModelUri, switchModelsToLab } from './models.ts'
+import { editorPositionStore, revealSourceLocation } from '../store/editor-position.ts'
 import { monaco } from './monaco.ts'
+import { type CodeViewListener, type DisplayedFile, MonacoCodeView } from './monaco-code-view.ts'
+import { type FileRevision, switchEditorModelsToLab, syncVariantModels } from './monaco-models.ts'
 import { typeProblemStore } from './problems.ts'
+import { parseEditorModelUri } from './typescript/model-uri.ts'
 
 /** Edits one file. When `lab` changes, the models of the previous lab are disposed. */
 export function CodeEditor(props: {
   lab: string
   shown: DisplayedFile
-  /** All service files of the displayed variant. */
+  /** All service files and modules of the displayed variant. */
   siblings: readonly FileRevision[]
   onEdit: CodeViewListener['onEdit']
   onFootnote: CodeViewListener['onFootnoteClick']
@@ -32,14 +33,15 @@ export function CodeEditor(props: {
     return () => created.dispose()
   }, [])
   useEffect(() => {
-    switchModelsToLab(lab)
+    switchEditorModelsToLab(lab)
     // The view must be updated first. Otherwise, it would treat reloaded text in its model as user
     // input.
     view?.show(shown)
-    for (const sibling of siblings) getEditorModel(sibling)
+    syncVariantModels(siblings)
   }, [view, lab, shown, siblings])
   useTypeProblems(shown.variant)
   useRevealRequest(view, shown.file)
+  useDefinitionOpener()
   useCommandHandlers({
     format: () => view?.format(),
     'to-note': () => view && props.onFootnote(view.line),
@@ -55,13 +57,29 @@ function useRevealRequest(view: MonacoCodeView | null, file: string): void {
   }, [view, wanted, file])
 }
 
+/** Makes Go to Definition open the tab of the file that contains the definition. */
+function useDefinitionOpener(): void {
+  useEffect(() => {
+    const opener = monaco.editor.registerEditorOpener({
+      openCodeEditor(editor, uri, target) {
+        const source = parseEditorModelUri(uri)
+        if (source === null || uri.path === editor.getModel()?.uri.path) return false
+        const line = target && ('lineNumber' in target ? target.lineNumber : target.startLineNumber)
+        revealSourceLocation({ file: source.file, line: line ?? 1 }, true)
+        return true
+      },
+    })
+    return () => opener.dispose()
+  }, [])
+}
+
 /** Publishes the type errors in a variant's files to `typeProblemStore`. */
 function useTypeProblems(variant: string): void {
   useEffect(() => {
     const publish = () => {
       const markers = monaco.editor.getModelMarkers({ owner: 'typescript' })
       const problems = markers.flatMap((marker) => {
-        const source = parseModelUri(marker.resource)
+        const source = parseEditorModelUri(marker.resource)
         if (source?.variant !== variant || marker.severity !== monaco.MarkerSeverity.Error)
           return []
         const { startLineNumber: line, startColumn: column, message } = marker

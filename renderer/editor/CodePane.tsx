@@ -7,25 +7,35 @@ import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { findFootnoteForLine } from '../note/footnotes.ts'
 import { showFootnoteInLesson } from '../note/note-navigation.ts'
-import { showError, showNotice } from '../store/client.ts'
 import {
   canEditCurrentFile,
   editFile,
-  flushEdits,
+  flushPendingCodeEdits,
   type LabState,
   labStore,
   resetUserEdits,
   showNextVariant,
-  undoReset,
+  undoUserEditsReset,
 } from '../store/lab.ts'
-import { isCodeLocked } from '../store/locked-code.ts'
-import { getVariantFileText, listServiceFiles, userVariant } from '../store/variant-files.ts'
+import { isCodeLocked } from '../store/locked-variant.ts'
+import { showError, showNotice } from '../store/rpc-client-and-notices.ts'
+import {
+  getVariantFileText,
+  isUserModule,
+  listCodeFiles,
+  userVariant,
+} from '../store/variant-files.ts'
+import { windowViewStore } from '../store/window-view.ts'
 import { CodeProblemList } from './CodeProblemList.tsx'
-import { isFileCompared, toggleCodeComparison, useVariantRunComparison } from './compared-code.ts'
-import { computeLineMarks } from './decorations.ts'
+import { computeEditorLineMarks } from './decorations.ts'
 import { useExecutionPosition } from './execution-position.ts'
-import { useEditorFollowsRun } from './follow-run.ts'
+import { useEditorFollowsRun } from './follow-run-cursor.ts'
 import { useRunProblems } from './problems.ts'
+import {
+  isFileCompared,
+  toggleCodeComparison,
+  useVariantRunComparison,
+} from './variant-comparison.ts'
 import './editor.css'
 
 const Editor = createLazyComponent(async () => (await import('./CodeEditor.tsx')).CodeEditor)
@@ -50,7 +60,7 @@ export function CodePane() {
 }
 
 function OpenCode({ state, contents }: { state: LabState; contents: LabContents }) {
-  useCodeCommands(state)
+  useCodeCommands(state, contents)
   useEditorFollowsRun()
   useVariantRunComparison(state)
   return (
@@ -89,7 +99,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
       revision,
       readOnly: editable ? null : getReadOnlyReason(definition, variant),
       isShipped: !definition && variant !== userVariant,
-      marks: computeLineMarks(file, text, footnotes, executing),
+      marks: computeEditorLineMarks(file, text, footnotes, executing),
       problems,
     }),
     [definition, variant, file, text, revision, editable, footnotes, executing, problems],
@@ -97,7 +107,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
   // All files are type-checked, including those that are not open.
   const siblings = useMemo(
     () =>
-      listServiceFiles(contents).map((name) => ({
+      listCodeFiles(contents, edits, variant).map((name) => ({
         variant,
         file: name,
         text: getVariantFileText(contents, edits, variant, name) ?? '',
@@ -122,6 +132,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
         lab={id}
         before={before}
         after={shown}
+        siblings={siblings}
         editable={variant === userVariant}
         onEdit={handleEdit}
         meanwhile={meanwhile}
@@ -156,9 +167,14 @@ function findFootnoteNumbers(markdown: string): ReadonlySet<number> {
   return new Set([...markdown.matchAll(/\[(\d{1,3})\]/g)].map(([, number]) => Number(number)))
 }
 
-function useCodeCommands(state: LabState): void {
-  const { file, edits } = state
+function useCodeCommands(state: LabState, contents: LabContents): void {
+  const { file, edits, variant } = state
+  const canDelete = variant === userVariant && isUserModule(contents, edits, file)
   useCommandHandlers({
+    ...(isCodeLocked(state)
+      ? {}
+      : { 'new-file': () => windowViewStore.set({ dialog: 'new-file' }) }),
+    ...(canDelete ? { 'delete-file': () => void resetUserEdits(file).catch(showError) } : {}),
     'next-variant': showNextVariant,
     compare: toggleCodeComparison,
     'reset-file': () =>
@@ -166,7 +182,7 @@ function useCodeCommands(state: LabState): void {
         ? void resetUserEdits(file).catch(showError)
         : showNotice(t('editor.isNotEditedThere', { file })),
     'reset-lab': () => void resetUserEdits().catch(showError),
-    'undo-reset': undoReset,
-    save: () => void flushEdits(),
+    'undo-reset': undoUserEditsReset,
+    save: () => void flushPendingCodeEdits(),
   })
 }

@@ -1,5 +1,5 @@
 /** Computes editor decorations for footnotes, the executing line, and problems. */
-import type { RunProblem, RunWarning } from '../../app/protocol/run.ts'
+import type { RunProblem, RunWarning } from '../../app/protocol/run-types.ts'
 import { t } from '../i18n/translate.ts'
 import { parseCodeFootnotes } from '../note/footnotes.ts'
 
@@ -32,7 +32,7 @@ export function getServiceColorClass(service: number): string {
 }
 
 /** `footnotes` contains the footnote numbers that the lesson refers to. */
-export function computeLineMarks(
+export function computeEditorLineMarks(
   file: string,
   source: string,
   footnotes: ReadonlySet<number>,
@@ -57,7 +57,7 @@ export function computeLineMarks(
 }
 
 /** Returns the annotation for the executing line, or null if there is none. */
-export function findExecutingAnnotation(
+export function findExecutingLineAnnotation(
   marks: readonly EditorLineMark[],
 ): { line: number; text: string; colour: string } | null {
   const mark = marks.find(({ kind, text }) => kind === 'executing' && text)
@@ -74,6 +74,14 @@ export interface LocatedProblem {
   readonly isRemark?: boolean
 }
 
+/**
+ * Removes the prefix from a path such as `retry/services/shop.ts` or `retry/lab.ts`. Any other
+ * folder is part of a module's name, so `lib/shop.ts` is not confused with `shop.ts`.
+ */
+function stripLabFolder(path: string): string {
+  return path.replace(/^(?:[^/]+\/)?services\/|^[^/]+\/(?=(?:lab|checks|exercises)\.ts$)/, '')
+}
+
 /** Returns the problems that have a location in one of `files`, without duplicates. */
 export function locateProblems(
   problems: readonly (RunProblem | RunWarning)[],
@@ -82,7 +90,7 @@ export function locateProblems(
   const located = new Map<string, LocatedProblem>()
   for (const problem of problems) {
     const { file, line, message } = problem
-    const name = file?.split('/').at(-1)
+    const name = file === undefined || files.includes(file) ? file : stripLabFolder(file)
     if (name === undefined || line === undefined || !files.includes(name)) continue
     const key = `${name} ${line} ${message}`
     if (located.has(key)) continue

@@ -1,8 +1,11 @@
 import { Fragment, type ReactNode } from 'react'
-import type { MarkdownInline } from '../../app/note/inline-types.ts'
-import type { MarkdownBlock, ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
+import type { LiveMarkdownBlock } from '../../app/note/lesson-run-tracker.ts'
+import type { MarkdownInline } from '../../app/note/markdown-inline-types.ts'
+import type {
+  MarkdownBlock,
+  ParsedPredictionQuestion,
+} from '../../app/note/parse-markdown-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
-import type { LiveMarkdownBlock } from '../../app/note/run-context.ts'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { WithTooltip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'
@@ -32,19 +35,19 @@ export interface LessonContext {
 }
 
 /** The context for text that belongs to no lab and therefore has no code or runs. */
-export const plainLessonContext: LessonContext = {
+export const emptyLessonContext: LessonContext = {
   meanings: new Map(),
   footnotes: new Set(),
   moments: new Map(),
   onFootnote: () => {},
   number: ({ text }) => text,
   instant: (_at, children) => children,
-  question: (question, world) => <StaticQuestion question={question} world={world} />,
+  question: (question, world) => <StaticPredictionQuestion question={question} world={world} />,
   live: () => null,
 }
 
 /** Renders a question that no run can decide as an ordinary block quote. */
-export function StaticQuestion({
+export function StaticPredictionQuestion({
   question,
   world,
 }: {

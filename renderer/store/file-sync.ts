@@ -1,11 +1,11 @@
 /** Keeps the open lab up to date with changes made in other windows and in external editors. */
 import type { FileSavedEvent, LabContents } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showNotice } from './client.ts'
-import { codeDrafts, draftKey, labStore, nextRevision } from './lab.ts'
-import { customLabDefinitionStore } from './settings.ts'
+import { codeDrafts, getFileDraftKey, getNextLabRevision, labStore, updateLabFiles } from './lab.ts'
+import { getRpcClient, showNotice } from './rpc-client-and-notices.ts'
+import { customLabDefinitionStore } from './run-settings.ts'
 import { noteDrafts } from './user-note.ts'
-import { type FileTextsByName, listServiceFiles } from './variant-files.ts'
+import type { FileTextsByName } from './variant-files.ts'
 
 /** Reloads files when another window saves them or this one gets the focus; reports conflicts. */
 export function watchExternalFileChanges(): void {
@@ -27,7 +27,9 @@ export function watchExternalFileChanges(): void {
 
 /** The event for a save arrives before the response to it, while the save is still in flight. */
 function isOwnSave({ lab, file, kind }: FileSavedEvent): boolean {
-  return kind === 'note' ? noteDrafts.isSaving(lab) : codeDrafts.isSaving(draftKey(lab, file))
+  return kind === 'note'
+    ? noteDrafts.isSaving(lab)
+    : codeDrafts.isSaving(getFileDraftKey(lab, file))
 }
 
 /** Reloads are numbered, so that a slow response cannot replace a newer one. */
@@ -45,7 +47,7 @@ export async function reloadLabFiles(): Promise<void> {
   const fresh = await getRpcClient()
     .openLab({ lab })
     .catch(() => null)
-  const { contents, edits: shownEdits, file } = labStore.get()
+  const { contents, edits: shownEdits } = labStore.get()
   if (fresh === null || reload < appliedReload || contents?.summary.id !== lab) return
   appliedReload = reload
 
@@ -63,12 +65,10 @@ export async function reloadLabFiles(): Promise<void> {
   if (merged.definition !== contents.definition) {
     customLabDefinitionStore.set({ lab, files: merged.definition })
   }
-  const files = listServiceFiles(merged)
-  labStore.set({
+  updateLabFiles({
     contents: merged,
     edits,
-    file: files.includes(file) || file in merged.definition ? file : (files[0] ?? ''),
-    ...(hasNewCode ? { revision: nextRevision() } : {}),
+    ...(hasNewCode ? { revision: getNextLabRevision() } : {}),
   })
 }
 
@@ -83,7 +83,8 @@ function mergeFiles(
   let hasChanged = false
   for (const file of new Set([...Object.keys(shown), ...Object.keys(fresh)])) {
     const text = fresh[file]
-    if (!codeDrafts.accept(draftKey(lab, file), text, readAt) || text === shown[file]) continue
+    if (!codeDrafts.accept(getFileDraftKey(lab, file), text, readAt) || text === shown[file])
+      continue
     hasChanged = true
     if (text === undefined) merged.delete(file)
     else merged.set(file, text)

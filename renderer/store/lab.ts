@@ -1,24 +1,32 @@
 /** Holds the open lab: its contents, the user's edits, and the displayed variant and file. */
 import type { LabCatalogue, LabContents, LabSummary } from '../../app/contract/api.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
+import { isModuleFile } from '../../app/lab/lab-files.ts'
 import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { dismissNoticesByTopic, getRpcClient, showError, showNotice } from './client.ts'
-import { FileDraftTracker } from './drafts.ts'
-import { isCodeLocked } from './locked-code.ts'
+import { FileDraftTracker } from './file-drafts.ts'
+import { isCodeLocked } from './locked-variant.ts'
 import { updatePreferences } from './preferences.ts'
+import {
+  dismissNoticesByTopic,
+  getRpcClient,
+  showError,
+  showNotice,
+} from './rpc-client-and-notices.ts'
 import {
   customLabDefinitionStore,
   labSupportsSettings,
   resetSettingsForLab,
   type ScenarioDescription,
-} from './settings.ts'
+} from './run-settings.ts'
 import type { LabUrlState } from './url-state.ts'
-import { flushNotes, noteDrafts } from './user-note.ts'
+import { flushPendingUserNotes, noteDrafts } from './user-note.ts'
 import {
   copyVariantAsEdits,
   type FileTextsByName,
   getVariantFileText,
+  isUserModule,
+  listCodeFiles,
   listLabVariants,
   listServiceFiles,
   patternVariantName,
@@ -77,7 +85,7 @@ export const labStore = createStore<LabState>(closedState)
 
 let lastRevision = 0
 /** Returns a new value for {@link LabState.revision}. */
-export function nextRevision(): number {
+export function getNextLabRevision(): number {
   lastRevision += 1
   return lastRevision
 }
@@ -120,7 +128,7 @@ function replaceSummary(summary: LabSummary): void {
 export async function openLab(address: LabUrlState): Promise<void> {
   const { lab } = address
   if (lab === null) return labStore.set(closedState)
-  await Promise.all([flushEdits(), flushNotes()])
+  await Promise.all([flushPendingCodeEdits(), flushPendingUserNotes()])
   // A save that is still in flight would keep the loaded text from becoming the base of new edits.
   await Promise.all([codeDrafts.settled(), noteDrafts.settled()])
   if (labStore.get().id !== lab) dismissNoticesByTopic(labNoticeTopic)
@@ -144,7 +152,7 @@ export async function openLab(address: LabUrlState): Promise<void> {
     contents,
     edits: contents.edits,
     saving: contents.unsaved.length > 0 ? 'failed' : 'saved',
-    revision: nextRevision(),
+    revision: getNextLabRevision(),
     variant: listLabVariants(contents).includes(requested) ? requested : patternVariantName,
     file: listServiceFiles(contents)[0] ?? '',
   })
@@ -154,12 +162,29 @@ export async function openLab(address: LabUrlState): Promise<void> {
 
 /** Records the loaded texts as the versions that later edits start from. */
 function acceptAsBase(lab: string, contents: LabContents): void {
-  for (const file of listServiceFiles(contents))
-    codeDrafts.accept(draftKey(lab, file), contents.edits[file])
+  for (const file of listCodeFiles(contents, contents.edits, userVariant))
+    codeDrafts.accept(getFileDraftKey(lab, file), contents.edits[file])
   for (const [file, text] of Object.entries(contents.definition)) {
-    codeDrafts.accept(draftKey(lab, file), text)
+    codeDrafts.accept(getFileDraftKey(lab, file), text)
   }
   noteDrafts.accept(lab, contents.ownNote || null)
+}
+
+/** Returns whether the displayed variant, the compared one, or the definition has a file. */
+function canShowFile({ contents, edits, variant, against }: LabState, file: string): boolean {
+  if (!contents) return false
+  const files = listCodeFiles(contents, edits, variant, against ?? variant)
+  return files.includes(file) || file in contents.definition
+}
+
+/**
+ * Applies a change that can remove the displayed file, in which case the first service is shown.
+ * Variants can have different modules, so a change of variant is one of them.
+ */
+export function updateLabFiles(change: Partial<LabState>): void {
+  const state = { ...labStore.get(), ...change }
+  if (!state.contents || canShowFile(state, state.file)) labStore.set(change)
+  else labStore.set({ ...change, file: listServiceFiles(state.contents)[0] ?? '' })
 }
 
 /**
@@ -167,10 +192,7 @@ function acceptAsBase(lab: string, contents: LabContents): void {
  * exists, the first file is shown.
  */
 export function replaceLabContents(contents: LabContents): void {
-  const { file } = labStore.get()
-  const files = listServiceFiles(contents)
-  const exists = files.includes(file) || file in contents.definition
-  labStore.set({ contents, revision: nextRevision(), file: exists ? file : (files[0] ?? '') })
+  updateLabFiles({ contents, revision: getNextLabRevision() })
 }
 
 /** Stores the last saved text of the user's note, for use by search. */
@@ -191,12 +213,10 @@ export function findOpenLabScenario(id: string): ScenarioDescription | undefined
   return scenarios?.find((scenario) => scenario.id === id)
 }
 
-/** Shows the current file in another variant. */
+/** Shows the current file in another variant, or the first service if that variant lacks it. */
 export function showVariant(variant: string): void {
-  labStore.set((state) => ({
-    variant,
-    against: state.against === variant ? null : state.against,
-  }))
+  const { against } = labStore.get()
+  updateLabFiles({ variant, against: against === variant ? null : against })
 }
 
 /** Shows the next variant, wrapping around at the end. */
@@ -207,26 +227,36 @@ export function showNextVariant(): void {
   showVariant(all[(all.indexOf(variant) + 1) % all.length]!)
 }
 
+/** Shows a file. If the displayed variant lacks that module, a variant that has it is shown. */
 export function showLabFile(file: string): void {
-  labStore.set({ file })
+  const state = labStore.get()
+  const { contents, edits } = state
+  if (!contents || !isModuleFile(file) || canShowFile(state, file)) {
+    labStore.set({ file })
+    return
+  }
+  const variant = listLabVariants(contents).findLast(
+    (variant) => getVariantFileText(contents, edits, variant, file) !== undefined,
+  )
+  if (variant !== undefined) labStore.set({ file, variant })
 }
 
 /** Compares the displayed variant with another one. Null ends the comparison. */
 export function setComparedVariant(against: string | null): void {
-  labStore.set({ against })
+  updateLabFiles({ against })
 }
 
 /** The unsaved code of all labs, because the user can leave a lab before its files are saved. */
 export const codeDrafts = new FileDraftTracker()
 
 /** Identifies a file in {@link codeDrafts}. */
-export function draftKey(lab: string, file: string): string {
+export function getFileDraftKey(lab: string, file: string): string {
   return `${lab}/${file}`
 }
 
 function saveLater(lab: string, files: FileTextsByName): void {
   for (const [file, text] of Object.entries(files)) {
-    codeDrafts.edit(draftKey(lab, file), text, (baseHash) =>
+    codeDrafts.edit(getFileDraftKey(lab, file), text, (baseHash) =>
       getRpcClient().saveFile({ lab, file, text, baseHash }),
     )
   }
@@ -235,7 +265,7 @@ let saveTimer: ReturnType<typeof setTimeout> | undefined
 const saveAfterMs = 150
 function saveSoon(): void {
   clearTimeout(saveTimer)
-  saveTimer = setTimeout(() => void flushEdits(), saveAfterMs)
+  saveTimer = setTimeout(() => void flushPendingCodeEdits(), saveAfterMs)
 }
 
 /**
@@ -246,8 +276,8 @@ export function editFile(file: string, text: string): void {
   const { contents, variant, edits } = labStore.get()
   if (!contents || isCodeLocked({ contents, variant })) return
   // The editor converts the line endings of a reloaded file, which is not an edit by the user.
-  const shown = getVariantFileText(contents, edits, variant, file)
-  if (shown?.replaceAll('\r\n', '\n') === text.replaceAll('\r\n', '\n')) return
+  const shown = getVariantFileText(contents, edits, variant, file) ?? ''
+  if (shown.replaceAll('\r\n', '\n') === text.replaceAll('\r\n', '\n')) return
   if (file in contents.definition) {
     editDefinition(contents, file, text)
     return
@@ -259,10 +289,43 @@ export function editFile(file: string, text: string): void {
     variant: userVariant,
     removed: null,
     saving: 'saving',
-    ...(variant === userVariant ? {} : { revision: nextRevision() }),
+    ...(variant === userVariant ? {} : { revision: getNextLabRevision() }),
   })
   saveLater(contents.summary.id, variant === userVariant ? { [file]: text } : changed)
   saveSoon()
+}
+
+/** TypeScript treats a file without any import or export as a script instead of a module. */
+const createModuleTemplate = (file: string) => `// ${t('editor.importPath', { file })}\nexport {}\n`
+
+/**
+ * Adds a module to the user's variant and shows it. If the user has no edits yet, that variant
+ * starts from the displayed one, as it does for typing.
+ */
+export function createModule(file: string): void {
+  const state = labStore.get()
+  const { contents, variant, edits } = state
+  if (!contents || isCodeLocked(state) || isModuleNameTaken(state, file)) return
+  const copied = Object.keys(edits).length === 0 ? copyVariantAsEdits(contents, variant) : {}
+  const added = { ...copied, [file]: createModuleTemplate(file) }
+  labStore.set({
+    edits: { ...edits, ...added },
+    variant: userVariant,
+    file,
+    against: null,
+    removed: null,
+    revision: getNextLabRevision(),
+    saving: 'saving',
+  })
+  saveLater(contents.summary.id, added)
+  void flushPendingCodeEdits()
+}
+
+/** Returns whether {@link createModule} would overwrite a module. */
+export function isModuleNameTaken({ contents, edits, variant }: LabState, file: string): boolean {
+  if (!contents) return false
+  const base = Object.keys(edits).length === 0 ? variant : userVariant
+  return listCodeFiles(contents, edits, userVariant, base).includes(file)
 }
 
 /**
@@ -273,7 +336,7 @@ function editDefinition(contents: LabContents, file: string, text: string): void
   const definition = { ...contents.definition, [file]: text }
   labStore.set({ contents: { ...contents, definition }, saving: 'saving' })
   customLabDefinitionStore.set({ lab, files: definition })
-  codeDrafts.edit(draftKey(lab, file), text, (baseHash) =>
+  codeDrafts.edit(getFileDraftKey(lab, file), text, (baseHash) =>
     getRpcClient().saveLabFile({ lab, file, text, baseHash }),
   )
   saveSoon()
@@ -290,7 +353,7 @@ export function canEditCurrentFile(state: LabState): boolean {
 }
 
 /** Sends all unsaved edits. */
-export async function flushEdits(): Promise<void> {
+export async function flushPendingCodeEdits(): Promise<void> {
   clearTimeout(saveTimer)
   if (!codeDrafts.hasUnsent()) return
   try {
@@ -303,41 +366,60 @@ export async function flushEdits(): Promise<void> {
   }
 }
 
-/** Discards the user's edits to one file or to the whole lab. {@link undoReset} restores them. */
+/**
+ * Discards the user's edits to one file or to the whole lab, which deletes the modules that the
+ * user created. {@link undoUserEditsReset} restores them.
+ */
 export async function resetUserEdits(file?: string): Promise<void> {
-  const { id, edits } = labStore.get()
+  const { id, contents, edits } = labStore.get()
   if (id === null) return
-  await flushEdits()
+  await flushPendingCodeEdits()
   await codeDrafts.settled()
   const baseHashes = Object.fromEntries(
     Object.entries(edits).map(([name, text]) => [name, hashText(text)]),
   )
   const target = file === undefined ? { lab: id } : { lab: id, file }
   const { removed } = await getRpcClient().resetFile({ ...target, baseHashes })
-  for (const name of Object.keys(removed)) codeDrafts.accept(draftKey(id, name), null)
+  for (const name of Object.keys(removed)) codeDrafts.accept(getFileDraftKey(id, name), null)
   if (labStore.get().id !== id) return
   const remaining = Object.fromEntries(
     Object.entries(labStore.get().edits).filter(([name]) => file !== undefined && name !== file),
   )
-  labStore.set({ edits: remaining, removed, revision: nextRevision(), saving: 'saved' })
-  const message = file ? t('store.isAsShippedAgain', { file }) : t('store.allFilesAreAs')
-  showNotice(message, {
+  updateLabFiles({ edits: remaining, removed, revision: getNextLabRevision(), saving: 'saved' })
+  const deleted = Object.keys(removed).filter(
+    (name) => contents !== null && isUserModule(contents, removed, name),
+  )
+  showNotice(describeReset(file, deleted.length), {
     topic: labNoticeTopic,
-    action: { label: t('store.undo'), run: undoReset },
+    action: { label: t('store.undo'), run: undoUserEditsReset },
   })
 }
 
+function describeReset(file: string | undefined, deletedCount: number): string {
+  if (file !== undefined) {
+    return deletedCount > 0
+      ? t('store.moduleDeleted', { file })
+      : t('store.isAsShippedAgain', { file })
+  }
+  return deletedCount > 0
+    ? t('store.allFilesResetAndModulesDeleted', { count: deletedCount })
+    : t('store.allFilesAreAs')
+}
+
 /** Restores the edits that the last reset discarded. */
-export function undoReset(): void {
+export function undoUserEditsReset(): void {
   const { id, removed, edits } = labStore.get()
   if (!removed || Object.keys(removed).length === 0) return
-  labStore.set({
+  const [first, ...others] = Object.keys(removed)
+  updateLabFiles({
+    // Deleting a module moved the editor to another file, so undoing that returns to the module.
+    ...(others.length === 0 && isModuleFile(first!) ? { file: first! } : {}),
     edits: { ...edits, ...removed },
     removed: null,
     variant: userVariant,
-    revision: nextRevision(),
+    revision: getNextLabRevision(),
     saving: 'saving',
   })
   if (id !== null) saveLater(id, removed)
-  void flushEdits()
+  void flushPendingCodeEdits()
 }

@@ -1,19 +1,20 @@
 /** Verifies the requirements that apply to every lab. Labs are discovered from the folder. */
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { parseCards } from '../../app/lab/cards.ts'
 import {
+  listServiceFileNames,
   listVariantNames,
   resolveVariantFiles,
   validateLabFolder,
 } from '../../app/lab/lab-files.ts'
+import { parseFlashcards } from '../../app/lab/parse-flashcards.ts'
 import { findCodeFootnotes, type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
-import { parseCardMarkdown } from '../../app/note/parse-blocks.ts'
+import { parseCardMarkdown } from '../../app/note/parse-markdown-blocks.ts'
 import { createCachedLessonRunner, type LessonRunner } from '../../app/note/run-cache.ts'
 import { type NoteAssertion, verifyCardLinks, verifyNoteLinks } from '../../app/note/verify-note.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import { type CheckResult, isCheckViolated, type RunSpec } from '../../app/protocol/run.ts'
-import type { SweepResult, SweepSpec } from '../../app/protocol/sweep.ts'
+import { type CheckResult, isCheckViolated, type RunSpec } from '../../app/protocol/run-types.ts'
+import type { SweepResult, SweepSpec } from '../../app/protocol/sweep-types.ts'
 import type { LabSpec } from '../../app/sdk/orrery.d.ts'
 import { runParallelSweep } from '../../app/supervisor/parallel-sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -71,10 +72,11 @@ test.each(listLabIds(folder))('%s: the code and the lesson have a readable lengt
   const { files } = readLabFiles(folder, id)
   const countLines = (text: string) => text.trimEnd().split('\n').length
   // Code that several services share is counted once.
-  const lengths = [...new Set(Object.values(resolveVariantFiles(files, 'pattern')!))].map(
-    countLines,
-  )
-  for (const length of lengths) expect(length).toBeGreaterThanOrEqual(20)
+  const code = resolveVariantFiles(files, 'pattern')!
+  const lengths = [...new Set(Object.values(code))].map(countLines)
+  // A module can be shorter than a service.
+  for (const name of listServiceFileNames(code))
+    expect(countLines(code[name]!)).toBeGreaterThanOrEqual(20)
   for (const length of lengths) expect(length).toBeLessThanOrEqual(120)
   const total = lengths.reduce((sum, length) => sum + length, 0)
   expect(total).toBeGreaterThanOrEqual(60)
@@ -117,7 +119,7 @@ describe.each(runnable)('%s', (id) => {
   test('has a complete and consistent folder', () => {
     expect(validateLabFolder(lab.files)).toEqual([])
     // `shop@v2.ts` is another version of the `shop` service.
-    const files = Object.keys(services).map((name) => name.replace(/(@[^.]+)?\.ts$/, ''))
+    const files = listServiceFileNames(services).map((name) => name.replace(/(@[^.]+)?\.ts$/, ''))
     expect([...description.services].sort()).toEqual([...new Set(files)].sort())
     expect(description.variants).toEqual(listVariantNames(lab.files))
     expect(description.variants.length).toBeGreaterThan(1)
@@ -166,7 +168,7 @@ describe.each(runnable)('%s', (id) => {
   cachedTest('has a card that links to an event that occurs', inputs, async () => {
     const { figures } = parseLabNote(lab.files)
     const text = lab.files['cards.md']!
-    const cards = parseCards(text)
+    const cards = parseFlashcards(text)
     const asked = cards.ok ? cards.value.flatMap((card) => parseCardMarkdown(card).question) : []
     const hasEventLink = asked.some(({ kind }) => kind === 'instant')
     const problems = formatProblems(

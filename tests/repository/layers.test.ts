@@ -4,6 +4,7 @@
  */
 import path from 'node:path'
 import { expect, test } from 'vitest'
+import { bundledPackages, simulatedPackages } from '../../app/sdk/libraries.ts'
 import {
   parseRepositoryFile,
   readRepositoryFile,
@@ -55,20 +56,23 @@ const layers: readonly Layer[] = [
       'app/note/',
       'app/study/',
       'app/search/',
-      'app/exercise/targets.ts',
-      'app/protocol/exercise.ts',
+      'app/exercise/metric-targets.ts',
+      'app/lab/lab-files.ts',
+      'app/protocol/exercise-types.ts',
       'app/compare/',
       'app/formats/',
       'app/sdk/orrery.d.ts',
       'app/sdk/globals.d.ts',
+      'app/sdk/node.d.ts',
+      'app/sdk/libraries.ts',
       'app/protocol/lab-description.ts',
-      'app/protocol/run.ts',
-      'app/protocol/sweep.ts',
+      'app/protocol/run-types.ts',
+      'app/protocol/sweep-types.ts',
       'app/protocol/sql-query.ts',
       'app/replay/version-changes.ts',
-      'app/replay/replay.ts',
+      'app/replay/replay-format.ts',
       'app/replay/rows-codec.ts',
-      'app/replay/verdict.ts',
+      'app/replay/verify-replay.ts',
       // This file contains only data that maps course sections to labs.
       'patterns/courses.ts',
       // The home page displays the source text of these services.
@@ -87,11 +91,18 @@ const layers: readonly Layer[] = [
       'react-resizable-panels',
       'recharts',
       'use-intl',
+      'virtual:library-types',
     ],
   },
-  // A lab imports only the SDK and its own files. The files next to the labs are tools for authors.
+  // The files next to the labs are tools for authors.
   { files: 'patterns/', from: ['patterns/'], packages: ['node:'] },
-  { files: 'patterns/*/', from: ['.'], packages: ['orrery'] },
+  // A lab imports its own files and what the simulation provides. The compiler decides which
+  // Node.js modules are available.
+  {
+    files: 'patterns/*/',
+    from: ['.'],
+    packages: ['orrery', 'node:', ...simulatedPackages, ...bundledPackages.map(({ name }) => name)],
+  },
   // Tests, benchmarks, and build scripts can import anything.
   { files: 'tests/', from: [''], packages: ['*'] },
   { files: 'bench/', from: [''], packages: ['*'] },
@@ -186,6 +197,9 @@ test('the rules reject forbidden imports', () => {
     'patterns/a/services/x.ts imports patterns/b/lab.ts, but patterns/*/ may import only patterns/a/.',
   )
   expect(check('patterns/a/services/x.ts', 'orrery')).toBe('allowed')
+  expect(check('patterns/a/services/x.ts', './lib/retry.ts')).toBe('allowed')
+  expect(check('patterns/a/naive/lib/retry.ts', 'hono/cookie')).toBe('allowed')
+  expect(check('patterns/a/services/x.ts', 'react')).toMatch(/may import only orrery, /)
   expect(check('somewhere/x.ts', 'react')).toMatch(/is in no row/)
 })
 

@@ -1,5 +1,5 @@
 import { type TraceChunk, traceColumns } from '../../trace/format.ts'
-import type { IncrementalHash } from './recorder-types.ts'
+import type { IncrementalHash } from './trace-recorder-types.ts'
 
 /**
  * The fingerprint excludes payload offsets and source lines, because they do not describe behavior.
@@ -7,7 +7,7 @@ import type { IncrementalHash } from './recorder-types.ts'
 const hashedColumns = traceColumns.filter(({ name }) => name !== 'payload' && name !== 'line')
 
 /** Hashes a range of a chunk's rows, column by column, without copying them. */
-export function hashRows(
+export function hashTraceRows(
   hash: IncrementalHash,
   chunk: TraceChunk,
   first: number,

@@ -2,8 +2,8 @@
  * Warns when the single connection made a run behave differently than it would on a real server.
  */
 
-import type { RunWarning } from '../../protocol/run.ts'
-import { getServiceOfInstance } from '../../trace/target-names.ts'
+import type { RunWarning } from '../../protocol/run-types.ts'
+import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import type { DatabaseJob, DbTransaction } from '../session-types.ts'
 
 /** Shorter waits are ordinary database latency and are not reported. */
@@ -20,7 +20,7 @@ interface WaitStats {
 }
 
 /** Observes the transactions of one database and collects warnings for the end of the run. */
-export class EmbeddedWarningCollector {
+export class EmbeddedDatabaseWarningCollector {
   readonly #arrivedUs = new Map<DbTransaction, number>()
   readonly #waits = new Map<string, WaitStats>()
   readonly #listening = new Map<string, RunWarning>()
@@ -105,6 +105,9 @@ export function createOpenTransactionWarning(
     waiting === 0
       ? ''
       : ` It was blocking ${waiting} other ${waiting === 1 ? 'transaction' : 'transactions'}.`
-  const message = `The transaction that ${instance} opened here had been open for ${seconds} s when the run ended.${others} Check its callback for an await that never finishes.`
+  const advice = session.isDriver
+    ? 'Check that every path sends COMMIT or ROLLBACK before it releases the client.'
+    : 'Check its callback for an await that never finishes.'
+  const message = `The transaction that ${instance} opened here had been open for ${seconds} s when the run ended.${others} ${advice}`
   return { message, file: `${getServiceOfInstance(service)}.ts`, line, service }
 }

@@ -1,18 +1,18 @@
 import { useMemo } from 'react'
 import { EmptyState } from '../../controls/EmptyState.tsx'
-import { useElementSize } from '../../controls/use-size.ts'
+import { useElementSize } from '../../controls/use-element-size.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { EmptyRunHint } from '../EmptyRunHint.tsx'
 import { findUnusedMapNodes, groupLanesByNode, type LanesByMapNode } from './build-topology.ts'
-import { SystemMapCards } from './Cards.tsx'
 import { InFlightMessageMarkers } from './InFlightMessageMarkers.tsx'
-import { LoadCallLabels } from './LoadCallLabels.tsx'
+import { LoadGeneratorCallLabels } from './LoadGeneratorCallLabels.tsx'
 import type { MapLayout } from './layout/layout-types.ts'
 import { RegionFrames } from './RegionFrames.tsx'
+import { SystemMapCards } from './SystemMapCards.tsx'
 import { SystemMapEdges } from './SystemMapEdges.tsx'
 import { UnsentMessageMarkers } from './UnsentMessageMarkers.tsx'
-import { useSystemMapLayout } from './use-map.ts'
+import { useSystemMapLayout } from './use-map-layout.ts'
 import './map.css'
 
 /** Shows the system at the cursor: services, their databases, queues, and in-flight messages. */
@@ -57,7 +57,7 @@ function MapContent({ map }: { map: MapLayout }) {
     <div className="map-sheet" style={{ width, height, zoom: scale }}>
       <RegionFrames map={map} lanes={lanes} />
       <SystemMapEdges map={map} lanes={lanes} />
-      <LoadCallLabels map={map} lanes={lanes} />
+      <LoadGeneratorCallLabels map={map} lanes={lanes} />
       <SystemMapCards map={map} lanes={lanes} apart={unusedNodes} />
       <InFlightMessageMarkers map={map} lanes={lanes} />
       <UnsentMessageMarkers map={map} lanes={lanes} />

@@ -1,23 +1,23 @@
-import { StepFilterFlag } from '../../../app/trace/indexes/sequence-steps.ts'
+import { SequenceStepFilterFlag } from '../../../app/trace/indexes/sequence-steps.ts'
 import { formatShortcut, runCommand } from '../../commands/command-registry.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Menu, MenuCheckboxItem, MenuSeparator } from '../../controls/Menu.tsx'
 import { useStore } from '../../create-store.ts'
-import { RequestFilterChip } from '../../current-run/RequestChip.tsx'
+import { RequestFilterChip } from '../../current-run/RequestFilterChip.tsx'
 import { runStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { panesStore } from '../../store/panes.ts'
-import { findOwningRequest } from './marks.ts'
+import { findOwningRequest } from './event-marks.ts'
 
 const getFilterOptions = () =>
   [
-    { show: StepFilterFlag.messages, label: t('sequence.messages') },
-    { show: StepFilterFlag.statements, label: t('sequence.statements') },
-    { show: StepFilterFlag.logs, label: t('sequence.logLines') },
-    { show: StepFilterFlag.state, label: t('sequence.changesOfState') },
-    { show: StepFilterFlag.time, label: t('sequence.sleepWorkTimers') },
-    { show: StepFilterFlag.faults, label: t('sequence.faults') },
+    { show: SequenceStepFilterFlag.messages, label: t('sequence.messages') },
+    { show: SequenceStepFilterFlag.statements, label: t('sequence.statements') },
+    { show: SequenceStepFilterFlag.logs, label: t('sequence.logLines') },
+    { show: SequenceStepFilterFlag.state, label: t('sequence.changesOfState') },
+    { show: SequenceStepFilterFlag.time, label: t('sequence.sleepWorkTimers') },
+    { show: SequenceStepFilterFlag.faults, label: t('sequence.faults') },
   ] as const
 
 const openWhatIfMenu = () => runCommand('what-if')

@@ -8,8 +8,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
+import { buildPostgresImage } from './build-startup-image.ts'
 import type { EmbeddedDatabase } from './database.ts'
-import { buildImage } from './image.ts'
 import type { EmscriptenFileNode } from './pglite-types.ts'
 
 /**
@@ -22,14 +22,14 @@ export async function loadTestPostgresImage(): Promise<Uint8Array> {
     'image-format.ts',
     'pglite-module.ts',
     'data-directory.ts',
-    'file-tracking.ts',
+    'track-file-changes.ts',
     'deterministic-env.ts',
   ]) {
     hash.update(readFileSync(new URL(name, import.meta.url)))
   }
   const file = path.join(os.tmpdir(), `orrery-image-${hash.digest('hex').slice(0, 16)}`)
   if (!existsSync(file)) {
-    const image = await buildImage()
+    const image = await buildPostgresImage()
     writeFileSync(`${file}-${process.pid}`, image)
     renameSync(`${file}-${process.pid}`, file)
   }

@@ -1,10 +1,13 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
-import type { PostgresServerOperations, PostgresServerWorkerData } from '../../server.worker.ts'
+import type {
+  PostgresServerOperations,
+  PostgresServerWorkerData,
+} from '../../postgres-server.worker.ts'
+import { BlockingThreadSignal } from './blocking-thread-signal.ts'
 import type { PostgresLaunchOptions } from './launch.ts'
-import { BlockingThreadSignal } from './signal.ts'
 
 /** The server terminated or failed to perform an operation, for the reason in `message`. */
-export class ServerEnded extends Error {
+export class PostgresServerEndedError extends Error {
   /** Identifies this error in other realms, where `instanceof` does not work. */
   readonly isServerEnd = true
 }
@@ -15,7 +18,7 @@ export class SyncPostgresServerClient {
   readonly #port: MessagePort
   readonly #worker: Worker
 
-  /** `program` is the built `server.worker.js`. */
+  /** `program` is the built `postgres-server.worker.js`. */
   constructor(program: URL, place: PostgresLaunchOptions) {
     const { port1, port2 } = new MessageChannel()
     const data: PostgresServerWorkerData = {
@@ -34,8 +37,8 @@ export class SyncPostgresServerClient {
   }
 
   /**
-   * Calls a function on the worker and blocks until it returns. Throws {@link ServerEnded} on
-   * failure.
+   * Calls a function on the worker and blocks until it returns. Throws
+   * {@link PostgresServerEndedError} on failure.
    */
   call<Name extends keyof PostgresServerOperations>(
     name: Name,
@@ -47,7 +50,7 @@ export class SyncPostgresServerClient {
       value: Awaited<ReturnType<PostgresServerOperations[Name]>>
       error?: string
     }
-    if (error !== undefined) throw new ServerEnded(error)
+    if (error !== undefined) throw new PostgresServerEndedError(error)
     return value
   }
 

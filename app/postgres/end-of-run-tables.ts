@@ -1,0 +1,49 @@
+import {
+  combineLazyTables,
+  type EndOfRunTables,
+  type LazyTableRows,
+  type RowsByServiceTable,
+  readAllLazyTables,
+} from './embedded/read-tables.ts'
+
+/** A database whose tables can be read unless its backend has terminated. */
+interface Source {
+  readonly fatal: string | null
+  finalTables(): EndOfRunTables
+}
+
+/**
+ * Lazily reads the final tables of all databases, once each. The data is valid until the databases
+ * are restored.
+ */
+export class EndOfRunTableReader {
+  readonly #sources: { services: readonly string[]; source: Source; found?: EndOfRunTables }[] = []
+
+  /** Registers a database and the services whose tables it stores. */
+  add(services: readonly string[], source: Source): void {
+    this.#sources.push({ services, source })
+  }
+
+  /** Returns the tables as checks see them. */
+  onDemand(): LazyTableRows {
+    return this.#combine('tables')
+  }
+
+  /** Reads all tables and returns them in display format. */
+  shown(): RowsByServiceTable {
+    return readAllLazyTables(this.#combine('shown'))
+  }
+
+  #combine(format: 'tables' | 'shown'): LazyTableRows {
+    const running = this.#sources.filter(({ source }) => source.fatal === null)
+    return combineLazyTables(
+      running.map((entry) => ({
+        services: entry.services,
+        read: () => {
+          entry.found ??= entry.source.finalTables()
+          return entry.found[format]
+        },
+      })),
+    )
+  }
+}
