@@ -130,4 +130,5 @@ test.each([
 ])('explains the invalid load %s', async (invalid, message) => {
   const { result } = await runHttpLab(supervisor, { server, load: invalid })
   expect(result.error?.message).toContain(message)
+  expect(result.error?.code).not.toBe('died')
 })

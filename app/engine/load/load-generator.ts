@@ -1,5 +1,6 @@
 import type { Chance, Load } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
+import { safeToString } from '../../trace/text/safe-to-string.ts'
 import type { MetricDistribution } from '../metrics/metrics.ts'
 import { clonePayload } from '../network/clone-payload.ts'
 import { randomStreamIds, SeededRandom } from '../random.ts'
@@ -104,12 +105,21 @@ export class LoadGenerator implements LoadGeneratorCaller {
     const run = this.#run
     if (this.#exhausted) return false
     const n = ++this.#sentCount
+    let payload: unknown
+    try {
+      payload = spec.payload === undefined ? { n } : clonePayload(spec.payload(n, this.chance))
+    } catch (error) {
+      const reason = safeToString((error as Error | null | undefined)?.message ?? error)
+      const message = `Request ${n} of the load for '${spec.method}' could not be created: ${reason}`
+      run.end({ code: 'lab', message, file: 'lab.ts', event: run.recorder.count })
+      return false
+    }
     const call = run.calls.take()
     call.load = this
     call.fromLane = this.lane
     call.method = spec.method
     call.name = this.#name
-    call.payload = spec.payload === undefined ? { n } : clonePayload(spec.payload(n, this.chance))
+    call.payload = payload
     call.sentAt = run.now
     call.to = run.deployment.selectCallee(spec.to)
     const { network } = run

@@ -65,14 +65,12 @@ export function createHttpLoadPayload(
     throw createError("with http, method must be an HTTP method and a route: 'GET /orders/:id'.")
   }
   if (payload !== undefined) throw createError('use http.json instead of payload.')
-  const convert = (request: HttpLoadRequest) => {
-    try {
-      return createMessage(method, route, request)
-    } catch (error) {
-      throw createError((error as Error).message)
-    }
+  if (typeof http === 'function')
+    return (n, chance) => createMessage(method, route, http(n, chance))
+  try {
+    const message = createMessage(method, route, http!)
+    return () => message
+  } catch (error) {
+    throw createError((error as Error).message)
   }
-  if (typeof http === 'function') return (n, chance) => convert(http(n, chance))
-  const message = convert(http!)
-  return () => message
 }
