@@ -99,10 +99,12 @@ const labContents = createTitledObjectSchema('LabContents', {
   needsConsent: z.boolean().optional(),
   /** Errors in the lab's lesson, cards, or folder. Shipped labs have none. */
   faults: z.array(z.string()),
-  cards: z.array(z.object({ question: z.string(), answer: z.string() })),
+  cards: z.array(z.object({ id: z.string().optional(), question: z.string(), answer: z.string() })),
   /** The user's note in Markdown, or an empty string. */
   ownNote: z.string(),
   answers: lessonAnswersSchema,
+  /** Determines the order of the options of predictions for this user and lab. */
+  optionSeed: z.string().optional(),
   glossary: z.array(z.object({ term: z.string(), meaning: z.string() })),
 })
 /** The data that the UI needs to display one lab. */

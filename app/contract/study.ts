@@ -7,6 +7,7 @@ import {
   runRequestFields,
 } from '../protocol/schemas.ts'
 
+const stableId = z.string().max(1_000).optional()
 const { lab: _, base: __, ...schedule } = runRequestFields
 const brokenRun = createTitledObjectSchema('BrokenRun', {
   /** The variant, scenario, seed, knobs, faults, and user code that reproduce the run. */
@@ -16,6 +17,8 @@ const brokenRun = createTitledObjectSchema('BrokenRun', {
   event: z.int().nonnegative(),
   /** The name of the check that fails later in the run. */
   check: z.string().max(1_000),
+  /** The ID of that check, which identifies it after it has been renamed. */
+  checkId: stableId,
 })
 /** A failing run that is attached to a card. */
 export type FlashcardFailingRun = z.infer<typeof brokenRun>
@@ -23,6 +26,8 @@ export type FlashcardFailingRun = z.infer<typeof brokenRun>
 const review = createTitledObjectSchema('Review', {
   lab: labIdSchema,
   question: z.string().min(1).max(1_000),
+  /** The ID of the card, which identifies it after it has been reworded. */
+  id: stableId,
   grade: z.union([z.literal(1), z.literal(2), z.literal(3), z.literal(4)]),
   at: z.iso.datetime(),
 })
@@ -30,6 +35,10 @@ const question = z.string().min(1).max(1_000)
 const card = createTitledObjectSchema('StudyCard', {
   lab: labIdSchema,
   question,
+  /** The stable ID of a lab's card, if it has one. */
+  id: stableId,
+  /** The question with which a shipped card was released, which determines its Anki GUID. */
+  releasedQuestion: question.optional(),
   /** The answer in Markdown. */
   answer: z.string().max(20_000),
   /** Present only on custom cards. */
@@ -59,7 +68,7 @@ export const studyMethods = {
   study: {
     params: z.strictObject({}),
     result: z.object({ cards: z.array(card), reviews: z.array(review) }),
-    says: 'Returns the cards of all labs, the user’s custom cards, and all reviews.',
+    says: 'Returns the cards of all labs, the user’s custom cards, and all reviews, each with the current question of its card.',
   },
   addReview: {
     params: review,

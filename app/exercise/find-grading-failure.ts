@@ -47,9 +47,8 @@ export function findExerciseFailure(
   if (own !== undefined && !own.held) return { ...toFailure(own), because: explainFailure(own) }
   if (isSingleRunExercise(exercise)) return null
   const broken = checks.find((result) => {
-    return (
-      result !== own && !suspended.has(result.name) && (isCheckViolated(result) || !result.judged)
-    )
+    const isSuspended = suspended.has(result.name) || suspended.has(result.id ?? result.name)
+    return result !== own && !isSuspended && (isCheckViolated(result) || !result.judged)
   })
   return broken === undefined ? null : toFailure(broken)
 }

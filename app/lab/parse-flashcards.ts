@@ -2,11 +2,14 @@
  * Parses `cards.md`, in which each `## ` heading is a question and the text below it is the answer.
  */
 
+import { idMarkerPattern, validateMarkerIds } from './id-marker.ts'
 import { normalizeText } from './normalize-text.ts'
 import { createParseResult, type ParseResult } from './parse-result.ts'
 
 /** The question and answer are Markdown. */
 export interface AuthoredFlashcard {
+  /** The stable ID from the `{#id}` marker at the end of the heading, if there is one. */
+  readonly id?: string
   readonly question: string
   readonly answer: string
 }
@@ -20,11 +23,17 @@ export function parseFlashcards(text: string): ParseResult<readonly AuthoredFlas
       'there is text before the first "## question" heading. Remove it or move it below a heading.',
     )
   }
-  const cards = sections.map((section) => {
+  const cards = sections.map((section): AuthoredFlashcard => {
     const end = section.indexOf('\n')
-    const question = (end < 0 ? section : section.slice(0, end)).trim()
-    return { question, answer: end < 0 ? '' : section.slice(end + 1).trim() }
+    const heading = (end < 0 ? section : section.slice(0, end)).trim()
+    const answer = end < 0 ? '' : section.slice(end + 1).trim()
+    const marker = [...heading.matchAll(idMarkerPattern)].at(-1)
+    if (marker === undefined || !heading.endsWith(marker[0])) return { question: heading, answer }
+    if (marker.index === 0) problems.push(`the card ${heading} has no question.`)
+    return { id: marker[1]!, question: heading.slice(0, marker.index), answer }
   })
+  const ids = cards.flatMap(({ id }) => id ?? [])
+  problems.push(...validateMarkerIds(ids, 'card'))
   const seen = new Set<string>()
   for (const { question, answer } of cards) {
     if (answer === '') problems.push(`the question "${question}" has no answer.`)

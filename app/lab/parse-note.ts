@@ -2,6 +2,7 @@
  * Parses a lab's lesson into its front matter, live blocks, footnote references, and word count.
  */
 import { type FrontMatter, type FrontMatterItem, parseFrontMatter } from './front-matter.ts'
+import { idMarkerPattern, validateMarkerIds } from './id-marker.ts'
 import { suggestAlternatives } from './name-suggestions.ts'
 import { createParseResult, type ParseResult } from './parse-result.ts'
 
@@ -68,6 +69,7 @@ export function parseNote(text: string): ParseResult<ParsedNote> {
   }
   const blocks = readBlocks(body, bodyLine, problems)
   const prose = extractProse(body)
+  problems.push(...validateMarkerIds(findPredictionIds(prose), 'prediction'))
   const note: ParsedNote = {
     title: readString(head, 'title', problems),
     summary: readString(head, 'summary', problems),
@@ -88,6 +90,12 @@ export function parseNote(text: string): ParseResult<ParsedNote> {
 /** Returns the distinct numbers of `// [1]` markers in source comments, in ascending order. */
 export function findCodeFootnotes(source: string): readonly number[] {
   return findNumbers(source, /\/\/.*?\[(\d+)\]/g)
+}
+
+/** Returns the IDs of the `{#id}` markers in quotations. */
+function findPredictionIds(prose: string): string[] {
+  const quoted = prose.split('\n').filter((line) => /^\s*>/.test(line))
+  return quoted.flatMap((line) => [...line.matchAll(idMarkerPattern)].map((match) => match[1]!))
 }
 
 function findNumbers(text: string, pattern: RegExp): readonly number[] {

@@ -3,6 +3,7 @@
  * text.
  */
 import { lexer, type Token, type Tokens } from 'marked'
+import { idMarkerPattern } from '../lab/id-marker.ts'
 import { GlossaryTermFinder } from './glossary-terms.ts'
 import { LessonRunTracker, type LiveMarkdownBlock } from './lesson-run-tracker.ts'
 import { slugify } from './link-syntax.ts'
@@ -36,6 +37,10 @@ export type MarkdownBlock =
   | LiveMarkdownBlock
 /** A prediction question. The run determines which answer is correct. */
 export interface ParsedPredictionQuestion {
+  /** The stable ID from the prompt's `{#id}` marker, if there is one. */
+  readonly id?: string
+  /** True if the prompt has a `{fixed-order}` marker, which prevents shuffling. */
+  readonly isOrderFixed?: boolean
   readonly prompt: readonly MarkdownBlock[]
   readonly answers: readonly ParsedPredictionAnswer[]
 }
@@ -160,12 +165,30 @@ function convertQuote({ tokens }: Tokens.Blockquote, context: MarkdownParseConte
     const list = tokens[end] as Tokens.List | undefined
     const isQuestion = list?.type === 'list' && list.ordered && isAnswerList(list.items)
     if (!isQuestion) return { kind: 'quote', blocks: convertBlocks(tokens, context) }
+    const markers = extractMarkers(tokens.slice(0, end))
     const prompt = convertBlocks(tokens.slice(0, end), context)
     const answers = list.items.map((item) =>
       context.runTracker.branch(() => convertAnswer(item, context)),
     )
-    return { kind: 'question', prompt, answers }
+    return { kind: 'question', ...markers, prompt, answers }
   })
+}
+
+type PromptMarkers = Pick<ParsedPredictionQuestion, 'id' | 'isOrderFixed'>
+
+/** Removes the markers from the tokens of a prompt, so that they never become text. */
+function extractMarkers(tokens: readonly Token[]): PromptMarkers {
+  let markers: PromptMarkers = {}
+  for (const token of tokens) {
+    if ('tokens' in token && token.tokens) markers = { ...markers, ...extractMarkers(token.tokens) }
+    else if (token.type === 'text') {
+      const { text } = token as Tokens.Text
+      for (const [, id] of text.matchAll(idMarkerPattern)) markers = { ...markers, id }
+      if (text.includes('{fixed-order}')) markers = { ...markers, isOrderFixed: true }
+      token.text = text.replace(idMarkerPattern, '').replace(/\s*\{fixed-order\}/g, '')
+    }
+  }
+  return markers
 }
 
 /** A question has two to four answers, each of which is one line of text. */

@@ -70,20 +70,27 @@ function readMetric(name: string, statistic: string, { metrics }: Pick<RunResult
   return { value, unit: '' }
 }
 
-/** Returns the check whose slug starts with the prefix, or an error message. */
+/**
+ * Returns the check that has this ID, or whose current or former name has a slug that starts with
+ * the prefix. Returns an error message if there is no such check or if there are several.
+ */
 export function findCheckByPrefix(
   prefix: string,
   lab: Pick<LabDescription, 'checks'>,
   { checks, scenario }: Pick<RunResult, 'checks' | 'scenario'>,
 ): CheckResult | string {
-  const matches = lab.checks.filter(({ name }) => slugify(name).startsWith(prefix))
-  const exact = matches.find(({ name }) => slugify(name) === prefix)
+  const listSlugs = ({ name, formerNames = [] }: LabDescription['checks'][number]) =>
+    [name, ...formerNames].map(slugify)
+  const matches = lab.checks.filter((check) => listSlugs(check).some((slug) => slug.startsWith(prefix)))
+  const exact =
+    lab.checks.find(({ id }) => id === prefix) ??
+    matches.find((check) => listSlugs(check).includes(prefix))
   if (exact === undefined && matches.length > 1) {
     return `${matches.length} checks begin with "${prefix}". Use a longer prefix.`
   }
   const check = exact ?? matches[0]
   if (check === undefined) {
-    const names = lab.checks.map(({ name }) => slugify(name))
+    const names = lab.checks.map(({ id, name }) => id ?? slugify(name))
     return `No check name begins with "${prefix}": ${suggestAlternatives(prefix, names)}`
   }
   const evaluated = checks.find(({ name }) => name === check.name)

@@ -1,4 +1,4 @@
-import type { ChartSpec, Fault } from '../sdk/orrery.d.ts'
+import type { ChartSpec, CheckIdentity, Fault } from '../sdk/orrery.d.ts'
 import type { ExerciseSolution } from './exercise-types.ts'
 import type { CheckResult, RunProblem } from './run-types.ts'
 
@@ -29,9 +29,9 @@ export interface LabDescription {
     readonly options: readonly string[] | null
     readonly default: number | string
   }[]
-  readonly checks: readonly { readonly name: string; readonly kind: CheckResult['kind'] }[]
+  readonly checks: readonly (CheckIdentity & { readonly name: string; readonly kind: CheckResult['kind'] })[]
   /** Comparisons across several runs, with the names of those runs. */
-  readonly comparisons?: readonly { readonly name: string; readonly runs: readonly string[] }[]
+  readonly comparisons?: readonly (CheckIdentity & { readonly name: string; readonly runs: readonly string[] })[]
   readonly charts: readonly ChartSpec[]
   readonly exercises: readonly {
     readonly id: string

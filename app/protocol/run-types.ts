@@ -91,6 +91,8 @@ export interface RunWarning {
 
 /** The result of evaluating a check on a finished run. */
 export interface CheckResult {
+  /** The check's declared ID, or the slug of its name. Every result of a finished run has one. */
+  readonly id?: string
   readonly name: string
   readonly kind: 'always' | 'sometimes' | 'eventually'
   /**

@@ -73,7 +73,9 @@ export interface SweepAudit {
 export interface SweepViolation {
   readonly seed: number
   readonly faults: readonly Fault[]
+  /** The name of the check. */
   readonly check: string
+  readonly checkId?: string
   readonly because: string
   readonly event: number
   /** The 0-based index of the schedule in the whole sweep. */
@@ -108,6 +110,8 @@ export interface ComparisonRun {
 }
 /** The result of a comparison across several runs. */
 export interface ComparisonResult {
+  /** The comparison's declared ID, or the slug of its name. */
+  readonly id?: string
   readonly name: string
   readonly unit: string
   /** False if a value could not be measured. `because` gives the reason. */

@@ -1,5 +1,6 @@
 /** Validates the exports of a lab's files and describes the lab for the catalogue. */
 
+import { describeCheckIdentity, findCheckByReference, validateCheckIdentities } from '../ids/check-ids.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type {
   Check,
@@ -224,6 +225,8 @@ function parseChecks(
         )
       names.add(name)
     }
+    const problem = validateCheckIdentities([...checks, ...comparisons])
+    if (problem !== null) throw new LabError(`${id}/checks.ts`, problem)
     return { checks, comparisons }
   }
   throw new LabError(
@@ -266,15 +269,23 @@ function parseExercises(
           )
       }
     }
+    const problem = exercise.check ? validateCheckIdentities([...checks, exercise.check]) : null
+    if (problem !== null) throw new LabError(file, problem)
     for (const name of suspends) {
-      if (checks.some((check) => check.name === name)) continue
+      if (findCheckByReference(checks, name) !== undefined) continue
       reject(
         exercise,
-        `suspends the unknown check '${name}'. Use the name of a check in checks.ts.`,
+        `suspends the unknown check '${name}'. Use the ID or the name of a check in checks.ts.`,
       )
     }
   }
-  return exercises
+  return exercises.map((exercise) => resolveSuspendedChecks(exercise, checks))
+}
+
+/** Replaces the IDs and former names in `suspends` with the current names of the checks. */
+function resolveSuspendedChecks(exercise: Exercise, checks: readonly Check[]): Exercise {
+  const suspends = exercise.suspends?.map((name) => findCheckByReference(checks, name)!.name)
+  return suspends === undefined ? exercise : { ...exercise, suspends }
 }
 
 /** Returns the named scenario, or throws a {@link LabError}. */
@@ -371,8 +382,9 @@ export function createLabDescription(
       options: 'options' in knob ? knob.options : null,
       default: knob.default,
     })),
-    checks: checks.map(({ name, kind }) => ({ name, kind })),
-    comparisons: comparisons.map(({ name, runs }) => ({ name, runs: Object.keys(runs) })),
+    checks: checks.map((check) => ({ ...describeCheckIdentity(check), kind: check.kind })),
+    comparisons: comparisons.map((comparison) => ({
+...describeCheckIdentity(comparison), runs: Object.keys(comparison.runs) })),
     charts: spec.charts ?? [],
     exercises: exercises.map((exercise) => ({
       id: exercise.id,

@@ -1,4 +1,5 @@
 import type { SimulationDatabaseApi } from '../engine/database-interface.ts'
+import { getCheckId } from '../ids/check-ids.ts'
 import { locateLine, setModuleLines } from '../engine/error-location.ts'
 import { enableDeliveryOrderLog } from '../engine/faults/reordering.ts'
 import { findUntriggeredFaults } from '../engine/faults/untriggered-faults.ts'
@@ -318,7 +319,8 @@ export class RunSession {
       virtualMs: endUs / 1000,
       checks: checks.flatMap((check) => {
         onActivity?.({ what: `the check “${check.name}”`, file: 'checks.ts' })
-        return evaluateCheck(check, judged) ?? []
+        const result = evaluateCheck(check, judged)
+        return result === null ? [] : { id: getCheckId(check), ...result }
       }),
       metrics,
       series,

@@ -968,8 +968,18 @@ export interface MissingRow {
   /** The value of `column` in the missing row. */
   value: string | number
 }
+/** Identifies a check or a comparison, so that its name can change. */
+export interface CheckIdentity {
+  /**
+   * A stable ID of lowercase letters, digits, and hyphens, which must be unique in the lab. Links
+   * and `suspends` can refer to it. Defaults to the name in that form.
+   */
+  readonly id?: string
+  /** Earlier names that links, `suspends`, and custom cards can still use. */
+  readonly formerNames?: readonly string[]
+}
 /** A property that is evaluated after a run finishes. */
-export interface Check {
+export interface Check extends CheckIdentity {
   /** The function that declared the check. */
   readonly kind: 'always' | 'sometimes' | 'eventually'
   /** The name of the check, which must be unique in the lab. */
@@ -984,7 +994,7 @@ export interface Check {
   readonly when?: (run: Run) => boolean
 }
 /** Options that limit where a check applies. In other runs, it is neither evaluated nor shown. */
-export interface CheckOptions {
+export interface CheckOptions extends CheckIdentity {
   /**
    * The scenarios to which the check applies. Use this option to exclude scenarios in which the
    * checked behavior cannot occur.
@@ -1024,7 +1034,7 @@ export interface ComparedRun {
   knobs?: Record<string, number | string>
 }
 /** A claim about a measurement across several runs. */
-export interface Comparison<Name extends string = string> {
+export interface Comparison<Name extends string = string> extends CheckIdentity {
   /** The runs to compare, by name. All of them use the same seed. */
   runs: Readonly<Record<Name, ComparedRun>>
   /** Returns the value to compare. It is called for each run. */

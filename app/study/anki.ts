@@ -10,6 +10,9 @@ import { stripQuestionLinks } from './spaced-repetition.ts'
 
 export interface LabFlashcard {
   readonly lab: string
+  readonly id?: string
+  /** The question with which the card was released, if it had no ID then. */
+  readonly releasedQuestion?: string
   readonly question: string
   readonly answer: string
 }
@@ -56,14 +59,17 @@ const significantSymbol = /[^\p{L}\p{N}\s?!.,:;'"’“”…`*%/()-]|-\d/u
 /**
  * Anki replaces the note that has the same GUID, so a card's GUID must be unique and stable
  * across exports. The slug alone is used where it identifies the question, because users have
- * already imported notes with those GUIDs. Otherwise, a hash of the question is appended.
+ * already imported notes with those GUIDs. Otherwise, a hash of the question is appended. A
+ * released card keeps the GUID of its released question, and any other card with an ID uses the ID.
  */
 function assignGuid(card: LabFlashcard, questionsByGuid: Map<string, string>): string {
-  const question = stripQuestionLinks(card.question)
+  const id = card.releasedQuestion === undefined ? card.id : undefined
+  const question = id ?? stripQuestionLinks(card.releasedQuestion ?? card.question)
   const slug = slugify(question)
   const plain = `orrery-${card.lab}-${slug}`
   const isTaken = (questionsByGuid.get(plain) ?? question) !== question
-  const needsHash = slug === '' || significantSymbol.test(question) || isTaken
+  const isAmbiguous = id === undefined && (slug === '' || significantSymbol.test(question))
+  const needsHash = isAmbiguous || isTaken
   const guid = needsHash ? `${plain}-${fnv1a(question)}` : plain
   questionsByGuid.set(guid, question)
   return guid

@@ -7,6 +7,8 @@ export type ReviewGrade = 1 | 2 | 3 | 4
 export interface FlashcardReview {
   readonly lab: string
   readonly question: string
+  /** The card's stable ID, if it had one. */
+  readonly id?: string
   readonly grade: ReviewGrade
   /** An ISO timestamp. */
   readonly at: string

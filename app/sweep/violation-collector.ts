@@ -43,12 +43,12 @@ export class SweepViolationCollector {
     for (const check of checks) {
       // A `sometimes` check must be observed in the shipped scenario, but not in every schedule.
       if (!isCheckViolated(check)) continue
-      const { name, witness } = check
+      const { id: checkId, name, witness } = check
       hasViolation = true
       this.byCheck.set(name, (this.byCheck.get(name) ?? 0) + 1)
       const because = witness?.because ?? ''
       const event = witness?.event ?? 0
-      const violation = { seed, faults, check: name, because, event, schedule: index }
+      const violation = { seed, faults, check: name, checkId, because, event, schedule: index }
       if (this.first === null || index < this.first.schedule) this.first = violation
       const known = this.#examples.get(name)
       if (known === undefined || index < known.schedule) this.#examples.set(name, violation)

@@ -74,7 +74,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     queryTables: ({ run, ...query }, caller) => runs.query(run, query, caller),
     ...createExerciseHandlers(labService, files, runs, options.supervisor, options.study),
     ...createReplayHandlers(options, labService, runs),
-    ...createStudyHandlers(labService, files, options.study),
+    ...createStudyHandlers(labService, options.study),
     find: (params) => searchService.find(params),
     ...createImportExportHandlers(
       about.dataFolder,

@@ -3,22 +3,24 @@ import type { studyMethods } from '../../app/contract/study.ts'
 import { getStudyCardKey } from '../../app/study/spaced-repetition.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
-import type { UserFiles } from '../storage/user-files.ts'
 
 export const createStudyHandlers = (
   labService: LabService,
-  files: UserFiles,
   { cards, reviews }: StudyStore,
 ): Pick<ApiHandlers, keyof typeof studyMethods> => ({
   study: async () => ({
-    cards: [...(await labService.cards()), ...cards.all()],
-    reviews: reviews.all(),
+    cards: [...(await labService.study.listCards()), ...cards.all().map((card) => labService.study.addCheckId(card))],
+    reviews: await labService.study.resolveReviews(reviews.all()),
   }),
   addReview: async (review) => {
     await reviews.add(review)
     return {}
   },
-  undoReview: async () => ({ review: await reviews.remove() }),
+  undoReview: async () => {
+    const removed = await reviews.remove()
+    const [review = null] = await labService.study.resolveReviews(removed ? [removed] : [])
+    return { review }
+  },
   keepCard: async (card) => {
     await cards.put(card, (existing) => getStudyCardKey(existing) === getStudyCardKey(card))
     return {}
@@ -30,8 +32,7 @@ export const createStudyHandlers = (
     // The run's outcome is saved right after the user's choice, so the two saves must stay in
     // order.
     labService.runSerially(async () => {
-      await labService.lab(lab)
-      files.progress.saveAnswer(lab, question, answer)
+      labService.study.saveAnswer(await labService.lab(lab), question, answer)
       return {}
     }),
 })

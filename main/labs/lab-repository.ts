@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
+import type { ReleasedIdTable } from '../../app/ids/released-ids.ts'
 import { type GlossaryTerm, parseGlossary } from '../../app/lab/glossary.ts'
 import { groupLabsByChapter, sortLabsInReadingOrder } from '../../app/lab/reading-order.ts'
 import type { LabDescribedReport, LabDescription } from '../../app/protocol/lab-description.ts'
@@ -10,6 +11,7 @@ import type { LabFiles, RunProblem } from '../../app/protocol/run-types.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { CustomLabStore } from './custom-labs.ts'
 import { invalidLabsChapterName, LabFolderReader, type LoadedLab } from './lab-folders.ts'
+import { readReleasedIdTable } from './released-id-tables.ts'
 
 /** All labs, in reading order. */
 export interface OrderedLabList {
@@ -25,7 +27,7 @@ export type LabDescriptionResult =
 const customLabsChapter = 'Your labs'
 
 /** Increment this when {@link LabDescription} changes, to invalidate old cache files. */
-const cacheVersion = 3
+const cacheVersion = 4
 /** The cache is bounded because every edit to a lab adds an entry. */
 const maxCachedDescriptions = 300
 
@@ -44,6 +46,7 @@ export class LabRepository {
   readonly #inFlight = new Map<string, Promise<LabDescriptionResult>>()
   /** The content hash of the last description of each custom lab. */
   readonly #lastHashByLab = new Map<string, string>()
+  readonly #releasedIds = new Map<string, ReleasedIdTable>()
 
   /**
    * `cacheFile` is only an optimization and may be missing or damaged. `customLabs` holds the
@@ -113,6 +116,13 @@ export class LabRepository {
   findOriginal(id: string): LoadedLab | null {
     const name = id.replace(/^my-+/, '')
     return this.shipped(name) ?? this.shipped(name.replace(/-+\d+$/, ''))
+  }
+
+  /** Returns the table that maps the released text of a shipped lab to stable IDs. */
+  getReleasedIds(id: string): ReleasedIdTable {
+    const table = this.#releasedIds.get(id) ?? readReleasedIdTable(this.#folder, id)
+    this.#releasedIds.set(id, table)
+    return table
   }
 
   /** Returns an empty list if the glossary cannot be read. */

@@ -2,7 +2,6 @@ import type { ApiResult, LabContents, LabProgress, LabSummary } from '../../app/
 import { labDefinitionFiles } from '../../app/contract/custom-labs.ts'
 import type { ApiHandlers, EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
-import type { StudyCard } from '../../app/contract/study.ts'
 import {
   describeUnusedEdits,
   isUsableEdit,
@@ -18,6 +17,7 @@ import { createConsentError } from '../consent/require-consent.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 import type { LoadedLab } from './lab-folders.ts'
 import type { LabDescriptionResult, LabRepository } from './lab-repository.ts'
+import { StudyHistory } from './study-history.ts'
 
 /** The name of the variant that consists of the user's edited files. */
 export const userVariantId = 'mine'
@@ -38,6 +38,7 @@ export interface LabServiceOptions {
 
 /** Combines the shipped labs with the user's edits, notes, and progress. */
 export class LabService {
+  readonly study: StudyHistory
   readonly #catalogue: LabRepository
   readonly #files: UserFiles
   readonly #consent: ConsentManager
@@ -55,15 +56,7 @@ export class LabService {
     this.#files = files
     this.#consent = consent
     this.#broadcast = broadcast
-  }
-
-  /** Returns the cards of all labs in reading order. */
-  async cards(): Promise<StudyCard[]> {
-    const { labs } = await this.#catalogue.listLabs()
-    const all = labs.flatMap(({ id, cards }) => cards.map((card) => ({ lab: id, ...card })))
-    // A copied lab has the same cards as its original, so duplicates are removed.
-    const first = new Map(all.toReversed().map((card) => [card.question, card]))
-    return all.filter((card) => first.get(card.question) === card)
+    this.study = new StudyHistory(catalogue, files.progress)
   }
 
   async lab(id: string): Promise<LoadedLab> {
@@ -189,7 +182,8 @@ export class LabService {
       faults: [...lab.faults, ...describeUnusedEdits(all, edits)],
       cards: lab.cards.map((card) => ({ ...card })),
       ownNote,
-      answers: this.#files.progress.answers(id),
+      answers: this.study.readAnswers(lab),
+      optionSeed: `${this.#files.userSeed} ${id}`,
       glossary: glossary.map((term) => ({ ...term })),
     }
   }

@@ -4,6 +4,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { fnv1a } from '../../app/formats/fnv1a.ts'
 import type { ApiEventPayload, FileSavedEvent } from '../../app/contract/api.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
@@ -28,6 +29,8 @@ const maxListedEntries = 4
 
 /** The user's files in one data folder. No other instance writes to the folder concurrently. */
 export class UserFiles {
+  /** A value that differs between users. It is derived from the folder's path, so it is not stored. */
+  readonly userSeed: string
   readonly #folder: string
   readonly #broadcast: EmitApiEvent
   readonly #writer: AtomicWriter
@@ -47,6 +50,7 @@ export class UserFiles {
   /** An unwritable or unreadable folder is used as far as possible. See {@link checkWritable}. */
   constructor(folder: string, broadcast: EmitApiEvent, writer = new AtomicWriter()) {
     this.#folder = folder
+    this.userSeed = fnv1a(path.resolve(folder))
     this.#broadcast = broadcast
     this.#writer = writer
     const notify = (message: string, detail: string) => this.#notifyOnce(message, detail)

@@ -1,5 +1,6 @@
 import { type MouseEvent, useMemo, useRef } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
+import { orderPredictionOptions } from '../../app/note/option-order.ts'
 import type { ParsedPredictionQuestion } from '../../app/note/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
 import { findCorrectAnswers } from '../../app/note/prediction-questions.ts'
@@ -52,10 +53,12 @@ export function PredictionQuestion({ question, contents, context }: Props) {
   const target = useMemo(() => findRunForQuestion(question, description), [question, description])
   if (target === null || description === null)
     return <StaticPredictionQuestion question={question} context={context} />
-  return <InteractiveQuestion {...{ question, context, lessonRun: target }} lab={description} />
+  const { optionSeed = '' } = contents
+  return <InteractiveQuestion {...{ question, context, optionSeed, lessonRun: target }} lab={description} />
 }
 
 type InteractiveQuestionProps = Omit<Props, 'contents'> & {
+  optionSeed: string
   lessonRun: ResolvedRunReference
   lab: LabDescription
 }
@@ -63,6 +66,7 @@ type InteractiveQuestionProps = Omit<Props, 'contents'> & {
 function InteractiveQuestion({
   question,
   context,
+  optionSeed,
   lessonRun: target,
   lab,
 }: InteractiveQuestionProps) {
@@ -97,7 +101,7 @@ function InteractiveQuestion({
           <AnswerResult question={question} prediction={response} context={context} />
         ) : (
           <ol>
-            {question.answers.map(({ children }, index) => (
+            {orderPredictionOptions(question, optionSeed).map(({ children }, index) => (
               <li key={index}>
                 {/* Answers are plain text, because a link would reveal the correct one. */}
                 <button
@@ -195,26 +199,24 @@ function AnswerResult({
   context,
 }: Omit<Props, 'contents'> & { prediction: PredictionAnswer }) {
   const { chosen, verdict } = response
-  const right = question.answers.filter(({ children }) =>
-    verdict?.right.includes(inlinesToPlainText(children)),
-  )
-  const correctChoice = right.find(({ children }) => inlinesToPlainText(children) === chosen)
+  const right = verdict?.right ?? []
+  const isCorrect = right.includes(chosen)
+  // A saved answer can name an option that the lesson no longer has.
+  const renderOption = (text: string) => {
+    const option = question.answers.find(({ children }) => inlinesToPlainText(children) === text)
+    return option ? <InlineMarkdown inlines={option.children} context={context} /> : text
+  }
   return (
     <>
-      <p className={correctChoice ? 'right' : 'wrong'}>
-        <b>{t('note.youSaid')}</b>{' '}
-        {correctChoice ? (
-          <InlineMarkdown inlines={correctChoice.children} context={context} />
-        ) : (
-          chosen
-        )}
-        <Icon name={correctChoice ? 'check' : 'cross'} size={14} />
+      <p className={isCorrect ? 'right' : 'wrong'}>
+        <b>{t('note.youSaid')}</b> {isCorrect ? renderOption(chosen) : chosen}
+        <Icon name={isCorrect ? 'check' : 'cross'} size={14} />
       </p>
       {right
-        .filter((answer) => answer !== correctChoice)
-        .map(({ children }, index) => (
-          <p key={index} className="right">
-            <b>{t('note.whatHappened')}</b> <InlineMarkdown inlines={children} context={context} />
+        .filter((text) => text !== chosen)
+        .map((text) => (
+          <p key={text} className="right">
+            <b>{t('note.whatHappened')}</b> {renderOption(text)}
           </p>
         ))}
     </>

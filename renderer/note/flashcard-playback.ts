@@ -2,6 +2,7 @@
  * Controls the simulation view for a flashcard that refers to a run. The run pauses at the question
  * and resumes when the card is turned.
  */
+import { findStoredCheckResult } from '../../app/ids/check-ids.ts'
 import type { FlashcardFailingRun } from '../../app/contract/study.ts'
 import type { ParsedCardMarkdown } from '../../app/note/parse-markdown-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
@@ -106,8 +107,8 @@ function createLinkedCardController(
 
 /** Creates the controller for a card that the user made from a failed run. */
 function createFailedRunController(
-  { event, check, ...schedule }: FlashcardFailingRun,
-  { id: lab }: LabDescription,
+  { event, check, checkId, ...schedule }: FlashcardFailingRun,
+  { id: lab, checks }: LabDescription,
 ) {
   const spec = { lab, history: true, ...schedule }
   const cacheKey = getRunCacheKey(spec)
@@ -119,9 +120,9 @@ function createFailedRunController(
     startAfterFlashcardConsent(spec, () => withRun(action))
   const withRun = (action: (run: QueryableRun, failureRow: number) => void) =>
     void withDisplayedRun(spec, getCurrentRun, (run) => {
-      const { variant, code = {} } = schedule
+      const { variant, exercise, code = {} } = schedule
       showReplayCode({ lab, variant, code })
-      const found = run.result.checks.find(({ name }) => name === check)
+      const found = findStoredCheckResult({ check, checkId, exercise }, checks, run.result.checks)
       action(run, found?.witness?.event || run.trace.count)
     })
   const controller: CardController = {

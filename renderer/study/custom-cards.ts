@@ -57,6 +57,7 @@ function createDraft(check: CheckResult): StudyCard {
     seed,
     event,
     check: check.name,
+    checkId: check.id,
   }
   const atMs = (reader.time(event) / 1_000).toFixed(3)
   const because = check.witness?.because ?? t('study.itDidNotHold')

@@ -102,10 +102,10 @@ export async function showFlashcard(card: Pick<StudyCard, 'lab' | 'question'>): 
 
 /** Saves a grade and advances the round, if one is in progress. */
 export async function gradeFlashcard(
-  { lab, question }: StudyCard,
+  { lab, question, id }: StudyCard,
   rating: ReviewGrade,
 ): Promise<void> {
-  const review = { lab, question, grade: rating, at: new Date().toISOString() }
+  const review = { lab, question, ...(id && { id }), grade: rating, at: new Date().toISOString() }
   const { round, reviews } = flashcardStore.get()
   flashcardStore.set({ reviews: [...reviews, review] })
   getRpcClient()

@@ -55,6 +55,7 @@ const layers: readonly Layer[] = [
       'app/trace/',
       'app/note/',
       'app/study/',
+      'app/ids/check-ids.ts',
       'app/search/',
       'app/exercise/metric-targets.ts',
       'app/lab/lab-files.ts',

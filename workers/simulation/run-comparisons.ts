@@ -105,9 +105,9 @@ class ComparisonEvaluator {
         const entry = await this.#evaluate(comparison, seed, defaultScenario)
         if (isRunProblem(entry)) return entry
         this.results.push(entry)
-        const { name: check, because, judged, held } = entry
+        const { id: checkId, name: check, because, judged, held } = entry
         if (judged && !held) {
-          this.violations.push({ seed, faults: [], check, because, event: 0, schedule: i })
+          this.violations.push({ seed, faults: [], check, checkId, because, event: 0, schedule: i })
         }
       }
     }

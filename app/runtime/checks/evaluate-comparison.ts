@@ -1,5 +1,6 @@
 /** Validates and evaluates comparisons, which are claims about measurements from several runs. */
 
+import { getCheckId } from '../../ids/check-ids.ts'
 import type { ComparisonResult, ComparisonRun } from '../../protocol/sweep-types.ts'
 import type { ComparedRun, LabSpec, NamedComparison } from '../../sdk/orrery.d.ts'
 import { formatCount } from '../../trace/text/format-value.ts'
@@ -10,11 +11,11 @@ import { formatCheckException } from './evaluate-check.ts'
  * Evaluates a comparison for one seed. `missing` is the reason why a measurement failed, if any.
  */
 export function evaluateComparisonForSeed(
-  { name, unit = '', holds }: NamedComparison,
+  { id, name, unit = '', holds }: NamedComparison,
   runs: readonly ComparisonRun[],
   missing: string | null,
 ): ComparisonResult {
-  const result = { name, unit, runs, seeds: 1 }
+  const result = { id: getCheckId({ id, name }), name, unit, runs, seeds: 1 }
   const notEvaluated = (because: string) => {
     return { ...result, judged: false, held: false, because, failed: 0 }
   }

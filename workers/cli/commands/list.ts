@@ -76,7 +76,7 @@ function toJsonEntry({ lab, description }: ListedLab) {
         ...(options === null ? {} : { options }),
       }
     }),
-    checks: checks.map(({ name, kind }) => ({ name, kind })),
+    checks: checks.map(({ id, name, kind }) => ({ id, name, kind })),
   }
 }
 

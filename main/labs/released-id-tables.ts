@@ -1,0 +1,18 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import {
+  emptyReleasedIdTable,
+  type ReleasedIdTable,
+  releasedIdsFolder,
+} from '../../app/ids/released-ids.ts'
+
+/** Reads a lab's table. Custom labs and labs that have not been released have none. */
+export function readReleasedIdTable(labsFolder: string, lab: string): ReleasedIdTable {
+  const file = path.join(labsFolder, releasedIdsFolder, `${lab}.json`)
+  try {
+    return JSON.parse(readFileSync(file, 'utf8'))
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return emptyReleasedIdTable
+    throw new Error(`${file} could not be read: ${(error as Error).message}`)
+  }
+}

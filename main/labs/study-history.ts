@@ -1,0 +1,77 @@
+/**
+ * Resolves stored reviews, answers, and custom cards against the current text of their labs. Reading
+ * never changes the user's files.
+ */
+import type { LessonAnswer, StudyCard } from '../../app/contract/study.ts'
+import { addReleasedQuestions, createReviewResolver } from '../../app/ids/card-history.ts'
+import { SavedAnswerResolver } from '../../app/ids/saved-answers.ts'
+import { type FlashcardReview, stripQuestionLinks } from '../../app/study/spaced-repetition.ts'
+import type { ProgressFiles } from '../storage/progress.ts'
+import type { LoadedLab } from './lab-folders.ts'
+import type { LabRepository } from './lab-repository.ts'
+
+export class StudyHistory {
+  readonly #catalogue: LabRepository
+  readonly #progress: ProgressFiles
+
+  constructor(catalogue: LabRepository, progress: ProgressFiles) {
+    this.#catalogue = catalogue
+    this.#progress = progress
+  }
+
+  /** Returns the cards of all labs in reading order. */
+  async listCards(): Promise<StudyCard[]> {
+    const { labs } = await this.#catalogue.listLabs()
+    const all = labs.flatMap(({ id, cards }) =>
+      addReleasedQuestions(cards, this.#catalogue.getReleasedIds(id).cards).map(
+        (card): StudyCard => ({ lab: id, ...card }),
+      ),
+    )
+    // A copied lab has the same cards as its original, or an earlier wording of them, so duplicates
+    // are removed.
+    const first = new Map(all.toReversed().map((card) => [card.question, card]))
+    const released = new Set(all.map(({ releasedQuestion }) => releasedQuestion))
+    const customLabs = new Set(labs.filter(({ own }) => own).map(({ id }) => id))
+    const isOldCopy = ({ lab, question }: StudyCard) =>
+      customLabs.has(lab) && released.has(stripQuestionLinks(question))
+    return all.filter((card) => first.get(card.question) === card && !isOldCopy(card))
+  }
+
+  /** Gives each review the current question of its card. */
+  async resolveReviews(reviews: readonly FlashcardReview[]): Promise<FlashcardReview[]> {
+    const resolvers = new Map<string, ReturnType<typeof createReviewResolver>>()
+    for (const id of new Set(reviews.map(({ lab }) => lab))) {
+      const cards = (await this.#catalogue.lab(id))?.cards ?? []
+      resolvers.set(id, createReviewResolver(cards, this.#catalogue.getReleasedIds(id).cards))
+    }
+    return reviews.map((review) => resolvers.get(review.lab)!(review))
+  }
+
+  /** Adds the ID of the check to a custom card that refers to it only by a released name. */
+  addCheckId(card: StudyCard): StudyCard {
+    const { lab, run } = card
+    if (run === undefined) return card
+    const released = this.#catalogue.getReleasedIds(lab).checks
+    const checkId = released.find(({ text }) => text === run.check)?.id
+    return checkId === undefined ? card : { ...card, run: { ...run, checkId } }
+  }
+
+  /** Returns the user's answers by the current text of their questions. */
+  readAnswers(lab: LoadedLab): Record<string, LessonAnswer> {
+    const stored = this.#progress.answers(lab.id)
+    // Parsing the lesson would needlessly delay the first visit to a lab.
+    return Object.keys(stored).length === 0 ? stored : this.#createResolver(lab).resolve(stored)
+  }
+
+  /** Saves an answer in place of any answer to an earlier wording. Null removes them all. */
+  saveAnswer(lab: LoadedLab, question: string, answer: LessonAnswer | null): void {
+    const stored = this.#progress.answers(lab.id)
+    const { key, replaced } = this.#createResolver(lab).planSave(question, stored)
+    this.#progress.saveAnswer(lab.id, key, answer)
+    for (const oldKey of replaced) this.#progress.saveAnswer(lab.id, oldKey, null)
+  }
+
+  #createResolver({ id, note }: LoadedLab): SavedAnswerResolver {
+    return new SavedAnswerResolver(note.markdown, this.#catalogue.getReleasedIds(id).predictions)
+  }
+}
