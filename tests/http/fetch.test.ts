@@ -74,7 +74,7 @@ beforeAll(async () => {
   inNode = await runClientInNode(new Function(`return ${handler}`)(), expressions)
 })
 
-test.each(['simulation', 'threads'] as const)('behaves as in Node.js on the host %s', async (host) => {
+test.each(['simulation', 'threads'] as const)('matches Node.js on the host %s', async (host) => {
   const { result, logs } = await runHttpLab(
     supervisor,
     {

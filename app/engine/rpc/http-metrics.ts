@@ -4,8 +4,8 @@ import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /**
- * Records the latency of a route, as in `stock.GET /items/:id`, and counts the service's responses by
- * status, as in `stock.HTTP.404`. A 5xx response also counts as `stock.HTTP.failed`.
+ * Records the latency of a route, as in `stock.GET /items/:id`, and counts the service's responses
+ * by status, as in `stock.HTTP.404`. A 5xx response also counts as `stock.HTTP.failed`.
  */
 export function recordHttpResponse(
   sim: SimulationContext,

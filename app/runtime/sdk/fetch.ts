@@ -1,4 +1,4 @@
-/** Implements the global `fetch` with `call`. The host name of a URL is a service or an instance. */
+/** Implements the global `fetch` with `call`. A URL's host is a service or an instance. */
 import { withSourceLocation } from '../../engine/error-location.ts'
 import type { Deployment } from '../../engine/instances/deployment.ts'
 import type { DeployedService, ServiceInstance } from '../../engine/instances/instance.ts'
