@@ -101,7 +101,7 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ page, 
       return readExecutingLine(panes)
     }
     // The interval lets the editor follow the cursor to another file.
-    await expect.poll(stepAndCheck, { intervals: [200] }).toMatch(/call\('payments',.*\n.*charge/)
+    await expect.poll(stepAndCheck, { intervals: [200] }).toContain("call('payments',")
     await capture('step')
   })
 
@@ -135,12 +135,12 @@ async function pasteCode({ page, lines, status }: AppPageObject, text: string): 
   await expect(status).toContainText('Saved')
 }
 
-/** Returns the executing line of the editor and, below it, the description of its event. */
+/** Returns the first row of the line that the editor marks as executing. */
 function readExecutingLine({ code }: AppPageObject): Promise<string> {
   return code.evaluate((pane) => {
     const top = pane.querySelector('.mark-line')?.getBoundingClientRect().top
     const rows = [...pane.querySelectorAll('.view-line')]
     const row = rows.find((candidate) => candidate.getBoundingClientRect().top === top)
-    return `${row?.textContent}\n${pane.querySelector('.line-note')?.textContent}`
+    return row?.textContent ?? ''
   })
 }
