@@ -42,7 +42,7 @@ export default defineConfig({
       target: 'node20',
       rolldownOptions: {
         input: {
-          electron: fromRoot('main/electron/electron.ts'),
+          electron: fromRoot('main/electron/electron-main.ts'),
           node: fromRoot('main/web/node-entry-point.ts'),
           describe: fromRoot('main/labs/precompute-lab-descriptions.ts'),
         },

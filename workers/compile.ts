@@ -1,16 +1,16 @@
 /** Compiles learner TypeScript to JavaScript that a host can run, trace, and interrupt. */
 import type { CompiledModule, CompileResult } from '../app/protocol/compiled-module.ts'
 import { type ModuleLineRange, maxEncodedLine, moduleLineBase } from '../app/trace/source-lines.ts'
-import { getStatementRange } from './compile/ast.ts'
+import { getStatementRange } from './compile/ast-traversal.ts'
 import { checkIdentifiers } from './compile/check-identifiers.ts'
+import { extractModuleLinks } from './compile/extract-module-imports.ts'
 import { instrumentSourceFile } from './compile/instrument.ts'
-import { extractModuleLinks } from './compile/links.ts'
 import {
   collectExports,
   extractSdkImports,
   rejectReassignedExports,
   stripServiceExports,
-} from './compile/modules.ts'
+} from './compile/rewrite-imports-and-exports.ts'
 import { analyzeScopes } from './compile/scopes.ts'
 import { resolveSdkBindings } from './compile/sdk-bindings.ts'
 import { type CompiledFileKind, createCompileProblem, SourceFile } from './compile/source-file.ts'

@@ -56,7 +56,7 @@ jobs:
         with:
           path: dist
           merge-multiple: true
-      - run: node scripts/release.mjs dist
+      - run: node scripts/write-release-page.mjs dist
       - run: gh release create "$GITHUB_REF_NAME" --draft --notes-file dist/release.md dist/*
         env:
           GH_TOKEN: ${{ github.token }}

@@ -1,7 +1,7 @@
 /** Compares payloads by their recorded bytes, which is valid because the encoding is canonical. */
 
 import { payloadChunkBytes } from '../trace/format.ts'
-import { findPayloadEnd } from '../trace/payload.ts'
+import { findPayloadEnd } from '../trace/payload-codec.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { findTraceparentEnd } from '../trace/traceparent.ts'
 

@@ -6,13 +6,6 @@
  */
 
 import { z } from 'zod'
-import type { LabDescription } from '../protocol/lab-description.ts'
-import type {
-  RunProblem as Problem,
-  RunDoneReport,
-  RunPosition,
-  RunProgress,
-} from '../protocol/run-types.ts'
 import {
   codeFileNameSchema,
   createTitledObjectSchema,
@@ -24,7 +17,14 @@ import {
   runRequestFields,
   sourceTextSchema,
   textHashSchema,
-} from '../protocol/schemas.ts'
+} from '../protocol/input-schemas.ts'
+import type { LabDescription } from '../protocol/lab-description.ts'
+import type {
+  RunProblem as Problem,
+  RunDoneReport,
+  RunPosition,
+  RunProgress,
+} from '../protocol/run-types.ts'
 import type { SqlQueryResult } from '../protocol/sql-query.ts'
 import type { TracePart } from '../trace/format.ts'
 import { consentMethods } from './consent.ts'
@@ -38,7 +38,7 @@ import { searchMethods } from './search.ts'
 import { lessonAnswersSchema, studyMethods } from './study.ts'
 import { sweepEvents, sweepMethods } from './sweeps.ts'
 
-export type { LabProgress } from '../protocol/schemas.ts'
+export type { LabProgress } from '../protocol/input-schemas.ts'
 
 const files = z.record(z.string(), z.string())
 

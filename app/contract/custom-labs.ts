@@ -5,7 +5,7 @@ import {
   editBaseHashSchema,
   labIdSchema,
   sourceTextSchema,
-} from '../protocol/schemas.ts'
+} from '../protocol/input-schemas.ts'
 
 /** The files, other than services, that the UI shows for a lab. */
 export const labDefinitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts'] as const

@@ -1,6 +1,6 @@
 /** The paths in the data folder that an export contains and an import accepts. */
 import { canContainModules, maxModuleDepth } from '../lab/lab-files.ts'
-import { labIdSchema } from '../protocol/schemas.ts'
+import { labIdSchema } from '../protocol/input-schemas.ts'
 
 /** The files that hold one JSON object. An import merges them key by key. */
 export const jsonObjectFiles: readonly string[] = [

@@ -10,7 +10,7 @@ import {
   labIdSchema,
   labProgressSchema,
   sourceTextSchema,
-} from '../protocol/schemas.ts'
+} from '../protocol/input-schemas.ts'
 import type { SweepProgress } from '../protocol/sweep-types.ts'
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { jsonSchema } from '../protocol/schemas.ts'
+import { jsonSchema } from '../protocol/input-schemas.ts'
 
 const theme = z.enum(['dark', 'light', 'system'])
 /** A value of 1 means 100%. */

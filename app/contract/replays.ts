@@ -1,6 +1,6 @@
 /** Methods for replay files, both in the data folder and opened from elsewhere. */
 import { z } from 'zod'
-import { createTitledObjectSchema, createUnvalidatedSchema } from '../protocol/schemas.ts'
+import { createTitledObjectSchema, createUnvalidatedSchema } from '../protocol/input-schemas.ts'
 import { maxReplayCharacters, type Replay } from '../replay/replay-format.ts'
 import { runTimestampSchema } from './run-history.ts'
 

@@ -1,6 +1,6 @@
 /** The full-text search method. */
 import { z } from 'zod'
-import { createUnvalidatedSchema, labIdSchema, variantIdSchema } from '../protocol/schemas.ts'
+import { createUnvalidatedSchema, labIdSchema, variantIdSchema } from '../protocol/input-schemas.ts'
 import type { SearchHitLocation } from '../search/lab-documents.ts'
 import type { SearchHit } from '../search/search-index.ts'
 

@@ -5,7 +5,7 @@ import {
   exerciseIdSchema,
   labIdSchema,
   runRequestFields,
-} from '../protocol/schemas.ts'
+} from '../protocol/input-schemas.ts'
 
 const { lab: _, base: __, ...schedule } = runRequestFields
 const brokenRun = createTitledObjectSchema('BrokenRun', {

@@ -1,6 +1,6 @@
 /** Methods for sweeps, which search for a schedule that makes a check fail. */
 import { z } from 'zod'
-import { createUnvalidatedSchema, runRequestFields } from '../protocol/schemas.ts'
+import { createUnvalidatedSchema, runRequestFields } from '../protocol/input-schemas.ts'
 import type { SweepDoneReport, SweepProgress } from '../protocol/sweep-types.ts'
 
 const smallCount = z.int().min(1).max(8)

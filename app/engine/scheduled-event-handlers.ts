@@ -3,7 +3,7 @@
  * event.
  */
 
-import type { BrokerConnection } from './broker/connection.ts'
+import type { BrokerConnection } from './broker/client-connection-types.ts'
 import type { TopicLog } from './broker/partitioned-log.ts'
 import type { MessageDelivery } from './broker/queue-types.ts'
 import type { SimulatedBroker } from './broker/simulated-broker.ts'

@@ -4,7 +4,7 @@
  */
 
 import { EventKind } from '../trace/format.ts'
-import { getRouteOfCall, type HttpRequestMessage } from '../trace/http.ts'
+import { getRouteOfCall, type HttpRequestMessage } from '../trace/http-message-payloads.ts'
 import { readHttpRequest, readHttpResponse } from '../trace/http-rows.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatSpanId } from '../trace/traceparent.ts'

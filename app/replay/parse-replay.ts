@@ -10,7 +10,7 @@ import {
   seedSchema,
   sourceTextSchema,
   variantIdSchema,
-} from '../protocol/schemas.ts'
+} from '../protocol/input-schemas.ts'
 import { maxReplayCharacters, type Replay, replayFormatVersion } from './replay-format.ts'
 
 const name = z.string().min(1).max(100)

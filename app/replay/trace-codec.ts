@@ -11,7 +11,7 @@ import {
   traceChunkBytes,
   traceChunkRows,
 } from '../trace/format.ts'
-import { findPayloadEnd, readPayload, TracePayloadWriter } from '../trace/payload.ts'
+import { findPayloadEnd, readPayload, TracePayloadWriter } from '../trace/payload-codec.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { createEmptyLane, type ModuleLineRange } from '../trace/source-lines.ts'
 import { maxReplayRows } from './replay-format.ts'

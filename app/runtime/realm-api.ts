@@ -3,9 +3,9 @@
  * boundary.
  */
 
-import { findPgExtensionBundles } from '../postgres/embedded/extensions.ts'
 import type { LazyTableRows, RowsByServiceTable } from '../postgres/embedded/read-tables.ts'
 import { EmbeddedDatabaseActor } from '../postgres/embedded/simulated-database.ts'
+import { findPgExtensionBundles } from '../postgres/embedded/supported-extensions.ts'
 import type { PreparedDatabase, ServiceMigration } from '../postgres/prepared-database.ts'
 import { migratePgServer } from '../postgres/server/migrations.ts'
 import type { PostgresServerControl } from '../postgres/server/server-interface.ts'

@@ -12,9 +12,9 @@ import type {
   SweepViolation,
   UnfinishedSweepSchedules,
 } from '../protocol/sweep-types.ts'
-import { mergeAudits } from '../sweep/audit.ts'
 import { mergeSweepCoverage } from '../sweep/coverage.ts'
 import { mergeComparisonResults } from '../sweep/merge-comparison-results.ts'
+import { mergeAudits } from '../sweep/summarize-verified-checks.ts'
 import type { LabProcessJobHandle, Supervisor } from './supervisor.ts'
 
 /**

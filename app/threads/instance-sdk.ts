@@ -10,10 +10,10 @@ import { clonePayload } from '../engine/network/clone-payload.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
 import { type AbortSignal, isTimeoutSignal } from '../runtime/globals/abort.ts'
 import { createSdkCoroutineVariants } from '../runtime/sdk/coroutine-variants.ts'
+import { createHttpBindings } from '../runtime/sdk/create-http-bindings.ts'
 import { createInstanceInfoBindings } from '../runtime/sdk/create-sdk.ts'
 import { createDatabaseBindings } from '../runtime/sdk/database.ts'
 import { CallError, DatabaseError, Nack } from '../runtime/sdk/errors.ts'
-import { createHttpBindings } from '../runtime/sdk/http.ts'
 import {
   createInstanceInstrumentationHooks,
   createRequestContextHooks,

@@ -4,7 +4,7 @@
  */
 
 import type { PublishRequest } from '../engine/broker/publish-types.ts'
-import type { ConsumedMessageInfo } from '../engine/broker/subscriber.ts'
+import type { ConsumedMessageInfo } from '../engine/broker/subscriber-types.ts'
 import type { BrokerDeclaration } from '../engine/broker/topology-declarations.ts'
 import { crashInstance } from '../engine/faults/crash.ts'
 import type {

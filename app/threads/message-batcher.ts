@@ -1,5 +1,5 @@
 /** Encodes messages between threads and sends them in batches. */
-import { readPayloadSequence, TracePayloadWriter } from '../trace/payload.ts'
+import { readPayloadSequence, TracePayloadWriter } from '../trace/payload-codec.ts'
 
 /** Sends bytes to another thread and transfers their ownership. */
 export type PostToThread = (bytes: Uint8Array<ArrayBuffer>) => void

@@ -6,7 +6,7 @@ import {
   type TraceLane,
   traceChunkRows,
 } from '../trace/format.ts'
-import { TracePayloadWriter } from '../trace/payload.ts'
+import { TracePayloadWriter } from '../trace/payload-codec.ts'
 import type { SharedTrace } from './trace-memory.ts'
 
 const rowMask = traceChunkRows - 1

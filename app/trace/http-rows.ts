@@ -6,7 +6,7 @@ import {
   type HttpResponseMessage,
   isHttpCallName,
   isHttpRequest,
-} from './http.ts'
+} from './http-message-payloads.ts'
 import { findMessageSendRow } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'
 

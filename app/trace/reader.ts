@@ -12,7 +12,7 @@ import {
   traceChunkRows,
   traceColumns,
 } from './format.ts'
-import { findPayloadEnd, readPayload } from './payload.ts'
+import { findPayloadEnd, readPayload } from './payload-codec.ts'
 import { createEmptyLane, findModuleRange } from './source-lines.ts'
 
 const chunkBits = Math.log2(traceChunkRows)

@@ -6,8 +6,8 @@ import { isBackupName } from '../../app/contract/data-folder-paths.ts'
 import { expandSharedServiceFiles, validateLabFolder } from '../../app/lab/lab-files.ts'
 import { type AuthoredFlashcard, parseFlashcards } from '../../app/lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
+import { labIdSchema } from '../../app/protocol/input-schemas.ts'
 import type { LabFiles } from '../../app/protocol/run-types.ts'
-import { labIdSchema } from '../../app/protocol/schemas.ts'
 import type { CustomLabStore } from './custom-labs.ts'
 
 export interface LoadedLab {

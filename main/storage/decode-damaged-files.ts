@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import { decodeTextFile, detectTextEncoding } from '../../app/formats/decode-text.ts'
 import { type LenientJsonResult, parseLenientJson } from '../../app/formats/lenient-json.ts'
-import type { Json } from '../../app/protocol/schemas.ts'
+import type { Json } from '../../app/protocol/input-schemas.ts'
 
 export interface DecodedLine {
   /** The first line of a file is line 1. */

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { type Preferences, preferencesSchema } from '../../app/contract/preferences.ts'
-import type { Json } from '../../app/protocol/schemas.ts'
+import type { Json } from '../../app/protocol/input-schemas.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
 import { JsonObjectFile, type NotifyUser } from './json-file.ts'
 

@@ -8,7 +8,7 @@ import {
   maxModuleDepth,
   moduleNameRule,
 } from '../../app/lab/lab-files.ts'
-import { serviceFileNameSchema } from '../../app/protocol/schemas.ts'
+import { serviceFileNameSchema } from '../../app/protocol/input-schemas.ts'
 import { isFileNotFoundError } from './fs-errors.ts'
 
 export function isEditName(name: string): boolean {

@@ -3,7 +3,7 @@
 import { jsonLinesFiles, jsonObjectFiles } from '../../app/contract/data-folder-paths.ts'
 import type { ImportedFileChange } from '../../app/contract/import-export.ts'
 import { parseNote } from '../../app/lab/parse-note.ts'
-import type { Json } from '../../app/protocol/schemas.ts'
+import type { Json } from '../../app/protocol/input-schemas.ts'
 import { isJsonObject } from '../storage/decode-damaged-files.ts'
 import {
   findNewImportedLines,

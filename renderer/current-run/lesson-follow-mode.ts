@@ -5,7 +5,7 @@
 
 import { createStore } from '../create-store.ts'
 import { labStore } from '../store/lab.ts'
-import { panesStore } from '../store/panes.ts'
+import { panesStore } from '../store/visible-panes.ts'
 import { runStore } from './run-store.ts'
 
 /** `isLeading` is true while the lesson controls the simulation view. */

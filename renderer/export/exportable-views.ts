@@ -2,7 +2,7 @@
 import { formatCount, formatTime } from '../../app/trace/text/format-value.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { t } from '../i18n/translate.ts'
-import type { RunView } from '../store/panes.ts'
+import type { RunView } from '../store/visible-panes.ts'
 import { getVisibleListLines } from './svg/svg-image.ts'
 
 /** A view that can be exported as an image: a run view or the timeline. */

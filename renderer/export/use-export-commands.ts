@@ -1,6 +1,6 @@
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { useRunStore } from '../current-run/use-run.ts'
-import { getActiveRunView, panesStore, runViewIds } from '../store/panes.ts'
+import { getActiveRunView, panesStore, runViewIds } from '../store/visible-panes.ts'
 import { exportMenuStore, showErrorOnFailure } from './ExportMenu.tsx'
 import { saveMetricsZip, saveTablesAsCsv, saveTraceFile } from './export-data.ts'
 import { exportViewImage } from './export-image.ts'

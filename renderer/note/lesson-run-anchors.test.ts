@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
-import { extractLessonCaptions } from './captions.ts'
 import {
   extractLessonRunAnchors,
   findUpcomingQuestion,
   removeRedundantDirectives,
 } from './lesson-run-anchors.ts'
 import { computeReadingLinePx, computeScrollForReadingLine } from './reading-line-offset.ts'
+import { extractLessonCaptions } from './split-lesson-into-captions.ts'
 
 const lesson = parseMarkdownBlocks(`
 The shop [opens](@rush/naive/call:buy). Nothing is wrong yet.

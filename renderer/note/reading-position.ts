@@ -13,7 +13,6 @@ import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
 import { showWindowView } from '../store/window-view.ts'
-import { extractLessonCaptions, type LessonCaption } from './captions.ts'
 import { isFlashcardOpen, seekToFlashcard } from './flashcard-playback.ts'
 import {
   extractLessonRunAnchors,
@@ -28,6 +27,7 @@ import {
 import { computeReadingLinePx, computeScrollForReadingLine } from './reading-line-offset.ts'
 import { seekToLessonRunAnchor } from './seek-to-lesson-event.ts'
 import { findRunForQuestion } from './split-at-questions.ts'
+import { extractLessonCaptions, type LessonCaption } from './split-lesson-into-captions.ts'
 
 /** The view updates only after scrolling has paused for this long. */
 const debounceMs = 150

@@ -10,7 +10,7 @@ import {
   createUndoHistory,
   recordUndoStep,
   type UndoHistory,
-} from './undo.ts'
+} from './undo-history.ts'
 
 /** The fault-related part of the run settings. */
 export type FaultPlan = Pick<NextRunSettings, 'faults' | 'withoutScenarioFaults'>

@@ -16,7 +16,7 @@ import {
 } from '../store/window-view.ts'
 import { exportCardsToAnki } from '../study/anki-export.ts'
 import { startReviewRound } from '../study/flashcard-store.ts'
-import type { WindowLayout } from './layout.ts'
+import type { WindowLayout } from './choose-window-layout.ts'
 
 /** Registers the global commands and the playback commands. */
 export function useGlobalCommands(layout: WindowLayout): void {

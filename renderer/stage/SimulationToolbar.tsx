@@ -9,19 +9,19 @@ import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { finishedRunCache } from '../run-history/finished-runs.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
-import { chooseScenario } from '../run-settings/scenario.ts'
+import { chooseScenario } from '../run-settings/select-scenario.ts'
 import {
   getNextRunRequest,
   startNextRun,
   stopCurrentRun,
 } from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
-import { panesStore, toggleToolPanel } from '../store/panes.ts'
 import {
   getRunCacheKey,
   runSettingsStore,
   type ScenarioDescription,
 } from '../store/run-settings.ts'
+import { panesStore, toggleToolPanel } from '../store/visible-panes.ts'
 
 /** The toolbar with the Run button, the scenario menu, and the panel toggles. */
 export function SimulationToolbar() {

@@ -8,7 +8,7 @@ import { useReplayCommands } from '../replay/replay-actions.ts'
 import { useRunNavigationCommands } from '../run-history/FinishedRunList.tsx'
 import { toggleExecutionHost } from '../run-settings/ExecutionHostMenu.tsx'
 import { redoFaults, undoFaults } from '../run-settings/fault-plan.ts'
-import { panesStore, showRunView, toggleToolPanel } from '../store/panes.ts'
+import { panesStore, showRunView, toggleToolPanel } from '../store/visible-panes.ts'
 import { draftCardFromFailure } from '../study/custom-cards.ts'
 import { openExperimentPanel } from './ExperimentPanel.tsx'
 

@@ -1,7 +1,7 @@
 /** Tracks the active view of the single-view layout and the open dialog. */
 
 import { createStore } from '../create-store.ts'
-import { showRunView } from './panes.ts'
+import { showRunView } from './visible-panes.ts'
 
 /** The views of a small window in tab order. */
 export const windowViewIds = ['note', 'code', 'run'] as const

@@ -1,6 +1,6 @@
 /**
  * A fake `electron` module that is built on Node and the tests' Chromium. It runs the built
- * `main/electron/electron.ts`, including the preload and the window.
+ * `main/electron/electron-main.ts`, including the preload and the window.
  *
  * It verifies that the shell starts, serves `app://`, exchanges messages, closes, and saves when
  * events arrive in Electron's order, and that utility processes start and communicate as they do in

@@ -1,7 +1,7 @@
 /** Verifies that the `lab.ts` code that the app generates for any fault evaluates to that fault. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { faultSchema } from '../../app/protocol/schemas.ts'
+import { faultSchema } from '../../app/protocol/input-schemas.ts'
 import { labDefinitionBuilders } from '../../app/runtime/sdk/lab-builders.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import {

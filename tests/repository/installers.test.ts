@@ -9,7 +9,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { z } from 'zod'
-import { writeReleasePage } from '../../scripts/release.mjs'
+import { writeReleasePage } from '../../scripts/write-release-page.mjs'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 
 const [, version] =

@@ -7,7 +7,7 @@ import {
   lineTrackedFunctionNames,
   linkedGuardNames,
 } from '../../app/protocol/compiled-module.ts'
-import { forEachAstChild } from './ast.ts'
+import { forEachAstChild } from './ast-traversal.ts'
 import { explainPastedCharacter } from './pasted-code-errors.ts'
 import type { ScopeAnalysis } from './scopes.ts'
 import { labSdkExports, serviceSdkExports } from './sdk-exports.ts'

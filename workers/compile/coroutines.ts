@@ -5,7 +5,7 @@
  */
 import type { AnyNode, ArrowFunctionExpression, CallExpression, Program } from 'acorn'
 import { coroutineFunctionNames } from '../../app/protocol/compiled-module.ts'
-import { type FunctionNode, forEachAstChild, isFunctionNode } from './ast.ts'
+import { type FunctionNode, forEachAstChild, isFunctionNode } from './ast-traversal.ts'
 import type { ServiceSdkBindings } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
 

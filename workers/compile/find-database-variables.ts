@@ -3,7 +3,7 @@
  * line number.
  */
 import type { CallExpression, Expression, Pattern, SpreadElement } from 'acorn'
-import { type FunctionNode, isFunctionNode } from './ast.ts'
+import { type FunctionNode, isFunctionNode } from './ast-traversal.ts'
 import type { ScopeAnalysis, VariableBinding } from './scopes.ts'
 
 type Argument = Expression | SpreadElement

@@ -1,6 +1,6 @@
 /** Finds the objects that a file writes to, so that changes to built-ins can be tracked. */
 import type { AnyNode, Program } from 'acorn'
-import { forEachAstChild } from './ast.ts'
+import { forEachAstChild } from './ast-traversal.ts'
 
 /**
  * Returns the object expression of each property write, such as `order` in `order.status = …`,

@@ -19,7 +19,12 @@ import {
   lineTrackedFunctionNames,
   platformSdkMethodNames,
 } from '../../app/protocol/compiled-module.ts'
-import { type FunctionNode, forEachAstChild, getStatementRange, isFunctionNode } from './ast.ts'
+import {
+  type FunctionNode,
+  forEachAstChild,
+  getStatementRange,
+  isFunctionNode,
+} from './ast-traversal.ts'
 import { unreservedVariants } from './check-identifiers.ts'
 import {
   type CoroutineNodes,

@@ -2,7 +2,7 @@
  * Resolves each identifier in a file to its declaration, so that the compiler respects shadowing.
  */
 import type { AnyNode, CallExpression, Identifier, Pattern, Program } from 'acorn'
-import { type FunctionNode, forEachAstChild, isFunctionNode } from './ast.ts'
+import { type FunctionNode, forEachAstChild, isFunctionNode } from './ast-traversal.ts'
 
 /** A declared variable, parameter, or import. */
 export interface VariableBinding {

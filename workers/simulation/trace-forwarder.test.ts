@@ -6,7 +6,7 @@ import {
   payloadChunkBytes,
   traceChunkBytes,
 } from '../../app/trace/format.ts'
-import { TracePayloadWriter } from '../../app/trace/payload.ts'
+import { TracePayloadWriter } from '../../app/trace/payload-codec.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { TraceForwarder } from './trace-forwarder.ts'
 

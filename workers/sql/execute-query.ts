@@ -4,12 +4,12 @@
  */
 
 import { PgMessageWriter } from '../../app/postgres/wire/message-writer.ts'
-import type { DatabaseErrorFields } from '../../app/postgres/wire/response-parser.ts'
 import {
   executeSqlAsText,
   type SqlTextResultColumn,
   type TextQueryResult,
-} from '../../app/postgres/wire/text-result.ts'
+} from '../../app/postgres/wire/query-as-text.ts'
+import type { DatabaseErrorFields } from '../../app/postgres/wire/response-parser.ts'
 import type { PostgresTransport } from '../../app/postgres/wire/transport-interface.ts'
 import type { SqlProblem, SqlQueryResult } from '../../app/protocol/sql-query.ts'
 

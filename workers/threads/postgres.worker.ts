@@ -13,7 +13,7 @@ import { SharedTraceRecorder } from '../../app/threads/shared-recorder.ts'
 import { SharedTrace } from '../../app/threads/trace-memory.ts'
 import { copyFinalTables } from '../postgres/copy-tables.ts'
 import { bootPostgres } from '../postgres/embedded/database.ts'
-import { createRunWallClock } from './clock.ts'
+import { createRunWallClock } from './shared-wall-clock.ts'
 import type { DatabaseWorkerCommand, DatabaseWorkerData } from './worker-data-types.ts'
 
 const port = parentPort!

@@ -19,8 +19,8 @@ import {
   reportRunPhase,
 } from '../simulation/single-run.ts'
 import { findSqlCheckIdentifiers } from '../sql/sql-check-runner.ts'
-import { allocateRunClockOrigin, createRunWallClock, startRunClock } from './clock.ts'
 import { MultithreadedRunLoop } from './run-loop.ts'
+import { allocateRunClockOrigin, createRunWallClock, startRunClock } from './shared-wall-clock.ts'
 import { ThreadManager } from './thread-manager.ts'
 
 type PostMessage = (message: SimulationThreadMessage) => void

@@ -5,7 +5,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { createSimulationRealm } from '../simulation/create-sandbox-realm.ts'
 import { withMicrotaskDrain } from '../simulation/drain-microtasks.ts'
-import { createRunWallClock } from './clock.ts'
+import { createRunWallClock } from './shared-wall-clock.ts'
 import type { ServiceWorkerData } from './worker-data-types.ts'
 
 /** The thread yields to receive messages at least this often. */

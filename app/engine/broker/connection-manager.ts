@@ -14,9 +14,9 @@ import { Deque } from '../scheduler/deque.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import { BrokerConnection, type PendingSubscription } from './connection.ts'
+import { BrokerConnection, type PendingSubscription } from './client-connection-types.ts'
 import { ConsumerGroupWarnings } from './consumer-group-warnings.ts'
-import type { BrokerSubscriber } from './subscriber.ts'
+import type { BrokerSubscriber } from './subscriber-types.ts'
 import {
   applyAndRecordDeclaration,
   type BrokerEndpoint,

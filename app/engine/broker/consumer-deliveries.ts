@@ -8,7 +8,7 @@ import type { BrokerHost } from './broker-host-interface.ts'
 import type { BrokerConnectionManager } from './connection-manager.ts'
 import type { TopicLog } from './partitioned-log.ts'
 import type { MessageDelivery, QueueSubscription } from './queue-types.ts'
-import type { BrokerSubscriber } from './subscriber.ts'
+import type { BrokerSubscriber } from './subscriber-types.ts'
 import { BrokerTraceWriter } from './trace-writer.ts'
 
 /** The trace payload of an acknowledgement on a closed channel. */

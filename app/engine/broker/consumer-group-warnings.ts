@@ -1,9 +1,9 @@
 /** Warnings about consumer groups, each reported once at the line that subscribed. */
 import type { RunWarning } from '../../protocol/run-types.ts'
 import { pluralize } from '../../trace/text/format-value.ts'
-import type { PendingSubscription } from './connection.ts'
+import type { PendingSubscription } from './client-connection-types.ts'
 import type { ConsumerGroup, QueueSubscription } from './queue-types.ts'
-import type { BrokerSubscriber } from './subscriber.ts'
+import type { BrokerSubscriber } from './subscriber-types.ts'
 
 type Subscription = Pick<BrokerSubscriber, 'instance' | 'line'>
 

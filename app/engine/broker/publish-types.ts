@@ -2,7 +2,7 @@ import type { ServiceInstance } from '../instances/instance.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
 import type { OperationWithDeadline } from '../scheduler/scheduled-event.ts'
 import type { MessageHeaders } from './binding-match.ts'
-import type { BrokerConnection } from './connection.ts'
+import type { BrokerConnection } from './client-connection-types.ts'
 
 /** A service's request to publish or enqueue a message. */
 export interface PublishRequest {

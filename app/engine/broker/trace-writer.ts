@@ -1,7 +1,7 @@
 import { EventKind } from '../../trace/format.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import type { BrokerQueue, MessageDelivery, QueuedMessage } from './queue-types.ts'
-import type { BrokerSubscriber } from './subscriber.ts'
+import type { BrokerSubscriber } from './subscriber-types.ts'
 
 /** Records the broker's internal events in its own lane or in the lane of the affected consumer. */
 export class BrokerTraceWriter {

@@ -1,5 +1,5 @@
 import type { MessageDelivery } from '../broker/queue-types.ts'
-import type { BrokerSubscriber } from '../broker/subscriber.ts'
+import type { BrokerSubscriber } from '../broker/subscriber-types.ts'
 import { getInstanceDatabaseName } from '../database-interface.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'

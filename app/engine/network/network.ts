@@ -2,7 +2,7 @@ import type { LinkSpec } from '../../sdk/orrery.d.ts'
 import { matchesFaultTarget, regionTargetPrefix } from '../../trace/fault-target-names.ts'
 import type { TraceLane } from '../../trace/format.ts'
 import type { SeededRandom } from '../random.ts'
-import { ConstantLatencyLinks } from './constant-latency-links.ts'
+import { ConstantLatencyLinks } from './compact-link-counters.ts'
 import { type LinkFault, NetworkLink } from './link.ts'
 import { LinkModel } from './link-model.ts'
 import {

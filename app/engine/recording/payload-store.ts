@@ -1,5 +1,5 @@
 import { payloadChunkBytes } from '../../trace/format.ts'
-import { TracePayloadWriter } from '../../trace/payload.ts'
+import { TracePayloadWriter } from '../../trace/payload-codec.ts'
 import type { IncrementalHash } from './trace-recorder-types.ts'
 
 /**

@@ -5,7 +5,7 @@ import {
   traceChunkBytes,
   traceChunkRows,
 } from '../../trace/format.ts'
-import { TracePayloadWriter } from '../../trace/payload.ts'
+import { TracePayloadWriter } from '../../trace/payload-codec.ts'
 import { createEmptyLane } from '../../trace/source-lines.ts'
 import { hashTraceRows } from './fingerprint.ts'
 import { TracePayloadStore } from './payload-store.ts'

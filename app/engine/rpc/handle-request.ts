@@ -1,6 +1,6 @@
 /** Receives RPC requests at an instance, queues them if necessary, and runs their handlers. */
 import { EventKind } from '../../trace/format.ts'
-import { httpHandlerMethod, isHttpRequest } from '../../trace/http.ts'
+import { httpHandlerMethod, isHttpRequest } from '../../trace/http-message-payloads.ts'
 import { withSourceLocation } from '../error-location.ts'
 import type { RpcCall, RpcMethodHandler, ServiceInstance } from '../instances/instance.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'

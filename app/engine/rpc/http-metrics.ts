@@ -1,5 +1,5 @@
 /** Records the metrics of an HTTP server. */
-import { httpHandlerMethod } from '../../trace/http.ts'
+import { httpHandlerMethod } from '../../trace/http-message-payloads.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 

@@ -8,7 +8,7 @@ import {
   httpProtocol,
   isHttpRequest,
   isHttpResponse,
-} from '../../trace/http.ts'
+} from '../../trace/http-message-payloads.ts'
 import { withSourceLocation } from '../error-location.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import { stopReplicaIfDrained } from '../instances/shutdown.ts'

@@ -9,7 +9,7 @@ import {
 import { addPgErrorHint } from '../sql/error-hints.ts'
 import { sessionNoticeCodes } from '../sql/save-restore-session.ts'
 import { sqlWarningMessages } from '../sql/sql-warnings.ts'
-import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
+import { flushWalSql, mentionsVacuum } from '../sql/synchronous-vacuum.ts'
 import {
   abortTransactionSql,
   canRunInTransactionBlock,

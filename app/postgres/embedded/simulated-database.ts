@@ -38,7 +38,7 @@ import {
   toTableDefinition,
 } from './read-tables.ts'
 import { type CachedSchema, readDatabaseSchema } from './schema-cache.ts'
-import { EmbeddedDatabaseWarningCollector } from './warnings.ts'
+import { EmbeddedDatabaseWarningCollector } from './single-connection-warnings.ts'
 
 const listenPattern = /^\s*listen\b/i
 

@@ -11,8 +11,8 @@ import {
   getUnsupportedScriptError,
   getUnsupportedStatementError,
 } from '../sql/rejected-statements.ts'
+import { flushWalSql, mentionsVacuum } from '../sql/synchronous-vacuum.ts'
 import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
-import { flushWalSql, mentionsVacuum } from '../sql/vacuum.ts'
 import {
   abortTransactionSql,
   ConnectionTimeouts,

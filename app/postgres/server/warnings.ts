@@ -8,7 +8,7 @@ import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import {
   createOpenTransactionWarning,
   EmbeddedDatabaseWarningCollector as Heard,
-} from '../embedded/warnings.ts'
+} from '../embedded/single-connection-warnings.ts'
 import type { DatabaseJob } from '../session-types.ts'
 import { findSqlWarnings } from '../sql/sql-warnings.ts'
 import type { PooledPgConnection } from './pooled-connection.ts'

@@ -1,5 +1,5 @@
 import { findInvisibleCharacter } from '../../formats/clean-pasted-code.ts'
-import { getPgExtensionHint } from '../embedded/extensions.ts'
+import { getPgExtensionHint } from '../embedded/supported-extensions.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 
 const missingRelationPattern = /^relation "(?:([^".]+)\.)?([^"]+)" does not exist/

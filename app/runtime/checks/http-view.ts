@@ -1,6 +1,6 @@
 /** Exposes the HTTP request and response of a call to checks. */
 import type { HttpCallView, HttpMessageView } from '../../sdk/orrery.d.ts'
-import { getRouteOfCall, type HttpMessage } from '../../trace/http.ts'
+import { getRouteOfCall, type HttpMessage } from '../../trace/http-message-payloads.ts'
 import { readHttpRequest, readHttpResponse } from '../../trace/http-rows.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 

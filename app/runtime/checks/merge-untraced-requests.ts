@@ -1,7 +1,7 @@
 /** Exposes to checks the load requests that ended after the trace was truncated. */
 import type { UntracedRequestLog } from '../../engine/load/requests-after-trace-limit.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
-import { isHttpCallName } from '../../trace/http.ts'
+import { isHttpCallName } from '../../trace/http-message-payloads.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 /** The data that is available beyond the end of a truncated trace. */

@@ -3,7 +3,7 @@
 import type { CheckResult, MetricTotal } from '../../protocol/run-types.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
-import { getRouteOfCall } from '../../trace/http.ts'
+import { getRouteOfCall } from '../../trace/http-message-payloads.ts'
 import { readHttpRequest, readHttpResponse } from '../../trace/http-rows.ts'
 import { HandlerByRowIndex } from '../../trace/indexes/handler-by-row.ts'
 import { OutageIndex } from '../../trace/indexes/outages.ts'

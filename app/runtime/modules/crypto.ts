@@ -7,7 +7,7 @@ import {
 } from '../globals/node-errors.ts'
 import { toUint8Array } from '../globals/text-encoding.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
-import { createUnsupportedError, createUnsupportedExports } from './unsupported.ts'
+import { createUnsupportedError, createUnsupportedExports } from './unsupported-api-errors.ts'
 
 interface NodeBuffer extends Uint8Array {
   toString(encoding?: string): string

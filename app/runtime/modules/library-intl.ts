@@ -3,7 +3,7 @@
  * real `Intl` is not available, because its locale and time zone data differ between machines.
  */
 import type { BuiltinModuleContext } from './module-context.ts'
-import { createUnsupportedError } from './unsupported.ts'
+import { createUnsupportedError } from './unsupported-api-errors.ts'
 
 export function createLibraryIntl({ loadModule }: BuiltinModuleContext): object {
   class DateTimeFormat {

@@ -1,5 +1,5 @@
 /** Provides the modules that bundled packages load but do not need in a simulated service. */
-import { createUnsupportedExports } from './unsupported.ts'
+import { createUnsupportedExports } from './unsupported-api-errors.ts'
 
 /** lru-cache publishes metrics only if a channel has subscribers, and services cannot subscribe. */
 export function createDiagnosticsChannelModule(): object {

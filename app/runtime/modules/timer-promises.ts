@@ -1,7 +1,7 @@
 /** Implements `node:timers/promises` on the timers of the instance. */
 import { createNodeArgumentTypeError } from '../globals/node-errors.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
-import { createUnsupportedExports } from './unsupported.ts'
+import { createUnsupportedExports } from './unsupported-api-errors.ts'
 
 interface Signal {
   readonly aborted: boolean

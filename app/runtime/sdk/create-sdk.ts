@@ -11,10 +11,10 @@ import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { instrumentationHookNames } from '../../protocol/compiled-module.ts'
 import { listSdkNames, type SdkGroup, type SdkGroupBindings } from '../../sdk/manifest.ts'
+import { createHttpBindings } from './create-http-bindings.ts'
 import { createDatabaseBindings } from './database.ts'
 import { createDeferredPromise, latestPromiseResolvers } from './deferred-promise.ts'
 import { CallError, DatabaseError, Nack } from './errors.ts'
-import { createHttpBindings } from './http.ts'
 import {
   createInstanceInstrumentationHooks,
   createRequestContextHooks,

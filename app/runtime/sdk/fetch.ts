@@ -10,7 +10,7 @@ import {
   type HttpResponseMessage,
   httpProtocol,
   isHttpResponse,
-} from '../../trace/http.ts'
+} from '../../trace/http-message-payloads.ts'
 import type { AbortSignal } from '../globals/abort.ts'
 import { Headers } from '../globals/headers.ts'
 import { type BodyContent, BodyStream, consumeBody } from '../globals/http-body.ts'

@@ -1,7 +1,7 @@
 /** Turns the `http` option of a load into a function that returns each request's payload. */
 import { findClosestName } from '../../lab/name-suggestions.ts'
 import type { Chance, HttpLoadRequest, LoadBase } from '../../sdk/orrery.d.ts'
-import { type HttpRequestMessage, httpProtocol } from '../../trace/http.ts'
+import { type HttpRequestMessage, httpProtocol } from '../../trace/http-message-payloads.ts'
 import { Headers } from '../globals/headers.ts'
 import { consumeBody, createBody } from '../globals/http-body.ts'
 import { URLSearchParams } from '../globals/url-search-params.ts'

@@ -1,5 +1,5 @@
 /** Converts between the plain data of HTTP messages and the `Headers` and bodies of services. */
-import type { HttpHeaderRecord, HttpMessage } from '../../trace/http.ts'
+import type { HttpHeaderRecord, HttpMessage } from '../../trace/http-message-payloads.ts'
 import { Headers } from '../globals/headers.ts'
 import { type BodyContent, BodyStream } from '../globals/http-body.ts'
 import {

@@ -4,7 +4,7 @@
 
 import type { ExchangeSpec } from '../../engine/broker/exchanges.ts'
 import type { PublishRequest } from '../../engine/broker/publish-types.ts'
-import type { BrokerSubscriber, ConsumedMessageInfo } from '../../engine/broker/subscriber.ts'
+import type { BrokerSubscriber, ConsumedMessageInfo } from '../../engine/broker/subscriber-types.ts'
 import type {
   BrokerBindingSpec,
   BrokerDeclaration,

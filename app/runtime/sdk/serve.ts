@@ -8,7 +8,7 @@ import {
   httpHandlerMethod,
   httpProtocol,
   isHttpRequest,
-} from '../../trace/http.ts'
+} from '../../trace/http-message-payloads.ts'
 import { consumeBody } from '../globals/http-body.ts'
 import { Request } from '../globals/request.ts'
 import { Response } from '../globals/response.ts'

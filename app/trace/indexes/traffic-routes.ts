@@ -1,7 +1,7 @@
 /** Indexes which lanes send messages to which, for drawing the system map. */
 
 import { EventKind } from '../format.ts'
-import { isHttpCallName } from '../http.ts'
+import { isHttpCallName } from '../http-message-payloads.ts'
 import { getMessageEndpoints } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 

@@ -1,6 +1,11 @@
 /** Describes the HTTP requests and responses of a trace as text. */
 import { EventKind } from '../format.ts'
-import { formatHttpStatus, getRouteOfCall, type HttpMessage, httpErrorName } from '../http.ts'
+import {
+  formatHttpStatus,
+  getRouteOfCall,
+  type HttpMessage,
+  httpErrorName,
+} from '../http-message-payloads.ts'
 import { readHttpRequest, readHttpResponse } from '../http-rows.ts'
 import { findMessageSendRow } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'

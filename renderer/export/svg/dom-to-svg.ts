@@ -1,9 +1,9 @@
 /** Converts the visible boxes, text, and inline SVG of the DOM to SVG, in paint order. */
 import { drawCssBoxAsSvg, parseCssLength } from './draw-css-boxes.ts'
+import { drawTextNodeAsSvg } from './draw-text-nodes.ts'
 import { copyInlineSvg, defineSvgClipPath } from './inline-svg.ts'
-import { serializeSvgElement, svgOpeningTag } from './markup.ts'
+import { serializeSvgElement, svgOpeningTag } from './serialize-elements.ts'
 import type { SvgDocument } from './svg-document.ts'
-import { drawTextNodeAsSvg } from './text.ts'
 
 /** The values that an element passes to its descendants. */
 interface Inherited {

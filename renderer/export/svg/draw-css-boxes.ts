@@ -1,6 +1,6 @@
 /** Converts CSS boxes to SVG, including backgrounds, hatching, borders, and inset shadows. */
 import { getSvgPaintAttributes, resolveCssColor } from './colour.ts'
-import { serializeSvgElement } from './markup.ts'
+import { serializeSvgElement } from './serialize-elements.ts'
 import type { SvgDocument } from './svg-document.ts'
 
 /** A rectangle in the SVG document, in pixels. */

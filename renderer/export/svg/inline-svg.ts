@@ -1,8 +1,8 @@
 /** Copies inline SVG elements, writing their computed styles as attributes. */
 import { getSvgPaintAttributes } from './colour.ts'
-import { escapeXmlText, roundSvgPixels, serializeSvgElement } from './markup.ts'
+import { getSvgFontAttributes } from './draw-text-nodes.ts'
+import { escapeXmlText, roundSvgPixels, serializeSvgElement } from './serialize-elements.ts'
 import type { SvgDocument } from './svg-document.ts'
-import { getSvgFontAttributes } from './text.ts'
 
 /** Geometry attributes, which are copied from the original element. */
 const geometry = [

@@ -4,10 +4,10 @@
 import type { ImageCaption } from './caption.ts'
 import { resolveCssColor } from './colour.ts'
 import { createSvgBackground, drawDomAsSvg } from './dom-to-svg.ts'
+import { measureTextWidthPx } from './draw-text-nodes.ts'
 import { createEmbeddedFontRules } from './fonts.ts'
-import { escapeXmlText, serializeSvgElement } from './markup.ts'
+import { escapeXmlText, serializeSvgElement } from './serialize-elements.ts'
 import { SvgDocument } from './svg-document.ts'
-import { measureTextWidthPx } from './text.ts'
 
 /** An SVG image and its intrinsic size in pixels. */
 export interface ExportedSvgImage {

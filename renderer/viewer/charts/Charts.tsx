@@ -11,7 +11,7 @@ import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { MeasuredOnMachineLabel } from '../../run-settings/ExecutionHostMenu.tsx'
 import { labStore } from '../../store/lab.ts'
-import { panesStore } from '../../store/panes.ts'
+import { panesStore } from '../../store/visible-panes.ts'
 import { getServiceColorByName } from '../../theme/colours.ts'
 import { getRunEndUs } from '../timeline/use-time-window.ts'
 import {

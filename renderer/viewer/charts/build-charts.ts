@@ -1,7 +1,11 @@
 /** Builds a run's charts: rates, latencies, queues, and the lab's custom metrics. */
 import type { ChartSpec } from '../../../app/sdk/orrery.d.ts'
 import type { MetricSeries } from '../../../app/trace/format.ts'
-import { formatHttpStatus, httpHandlerMethod, isHttpCallName } from '../../../app/trace/http.ts'
+import {
+  formatHttpStatus,
+  httpHandlerMethod,
+  isHttpCallName,
+} from '../../../app/trace/http-message-payloads.ts'
 import type { EventTimeSample } from '../../../app/trace/indexes/event-time-metrics.ts'
 import { t } from '../../i18n/translate.ts'
 import { sumByEventTimeWindow } from './time-buckets.ts'

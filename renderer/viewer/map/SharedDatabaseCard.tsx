@@ -1,6 +1,6 @@
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { showRunView } from '../../store/panes.ts'
+import { showRunView } from '../../store/visible-panes.ts'
 import { getMapCardStyle } from './card-position.ts'
 import type { MapCardProps } from './card-props.ts'
 import { getDatabaseTableOwners, parseDatabaseNodeId } from './database-nodes.ts'

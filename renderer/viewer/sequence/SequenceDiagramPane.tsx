@@ -6,7 +6,7 @@ import type { RunStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { createWhatIfMenuHandler } from '../../run-history/branch-run.ts'
-import { panesStore } from '../../store/panes.ts'
+import { panesStore } from '../../store/visible-panes.ts'
 import { type DisplayedLane, useDisplayedLanes } from '../use-displayed-lanes.ts'
 import {
   formatLaneHeader,

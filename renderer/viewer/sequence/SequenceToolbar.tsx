@@ -7,7 +7,7 @@ import { RequestFilterChip } from '../../current-run/RequestFilterChip.tsx'
 import { runStore } from '../../current-run/run-store.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { panesStore } from '../../store/panes.ts'
+import { panesStore } from '../../store/visible-panes.ts'
 import { findOwningRequest } from './event-marks.ts'
 
 const getFilterOptions = () =>

@@ -4,7 +4,7 @@
  */
 
 import { EventKind } from '../../../app/trace/format.ts'
-import { formatHttpStatus } from '../../../app/trace/http.ts'
+import { formatHttpStatus } from '../../../app/trace/http-message-payloads.ts'
 import { readHttpResponse } from '../../../app/trace/http-rows.ts'
 import { type SequenceStep, SequenceStepShape } from '../../../app/trace/indexes/sequence-steps.ts'
 import { findRequestRow, getRejectionCode } from '../../../app/trace/message-endpoints.ts'

@@ -1,5 +1,5 @@
 import { formatList, suggestAlternatives } from '../../../app/lab/name-suggestions.ts'
-import { faultSchema } from '../../../app/protocol/schemas.ts'
+import { faultSchema } from '../../../app/protocol/input-schemas.ts'
 import { faultKinds } from '../../../app/sdk/fault-kinds.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import { UsageError } from './usage-error.ts'

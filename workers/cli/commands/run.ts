@@ -13,7 +13,7 @@ import {
   formatComparisonResults,
   formatUnevaluatedComparisons,
 } from '../output/comparisons-report.ts'
-import { writeRunCsvFiles } from '../output/csv.ts'
+import { writeRunCsvFiles } from '../output/export-run-csv.ts'
 import {
   formatChecksSection,
   formatLatencySection,
@@ -29,7 +29,7 @@ import {
 import { saveReplayFile } from '../output/save-replay.ts'
 import { formatElapsedMs, groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { evaluateRun, reportVerdict } from '../output/verdict.ts'
+import { evaluateRun, reportVerdict } from '../output/violation-exit-code.ts'
 import { assertWritableFile, ensureWritableFolder } from '../output/write-file.ts'
 import {
   assertKnownName,

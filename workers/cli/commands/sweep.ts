@@ -29,7 +29,7 @@ import {
   groupDigits,
   wrapText,
 } from '../output/table.ts'
-import { evaluateSweep, reportVerdict } from '../output/verdict.ts'
+import { evaluateSweep, reportVerdict } from '../output/violation-exit-code.ts'
 import { assertWritableFile } from '../output/write-file.ts'
 import {
   type CliCommandContext,

@@ -7,7 +7,6 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import type { PGlite } from '@electric-sql/pglite'
 import { enableLazyWasmCompilation } from '../../v8-flags.ts'
-import { unpackDataDirectory } from './data-directory.ts'
 import {
   type DeterministicEnv,
   installDeterministicDevices,
@@ -26,6 +25,7 @@ import {
   enableFileGrowthByDoubling,
   optimizeMissingFileLookups,
 } from './track-file-changes.ts'
+import { unpackDataDirectory } from './unpack-data-directory.ts'
 
 /** The assets that all databases in a process share. They are compiled and read once. */
 interface SharedAssets {

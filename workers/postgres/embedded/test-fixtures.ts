@@ -21,7 +21,7 @@ export async function loadTestPostgresImage(): Promise<Uint8Array> {
     'build-startup-image.ts',
     'image-format.ts',
     'pglite-module.ts',
-    'data-directory.ts',
+    'unpack-data-directory.ts',
     'track-file-changes.ts',
     'deterministic-env.ts',
   ]) {

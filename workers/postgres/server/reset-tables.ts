@@ -2,11 +2,11 @@
 
 import { internalSchemaName } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
+import { executeSqlAsText } from '../../../app/postgres/wire/query-as-text.ts'
 import {
   createEmptyPgDescription,
   PgResponseParser,
 } from '../../../app/postgres/wire/response-parser.ts'
-import { executeSqlAsText } from '../../../app/postgres/wire/text-result.ts'
 import type { PostgresTransport } from '../../../app/postgres/wire/transport-interface.ts'
 
 const limits = { rows: 100_000, bytes: 64 << 20, cellBytes: 1 << 20 }

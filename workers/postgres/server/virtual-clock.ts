@@ -3,7 +3,7 @@
  * embedded database.
  */
 import { pgMessageTypes } from '../../../app/postgres/wire/message-writer.ts'
-import { rewriteTimeoutSettings, virtualTimeoutsSql } from './timeouts.ts'
+import { rewriteTimeoutSettings, virtualTimeoutsSql } from './suppress-server-timeouts.ts'
 
 /**
  * The SQL keywords that return the time without being functions. Each is rewritten to a function of

@@ -6,7 +6,6 @@
 import type { RunProblem } from '../../../app/protocol/run-types.ts'
 import type { SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
 import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
-import { auditRun, mergeAudits } from '../../../app/sweep/audit.ts'
 import { SweepCoverageRecorder } from '../../../app/sweep/coverage.ts'
 import {
   createFaultPlanSource,
@@ -20,6 +19,7 @@ import type {
   SweepPartition,
   SweepSchedule,
 } from '../../../app/sweep/fault-schedule.ts'
+import { auditRun, mergeAudits } from '../../../app/sweep/summarize-verified-checks.ts'
 import { SweepViolationCollector } from '../../../app/sweep/violation-collector.ts'
 import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { CheckResult } from '../../../app/protocol/run-types.ts'
 import type { SweepAudit, SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
-import { auditRun, mergeAudits } from '../../../app/sweep/audit.ts'
-import { evaluateRun, evaluateSweep } from './verdict.ts'
+import { auditRun, mergeAudits } from '../../../app/sweep/summarize-verified-checks.ts'
+import { evaluateRun, evaluateSweep } from './violation-exit-code.ts'
 
 const check = (kind: CheckResult['kind'], held: boolean, judged = true): CheckResult => {
   return { name: kind, kind, held, judged, witness: null, count: 0 }

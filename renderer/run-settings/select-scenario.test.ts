@@ -3,7 +3,7 @@ import type { LabContents } from '../../app/contract/api.ts'
 import { labStore } from '../store/lab.ts'
 import { noticeStore } from '../store/rpc-client-and-notices.ts'
 import { runSettingsStore } from '../store/run-settings.ts'
-import { chooseScenario } from './scenario.ts'
+import { chooseScenario } from './select-scenario.ts'
 
 const scenario = (id: string, variant: string, seed: number) => ({ id, variant, seed })
 const scenarios = [scenario('calm', 'pattern', 1), scenario('crash', 'naive', 5)]

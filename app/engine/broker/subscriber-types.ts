@@ -1,7 +1,7 @@
 import type { ServiceInstance } from '../instances/instance.ts'
 import type { Deque } from '../scheduler/deque.ts'
 import type { MessageHeaders } from './binding-match.ts'
-import type { BrokerConnection } from './connection.ts'
+import type { BrokerConnection } from './client-connection-types.ts'
 import type { DeadLetterInfo, MessageDelivery, QueueConsumer } from './queue-types.ts'
 
 /** The metadata that is passed to a subscriber's handler. */

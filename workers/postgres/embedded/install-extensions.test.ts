@@ -4,11 +4,11 @@ import { readdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import {
   findPgExtensionBundles,
   pgExtensionBundles,
-} from '../../../app/postgres/embedded/extensions.ts'
-import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+} from '../../../app/postgres/embedded/supported-extensions.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { allowExtensionsSql } from '../../../app/postgres/sql/roles.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { rewriteTimeoutSettings } from './timeouts.ts'
+import { rewriteTimeoutSettings } from './suppress-server-timeouts.ts'
 
 test.each([
   ['SET LOCAL Lock_Timeout TO 2000', "SET LOCAL orrery.lock_timeout = '2s'"],

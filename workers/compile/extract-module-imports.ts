@@ -13,7 +13,7 @@ import {
   simulatedPackages,
 } from '../../app/sdk/libraries.ts'
 import { findTypeofOperands } from './check-identifiers.ts'
-import { getModuleExportName, isEmptyImport } from './modules.ts'
+import { getModuleExportName, isEmptyImport } from './rewrite-imports-and-exports.ts'
 import type { ScopeAnalysis } from './scopes.ts'
 import type { SourceFile } from './source-file.ts'
 import { unavailableModuleAdvice } from './unavailable-globals.ts'

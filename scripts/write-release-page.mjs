@@ -1,6 +1,6 @@
 /**
- * `node scripts/release.mjs [FOLDER]` writes `release.md` and `SHA256SUMS`, which list the
- * downloads in the folder with their platforms and checksums.
+ * `node scripts/write-release-page.mjs [FOLDER]` writes `release.md` and `SHA256SUMS`, which list
+ * the downloads in the folder with their platforms and checksums.
  */
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { listPlannedFaults, replaceFaultInPlan } from './fault-plan.ts'
-import { applyRedo, applyUndo, createUndoHistory, recordUndoStep } from './undo.ts'
+import { applyRedo, applyUndo, createUndoHistory, recordUndoStep } from './undo-history.ts'
 
 test('undoes and redoes changes, and discards the redo history after a new change', () => {
   let history = recordUndoStep(recordUndoStep(createUndoHistory<number>(), 1, ''), 2, '')

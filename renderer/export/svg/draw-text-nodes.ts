@@ -2,7 +2,7 @@
 
 import { getSvgPaintAttributes } from './colour.ts'
 import { parseCssLength } from './draw-css-boxes.ts'
-import { escapeXmlText, roundSvgPixels, serializeSvgElement } from './markup.ts'
+import { escapeXmlText, roundSvgPixels, serializeSvgElement } from './serialize-elements.ts'
 import type { SvgDocument } from './svg-document.ts'
 
 /** The inherited properties that affect how a text node is drawn. */

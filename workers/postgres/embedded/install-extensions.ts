@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { readTarEntries, type TarEntry } from './data-directory.ts'
 import type { PostgresModule } from './pglite-types.ts'
+import { readTarEntries, type TarEntry } from './unpack-data-directory.ts'
 
 const bundleCache = new Map<string, readonly TarEntry[]>()
 /** The files of a bundle that PostgreSQL reads. Headers and examples are skipped. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { computeWindowLayout } from './layout.ts'
+import { computeWindowLayout } from './choose-window-layout.ts'
 
 test('places the lesson next to the simulation view and widens it with the window', () => {
   expect([1_240, 1_440, 1_920, 2_560].map((width) => computeWindowLayout(width, 900))).toEqual([
