@@ -241,7 +241,7 @@ export interface FileSaveConflictEvent extends FileSavedEvent {
   readonly copy: string
 }
 /** A message for the user, with details for a bug report. */
-export interface ApiNotice {
+export interface UserNoticeEvent {
   readonly message: string
   readonly detail: string
 }
@@ -291,7 +291,7 @@ export const apiEvents = {
     says: 'Reports that a replay file was opened from outside the app. The first window to call `takeReplay` receives it.',
   },
   notice: {
-    payload: createUnvalidatedSchema<ApiNotice>('Notice'),
+    payload: createUnvalidatedSchema<UserNoticeEvent>('Notice'),
     says: 'Carries a message for the user, such as a report of a damaged file or a full disk.',
   },
   connection: {

@@ -21,7 +21,7 @@ import { isCodeLocked } from '../store/locked-variant.ts'
 import { showError, showNotice } from '../store/rpc-client-and-notices.ts'
 import {
   getVariantFileText,
-  isUserModule,
+  isUserAddedModule,
   listCodeFiles,
   userVariant,
 } from '../store/variant-files.ts'
@@ -169,7 +169,7 @@ function findFootnoteNumbers(markdown: string): ReadonlySet<number> {
 
 function useCodeCommands(state: LabState, contents: LabContents): void {
   const { file, edits, variant } = state
-  const canDelete = variant === userVariant && isUserModule(contents, edits, file)
+  const canDelete = variant === userVariant && isUserAddedModule(contents, edits, file)
   useCommandHandlers({
     ...(isCodeLocked(state)
       ? {}

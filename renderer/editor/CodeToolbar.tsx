@@ -27,7 +27,7 @@ import { updatePreferences, usePreference } from '../store/preferences.ts'
 import { showError } from '../store/rpc-client-and-notices.ts'
 import {
   getServiceNameForFile,
-  isUserModule,
+  isUserAddedModule,
   listDefinitionFiles,
   listDifferingFiles,
   listLabVariants,
@@ -93,7 +93,7 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
       {name in edits && (
         <small className="dim">
           {' '}
-          {isUserModule(contents, edits, name) ? t('editor.added') : t('editor.edited')}
+          {isUserAddedModule(contents, edits, name) ? t('editor.added') : t('editor.edited')}
         </small>
       )}
       {differing.includes(name) && <small className="dim"> {t('editor.differs')}</small>}
@@ -158,7 +158,7 @@ function ComparisonSelector({ state, contents }: { state: LabState; contents: La
 function EditActions({ state, contents }: { state: LabState; contents: LabContents }) {
   const { file, edits, variant, comparedVariant, removed } = state
   const changed = file in edits
-  const canDelete = variant === userVariant && isUserModule(contents, edits, file)
+  const canDelete = variant === userVariant && isUserAddedModule(contents, edits, file)
   const resetLabel = changed
     ? t('editor.resetToThePattern', { file })
     : t('editor.isNotEdited', { file })

@@ -25,7 +25,7 @@ import {
   copyVariantAsEdits,
   type FileTextsByName,
   getVariantFileText,
-  isUserModule,
+  isUserAddedModule,
   listCodeFiles,
   listLabVariants,
   listServiceFiles,
@@ -390,7 +390,7 @@ export async function resetUserEdits(file?: string): Promise<void> {
   )
   updateLabFiles({ edits: remaining, removed, revision: getNextLabRevision(), saving: 'saved' })
   const deleted = Object.keys(removed).filter(
-    (name) => contents !== null && isUserModule(contents, removed, name),
+    (name) => contents !== null && isUserAddedModule(contents, removed, name),
   )
   showNotice(describeReset(file, deleted.length), {
     topic: labNoticeTopic,

@@ -8,7 +8,7 @@ import { PgResponseParser } from '../../../app/postgres/wire/response-parser.ts'
 import { DeterministicEnv } from './deterministic-env.ts'
 import { loadPostgresImage } from './image-format.ts'
 import { unpackPgExtension } from './install-extensions.ts'
-import { createEmptyPgliteInstance, type PgliteInstance } from './pglite-module.ts'
+import { createUninitializedPgliteInstance, type PgliteInstance } from './pglite-module.ts'
 import { PgliteTransport } from './pglite-transport.ts'
 import { type PostgresSnapshot, PostgresSnapshotManager } from './snapshots.ts'
 import { enableFileCopyOnWrite } from './track-file-changes.ts'
@@ -38,7 +38,7 @@ interface Checkpoint {
 /** Boots a database from an image that `buildPostgresImage` created. */
 export async function bootPostgres(image: Uint8Array): Promise<EmbeddedDatabase> {
   const env = new DeterministicEnv()
-  return new EmbeddedDatabase(image, await createEmptyPgliteInstance(env), env)
+  return new EmbeddedDatabase(image, await createUninitializedPgliteInstance(env), env)
 }
 
 /**
@@ -172,7 +172,7 @@ export class EmbeddedDatabase {
   async rebuild(): Promise<void> {
     if (this.#snapshot === null) throw new Error('there is no snapshot to rebuild')
     this.#env.restart()
-    const bare = await createEmptyPgliteInstance(this.#env)
+    const bare = await createUninitializedPgliteInstance(this.#env)
     this.#instance = bare
     this.#states = loadImage(this.#image, bare, this.#env)
     this.port.attach(bare.module)

@@ -121,7 +121,7 @@ export interface StartedPgliteInstance extends PgliteInstance {
 const dataFolder = '/pglite/data'
 
 /** Creates an instance that has the installation files but has not run anything. */
-export const createEmptyPgliteInstance = (env: DeterministicEnv): Promise<PgliteInstance> =>
+export const createUninitializedPgliteInstance = (env: DeterministicEnv): Promise<PgliteInstance> =>
   create(env, { noInitDb: true }, () => {})
 
 /** Starts PostgreSQL on a data directory (a tar archive) in the given environment. */
