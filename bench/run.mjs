@@ -1,7 +1,7 @@
 /**
- * `npm run bench [engine|large|labs|outbox|libraries|first|memory|trace|threads]` prints every result with
- * its baseline and its budget. Each suite runs in its own process. The exit code is 0 even if a
- * budget is missed.
+ * `npm run bench [engine|large|labs|outbox|libraries|first|memory|trace|threads]` prints every
+ * result with its baseline and its budget. Each suite runs in its own process. The exit code is 0
+ * even if a budget is missed.
  */
 import { spawn } from 'node:child_process'
 import { mkdirSync, rmSync } from 'node:fs'

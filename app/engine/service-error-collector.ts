@@ -3,7 +3,8 @@
 import type { RunProblem } from '../protocol/run-types.ts'
 import { EventKind } from '../trace/format.ts'
 import { safeToString } from '../trace/text/safe-to-string.ts'
-import { encodeLine } from './error-location.ts'
+import { asyncContext } from './async-context.ts'
+import { encodeLine, locateLine } from './error-location.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { SimulationDependencies } from './simulation-config.ts'
 import type { SerializedError, SimulationContext } from './simulation-context.ts'
@@ -65,7 +66,10 @@ export class ServiceErrorCollector {
 
   #createProblem(error: unknown, instance: ServiceInstance | null, handler: string): RunProblem {
     const { name, message } = toPlainError(error)
-    const { file, line } = this.#locate(error)
+    const found = this.#locate(error)
+    // The stack of an error from inside a library may have no frame in the learner's code.
+    const isFromLibrary = found.file === undefined && instance !== null && asyncContext.line > 0
+    const { file, line } = isFromLibrary ? locateLine(instance.program, asyncContext.line) : found
     return {
       code: 'uncaught',
       message: `${name}: ${message}`,

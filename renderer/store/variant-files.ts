@@ -57,7 +57,11 @@ export function listCodeFiles(
 }
 
 /** Returns whether a module exists only in the user's edits, so that resetting it deletes it. */
-export function isUserAddedModule(contents: LabContents, edits: FileTextsByName, file: string): boolean {
+export function isUserAddedModule(
+  contents: LabContents,
+  edits: FileTextsByName,
+  file: string,
+): boolean {
   const pattern = contents.variants[patternVariantName] ?? {}
   return isModuleFile(file) && file in edits && !(file in pattern)
 }

@@ -62,6 +62,12 @@ test('locates an infinite loop', async () => {
   expect(error?.message).toContain('infinite loop at line 3 of lib/b.ts')
 })
 
+test("attributes an error in a library's timer to the line that called the library", async () => {
+  const code = `import { timeout } from 'cockatiel'; timeout(5, 'aggressive').execute(() => new Promise(() => {}))`
+  const { error } = (await run(code)).result
+  expect(error).toMatchObject({ ...location, code: 'uncaught' })
+})
+
 test('names both files if a method has two handlers', async () => {
   const { result } = await run("handle('go', () => 2)")
   expect(result.error).toMatchObject({ file: 'app.ts', line: 3 })
