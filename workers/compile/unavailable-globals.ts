@@ -13,7 +13,6 @@ const createAdviceTable = (rows: Rows): ReadonlyMap<string, string> =>
   )
 
 const noFiles = "Store data in the database with `db` from 'orrery'"
-const noNet = "Use the global `fetch`, or `call` and `serve` from 'orrery'"
 const noBroker = "Use `publish` and `subscribe` from 'orrery'"
 const noThreads = 'Move the work to a separate service and use `call`'
 const noPage = 'Services do not run in a browser. Use `log` or `metric` for output'
