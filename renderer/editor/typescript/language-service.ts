@@ -39,7 +39,7 @@ export class LabLanguageService extends TypeScriptWorker {
   }
 
   override async getCompletionsAtPosition(file: string, offset: number) {
-    // `import-completions.ts` completes specifiers, including those of packages that are not loaded.
+    // `import-completions.ts` completes specifiers, even for packages that are not loaded.
     const textBeforeCursor = this._getScriptText(file)?.slice(0, offset) ?? ''
     if (findPartialSpecifier(textBeforeCursor) !== undefined) return undefined
     await this.#loadImportedLibraries()
