@@ -1,5 +1,5 @@
 /** Compares a sweep of a lab that uses Hono and Kysely with the same lab on the SDK. */
-import type { LabFiles } from '../app/protocol/run.ts'
+import type { LabFiles } from '../app/protocol/run-types.ts'
 import { measureSweepRate } from './labs.ts'
 import { type BenchmarkResult, createBenchmarkRunner, measureInterleaved } from './measure.ts'
 
@@ -22,7 +22,7 @@ export default lab({
 })`,
     'checks.ts': `import { eventually } from 'orrery'
 export default [eventually('Every order is reserved', (run) =>
-  run.table('stock', 'reservations').length === ${orders})]`,
+  run.table('stock', 'reservations').length === ${orders} ? [] : { because: 'One is missing.' })]`,
     'services/shop.ts': shop,
     'services/stock.ts': stock,
   }

@@ -1,15 +1,15 @@
 /** The simulation thread of a lab process. It handles one command at a time. */
 import { parentPort, workerData } from 'node:worker_threads'
 import { listVariantNames } from '../app/lab/lab-files.ts'
-import type { LabProcessCommand, LabProcessReport } from '../app/protocol/messages.ts'
-import { isProblem, loadLabDefinition } from './simulation/compile-lab.ts'
+import type { LabProcessCommand, LabProcessReport } from '../app/protocol/lab-process-messages.ts'
+import { isRunProblem, loadLabDefinition } from './simulation/compile-lab.ts'
 import { gradeExerciseSubmission } from './simulation/grade-exercise.ts'
 import type { SimulationThreadData, SimulationThreadMessage } from './simulation/messages.ts'
 import { SimulationRunner } from './simulation/simulation-runner.ts'
 import { executeSingleRun } from './simulation/single-run.ts'
 import { executeSweep } from './simulation/sweep/run-sweep.ts'
 import { WarmUpScheduler } from './simulation/warm-up.ts'
-import { runOnThreads } from './threads/run.ts'
+import { runOnThreads } from './threads/run-on-threads.ts'
 
 const port = parentPort!
 const post = (message: SimulationThreadMessage): void => port.postMessage(message)
@@ -40,7 +40,7 @@ async function handleCommand(command: Exclude<LabProcessCommand, { type: 'stop' 
     case 'describe': {
       const { run, lab } = command
       const definition = loadLabDefinition(runner.realm, lab)
-      if (isProblem(definition)) report({ type: 'described', run, lab: null, error: definition })
+      if (isRunProblem(definition)) report({ type: 'described', run, lab: null, error: definition })
       else {
         const description = runner.realm.api.describeLab(definition, listVariantNames(lab.files))
         const solutions = definition.exercises.map(({ id, solution, answer = '' }) => {

@@ -1,6 +1,6 @@
 /** Builds the table that compares the costs of two runs. */
-import type { MetricTotal } from '../protocol/run.ts'
-import type { CostCounter, RunCosts } from './costs.ts'
+import type { MetricTotal } from '../protocol/run-types.ts'
+import type { RunCostCounter, RunCosts } from './run-costs.ts'
 
 export interface CostTableRow {
   readonly group: CostTableGroup
@@ -16,25 +16,28 @@ export interface CostTableRow {
 /** A section of the table. */
 export type CostTableGroup = 'Messages' | 'Database' | 'Trouble' | 'Seen by loads' | 'Run'
 
-const countRows: readonly (readonly [group: CostTableGroup, count: CostCounter, label: string])[] =
-  [
-    ['Messages', 'requests', 'Requests of loads'],
-    ['Messages', 'calls', 'Calls'],
-    ['Messages', 'publishes', 'Messages published'],
-    ['Messages', 'deliveries', 'Messages delivered'],
-    ['Database', 'statements', 'SQL statements'],
-    ['Database', 'rows', 'Rows read or written'],
-    ['Database', 'transactions', 'Transactions begun'],
-    ['Trouble', 'retries', 'Calls made again'],
-    ['Trouble', 'redeliveries', 'Messages delivered again'],
-    ['Trouble', 'timeouts', 'Calls timed out'],
-    ['Trouble', 'failedCalls', 'Calls refused, lost or failed'],
-    ['Trouble', 'thrown', 'Handlers that threw'],
-    ['Trouble', 'refused', 'Statements refused'],
-    ['Trouble', 'deadLetters', 'Messages put aside'],
-    ['Trouble', 'lost', 'Messages lost under way'],
-    ['Trouble', 'crashes', 'Crashes'],
-  ]
+const countRows: readonly (readonly [
+  group: CostTableGroup,
+  count: RunCostCounter,
+  label: string,
+])[] = [
+  ['Messages', 'requests', 'Requests of loads'],
+  ['Messages', 'calls', 'Calls'],
+  ['Messages', 'publishes', 'Messages published'],
+  ['Messages', 'deliveries', 'Messages delivered'],
+  ['Database', 'statements', 'SQL statements'],
+  ['Database', 'rows', 'Rows read or written'],
+  ['Database', 'transactions', 'Transactions begun'],
+  ['Trouble', 'retries', 'Calls made again'],
+  ['Trouble', 'redeliveries', 'Messages delivered again'],
+  ['Trouble', 'timeouts', 'Calls timed out'],
+  ['Trouble', 'failedCalls', 'Calls refused, lost or failed'],
+  ['Trouble', 'thrown', 'Handlers that threw'],
+  ['Trouble', 'refused', 'Statements refused'],
+  ['Trouble', 'deadLetters', 'Messages put aside'],
+  ['Trouble', 'lost', 'Messages lost under way'],
+  ['Trouble', 'crashes', 'Crashes'],
+]
 
 type LoadMetric = keyof MetricTotal | 'failed'
 const loadMetricRows: readonly (readonly [
@@ -60,10 +63,10 @@ export function buildCostTable(a: RunCosts, b: RunCosts): CostTableRow[] {
     if (group === 'Database' && count === 'statements') lines.push(...buildLinkLines(a, b))
     lines.push(...buildCountLines(group, label, a.counts.get(count), b.counts.get(count)))
   }
-  const loads = new Set([...a.seen.keys(), ...b.seen.keys()])
+  const loads = new Set([...a.loadTotals.keys(), ...b.loadTotals.keys()])
   for (const load of loads) {
     for (const [label, unit, field] of loadMetricRows) {
-      const value = (costs: RunCosts) => costs.seen.get(load)?.[field] ?? null
+      const value = (costs: RunCosts) => costs.loadTotals.get(load)?.[field] ?? null
       if (field === 'failed' && !value(a) && !value(b)) continue
       lines.push({ group: 'Seen by loads', label, unit, of: load, a: value(a), b: value(b) })
     }

@@ -1,14 +1,14 @@
 /** Exports a run's trace, metric series, metric totals, and tables as CSV. */
-import type { MetricTotal } from '../protocol/run.ts'
+import type { MetricTotal } from '../protocol/run-types.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { TableSnapshot } from '../trace/indexes/table-history.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { type CsvCell, writeCsvChunks } from './csv.ts'
-import { stringifyLosslessJson } from './json.ts'
+import { stringifyLosslessJson } from './lossless-json.ts'
 
 export interface CsvFile {
   readonly name: string
-  readonly pieces: Iterable<string>
+  readonly chunks: Iterable<string>
 }
 
 /** Writes every row of the trace, with payloads as JSON. */
@@ -81,6 +81,6 @@ export function writeTableCsv(table: Pick<TableSnapshot, 'columns' | 'slots'>): 
 export function createTableCsvFiles(tables: readonly TableSnapshot[]): CsvFile[] {
   return tables.map((table) => ({
     name: `${table.service}.${table.table}.csv`,
-    pieces: writeTableCsv(table),
+    chunks: writeTableCsv(table),
   }))
 }

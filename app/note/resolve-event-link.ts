@@ -1,25 +1,25 @@
 /** Resolves a lesson's event links to rows of a trace. */
-import { formatList, suggestAlternatives } from '../lab/suggestions.ts'
+import { formatList, suggestAlternatives } from '../lab/name-suggestions.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import type { RunResult } from '../protocol/run.ts'
+import type { RunResult } from '../protocol/run-types.ts'
 import { EventKind, type EventKindCode } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import {
   createStateSelector,
+  defaultLinkTargetFaultKinds,
+  defaultLinkTargetRequestKinds,
   type EventSelector,
-  entryFaultKinds,
-  entryRequestKinds,
   eventSelectors,
 } from './event-selectors.ts'
 import type { RunReference } from './link-syntax.ts'
-import { findCheckByPrefix } from './resolve-number.ts'
+import { findCheckByPrefix } from './resolve-live-number.ts'
 
 /** A link to an event of a run, such as `[killed](@crash:order)`. */
 export interface EventLink {
   /** Null if the text has not named a run yet. */
   readonly run: RunReference | null
   /** A selector such as `crash:order,2`. If it is empty, {@link findEntryRow} chooses the event. */
-  readonly what: string
+  readonly selector: string
   /** The pane to show, which is taken from the link's title. */
   readonly pane: string | null
   /** The previous link to the same run in the same paragraph. */
@@ -79,17 +79,18 @@ function findExecutionRow(trace: TraceReader, row: number): number {
 }
 
 function findSelectedRow(
-  { what, after }: EventLink,
+  { selector, after }: EventLink,
   from: Cursor,
   lab: LabChecks,
   run: TracedRun,
 ): EventLinkResolution {
   const { trace } = run
-  if (what === '') return findEntryRow(trace)
-  if (what === 'end') return trace.count
-  if (what.startsWith('check:')) return findWitnessRow(what.slice('check:'.length), lab, run)
-  const counted = /^(.*),(\d+)$/.exec(what)
-  const [, selectorText = what, count] = counted ?? []
+  if (selector === '') return findEntryRow(trace)
+  if (selector === 'end') return trace.count
+  if (selector.startsWith('check:'))
+    return findWitnessRow(selector.slice('check:'.length), lab, run)
+  const counted = /^(.*),(\d+)$/.exec(selector)
+  const [, selectorText = selector, count] = counted ?? []
   const parsed = parseSelector(selectorText)
   if (typeof parsed === 'string') return parsed
   const rows = findMatchingRows(trace, parsed)
@@ -97,7 +98,7 @@ function findSelectedRow(
   if (count !== undefined) {
     return (
       rows[Number(count) - 1] ??
-      `\`${what}\` does not occur: the number of matching events is ${rows.length}.`
+      `\`${selector}\` does not occur: the number of matching events is ${rows.length}.`
     )
   }
   const next = rows.filter((row) => row > from.row)
@@ -117,7 +118,7 @@ function computeCursor(link: EventLink | null, lab: LabChecks, run: TracedRun): 
 
 /** Returns the request that an event belongs to. An external call is its own request. */
 function getRequestRow(trace: TraceReader, row: number): number {
-  return trace.request(row) || (entryRequestKinds.includes(trace.kind(row)) ? row : 0)
+  return trace.request(row) || (defaultLinkTargetRequestKinds.includes(trace.kind(row)) ? row : 0)
 }
 
 /** A selector and its target. A null target matches any name. */
@@ -175,10 +176,10 @@ function getRowsByKind(trace: TraceReader, kinds: readonly EventKindCode[]): rea
  * setup. Without such a fault, returns the deepest point of the first request.
  */
 function findEntryRow(trace: TraceReader): EventLinkResolution {
-  const requests = getRowsByKind(trace, entryRequestKinds)
+  const requests = getRowsByKind(trace, defaultLinkTargetRequestKinds)
   const fromOutside = requests.find((row) => trace.lane(trace.instance(row)).kind === 'load')
   const first = fromOutside ?? requests[0]
-  const faults = getRowsByKind(trace, entryFaultKinds)
+  const faults = getRowsByKind(trace, defaultLinkTargetFaultKinds)
   if (first === undefined) return faults[0] ?? 'This run has no fault or request to link to.'
   return faults.find((row) => row > first) ?? findDeepestRow(trace, first)
 }
@@ -241,7 +242,7 @@ function describeNoMatch(
   return `${never}: ${suggestAlternatives(target, [...seen])}`
 }
 
-function describeEarlierMatch(selectorText: string, { what }: EventLink): string {
-  const link = what === '' ? 'the run’s first fault' : `\`${what}\``
+function describeEarlierMatch(selectorText: string, { selector }: EventLink): string {
+  const link = selector === '' ? 'the run’s first fault' : `\`${selector}\``
   return `\`${selectorText}\` occurs only before the previous link, ${link}. Reorder the links, or select an occurrence by number (\`${selectorText},1\`).`
 }

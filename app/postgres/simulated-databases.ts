@@ -1,33 +1,33 @@
-import type { DatabasePort } from '../engine/database-port.ts'
+import type { SimulationDatabaseApi } from '../engine/database-interface.ts'
 import { formatFileAndLine, locateLine } from '../engine/error-location.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
-import { ActionCode } from '../engine/scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../engine/scheduler/event.ts'
+import { ScheduledActionCode } from '../engine/scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
-import type { RunWarning } from '../protocol/run.ts'
+import type { RunWarning } from '../protocol/run-types.ts'
 import { EventKind, type TableRowChange } from '../trace/format.ts'
-import { DatabaseClients, type DatabaseEntry } from './clients.ts'
-import {
-  type ConnectionLossListener,
-  createConnectResult,
-  type DatabaseDriverPort,
-} from './driver-port.ts'
-import { DatabaseActor } from './embedded/actor.ts'
-import { FinalTableReader } from './final-tables.ts'
 import {
   connectionLostError,
   crashedDuringStatementError,
   crashedDuringTransactionError,
   DatabaseHealth,
   databaseDownError,
-} from './health.ts'
+} from './database-fault-state.ts'
+import {
+  type ConnectionLossListener,
+  createConnectResult,
+  type DatabaseDriverPort,
+} from './driver-port.ts'
+import { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
+import { EndOfRunTableReader } from './end-of-run-tables.ts'
+import { DatabaseClients, type DatabaseWithFaultState } from './instance-database-clients.ts'
 import {
   getStatementName,
   type PendingStatement,
   type StatementRequest,
 } from './pending-statement.ts'
 import type { PreparedDatabase } from './prepared-database.ts'
-import { ServerDatabaseActor } from './server/actor.ts'
+import { ServerDatabaseActor } from './server/simulated-database.ts'
 import {
   abandonDatabaseJob,
   type CommittedRowChange,
@@ -70,7 +70,7 @@ const maxTracedRows = 1_000
  */
 export class SimulatedDatabases
   implements
-    DatabasePort,
+    SimulationDatabaseApi,
     DatabaseDriverPort,
     DatabaseActorHost<PendingStatement>,
     DatabaseTimeoutHost<PendingStatement>
@@ -78,9 +78,9 @@ export class SimulatedDatabases
   readonly timers: DatabaseTimeoutHost<PendingStatement> = this
   readonly changes: TableRowChange[] = []
   readonly #sim: SimulationContext
-  readonly #databases = new Map<string, DatabaseEntry>()
+  readonly #databases = new Map<string, DatabaseWithFaultState>()
   /** The contents of the tables at the end of the run. */
-  readonly finalTables = new FinalTableReader()
+  readonly finalTables = new EndOfRunTableReader()
   readonly #clients: DatabaseClients
   readonly #linkUs: number
   readonly #prepared: readonly PreparedDatabase[]
@@ -95,16 +95,16 @@ export class SimulatedDatabases
       const actorOptions = { dates: Date, isShared, history, costs, owners, services }
       const actor =
         server === undefined
-          ? new DatabaseActor<PendingStatement>(port, this, actorOptions)
+          ? new EmbeddedDatabaseActor<PendingStatement>(port, this, actorOptions)
           : new ServerDatabaseActor<PendingStatement>(server, port, this, state, actorOptions)
-      if (actor instanceof DatabaseActor) actor.reset(state)
+      if (actor instanceof EmbeddedDatabaseActor) actor.reset(state)
       this.#databases.set(name, { actor, health: new DatabaseHealth() })
       this.finalTables.add(services, actor)
     }
   }
 
   /** Sends a statement from an instance to its service's database. */
-  ask(
+  sendStatement(
     instance: ServiceInstance,
     request: StatementRequest,
     resolve: (result: QueryResult) => void,
@@ -114,9 +114,17 @@ export class SimulatedDatabases
     const nameId = sim.recorder.nameOf(getStatementName(request))
     const { lane } = instance
     const row = sim.record(EventKind.query, lane, 0, nameId, request.line, sim.span, sim.request, 0)
-    if (request.shown !== undefined) sim.payload(request.shown)
+    if (request.tracedParams !== undefined) sim.payload(request.tracedParams)
     const job = this.#clients.addPending(instance, request, nameId, row, resolve, reject)
-    sim.agenda.add(sim.now + this.#linkUs, ActionCode.statement, null, job, null, row, job.request)
+    sim.scheduler.add(
+      sim.now + this.#linkUs,
+      ScheduledActionCode.statement,
+      null,
+      job,
+      null,
+      row,
+      job.request,
+    )
   }
 
   onStatement(event: ScheduledEvent): boolean {
@@ -128,7 +136,7 @@ export class SimulatedDatabases
     }
     // This event is the timeout of a wait, which may already have ended.
     if (event.value !== null) {
-      if (job.database instanceof DatabaseActor && job.database.blockedBy(job) !== null) {
+      if (job.database instanceof EmbeddedDatabaseActor && job.database.blockedBy(job) !== null) {
         job.database.failWaitingJob(job, event.value === 'own' ? activeTransaction : undefined)
       }
       return false
@@ -145,7 +153,7 @@ export class SimulatedDatabases
     if (job.control === 'connect') {
       job.result = createConnectResult()
       this.executed(job)
-      this.answer(job)
+      this.respond(job)
       return false
     }
     job.database.arrive(job)
@@ -153,10 +161,10 @@ export class SimulatedDatabases
     if (holder === null) return false
     const isOwn =
       holder.session.sharesInstanceWith(job.session) && this.#openers.get(holder) === job.request
-    const { now, agenda } = this.#sim
+    const { now, scheduler } = this.#sim
     const until = now + (isOwn ? ownLockTimeoutUs : lockTimeoutUs)
     const timerKind = isOwn ? 'own' : 'other'
-    agenda.add(until, ActionCode.statement, null, job, timerKind, job.row, job.request)
+    scheduler.add(until, ScheduledActionCode.statement, null, job, timerKind, job.row, job.request)
     return false
   }
   readonly #openers = new WeakMap<DbTransaction, number>()
@@ -220,7 +228,7 @@ export class SimulatedDatabases
     return true
   }
 
-  onGone(event: ScheduledEvent): boolean {
+  onConnectionClosed(event: ScheduledEvent): boolean {
     const job = event.subject as PendingStatement
     if (job.health.deferIfPaused(event)) return false
     this.#closeAtDatabase(job)
@@ -242,7 +250,15 @@ export class SimulatedDatabases
   #sendDisconnect(job: PendingStatement): void {
     // The disconnect has the same latency and is scheduled later, so it arrives after all earlier
     // statements.
-    this.#sim.agenda.add(this.#sim.now + this.#linkUs, ActionCode.gone, null, job, null, job.row, 0)
+    this.#sim.scheduler.add(
+      this.#sim.now + this.#linkUs,
+      ScheduledActionCode.gone,
+      null,
+      job,
+      null,
+      job.row,
+      0,
+    )
   }
 
   /** Finds a database by its name, or by the name of a service that uses it. */
@@ -286,14 +302,14 @@ export class SimulatedDatabases
     row: number,
   ): void {
     const notice = this.#clients.createLossNotice(instance, session, error, row)
-    if (notice !== null) this.answer(notice)
+    if (notice !== null) this.respond(notice)
   }
 
   wipe(name: string, row: number): void {
     this.abortConnections(name, row)
     const { port, state, name: databaseName } = this.#findDatabase(name)!
     const { actor } = this.#databases.get(databaseName)!
-    if (!(actor instanceof DatabaseActor) || !port.rewind(this.#sim.now)) {
+    if (!(actor instanceof EmbeddedDatabaseActor) || !port.rewind(this.#sim.now)) {
       const message = `Cannot simulate the loss of the disk of ${name}, because its database is too large to restore or runs on a PostgreSQL server. Use a smaller embedded database, or a crash that keeps the disk.`
       this.#sim.end({ code: 'database', message })
       return
@@ -305,7 +321,7 @@ export class SimulatedDatabases
   #reject(job: PendingStatement, error: DatabaseErrorFields): void {
     abandonDatabaseJob(job)
     this.#clients.markAnswered(job)
-    this.answer({ ...job, result: null, error })
+    this.respond({ ...job, result: null, error })
     // Any later response from the server is discarded.
     job.isAnswered = true
   }
@@ -320,11 +336,13 @@ export class SimulatedDatabases
   }
 
   isStandby(instance: ServiceInstance): boolean {
-    return [...this.#clients.waiting(instance)].some((job) => job.database.isAsleep(job))
+    return [...this.#clients.waiting(instance)].some((job) =>
+      job.database.isWaitingForAdvisoryLock(job),
+    )
   }
 
   listWarnings(endUs: number): RunWarning[] {
-    return [...this.#databases.values()].flatMap(({ actor }) => actor.remarks(endUs))
+    return [...this.#databases.values()].flatMap(({ actor }) => actor.getWarnings(endUs))
   }
 
   nowUs(): number {
@@ -352,10 +370,10 @@ export class SimulatedDatabases
 
   finishAfter(costUs: number, job: PendingStatement): void {
     const sim = this.#sim
-    const us = Math.round(costUs * job.instance.slowness * job.health.slowness)
-    sim.agenda.add(
+    const us = Math.round(costUs * job.instance.slowdownFactor * job.health.slowdownFactor)
+    sim.scheduler.add(
       sim.now + us,
-      ActionCode.finished,
+      ScheduledActionCode.finished,
       null,
       job,
       null,
@@ -365,12 +383,20 @@ export class SimulatedDatabases
   }
 
   expireAfter(us: number, job: PendingStatement): void {
-    const { agenda, now } = this.#sim
-    agenda.add(now + us, ActionCode.statement, null, job, sessionTimer, job.row, job.request)
+    const { scheduler, now } = this.#sim
+    scheduler.add(
+      now + us,
+      ScheduledActionCode.statement,
+      null,
+      job,
+      sessionTimer,
+      job.row,
+      job.request,
+    )
   }
 
-  slownessOf({ instance, health }: PendingStatement): number {
-    return instance.slowness * health.slowness
+  getSlowdownFactor({ instance, health }: PendingStatement): number {
+    return instance.slowdownFactor * health.slowdownFactor
   }
 
   createRollback(job: PendingStatement): PendingStatement {
@@ -378,14 +404,14 @@ export class SimulatedDatabases
     return { ...job, control: 'gone', sql: '', params: null, transaction: null, nameId }
   }
 
-  answer(job: PendingStatement): void {
+  respond(job: PendingStatement): void {
     if (job.isAnswered) return
     job.isAnswered = true
     const sim = this.#sim
     const { instance, request } = job
-    sim.agenda.add(
+    sim.scheduler.add(
       sim.now + this.#linkUs,
-      ActionCode.answer,
+      ScheduledActionCode.answer,
       instance,
       job,
       null,

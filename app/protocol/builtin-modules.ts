@@ -9,6 +9,7 @@ export interface BuiltinModuleInfo {
 
 /** The keys are import specifiers without the `node:` prefix. */
 export const builtinModules = {
+  '@hono/node-server': { requires: [] },
   assert: { requires: [] },
   'assert/strict': { requires: ['assert'] },
   async_hooks: { requires: [] },

@@ -1,7 +1,7 @@
 /** Parses a replay file. The file is untrusted, so every defect produces an error message. */
 import { z } from 'zod'
 import { parseLenientJson } from '../formats/lenient-json.ts'
-import { formatList } from '../lab/suggestions.ts'
+import { formatList } from '../lab/name-suggestions.ts'
 import {
   codeFileNameSchema,
   faultSchema,
@@ -10,8 +10,8 @@ import {
   seedSchema,
   sourceTextSchema,
   variantIdSchema,
-} from '../protocol/schemas.ts'
-import { maxReplayCharacters, type Replay, replayFormatVersion } from './replay.ts'
+} from '../protocol/input-schemas.ts'
+import { maxReplayCharacters, type Replay, replayFormatVersion } from './replay-format.ts'
 
 const name = z.string().min(1).max(100)
 const digest = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))
@@ -77,7 +77,10 @@ const expectedFormats = new Map([
   ['lab', 'a lab\'s ID of up to 64 lowercase letters, digits, and hyphens, such as "pagination"'],
   ['variant', 'a name of up to 64 lowercase letters, digits, and hyphens, such as "pattern"'],
   ['shipped', '16 lowercase hexadecimal digits'],
-  ['libraries', 'a package name with a version such as "9.0.0" and a hash of 16 hexadecimal digits'],
+  [
+    'libraries',
+    'a package name with a version such as "9.0.0" and a hash of 16 hexadecimal digits',
+  ],
   ['fingerprint', '64 lowercase hexadecimal digits'],
   ['batches', '16 lowercase hexadecimal digits'],
   ['rows', 'a line of up to 100 Base64 characters'],

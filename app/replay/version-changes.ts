@@ -1,10 +1,10 @@
 /** Explains why a replay from another version of Orrery produces a different run. */
-import type { RunResult } from '../protocol/run.ts'
+import type { RunResult } from '../protocol/run-types.ts'
 import { EventKind } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { describeLibraryChanges } from './library-changes.ts'
-import { type Replay, simulationVersion } from './replay.ts'
-import type { ReplayVerdict } from './verdict.ts'
+import { type Replay, simulationVersion } from './replay-format.ts'
+import type { ReplayVerdict } from './verify-replay.ts'
 
 interface Correction {
   /** The first simulation version that includes the correction. */
@@ -70,7 +70,7 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
  * Describes the changed libraries and the corrections that can explain the difference. Returns null
  * if there are none or the runs are identical. `recorded` is null if the file contains no events.
  */
-export function explainVersionDivergence(
+export function explainReplayVersionDivergence(
   { simulation, libraries }: Pick<Replay, 'simulation' | 'libraries'>,
   recorded: TraceReader | null,
   verdict: ReplayVerdict,

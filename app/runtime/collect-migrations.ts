@@ -1,17 +1,17 @@
-import { type DatabasePort, getTableOwnerName } from '../engine/database-port.ts'
+import { getTableOwnerName, type SimulationDatabaseApi } from '../engine/database-interface.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
-import type { RecorderPorts } from '../engine/recording/recorder-types.ts'
-import type { ScheduledEvent } from '../engine/scheduler/event.ts'
+import type { TraceRecorderCallbacks } from '../engine/recording/trace-recorder-types.ts'
+import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import { createConnectResult } from '../postgres/driver-port.ts'
 import type { ServiceMigration } from '../postgres/prepared-database.ts'
 import { decodePositionLine } from '../trace/source-lines.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
 import { RunSession } from './run-session.ts'
 
-const createNoopPorts = (bytes: (size: number) => ArrayBufferLike): RecorderPorts => ({
+const createNoopPorts = (bytes: (size: number) => ArrayBufferLike): TraceRecorderCallbacks => ({
   allocate: (_kind, size) => bytes(size),
-  named: () => {},
-  joined: () => {},
+  onNameAdded: () => {},
+  onLaneAdded: () => {},
 })
 
 /**
@@ -33,7 +33,7 @@ export function startMigrationDiscovery(
     header: recording?.header ?? new Float64Array(8),
     bootOnly: true,
     databases: () =>
-      new MigrationCollector(migrations, parts.moduleLines) as unknown as DatabasePort,
+      new MigrationCollector(migrations, parts.moduleLines) as unknown as SimulationDatabaseApi,
   })
   return { session, migrations }
 }
@@ -47,7 +47,7 @@ class MigrationCollector {
     this.#moduleLines = moduleLines
     this.#migrations = migrations
   }
-  ask(
+  sendStatement(
     instance: ServiceInstance,
     statement: { control: string; sql: string; line: number },
     resolve: (result: unknown) => void,

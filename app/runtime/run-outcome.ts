@@ -1,11 +1,11 @@
-import type { TargetMeasurement } from '../protocol/exercise.ts'
+import type { ExerciseTargetMeasurement } from '../protocol/exercise-types.ts'
 import type {
   CheckResult,
   MetricTotal,
   RunActivity,
   RunProblem,
   RunWarning,
-} from '../protocol/run.ts'
+} from '../protocol/run-types.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { CheckQueryExecutor } from './checks/sql-check.ts'
@@ -15,9 +15,9 @@ export interface RunEvaluationOptions {
   /** The ID of an exercise whose check is also evaluated. */
   readonly exercise?: string | undefined
   /** Executes the queries of SQL checks. */
-  readonly ask?: CheckQueryExecutor | undefined
+  readonly executeQuery?: CheckQueryExecutor | undefined
   /** Called before each check is evaluated. */
-  readonly doing?: (what: RunActivity) => void
+  readonly onActivity?: (what: RunActivity) => void
 }
 
 /** The results of a finished run. */
@@ -34,5 +34,5 @@ export interface FinishedRunOutcome {
   readonly idleFaults: readonly Fault[]
   readonly remarks: readonly RunWarning[]
   /** The measurements for the targets of the graded exercise. Absent if there are no targets. */
-  readonly measured?: readonly TargetMeasurement[]
+  readonly measured?: readonly ExerciseTargetMeasurement[]
 }

@@ -1,22 +1,25 @@
-import type { DatabasePort } from '../engine/database-port.ts'
+import type { SimulationDatabaseApi } from '../engine/database-interface.ts'
 import { locateLine, setModuleLines } from '../engine/error-location.ts'
 import { enableDeliveryOrderLog } from '../engine/faults/reordering.ts'
-import { findUntriggeredFaults } from '../engine/faults/unmatched-faults.ts'
+import { findUntriggeredFaults } from '../engine/faults/untriggered-faults.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import { TraceRecorder } from '../engine/recording/recorder.ts'
-import type { RecorderOptions, RecorderPorts } from '../engine/recording/recorder-types.ts'
-import { explainQueuedCall } from '../engine/rpc/startup-hints.ts'
+import type {
+  TraceRecorderCallbacks,
+  TraceRecorderOptions,
+} from '../engine/recording/trace-recorder-types.ts'
+import { explainCallQueuedDuringStartup } from '../engine/rpc/startup-error-hints.ts'
 import { Simulation } from '../engine/simulation.ts'
 import type {
   SimulatedServiceConfig,
   SimulationConfig,
-  SimulationPorts,
+  SimulationDependencies,
 } from '../engine/simulation-config.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
-import { measureTargets } from '../exercise/targets.ts'
+import { measureExerciseTargets } from '../exercise/metric-targets.ts'
 import { listServiceVersions } from '../lab/lab-files.ts'
-import type { RunProblem } from '../protocol/run.ts'
+import type { RunProblem } from '../protocol/run-types.ts'
 import type { Check, Fault, Load } from '../sdk/orrery.d.ts'
 import type { TraceLane } from '../trace/format.ts'
 import { TraceReader } from '../trace/reader.ts'
@@ -25,10 +28,10 @@ import {
   type CheckEvaluationContext,
   evaluateCheck,
   evaluateRunMeasurement,
-  formatTraceEnd,
+  formatTraceTruncationPoint,
 } from './checks/evaluate-check.ts'
+import type { DataBeyondTruncatedTrace } from './checks/merge-untraced-requests.ts'
 import { createRunView, type RunMetricData, type RunViewInput } from './checks/run-view.ts'
-import type { TruncatedTraceRemainder } from './checks/untraced-request.ts'
 import {
   enterLabContext,
   nativePromiseThen,
@@ -52,25 +55,28 @@ import {
   resolveServiceCores,
   resolveServiceDatabase,
 } from './service-resources.ts'
-import { resolveTopicPlans } from './topic-config.ts'
-import { validateRunTargets } from './validate-targets.ts'
+import { resolveTopicConfigs } from './topic-config.ts'
+import { validateRunTargets } from './validate-run-targets.ts'
 
 export interface RunSessionInput extends RunInputs {
-  readonly recording: RecorderOptions
-  readonly ports: RecorderPorts
+  readonly recording: TraceRecorderOptions
+  readonly ports: TraceRecorderCallbacks
   readonly header: Float64Array
-  readonly databases: ((sim: SimulationContext) => DatabasePort) | null
+  readonly databases: ((sim: SimulationContext) => SimulationDatabaseApi) | null
   /** Starts only the services, without load or faults. */
   readonly bootOnly?: boolean
   /** Creates the simulation when another host, such as the threads host, executes the run. */
-  readonly make?: (plan: SimulationConfig, ports: Omit<SimulationPorts, 'recorder'>) => Simulation
+  readonly createSimulation?: (
+    plan: SimulationConfig,
+    ports: Omit<SimulationDependencies, 'recorder'>,
+  ) => Simulation
 }
 
 /**
  * The number of loop iterations and awaits allowed per event, which take about one second of real
  * time. They are counted instead of timed so that the same code ends the same way on every machine.
  */
-export const perEventBudgets = { turns: 100_000_000, awaits: 1_000_000 }
+export const perEventExecutionLimits = { turns: 100_000_000, awaits: 1_000_000 }
 
 /**
  * One run inside the realm, from a lab definition and compiled services to check results and
@@ -105,18 +111,18 @@ export class RunSession {
       // A run without a fingerprint belongs to a sweep, which shows no charts.
       isCharted:
         input.recording.hash !== null ||
-        input.make !== undefined ||
+        input.createSimulation !== undefined ||
         input.keepsMetrics === true ||
-        definition.asksMetrics,
+        definition.mayReadMetrics,
       services: this.#planServices(),
-      topics: resolveTopicPlans(definition, this.knobs),
+      topics: resolveTopicConfigs(definition, this.knobs),
       links: definition.spec.links ?? [],
       loads: input.bootOnly ? [] : this.#resolveList<Load>(scenario.load),
       faults: input.bootOnly ? [] : [...scenarioFaults, ...input.faults],
       limits,
-      budgets: perEventBudgets,
+      budgets: perEventExecutionLimits,
     }
-    validateRunTargets(definition.id, plan, input.make !== undefined)
+    validateRunTargets(definition.id, plan, input.createSimulation !== undefined)
     this.faults = plan.faults
     const { header, databases } = input
     const ports = {
@@ -127,7 +133,7 @@ export class RunSession {
     }
     const recording = { ...input.recording, moduleLines: input.moduleLines }
     this.sim =
-      input.make?.(plan, ports) ??
+      input.createSimulation?.(plan, ports) ??
       new Simulation(plan, { recorder: new TraceRecorder(recording, input.ports), ...ports })
     this.lanes = this.sim.recorder.lanes
     setActiveSimulation(this.sim)
@@ -148,7 +154,7 @@ export class RunSession {
           `Service '${name}' has no source file. Create services/${name}.ts.`,
         )
       }
-      const { replicas = 1, restartAfterMs, startMs = 0, places = [] } = spec
+      const { replicas = 1, restartAfterMs, startMs = 0, places: regions = [] } = spec
       return {
         name,
         replicas: typeof replicas === 'function' ? replicas(this.knobs) : replicas,
@@ -157,7 +163,8 @@ export class RunSession {
         restartAfterUs: restartAfterMs === undefined ? -1 : msToUs(restartAfterMs),
         startUs: msToUs(typeof startMs === 'function' ? startMs(this.knobs) : startMs),
         cores: resolveServiceCores(name, spec, this.knobs),
-        places,
+        regions,
+        routes: spec.routes ?? [],
         versions: listServiceVersions(Object.keys(services), name),
         boot: (instance: ServiceInstance) => {
           const module = services[instance.program]!
@@ -165,8 +172,8 @@ export class RunSession {
           if (module.program !== undefined) {
             return runLinkedProgram(this.sim, instance, module, makeFunction, getBinding)
           }
-          const { run, words } = loadServiceModule(module, makeFunction)
-          return run(...words.map(getBinding))
+          const { run, sdkNames } = loadServiceModule(module, makeFunction)
+          return run(...sdkNames.map(getBinding))
         },
       }
     })
@@ -174,8 +181,8 @@ export class RunSession {
 
   /** Whether the top-level code of every instance has finished. */
   get ready(): boolean {
-    for (const { instance, standing } of this.sim.deployment.replicas.values())
-      if (standing === 'deployed' && !instance.ready) return false
+    for (const { instance, status } of this.sim.deployment.replicas.values())
+      if (status === 'deployed' && !instance.ready) return false
     return true
   }
 
@@ -185,10 +192,11 @@ export class RunSession {
       if (instance.ready || !instance.alive) continue
       const { file, line } = locateLine(instance.program, instance.line)
       // On the threads host, a restarted instance may not have had time to start.
-      if (line === 0 && instance.replica.lives > 1) continue
+      if (line === 0 && instance.replica.incarnationCount > 1) continue
       if (this.sim.databases?.isStandby(instance)) continue
       const blocked =
-        this.sim.databases?.blockedBy(instance) || explainQueuedCall(this.sim.deployment, instance)
+        this.sim.databases?.blockedBy(instance) ||
+        explainCallQueuedDuringStartup(this.sim.deployment, instance)
       const explanation = blocked === '' ? '' : ` ${blocked}`
       const message = `${name} never became ready: the await at ${file}:${line} had not finished when the run ended.${explanation}`
       return { code: 'boot', message, file, line, service: service.name }
@@ -202,7 +210,7 @@ export class RunSession {
   }
 
   /** Returns a reader for the recorded trace, or for its first `rows` rows. */
-  reader(rows = this.sim.recorder.kept): TraceReader {
+  reader(rows = this.sim.recorder.storedRows): TraceReader {
     const reader = new TraceReader()
     const { recorder } = this.sim
     reader.chunks.push(...recorder.chunks)
@@ -239,11 +247,11 @@ export class RunSession {
   #prepareEvaluation(
     tables: RunViewInput['tables'],
     measures: RunMetricData,
-    ask: RunEvaluationOptions['ask'] = undefined,
+    executeQuery: RunEvaluationOptions['executeQuery'] = undefined,
   ): CheckEvaluationContext {
     const { sim, knobs } = this
     const reader = this.reader()
-    const rest: TruncatedTraceRemainder = { requests: sim.lateRequests, isMissed: false }
+    const remainder: DataBeyondTruncatedTrace = { requests: sim.lateRequests, isMissed: false }
     const view = createRunView({
       reader,
       tables,
@@ -254,12 +262,23 @@ export class RunSession {
         this.noteMetricsRead()
         return sim.metrics.isEnabled ? measures : null
       },
-      rest: sim.recorder.truncated ? rest : null,
+      remainder: sim.recorder.truncated ? remainder : null,
     })
-    const { count, shown, truncated, isShownWhole } = sim.recorder
-    const cut = truncated ? formatTraceEnd(reader, reader.count, count) : null
-    const cutForSql = isShownWhole ? null : formatTraceEnd(reader, shown, count)
-    return { view, rest, lastEvent: reader.count, cut, cutForSql, ask }
+    const { count, visibleRows, truncated, isFullyVisible } = sim.recorder
+    const truncationPoint = truncated
+      ? formatTraceTruncationPoint(reader, reader.count, count)
+      : null
+    const sqlTruncationPoint = isFullyVisible
+      ? null
+      : formatTraceTruncationPoint(reader, visibleRows, count)
+    return {
+      view,
+      remainder,
+      lastEvent: reader.count,
+      truncationPoint,
+      sqlTruncationPoint,
+      executeQuery,
+    }
   }
 
   /**
@@ -284,26 +303,26 @@ export class RunSession {
   /** Evaluates the checks against the trace and the final tables. */
   finish(
     tables: RunViewInput['tables'],
-    { exercise, ask, doing }: RunEvaluationOptions = {},
+    { exercise, executeQuery, onActivity }: RunEvaluationOptions = {},
   ): FinishedRunOutcome {
     const { sim } = this
     enterLabContext(this.#input.definition)
     const endUs = sim.problem === null ? sim.endUs : sim.now
     const metrics = this.totals()
     const series = sim.metrics.series()
-    const judged = this.#prepareEvaluation(tables, { totals: metrics, series }, ask)
+    const judged = this.#prepareEvaluation(tables, { totals: metrics, series }, executeQuery)
     const checks = sim.problem === null ? this.listApplicableChecks(exercise) : []
     const error = sim.problem ?? this.#findStartupProblem() ?? this.#findUncaughtError()
     return {
       events: sim.recorder.count,
       virtualMs: endUs / 1000,
       checks: checks.flatMap((check) => {
-        doing?.({ what: `the check “${check.name}”`, file: 'checks.ts' })
+        onActivity?.({ what: `the check “${check.name}”`, file: 'checks.ts' })
         return evaluateCheck(check, judged) ?? []
       }),
       metrics,
       series,
-      truncated: !sim.recorder.isShownWhole || sim.problem?.code === 'limit',
+      truncated: !sim.recorder.isFullyVisible || sim.problem?.code === 'limit',
       error,
       uncaught: [...sim.failures.problems.values()],
       idleFaults: this.#findUntriggeredFaults(),
@@ -325,7 +344,7 @@ export class RunSession {
       (candidate) => candidate.id === id && candidate.targets !== undefined,
     )
     if (exercise === undefined || this.sim.problem !== null) return {}
-    return { measured: measureTargets(exercise, view) }
+    return { measured: measureExerciseTargets(exercise, view) }
   }
 
   /**
@@ -333,7 +352,7 @@ export class RunSession {
    * have triggered later. The threads host reports none, because it counts calls elsewhere.
    */
   #findUntriggeredFaults(): Fault[] {
-    const isComplete = this.sim.problem === null && this.#input.make === undefined
+    const isComplete = this.sim.problem === null && this.#input.createSimulation === undefined
     return isComplete ? findUntriggeredFaults(this.sim, this.faults) : []
   }
 

@@ -1,16 +1,17 @@
 /** Converts a lab's lesson, exercises, cards, and code into search documents. */
-import type { AuthoredFlashcard } from '../lab/cards.ts'
+
 import type { GlossaryTerm } from '../lab/glossary.ts'
-import { patternVariant } from '../lab/lab-files.ts'
+import { patternVariantId } from '../lab/lab-files.ts'
+import type { AuthoredFlashcard } from '../lab/parse-flashcards.ts'
 import type { ParsedNote } from '../lab/parse-note.ts'
-import type { MarkdownInline } from '../note/inline-types.ts'
+import type { MarkdownInline } from '../note/markdown-inline-types.ts'
 import {
   extractMarkdownSection,
   type MarkdownBlock,
   parseCardMarkdown,
   parseMarkdownBlocks,
-} from '../note/parse-blocks.ts'
-import { inlinesToPlainText } from '../note/parse-inline.ts'
+} from '../note/parse-markdown-blocks.ts'
+import { inlinesToPlainText } from '../note/parse-markdown-inline.ts'
 import type { SearchDocument } from './search-index.ts'
 
 /** The location that a search hit opens. */
@@ -127,7 +128,7 @@ function createCodeDocuments(lab: string, files: SearchableLab['files']): readon
   return Object.entries(files).flatMap(([path, text]): readonly LabDocument[] => {
     const [, folder, file] = /^([a-z0-9-]+)\/(.+\.ts)$/.exec(path) ?? []
     if (folder === undefined || file === undefined) return []
-    const variant = folder === 'services' ? patternVariant : folder
+    const variant = folder === 'services' ? patternVariantId : folder
     const place = { kind: 'code', lab, variant, file } as const
     return [{ kind: 'code', lab, title: file, text, place }]
   })
@@ -144,25 +145,25 @@ interface Passage {
 function splitIntoPassages(blocks: readonly MarkdownBlock[], title: string): readonly Passage[] {
   let heading = title
   return blocks.flatMap((block): readonly Passage[] => {
-    if (block.kind === 'heading') heading = inlinesToPlainText(block.inside)
+    if (block.kind === 'heading') heading = inlinesToPlainText(block.children)
     return extractLines(block).map((text) => ({ heading, text }))
   })
 }
 
 function extractLines(block: MarkdownBlock): readonly string[] {
-  const line = (inside: readonly MarkdownInline[]) => inlinesToPlainText(inside).trim()
+  const line = (inlines: readonly MarkdownInline[]) => inlinesToPlainText(inlines).trim()
   switch (block.kind) {
     case 'heading':
     case 'paragraph':
-      return [line(block.inside)]
+      return [line(block.children)]
     case 'list':
       return block.items.flat().flatMap(extractLines)
     case 'quote':
       return block.blocks.flatMap(extractLines)
     case 'question':
       return [
-        ...block.asked.flatMap(extractLines),
-        ...block.answers.map(({ inside }) => line(inside)),
+        ...block.prompt.flatMap(extractLines),
+        ...block.answers.map(({ children: inlines }) => line(inlines)),
       ]
     case 'table':
       return block.rows.flat().map(line)

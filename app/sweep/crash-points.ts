@@ -4,7 +4,7 @@ import type { Replica } from '../engine/instances/instance.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 
 /** The virtual time after which a crashed target restarts. */
-export const sweepRestartMs = 300
+export const sweepCrashRestartDelayMs = 300
 
 /** Returns one plan for each side of each SDK call that the replica made. */
 export function planCrashesAtCalls(target: string, { calls }: Replica): (readonly Fault[])[] {
@@ -21,7 +21,9 @@ export const getLegacyCrashTargetName = ({ name, service }: Replica): string =>
 
 const planCrashesAround = (target: string, call: number) =>
   (['before', 'after'] as const).map((side): readonly Fault[] => {
-    return [{ kind: 'crash', target, when: { side, call }, restartAfterMs: sweepRestartMs }]
+    return [
+      { kind: 'crash', target, when: { side, call }, restartAfterMs: sweepCrashRestartDelayMs },
+    ]
   })
 
 /**
@@ -32,7 +34,7 @@ const planCrashesAround = (target: string, call: number) =>
 export function planCrashesAtCallSites(sites: readonly CrashPointSite[]): (readonly Fault[])[] {
   const callsBySite = new Map<string, CrashPointSite[]>()
   for (const site of sites) {
-    const key = `${site.replica.service.name} ${site.line} ${site.word}`
+    const key = `${site.replica.service.name} ${site.line} ${site.sdkFunction}`
     const known = callsBySite.get(key)
     if (known === undefined) callsBySite.set(key, [site])
     else known.push(site)

@@ -5,11 +5,15 @@
 import { isBrokerTarget } from '../engine/faults/broker-outage.ts'
 import type { Replica } from '../engine/instances/instance.ts'
 import type { Simulation } from '../engine/simulation.ts'
-import type { SweepSkipReason, SweepSpec } from '../protocol/sweep.ts'
+import type { SweepSkipReason, SweepSpec } from '../protocol/sweep-types.ts'
 import type { Fault, When } from '../sdk/orrery.d.ts'
+import { databaseTargetPrefix, getUniqueFaultTargetName } from '../trace/fault-target-names.ts'
 import { EventKind, terminatesInstance, traceChunkRows } from '../trace/format.ts'
-import { databaseTargetPrefix, getUniqueTargetName } from '../trace/target-names.ts'
-import { getLegacyCrashTargetName, planCrashesAtCalls, sweepRestartMs } from './crash-points.ts'
+import {
+  getLegacyCrashTargetName,
+  planCrashesAtCalls,
+  sweepCrashRestartDelayMs,
+} from './crash-points.ts'
 
 /** A component and its crash points. */
 export interface CrashTarget {
@@ -63,7 +67,7 @@ export function findCrashTargets(
   for (const replica of replicas) {
     const target = callsOnly
       ? getLegacyCrashTargetName(replica)
-      : getUniqueTargetName(lanes[replica.lane]!, lanes)
+      : getUniqueFaultTargetName(lanes[replica.lane]!, lanes)
     const plans = planCrashesAtCalls(target, replica)
     const points = callsOnly ? [] : instancePoints(activity[replica.lane]!, sim.endUs)
     if (!isSelected(replica.service.name)) exclude(target, 'not-selected')
@@ -71,8 +75,8 @@ export function findCrashTargets(
       exclude(target, callsOnly ? 'calls-only' : 'never-started')
     } else targets.push({ target, plans: plans.concat(plansAt(target, points)), excluded: null })
   }
-  for (const { name, allReplicas: made } of sim.deployment.services.values()) {
-    if (made.length === 0) exclude(name, 'never-started')
+  for (const { name, allReplicas } of sim.deployment.services.values()) {
+    if (allReplicas.length === 0) exclude(name, 'never-started')
   }
 
   /** Databases and the broker can crash only at a time, so their points are times. */
@@ -93,7 +97,7 @@ export function findCrashTargets(
     addServer(`${databaseTargetPrefix}${database}`, users, 'statementsUs')
   }
   // A truncated trace does not show who uses the broker later, so every instance counts then.
-  const isTruncated = sim.recorder.kept < sim.recorder.count
+  const isTruncated = sim.recorder.storedRows < sim.recorder.count
   const clients = replicas.filter(({ lane }) => isTruncated || activity[lane]!.usesBroker)
   if (!isBrokerTarget(sim, 'broker')) {
     if (clients.length > 0) exclude('broker (built in)', 'name-taken')
@@ -129,7 +133,7 @@ function readActivity({ recorder, messaging }: Simulation): Activity[] {
       handlerRow: 0,
     }),
   )
-  for (let row = 1; row <= recorder.kept; row++) {
+  for (let row = 1; row <= recorder.storedRows; row++) {
     const chunk = recorder.chunks[Math.floor((row - 1) / traceChunkRows)]!
     const index = (row - 1) % traceChunkRows
     const kind = chunk.kind[index]!
@@ -186,5 +190,7 @@ function atTime(timeUs: number): When {
 }
 
 function plansAt(target: string, points: readonly When[]): (readonly Fault[])[] {
-  return points.map((when) => [{ kind: 'crash', target, when, restartAfterMs: sweepRestartMs }])
+  return points.map((when) => [
+    { kind: 'crash', target, when, restartAfterMs: sweepCrashRestartDelayMs },
+  ])
 }

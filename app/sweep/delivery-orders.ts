@@ -22,15 +22,15 @@
  */
 import { type DeliveryReorderer, defaultOvertakeTimeoutMs } from '../engine/faults/reordering.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { findDeliveryOrderChoices } from './order-choices.ts'
-import { groupBy, interleave, sampleGroups } from './sampling.ts'
+import { findDeliveryOrderChoices } from './delivery-order-choices.ts'
 import {
   type FaultPlanSource,
   getFaultTargetName,
   type NumberedFaultPlan,
   type SweepPartition,
   type SweepSeedScope,
-} from './schedule.ts'
+} from './fault-schedule.ts'
+import { groupBy, interleave, sampleEvenlyFromGroups } from './sampling.ts'
 
 interface Node {
   readonly faults: readonly Fault[]
@@ -50,7 +50,7 @@ interface Branch {
 }
 
 /** Returns whether the sweep varies the order at this destination. */
-export type DestinationFilter = (to: string) => boolean
+export type DeliveryDestinationFilter = (to: string) => boolean
 
 export interface DeliveryOrderBounds {
   /** The maximum number of overtaken messages in one schedule. */
@@ -60,14 +60,14 @@ export interface DeliveryOrderBounds {
    * timeout.
    */
   readonly withinMs?: number
-  readonly concerns: DestinationFilter
+  readonly includesDestination: DeliveryDestinationFilter
 }
 
 /**
  * Enumerates the orders within a bound. Branches are independent, so the parts of a sweep need no
  * coordination.
  */
-export class DeliveryOrderSource implements FaultPlanSource {
+export class DeliveryOrderPlanSource implements FaultPlanSource {
   pruned = 0
   limited = false
   readonly scope: SweepSeedScope
@@ -95,13 +95,13 @@ export class DeliveryOrderSource implements FaultPlanSource {
     // The baseline order counts toward the limit.
     this.limited = all.length > limit - 1
     const nodes = this.limited
-      ? interleave(sampleGroups([...byTarget.values()], limit - 1, seed))
+      ? interleave(sampleEvenlyFromGroups([...byTarget.values()], limit - 1, seed))
       : all
-    const destinations = new Set(baseline.log!.dues.map(({ way }) => way.to))
+    const destinations = new Set(baseline.log!.dueDeliveries.map(({ route }) => route.to))
     this.scope = {
       targets: [...destinations].map((target) => {
         const points = byTarget.get(target)?.length ?? 0
-        const reason = bounds.concerns(target) ? 'no-alternative' : 'not-selected'
+        const reason = bounds.includesDestination(target) ? 'no-alternative' : 'not-selected'
         return { target, points, excluded: points > 0 ? null : reason }
       }),
       // With a higher bound, further orders become known only as the runs are made.
@@ -160,7 +160,7 @@ export class DeliveryOrderSource implements FaultPlanSource {
 
   /** Returns the schedules that additionally overtake one delivery after the last overtaken one. */
   #expand(node: Node, orders: DeliveryReorderer): { nodes: Node[]; pruned: number } {
-    const { withinMs, concerns } = this.#bounds
+    const { withinMs, includesDestination } = this.#bounds
     const choices = findDeliveryOrderChoices(
       orders.log!,
       (withinMs ?? defaultOvertakeTimeoutMs) * 1000,
@@ -169,10 +169,10 @@ export class DeliveryOrderSource implements FaultPlanSource {
     const nodes: Node[] = []
     let pruned = 0
     for (let last = node.last + 1; last < choices.length; last++) {
-      const { to, nth, least, waiting, elsewhere } = choices[last]!
-      if (!concerns(to)) continue
-      pruned += elsewhere
-      for (let by = least + 1; by <= waiting; by++) {
+      const { to, nth, minOvertakes, waiting, independentDeliveries } = choices[last]!
+      if (!includesDestination(to)) continue
+      pruned += independentDeliveries
+      for (let by = minOvertakes + 1; by <= waiting; by++) {
         const fault = { kind: 'overtake', to, nth, by, ...timeout } as const
         nodes.push({ faults: [...node.faults, fault], last })
       }

@@ -3,24 +3,24 @@ import { SdkCallCrashTriggers } from '../engine/faults/crash.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import type { Simulation } from '../engine/simulation.ts'
-import type { ControlFlags } from './control-flags.ts'
+import type { SharedFaultFlags } from './shared-fault-flags.ts'
 
 /** The details of a crash that are reported to the coordinator. */
 export interface ThreadCrashReport {
-  readonly because: string
+  readonly reason: string
   readonly restartAfterUs: number
   readonly line: number
 }
 
 /** Counts the SDK calls of one instance, using counters that all threads share. */
 export class ThreadCrashPoints extends SdkCallCrashTriggers {
-  readonly #controlFlags: ControlFlags
+  readonly #controlFlags: SharedFaultFlags
   readonly #onCrash: (report: ThreadCrashReport) => void
   #pendingCrash: ThreadCrashReport | null = null
 
   constructor(
     sim: Simulation,
-    controlFlags: ControlFlags,
+    controlFlags: SharedFaultFlags,
     onCrash: (report: ThreadCrashReport) => void,
   ) {
     super(sim)
@@ -40,19 +40,19 @@ export class ThreadCrashPoints extends SdkCallCrashTriggers {
       if (fault.target !== instance.name && fault.target !== instance.service.name) continue
       const { when } = fault
       if (!('side' in when)) continue
-      let because: string
+      let reason: string
       if ('call' in when) {
         if (calls !== when.call) continue
-        because = `${when.side} its SDK call ${when.call}`
+        reason = `${when.side} its SDK call ${when.call}`
       } else {
         if (when.point !== sdkFunction && when.point !== `${sdkFunction}:${detail}`) continue
         const { side, point, nth } = when
-        because = nth === 1 ? `${side} ${point}` : `${side} ${point} ${nth}`
+        reason = nth === 1 ? `${side} ${point}` : `${side} ${point} ${nth}`
       }
       if (!controlFlags.hitCrashPoint(index)) continue
       const { restartAfterMs } = fault
       const restartAfterUs = restartAfterMs === undefined ? -1 : msToUs(restartAfterMs)
-      this.#pendingCrash = { because, restartAfterUs, line }
+      this.#pendingCrash = { reason, restartAfterUs, line }
       if (when.side === 'after') return 2
       this.crashAfterCall(instance)
       return 1

@@ -1,9 +1,9 @@
 /** Runs the engine on the wall clock. Events fire when they are due, and rows record real time. */
 
-import { type DeadlineHolder, ScheduledEvent } from '../engine/scheduler/event.ts'
+import { type OperationWithDeadline, ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import { EventScheduler } from '../engine/scheduler/scheduler.ts'
 import { Simulation } from '../engine/simulation.ts'
-import type { SimulationConfig, SimulationPorts } from '../engine/simulation-config.ts'
+import type { SimulationConfig, SimulationDependencies } from '../engine/simulation-config.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
 
 /** Returns the fractional microseconds since the run started, or 0 before it starts. */
@@ -66,7 +66,7 @@ export class RealTimeScheduler extends EventScheduler {
     us: number,
     action: number,
     owner: unknown,
-    subject: DeadlineHolder,
+    subject: OperationWithDeadline,
     span: number,
     request: number,
   ): void {
@@ -112,17 +112,21 @@ export class RealTimeSimulation extends Simulation {
 
   constructor(
     plan: SimulationConfig,
-    ports: Omit<SimulationPorts, 'recorder' | 'agenda'>,
-    options: { recorder: SharedTraceRecorder; agenda: RealTimeScheduler; drain: DrainMicrotasks },
+    ports: Omit<SimulationDependencies, 'recorder' | 'scheduler'>,
+    options: {
+      recorder: SharedTraceRecorder
+      scheduler: RealTimeScheduler
+      drain: DrainMicrotasks
+    },
   ) {
-    super(plan, { ...ports, recorder: options.recorder, agenda: options.agenda })
-    this.wall = options.agenda
+    super(plan, { ...ports, recorder: options.recorder, scheduler: options.scheduler })
+    this.wall = options.scheduler
     this.rows = options.recorder
     this.drain = options.drain
   }
 
   override get now(): number {
-    return (this.agenda as RealTimeScheduler).nowUs()
+    return (this.scheduler as RealTimeScheduler).nowUs()
   }
 
   override record(
@@ -135,7 +139,7 @@ export class RealTimeSimulation extends Simulation {
     request: number,
     value: number,
   ): number {
-    this.agenda.now = (this.agenda as RealTimeScheduler).nowUs()
+    this.scheduler.now = (this.scheduler as RealTimeScheduler).nowUs()
     return super.record(kind, lane, peer, name, line, parent, request, value)
   }
 

@@ -6,7 +6,7 @@ import {
   type TraceLane,
   traceChunkRows,
 } from '../trace/format.ts'
-import { PayloadWriter } from '../trace/payload.ts'
+import { TracePayloadWriter } from '../trace/payload-codec.ts'
 import type { SharedTrace } from './trace-memory.ts'
 
 const rowMask = traceChunkRows - 1
@@ -24,7 +24,7 @@ export class SharedTraceRecorder implements RunRecorder {
   #row = 0
   readonly #thread: number
   readonly #onLaneAdded: (lane: TraceLane) => void
-  readonly #writer = new PayloadWriter(new Uint8Array(0))
+  readonly #writer = new TracePayloadWriter(new Uint8Array(0))
   /** The current payload chunk, or -1 if none has been claimed or none is left. */
   #index = -1
   #offset = 0
@@ -34,12 +34,12 @@ export class SharedTraceRecorder implements RunRecorder {
     trace: SharedTrace,
     thread: number,
     lanes: TraceLane[],
-    joined: (lane: TraceLane) => void = () => {},
+    onLaneAdded: (lane: TraceLane) => void = () => {},
   ) {
     this.trace = trace
     this.#thread = thread
     this.lanes = lanes
-    this.#onLaneAdded = joined
+    this.#onLaneAdded = onLaneAdded
   }
 
   /** The number of rows from all threads. */
@@ -53,13 +53,13 @@ export class SharedTraceRecorder implements RunRecorder {
   get chunks(): TraceChunk[] {
     return this.trace.chunks
   }
-  get kept(): number {
+  get storedRows(): number {
     return Math.min(this.trace.count, this.trace.capacity)
   }
-  get shown(): number {
-    return this.kept
+  get visibleRows(): number {
+    return this.storedRows
   }
-  get isShownWhole(): boolean {
+  get isFullyVisible(): boolean {
     return !this.truncated
   }
   get truncated(): boolean {

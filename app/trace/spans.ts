@@ -8,8 +8,9 @@
  */
 
 import { EventKind } from './format.ts'
-import type { HandlerIndex } from './indexes/handlers.ts'
-import { isDownOutage, type OutageIndex } from './indexes/outages.ts'
+import { readHttpResponse } from './http-rows.ts'
+import type { HandlerByRowIndex } from './indexes/handler-by-row.ts'
+import { isInstanceDownOutage, type OutageIndex } from './indexes/outages.ts'
 import { findRequestRow } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'
 import { findStatementRow } from './text/describe-event.ts'
@@ -39,6 +40,8 @@ export interface RequestSpan {
   readonly depth: number
   /** True if the span ended with an error or its instance went down. */
   readonly failed: boolean
+  /** The status of the HTTP response that ended the span. */
+  readonly httpStatus?: number
 }
 
 interface SpanNode {
@@ -51,23 +54,26 @@ interface SpanNode {
   below: SpanNode[]
 }
 
-/** The maximum number of spans per request. A larger request is truncated and marked with `cut`. */
+/**
+ * The maximum number of spans per request. A larger request is truncated and marked with
+ * `isTruncated`.
+ */
 export const maxSpansPerRequest = 2_000
 
 /** Returns the spans of one request in display order, with each parent before its children. */
 export function buildRequestSpans(
   trace: TraceReader,
-  handlers: HandlerIndex,
+  handlers: HandlerByRowIndex,
   outages: OutageIndex,
   request: number,
-): { spans: RequestSpan[]; cut: boolean } {
+): { spans: RequestSpan[]; isTruncated: boolean } {
   const builder = new SpanBuilder(trace, handlers, maxSpansPerRequest)
   const rows = findRowsOfRequest(trace, request)
   for (const row of rows) builder.add(row)
   builder.endCrashedSpans(outages)
   const spans: RequestSpan[] = []
   for (const root of builder.roots) appendSpans(trace, root, 0, spans)
-  return { spans, cut: builder.cut }
+  return { spans, isTruncated: builder.isTruncated }
 }
 
 /** Returns all rows of a request, starting with the request's own row. */
@@ -87,7 +93,7 @@ export interface SpanWithParent extends RequestSpan {
 /** Returns the spans of a whole trace, with the roots in start order. */
 export function buildAllRequestSpans(
   trace: TraceReader,
-  handlers: HandlerIndex,
+  handlers: HandlerByRowIndex,
   outages: OutageIndex,
 ): SpanWithParent[] {
   const builder = new SpanBuilder(trace, handlers, Number.POSITIVE_INFINITY)
@@ -114,6 +120,7 @@ function appendSpans(
 
 function toSpan(trace: TraceReader, node: SpanNode, depth: number): RequestSpan {
   const { kind, row, endRow, lane, failed } = node
+  const response = readHttpResponse(trace, endRow)
   return {
     kind,
     row,
@@ -125,6 +132,7 @@ function toSpan(trace: TraceReader, node: SpanNode, depth: number): RequestSpan 
     name: kind === 'stored' ? '' : trace.name(row),
     depth,
     failed,
+    ...(response && { httpStatus: response.status }),
   }
 }
 
@@ -138,9 +146,9 @@ const handlerSpanKinds: ReadonlySet<RequestSpanKind> = new Set([
 
 class SpanBuilder {
   readonly roots: SpanNode[] = []
-  cut = false
+  isTruncated = false
   readonly #trace: TraceReader
-  readonly #handlers: HandlerIndex
+  readonly #handlers: HandlerByRowIndex
   readonly #maxSpans: number
   /**
    * The spans by start row. Handlers are separate, because one row can start both a call and its
@@ -149,7 +157,7 @@ class SpanBuilder {
   readonly #spans = new Map<number, SpanNode>()
   readonly #handling = new Map<number, SpanNode>()
 
-  constructor(trace: TraceReader, handlers: HandlerIndex, maxSpans: number) {
+  constructor(trace: TraceReader, handlers: HandlerByRowIndex, maxSpans: number) {
     this.#trace = trace
     this.#handlers = handlers
     this.#maxSpans = maxSpans
@@ -228,14 +236,14 @@ class SpanBuilder {
   }
 
   #runningAt(row: number): SpanNode | null {
-    return this.#handling.get(this.#handlers.of(row)) ?? null
+    return this.#handling.get(this.#handlers.getArrivalRow(row)) ?? null
   }
 
   #begin(kind: RequestSpanKind, row: number, above: SpanNode | null): SpanNode {
     const lane = this.#trace.instance(row)
     const node: SpanNode = { kind, row, endRow: 0, lane, failed: false, above, below: [] }
     if (this.#spans.size + this.#handling.size >= this.#maxSpans) {
-      this.cut = true
+      this.isTruncated = true
       return node
     }
     if (!handlerSpanKinds.has(kind)) this.#spans.set(row, node)
@@ -252,7 +260,7 @@ class SpanBuilder {
 
   /** Adds a span for the time that a handler was queued. */
   #addQueueWait(row: number, arrival: number): void {
-    const above = this.#handling.get(this.#handlers.of(row))
+    const above = this.#handling.get(this.#handlers.getArrivalRow(row))
     if (above === undefined) return
     const node = this.#begin('queued', arrival, above)
     node.lane = above.lane
@@ -272,7 +280,7 @@ class SpanBuilder {
   #endHandler(row: number): void {
     const kind = this.#trace.kind(row)
     const failed = kind === EventKind.fail || kind === EventKind.nack
-    const handling = this.#handling.get(this.#handlers.of(row))
+    const handling = this.#handling.get(this.#handlers.getArrivalRow(row))
     this.#end(handling, row, failed)
     if (this.#handlers.respondsImmediately(row))
       this.#end(handling?.above ?? undefined, row, failed)
@@ -286,7 +294,7 @@ class SpanBuilder {
 
   /** Ends the open spans of each instance at its crash. */
   endCrashedSpans(outages: OutageIndex): void {
-    const crashes = outages.all.filter(({ kind }) => isDownOutage(kind))
+    const crashes = outages.all.filter(({ kind }) => isInstanceDownOutage(kind))
     if (crashes.length === 0) return
     for (const node of [...this.#spans.values(), ...this.#handling.values()]) {
       if (node.endRow !== 0) continue

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { t } from '../i18n/translate.ts'
+import { type CommandDefinition, commandTable } from './command-table.ts'
 import {
   findCommandForChord,
   formatKeyChord,
   isSingleKeyShortcut,
   keyPressToChord,
-} from './chord.ts'
-import { type CommandDefinition, commandTable } from './command-table.ts'
+} from './key-chord.ts'
 
 const table: readonly CommandDefinition[] = commandTable
 const noModifiers = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false }
@@ -33,15 +33,15 @@ test('defines only chords that a key press can produce', () => {
       shiftKey: parts.includes('Shift'),
     }
   }
-  for (const { keys, where } of table) {
-    if (where === 'told') continue
+  for (const { keys, scope } of table) {
+    if (scope === 'told') continue
     for (const chord of keys) expect(keyPressToChord(toKeyPress(chord), false)).toBe(chord)
   }
 })
 
 test('never uses a printable character as a global shortcut', () => {
   const bad = table.filter(
-    ({ where, keys }) => where === 'anywhere' && keys.some(isSingleKeyShortcut),
+    ({ scope, keys }) => scope === 'anywhere' && keys.some(isSingleKeyShortcut),
   )
   expect(bad).toEqual([])
 })

@@ -1,5 +1,5 @@
-import type { CostCounter } from '../../app/compare/costs.ts'
-import { isCheckViolated } from '../../app/protocol/run.ts'
+import type { RunCostCounter } from '../../app/compare/run-costs.ts'
+import { isCheckViolated } from '../../app/protocol/run-types.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../i18n/translate.ts'
 import type { RunDiff } from './compute-comparison.ts'
@@ -8,11 +8,11 @@ import { getComparedRunNames } from './run-labels.ts'
 /**
  * The header above the lanes of a compared run. It shows the run's name, failed checks, and costs.
  */
-export function ComparedRunHeader({ found: diff, of }: { found: RunDiff; of: 'a' | 'b' }) {
-  const { checks } = diff[of].result
+export function ComparedRunHeader({ diff, side }: { diff: RunDiff; side: 'a' | 'b' }) {
+  const { checks } = diff[side].result
   const failed = checks.filter(isCheckViolated).map(({ name }) => name)
-  const { counts } = diff.costsOf[of]
-  const sum = (count: CostCounter) =>
+  const { counts } = diff.costsOf[side]
+  const sum = (count: RunCostCounter) =>
     [...(counts.get(count)?.values() ?? [])].reduce((a, b) => a + b, 0)
   const costs = [
     ['compare.statements', sum('statements')],
@@ -21,7 +21,7 @@ export function ComparedRunHeader({ found: diff, of }: { found: RunDiff; of: 'a'
   ] as const
   return (
     <p className="run-head">
-      <b className="cut">{getComparedRunNames(diff)[of]}</b>
+      <b className="cut">{getComparedRunNames(diff)[side]}</b>
       <span className={failed.length > 0 ? 'cut failed' : 'cut'}>
         <Icon name={failed.length > 0 ? 'cross' : 'check'} size={12} />
         {failed.length > 0 ? failed.join(', ') : t('compare.everyCheckHeld')}

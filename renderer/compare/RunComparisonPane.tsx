@@ -8,12 +8,12 @@ import { SegmentedControl } from '../controls/SegmentedControl.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { getNotReproducibleMessage } from '../run-settings/threads-notice.ts'
+import { getRunNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
 import { AlignedEventList } from './AlignedEventList.tsx'
 import { CheckComparisonTable } from './CheckTable.tsx'
 import { CostComparisonTable } from './CostTable.tsx'
 import { runComparison } from './comparison-store.ts'
-import { listScheduleDifferences, type RunDiff } from './compute-comparison.ts'
+import { listRunSettingDifferences, type RunDiff } from './compute-comparison.ts'
 import { CompareWithVariantButtons, ComparisonTargetPicker } from './RunPicker.tsx'
 import { getComparedRunNames } from './run-labels.ts'
 import './compare.css'
@@ -25,11 +25,11 @@ type Section = 'events' | 'costs' | 'checks'
  * checks.
  */
 export function RunComparisonPane() {
-  const { found: diff } = useStore(runComparison.store, (state) => state)
+  const { diff } = useStore(runComparison.store, (state) => state)
   useEffect(() => runComparison.follow(), [])
   return (
     <section className="col" aria-label={t('compare.comparison')}>
-      {diff === null ? <ComparisonPlaceholder /> : <ComparisonResult found={diff} />}
+      {diff === null ? <ComparisonPlaceholder /> : <ComparisonResult diff={diff} />}
     </section>
   )
 }
@@ -70,7 +70,7 @@ function ComparisonPlaceholder() {
   if (isMeasured) {
     return (
       <EmptyState>
-        <p>{getNotReproducibleMessage()}</p>
+        <p>{getRunNotReproducibleMessage()}</p>
       </EmptyState>
     )
   }
@@ -84,7 +84,7 @@ function ComparisonPlaceholder() {
   )
 }
 
-function ComparisonResult({ found: diff }: { found: RunDiff }) {
+function ComparisonResult({ diff }: { diff: RunDiff }) {
   const [section, setSection] = useState<Section>('events')
   const inEventsSection = (move: () => void) => () => {
     setSection('events')
@@ -112,21 +112,21 @@ function ComparisonResult({ found: diff }: { found: RunDiff }) {
           ]}
         />
         <span className="grow" />
-        <DifferenceNavigation found={diff} moves={moves} />
+        <DifferenceNavigation diff={diff} moves={moves} />
       </div>
       <DivergenceSummary
-        found={diff}
-        onGo={moves.parting}
-        onRequest={inEventsSection(() => runComparison.selectLine(diff.requestParting))}
+        diff={diff}
+        onNavigate={moves.parting}
+        onRequest={inEventsSection(() => runComparison.selectLine(diff.firstRequestDifference))}
       />
       <div className="rest">
         {section === 'events' ? (
-          <AlignedEventList found={diff} names={names} />
+          <AlignedEventList diff={diff} names={names} />
         ) : section === 'costs' ? (
-          <CostComparisonTable found={diff} names={names} />
+          <CostComparisonTable diff={diff} names={names} />
         ) : (
           <CheckComparisonTable
-            found={diff}
+            diff={diff}
             names={names}
             onSeek={(line) => inEventsSection(() => runComparison.selectLine(line))()}
           />
@@ -138,10 +138,10 @@ function ComparisonResult({ found: diff }: { found: RunDiff }) {
 
 /** Shows the number of differing events, with buttons to step through them. */
 function DifferenceNavigation(props: {
-  found: RunDiff
+  diff: RunDiff
   moves: Record<'next-difference' | 'previous-difference', () => void>
 }) {
-  const { found: diff, moves } = props
+  const { diff, moves } = props
   const { changed, onlyA, onlyB } = diff.alignment.counts
   const differ = changed + onlyA + onlyB
   return (
@@ -168,21 +168,25 @@ function DifferenceNavigation(props: {
 }
 
 /** Describes where the runs diverge and links to that event. */
-function DivergenceSummary(props: { found: RunDiff; onGo: () => void; onRequest: () => void }) {
-  const { found: diff, onGo, onRequest } = props
-  const { alignment, divergence, requestParting, a, b } = diff
+function DivergenceSummary(props: {
+  diff: RunDiff
+  onNavigate: () => void
+  onRequest: () => void
+}) {
+  const { diff, onNavigate, onRequest } = props
+  const { alignment, divergence, firstRequestDifference, a, b } = diff
   const names = getComparedRunNames(diff)
-  const otherDifferences = listScheduleDifferences(a.spec, b.spec)
+  const otherDifferences = listRunSettingDifferences(a.spec, b.spec)
   return (
     <p className="compare-parting">
       {describeRunDivergence(alignment, divergence, names)}{' '}
       {divergence !== null && (
-        <button type="button" className="link" onClick={onGo}>
+        <button type="button" className="link" onClick={onNavigate}>
           {t('compare.goThere')}
           <Icon name="jump" size={12} />
         </button>
       )}
-      {requestParting > alignment.nextDifferingLine(-1) && (
+      {firstRequestDifference > alignment.nextDifferingLine(-1) && (
         <>
           {' '}
           <button type="button" className="link" onClick={onRequest}>

@@ -1,10 +1,10 @@
-import { alignRunsIncrementally, type RunAlignment } from '../../app/compare/alignment.ts'
+import { alignRunsIncrementally, type RunAlignment } from '../../app/compare/align-runs.ts'
 import { buildCostTable, type CostTableRow } from '../../app/compare/cost-table.ts'
-import { computeCostsIncrementally, type RunCosts } from '../../app/compare/costs.ts'
 import { findFirstDivergence, type RunDivergence } from '../../app/compare/divergence.ts'
 import { findFirstRequestDifference } from '../../app/compare/format-diff.ts'
+import { computeCostsIncrementally, type RunCosts } from '../../app/compare/run-costs.ts'
 import type { ApiParams } from '../../app/contract/api.ts'
-import type { RunResult } from '../../app/protocol/run.ts'
+import type { RunResult } from '../../app/protocol/run-types.ts'
 import type { FinishedRun } from '../current-run/run-state.ts'
 import { t } from '../i18n/translate.ts'
 
@@ -21,31 +21,31 @@ export interface RunDiff {
   readonly alignment: RunAlignment
   readonly divergence: RunDivergence | null
   /** The line of the first difference within the handling of a request, or −1 if there is none. */
-  readonly requestParting: number
+  readonly firstRequestDifference: number
   readonly costs: readonly CostTableRow[]
   readonly costsOf: { readonly a: RunCosts; readonly b: RunCosts }
 }
 
 /** Compares two runs. The generator yields periodically so that long runs do not block the UI. */
 export function* computeRunDiff(a: ComparableRun, b: ComparableRun): Generator<undefined, RunDiff> {
-  const traceA = a.readings.trace
-  const traceB = b.readings.trace
+  const traceA = a.indexes.trace
+  const traceB = b.indexes.trace
   const divergence = findFirstDivergence(traceA, traceB)
   yield
   const alignment = yield* alignRunsIncrementally(traceA, traceB)
   const costsA = yield* computeCostsIncrementally(traceA, a.result)
   const costsB = yield* computeCostsIncrementally(traceB, b.result)
-  const requestParting = findFirstRequestDifference(alignment)
+  const firstRequestDifference = findFirstRequestDifference(alignment)
   const costs = buildCostTable(costsA, costsB)
   const costsOf = { a: costsA, b: costsB }
-  return { a, b, alignment, divergence, requestParting, costs, costsOf }
+  return { a, b, alignment, divergence, firstRequestDifference, costs, costsOf }
 }
 
 /**
  * Lists the schedule settings that differ. If any do, the code is not the only cause of
  * differences.
  */
-export function listScheduleDifferences(
+export function listRunSettingDifferences(
   a: ApiParams<'startRun'>,
   b: ApiParams<'startRun'>,
 ): string[] {

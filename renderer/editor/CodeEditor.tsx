@@ -2,22 +2,22 @@ import { useEffect, useRef, useState } from 'react'
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
 import { editorPositionStore, revealSourceLocation } from '../store/editor-position.ts'
-import { type CodeViewListener, type DisplayedFile, MonacoCodeView } from './code-view.ts'
-import { type FileRevision, switchModelsToLab, syncVariantModels } from './models.ts'
 import { monaco } from './monaco.ts'
+import { type CodeViewListener, type DisplayedFile, MonacoCodeView } from './monaco-code-view.ts'
+import { type FileRevision, switchEditorModelsToLab, syncVariantModels } from './monaco-models.ts'
 import { typeProblemStore } from './problems.ts'
-import { parseModelUri } from './typescript/model-uri.ts'
+import { parseEditorModelUri } from './typescript/model-uri.ts'
 
 /** Edits one file. When `lab` changes, the models of the previous lab are disposed. */
 export function CodeEditor(props: {
   lab: string
-  shown: DisplayedFile
+  displayedFile: DisplayedFile
   /** All service files and modules of the displayed variant. */
   siblings: readonly FileRevision[]
   onEdit: CodeViewListener['onEdit']
   onFootnote: CodeViewListener['onFootnoteClick']
 }) {
-  const { lab, shown, siblings } = props
+  const { lab, displayedFile, siblings } = props
   const element = useRef<HTMLDivElement>(null)
   const latest = useRef(props)
   latest.current = props
@@ -33,14 +33,14 @@ export function CodeEditor(props: {
     return () => created.dispose()
   }, [])
   useEffect(() => {
-    switchModelsToLab(lab)
+    switchEditorModelsToLab(lab)
     // The view must be updated first. Otherwise, it would treat reloaded text in its model as user
     // input.
-    view?.show(shown)
+    view?.show(displayedFile)
     syncVariantModels(siblings)
-  }, [view, lab, shown, siblings])
-  useTypeProblems(shown.variant)
-  useRevealRequest(view, shown.file)
+  }, [view, lab, displayedFile, siblings])
+  useTypeProblems(displayedFile.variant)
+  useRevealRequest(view, displayedFile.file)
   useDefinitionOpener()
   useCommandHandlers({
     format: () => view?.format(),
@@ -51,10 +51,10 @@ export function CodeEditor(props: {
 
 /** Reveals the line that another pane requested, once its file is displayed. */
 function useRevealRequest(view: MonacoCodeView | null, file: string): void {
-  const wanted = useStore(editorPositionStore, (state) => state.wanted)
+  const revealRequest = useStore(editorPositionStore, (state) => state.revealRequest)
   useEffect(() => {
-    if (view && wanted?.file === file) view.reveal(wanted.line, wanted.focus)
-  }, [view, wanted, file])
+    if (view && revealRequest?.file === file) view.reveal(revealRequest.line, revealRequest.focus)
+  }, [view, revealRequest, file])
 }
 
 /** Makes Go to Definition open the tab of the file that contains the definition. */
@@ -62,7 +62,7 @@ function useDefinitionOpener(): void {
   useEffect(() => {
     const opener = monaco.editor.registerEditorOpener({
       openCodeEditor(editor, uri, target) {
-        const source = parseModelUri(uri)
+        const source = parseEditorModelUri(uri)
         if (source === null || uri.path === editor.getModel()?.uri.path) return false
         const line = target && ('lineNumber' in target ? target.lineNumber : target.startLineNumber)
         revealSourceLocation({ file: source.file, line: line ?? 1 }, true)
@@ -79,7 +79,7 @@ function useTypeProblems(variant: string): void {
     const publish = () => {
       const markers = monaco.editor.getModelMarkers({ owner: 'typescript' })
       const problems = markers.flatMap((marker) => {
-        const source = parseModelUri(marker.resource)
+        const source = parseEditorModelUri(marker.resource)
         if (source?.variant !== variant || marker.severity !== monaco.MarkerSeverity.Error)
           return []
         const { startLineNumber: line, startColumn: column, message } = marker

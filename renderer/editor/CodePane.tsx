@@ -7,31 +7,35 @@ import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { findFootnoteForLine } from '../note/footnotes.ts'
 import { showFootnoteInLesson } from '../note/note-navigation.ts'
-import { showError, showNotice } from '../store/client.ts'
 import {
   canEditCurrentFile,
   editFile,
-  flushEdits,
+  flushPendingCodeEdits,
   type LabState,
   labStore,
   resetUserEdits,
   showNextVariant,
-  undoReset,
+  undoUserEditsReset,
 } from '../store/lab.ts'
-import { isCodeLocked } from '../store/locked-code.ts'
+import { isCodeLocked } from '../store/locked-variant.ts'
+import { showError, showNotice } from '../store/rpc-client-and-notices.ts'
 import {
   getVariantFileText,
-  isUserModule,
+  isUserAddedModule,
   listCodeFiles,
   userVariant,
 } from '../store/variant-files.ts'
-import { windowViewStore } from '../store/view.ts'
+import { windowViewStore } from '../store/window-view.ts'
 import { CodeProblemList } from './CodeProblemList.tsx'
-import { isFileCompared, toggleCodeComparison, useVariantRunComparison } from './compared-code.ts'
-import { computeLineMarks } from './decorations.ts'
+import { computeEditorLineMarks } from './decorations.ts'
 import { useExecutionPosition } from './execution-position.ts'
-import { useEditorFollowsRun } from './follow-run.ts'
+import { useEditorFollowsRun } from './follow-run-cursor.ts'
 import { useRunProblems } from './problems.ts'
+import {
+  isFileCompared,
+  toggleCodeComparison,
+  useVariantRunComparison,
+} from './variant-comparison.ts'
 import './editor.css'
 
 const Editor = createLazyComponent(async () => (await import('./CodeEditor.tsx')).CodeEditor)
@@ -75,7 +79,7 @@ function handleEdit(_: string, file: string, text: string): number {
 }
 
 function Code({ state, contents }: { state: LabState; contents: LabContents }) {
-  const { variant, file, edits, against, revision } = state
+  const { variant, file, edits, comparedVariant, revision } = state
   const definition = file in contents.definition
   const text = getVariantFileText(contents, edits, variant, file) ?? ''
   const executing = useExecutionPosition(contents)
@@ -86,7 +90,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
   )
   const editable = canEditCurrentFile(state)
   const footnotes = useMemo(() => findFootnoteNumbers(contents.note.markdown), [contents])
-  const shown = useMemo(
+  const displayedFile = useMemo(
     () => ({
       // Definition files are the same in all variants, so they share one model.
       variant: definition ? 'lab' : variant,
@@ -95,7 +99,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
       revision,
       readOnly: editable ? null : getReadOnlyReason(definition, variant),
       isShipped: !definition && variant !== userVariant,
-      marks: computeLineMarks(file, text, footnotes, executing),
+      marks: computeEditorLineMarks(file, text, footnotes, executing),
       problems,
     }),
     [definition, variant, file, text, revision, editable, footnotes, executing, problems],
@@ -113,36 +117,36 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
   )
   const before = useMemo(
     () => ({
-      variant: against ?? variant,
+      variant: comparedVariant ?? variant,
       file,
-      text: getVariantFileText(contents, edits, against ?? variant, file) ?? '',
+      text: getVariantFileText(contents, edits, comparedVariant ?? variant, file) ?? '',
       revision,
     }),
-    [contents, edits, against, variant, file, revision],
+    [contents, edits, comparedVariant, variant, file, revision],
   )
   const { id } = contents.summary
-  const meanwhile = <EmptyState>{t('editor.theEditorIsLoading')}</EmptyState>
+  const fallback = <EmptyState>{t('editor.theEditorIsLoading')}</EmptyState>
   if (isFileCompared(state)) {
     return (
       <Merged
         lab={id}
         before={before}
-        after={shown}
+        after={displayedFile}
         siblings={siblings}
         editable={variant === userVariant}
         onEdit={handleEdit}
-        meanwhile={meanwhile}
+        fallback={fallback}
       />
     )
   }
   return (
     <Editor
       lab={id}
-      shown={shown}
+      displayedFile={displayedFile}
       siblings={siblings}
       onEdit={handleEdit}
       onFootnote={(line) => showFootnoteForLine(text, line)}
-      meanwhile={meanwhile}
+      fallback={fallback}
     />
   )
 }
@@ -165,7 +169,7 @@ function findFootnoteNumbers(markdown: string): ReadonlySet<number> {
 
 function useCodeCommands(state: LabState, contents: LabContents): void {
   const { file, edits, variant } = state
-  const canDelete = variant === userVariant && isUserModule(contents, edits, file)
+  const canDelete = variant === userVariant && isUserAddedModule(contents, edits, file)
   useCommandHandlers({
     ...(isCodeLocked(state)
       ? {}
@@ -178,7 +182,7 @@ function useCodeCommands(state: LabState, contents: LabContents): void {
         ? void resetUserEdits(file).catch(showError)
         : showNotice(t('editor.isNotEditedThere', { file })),
     'reset-lab': () => void resetUserEdits().catch(showError),
-    'undo-reset': undoReset,
-    save: () => void flushEdits(),
+    'undo-reset': undoUserEditsReset,
+    save: () => void flushPendingCodeEdits(),
   })
 }

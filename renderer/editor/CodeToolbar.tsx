@@ -13,7 +13,6 @@ import {
 import { Select } from '../controls/Select.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { showError } from '../store/client.ts'
 import { editorPositionStore } from '../store/editor-position.ts'
 import {
   type LabState,
@@ -21,13 +20,14 @@ import {
   resetUserEdits,
   setComparedVariant,
   showLabFile,
-  undoReset,
+  undoUserEditsReset,
 } from '../store/lab.ts'
-import { isCodeLocked } from '../store/locked-code.ts'
+import { isCodeLocked } from '../store/locked-variant.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
+import { showError } from '../store/rpc-client-and-notices.ts'
 import {
   getServiceNameForFile,
-  isUserModule,
+  isUserAddedModule,
   listDefinitionFiles,
   listDifferingFiles,
   listLabVariants,
@@ -36,8 +36,8 @@ import {
   userVariant,
 } from '../store/variant-files.ts'
 import { getServiceColorByName } from '../theme/colours.ts'
-import { isFileCompared, toggleCodeComparison } from './compared-code.ts'
 import { VariantSelector } from './VariantSelector.tsx'
+import { isFileCompared, toggleCodeComparison } from './variant-comparison.ts'
 
 /**
  * The toolbar above the code, with the save status and the file, variant, and comparison selectors.
@@ -80,11 +80,12 @@ function EditorStatus({ saving }: { saving: LabState['saving'] }) {
 }
 
 function FileSelector({ state, contents }: { state: LabState; contents: LabContents }) {
-  const { file, edits, variant, against } = state
+  const { file, edits, variant, comparedVariant } = state
   const { own, description } = contents.summary
   const services = description?.services ?? []
   const getColor = (name: string) => getServiceColorByName(services, getServiceNameForFile(name))
-  const differing = against === null ? [] : listDifferingFiles(contents, edits, against, variant)
+  const differing =
+    comparedVariant === null ? [] : listDifferingFiles(contents, edits, comparedVariant, variant)
   const renderLabel = (name: string) => (
     <>
       <i className="swatch" style={{ background: getColor(name) }} />
@@ -92,14 +93,14 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
       {name in edits && (
         <small className="dim">
           {' '}
-          {isUserModule(contents, edits, name) ? t('editor.added') : t('editor.edited')}
+          {isUserAddedModule(contents, edits, name) ? t('editor.added') : t('editor.edited')}
         </small>
       )}
       {differing.includes(name) && <small className="dim"> {t('editor.differs')}</small>}
     </>
   )
   const files = [...listServiceFiles(contents), ...(file in contents.definition ? [file] : [])]
-  const modules = listModuleFiles(contents, edits, variant, against ?? variant)
+  const modules = listModuleFiles(contents, edits, variant, comparedVariant ?? variant)
   const toOption = (name: string) => ({ value: name, label: renderLabel(name) })
   return (
     <Menu
@@ -137,7 +138,7 @@ function FileSelector({ state, contents }: { state: LabState; contents: LabConte
 
 /** Selects the variant to compare with. */
 function ComparisonSelector({ state, contents }: { state: LabState; contents: LabContents }) {
-  const { variant, against } = state
+  const { variant, comparedVariant } = state
   const others = listLabVariants(contents).filter((name) => name !== variant)
   return (
     <>
@@ -145,7 +146,7 @@ function ComparisonSelector({ state, contents }: { state: LabState; contents: La
       <span className="dim against">{t('editor.against')}</span>
       <Select
         label={t('editor.comparedWith')}
-        value={against!}
+        value={comparedVariant!}
         options={others.map((value) => ({ value, label: value }))}
         onChange={setComparedVariant}
         quiet
@@ -155,9 +156,9 @@ function ComparisonSelector({ state, contents }: { state: LabState; contents: La
 }
 
 function EditActions({ state, contents }: { state: LabState; contents: LabContents }) {
-  const { file, edits, variant, against, removed } = state
+  const { file, edits, variant, comparedVariant, removed } = state
   const changed = file in edits
-  const canDelete = variant === userVariant && isUserModule(contents, edits, file)
+  const canDelete = variant === userVariant && isUserAddedModule(contents, edits, file)
   const resetLabel = changed
     ? t('editor.resetToThePattern', { file })
     : t('editor.isNotEdited', { file })
@@ -167,12 +168,12 @@ function EditActions({ state, contents }: { state: LabState; contents: LabConten
       <Button
         weight="quiet"
         icon="compare"
-        tip={t(against === null ? 'editor.compareTip' : 'editor.endComparison')}
+        tooltip={t(comparedVariant === null ? 'editor.compareTip' : 'editor.endComparison')}
         keys={formatShortcut('compare')}
-        {...(against === null ? { 'aria-label': t('editor.compare') } : {})}
+        {...(comparedVariant === null ? { 'aria-label': t('editor.compare') } : {})}
         onClick={toggleCodeComparison}
       >
-        {against !== null && t('editor.done')}
+        {comparedVariant !== null && t('editor.done')}
       </Button>
       <IconButton
         icon={canDelete ? 'trash' : 'reset'}
@@ -187,7 +188,7 @@ function EditActions({ state, contents }: { state: LabState; contents: LabConten
         >
           {t('editor.resetAllFiles')}
         </MenuItem>
-        <MenuItem disabled={!removed} onSelect={undoReset}>
+        <MenuItem disabled={!removed} onSelect={undoUserEditsReset}>
           {t('editor.undoTheReset')}
         </MenuItem>
         <MenuSeparator />

@@ -1,5 +1,5 @@
 /** Computes editor decorations for footnotes, the executing line, and problems. */
-import type { RunProblem, RunWarning } from '../../app/protocol/run.ts'
+import type { RunProblem, RunWarning } from '../../app/protocol/run-types.ts'
 import { t } from '../i18n/translate.ts'
 import { parseCodeFootnotes } from '../note/footnotes.ts'
 
@@ -9,7 +9,7 @@ export interface ExecutionPosition {
   /** The 1-based line of the selected event. */
   readonly line: number
   /** The lines that the same handler has already executed. */
-  readonly ran: readonly number[]
+  readonly executedLines: readonly number[]
   /** A short description of the event. */
   readonly text: string
   /** The index of the service in the lab, which determines its color. */
@@ -32,7 +32,7 @@ export function getServiceColorClass(service: number): string {
 }
 
 /** `footnotes` contains the footnote numbers that the lesson refers to. */
-export function computeLineMarks(
+export function computeEditorLineMarks(
   file: string,
   source: string,
   footnotes: ReadonlySet<number>,
@@ -47,7 +47,7 @@ export function computeLineMarks(
   // The code may have been edited since the run, so the line may no longer exist.
   if (!executing || executing.file !== file || executing.line > lineCount) return marks
   const colour = executing.failed ? 'fail' : getServiceColorClass(executing.service)
-  for (const line of executing.ran) {
+  for (const line of executing.executedLines) {
     if (line !== executing.line && line <= lineCount) {
       marks.push({ line, kind: 'ran', colour: getServiceColorClass(executing.service) })
     }
@@ -57,7 +57,7 @@ export function computeLineMarks(
 }
 
 /** Returns the annotation for the executing line, or null if there is none. */
-export function findExecutingAnnotation(
+export function findExecutingLineAnnotation(
   marks: readonly EditorLineMark[],
 ): { line: number; text: string; colour: string } | null {
   const mark = marks.find(({ kind, text }) => kind === 'executing' && text)
@@ -71,7 +71,7 @@ export interface LocatedProblem {
   readonly column: number
   readonly message: string
   /** True for a warning, as opposed to an error. */
-  readonly isRemark?: boolean
+  readonly isWarning?: boolean
 }
 
 /**
@@ -95,7 +95,7 @@ export function locateProblems(
     const key = `${name} ${line} ${message}`
     if (located.has(key)) continue
     const location = { file: name, line, message }
-    if (!('code' in problem)) located.set(key, { ...location, column: 1, isRemark: true })
+    if (!('code' in problem)) located.set(key, { ...location, column: 1, isWarning: true })
     else located.set(key, { ...location, column: problem.column ?? 1 })
   }
   return [...located.values()]

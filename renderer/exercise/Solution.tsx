@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { ApiResult } from '../../app/contract/api.ts'
-import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
-import { getRpcClient, showError } from '../store/client.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
+import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 
 type SolutionData = ApiResult<'exerciseSolution'>
 type Change = SolutionData['changes'][number]
@@ -16,9 +16,9 @@ type Change = SolutionData['changes'][number]
 export function ExerciseSolutionView(props: {
   lab: string
   exercise: LabDescription['exercises'][number]
-  world: LessonContext
+  context: LessonContext
 }) {
-  const { lab, exercise, world } = props
+  const { lab, exercise, context } = props
   const [solution, setSolution] = useState<SolutionData | null>(null)
   const answer = useMemo(() => parseMarkdownBlocks(solution?.answer ?? ''), [solution])
   useEffect(() => {
@@ -27,7 +27,7 @@ export function ExerciseSolutionView(props: {
   return (
     <div className="solution" aria-live="polite">
       {solution === null && <i className="busy-line" />}
-      <MarkdownBlocks blocks={answer} world={world} />
+      <MarkdownBlocks blocks={answer} context={context} />
       {solution?.changes.map((change) => (
         <Diff key={`${change.file}:${change.line}`} change={change} variant={exercise.variant} />
       ))}

@@ -1,11 +1,11 @@
 import { useState } from 'react'
-import type { ResolvedRun } from '../../app/note/resolve-run.ts'
+import type { ResolvedRunReference } from '../../app/note/resolve-run-reference.ts'
 import { Button } from '../controls/Button.tsx'
 import { Popover } from '../controls/Popover.tsx'
 import { t } from '../i18n/translate.ts'
-import { startPresetRun } from '../run-settings/actions.ts'
 import { KnobControl } from '../run-settings/Knob.tsx'
-import type { KnobDescription } from '../store/settings.ts'
+import { startPresetRun } from '../run-settings/start-and-stop-run.ts'
+import type { KnobDescription } from '../store/run-settings.ts'
 
 /**
  * Renders a link such as `[1 s](=openMs)`, which shows a knob's value and opens a control to change
@@ -13,14 +13,14 @@ import type { KnobDescription } from '../store/settings.ts'
  */
 export function InlineKnobValue(props: {
   knob: KnobDescription
-  meant: ResolvedRun
+  lessonRun: ResolvedRunReference
   /** The value in the current run, or else in the run that the lesson refers to. */
   value: number | string
   /** The value that the lesson's run uses. */
-  usual: number | string
+  lessonValue: number | string
   children: string
 }) {
-  const { knob, meant: target, value, usual: defaultValue, children } = props
+  const { knob, lessonRun: target, value, lessonValue: defaultValue, children } = props
   const [open, setOpen] = useState(false)
   const [chosen, setChosen] = useState(value)
   const run = () => {
@@ -52,7 +52,7 @@ export function InlineKnobValue(props: {
       <KnobControl
         knob={knob}
         value={chosen}
-        turned={chosen !== defaultValue}
+        isOverridden={chosen !== defaultValue}
         onChange={(next) => setChosen(next ?? defaultValue)}
       />
       <Button icon="play" onClick={run}>

@@ -1,26 +1,29 @@
 import { type MouseEvent, useMemo, useRef } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { ParsedPredictionQuestion } from '../../app/note/parse-blocks.ts'
-import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
-import { findCorrectAnswers } from '../../app/note/questions.ts'
-import { formatResolvedRun, type ResolvedRun } from '../../app/note/resolve-run.ts'
+import type { ParsedPredictionQuestion } from '../../app/note/parse-markdown-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
+import { findCorrectAnswers } from '../../app/note/prediction-questions.ts'
+import {
+  formatResolvedRunReference,
+  type ResolvedRunReference,
+} from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/follow-mode.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { backgroundRunStore } from '../run-history/background-runs.ts'
-import { describeRunDifference, isExactLessonRun } from './current-run.ts'
 import {
   InlineMarkdown,
   type LessonContext,
   MarkdownBlocks,
-  StaticQuestion,
+  StaticPredictionQuestion,
 } from './MarkdownBlocks.tsx'
+import { describeRunDifference, isExactLessonRun } from './match-lesson-run.ts'
 import {
   getQuestionKey,
   type PredictionAnswer,
@@ -28,41 +31,50 @@ import {
   recordPredictionAnswer,
 } from './quiz-answers.ts'
 import { readingPositionStore, resetQuestion, skipQuestion } from './reading-position.ts'
-import { findLinkedCheck, playToAnswer, withRunForAnswer } from './seek-to-moment.ts'
-import { findRunForQuestion } from './spoilers.ts'
+import {
+  findLinkedCheck,
+  playRunToPredictionAnswer,
+  withLessonRunForAnswer,
+} from './seek-to-lesson-event.ts'
+import { findRunForQuestion } from './split-at-questions.ts'
 
 interface Props {
   readonly question: ParsedPredictionQuestion
   readonly contents: LabContents
-  readonly world: LessonContext
+  readonly context: LessonContext
 }
 
 /**
  * A prediction question. The user chooses an answer, and a run determines which answer is correct.
  */
-export function PredictionQuestion({ question, contents, world }: Props) {
+export function PredictionQuestion({ question, contents, context }: Props) {
   const { description } = contents.summary
   const target = useMemo(() => findRunForQuestion(question, description), [question, description])
   if (target === null || description === null)
-    return <StaticQuestion question={question} world={world} />
-  return <InteractiveQuestion {...{ question, world, meant: target }} lab={description} />
+    return <StaticPredictionQuestion question={question} context={context} />
+  return <InteractiveQuestion {...{ question, context, lessonRun: target }} lab={description} />
 }
 
 type InteractiveQuestionProps = Omit<Props, 'contents'> & {
-  meant: ResolvedRun
+  lessonRun: ResolvedRunReference
   lab: LabDescription
 }
 
-function InteractiveQuestion({ question, world, meant: target, lab }: InteractiveQuestionProps) {
+function InteractiveQuestion({
+  question,
+  context,
+  lessonRun: target,
+  lab,
+}: InteractiveQuestionProps) {
   const key = getQuestionKey(lab.id, question)
-  const answer = useStore(predictionAnswerStore, (state) => state.said.get(key))
+  const answer = useStore(predictionAnswerStore, (state) => state.answers.get(key))
   const response = answer === 'passed' ? undefined : answer
   const isDeciding = useIsEvaluatingAnswer([key])
   const box = useRef<HTMLElement>(null)
   const choose = (chosen: string) => {
     if (isDeciding) return
     recordPredictionAnswer(lab.id, question, { chosen, verdict: null })
-    followModeStore.set({ isLeading: true })
+    lessonFollowModeStore.set({ isLeading: true })
     void evaluateAnswer(question, chosen, target, lab)
     // The buttons are about to be removed, which would lose the focus.
     box.current?.focus({ preventScroll: true })
@@ -74,27 +86,27 @@ function InteractiveQuestion({ question, world, meant: target, lab }: Interactiv
       tabIndex={-1}
       className={hasVerdict ? 'question judged' : 'question'}
       aria-label={t('note.whatDoYouExpect')}
-      data-moment={world.moments.get(question as ParsedPredictionQuestion & { kind: 'question' })}
+      data-moment={context.moments.get(question as ParsedPredictionQuestion & { kind: 'question' })}
     >
       {answer === undefined || isDeciding ? (
         <b className="question-head">{t('note.beforeYouReadOn')}</b>
       ) : null}
-      <MarkdownBlocks blocks={question.asked} world={{ ...world, moments: new Map() }} />
+      <MarkdownBlocks blocks={question.prompt} context={{ ...context, moments: new Map() }} />
       <div className="answers">
         {hasVerdict ? (
-          <AnswerResult question={question} said={response} world={world} />
+          <AnswerResult question={question} prediction={response} context={context} />
         ) : (
           <ol>
-            {question.answers.map(({ inside }, index) => (
+            {question.answers.map(({ children }, index) => (
               <li key={index}>
                 {/* Answers are plain text, because a link would reveal the correct one. */}
                 <button
                   type="button"
-                  aria-pressed={response?.chosen === inlinesToPlainText(inside)}
+                  aria-pressed={response?.chosen === inlinesToPlainText(children)}
                   aria-disabled={isDeciding}
-                  onClick={() => choose(inlinesToPlainText(inside))}
+                  onClick={() => choose(inlinesToPlainText(children))}
                 >
-                  {inlinesToPlainText(inside)}
+                  {inlinesToPlainText(children)}
                 </button>
               </li>
             ))}
@@ -139,7 +151,7 @@ function SkipOrRetryButton({
 export function useIsEvaluatingAnswer(keys: readonly string[]): boolean {
   const isLast = useStore(predictionAnswerStore, ({ last }) => last !== null && keys.includes(last))
   // Further reading starts other runs, which must not count once the answer has a verdict.
-  const hasVerdict = useStore(predictionAnswerStore, ({ last, said: response }) => {
+  const hasVerdict = useStore(predictionAnswerStore, ({ last, answers: response }) => {
     const answer = last === null ? undefined : response.get(last)
     return answer === 'passed' || (answer !== undefined && answer.verdict !== null)
   })
@@ -147,7 +159,7 @@ export function useIsEvaluatingAnswer(keys: readonly string[]): boolean {
     backgroundRunStore.store,
     ({ phase }) => phase === 'starting' || phase === 'running',
   )
-  const isPlaying = useRun(({ cover }) => cover?.isLifting === true)
+  const isPlaying = useRun(({ cover }) => cover?.isRevealing === true)
   return isLast && ((isRunning && !hasVerdict) || isPlaying)
 }
 
@@ -155,15 +167,15 @@ export function useIsEvaluatingAnswer(keys: readonly string[]): boolean {
 async function evaluateAnswer(
   question: ParsedPredictionQuestion,
   chosen: string,
-  target: ResolvedRun,
+  target: ResolvedRunReference,
   lab: LabDescription,
 ): Promise<void> {
-  await withRunForAnswer(target, lab, (run) => {
+  await withLessonRunForAnswer(target, lab, (run) => {
     const difference = isExactLessonRun(run, target) ? '' : describeRunDifference(run, target)
     const right = findCorrectAnswers(question, lab, run).map((index) => question.answers[index]!)
     const answer = right.length === 1 ? right[0]!.at : null
     const because = (answer && findLinkedCheck(answer, run, lab)?.witness?.because) ?? ''
-    const rightAnswers = right.map(({ inside }) => inlinesToPlainText(inside))
+    const rightAnswers = right.map(({ children }) => inlinesToPlainText(children))
     recordPredictionAnswer(lab.id, question, {
       chosen,
       verdict: { right: rightAnswers, difference, because },
@@ -172,33 +184,37 @@ async function evaluateAnswer(
       .get()
       .moments.find((candidate) => candidate.question === question)
     if (answer === null || moment === undefined) runStore.uncover()
-    else playToAnswer(moment, answer, run, lab)
+    else playRunToPredictionAnswer(moment, answer, run, lab)
   })
 }
 
 /** Shows the user's answer and the actual outcome, which links to its event. */
 function AnswerResult({
   question,
-  said: response,
-  world,
-}: Omit<Props, 'contents'> & { said: PredictionAnswer }) {
+  prediction: response,
+  context,
+}: Omit<Props, 'contents'> & { prediction: PredictionAnswer }) {
   const { chosen, verdict } = response
-  const right = question.answers.filter(({ inside }) =>
-    verdict?.right.includes(inlinesToPlainText(inside)),
+  const right = question.answers.filter(({ children }) =>
+    verdict?.right.includes(inlinesToPlainText(children)),
   )
-  const correctChoice = right.find(({ inside }) => inlinesToPlainText(inside) === chosen)
+  const correctChoice = right.find(({ children }) => inlinesToPlainText(children) === chosen)
   return (
     <>
       <p className={correctChoice ? 'right' : 'wrong'}>
         <b>{t('note.youSaid')}</b>{' '}
-        {correctChoice ? <InlineMarkdown inside={correctChoice.inside} world={world} /> : chosen}
+        {correctChoice ? (
+          <InlineMarkdown inlines={correctChoice.children} context={context} />
+        ) : (
+          chosen
+        )}
         <Icon name={correctChoice ? 'check' : 'cross'} size={14} />
       </p>
       {right
         .filter((answer) => answer !== correctChoice)
-        .map(({ inside }, index) => (
+        .map(({ children }, index) => (
           <p key={index} className="right">
-            <b>{t('note.whatHappened')}</b> <InlineMarkdown inside={inside} world={world} />
+            <b>{t('note.whatHappened')}</b> <InlineMarkdown inlines={children} context={context} />
           </p>
         ))}
     </>
@@ -208,7 +224,7 @@ function AnswerResult({
 /** Returns the status text for the state of an answer. */
 function formatStatus(
   answer: PredictionAnswer | 'passed' | undefined,
-  target: ResolvedRun,
+  target: ResolvedRunReference,
 ): string {
   if (answer === undefined) return t('note.chooseTheRunDecides')
   if (answer === 'passed') return t('note.youHaveReadOn')
@@ -216,7 +232,7 @@ function formatStatus(
   const { chosen, verdict } = answer
   const { right, difference, because } = verdict
   const runLabel =
-    difference === '' ? formatResolvedRun(target) : t('note.thisRunWith', { difference })
+    difference === '' ? formatResolvedRunReference(target) : t('note.thisRunWith', { difference })
   if (right.length !== 1) return t('note.hereWentAnotherWay', { which: runLabel })
   const evidence = because === '' ? runLabel : `${because.replace(/\.$/, '')} (${runLabel})`
   return right.includes(chosen)

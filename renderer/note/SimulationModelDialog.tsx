@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState } from 'react'
-import { parseMarkdownBlocks } from '../../app/note/parse-blocks.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showError } from '../store/client.ts'
-import { MarkdownBlocks, plainLessonContext } from './MarkdownBlocks.tsx'
+import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
+import { emptyLessonContext, MarkdownBlocks } from './MarkdownBlocks.tsx'
 
 const title = /^# (.*)\n/
 
@@ -22,7 +22,7 @@ export function SimulationModelDialog({ open, onClose }: { open: boolean; onClos
     <Dialog open={open} onClose={onClose} title={heading} className="page">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div className="prose" tabIndex={0}>
-        <MarkdownBlocks blocks={blocks} world={plainLessonContext} />
+        <MarkdownBlocks blocks={blocks} context={emptyLessonContext} />
       </div>
     </Dialog>
   )

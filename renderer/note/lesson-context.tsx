@@ -5,17 +5,17 @@ import {
   type MarkdownBlock,
   parseInlineMarkdown,
   parseMarkdownBlocks,
-} from '../../app/note/parse-blocks.ts'
-import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
+} from '../../app/note/parse-markdown-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
 import { getVariantFileText, listCodeFiles, listLabVariants } from '../store/variant-files.ts'
 import { findFootnoteLocation, parseCodeFootnotes } from './footnotes.ts'
-import { InlineRunValue } from './InlineRunValue.tsx'
+import { InlineRunMeasurement } from './InlineRunMeasurement.tsx'
 import { LessonEventLink } from './LessonEventLink.tsx'
 import { LessonRunDirective } from './LessonRunDirective.tsx'
+import { removeRedundantDirectives } from './lesson-run-anchors.ts'
 import type { LessonContext } from './MarkdownBlocks.tsx'
-import { removeRedundantDirectives } from './moments.ts'
 import { PredictionQuestion } from './PredictionQuestion.tsx'
 
 /** Parses a lab's `note.md` into the lesson and its exercises section. */
@@ -43,7 +43,7 @@ export function useLessonContext(contents: LabContents): LessonContext {
       ),
     )
     return {
-      meanings: new Map(
+      definitions: new Map(
         contents.glossary.map(({ term, meaning }) => [
           term,
           inlinesToPlainText(parseInlineMarkdown(meaning)),
@@ -57,13 +57,13 @@ export function useLessonContext(contents: LabContents): LessonContext {
         if (location && listLabVariants(contents).includes(location.variant))
           revealSourceLocation(location)
       },
-      number: (part) => <InlineRunValue part={part} contents={contents} />,
-      instant: (at, children) => (
+      number: (part) => <InlineRunMeasurement part={part} contents={contents} />,
+      renderEventLink: (at, children) => (
         <LessonEventLink at={at} contents={contents}>
           {children}
         </LessonEventLink>
       ),
-      question: (question, world) => <PredictionQuestion {...{ question, contents, world }} />,
+      question: (question, context) => <PredictionQuestion {...{ question, contents, context }} />,
       live: (block, moment) => <LessonRunDirective {...{ block, contents, moment }} />,
     }
   }, [contents])

@@ -1,6 +1,6 @@
 /** Tracks the open tab of the lesson pane and the element to scroll to. */
 import { createStore } from '../create-store.ts'
-import { showWindowView } from '../store/view.ts'
+import { showWindowView } from '../store/window-view.ts'
 
 /** The tabs in display order. */
 export const lessonTabIds = ['lesson', 'exercises', 'cards', 'own', 'sources'] as const
@@ -17,16 +17,16 @@ export type LessonScrollTarget =
 /** The open tab and its scroll target. Setting a new target object repeats the scroll. */
 export const lessonNavigationStore = createStore<{
   part: LessonTabId
-  wanted: LessonScrollTarget | null
+  scrollTarget: LessonScrollTarget | null
 }>({
   part: 'lesson',
-  wanted: null,
+  scrollTarget: null,
 })
 
 /** Opens a tab and optionally scrolls to a target in it. */
 export function showLessonTab(part: LessonTabId, target: LessonScrollTarget | null = null): void {
   showWindowView('note')
-  lessonNavigationStore.set({ part, wanted: target })
+  lessonNavigationStore.set({ part, scrollTarget: target })
 }
 
 /** Returns the target element, or null if it is not rendered. */

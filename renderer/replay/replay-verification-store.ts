@@ -5,24 +5,29 @@
 import type { ApiParams } from '../../app/contract/api.ts'
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import type { Replay } from '../../app/replay/replay.ts'
+import type { Replay } from '../../app/replay/replay-format.ts'
 import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
-import { computeReplayVerdict, type ReplayVerdict } from '../../app/replay/verdict.ts'
-import { explainVersionDivergence } from '../../app/replay/version-changes.ts'
+import { computeReplayVerdict, type ReplayVerdict } from '../../app/replay/verify-replay.ts'
+import { explainReplayVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { showConsentRequest, withdrawConsentRequest } from '../consent/consent.ts'
 import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { getNotReproducibleMessage } from '../run-settings/threads-notice.ts'
-import { dismissNoticesByTopic, getRpcClient, showError, showNotice } from '../store/client.ts'
+import { getRunNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
 import { labStore, openLab } from '../store/lab.ts'
-import { lockedVariantStore } from '../store/locked-code.ts'
+import { lockedVariantStore } from '../store/locked-variant.ts'
 import { replayCodeStore, showReplayCode } from '../store/replayed-code.ts'
-import { runSettingsStore } from '../store/settings.ts'
-import { showWindowView } from '../store/view.ts'
+import {
+  dismissNoticesByTopic,
+  getRpcClient,
+  showError,
+  showNotice,
+} from '../store/rpc-client-and-notices.ts'
+import { runSettingsStore } from '../store/run-settings.ts'
+import { showWindowView } from '../store/window-view.ts'
 import { runInBackground } from './background-run.ts'
-import { showReplayRecording } from './recording.ts'
+import { showReplayRecording } from './show-recorded-trace.ts'
 
 export interface ReplayStatus {
   /** A file name or another label for where the replay came from. */
@@ -41,10 +46,13 @@ export interface ReplayStatus {
   readonly isViewOnly?: boolean
 }
 
-/** `sides` is true while the side-by-side divergence view is open. */
-export const replayStore = createStore<{ replaying: ReplayStatus | null; sides: boolean }>({
+/** `showsSideBySide` is true while the side-by-side divergence view is open. */
+export const replayStore = createStore<{
+  replaying: ReplayStatus | null
+  showsSideBySide: boolean
+}>({
   replaying: null,
-  sides: false,
+  showsSideBySide: false,
 })
 
 /** Replay notices share a topic, so that each one replaces the previous one. */
@@ -85,7 +93,10 @@ export async function openReplay(from: ApiParams<'readReplay'>, source: string):
     if (contents?.summary.id !== replay.lab) return
     const missing = findMissingSetting(contents.summary.description, replay)
     if (missing !== null) {
-      showNotice(t('replay.cantBeReplayedThis', { source, gone: missing }), { stays: true, topic })
+      showNotice(t('replay.cantBeReplayedThis', { source, gone: missing }), {
+        isPersistent: true,
+        topic,
+      })
       return
     }
     withdrawConsentRequest('replay')
@@ -142,7 +153,7 @@ function showWithoutRunning(replay: Replay, info: ReplayInfo): void {
   const nothing = { verdict: null, actual: null, reason: null }
   replayStore.set({
     replaying: { ...info, ...nothing, fingerprint, isViewOnly: true },
-    sides: false,
+    showsSideBySide: false,
   })
 }
 
@@ -151,7 +162,7 @@ function closeView({ lab, variant }: Replay): void {
   showReplayCode({ lab, variant, code: {} })
   // The user may have started another run in the meantime, and that run stays.
   if (runStore.state.run === null) runStore.clear()
-  replayStore.set({ replaying: null, sides: false })
+  replayStore.set({ replaying: null, showsSideBySide: false })
 }
 
 function start(replay: Replay, info: ReplayInfo): void {
@@ -159,7 +170,7 @@ function start(replay: Replay, info: ReplayInfo): void {
   const { fingerprint } = replay
   const replaying = { ...info, fingerprint, verdict: null, actual: null, reason: null }
   void runStore.start(spec)
-  replayStore.set({ replaying, sides: false })
+  replayStore.set({ replaying, showsSideBySide: false })
   verifyWhenDone(spec, replay, replaying)
 }
 
@@ -181,7 +192,7 @@ function verifyWhenDone(
     const reason =
       typeof verdict === 'string'
         ? null
-        : explainVersionDivergence(replay, replaying.expected, verdict, result?.libraries)
+        : explainReplayVersionDivergence(replay, replaying.expected, verdict, result?.libraries)
     replayStore.set({ replaying: { ...replaying, verdict, actual: reader, reason } })
     if (typeof verdict !== 'string' && verdict.kind === 'diverged') runStore.seek(verdict.event)
   })
@@ -191,7 +202,7 @@ function verifyWhenDone(
 export async function verifyRunIsRepeatable(): Promise<void> {
   const { spec, result, reader, batches } = runStore.state
   if (result?.host === 'threads') {
-    showNotice(getNotReproducibleMessage())
+    showNotice(getRunNotReproducibleMessage())
     return
   }
   if (spec === null || result === null || result.fingerprint === '') {
@@ -202,7 +213,7 @@ export async function verifyRunIsRepeatable(): Promise<void> {
   const source = t('replay.theSameRunAgain')
   const initial = { source, fingerprint, expected: reader, actual: null, labChanged: false }
   const replaying = { ...initial, verdict: null, reason: null }
-  replayStore.set({ replaying, sides: false })
+  replayStore.set({ replaying, showsSideBySide: false })
   const setOutcome = (change: Partial<ReplayStatus>) => {
     if (replayStore.get().replaying !== replaying) return
     replayStore.set({ replaying: { ...replaying, ...change } })
@@ -228,12 +239,12 @@ export function dismissReplayOnNavigation(): void {
   runStore.subscribe(() => {
     if (runStore.state.spec === spec) return
     spec = runStore.state.spec
-    replayStore.set({ replaying: null, sides: false })
+    replayStore.set({ replaying: null, showsSideBySide: false })
   })
   labStore.subscribe(() => {
-    const { borrowed } = replayCodeStore.get()
-    if (borrowed !== null && borrowed.lab !== labStore.get().id) {
-      replayCodeStore.set({ borrowed: null })
+    const { replayCode } = replayCodeStore.get()
+    if (replayCode !== null && replayCode.lab !== labStore.get().id) {
+      replayCodeStore.set({ replayCode: null })
       lockedVariantStore.set({ variant: null })
     }
   })

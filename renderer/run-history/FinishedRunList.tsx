@@ -6,17 +6,17 @@ import { EmptyState } from '../controls/EmptyState.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { userVariant } from '../store/variant-files.ts'
-import { type FinishedRunsState, finishedRuns, type RunRecord } from './finished-runs.ts'
-import { formatRunTimestamp, RunListColumns } from './RunColumns.tsx'
+import { flattenRunTree, type RunTreeRow } from './branch-tree.ts'
+import { type FinishedRunsState, finishedRunCache, type RunRecord } from './finished-runs.ts'
+import { formatRunTimestamp, RunListColumns } from './RunListColumns.tsx'
+import { stripVariantFromTitle } from './run-title.ts'
 import { summarizeRunVerdict } from './saved-runs.ts'
 import { removeCachedRun, showAdjacentRun, showCachedRun, showRootRun } from './select-run.ts'
-import { stripVariantFromTitle } from './title.ts'
-import { flattenRunTree, type RunTreeRow } from './tree.ts'
 import './runs.css'
 
 /** Lists the lab's finished runs, with branches below their parents. */
 export function FinishedRunList() {
-  const history = useStore(finishedRuns.store, (state) => state)
+  const history = useStore(finishedRunCache.store, (state) => state)
   if (history.runs.length === 0) {
     return (
       <EmptyState>
@@ -24,7 +24,7 @@ export function FinishedRunList() {
       </EmptyState>
     )
   }
-  return <RunList kept={history} />
+  return <RunList finishedRuns={history} />
 }
 
 /** Registers the commands that switch between runs. */
@@ -36,10 +36,10 @@ export function useRunNavigationCommands(): void {
   })
 }
 
-function RunList({ kept: history }: { kept: FinishedRunsState }) {
+function RunList({ finishedRuns: history }: { finishedRuns: FinishedRunsState }) {
   const list = useRef<HTMLUListElement>(null)
   const [renaming, setRenaming] = useState<number | null>(null)
-  const { runs, shown, evictedTitles: evicted } = history
+  const { runs, displayedId, evictedTitles: evicted } = history
   const handleKeyDown = (event: KeyboardEvent) => {
     const buttons = [...(list.current?.querySelectorAll<HTMLElement>('.kept-name') ?? [])]
     const index = buttons.indexOf(document.activeElement as HTMLElement)
@@ -73,7 +73,7 @@ function RunList({ kept: history }: { kept: FinishedRunsState }) {
             ) : (
               <RunRow
                 run={leaf.run}
-                shown={leaf.run.id === shown}
+                isDisplayed={leaf.run.id === displayedId}
                 onRename={() => setRenaming(leaf.run.id)}
               />
             )}
@@ -82,8 +82,8 @@ function RunList({ kept: history }: { kept: FinishedRunsState }) {
       </ul>
       <p className="dim small">
         {t('runs.walkEnterShows', {
-          runs: finishedRuns.limits.runs,
-          megabytes: finishedRuns.limits.bytes >> 20,
+          runs: finishedRunCache.limits.runs,
+          megabytes: finishedRunCache.limits.bytes >> 20,
         })}{' '}
         {evicted.length > 0 &&
           t('runs.noLongerKept', {
@@ -108,8 +108,8 @@ function TreeLines({ leaf }: { leaf: RunTreeRow<RunRecord> }) {
   )
 }
 
-function RunRow(props: { run: RunRecord; shown: boolean; onRename: () => void }) {
-  const { run, shown, onRename } = props
+function RunRow(props: { run: RunRecord; isDisplayed: boolean; onRename: () => void }) {
+  const { run, isDisplayed, onRename } = props
   const { variant, code } = run.spec
   const edited = variant !== userVariant && code !== undefined
   const when = run.branch
@@ -121,7 +121,7 @@ function RunRow(props: { run: RunRecord; shown: boolean; onRename: () => void })
         type="button"
         className="kept-name"
         data-run={run.id}
-        aria-current={shown ? 'true' : undefined}
+        aria-current={isDisplayed ? 'true' : undefined}
         onClick={() => showCachedRun(run.id)}
       >
         <span className="cut" title={run.title}>
@@ -148,7 +148,7 @@ function RunRow(props: { run: RunRecord; shown: boolean; onRename: () => void })
 function NameField({ run, onEnd }: { run: RunRecord; onEnd: () => void }) {
   const [name, setName] = useState(run.title)
   const end = (shouldSave: boolean) => {
-    if (shouldSave) finishedRuns.rename(run.id, name)
+    if (shouldSave) finishedRunCache.rename(run.id, name)
     onEnd()
   }
   return (

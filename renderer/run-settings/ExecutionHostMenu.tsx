@@ -3,7 +3,7 @@ import { Button } from '../controls/Button.tsx'
 import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { runSettingsStore, type ScenarioDescription } from '../store/settings.ts'
+import { runSettingsStore, type ScenarioDescription } from '../store/run-settings.ts'
 
 type HostName = 'simulation' | 'threads'
 
@@ -26,7 +26,7 @@ export function ExecutionHostMenu({ scenario }: { scenario: ScenarioDescription 
         <Button
           weight="quiet"
           icon="cores"
-          tip={t('run.whatExecutesTheRun')}
+          tooltip={t('run.whatExecutesTheRun')}
           keys={formatShortcut('host')}
           aria-label={t('run.runsOn', { name })}
         >

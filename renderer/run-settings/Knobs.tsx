@@ -4,7 +4,7 @@ import {
   resolveKnobValue,
   type ScenarioDescription,
   setKnob,
-} from '../store/settings.ts'
+} from '../store/run-settings.ts'
 import { KnobControl } from './Knob.tsx'
 
 /** Lists the lab's knobs with their values for the next run. */
@@ -21,7 +21,7 @@ export function KnobList(props: {
           <KnobControl
             knob={knob}
             value={resolveKnobValue(knob, scenario, set)}
-            turned={knob.id in set}
+            isOverridden={knob.id in set}
             onChange={(value) => setKnob(knob.id, value)}
           />
         </li>

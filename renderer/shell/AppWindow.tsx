@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { LabsSheet } from '../catalogue/LabsSheet.tsx'
+import { LabSwitcherDialog } from '../catalogue/LabSwitcherDialog.tsx'
 import { KeyboardShortcutsDialog } from '../commands/KeyboardShortcutsDialog.tsx'
 import { ConsentBar } from '../consent/ConsentBar.tsx'
 import { ErrorBoundary } from '../controls/ErrorBoundary.tsx'
@@ -17,17 +17,17 @@ import { LazyDiagram } from '../note/MarkdownBlocks.tsx'
 import { SimulationModelDialog } from '../note/SimulationModelDialog.tsx'
 import { SavedReplaysDialog } from '../replay/SavedReplays.tsx'
 import { labStore } from '../store/lab.ts'
-import { panesStore } from '../store/panes.ts'
-import { showWindowView, type WindowViewId, windowViewStore } from '../store/view.ts'
+import { panesStore } from '../store/visible-panes.ts'
+import { showWindowView, type WindowViewId, windowViewStore } from '../store/window-view.ts'
 import { NewFlashcardDialog } from '../study/NewFlashcardDialog.tsx'
 import { SweepDialog } from '../sweep/SweepDialog.tsx'
 import { AboutAndDataDialogs } from './About.tsx'
+import { computeWindowLayout, type WindowLayout } from './choose-window-layout.ts'
+import { useGlobalCommands } from './global-commands.ts'
 import { LessonPane } from './LessonPane.tsx'
-import { computeWindowLayout, type WindowLayout } from './layout.ts'
 import { NoticeStack } from './NoticeStack.tsx'
 import { TopBar } from './TopBar.tsx'
 import { OnboardingTour } from './Tour.tsx'
-import { useGlobalCommands } from './window-actions.ts'
 import './app.css'
 
 // The run panes are half of the bundle, so they load lazily and the lesson appears first.
@@ -107,10 +107,10 @@ const withErrorBoundary = (stage: ReactNode) => (
 
 /** Lays out the lesson and the simulation view, or only the simulation view. */
 function LabLayout({ layout, heightPx }: { layout: WindowLayout; heightPx: number }) {
-  const isWhole = useStore(panesStore, (state) => state.isWhole)
+  const showsAllPanes = useStore(panesStore, (state) => state.showsAllPanes)
   const { columns, noteWidth, panes } = layout
   if (columns === 'one') return <SingleViewLayout />
-  if (isWhole) {
+  if (showsAllPanes) {
     return withErrorBoundary(
       <Stage panes={columns === 'beside' ? 'all' : 'one'} heightPx={heightPx} />,
     )
@@ -182,7 +182,7 @@ function Dialogs() {
   return (
     <>
       <Palette open={dialog === 'palette'} onClose={close} />
-      <LabsSheet open={dialog === 'labs'} onClose={close} />
+      <LabSwitcherDialog open={dialog === 'labs'} onClose={close} />
       <KeyboardShortcutsDialog open={dialog === 'keys'} onClose={close} />
       <AboutAndDataDialogs open={dialog === 'about'} onClose={close} />
       <SavedReplaysDialog open={dialog === 'kept-replays'} onClose={close} />

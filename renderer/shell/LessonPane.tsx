@@ -1,19 +1,20 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import type { MarkdownBlock } from '../../app/note/parse-blocks.ts'
+import type { MarkdownBlock } from '../../app/note/parse-markdown-blocks.ts'
 import { findChapterTitle, getLabTitle } from '../catalogue/chapters.ts'
 import { Button } from '../controls/Button.tsx'
 import { EmptyState } from '../controls/EmptyState.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/follow-mode.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { ExerciseList } from '../exercise/ExerciseList.tsx'
 import { t } from '../i18n/translate.ts'
+import { LabScopeAndSources } from '../note/LabScopeAndSources.tsx'
 import { LessonProgressRail } from '../note/LessonProgressRail.tsx'
 import { LessonText } from '../note/LessonText.tsx'
 import { useLessonBlocks, useLessonContext } from '../note/lesson-context.tsx'
+import { extractLessonRunAnchors } from '../note/lesson-run-anchors.ts'
 import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
-import { extractLessonMoments } from '../note/moments.ts'
 import {
   findScrollTarget,
   type LessonTabId,
@@ -21,17 +22,16 @@ import {
   lessonTabIds,
 } from '../note/note-navigation.ts'
 import {
-  resumeFollowMode,
-  skipQuestionsHiding,
+  resumeLessonFollowMode,
+  skipQuestionsHidingElement,
   useLessonScrollSync,
 } from '../note/reading-position.ts'
-import { LabScopeAndSources } from '../note/Sources.tsx'
 import { UserNoteEditor } from '../note/UserNoteEditor.tsx'
 import { catalogueStore, labStore } from '../store/lab.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { FlashcardPanel } from '../study/FlashcardPanel.tsx'
 import '../note/note.css'
-import '../note/moments.css'
+import '../note/lesson-run-anchors.css'
 
 /** The tabs for the open lab's lesson, exercises, cards, user note, and sources. */
 export function LessonPane() {
@@ -56,7 +56,7 @@ function LabTabs({ contents }: { contents: LabContents }) {
   const box = useRef<HTMLElement>(null)
   useScrollToTarget(box)
   // The next lab opens on its lesson tab unless another tab is requested.
-  useEffect(() => () => lessonNavigationStore.set({ part: 'lesson', wanted: null }), [])
+  useEffect(() => () => lessonNavigationStore.set({ part: 'lesson', scrollTarget: null }), [])
   const exercises = contents.summary.description?.exercises.length ?? 0
   const counts = { lesson: 0, exercises, cards: contents.cards.length, own: 0, sources: 0 }
   const items = lessonTabIds
@@ -78,7 +78,9 @@ function LabTabs({ contents }: { contents: LabContents }) {
         label={t('note.partsOfTheText')}
         items={items}
         value={items.some(({ id }) => id === part) ? part : 'lesson'}
-        onChange={(id) => lessonNavigationStore.set({ part: id as LessonTabId, wanted: null })}
+        onChange={(id) =>
+          lessonNavigationStore.set({ part: id as LessonTabId, scrollTarget: null })
+        }
         tools={<FollowButton />}
       >
         {(id) => <TabContent part={id as LessonTabId} contents={contents} />}
@@ -97,10 +99,15 @@ const getTabTitles = (): Readonly<Record<LessonTabId, string>> => ({
 
 /** Appears outside follow mode and turns it back on. */
 function FollowButton() {
-  const isLeading = useStore(followModeStore, (state) => state.isLeading)
+  const isLeading = useStore(lessonFollowModeStore, (state) => state.isLeading)
   if (isLeading) return null
   return (
-    <Button weight="quiet" icon="jump" tip={t('note.theStageGoesWhere')} onClick={resumeFollowMode}>
+    <Button
+      weight="quiet"
+      icon="jump"
+      tooltip={t('note.theStageGoesWhere')}
+      onClick={resumeLessonFollowMode}
+    >
       {t('note.follow')}
     </Button>
   )
@@ -108,7 +115,7 @@ function FollowButton() {
 
 function TabContent({ part, contents }: { part: LessonTabId; contents: LabContents }) {
   const { summary } = contents
-  const world = useLessonContext(contents)
+  const context = useLessonContext(contents)
   const [lesson, tasks] = useLessonBlocks(contents)
   const cards = useMemo(
     () => contents.cards.map((card) => ({ lab: summary.id, ...card })),
@@ -116,18 +123,18 @@ function TabContent({ part, contents }: { part: LessonTabId; contents: LabConten
   )
   switch (part) {
     case 'lesson':
-      return <Lesson blocks={lesson} contents={contents} world={world} />
+      return <Lesson blocks={lesson} contents={contents} context={context} />
     case 'exercises':
       return (
         <Page>
-          <MarkdownBlocks blocks={tasks} world={world} />
-          <ExerciseList contents={contents} world={world} />
+          <MarkdownBlocks blocks={tasks} context={context} />
+          <ExerciseList contents={contents} context={context} />
         </Page>
       )
     case 'cards':
       return (
         <Page>
-          <FlashcardPanel cards={cards} world={world} lab={summary.description} />
+          <FlashcardPanel cards={cards} context={context} lab={summary.description} />
         </Page>
       )
     case 'own':
@@ -157,14 +164,14 @@ function Page({ children }: { children: ReactNode }) {
 function Lesson(props: {
   blocks: readonly MarkdownBlock[]
   contents: LabContents
-  world: LessonContext
+  context: LessonContext
 }) {
-  const { blocks, contents, world } = props
+  const { blocks, contents, context } = props
   const { summary, faults } = contents
   const area = useRef<HTMLElement>(null)
   useLessonScrollSync(area, blocks, contents)
   const moments = useMemo(
-    () => new Map(extractLessonMoments(blocks).map(({ block }, at) => [block, at])),
+    () => new Map(extractLessonRunAnchors(blocks).map(({ block }, at) => [block, at])),
     [blocks],
   )
   return (
@@ -180,7 +187,7 @@ function Lesson(props: {
               {fault}
             </p>
           ))}
-          <LessonText blocks={blocks} lab={summary.description} world={{ ...world, moments }} />
+          <LessonText blocks={blocks} lab={summary.description} context={{ ...context, moments }} />
         </div>
       </article>
     </div>
@@ -213,11 +220,11 @@ function flash(element: HTMLElement): void {
 
 /** Scrolls to the requested element and focuses or highlights it. */
 function useScrollToTarget(box: React.RefObject<HTMLElement | null>): void {
-  const target = useStore(lessonNavigationStore, (state) => state.wanted)
+  const target = useStore(lessonNavigationStore, (state) => state.scrollTarget)
   useEffect(() => {
     const element = target && box.current && findScrollTarget(box.current, target)
     if (!element) return
-    if (element.closest('[hidden]')) skipQuestionsHiding(element)
+    if (element.closest('[hidden]')) skipQuestionsHidingElement(element)
     element.scrollIntoView({ block: 'center' })
     if ('selector' in target && target.focus) element.focus()
     if ('text' in target) flash(element)

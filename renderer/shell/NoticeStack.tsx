@@ -2,7 +2,11 @@ import { useEffect, useState } from 'react'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { closeNotice, type UserNotice as NoticeData, noticeStore } from '../store/client.ts'
+import {
+  closeNotice,
+  type UserNotice as NoticeData,
+  noticeStore,
+} from '../store/rpc-client-and-notices.ts'
 
 /** Twice the time that a slow reader needs for two lines. */
 const readMs = 8_000
@@ -22,10 +26,10 @@ export function NoticeStack() {
 }
 
 function NoticeItem({ notice }: { notice: NoticeData }) {
-  const { message, detail, action, stays } = notice
+  const { message, detail, action, isPersistent } = notice
   const [isPaused, setPaused] = useState(false)
-  const remains = isPaused || stays === true
-  const shownMs = action !== undefined && stays === undefined ? undoMs : readMs
+  const remains = isPaused || isPersistent === true
+  const shownMs = action !== undefined && isPersistent === undefined ? undoMs : readMs
   const close = () => closeNotice(notice)
   useEffect(() => {
     if (remains) return undefined

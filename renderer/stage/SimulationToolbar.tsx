@@ -4,16 +4,24 @@ import { ControlToolbar } from '../controls/ControlToolbar.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
-import { followModeStore } from '../current-run/follow-mode.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { finishedRuns } from '../run-history/finished-runs.ts'
-import { getNextRunRequest, startNextRun, stopCurrentRun } from '../run-settings/actions.ts'
+import { finishedRunCache } from '../run-history/finished-runs.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
-import { chooseScenario } from '../run-settings/scenario.ts'
+import { chooseScenario } from '../run-settings/select-scenario.ts'
+import {
+  getNextRunRequest,
+  startNextRun,
+  stopCurrentRun,
+} from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
-import { panesStore, toggleToolPanel } from '../store/panes.ts'
-import { runCacheKey, runSettingsStore, type ScenarioDescription } from '../store/settings.ts'
+import {
+  getRunCacheKey,
+  runSettingsStore,
+  type ScenarioDescription,
+} from '../store/run-settings.ts'
+import { panesStore, toggleToolPanel } from '../store/visible-panes.ts'
 
 /** The toolbar with the Run button, the scenario menu, and the panel toggles. */
 export function SimulationToolbar() {
@@ -21,9 +29,9 @@ export function SimulationToolbar() {
   const scenarios = contents?.summary.description?.scenarios ?? []
   const chosen = useStore(runSettingsStore, (state) => state.scenario)
   const scenario = scenarios.find(({ id }) => id === chosen)
-  const { tool, isWhole } = useStore(panesStore, (state) => state)
-  const runCount = useStore(finishedRuns.store, ({ runs }) => runs.length)
-  const toggleAllPanes = () => panesStore.set((state) => ({ isWhole: !state.isWhole }))
+  const { tool, showsAllPanes } = useStore(panesStore, (state) => state)
+  const runCount = useStore(finishedRunCache.store, ({ runs }) => runs.length)
+  const toggleAllPanes = () => panesStore.set((state) => ({ showsAllPanes: !state.showsAllPanes }))
   useCommandHandlers({ whole: toggleAllPanes })
   return (
     <ControlToolbar label={t('stage.run')} className="stage-head">
@@ -32,10 +40,10 @@ export function SimulationToolbar() {
       {scenario && <ExperimentButton isOpen={tool === 'experiment'} />}
       {(runCount > 0 || tool === 'history') && (
         <Button
-          inBar
+          inToolbar
           weight="quiet"
           icon="clock"
-          tip={t('stage.theRunsThereWere')}
+          tooltip={t('stage.theRunsThereWere')}
           keys={formatShortcut('runs')}
           aria-pressed={tool === 'history'}
           onClick={() => toggleToolPanel('history')}
@@ -45,15 +53,17 @@ export function SimulationToolbar() {
       )}
       <span className="grow" />
       <Button
-        inBar
+        inToolbar
         weight="quiet"
-        icon={isWhole ? 'panel' : 'whole'}
-        tip={isWhole ? t('stage.theTextBesideThe') : t('stage.everyPaneInPlace')}
+        icon={showsAllPanes ? 'panel' : 'whole'}
+        tooltip={showsAllPanes ? t('stage.theTextBesideThe') : t('stage.everyPaneInPlace')}
         keys={formatShortcut('whole')}
-        aria-pressed={isWhole}
+        aria-pressed={showsAllPanes}
         onClick={toggleAllPanes}
       >
-        <span className="long">{isWhole ? t('stage.backToTheText') : t('stage.allPanes')}</span>
+        <span className="long">
+          {showsAllPanes ? t('stage.backToTheText') : t('stage.allPanes')}
+        </span>
       </Button>
     </ControlToolbar>
   )
@@ -63,16 +73,16 @@ export function SimulationToolbar() {
 function RunButton({ ready }: { ready: boolean }) {
   const phase = useRun((state) => state.phase)
   const spec = useRun((state) => state.spec)
-  const isLeading = useStore(followModeStore, (state) => state.isLeading)
+  const isLeading = useStore(lessonFollowModeStore, (state) => state.isLeading)
   // Rerenders when the inputs of the next run change.
   useStore(runSettingsStore, (state) => state)
   useStore(labStore, (state) => state)
   if (phase === 'starting' || phase === 'running') {
     return (
       <Button
-        inBar
+        inToolbar
         icon="stop"
-        tip={t('stage.stop')}
+        tooltip={t('stage.stop')}
         keys={formatShortcut('stop')}
         onClick={stopCurrentRun}
       >
@@ -84,13 +94,13 @@ function RunButton({ ready }: { ready: boolean }) {
   // In follow mode, the lesson starts its own runs, so the button is not highlighted before the
   // first one.
   const isNew =
-    next !== null && (spec === null ? !isLeading : runCacheKey(next) !== runCacheKey(spec))
+    next !== null && (spec === null ? !isLeading : getRunCacheKey(next) !== getRunCacheKey(spec))
   return (
     <Button
-      inBar
+      inToolbar
       weight={isNew ? 'primary' : 'plain'}
       icon="play"
-      tip={isNew && spec !== null ? t('stage.runItWithYour') : t('stage.runTheShownCode')}
+      tooltip={isNew && spec !== null ? t('stage.runItWithYour') : t('stage.runTheShownCode')}
       aria-label={t('stage.run')}
       data-keys={formatShortcut('run')}
       disabled={!ready}
@@ -111,7 +121,7 @@ function ScenarioMenu(props: {
     <Menu
       trigger={
         <Button
-          inBar
+          inToolbar
           weight="quiet"
           className="scenario"
           aria-label={t('stage.scenario', { title: scenario.title })}
@@ -140,15 +150,15 @@ function ScenarioMenu(props: {
 
 /** Shows the number of changes to the scenario's settings. */
 function ExperimentButton({ isOpen }: { isOpen: boolean }) {
-  const addedFaults = usePlannedFaults().filter(({ isScenarios }) => !isScenarios).length
+  const addedFaults = usePlannedFaults().filter(({ isFromScenario }) => !isFromScenario).length
   const { knobs, withoutScenarioFaults } = useStore(runSettingsStore, (state) => state)
   const changes = addedFaults + Object.keys(knobs).length + (withoutScenarioFaults ? 1 : 0)
   return (
     <Button
-      inBar
+      inToolbar
       weight="quiet"
       icon="knobs"
-      tip={t('stage.changeWhatHappensIn')}
+      tooltip={t('stage.changeWhatHappensIn')}
       keys={formatShortcut('knobs')}
       aria-pressed={isOpen}
       onClick={() => toggleToolPanel('experiment')}

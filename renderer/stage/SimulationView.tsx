@@ -2,16 +2,16 @@ import type { ReactNode } from 'react'
 import { useRunDiff } from '../compare/use-run-diff.ts'
 import { type SplitPaneConfig, SplitPanes } from '../controls/SplitPanes.tsx'
 import { useStore } from '../create-store.ts'
-import { isFileCompared } from '../editor/compared-code.ts'
+import { isFileCompared } from '../editor/variant-comparison.ts'
 import { ExportViewMenu } from '../export/ExportMenu.tsx'
 import { useExportCommands } from '../export/use-export-commands.ts'
 import { t } from '../i18n/translate.ts'
 import { LessonCaptionBar } from '../note/LessonCaptionBar.tsx'
 import { ReplayStatusBar } from '../replay/ReplayStatusBar.tsx'
 import { RunBranchBar } from '../run-history/RunBranchBar.tsx'
-import { WhatIfMenu } from '../run-history/WhatIf.tsx'
+import { WhatIfMenu } from '../run-history/WhatIfMenu.tsx'
 import { labStore } from '../store/lab.ts'
-import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/panes.ts'
+import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/visible-panes.ts'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
 import { SqlConsoleToggle, useOpenSqlCommand } from '../viewer/tables/TablesPane.tsx'
 import { PlaybackControls } from '../viewer/timeline/PlaybackControls.tsx'
@@ -19,9 +19,9 @@ import { RunProgressBar } from '../viewer/timeline/RunProgress.tsx'
 import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
 import { ExperimentPanel } from './ExperimentPanel.tsx'
 import { RunHistoryPanel } from './RunHistoryPanel.tsx'
-import { RunViewTabs, TitledRunView } from './RunViewTabs.tsx'
+import { RunViewTabs, RunViewWithHeading } from './RunViewTabs.tsx'
 import { SimulationToolbar } from './SimulationToolbar.tsx'
-import { useSimulationViewCommands } from './stage-actions.ts'
+import { useSimulationViewCommands } from './simulation-view-commands.ts'
 import './stage.css'
 
 /** The number of panes below the map. */
@@ -51,7 +51,7 @@ export function SimulationView({
   useOpenSqlCommand(() => showRunView('tables'))
   useSimulationViewCommands()
   useExportCommands()
-  const isWhole = useStore(panesStore, (state) => state.isWhole)
+  const showsAllPanes = useStore(panesStore, (state) => state.showsAllPanes)
   // The map gets about half of the height that the toolbars and the timeline leave.
   const mapPx = Math.round((heightPx - 2 * 40 - 130) * 0.49)
   const time = <TimeSection />
@@ -68,7 +68,7 @@ export function SimulationView({
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
       <SimulationToolbar />
       <RunProgressBar />
-      {isWhole && <LessonCaptionBar />}
+      {showsAllPanes && <LessonCaptionBar />}
       <div className="rest">
         {panes === 'all' ? (
           <AllPanes heightPx={heightPx} time={time} />
@@ -241,14 +241,14 @@ function ThreePanes() {
           label: t('stage.tablesWidth'),
           size: 330,
           min: 200,
-          content: <TitledRunView id="tables" tools={<SqlConsoleToggle />} />,
+          content: <RunViewWithHeading id="tables" tools={<SqlConsoleToggle />} />,
         },
         {
           id: 'checks',
           label: t('stage.checksWidth'),
           size: 330,
           min: 180,
-          content: <TitledRunView id="checks" />,
+          content: <RunViewWithHeading id="checks" />,
         },
       ]}
     />

@@ -4,23 +4,28 @@ import { hashText } from '../../app/formats/text-hash.ts'
 import { isModuleFile } from '../../app/lab/lab-files.ts'
 import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { dismissNoticesByTopic, getRpcClient, showError, showNotice } from './client.ts'
-import { FileDraftTracker } from './drafts.ts'
-import { isCodeLocked } from './locked-code.ts'
+import { FileDraftTracker } from './file-drafts.ts'
+import { isCodeLocked } from './locked-variant.ts'
 import { updatePreferences } from './preferences.ts'
+import {
+  dismissNoticesByTopic,
+  getRpcClient,
+  showError,
+  showNotice,
+} from './rpc-client-and-notices.ts'
 import {
   customLabDefinitionStore,
   labSupportsSettings,
   resetSettingsForLab,
   type ScenarioDescription,
-} from './settings.ts'
+} from './run-settings.ts'
 import type { LabUrlState } from './url-state.ts'
-import { flushNotes, noteDrafts } from './user-note.ts'
+import { flushPendingUserNotes, noteDrafts } from './user-note.ts'
 import {
   copyVariantAsEdits,
   type FileTextsByName,
   getVariantFileText,
-  isUserModule,
+  isUserAddedModule,
   listCodeFiles,
   listLabVariants,
   listServiceFiles,
@@ -48,7 +53,7 @@ export interface LabState {
   variant: string
   file: string
   /** The variant that the displayed one is compared with. */
-  against: string | null
+  comparedVariant: string | null
   edits: FileTextsByName
   /** The files that the last reset removed. The next edit clears this. */
   removed: FileTextsByName | null
@@ -66,7 +71,7 @@ const closedState: LabState = {
   problem: null,
   variant: patternVariantName,
   file: '',
-  against: null,
+  comparedVariant: null,
   edits: {},
   removed: null,
   revision: 0,
@@ -80,7 +85,7 @@ export const labStore = createStore<LabState>(closedState)
 
 let lastRevision = 0
 /** Returns a new value for {@link LabState.revision}. */
-export function nextRevision(): number {
+export function getNextLabRevision(): number {
   lastRevision += 1
   return lastRevision
 }
@@ -123,7 +128,7 @@ function replaceSummary(summary: LabSummary): void {
 export async function openLab(address: LabUrlState): Promise<void> {
   const { lab } = address
   if (lab === null) return labStore.set(closedState)
-  await Promise.all([flushEdits(), flushNotes()])
+  await Promise.all([flushPendingCodeEdits(), flushPendingUserNotes()])
   // A save that is still in flight would keep the loaded text from becoming the base of new edits.
   await Promise.all([codeDrafts.settled(), noteDrafts.settled()])
   if (labStore.get().id !== lab) dismissNoticesByTopic(labNoticeTopic)
@@ -147,7 +152,7 @@ export async function openLab(address: LabUrlState): Promise<void> {
     contents,
     edits: contents.edits,
     saving: contents.unsaved.length > 0 ? 'failed' : 'saved',
-    revision: nextRevision(),
+    revision: getNextLabRevision(),
     variant: listLabVariants(contents).includes(requested) ? requested : patternVariantName,
     file: listServiceFiles(contents)[0] ?? '',
   })
@@ -158,17 +163,20 @@ export async function openLab(address: LabUrlState): Promise<void> {
 /** Records the loaded texts as the versions that later edits start from. */
 function acceptAsBase(lab: string, contents: LabContents): void {
   for (const file of listCodeFiles(contents, contents.edits, userVariant))
-    codeDrafts.accept(draftKey(lab, file), contents.edits[file])
+    codeDrafts.accept(getFileDraftKey(lab, file), contents.edits[file])
   for (const [file, text] of Object.entries(contents.definition)) {
-    codeDrafts.accept(draftKey(lab, file), text)
+    codeDrafts.accept(getFileDraftKey(lab, file), text)
   }
   noteDrafts.accept(lab, contents.ownNote || null)
 }
 
 /** Returns whether the displayed variant, the compared one, or the definition has a file. */
-function canShowFile({ contents, edits, variant, against }: LabState, file: string): boolean {
+function canShowFile(
+  { contents, edits, variant, comparedVariant }: LabState,
+  file: string,
+): boolean {
   if (!contents) return false
-  const files = listCodeFiles(contents, edits, variant, against ?? variant)
+  const files = listCodeFiles(contents, edits, variant, comparedVariant ?? variant)
   return files.includes(file) || file in contents.definition
 }
 
@@ -187,7 +195,7 @@ export function updateLabFiles(change: Partial<LabState>): void {
  * exists, the first file is shown.
  */
 export function replaceLabContents(contents: LabContents): void {
-  updateLabFiles({ contents, revision: nextRevision() })
+  updateLabFiles({ contents, revision: getNextLabRevision() })
 }
 
 /** Stores the last saved text of the user's note, for use by search. */
@@ -210,8 +218,8 @@ export function findOpenLabScenario(id: string): ScenarioDescription | undefined
 
 /** Shows the current file in another variant, or the first service if that variant lacks it. */
 export function showVariant(variant: string): void {
-  const { against } = labStore.get()
-  updateLabFiles({ variant, against: against === variant ? null : against })
+  const { comparedVariant } = labStore.get()
+  updateLabFiles({ variant, comparedVariant: comparedVariant === variant ? null : comparedVariant })
 }
 
 /** Shows the next variant, wrapping around at the end. */
@@ -237,21 +245,21 @@ export function showLabFile(file: string): void {
 }
 
 /** Compares the displayed variant with another one. Null ends the comparison. */
-export function setComparedVariant(against: string | null): void {
-  updateLabFiles({ against })
+export function setComparedVariant(comparedVariant: string | null): void {
+  updateLabFiles({ comparedVariant })
 }
 
 /** The unsaved code of all labs, because the user can leave a lab before its files are saved. */
 export const codeDrafts = new FileDraftTracker()
 
 /** Identifies a file in {@link codeDrafts}. */
-export function draftKey(lab: string, file: string): string {
+export function getFileDraftKey(lab: string, file: string): string {
   return `${lab}/${file}`
 }
 
 function saveLater(lab: string, files: FileTextsByName): void {
   for (const [file, text] of Object.entries(files)) {
-    codeDrafts.edit(draftKey(lab, file), text, (baseHash) =>
+    codeDrafts.edit(getFileDraftKey(lab, file), text, (baseHash) =>
       getRpcClient().saveFile({ lab, file, text, baseHash }),
     )
   }
@@ -260,7 +268,7 @@ let saveTimer: ReturnType<typeof setTimeout> | undefined
 const saveAfterMs = 150
 function saveSoon(): void {
   clearTimeout(saveTimer)
-  saveTimer = setTimeout(() => void flushEdits(), saveAfterMs)
+  saveTimer = setTimeout(() => void flushPendingCodeEdits(), saveAfterMs)
 }
 
 /**
@@ -284,7 +292,7 @@ export function editFile(file: string, text: string): void {
     variant: userVariant,
     removed: null,
     saving: 'saving',
-    ...(variant === userVariant ? {} : { revision: nextRevision() }),
+    ...(variant === userVariant ? {} : { revision: getNextLabRevision() }),
   })
   saveLater(contents.summary.id, variant === userVariant ? { [file]: text } : changed)
   saveSoon()
@@ -307,13 +315,13 @@ export function createModule(file: string): void {
     edits: { ...edits, ...added },
     variant: userVariant,
     file,
-    against: null,
+    comparedVariant: null,
     removed: null,
-    revision: nextRevision(),
+    revision: getNextLabRevision(),
     saving: 'saving',
   })
   saveLater(contents.summary.id, added)
-  void flushEdits()
+  void flushPendingCodeEdits()
 }
 
 /** Returns whether {@link createModule} would overwrite a module. */
@@ -331,7 +339,7 @@ function editDefinition(contents: LabContents, file: string, text: string): void
   const definition = { ...contents.definition, [file]: text }
   labStore.set({ contents: { ...contents, definition }, saving: 'saving' })
   customLabDefinitionStore.set({ lab, files: definition })
-  codeDrafts.edit(draftKey(lab, file), text, (baseHash) =>
+  codeDrafts.edit(getFileDraftKey(lab, file), text, (baseHash) =>
     getRpcClient().saveLabFile({ lab, file, text, baseHash }),
   )
   saveSoon()
@@ -348,7 +356,7 @@ export function canEditCurrentFile(state: LabState): boolean {
 }
 
 /** Sends all unsaved edits. */
-export async function flushEdits(): Promise<void> {
+export async function flushPendingCodeEdits(): Promise<void> {
   clearTimeout(saveTimer)
   if (!codeDrafts.hasUnsent()) return
   try {
@@ -363,30 +371,30 @@ export async function flushEdits(): Promise<void> {
 
 /**
  * Discards the user's edits to one file or to the whole lab, which deletes the modules that the
- * user created. {@link undoReset} restores them.
+ * user created. {@link undoUserEditsReset} restores them.
  */
 export async function resetUserEdits(file?: string): Promise<void> {
   const { id, contents, edits } = labStore.get()
   if (id === null) return
-  await flushEdits()
+  await flushPendingCodeEdits()
   await codeDrafts.settled()
   const baseHashes = Object.fromEntries(
     Object.entries(edits).map(([name, text]) => [name, hashText(text)]),
   )
   const target = file === undefined ? { lab: id } : { lab: id, file }
   const { removed } = await getRpcClient().resetFile({ ...target, baseHashes })
-  for (const name of Object.keys(removed)) codeDrafts.accept(draftKey(id, name), null)
+  for (const name of Object.keys(removed)) codeDrafts.accept(getFileDraftKey(id, name), null)
   if (labStore.get().id !== id) return
   const remaining = Object.fromEntries(
     Object.entries(labStore.get().edits).filter(([name]) => file !== undefined && name !== file),
   )
-  updateLabFiles({ edits: remaining, removed, revision: nextRevision(), saving: 'saved' })
+  updateLabFiles({ edits: remaining, removed, revision: getNextLabRevision(), saving: 'saved' })
   const deleted = Object.keys(removed).filter(
-    (name) => contents !== null && isUserModule(contents, removed, name),
+    (name) => contents !== null && isUserAddedModule(contents, removed, name),
   )
   showNotice(describeReset(file, deleted.length), {
     topic: labNoticeTopic,
-    action: { label: t('store.undo'), run: undoReset },
+    action: { label: t('store.undo'), run: undoUserEditsReset },
   })
 }
 
@@ -402,7 +410,7 @@ function describeReset(file: string | undefined, deletedCount: number): string {
 }
 
 /** Restores the edits that the last reset discarded. */
-export function undoReset(): void {
+export function undoUserEditsReset(): void {
   const { id, removed, edits } = labStore.get()
   if (!removed || Object.keys(removed).length === 0) return
   const [first, ...others] = Object.keys(removed)
@@ -412,9 +420,9 @@ export function undoReset(): void {
     edits: { ...edits, ...removed },
     removed: null,
     variant: userVariant,
-    revision: nextRevision(),
+    revision: getNextLabRevision(),
     saving: 'saving',
   })
   if (id !== null) saveLater(id, removed)
-  void flushEdits()
+  void flushPendingCodeEdits()
 }

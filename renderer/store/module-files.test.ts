@@ -1,7 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
-import { noticeStore, setRpcClient } from './client.ts'
 import {
   codeDrafts,
   createModule,
@@ -12,9 +11,10 @@ import {
   setComparedVariant,
   showLabFile,
   showVariant,
-  undoReset,
+  undoUserEditsReset,
 } from './lab.ts'
-import { lockedVariantStore } from './locked-code.ts'
+import { lockedVariantStore } from './locked-variant.ts'
+import { noticeStore, setRpcClient } from './rpc-client-and-notices.ts'
 import { listCodeFiles, listDifferingFiles, listServiceFiles } from './variant-files.ts'
 
 const pattern = { 'order.ts': 'order', 'lib/retry.ts': 'retry' }
@@ -86,7 +86,7 @@ test('deleting a module shows a service, and undoing that restores the module', 
   expect(disk.size).toBe(0)
   expect(labStore.get().file).toBe('order.ts')
   expect(noticeStore.get().notices.at(-1)?.message).toBe('lib/jitter.ts was deleted.')
-  undoReset()
+  undoUserEditsReset()
   await codeDrafts.settled()
   expect(labStore.get().file).toBe('lib/jitter.ts')
   expect(disk.get('lib/jitter.ts')).toBe('jitter')

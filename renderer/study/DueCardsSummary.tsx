@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
-import { parseInlineMarkdown } from '../../app/note/parse-blocks.ts'
-import { inlinesToPlainText } from '../../app/note/parse-inline.ts'
-import { findCardsReviewedToday } from '../../app/study/schedule.ts'
+import { parseInlineMarkdown } from '../../app/note/parse-markdown-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
+import { findCardsReviewedToday } from '../../app/study/spaced-repetition.ts'
 import { getLabTitle } from '../catalogue/chapters.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
@@ -87,7 +87,7 @@ function DailyLimit({ answered }: { answered: number }) {
       <Button
         weight="quiet"
         icon="save"
-        tip={t('study.theCardsOfAll')}
+        tooltip={t('study.theCardsOfAll')}
         onClick={() => void exportCardsToAnki()}
       >
         {t('study.forAnki')}

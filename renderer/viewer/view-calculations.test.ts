@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { MetricSeries } from '../../app/trace/format.ts'
 import { TableHistory } from '../../app/trace/indexes/table-history.ts'
-import { createRunTimeScale } from '../../app/trace/time-map.ts'
+import { createRunTimeScale } from '../../app/trace/timeline-scale.ts'
 import { computeFirstVisibleRow } from '../controls/virtual-scroll.ts'
 import { buildMetricCharts, overlayComparedCharts } from './charts/build-charts.ts'
 import {
@@ -15,18 +15,18 @@ import {
   formatTableCell,
   selectVisibleTableRows,
 } from './tables/visible-rows.ts'
-import { buildDensityStripPath, smoothDensityCounts } from './timeline/density-strips.ts'
 import { spreadOverlappingMarkers } from './timeline/dimensions.ts'
+import { buildDensityStripPath, smoothDensityCounts } from './timeline/event-density-strips.ts'
 import { computeTimelineTicks } from './timeline/ticks.ts'
 
 test('spaces five lanes comfortably, and narrows many lanes until they overflow', () => {
   const five = layOutSequenceColumns(866, 5)
   expect(five.pitch).toBeGreaterThanOrEqual(104)
-  expect(866 - five.words).toBeGreaterThan(180)
+  expect(866 - five.descriptionX).toBeGreaterThan(180)
   expect(layOutSequenceColumns(1_600, 5).pitch).toBe(150)
   const many = layOutSequenceColumns(866, 14)
   expect(many.pitch).toBe(52)
-  expect(many.whole).toBeGreaterThan(866)
+  expect(many.totalWidth).toBeGreaterThan(866)
   expect(getLifelineX(five, 1) - getLifelineX(five, 0)).toBeCloseTo(five.pitch, 0)
 })
 

@@ -4,14 +4,14 @@
  */
 import { createHash } from 'node:crypto'
 import type { LogTopicConfig } from '../../app/engine/broker/partitioned-log.ts'
-import type { DatabasePort } from '../../app/engine/database-port.ts'
+import type { SimulationDatabaseApi } from '../../app/engine/database-interface.ts'
 import type { ServiceInstance } from '../../app/engine/instances/instance.ts'
 import { TraceRecorder } from '../../app/engine/recording/recorder.ts'
-import type { IncrementalHash } from '../../app/engine/recording/recorder-types.ts'
+import type { IncrementalHash } from '../../app/engine/recording/trace-recorder-types.ts'
 import { Simulation } from '../../app/engine/simulation.ts'
 import type { SimulationConfig } from '../../app/engine/simulation-config.ts'
 import type { SimulationContext } from '../../app/engine/simulation-context.ts'
-import { defaultLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
+import { defaultRunLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
 import { allSdkBindingNames, createSdkBindingLookup } from '../../app/runtime/sdk/create-sdk.ts'
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
 import { EventKind, type EventKindName } from '../../app/trace/format.ts'
@@ -46,7 +46,7 @@ export interface TestRunSetup {
   readonly header?: Float64Array
   readonly budgets?: SimulationConfig['budgets']
   /** Creates the databases that the services use. By default, there are none. */
-  readonly databases?: ((sim: SimulationContext) => DatabasePort) | null
+  readonly databases?: ((sim: SimulationContext) => SimulationDatabaseApi) | null
 }
 /** A service's code and its deployment settings. */
 export interface TestServiceSetup {
@@ -57,7 +57,7 @@ export interface TestServiceSetup {
   /** The name of the service's database. By default, it has none. */
   readonly database?: string | null
   readonly startMs?: number
-  readonly places?: readonly string[]
+  readonly regions?: readonly string[]
   /** Defaults to `['v1']`. The code can read its version from `self.version`. */
   readonly versions?: readonly string[]
 }
@@ -79,7 +79,11 @@ export function createTestSimulation(setup: TestRunSetup): Simulation {
       payloadBytes: setup.payloadBytes ?? 1 << 30,
       hash: setup.fingerprint === false ? null : createSha256Hash(),
     },
-    { allocate: (_kind, bytes) => new ArrayBuffer(bytes), named: () => {}, joined: () => {} },
+    {
+      allocate: (_kind, bytes) => new ArrayBuffer(bytes),
+      onNameAdded: () => {},
+      onLaneAdded: () => {},
+    },
   )
   const services = Object.entries(setup.services).map(([name, service]) => {
     const {
@@ -98,9 +102,9 @@ export function createTestSimulation(setup: TestRunSetup): Simulation {
     }
     const restartAfterUs = restartAfterMs === undefined ? -1 : restartAfterMs * 1000
     const options: Partial<TestServiceSetup> = typeof service === 'function' ? {} : service
-    const { startMs = 0, cores = 1, places = [], versions = ['v1'] } = options
+    const { startMs = 0, cores = 1, regions = [], versions = ['v1'] } = options
     const startUs = startMs * 1000
-    return { name, replicas, cores, database, restartAfterUs, startUs, places, versions, boot }
+    return { name, replicas, cores, database, restartAfterUs, startUs, regions, versions, boot }
   })
   const sim: Simulation = new Simulation(
     {
@@ -112,7 +116,7 @@ export function createTestSimulation(setup: TestRunSetup): Simulation {
       links: setup.links ?? [],
       loads: setup.loads ?? [],
       faults: setup.faults ?? [],
-      limits: { ...defaultLimits, ...setup.limits },
+      limits: { ...defaultRunLimits, ...setup.limits },
       budgets: setup.budgets ?? { turns: 10_000_000, awaits: 100_000 },
     },
     {
@@ -151,7 +155,7 @@ export function createTraceReader({ recorder }: Simulation): TraceReader {
   reader.arena.push(...recorder.payloads.chunks)
   reader.names.push(...recorder.names)
   reader.lanes.push(...recorder.lanes)
-  reader.count = recorder.kept
+  reader.count = recorder.storedRows
   return reader
 }
 

@@ -138,6 +138,13 @@ test('returns the same results as Node.js', async () => {
   expect(inNode).toHaveLength(expressions.length)
 })
 
+test('logs headers, requests, and responses', async () => {
+  const program = "log(new Headers({ A: '1' }), new Request('http://a'), new Response())"
+  expect(await runInOrrery(program)).toEqual([
+    'Headers {"a":"1"} Request GET http://a/ Response 200',
+  ])
+})
+
 test('explains what is not supported', async () => {
   const unsupported = [
     'new Response((async function* () {})())',
@@ -161,6 +168,9 @@ class Request {}
 const Headers = [new Request()], Response = Headers
 function fetch(to, method) { return call(to, method, Response.length) }
 function serve(method, run) { handle(method, run) }`,
+  `import { call, handle as serve, log } from 'orrery'
+const $fetch = call, $serve = null
+const fetch = (to, method) => $fetch(to, method)`,
 ])('runs a service that has its own fetch and serve: %#', async (head) => {
   const source = `${head}\nserve('go', async () => log(await fetch('second', 'go')))`
   const { first, error } = await runServicesAndCollectLogs(supervisor, source)

@@ -1,7 +1,7 @@
 /** Verifies that the service SDK behaves the same in the simulation and on real threads. */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { RunSpec } from '../../app/protocol/run.ts'
+import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
@@ -29,12 +29,12 @@ async function runAndSummarize(host: RunSpec['host'] & string) {
   const { result } = await supervisor.run(spec, (report) => {
     if (report.type === 'trace') trace.append(report)
   }).done
-  const said: unknown[] = []
+  const logged: unknown[] = []
   for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === EventKind.log) said.push(trace.payload(row))
+    if (trace.kind(row) === EventKind.log) logged.push(trace.payload(row))
   }
   const checks = result.checks.map(({ held, witness }) => (held ? 'held' : witness?.because))
-  return { said, checks, error: result.error?.message }
+  return { said: logged, checks, error: result.error?.message }
 }
 
 test.each(hosts)(

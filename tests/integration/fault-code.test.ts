@@ -1,10 +1,13 @@
 /** Verifies that the `lab.ts` code that the app generates for any fault evaluates to that fault. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { faultSchema } from '../../app/protocol/schemas.ts'
-import { labBuilders } from '../../app/runtime/sdk/lab-builders.ts'
+import { faultSchema } from '../../app/protocol/input-schemas.ts'
+import { labDefinitionBuilders } from '../../app/runtime/sdk/lab-builders.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
-import { formatFaultAsCode, formatFaultListAsCode } from '../../renderer/run-settings/fault-code.ts'
+import {
+  formatFaultAsCode,
+  formatFaultListAsCode,
+} from '../../renderer/run-settings/format-fault-as-code.ts'
 
 const name = fc.oneof(
   fc.constantFrom('order', 'server#2', '*', 'broker', "o'brien", 'a\\b', 'a"b', 'a\nb', '$x'),
@@ -56,9 +59,9 @@ const byKind: Record<Fault['kind'], fc.Arbitrary<Fault>> = {
 
 /** Evaluates the code as `lab.ts` would. */
 function evaluateFaults(code: string): Fault[] {
-  const names = Object.keys(labBuilders)
+  const names = Object.keys(labDefinitionBuilders)
   const make = new Function(...names, `"use strict"; return { ${code} }.faults`)
-  return make(...names.map((builder) => labBuilders[builder]))
+  return make(...names.map((builder) => labDefinitionBuilders[builder]))
 }
 /** Removes differences that do not survive JSON serialization. */
 const plain = (fault: Fault) => JSON.parse(JSON.stringify(fault))

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import { applyExerciseEdits } from '../../app/exercise/edits.ts'
+import { applyExerciseEdits } from '../../app/exercise/apply-edits.ts'
 import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { Edit } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -41,7 +41,7 @@ handle('go', (n: number) => n * factor)`,
   const lab = { ...base, files: { ...base.files, ...added } }
   const grade = async (edits: readonly Edit[]) => {
     const code = applyExerciseEdits(resolveVariantFiles(lab.files, 'starter')!, edits)
-    const { verdict } = await supervisor.judge({ lab, exercise: 'triple', code }).done
+    const { verdict } = await supervisor.grade({ lab, exercise: 'triple', code }).done
     return verdict.solved ? 'solved' : (verdict.error?.message ?? verdict.failed?.because)
   }
   expect(await grade([])).toBe('the result is 2')

@@ -1,5 +1,5 @@
 /** A small lab and helpers for the tests that run faulty service code. */
-import type { LabFiles, RunSpec } from '../../app/protocol/run.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 
 const validService = `import { db, handle, log } from 'orrery'
 
@@ -78,7 +78,7 @@ export interface FaultyServiceCase {
   /** A pattern for the acceptable problem codes. Most cases have only one. */
   readonly problem: string
   /** A pattern that the error message must match. */
-  readonly says: RegExp
+  readonly expectedMessage: RegExp
   /** The expected line in `target.ts`, if the error has one. */
   readonly line?: number
 }

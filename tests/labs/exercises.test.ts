@@ -1,11 +1,14 @@
 /** Verifies every lab's exercises by grading them in the same way as user submissions. */
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { applyExerciseEdits } from '../../app/exercise/edits.ts'
-import { findExerciseFailure, getSuspendedChecks } from '../../app/exercise/failure.ts'
-import { isTargetReached } from '../../app/exercise/targets.ts'
+import { applyExerciseEdits } from '../../app/exercise/apply-edits.ts'
+import {
+  findExerciseFailure,
+  getChecksSuspendedByExercise,
+} from '../../app/exercise/find-grading-failure.ts'
+import { isExerciseTargetReached } from '../../app/exercise/metric-targets.ts'
 import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
-import type { ExerciseVerdict } from '../../app/protocol/exercise.ts'
+import type { ExerciseVerdict } from '../../app/protocol/exercise-types.ts'
 import type { Edit, Exercise } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
@@ -42,7 +45,7 @@ function formatVerdict({ solved, failed, error }: ExerciseVerdict): string {
 function findMissedTargets({ targets = [] }: Exercise, { measured }: ExerciseVerdict): string[] {
   return targets.flatMap(({ title }) => {
     const found = measured.find((item) => item.title === title)
-    return found && isTargetReached(found)
+    return found && isExerciseTargetReached(found)
       ? []
       : [`its solution misses “${title}”: ${found?.value}`]
   })
@@ -79,7 +82,7 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
       edits === solution
         ? getTestEventBudget('solution', services, requiresPostgresServer(lab))
         : undefined
-    return (await supervisor.judge({ lab, exercise, code, enoughEvents }).done).verdict
+    return (await supervisor.grade({ lab, exercise, code, enoughEvents }).done).verdict
   }
 
   test('gives each exercise two wrong answers, a hint, and an answer to its question', () => {
@@ -106,7 +109,7 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
     return collectTestProblems(attempts.slice(1), async ({ exercise, code }) => {
       const { id, scenario, knobs = {} } = exercise
       if (isDeepTestRun) {
-        const { verdict } = await supervisor.judge({ lab, exercise: id, code }).done
+        const { verdict } = await supervisor.grade({ lab, exercise: id, code }).done
         return verdict.solved ? [] : [`${id}: ${formatVerdict(verdict)}`]
       }
       // One run is enough to show conflicts between solutions. Each is also graded fully on its
@@ -116,7 +119,7 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
       const { checks, error } = (await supervisor.run(spec).done).result
       const failure = findExerciseFailure(
         exercise,
-        getSuspendedChecks(exercises, exercise),
+        getChecksSuspendedByExercise(exercises, exercise),
         scenario,
         checks,
       )
@@ -139,15 +142,15 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
       return collectTestProblems(attempts, async ({ exercise, name, edits, expected }) => {
         const verdict = await grade(exercise, edits)
         const message = formatVerdict(verdict)
-        const isRight =
+        const isExpected =
           typeof expected === 'string'
             ? verdict.failed?.because.includes(expected)
             : expected.test(message)
-        if (!isRight) return [`${exercise.id}, ${name}: ${message} (expected: ${expected})`]
+        if (!isExpected) return [`${exercise.id}, ${name}: ${message} (expected: ${expected})`]
         if (verdict.solved) return findMissedTargets(exercise, verdict)
         const { measured } = verdict
         const meetsTargets =
-          measured.length === exercise.targets?.length && measured.every(isTargetReached)
+          measured.length === exercise.targets?.length && measured.every(isExerciseTargetReached)
         return edits.length === 0 && meetsTargets
           ? [`${exercise.id}: as shipped it is on target`]
           : []

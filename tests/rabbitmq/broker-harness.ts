@@ -3,15 +3,15 @@
 import { BrokerCore } from '../../app/engine/broker/broker-core.ts'
 import { BrokerError } from '../../app/engine/broker/broker-error.ts'
 import { deadLetterQueueSuffix } from '../../app/engine/broker/consumer-dispatch.ts'
-import {
-  applyBrokerDeclaration,
-  type BrokerDeclaration,
-} from '../../app/engine/broker/declarations.ts'
 import type {
   MessageDelivery,
   QueueConsumer,
   QueuedMessage,
 } from '../../app/engine/broker/queue-types.ts'
+import {
+  applyBrokerDeclaration,
+  type BrokerDeclaration,
+} from '../../app/engine/broker/topology-declarations.ts'
 
 const noLimit = Number.POSITIVE_INFINITY
 
@@ -142,5 +142,5 @@ export function captureBrokerError(attempt: () => unknown): string {
 
 export function createQueuedMessage(id: string, payload: string, name = 'q'): QueuedMessage {
   const defaults = { key: undefined, publishedAt: 0, span: 0, request: 0, died: undefined }
-  return { id, name, payload, attempts: 0, place: 0, ...defaults }
+  return { id, name, payload, attempts: 0, sequence: 0, ...defaults }
 }

@@ -17,15 +17,21 @@ import {
   consoleMethods,
   lineTrackedDbMethods,
   lineTrackedFunctionNames,
-  platformMethods,
+  platformSdkMethodNames,
 } from '../../app/protocol/compiled-module.ts'
-import { type FunctionNode, forEachAstChild, getStatementRange, isFunctionNode } from './ast.ts'
+import {
+  type FunctionNode,
+  forEachAstChild,
+  getStatementRange,
+  isFunctionNode,
+} from './ast-traversal.ts'
+import { unreservedVariants } from './check-identifiers.ts'
 import {
   type CoroutineNodes,
   findCoroutineHandlers,
   rewriteArrowAsGenerator,
 } from './coroutines.ts'
-import { findWrittenObjectNodes } from './find-writes.ts'
+import { findPropertyWriteTargets } from './find-property-writes.ts'
 import type { ServiceSdkBindings } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
 
@@ -33,7 +39,7 @@ import type { SourceFile } from './source-file.ts'
 interface FunctionState {
   readonly async: boolean
   /** Whether the function can suspend, in which case it must save its request context. */
-  waits: boolean
+  canSuspend: boolean
   /** The offsets of the `catch` and `finally` blocks, where the context must be restored. */
   readonly restores: number[]
 }
@@ -51,7 +57,7 @@ const promiseCombinators: ReadonlySet<string> = new Set(['all', 'allSettled', 'a
 const lineTrackedFunctions: ReadonlySet<string> = new Set(lineTrackedFunctionNames)
 const globals: ReadonlySet<string> = new Set(['setTimeout', 'setInterval', 'setImmediate', 'fetch'])
 const consoleMethodNames: ReadonlySet<string> = new Set(consoleMethods)
-const platformMethodNames: ReadonlySet<string> = new Set(platformMethods)
+const platformMethodNames: ReadonlySet<string> = new Set(platformSdkMethodNames)
 const methods: ReadonlySet<string> = new Set(lineTrackedDbMethods)
 
 /**
@@ -92,7 +98,7 @@ class InstrumentationPass {
     this.#role = role
     this.#sourceFile = sourceFile
     this.#bindings = bindings
-    this.#written = findWrittenObjectNodes(sourceFile.tree)
+    this.#written = findPropertyWriteTargets(sourceFile.tree)
     this.#free = new Set(bindings?.names.free)
     // A coroutine restores only the request, so a linked program does not use coroutines.
     this.#coroutines = bindings && !role ? findCoroutineHandlers(sourceFile.tree, bindings) : null
@@ -238,8 +244,8 @@ class InstrumentationPass {
     const state = createFunctionState(this.#bindings !== null && node.async)
     if (this.#coroutines?.handlers.has(node)) {
       rewriteArrowAsGenerator(this.#sourceFile, node)
-      // A generator needs a block body, and setting `waits` creates one.
-      state.waits = true
+      // A generator needs a block body, and setting `canSuspend` creates one.
+      state.canSuspend = true
     }
     const bindsResult = this.#role !== null && state.async && node.body.type !== 'BlockStatement'
     forEachAstChild(node, (child) => {
@@ -250,7 +256,7 @@ class InstrumentationPass {
       this.close(state, node.body.start + 1)
       return
     }
-    if (!state.waits) return
+    if (!state.canSuspend) return
     const head = this.#sourceFile.findTokenEnd('=>', node.params.at(-1)?.end ?? node.start)
     this.#sourceFile.edits.prependRight(head, '{const $c=$g();return(')
     this.#sourceFile.edits.appendLeft(node.end, ')}')
@@ -258,7 +264,7 @@ class InstrumentationPass {
 
   /** Saves and restores the request context in a block body, if the function can suspend. */
   close(state: FunctionState, head: number): void {
-    if (!state.waits) return
+    if (!state.canSuspend) return
     for (const at of state.restores) this.#sourceFile.edits.prependRight(at, '$s($c);')
     this.#sourceFile.edits.prependRight(head, 'const $c=$g();')
   }
@@ -269,7 +275,7 @@ class InstrumentationPass {
       this.#children(node, enclosing)
       return
     }
-    enclosing.waits = true
+    enclosing.canSuspend = true
     const { edits } = this.#sourceFile
     edits.appendRight(node.start, '$r(')
     if (this.#coroutines?.calls.has(node.argument)) {
@@ -297,7 +303,7 @@ class InstrumentationPass {
     if (enclosing.async) this.#sourceFile.edits.appendRight(node.start, '$r(')
     this.#children(node, enclosing)
     if (!enclosing.async) return
-    enclosing.waits = true
+    enclosing.canSuspend = true
     this.#sourceFile.edits.appendLeft(node.end, ',$c)')
   }
 
@@ -337,7 +343,7 @@ class InstrumentationPass {
       this.#loop(loop, enclosing)
       return
     }
-    enclosing.waits = true
+    enclosing.canSuspend = true
     const { edits } = this.#sourceFile
     edits.appendRight(outer.start, 'try{')
     // `$w` normally returns its argument. After a crash or an exhausted budget, it returns a
@@ -394,6 +400,12 @@ class InstrumentationPass {
   }
 
   #getTrackedFunctionName(name: Identifier): string | null {
+    const sdkName = this.#resolveTrackedFunction(name)
+    if (sdkName === null || !unreservedVariants.has(sdkName)) return sdkName
+    return this.#sourceFile.text.includes(`$${sdkName}`) ? null : sdkName
+  }
+
+  #resolveTrackedFunction(name: Identifier): string | null {
     if (this.#free.has(name)) return globals.has(name.name) ? name.name : null
     const binding = this.#bindings?.names.bindingOf.get(name)
     const sdkName = binding && this.#bindings?.sdkNames.get(binding)
@@ -410,5 +422,5 @@ class InstrumentationPass {
 }
 
 function createFunctionState(async: boolean): FunctionState {
-  return { async, waits: false, restores: [] }
+  return { async, canSuspend: false, restores: [] }
 }

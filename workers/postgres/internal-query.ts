@@ -2,16 +2,16 @@
 
 import { PgMessageWriter, pgMessageTypes } from '../../app/postgres/wire/message-writer.ts'
 import { parsePgErrorAt } from '../../app/postgres/wire/response-parser.ts'
-import type { PglitePort } from './embedded/port.ts'
+import type { PgliteTransport } from './embedded/pglite-transport.ts'
 
 /** Executes a statement and ignores its rows. Throws if the statement fails. */
-export function executeInternalSql(port: PglitePort, sql: string): void {
+export function executeInternalSql(port: PgliteTransport, sql: string): void {
   const wire = new PgMessageWriter(port)
   wire.query(sql)
   const length = wire.send()
-  const { answer } = port
-  for (let at = 0; at < length; at += 1 + answer.readInt32BE(at + 1)) {
-    if (answer[at] !== pgMessageTypes.error) continue
+  const { responseBuffer } = port
+  for (let at = 0; at < length; at += 1 + responseBuffer.readInt32BE(at + 1)) {
+    if (responseBuffer[at] !== pgMessageTypes.error) continue
     const { message: text, code } = parsePgErrorAt(port, at + 5)
     throw new Error(`PostgreSQL rejected "${sql.slice(0, 200)}": ${text} (${code})`)
   }
@@ -21,5 +21,5 @@ export function executeInternalSql(port: PglitePort, sql: string): void {
  * Returns the transaction status of the final ReadyForQuery, which is the last byte of the
  * response.
  */
-export const readTransactionStatus = (port: PglitePort, length: number): number =>
-  port.answer[length - 1]!
+export const readTransactionStatus = (port: PgliteTransport, length: number): number =>
+  port.responseBuffer[length - 1]!

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
-import type { RunProblem } from '../../app/protocol/run.ts'
+import type { RunProblem } from '../../app/protocol/run-types.ts'
 import type * as api from '../../app/runtime/realm-api.ts'
 import type { DatabasePlan } from '../../app/runtime/realm-api.ts'
 import {
@@ -13,7 +13,7 @@ import {
 import { bootPostgres, type EmbeddedDatabase } from '../postgres/embedded/database.ts'
 import { PostgresServerPool, type ServerMigrationOptions } from '../postgres/server/server-pool.ts'
 import type { ArchivedDatabaseWithoutTables } from '../sql/archived-run.ts'
-import { DatabaseRequestLog } from '../sql/wire-log.ts'
+import { DatabaseRequestLog } from '../sql/database-request-log.ts'
 import type { SimulationThreadData } from './messages.ts'
 
 interface PoolEntry {
@@ -131,7 +131,7 @@ export class DatabasePool {
     plans: readonly DatabasePlan[],
     migrating: ServerMigrationOptions,
   ): Promise<PreparedDatabase[] | RunProblem> {
-    const { migrations, doing } = migrating
+    const { migrations, onActivity } = migrating
     const prepared: PreparedDatabase[] = []
     const getMigrations = ({ services }: DatabasePlan) =>
       migrations.filter(({ service }) => services.includes(service))
@@ -157,7 +157,7 @@ export class DatabasePool {
       for (const bundle of plan.extensions) database.addExtension(bundle)
       const result = realm.prepareDatabase(plan, database.port, {
         migrations: getMigrations(plan),
-        doing,
+        onActivity,
       })
       if ('code' in result) {
         this.#renew(database)
@@ -229,7 +229,7 @@ export class DatabasePool {
       const metadata = { name: item.name, services: [...item.services], isShared: item.isShared }
       if (item.server !== undefined) {
         const stopRecording = this.#servers.record(item, seed, event)
-        return () => ({ ...metadata, story: stopRecording() })
+        return () => ({ ...metadata, recording: stopRecording() })
       }
       const { database } = this.#findInstance(item)
       const log = new DatabaseRequestLog()

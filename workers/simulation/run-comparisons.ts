@@ -2,19 +2,19 @@
  * Executes and measures the runs that a lab's comparisons refer to, and evaluates the comparisons.
  */
 
-import type { RunProblem, RunSpec } from '../../app/protocol/run.ts'
+import type { RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import type {
   ComparisonResult,
   ComparisonRun,
   SweepResult,
   SweepSpec,
   SweepViolation,
-  UnfinishedSchedules,
-} from '../../app/protocol/sweep.ts'
+  UnfinishedSweepSchedules,
+} from '../../app/protocol/sweep-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { ComparedRun, NamedComparison } from '../../app/sdk/orrery.d.ts'
-import { mergeComparisonResults } from '../../app/sweep/comparisons.ts'
-import { isProblem, loadLabDefinition } from './compile-lab.ts'
+import { mergeComparisonResults } from '../../app/sweep/merge-comparison-results.ts'
+import { isRunProblem, loadLabDefinition } from './compile-lab.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import type { SimulationRunner } from './simulation-runner.ts'
 import { runWithFingerprint } from './sweep/run-schedule.ts'
@@ -38,9 +38,9 @@ export async function runLabComparisons(
   const startMs = performance.now()
   const definition = loadLabDefinition(runner.realm, spec.base.lab)
   const evaluator = new ComparisonEvaluator(runner, run, spec, post)
-  const error = isProblem(definition) ? definition : await evaluator.all(definition)
-  const { made, violations } = evaluator
-  const comparisons = mergeComparisonResults([evaluator.found])
+  const error = isRunProblem(definition) ? definition : await evaluator.all(definition)
+  const { runCount, violations } = evaluator
+  const comparisons = mergeComparisonResults([evaluator.results])
   const failed = comparisons.filter((entry) => entry.failed > 0)
   const unevaluated = comparisons.filter(({ judged }) => !judged)
   const [first = null] = violations
@@ -50,10 +50,10 @@ export async function runLabComparisons(
     lab: base.lab.id,
     variant: base.variant,
     scenario: base.scenario,
-    schedules: made,
+    schedules: runCount,
     pruned: 0,
     limited: false,
-    perSecond: Math.round((made * 10_000) / (performance.now() - startMs)) / 10,
+    perSecond: Math.round((runCount * 10_000) / (performance.now() - startMs)) / 10,
     violations: violations.length,
     byCheck: Object.fromEntries(failed.map((entry) => [entry.name, entry.failed])),
     first: first && { ...first, fingerprint: runs[0]?.fingerprint ?? '' },
@@ -69,15 +69,15 @@ export async function runLabComparisons(
 function summarizeUnevaluated([
   first,
   ...others
-]: readonly ComparisonResult[]): UnfinishedSchedules | null {
+]: readonly ComparisonResult[]): UnfinishedSweepSchedules | null {
   if (first === undefined) return null
   const because = `${first.name}: ${first.because}`
   return { count: 1 + others.length, schedule: 0, because }
 }
 
 class ComparisonEvaluator {
-  made = 0
-  readonly found: ComparisonResult[] = []
+  runCount = 0
+  readonly results: ComparisonResult[] = []
   readonly violations: SweepViolation[] = []
   readonly #runner: SimulationRunner
   readonly #run: number
@@ -103,8 +103,8 @@ class ComparisonEvaluator {
       this.#cache.clear()
       for (const comparison of comparisons) {
         const entry = await this.#evaluate(comparison, seed, defaultScenario)
-        if (isProblem(entry)) return entry
-        this.found.push(entry)
+        if (isRunProblem(entry)) return entry
+        this.results.push(entry)
         const { name: check, because, judged, held } = entry
         if (judged && !held) {
           this.violations.push({ seed, faults: [], check, because, event: 0, schedule: i })
@@ -129,7 +129,7 @@ class ComparisonEvaluator {
       let fingerprint = ''
       for (let currentSeed = seed; currentSeed < seed + seeds; currentSeed++) {
         const measured = await this.#measure({ ...settings, seed: currentSeed })
-        if (isProblem(measured)) return measured
+        if (isRunProblem(measured)) return measured
         if (currentSeed === seed) fingerprint = measured.fingerprint
         const number = measured.numbers.get(name)!
         if (typeof number === 'string') missing ??= `${runName}: ${number}`
@@ -159,7 +159,7 @@ class ComparisonEvaluator {
       { lab, limits, ...request, ...edits },
       this.#memory,
     )
-    if (isProblem(completed)) return completed
+    if (isRunProblem(completed)) return completed
     const { session, tables } = completed
     const { problem } = session.sim
     if (problem !== null) return problem
@@ -167,13 +167,13 @@ class ComparisonEvaluator {
     const measured = { fingerprint, numbers: session.measureComparisons(tables()) }
     session.release()
     this.#cache.set(key, measured)
-    this.made++
+    this.runCount++
     this.#reportProgress()
     return measured
   }
 
   #reportProgress(): void {
-    const counts = { done: this.made, total: this.made, violations: this.violations.length }
+    const counts = { done: this.runCount, total: this.runCount, violations: this.violations.length }
     const report = { type: 'sweep-progress', run: this.#run, ...counts } as const
     this.#post({ type: 'report', report })
   }

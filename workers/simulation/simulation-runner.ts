@@ -1,17 +1,25 @@
 import { createHash } from 'node:crypto'
-import type { IncrementalHash } from '../../app/engine/recording/recorder-types.ts'
+import type { IncrementalHash } from '../../app/engine/recording/trace-recorder-types.ts'
 import type { PreparedDatabase, ServiceMigration } from '../../app/postgres/prepared-database.ts'
-import type { RunActivity, RunProblem, RunSpec } from '../../app/protocol/run.ts'
-import { type DatabasePlan, databasesOf, type ReadyRun } from '../../app/runtime/realm-api.ts'
+import type { RunActivity, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
+import {
+  type DatabasePlan,
+  listLabDatabases,
+  type StartableRun,
+} from '../../app/runtime/realm-api.ts'
 import type { RunInputs, TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../app/runtime/run-session.ts'
-import { findSqlCheckIdentifiers, type SqlCheckOptions, SqlCheckRunner } from '../sql/checks.ts'
-import { buildRunInputs, isProblem, reevaluateLabDefinition } from './compile-lab.ts'
+import {
+  findSqlCheckIdentifiers,
+  type SqlCheckOptions,
+  SqlCheckRunner,
+} from '../sql/sql-check-runner.ts'
+import { buildRunInputs, isRunProblem, reevaluateLabDefinition } from './compile-lab.ts'
+import { createSimulationRealm, type SimulationRealm } from './create-sandbox-realm.ts'
 import { DatabasePool } from './database-pool.ts'
 import { withMicrotaskDrain } from './drain-microtasks.ts'
 import type { SimulationThreadData } from './messages.ts'
-import { createSimulationRealm, type SimulationRealm } from './realm.ts'
 import { readsTransactionIds } from './sweep/detect-transaction-ids.ts'
 
 /**
@@ -39,7 +47,7 @@ export function createTraceHash(): IncrementalHash {
 
 /** A run whose databases are prepared. It can be executed repeatedly, as in a sweep. */
 export interface PreparedRun {
-  readonly parts: RunInputs
+  readonly inputs: RunInputs
   readonly databases: readonly PreparedDatabase[]
 }
 
@@ -84,25 +92,25 @@ export class SimulationRunner {
     recording?: TraceRecordingSetup,
     loading: (doing?: RunActivity) => void = () => {},
   ): Promise<PreparedRun | RunProblem> {
-    const parts = buildRunInputs(this.realm, spec)
-    if (isProblem(parts)) return parts
-    const plans = this.planDatabases(parts)
-    if (isProblem(plans)) return plans
-    if (plans.length === 0) return { parts, databases: [] }
-    const migrations = await this.discoverMigrations(parts, recording)
-    if (isProblem(migrations)) return migrations
+    const inputs = buildRunInputs(this.realm, spec)
+    if (isRunProblem(inputs)) return inputs
+    const plans = this.planDatabases(inputs)
+    if (isRunProblem(plans)) return plans
+    if (plans.length === 0) return { inputs, databases: [] }
+    const migrations = await this.discoverMigrations(inputs, recording)
+    if (isRunProblem(migrations)) return migrations
     loading()
-    const migrating = { migrations, doing: loading }
-    const isExact = readsTransactionIds(parts)
+    const migrating = { migrations, onActivity: loading }
+    const isExact = readsTransactionIds(inputs)
     const databases = await this.pool.prepare(this.realm.api, plans, { ...migrating, isExact })
-    return isProblem(databases) ? databases : { parts, databases }
+    return isRunProblem(databases) ? databases : { inputs, databases }
   }
 
   /** Returns the plans for a run's databases. */
   planDatabases(parts: RunInputs): DatabasePlan[] | RunProblem {
     const { definition, services, scenario, knobs } = parts
     return this.#catchLabErrors(parts, () =>
-      databasesOf(
+      listLabDatabases(
         definition.spec,
         services,
         this.realm.api.resolveKnobs(definition, scenario, knobs),
@@ -118,7 +126,7 @@ export class SimulationRunner {
     const rehearsal = this.#catchLabErrors(parts, () =>
       this.realm.api.startMigrationDiscovery(parts, recording),
     )
-    if (isProblem(rehearsal)) return rehearsal
+    if (isRunProblem(rehearsal)) return rehearsal
     const { session, migrations } = rehearsal
     let steps = 0
     await this.#loop(session, () => session.ready || ++steps > rehearsalEvents)
@@ -133,13 +141,15 @@ export class SimulationRunner {
   async begin(
     prepared: PreparedRun,
     recording: TraceRecordingSetup,
-  ): Promise<ReadyRun | RunProblem> {
+  ): Promise<StartableRun | RunProblem> {
     const { databases } = prepared
-    await this.pool.restore(databases, prepared.parts.seed)
-    const definition = reevaluateLabDefinition(this.realm, prepared.parts.definition)
-    if (isProblem(definition)) return definition
-    const parts = { ...prepared.parts, definition }
-    return this.#catchLabErrors(parts, () => this.realm.api.makeRun(parts, databases, recording))
+    await this.pool.restore(databases, prepared.inputs.seed)
+    const definition = reevaluateLabDefinition(this.realm, prepared.inputs.definition)
+    if (isRunProblem(definition)) return definition
+    const parts = { ...prepared.inputs, definition }
+    return this.#catchLabErrors(parts, () =>
+      this.realm.api.createStartableRun(parts, databases, recording),
+    )
   }
 
   /**
@@ -148,31 +158,34 @@ export class SimulationRunner {
    */
   async finish(
     prepared: PreparedRun,
-    { session, tables, shownTables }: ReadyRun,
+    { session, tables, shownTables }: StartableRun,
     exercise: string | undefined,
-    doing: (activity: RunActivity) => void,
+    onActivity: (activity: RunActivity) => void,
   ) {
     const shown = shownTables()
     // All tables have been read, so one of the run's databases can be reused for the checks.
     const start = () => this.pool.takeEmpty(prepared.databases)
     const querySql = await this.#prepareSqlChecks(prepared, session, { exercise, start })
-    return { outcome: session.finish(tables(), { exercise, ask: querySql, doing }), tables: shown }
+    return {
+      outcome: session.finish(tables(), { exercise, executeQuery: querySql, onActivity }),
+      tables: shown,
+    }
   }
 
   /**
    * Evaluates the checks of a sweep's run. Its tables are not displayed, so only those that checks
    * need are read.
    */
-  async judge(
+  async evaluateChecks(
     prepared: PreparedRun,
-    { session, tables }: ReadyRun,
+    { session, tables }: StartableRun,
     exercise?: string,
   ): Promise<FinishedRunOutcome> {
     // Opening each service's tables removes its session settings, such as DateStyle, from the
     // connection. That must happen before rows are copied for SQL checks, as it does in `finish`.
     if (findSqlCheckIdentifiers(session, exercise).size > 0) Object.values(tables())
     const querySql = await this.#prepareSqlChecks(prepared, session, { exercise })
-    return session.finish(tables(), { exercise, ask: querySql })
+    return session.finish(tables(), { exercise, executeQuery: querySql })
   }
 
   #prepareSqlChecks({ databases }: PreparedRun, session: RunSession, options: SqlCheckOptions) {
@@ -183,11 +196,11 @@ export class SimulationRunner {
     return this.checks.prepare(session, tables, options)
   }
 
-  #catchLabErrors<T extends object>(parts: RunInputs, make: () => T): T | RunProblem {
+  #catchLabErrors<T extends object>(parts: RunInputs, create: () => T): T | RunProblem {
     try {
-      return make()
+      return create()
     } catch (error) {
-      return this.realm.api.labProblem(error, `${parts.definition.id}/lab.ts`)
+      return this.realm.api.convertLabErrorToProblem(error, `${parts.definition.id}/lab.ts`)
     }
   }
 

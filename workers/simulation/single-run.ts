@@ -3,8 +3,9 @@
  * the result.
  */
 
-import type { RecorderOptions } from '../../app/engine/recording/recorder-types.ts'
+import type { TraceRecorderOptions } from '../../app/engine/recording/trace-recorder-types.ts'
 import type { Simulation } from '../../app/engine/simulation.ts'
+import { defaultRunLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
 import type {
   RunActivity,
   RunDoneReport,
@@ -12,12 +13,11 @@ import type {
   RunProgress,
   RunResult,
   RunSpec,
-} from '../../app/protocol/run.ts'
-import { defaultLimits, type RunLimits } from '../../app/protocol/run-limits.ts'
+} from '../../app/protocol/run-types.ts'
 import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { TableDefinition } from '../../app/trace/format.ts'
-import { isProblem } from './compile-lab.ts'
+import { isRunProblem } from './compile-lab.ts'
 import { collectLibraryVersions } from './library-versions.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import { createTraceHash, type SimulationRunner } from './simulation-runner.ts'
@@ -46,13 +46,14 @@ export async function executeSingleRun(
   const startMs = performance.now()
   reportRunPhase(post, run, 'booting')
   // The rehearsal has its own recording, because services can already hang when it starts them.
-  const loading = (doing?: RunActivity) => reportRunPhase(post, run, 'loading', { doing })
-  const prepared = await runner.prepare(spec, createSharedRecording(spec, run, post), loading)
-  if (isProblem(prepared))
+  const loading = (activity?: RunActivity) =>
+    reportRunPhase(post, run, 'loading', { doing: activity })
+  const prepared = await runner.prepare(spec, createSharedTraceRecording(spec, run, post), loading)
+  if (isRunProblem(prepared))
     return post(createDoneMessage(run, buildStartFailureReport(spec, prepared, startMs)))
-  const recording = createSharedRecording(spec, run, post)
+  const recording = createSharedTraceRecording(spec, run, post)
   const ready = await runner.begin(prepared, recording)
-  if (isProblem(ready))
+  if (isRunProblem(ready))
     return post(createDoneMessage(run, buildStartFailureReport(spec, ready, startMs)))
   const { session, changes } = ready
   const { recorder, metrics: runMetrics } = session.sim
@@ -70,8 +71,8 @@ export async function executeSingleRun(
     reportRunPhase(post, run, 'running', { sim: session.sim, withSeries })
   })
   if (runner.stopping) session.sim.end({ code: 'stopped', message: 'The run was stopped.' })
-  const checking = (doing: RunActivity) =>
-    reportRunPhase(post, run, 'checking', { sim: session.sim, doing })
+  const checking = (activity: RunActivity) =>
+    reportRunPhase(post, run, 'checking', { sim: session.sim, doing: activity })
   checking({ what: 'the query that reads the final tables' })
   const databases = stopRecording()
   const { outcome, tables: finalTables } = await runner.finish(
@@ -83,7 +84,7 @@ export async function executeSingleRun(
   const fingerprint = session.sim.recorder.fingerprint()
   const result = {
     ...buildRunResult(spec, outcome, fingerprint, session.knobs, finalTables, startMs),
-    ...collectLibraryVersions(Object.values(prepared.parts.services)),
+    ...collectLibraryVersions(Object.values(prepared.inputs.services)),
   }
   const { checks, metrics, virtualMs } = result
   const archivedDatabases = databases.map((database) => {
@@ -91,12 +92,20 @@ export async function executeSingleRun(
     return { ...database, tables: names }
   })
   post({ type: 'seal', run, databases: archivedDatabases, result: { checks, metrics, virtualMs } })
-  const shapes = prepared.databases.flatMap(
-    (database): readonly TableDefinition[] => database.state.shapes,
+  const tableDefinitions = prepared.databases.flatMap(
+    (database): readonly TableDefinition[] => database.state.tableDefinitions,
   )
   const messages = session.sim.messageLog?.bytes() ?? new Uint8Array(0)
   const replayData = { faults: session.faults, messages, batches: recorder.batches }
-  post(createDoneMessage(run, { result, series: outcome.series, shapes, changes, ...replayData }))
+  post(
+    createDoneMessage(run, {
+      result,
+      series: outcome.series,
+      shapes: tableDefinitions,
+      changes,
+      ...replayData,
+    }),
+  )
 }
 
 /** The optional details of a progress report. */
@@ -113,13 +122,13 @@ export function reportRunPhase(
   post: PostMessage,
   run: number,
   phase: RunProgress['phase'],
-  { sim, withSeries = false, doing }: ProgressDetails = {},
+  { sim, withSeries = false, doing: activity }: ProgressDetails = {},
 ): void {
   const virtualMs = sim === undefined ? 0 : sim.now / 1000
   const endMs = sim === undefined ? 0 : sim.endUs / 1000
   const events = sim?.recorder.count ?? 0
   const series = sim !== undefined && withSeries ? { series: sim.metrics.series() } : {}
-  const details = doing === undefined ? series : { ...series, doing }
+  const details = activity === undefined ? series : { ...series, doing: activity }
   const progress = { type: 'progress', run, phase, virtualMs, endMs, events, ...details } as const
   post({ type: 'report', report: progress })
 }
@@ -128,17 +137,17 @@ export function reportRunPhase(
  * Returns the trace size limits. Checks depend on them, so single runs and sweeps both use this
  * function.
  */
-export function getTraceLimits(limits: RunLimits): Omit<RecorderOptions, 'hash'> {
+export function getTraceLimits(limits: RunLimits): Omit<TraceRecorderOptions, 'hash'> {
   const { traceRows, payloadBytes, checkedRows, checkedBytes } = limits
   return {
     rows: Math.max(traceRows, checkedRows),
     payloadBytes: Math.max(payloadBytes, checkedBytes),
-    shown: { rows: traceRows, payloadBytes },
+    visibleLimits: { rows: traceRows, payloadBytes },
   }
 }
 
 /** Creates the shared-memory recording of a single-threaded run and announces it to the process. */
-export function createSharedRecording(
+export function createSharedTraceRecording(
   spec: RunSpec,
   run: number,
   post: PostMessage,
@@ -146,15 +155,18 @@ export function createSharedRecording(
   const header = new SharedArrayBuffer(headerFieldCount * 8)
   post({ type: 'begin', run, header })
   return {
-    options: { ...getTraceLimits({ ...defaultLimits, ...spec.limits }), hash: createTraceHash() },
+    options: {
+      ...getTraceLimits({ ...defaultRunLimits, ...spec.limits }),
+      hash: createTraceHash(),
+    },
     ports: {
       allocate: (kind, size) => {
         const bytes = new SharedArrayBuffer(size)
         post({ type: 'chunk', kind, bytes })
         return bytes
       },
-      named: (name) => post({ type: 'name', name }),
-      joined: (lane) => post({ type: 'lane', lane: { ...lane } }),
+      onNameAdded: (name) => post({ type: 'name', name }),
+      onLaneAdded: (lane) => post({ type: 'lane', lane: { ...lane } }),
     },
     header: new Float64Array(header),
     history: spec.history === true,

@@ -6,19 +6,19 @@ import { readFileSync } from 'node:fs'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { PreparedDatabase } from '../../app/postgres/prepared-database.ts'
 import { prepareDatabase } from '../../app/runtime/realm-api.ts'
-import { ControlFlags } from '../../app/threads/control-flags.ts'
 import { DatabaseThreadRuntime } from '../../app/threads/database-runtime.ts'
 import { RealTimeScheduler } from '../../app/threads/real-time-simulation.ts'
+import { SharedFaultFlags } from '../../app/threads/shared-fault-flags.ts'
 import { SharedTraceRecorder } from '../../app/threads/shared-recorder.ts'
 import { SharedTrace } from '../../app/threads/trace-memory.ts'
 import { copyFinalTables } from '../postgres/copy-tables.ts'
 import { bootPostgres } from '../postgres/embedded/database.ts'
-import { createRunWallClock } from './clock.ts'
-import type { DatabaseWorkerCommand, DatabaseWorkerData } from './thread-data.ts'
+import { createRunWallClock } from './shared-wall-clock.ts'
+import type { DatabaseWorkerCommand, DatabaseWorkerData } from './worker-data-types.ts'
 
 const port = parentPort!
 const data = workerData as DatabaseWorkerData
-const { thread, memory, levers: flagMemory, origin, plan, migrations, history } = data
+const { thread, memory, faultFlags: flagMemory, origin, plan, migrations, history } = data
 const database = await bootPostgres(readFileSync(data.image))
 for (const bundle of plan.extensions) database.addExtension(bundle)
 const prepared = prepareDatabase(plan, database.port, { migrations })
@@ -37,14 +37,14 @@ const runtime = new DatabaseThreadRuntime({
   owners,
   owns: (service, table) => port.postMessage({ type: 'owns', service, table }),
   recorder: new SharedTraceRecorder(trace, thread, []),
-  agenda: new RealTimeScheduler(createRunWallClock(origin)),
-  levers: new ControlFlags(flagMemory),
+  scheduler: new RealTimeScheduler(createRunWallClock(origin)),
+  faultFlags: new SharedFaultFlags(flagMemory),
   header: trace.header(thread),
-  later: (ms, task) => {
+  scheduleTimeout: (ms, task) => {
     if (ms > 0) setTimeout(task, ms)
     else setImmediate(task)
   },
-  turn: () => trace.turn(thread),
+  markTurnBoundary: () => trace.markTurnBoundary(thread),
   ended: (message, service, line) => port.postMessage({ type: 'ended', message, service, line }),
 })
 

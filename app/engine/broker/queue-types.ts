@@ -1,4 +1,4 @@
-import type { DeadlineHolder } from '../scheduler/event.ts'
+import type { OperationWithDeadline } from '../scheduler/scheduled-event.ts'
 import type { MessageHeaders } from './binding-match.ts'
 import type { ReadyQueue } from './ready-queue.ts'
 
@@ -18,7 +18,7 @@ export interface QueuedMessage {
   /** The number of deliveries so far. */
   attempts: number
   /** The message's sequence number in its queue, assigned when it is enqueued. */
-  place: number
+  sequence: number
   /** For a message in a dead-letter queue, the reason that it is there. */
   readonly died: DeadLetterInfo | undefined
   /** Whether the message is lost when the broker crashes. */
@@ -54,7 +54,7 @@ export interface QueueConsumer {
 }
 
 /** A message that is in transit to a consumer or being processed by it. */
-export interface MessageDelivery extends DeadlineHolder {
+export interface MessageDelivery extends OperationWithDeadline {
   readonly message: QueuedMessage
   readonly queue: BrokerQueue
   readonly consumer: QueueConsumer
@@ -78,9 +78,9 @@ export interface QueueProperties {
 /** A consumer group of a log. It has one queue per partition, and each queue has one reader. */
 export interface ConsumerGroup {
   /** The queue that members subscribe to. It holds no messages itself. */
-  readonly whole: BrokerQueue
+  readonly groupQueue: BrokerQueue
   /** The group's unread records, in one queue per partition. */
-  readonly parts: readonly BrokerQueue[]
+  readonly partitionQueues: readonly BrokerQueue[]
   /** Records that retention deleted before the group had acknowledged them. */
   readonly expiredCount: number
   /** Retained records that the group skipped when it reset an offset to the end of the log. */

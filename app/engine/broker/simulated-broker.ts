@@ -5,13 +5,13 @@ import type { ServiceInstance } from '../instances/instance.ts'
 import { msToUs } from '../instances/timers.ts'
 import { clonePayload } from '../network/clone-payload.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import { BrokerCore } from './broker-core.ts'
 import { BrokerError } from './broker-error.ts'
 import { BrokerConnectionManager } from './connection-manager.ts'
-import { BrokerDeliveries } from './deliveries.ts'
+import { BrokerDeliveries } from './consumer-deliveries.ts'
 import type { LogTopicConfig } from './partitioned-log.ts'
 import type { OutgoingBrokerMessage, PublishRequest } from './publish-types.ts'
 import type { QueuedMessage } from './queue-types.ts'
@@ -78,9 +78,9 @@ export class SimulatedBroker {
       deadline: null,
       deadlineOrder: 0,
     }
-    sim.agenda.addDeadline(
+    sim.scheduler.addDeadline(
       msToUs(timeoutMs),
-      ActionCode.publishTimeout,
+      ScheduledActionCode.publishTimeout,
       instance,
       outgoing,
       row,
@@ -88,11 +88,12 @@ export class SimulatedBroker {
     )
     connection.unconfirmed.add(outgoing)
     const connectionState = connection.isOpen ? 'open' : 'awaited'
-    const outcome = sim.carry(lane, this.lane, bytes, nameId, row, request, connectionState)
+    const outcome = sim.sendMessage(lane, this.lane, bytes, nameId, row, request, connectionState)
     if (!this.connections.checkDelivery(connection, outcome, row)) return
     const { arrival, duplicateArrival: second } = outcome
-    sim.agenda.add(arrival, ActionCode.accept, null, outgoing, null, row, request)
-    if (second >= 0) sim.agenda.add(second, ActionCode.accept, null, outgoing, null, row, request)
+    sim.scheduler.add(arrival, ScheduledActionCode.accept, null, outgoing, null, row, request)
+    if (second >= 0)
+      sim.scheduler.add(second, ScheduledActionCode.accept, null, outgoing, null, row, request)
   }
 
   /** Handles a message's arrival at the broker. */
@@ -120,7 +121,7 @@ export class SimulatedBroker {
       span: row,
       request,
       attempts: 0,
-      place: 0,
+      sequence: 0,
       died: undefined,
       isTransient: persistent === false,
       partition: undefined,
@@ -149,7 +150,7 @@ export class SimulatedBroker {
   #respond({ subject, request }: ScheduledEvent, row: number, failure: CallFailure | null): void {
     const sim = this.#sim
     const outgoing = subject as OutgoingBrokerMessage
-    const outcome = sim.carry(
+    const outcome = sim.sendMessage(
       this.lane,
       outgoing.lane,
       0,
@@ -160,8 +161,17 @@ export class SimulatedBroker {
       true,
     )
     if (!this.connections.checkDelivery(outgoing.connection, outcome, row)) return
-    const actionCode = failure === null ? ActionCode.confirm : ActionCode.unconfirmed
-    sim.agenda.add(outcome.arrival, actionCode, outgoing.instance, outgoing, failure, row, request)
+    const actionCode =
+      failure === null ? ScheduledActionCode.confirm : ScheduledActionCode.unconfirmed
+    sim.scheduler.add(
+      outcome.arrival,
+      actionCode,
+      outgoing.instance,
+      outgoing,
+      failure,
+      row,
+      request,
+    )
   }
 
   /** Handles a confirmation's arrival at the publisher. */
@@ -209,5 +219,5 @@ export class SimulatedBroker {
 function settle(sim: SimulationContext, outgoing: OutgoingBrokerMessage): void {
   outgoing.settled = true
   outgoing.connection.unconfirmed.delete(outgoing)
-  sim.agenda.cancelDeadline(outgoing)
+  sim.scheduler.cancelDeadline(outgoing)
 }

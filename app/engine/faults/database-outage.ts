@@ -1,13 +1,13 @@
 /** Applies crash, restart, pause, and slowdown faults to databases. */
 import type { Fault } from '../../sdk/orrery.d.ts'
+import { parseDatabaseTarget } from '../../trace/fault-target-names.ts'
 import { EventKind } from '../../trace/format.ts'
-import { parseDatabaseTarget } from '../../trace/target-names.ts'
-import type { DatabaseFaultState, DatabasePort } from '../database-port.ts'
+import type { DatabaseFaultState, SimulationDatabaseApi } from '../database-interface.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 
 /** The parts of a simulation that a database fault affects. */
 export interface DatabaseOutageContext extends SimulationContext {
-  readonly databases: DatabasePort | null
+  readonly databases: SimulationDatabaseApi | null
 }
 
 type PauseOrSlowFault = Extract<Fault, { kind: 'pause' | 'slow' }>
@@ -65,9 +65,18 @@ export function applyDatabasePauseOrSlowdown(
   if (health === undefined) return
   const { lane, pausedBy } = health
   if (fault.kind === 'slow') {
-    if (isStart) health.slowness *= fault.factor
-    else health.slowness /= fault.factor
-    sim.record(isStart ? EventKind.slow : EventKind.unslow, lane, 0, 0, 0, 0, 0, health.slowness)
+    if (isStart) health.slowdownFactor *= fault.factor
+    else health.slowdownFactor /= fault.factor
+    sim.record(
+      isStart ? EventKind.slow : EventKind.unslow,
+      lane,
+      0,
+      0,
+      0,
+      0,
+      0,
+      health.slowdownFactor,
+    )
     return
   }
   if (isStart) {
@@ -83,10 +92,10 @@ export function applyDatabasePauseOrSlowdown(
 /** Reschedules the events that were deferred during a pause, in their original order. */
 function resumeDeferredEvents(
   sim: DatabaseOutageContext,
-  { held }: DatabaseFaultState,
+  { deferredEvents }: DatabaseFaultState,
   row: number,
 ): void {
-  for (const { action, subject, value, span, request } of held.splice(0)) {
-    sim.agenda.add(sim.now, action, null, subject, value, span || row, request)
+  for (const { action, subject, value, span, request } of deferredEvents.splice(0)) {
+    sim.scheduler.add(sim.now, action, null, subject, value, span || row, request)
   }
 }

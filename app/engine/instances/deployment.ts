@@ -1,4 +1,8 @@
-import { getServiceOfInstance, matchesTarget, placeTargetPrefix } from '../../trace/target-names.ts'
+import {
+  getServiceOfInstance,
+  matchesFaultTarget,
+  regionTargetPrefix,
+} from '../../trace/fault-target-names.ts'
 import type { DeployedService, Replica } from './instance.ts'
 
 /** Holds a run's services and replicas and resolves names to them. */
@@ -38,25 +42,25 @@ export class Deployment {
    * parameters can change the number of replicas.
    */
   resolveTarget(name: string): readonly Replica[] {
-    if (!name.startsWith(placeTargetPrefix)) this.service(getServiceOfInstance(name))
+    if (!name.startsWith(regionTargetPrefix)) this.service(getServiceOfInstance(name))
     return [...this.replicas.values()].filter(
       (replica) => isPresent(replica) && replicaMatchesTarget(replica, name),
     )
   }
 }
 
-const isPresent = ({ standing }: Replica) => standing === 'deployed' || standing === 'leaving'
+const isPresent = ({ status }: Replica) => status === 'deployed' || status === 'leaving'
 
-export function replicaMatchesTarget({ name, service, place }: Replica, target: string): boolean {
-  return matchesTarget(target, { name, service: service.name, place })
+export function replicaMatchesTarget({ name, service, region }: Replica, target: string): boolean {
+  return matchesFaultTarget(target, { name, service: service.name, place: region })
 }
 
 /** Selects the next live replica round robin. Returns null if all are down. */
 function selectLiveReplica(service: DeployedService): Replica | null {
   const { replicas } = service
   for (let tried = 0; tried < replicas.length; tried++) {
-    if (service.turn >= replicas.length) service.turn = 0
-    const replica = replicas[service.turn++]!
+    if (service.roundRobinIndex >= replicas.length) service.roundRobinIndex = 0
+    const replica = replicas[service.roundRobinIndex++]!
     if (replica.instance.alive) return replica
   }
   return null

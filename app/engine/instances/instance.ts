@@ -2,21 +2,25 @@
  * A service has replicas, and each replica runs as a sequence of instances, one per start or
  * restart.
  */
-import { getServiceFileStem } from '../../trace/target-names.ts'
+import { getServiceFileStem } from '../../trace/fault-target-names.ts'
 import type { MetricDistribution } from '../metrics/metrics.ts'
 import { randomStreamIds, SeededRandom } from '../random.ts'
 import type {
   CallFailure,
-  HandlerCallbacks,
-  LoadCaller,
+  HandlerCompletionCallbacks,
+  LoadGeneratorCaller,
   RequestRetransmission,
 } from '../rpc/call-types.ts'
 import { Deque } from '../scheduler/deque.ts'
-import type { DeadlineHolder, DeferredEvent, ScheduledEvent } from '../scheduler/event.ts'
+import type {
+  EventDeferredByPause,
+  OperationWithDeadline,
+  ScheduledEvent,
+} from '../scheduler/scheduled-event.ts'
 import { SimulatedCpu } from './cpu.ts'
 
 /** A method handler that an instance has registered. */
-export interface MethodHandler {
+export interface RpcMethodHandler {
   readonly method: string
   readonly name: number
   readonly line: number
@@ -48,7 +52,9 @@ export interface DeployedService {
   /**
    * The regions that replicas are assigned to, round robin. Empty if the service has no regions.
    */
-  readonly places: readonly string[]
+  readonly regions: readonly string[]
+  /** The declared HTTP routes, after which requests to the service are named. */
+  readonly routes: readonly string[]
   /** The available code versions. The service is initially deployed with the first. */
   readonly versions: readonly string[]
   /**
@@ -60,7 +66,7 @@ export interface DeployedService {
   /** Evaluates the service's code for one instance. */
   readonly boot: (instance: ServiceInstance) => unknown
   /** The round-robin position in `replicas`. */
-  turn: number
+  roundRobinIndex: number
   /** The initial number of replicas. */
   readonly declared: number
 }
@@ -71,25 +77,25 @@ export interface Replica {
   readonly lane: number
   readonly service: DeployedService
   /** The replica's region, or '' if it has none. */
-  readonly place: string
+  readonly region: string
   /** The code version of the current or next instance. */
   version: string
-  standing: 'deployed' | 'starting' | 'leaving' | 'gone'
+  status: 'deployed' | 'starting' | 'leaving' | 'gone'
   /** The callers that are waiting for the platform to start or stop this replica. */
-  readonly platformRequests: PlatformRequest[]
+  readonly platformRequests: ReplicaStartStopRequest[]
   /** The trace row of the most recent launch by the platform. */
   launchedBy: number
   /** The `slow` faults that have been applied to this machine. They outlast a restart. */
   readonly slowedBy: Set<unknown>
   /** The current or most recent instance. */
   instance: ServiceInstance
-  lives: number
+  incarnationCount: number
   /** The number of SDK calls across all restarts. Each call is a possible crash point. */
   calls: number
 }
 
 /** An instance's pending request to the platform to start or stop a replica. */
-export interface PlatformRequest {
+export interface ReplicaStartStopRequest {
   readonly instance: ServiceInstance
   readonly line: number
   /**
@@ -113,11 +119,11 @@ export class ServiceInstance {
   /** The base name of the source file, such as `shop` or `shop@v2`. */
   readonly program: string
   readonly random: SeededRandom
-  readonly handlers = new Map<string, MethodHandler>()
+  readonly handlers = new Map<string, RpcMethodHandler>()
   /** Caches the most recently called handler. It is reset to null when the handlers change. */
-  lastHandler: MethodHandler | null = null
+  lastHandler: RpcMethodHandler | null = null
   /** Calls that arrived before the top-level code finished. */
-  readonly early = new Deque<RpcCall>()
+  readonly callsBeforeReady = new Deque<RpcCall>()
   /** A linked list of the calls that are being handled or are waiting at this instance. */
   calls: RpcCall | null = null
   callCount = 0
@@ -134,10 +140,10 @@ export class ServiceInstance {
   paused = false
   /** The faults that are pausing the instance. It resumes when all of them have ended. */
   readonly pausedBy = new Set<unknown>()
-  readonly held: DeferredEvent[] = []
+  readonly deferredEvents: EventDeferredByPause[] = []
   /** The multiplier for the duration of `work` and of SQL statements. */
-  slowness = 1
-  readonly processor: SimulatedCpu<Continuation>
+  slowdownFactor = 1
+  readonly processor: SimulatedCpu<AwaitContinuation>
   /** The source line of the last `await`, used to report a startup that never finishes. */
   line = 0
 
@@ -149,24 +155,26 @@ export class ServiceInstance {
     this.name = replica.name
     this.version = replica.version
     this.program = getServiceFileStem(this.service.name, this.version)
-    replica.lives++
+    replica.incarnationCount++
     this.random = new SeededRandom(
       seed,
-      randomStreamIds.instance + replica.lane * 1000 + replica.lives,
+      randomStreamIds.instance + replica.lane * 1000 + replica.incarnationCount,
     )
   }
 }
 
 /** A callback that settles a promise, or the call whose coroutine is waiting. */
-export type Continuation = ((value: unknown) => void) | RpcCall
+export type AwaitContinuation = ((value: unknown) => void) | RpcCall
 
 const returnFailure = (_: RpcCall, failure: CallFailure): unknown => failure
 
-/** The state of one RPC call at both ends. Calls are pooled; see {@link CallPool.release}. */
-export class RpcCall implements DeadlineHolder {
+/**
+ * The state of one RPC call at both ends. Calls are pooled; see {@link RpcCallObjectPool.release}.
+ */
+export class RpcCall implements OperationWithDeadline {
   /** The caller, which is either an instance (`from`) or a load generator (`load`). */
   from: ServiceInstance | null = null
-  load: LoadCaller | null = null
+  load: LoadGeneratorCaller | null = null
   /**
    * Whether a load generator started the call inline, without the network. The reply then ends it.
    */
@@ -185,9 +193,9 @@ export class RpcCall implements DeadlineHolder {
   /** The trace row under which the callee's handler runs. */
   span = 0
   receivedAt = 0
-  handler: MethodHandler | null = null
-  resolve: Continuation | null = null
-  reject: Continuation | null = null
+  handler: RpcMethodHandler | null = null
+  resolve: AwaitContinuation | null = null
+  reject: AwaitContinuation | null = null
   /** Creates the error that the caller catches. */
   createError: (call: RpcCall, failure: CallFailure) => unknown = returnFailure
   /** Removes the listener from the caller's `AbortSignal`, if the call has one. */
@@ -196,13 +204,13 @@ export class RpcCall implements DeadlineHolder {
   failure: CallFailure | null = null
   result: unknown = undefined
   /** The call's one-based index in the log of untraced requests, or 0 if it is not in the log. */
-  late = 0
+  untracedIndex = 0
   /** The retransmission state, if the request did not get through immediately. */
   attempt: RequestRetransmission | null = null
   /** Whether the caller knows the outcome. */
   settled = false
   /** Whether the callee has responded. */
-  answered = false
+  hasResponded = false
   /** The number of scheduled events, such as timeouts and responses, that refer to this call. */
   pending = 0
   /** The caller's timeout event. */
@@ -217,7 +225,7 @@ export class RpcCall implements DeadlineHolder {
   /** The suspended handler, if it runs as a coroutine. */
   body: Generator | null = null
 
-  constructor({ finish, fail }: HandlerCallbacks<RpcCall>) {
+  constructor({ finish, fail }: HandlerCompletionCallbacks<RpcCall>) {
     this.onValue = (value) => finish(this, value)
     this.onError = (error) => fail(this, error)
   }

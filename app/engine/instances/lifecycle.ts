@@ -1,22 +1,22 @@
 /** Creates services and replicas, and boots and restarts their instances. */
 import type { Fault } from '../../sdk/orrery.d.ts'
+import { parseDatabaseTarget } from '../../trace/fault-target-names.ts'
 import { EventKind } from '../../trace/format.ts'
-import { parseDatabaseTarget } from '../../trace/target-names.ts'
-import { getInstanceDatabaseName } from '../database-port.ts'
+import { getInstanceDatabaseName } from '../database-interface.ts'
 import { isBrokerTarget, restartBroker } from '../faults/broker-outage.ts'
-import { type CrashContext, crashInstance, isBrokerOrDatabaseDown } from '../faults/crash.ts'
+import { type CrashFaultContext, crashInstance, isBrokerOrDatabaseDown } from '../faults/crash.ts'
 import { restartDatabase } from '../faults/database-outage.ts'
-import { explainStartupFailure } from '../rpc/startup-hints.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { explainStartupFailure } from '../rpc/startup-error-hints.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulatedServiceConfig } from '../simulation-config.ts'
 import { type DeployedService, type Replica, ServiceInstance } from './instance.ts'
-import { notifyPlatformCallers } from './shutdown.ts'
+import { notifyReplicaRequesters } from './shutdown.ts'
 
 /**
  * Creates a service and its replicas. {@link startInstance} schedules the loading of their code.
  */
-export function declareService(sim: CrashContext, plan: SimulatedServiceConfig): void {
+export function declareService(sim: CrashFaultContext, plan: SimulatedServiceConfig): void {
   const { replicas } = plan
   // Spreading the plan would give each service its own V8 hidden class and slow down property
   // access.
@@ -27,24 +27,25 @@ export function declareService(sim: CrashContext, plan: SimulatedServiceConfig):
     restartAfterUs: plan.restartAfterUs,
     cores: plan.cores ?? 1,
     startUs: plan.startUs,
-    places: plan.places,
+    regions: plan.regions,
+    routes: plan.routes ?? [],
     versions: plan.versions,
     boot: plan.boot,
     replicas: [],
     allReplicas: [],
-    turn: 0,
+    roundRobinIndex: 0,
     declared: replicas,
   }
   sim.deployment.services.set(service.name, service)
   for (let i = 0; i < replicas; i++) {
     const replica = addReplica(sim, service, selectPlace(service, i), service.versions[0]!)
-    replica.standing = 'deployed'
+    replica.status = 'deployed'
     service.replicas.push(replica)
   }
 }
 
-const selectPlace = ({ places }: DeployedService, index: number) =>
-  places[index % places.length] ?? ''
+const selectPlace = ({ regions }: DeployedService, index: number) =>
+  regions[index % regions.length] ?? ''
 
 /**
  * Creates a replica in the `starting` state, or reuses a stopped one. Its code is not loaded yet. A
@@ -52,29 +53,31 @@ const selectPlace = ({ places }: DeployedService, index: number) =>
  * replicas will be started.
  */
 export function addReplica(
-  sim: CrashContext,
+  sim: CrashFaultContext,
   service: DeployedService,
-  place: string,
+  region: string,
   version: string,
 ): Replica {
-  const { allReplicas: made } = service
-  const stopped = made.find((replica) => replica.standing === 'gone' && replica.place === place)
+  const { allReplicas } = service
+  const stopped = allReplicas.find(
+    (replica) => replica.status === 'gone' && replica.region === region,
+  )
   if (stopped !== undefined) {
-    stopped.standing = 'starting'
+    stopped.status = 'starting'
     stopped.version = version
     // The reused name belongs to a new machine, so earlier slowdowns do not apply.
-    stopped.instance.slowness = 1
+    stopped.instance.slowdownFactor = 1
     stopped.slowedBy.clear()
     return stopped
   }
-  const isOnly = service.declared === 1 && made.length === 0 && service.startUs === 0
-  const name = isOnly ? service.name : `${service.name}#${made.length + 1}`
+  const isOnly = service.declared === 1 && allReplicas.length === 0 && service.startUs === 0
+  const name = isOnly ? service.name : `${service.name}#${allReplicas.length + 1}`
   const database = getInstanceDatabaseName({ name, service })
   const lane = sim.recorder.lane({
     name,
     service: service.name,
     kind: 'service',
-    ...(place === '' ? {} : { place }),
+    ...(region === '' ? {} : { place: region }),
     ...(database === null ? {} : { database }),
   })
   // A single object literal keeps all the fields together in memory.
@@ -84,37 +87,37 @@ export function addReplica(
     calls: 0,
     name,
     service,
-    place,
+    region,
     version,
-    standing: 'starting',
-    lives: 0,
+    status: 'starting',
+    incarnationCount: 0,
     platformRequests: [],
     launchedBy: 0,
     slowedBy: new Set(),
   }
   replica.instance = new ServiceInstance(replica, sim.seed)
-  made.push(replica)
+  allReplicas.push(replica)
   sim.deployment.replicas.set(name, replica)
   return replica
 }
 
 /** Schedules the boot of a replica whose latest instance is either new or dead. */
-export function startInstance(sim: CrashContext, replica: Replica, row: number): void {
-  const { alive, slowness } = replica.instance
+export function startInstance(sim: CrashFaultContext, replica: Replica, row: number): void {
+  const { alive, slowdownFactor } = replica.instance
   if (!alive) {
     replica.instance = new ServiceInstance(replica, sim.seed)
     // A slowdown belongs to the machine, so it survives a restart.
-    replica.instance.slowness = slowness
+    replica.instance.slowdownFactor = slowdownFactor
   }
-  sim.agenda.add(sim.now, ActionCode.boot, replica.instance, null, null, row, 0)
+  sim.scheduler.add(sim.now, ScheduledActionCode.boot, replica.instance, null, null, row, 0)
 }
 
 /** Runs an instance's top-level code. */
-export function onInstanceBoot(sim: CrashContext, event: ScheduledEvent): boolean {
+export function onInstanceBoot(sim: CrashFaultContext, event: ScheduledEvent): boolean {
   const instance = event.owner as ServiceInstance
   sim.span = event.span
   sim.request = 0
-  sim.begins(0, 0)
+  sim.reportHandlerStart(0, 0)
   const ready = () => {
     if (instance.alive) becomeReady(sim, instance)
   }
@@ -123,7 +126,7 @@ export function onInstanceBoot(sim: CrashContext, event: ScheduledEvent): boolea
     const { replica } = instance
     const problem = sim.uncaught(error, instance)
     const message = `its start failed: ${problem.message}`
-    if (replica.lives === 1 && replica.platformRequests.length === 0) {
+    if (replica.incarnationCount === 1 && replica.platformRequests.length === 0) {
       const hint = explainStartupFailure(sim.deployment, instance, error)
       sim.end({
         ...problem,
@@ -131,7 +134,7 @@ export function onInstanceBoot(sim: CrashContext, event: ScheduledEvent): boolea
         message: hint ? `${problem.message}. ${hint}` : problem.message,
       })
     } else crashInstance(sim, instance, message, -1)
-    notifyPlatformCallers(sim, replica, sim.span, {
+    notifyReplicaRequesters(sim, replica, sim.span, {
       code: 'failed',
       message: `${replica.name}: ${message}`,
     })
@@ -147,17 +150,29 @@ export function onInstanceBoot(sim: CrashContext, event: ScheduledEvent): boolea
 }
 
 /** Marks the instance as ready and dispatches each call that arrived early in its own event. */
-function becomeReady(sim: CrashContext, instance: ServiceInstance): void {
+function becomeReady(sim: CrashFaultContext, instance: ServiceInstance): void {
   instance.ready = true
   sim.span = sim.record(EventKind.ready, instance.lane, 0, 0, 0, sim.span, 0, 0)
-  notifyPlatformCallers(sim, instance.replica, sim.span)
-  for (let call = instance.early.shift(); call !== undefined; call = instance.early.shift()) {
-    sim.agenda.add(sim.now, ActionCode.dispatch, instance, call, null, call.span, call.request)
+  notifyReplicaRequesters(sim, instance.replica, sim.span)
+  for (
+    let call = instance.callsBeforeReady.shift();
+    call !== undefined;
+    call = instance.callsBeforeReady.shift()
+  ) {
+    sim.scheduler.add(
+      sim.now,
+      ScheduledActionCode.dispatch,
+      instance,
+      call,
+      null,
+      call.span,
+      call.request,
+    )
   }
 }
 
 /** Restarts a crashed replica, a database, or the broker. */
-export function onRestart(sim: CrashContext, event: ScheduledEvent): boolean {
+export function handleScheduledRestart(sim: CrashFaultContext, event: ScheduledEvent): boolean {
   const subject = event.subject as Replica | Extract<Fault, { kind: 'restart' | 'crash' }>
   if ('target' in subject && isBrokerOrDatabaseDown(sim, subject.target))
     sim.triggeredFaults.add(subject)
@@ -171,7 +186,7 @@ export function onRestart(sim: CrashContext, event: ScheduledEvent): boolean {
   }
   const replicas = 'instance' in subject ? [subject] : sim.deployment.resolveTarget(subject.target)
   for (const replica of replicas) {
-    if (replica.instance.alive || replica.standing !== 'deployed') continue
+    if (replica.instance.alive || replica.status !== 'deployed') continue
     if ('target' in subject) sim.triggeredFaults.add(subject)
     const row = sim.record(EventKind.restart, replica.lane, 0, 0, 0, event.span, 0, 0)
     startInstance(sim, replica, row)

@@ -3,25 +3,25 @@
  */
 import { EventKind } from '../../trace/format.ts'
 import type { CallFailure } from '../rpc/call-types.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
-import type { PlatformRequest, Replica, ServiceInstance } from './instance.ts'
+import type { Replica, ReplicaStartStopRequest, ServiceInstance } from './instance.ts'
 
 /**
  * Schedules a notification for each caller that is waiting for this replica. `row` is the cause.
  */
-export function notifyPlatformCallers(
-  run: Pick<SimulationContext, 'agenda' | 'now'>,
+export function notifyReplicaRequesters(
+  run: Pick<SimulationContext, 'scheduler' | 'now'>,
   replica: Replica,
   row: number,
   failure: CallFailure | null = null,
 ): void {
   for (const requester of replica.platformRequests.splice(0)) {
-    const notification = { asker: requester, replica, failure }
-    run.agenda.add(
+    const notification = { requester, replica, failure }
+    run.scheduler.add(
       run.now,
-      ActionCode.obeyed,
+      ScheduledActionCode.obeyed,
       requester.instance,
       notification,
       null,
@@ -32,13 +32,12 @@ export function notifyPlatformCallers(
 }
 
 /** Settles one caller's platform request. */
-export function onPlatformResponse(run: SimulationContext, event: ScheduledEvent): boolean {
-  const {
-    asker: requester,
-    replica,
-    failure,
-  } = event.subject as {
-    asker: PlatformRequest
+export function handleReplicaStartStopResponse(
+  run: SimulationContext,
+  event: ScheduledEvent,
+): boolean {
+  const { requester, replica, failure } = event.subject as {
+    requester: ReplicaStartStopRequest
     replica: Replica
     failure: CallFailure | null
   }
@@ -55,15 +54,15 @@ export function onPlatformResponse(run: SimulationContext, event: ScheduledEvent
 
 /** Marks a replica as stopped and notifies the callers that are waiting for it. */
 export function markReplicaStopped(run: SimulationContext, replica: Replica, row: number): void {
-  replica.standing = 'gone'
-  notifyPlatformCallers(run, replica, row)
+  replica.status = 'gone'
+  notifyReplicaRequesters(run, replica, row)
 }
 
 /** Schedules the exit of a draining instance if it has no calls or messages in flight. */
-export function stopIfDrained(
-  run: Pick<SimulationContext, 'agenda' | 'now' | 'span'>,
+export function stopReplicaIfDrained(
+  run: Pick<SimulationContext, 'scheduler' | 'now' | 'span'>,
   instance: ServiceInstance,
 ): void {
   if (instance.callCount > 0 || instance.messageCount > 0) return
-  run.agenda.add(run.now, ActionCode.leave, null, instance, null, run.span, 0)
+  run.scheduler.add(run.now, ScheduledActionCode.leave, null, instance, null, run.span, 0)
 }

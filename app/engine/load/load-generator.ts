@@ -1,14 +1,15 @@
 import type { Chance, Load } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
+import { safeToString } from '../../trace/text/safe-to-string.ts'
 import type { MetricDistribution } from '../metrics/metrics.ts'
 import { clonePayload } from '../network/clone-payload.ts'
 import { randomStreamIds, SeededRandom } from '../random.ts'
 import type { RunRecorder } from '../recording/recorder.ts'
-import type { CallFailure, LoadCaller } from '../rpc/call-types.ts'
+import type { CallFailure, LoadGeneratorCaller } from '../rpc/call-types.ts'
 import { receiveRequest } from '../rpc/handle-request.ts'
 import { type RpcContext, scheduleCallTimeout, sendRpcRequest } from '../rpc/send-request.ts'
-import { ActionCode } from '../scheduler/action-codes.ts'
-import type { ScheduledEvent } from '../scheduler/event.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
+import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 
 /** The parts of a simulation that load generators use. */
 interface LoadContext extends RpcContext {
@@ -17,7 +18,7 @@ interface LoadContext extends RpcContext {
 }
 
 /** Generates the requests of one load and records their outcomes. */
-export class LoadGenerator implements LoadCaller {
+export class LoadGenerator implements LoadGeneratorCaller {
   readonly #run: LoadContext
   readonly spec: Load
   readonly lane: number
@@ -35,7 +36,7 @@ export class LoadGenerator implements LoadCaller {
     this.spec = spec
     this.lane = lane
     this.random = new SeededRandom(run.seed, randomStreamIds.load + index)
-    this.chance = createChance(this.random)
+    this.chance = createRandomChoiceApi(this.random)
     this.#latency = run.metrics.distribution(`${spec.from ?? 'clients'}.${spec.method}`, 'latency')
     this.#name = run.recorder.nameOf(spec.method)
     this.#startUs = Math.round((spec.startMs ?? 0) * 1000)
@@ -73,7 +74,7 @@ export class LoadGenerator implements LoadCaller {
 
   #scheduleAt(time: number): void {
     if (time <= this.#untilUs)
-      this.#run.agenda.add(time, ActionCode.arrival, null, this, null, 0, 0)
+      this.#run.scheduler.add(time, ScheduledActionCode.arrival, null, this, null, 0, 0)
   }
 
   /** Handles an arrival and schedules the next one. */
@@ -90,7 +91,15 @@ export class LoadGenerator implements LoadCaller {
     // Each request in a burst gets its own event, so that microtasks drain between requests.
     const extraRequests = shape === 'burst' ? spec.size - 1 : 0
     for (let i = 0; i < extraRequests; i++) {
-      this.#run.agenda.add(this.#run.now, ActionCode.arrival, null, this, 'further', 0, 0)
+      this.#run.scheduler.add(
+        this.#run.now,
+        ScheduledActionCode.arrival,
+        null,
+        this,
+        'further',
+        0,
+        0,
+      )
     }
     return this.sendOneRequest()
   }
@@ -104,12 +113,21 @@ export class LoadGenerator implements LoadCaller {
     const run = this.#run
     if (this.#exhausted) return false
     const n = ++this.#sentCount
+    let payload: unknown
+    try {
+      payload = spec.payload === undefined ? { n } : clonePayload(spec.payload(n, this.chance))
+    } catch (error) {
+      const reason = safeToString((error as Error | null | undefined)?.message ?? error)
+      const message = `Request ${n} of the load for '${spec.method}' could not be created: ${reason}`
+      run.end({ code: 'lab', message, file: 'lab.ts', event: run.recorder.count })
+      return false
+    }
     const call = run.calls.take()
     call.load = this
     call.fromLane = this.lane
     call.method = spec.method
     call.name = this.#name
-    call.payload = spec.payload === undefined ? { n } : clonePayload(spec.payload(n, this.chance))
+    call.payload = payload
     call.sentAt = run.now
     call.to = run.deployment.selectCallee(spec.to)
     const { network } = run
@@ -117,7 +135,7 @@ export class LoadGenerator implements LoadCaller {
     const isUp = call.to?.instance.alive && !call.to.instance.paused
     // When deliveries are reordered, a request must travel as a message so that it can be
     // overtaken.
-    const isInline = isUp && run.orders === null && network.isPlain(this.lane, to)
+    const isInline = isUp && run.orders === null && network.isIdealLink(this.lane, to)
     const isDirect = isInline && network.trySendInline(run.now, this.lane, to)
     if (isDirect) run.messageLog?.inline(this.lane, to, 1)
     const kind = isDirect ? EventKind.arrive : EventKind.send
@@ -147,7 +165,7 @@ export class LoadGenerator implements LoadCaller {
 }
 
 /** Creates a lane for each load. Loads with the same name share a lane. */
-export function createLoadLanes(recorder: RunRecorder, loads: readonly Load[]): number[] {
+export function createLoadGeneratorLanes(recorder: RunRecorder, loads: readonly Load[]): number[] {
   const lanes = new Map<string, number>()
   return loads.map((load) => {
     const name = load.from ?? 'clients'
@@ -162,13 +180,13 @@ export function createLoadLanes(recorder: RunRecorder, loads: readonly Load[]): 
 const getPlaceField = ({ place }: Load) => (place === undefined ? {} : { place })
 
 /** Handles a load's next arrival or an additional request in a burst. */
-export function onLoadArrival(_run: LoadContext, event: ScheduledEvent): boolean {
+export function handleLoadGeneratorArrival(_run: LoadContext, event: ScheduledEvent): boolean {
   const source = event.subject as LoadGenerator
   return event.value === 'further' ? source.sendOneRequest() : source.arrive()
 }
 
 /** Creates the `Chance` API that payload functions and services use. */
-export function createChance(random: SeededRandom): Chance {
+export function createRandomChoiceApi(random: SeededRandom): Chance {
   return {
     integer: (low, high) => low + random.below(high - low + 1),
     pick: (from) => from[random.below(from.length)]!,

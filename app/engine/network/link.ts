@@ -1,10 +1,10 @@
 import type { SeededRandom } from '../random.ts'
 import type { LinkModel } from './link-model.ts'
 import {
-  type ConnectionMode,
-  type PartitionInterval,
+  type NetworkConnectionMode,
+  type NetworkPartitionInterval,
+  type NetworkSendOutcome,
   RetransmissionState,
-  type SendOutcome,
 } from './retransmission.ts'
 
 /** A fault that applies to the nth message on a link, counting from 1. */
@@ -49,7 +49,7 @@ export class NetworkLink {
   constructor(
     model: LinkModel,
     faults: readonly LinkFault[],
-    partitions: readonly PartitionInterval[] = [],
+    partitions: readonly NetworkPartitionInterval[] = [],
     isShared = false,
   ) {
     this.#model = model
@@ -61,18 +61,18 @@ export class NetworkLink {
   }
 
   /** Whether the link is reliable and has zero latency, apart from faults and partitions. */
-  get plain(): boolean {
-    return this.#model.plain
+  get isIdeal(): boolean {
+    return this.#model.isIdeal
   }
 
   /** Computes the outcome of a message that is sent at `now`, and writes it to `out`. */
   send(
     now: number,
-    connectionMode: ConnectionMode,
+    connectionMode: NetworkConnectionMode,
     bytes: number,
     random: SeededRandom,
-    out: SendOutcome,
-  ): SendOutcome {
+    out: NetworkSendOutcome,
+  ): NetworkSendOutcome {
     const nth = ++this.sent
     const fault = this.#faults.size === 0 ? undefined : this.#faults.get(nth)
     return this.#computeOutcome(now, connectionMode, bytes, random, out, fault)
@@ -99,48 +99,50 @@ export class NetworkLink {
    * Like {@link send}, but for a notification such as a process exit. A notification is not
    * counted, and link faults do not apply to it.
    */
-  sendNotification(now: number, random: SeededRandom, out: SendOutcome): SendOutcome {
+  sendNotification(now: number, random: SeededRandom, out: NetworkSendOutcome): NetworkSendOutcome {
     return this.#computeOutcome(now, 'open', 0, random, out, undefined)
   }
 
   #computeOutcome(
     now: number,
-    connectionMode: ConnectionMode,
+    connectionMode: NetworkConnectionMode,
     bytes: number,
     random: SeededRandom,
-    out: SendOutcome,
+    out: NetworkSendOutcome,
     fault: LinkFault | undefined,
-  ): SendOutcome {
+  ): NetworkSendOutcome {
     out.reason = ''
-    out.leaves = now
+    out.departureUs = now
     out.duplicateArrival = -1
     out.brokenAt = -1
     // This is the fast path for a plain link without a partition.
     const isClear = this.transmission.isClear(now)
-    if (this.#model.plain && isClear && fault === undefined) {
+    if (this.#model.isIdeal && isClear && fault === undefined) {
       out.arrival = now
       return out
     }
     const isForced = fault?.kind === 'deliver'
-    let leaves = now
+    let departureUs = now
     if ((!isClear || this.#model.loss > 0) && fault?.kind !== 'drop') {
-      leaves = this.transmission.send(now, connectionMode, random, isForced, out)
+      departureUs = this.transmission.send(now, connectionMode, random, isForced, out)
       if (isForced) {
         // The random draws above still happened, so later messages get the same random numbers.
-        leaves = now
+        departureUs = now
         out.reason = ''
         out.brokenAt = -1
-      } else if (leaves < 0) {
+      } else if (departureUs < 0) {
         out.arrival = -1
-        out.leaves = Number.POSITIVE_INFINITY
+        out.departureUs = Number.POSITIVE_INFINITY
         return out
       }
     }
-    out.leaves = leaves
+    out.departureUs = departureUs
     const sentAt =
-      this.#model.bytesPerUs > 0 ? this.#reserveBandwidth(now, bytes) + leaves - now : leaves
+      this.#model.bytesPerUs > 0
+        ? this.#reserveBandwidth(now, bytes) + departureUs - now
+        : departureUs
     const arrival = sentAt + this.#drawLatency(random)
-    const isIndependentRetry = leaves > now && !this.transmission.isShared
+    const isIndependentRetry = departureUs > now && !this.transmission.isShared
     out.arrival = isIndependentRetry ? arrival : this.#enforceOrder(arrival, random)
     return this.#model.simple && fault === undefined
       ? out
@@ -150,9 +152,9 @@ export class NetworkLink {
   /** Applies drop, delay, and duplicate faults, as well as random duplication. */
   #applyDisruptions(
     random: SeededRandom,
-    out: SendOutcome,
+    out: NetworkSendOutcome,
     fault: LinkFault | undefined,
-  ): SendOutcome {
+  ): NetworkSendOutcome {
     if (fault?.kind === 'drop') {
       out.arrival = -1
       out.reason = `fault: message ${fault.nth} of this link`

@@ -1,24 +1,24 @@
 import { payloadChunkBytes } from '../../trace/format.ts'
-import { PayloadWriter } from '../../trace/payload.ts'
-import type { IncrementalHash } from './recorder-types.ts'
+import { TracePayloadWriter } from '../../trace/payload-codec.ts'
+import type { IncrementalHash } from './trace-recorder-types.ts'
 
 /**
  * Stores trace payloads in chunks and hashes them. After the size limit is reached, payloads are
  * written to a reused scratch chunk and are only hashed.
  */
-export class PayloadStore {
+export class TracePayloadStore {
   readonly chunks: Uint8Array[] = []
   #limitBytes: number
   readonly #shownBytes: number
   readonly #hash: IncrementalHash | null
   readonly #allocate: (bytes: number) => ArrayBufferLike
-  readonly #writer: PayloadWriter
+  readonly #writer: TracePayloadWriter
   /** False if payloads are not stored or the limit has been reached. */
   isStoring: boolean
   /** Whether the limit has been reached. */
   truncated = false
   /** Whether every stored payload is also visible to observers of the run. */
-  isShownWhole = true
+  isFullyVisible = true
   /** The write offset in the current chunk, and the offset up to which it has been hashed. */
   #offset = 0
   #hashedOffset = 0
@@ -39,13 +39,13 @@ export class PayloadStore {
     this.#shownBytes = options.shownBytes
     this.#hash = options.hash
     this.#allocate = allocate
-    this.#writer = new PayloadWriter(this.#newChunk())
+    this.#writer = new TracePayloadWriter(this.#newChunk())
   }
 
   #newChunk(): Uint8Array {
     const isShown = this.#base === 0 || this.#base + payloadChunkBytes <= this.#shownBytes
     const memory = isShown ? this.#allocate(payloadChunkBytes) : new ArrayBuffer(payloadChunkBytes)
-    this.isShownWhole &&= isShown
+    this.isFullyVisible &&= isShown
     const bytes = new Uint8Array(memory)
     this.chunks.push(bytes)
     return bytes

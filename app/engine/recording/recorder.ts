@@ -5,11 +5,11 @@ import {
   traceChunkBytes,
   traceChunkRows,
 } from '../../trace/format.ts'
-import { PayloadWriter } from '../../trace/payload.ts'
+import { TracePayloadWriter } from '../../trace/payload-codec.ts'
 import { createEmptyLane } from '../../trace/source-lines.ts'
-import { hashRows } from './fingerprint.ts'
-import { PayloadStore } from './payload-store.ts'
-import type { RecorderOptions, RecorderPorts } from './recorder-types.ts'
+import { hashTraceRows } from './fingerprint.ts'
+import { TracePayloadStore } from './payload-store.ts'
+import type { TraceRecorderCallbacks, TraceRecorderOptions } from './trace-recorder-types.ts'
 
 /** The number of rows that are hashed together. It must divide {@link traceChunkRows}. */
 const batchRows = 1024
@@ -20,22 +20,22 @@ const maxNames = 60_000
 /** Records a run's trace. Rows go into columns, payloads go into chunks, and both are hashed. */
 export class TraceRecorder {
   readonly chunks: TraceChunk[] = []
-  readonly payloads: PayloadStore
+  readonly payloads: TracePayloadStore
   readonly names: string[] = []
   readonly lanes: TraceLane[] = []
   /** The number of rows recorded, which is also the number of the last row. */
   count = 0
   /** The number of rows stored. It is less than {@link count} if a limit truncated the trace. */
-  kept = 0
+  storedRows = 0
   /** The number of stored rows that are also visible to observers. */
-  shown = 0
+  visibleRows = 0
   /**
    * The first 16 digits of the running hash after each full batch of rows, including the batch's
    * new names. Two runs diverge in the first batch whose digests differ.
    */
   readonly batches: string[] = []
-  readonly #options: RecorderOptions
-  readonly #ports: RecorderPorts
+  readonly #options: TraceRecorderOptions
+  readonly #ports: TraceRecorderCallbacks
   readonly #nameIds = new Map<string, number>()
   #chunk: TraceChunk
   #isStoring: boolean
@@ -43,14 +43,14 @@ export class TraceRecorder {
   #rowsTruncated = false
   #namesInBatches = 0
 
-  constructor(options: RecorderOptions, ports: RecorderPorts) {
+  constructor(options: TraceRecorderOptions, ports: TraceRecorderCallbacks) {
     this.#options = options
     this.#ports = ports
     this.#isStoring = options.rows > 0
     this.#chunk = this.#newChunk()
-    const { hash, payloadBytes: limitBytes, shown } = options
-    const shownBytes = shown?.payloadBytes ?? limitBytes
-    this.payloads = new PayloadStore(
+    const { hash, payloadBytes: limitBytes, visibleLimits } = options
+    const shownBytes = visibleLimits?.payloadBytes ?? limitBytes
+    this.payloads = new TracePayloadStore(
       { keep: this.#isStoring, limitBytes, shownBytes, hash },
       (bytes) => ports.allocate('payloads', bytes),
     )
@@ -59,8 +59,8 @@ export class TraceRecorder {
   }
 
   #newChunk(): TraceChunk {
-    const { rows, shown } = this.#options
-    const isShown = this.count === 0 || this.count < (shown?.rows ?? rows)
+    const { rows, visibleLimits } = this.#options
+    const isShown = this.count === 0 || this.count < (visibleLimits?.rows ?? rows)
     const chunk = createTraceChunkViews(
       isShown ? this.#ports.allocate('rows', traceChunkBytes) : new ArrayBuffer(traceChunkBytes),
     )
@@ -75,8 +75,8 @@ export class TraceRecorder {
   }
 
   /** Whether observers have the complete trace. */
-  get isShownWhole(): boolean {
-    return this.shown === this.count && this.payloads.isShownWhole && !this.truncated
+  get isFullyVisible(): boolean {
+    return this.visibleRows === this.count && this.payloads.isFullyVisible && !this.truncated
   }
 
   /** Interns a name and returns its ID. After the limit is reached, all new names share one ID. */
@@ -87,14 +87,14 @@ export class TraceRecorder {
     const number = this.names.length
     this.#nameIds.set(name, number)
     this.names.push(name)
-    this.#ports.named(name)
+    this.#ports.onNameAdded(name)
     return number
   }
 
   /** Adds a lane and returns its index. */
   lane(lane: TraceLane): number {
     this.lanes.push(lane)
-    this.#ports.joined(lane)
+    this.#ports.onLaneAdded(lane)
     return this.lanes.length - 1
   }
 
@@ -125,8 +125,8 @@ export class TraceRecorder {
     chunk.kind[index] = kind
     const row = ++this.count
     if ((row & batchMask) === 0 && this.#options.hash !== null) this.#endBatch(row - batchRows)
-    if (this.#isStoring) this.kept = row
-    if (this.#isVisible) this.shown = row
+    if (this.#isStoring) this.storedRows = row
+    if (this.#isVisible) this.visibleRows = row
     return row
   }
 
@@ -153,7 +153,7 @@ export class TraceRecorder {
 
   /** Hashes the rows after `from`, which must all be in the current chunk. */
   #hashRows(from: number): void {
-    hashRows(this.#options.hash!, this.#chunk, from & rowMask, this.count - from)
+    hashTraceRows(this.#options.hash!, this.#chunk, from & rowMask, this.count - from)
     this.payloads.hashNew()
   }
 
@@ -161,7 +161,7 @@ export class TraceRecorder {
     this.#hashRows(from)
     const newNames = this.names.slice(this.#namesInBatches).join('\0')
     this.#namesInBatches = this.names.length
-    const tables = new PayloadWriter(new Uint8Array(5 + 2 * newNames.length))
+    const tables = new TracePayloadWriter(new Uint8Array(5 + 2 * newNames.length))
     tables.put(newNames, 0)
     this.batches.push(this.#options.hash!.peekDigest(tables.bytes).slice(0, 16))
   }
@@ -177,7 +177,7 @@ export class TraceRecorder {
     const lists = [this.names, this.lanes.map(({ name }) => name)]
     const texts = lists.flat()
     const maxBytes = 5 * (texts.length + 3) + 2 * texts.join('').length
-    const tables = new PayloadWriter(new Uint8Array(maxBytes))
+    const tables = new TracePayloadWriter(new Uint8Array(maxBytes))
     hash.update(tables.bytes.subarray(0, tables.put(lists, 0)))
     return hash.digest()
   }
@@ -189,9 +189,9 @@ export type RunRecorder = Pick<
   | 'lanes'
   | 'names'
   | 'count'
-  | 'kept'
-  | 'shown'
-  | 'isShownWhole'
+  | 'storedRows'
+  | 'visibleRows'
+  | 'isFullyVisible'
   | 'chunks'
   | 'truncated'
   | 'nameOf'
@@ -199,5 +199,5 @@ export type RunRecorder = Pick<
   | 'row'
 > &
   Pick<TraceRecorder, 'payload' | 'fingerprint' | 'batches'> & {
-    readonly payloads: Pick<PayloadStore, 'chunks' | 'end'>
+    readonly payloads: Pick<TracePayloadStore, 'chunks' | 'end'>
   }

@@ -1,13 +1,13 @@
+import { prefetchBatchSize, prefetchEventsIntoCpuCache } from './cpu-cache-prefetch.ts'
 import { Deque } from './deque.ts'
+import { heapPush, heapReplaceTop } from './event-heap.ts'
 import {
-  type DeadlineHolder,
   type DeadlineQueue,
   EqualDelayQueue,
   getDeadlineQueue,
+  type OperationWithDeadline,
   ScheduledEvent,
-} from './event.ts'
-import { heapPush, heapReplaceTop } from './event-heap.ts'
-import { prefetchBatchSize, prefetchEvents } from './prefetch.ts'
+} from './scheduled-event.ts'
 
 /** The number of pending events at which equal-delay queues become worthwhile. */
 const delayQueueThreshold = 24
@@ -67,7 +67,7 @@ export class EventScheduler {
       event.delayed = delayed
       if (delayed.latest < 0) heapPush(this.#heap, event)
       else {
-        delayed.behind.push(event)
+        delayed.queuedEvents.push(event)
         this.#waiting++
       }
       delayed.latest = event.time
@@ -81,7 +81,7 @@ export class EventScheduler {
     us: number,
     action: number,
     owner: unknown,
-    subject: DeadlineHolder,
+    subject: OperationWithDeadline,
     span: number,
     request: number,
   ): void {
@@ -99,7 +99,7 @@ export class EventScheduler {
   }
 
   /** Cancels a deadline. Returns false if it has passed or cannot be canceled. */
-  cancelDeadline(subject: DeadlineHolder): boolean {
+  cancelDeadline(subject: OperationWithDeadline): boolean {
     const { deadline: event, deadlineOrder } = subject
     if (event === null) return false
     subject.deadline = null
@@ -179,9 +179,9 @@ function behind(event: ScheduledEvent): ScheduledEvent | null {
     return queue!.first
   }
   event.delayed = null
-  const { behind } = delayed
-  if (behind.length === 0) delayed.latest = -1
-  else if (behind.length >= prefetchBatchSize && ++delayed.taken % prefetchBatchSize === 0)
-    prefetchEvents(behind)
-  return behind.shift() ?? null
+  const { queuedEvents } = delayed
+  if (queuedEvents.length === 0) delayed.latest = -1
+  else if (queuedEvents.length >= prefetchBatchSize && ++delayed.taken % prefetchBatchSize === 0)
+    prefetchEventsIntoCpuCache(queuedEvents)
+  return queuedEvents.shift() ?? null
 }

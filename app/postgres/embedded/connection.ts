@@ -6,29 +6,29 @@
 import type { DbSession } from '../session-types.ts'
 import {
   formatPlanCells,
-  installHistorySql,
+  installRowHistoryTriggersSql,
   removeHistoryTriggersFromPlan,
 } from '../sql/bootstrap-sql.ts'
+import { inferSessionEffects, type SqlSessionEffects } from '../sql/infer-session-effects.ts'
 import {
   assertInternalSqlSucceeded,
   discardTempTablesError,
-  getScriptRejection,
-  getStatementRejection,
+  getUnsupportedScriptError,
+  getUnsupportedStatementError,
 } from '../sql/rejected-statements.ts'
 import { buildCreateRoleSql } from '../sql/roles.ts'
-import { inferSessionEffects, type SqlSessionEffects } from '../sql/session-effects.ts'
 import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
 import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-values.ts'
-import type { EncodedParams } from '../wire/encode-params.ts'
-import type { PostgresPort } from '../wire/port.ts'
+import type { EncodedSqlParams } from '../wire/encode-params.ts'
 import {
   type DriverResult,
   type PgResponseParser,
   PgTransactionStatus,
 } from '../wire/response-parser.ts'
-import { SessionMultiplexer, type SessionMultiplexerState } from './sessions.ts'
-import { classifyStatement, type SqlStatementInfo } from './statement-info.ts'
-import { EmbeddedChannel } from './wire-channel.ts'
+import type { PostgresTransport } from '../wire/transport-interface.ts'
+import { classifyStatement, type SqlStatementInfo } from './classify-statement.ts'
+import { SessionMultiplexer, type SessionMultiplexerState } from './session-multiplexer.ts'
+import { EmbeddedPgWireChannel } from './wire-channel.ts'
 
 export interface EmbeddedConnectionOptions {
   readonly dates: RealmDateConstructor
@@ -45,17 +45,17 @@ export interface EmbeddedConnectionState {
 
 /** The single connection to an embedded database. */
 export class EmbeddedConnection {
-  readonly answer: PgResponseParser
-  readonly port: PostgresPort
-  readonly #channel: EmbeddedChannel
+  readonly response: PgResponseParser
+  readonly port: PostgresTransport
+  readonly #channel: EmbeddedPgWireChannel
   readonly #options: EmbeddedConnectionOptions
   readonly sessions: SessionMultiplexer
 
-  constructor(port: PostgresPort, options: EmbeddedConnectionOptions) {
+  constructor(port: PostgresTransport, options: EmbeddedConnectionOptions) {
     this.port = port
-    this.#channel = new EmbeddedChannel(port, options.dates)
+    this.#channel = new EmbeddedPgWireChannel(port, options.dates)
     this.#options = options
-    this.answer = this.#channel.answer
+    this.response = this.#channel.response
     this.sessions = new SessionMultiplexer({
       command: (sql) => this.#channel.commandUnlessTerminated(sql),
       ...options,
@@ -69,33 +69,33 @@ export class EmbeddedConnection {
 
   /** Whether no transaction is open. */
   get isIdle(): boolean {
-    return this.answer.status === PgTransactionStatus.idle
+    return this.response.status === PgTransactionStatus.idle
   }
 
   /**
-   * Executes one statement for a session and stores the response in {@link answer}. Returns the
+   * Executes one statement for a session and stores the response in {@link response}. Returns the
    * classified statement, or null if it was rejected before execution. Only the actor may begin or
    * end a transaction, which it does by setting `isControl`. `driver` receives the text form.
    */
   execute(
     session: DbSession,
     sql: string,
-    params: EncodedParams,
+    params: EncodedSqlParams,
     isControl = false,
     driver: DriverResult | null = null,
   ): SqlStatementInfo | null {
     const statement = this.#run(session, sql, params, isControl, driver)
     if (statement !== null) this.#afterStatement(statement)
-    if (statement?.isPlan && driver !== null) driver.rows = formatPlanCells(this.answer.rows)
+    if (statement?.isPlan && driver !== null) driver.rows = formatPlanCells(this.response.rows)
     return statement
   }
 
   /** Executes a multi-statement script, such as a migration, as one transaction. */
   executeScript(session: DbSession, sql: string): void {
     const statements = tokenizeSqlStatements(sql)
-    const rejection = getScriptRejection(sql, statements)
+    const rejection = getUnsupportedScriptError(sql, statements)
     if (rejection !== null) {
-      this.answer.setError(rejection)
+      this.response.setError(rejection)
       return
     }
     this.#enterSession(session)
@@ -105,7 +105,7 @@ export class EmbeddedConnection {
     this.#trackSessionEffects(inferSessionEffects(sql, statements))
     // A dump starts by clearing the search path, which must not affect later statements.
     this.sessions.invalidateRole()
-    if (this.answer.error !== null || !this.isIdle) return
+    if (this.response.error !== null || !this.isIdle) return
     this.#installTriggers()
   }
 
@@ -130,15 +130,15 @@ export class EmbeddedConnection {
   }
 
   /**
-   * Runs an internal query in a session without changing {@link answer}. Returns no rows if the
+   * Runs an internal query in a session without changing {@link response}. Returns no rows if the
    * transaction has failed or the backend has terminated.
    */
   queryInSession(session: DbSession, sql: string): readonly unknown[] {
     let rows: readonly unknown[] = []
-    if (this.fatal !== null || this.answer.status === PgTransactionStatus.failed) return rows
+    if (this.fatal !== null || this.response.status === PgTransactionStatus.failed) return rows
     this.#preserveResponse(() => {
       this.#run(session, sql, [], false)
-      rows = this.answer.rows
+      rows = this.response.rows
     })
     return rows
   }
@@ -154,22 +154,22 @@ export class EmbeddedConnection {
     return { sessions: this.sessions.state() }
   }
 
-  /** Returns null if the statement was not sent; {@link answer} then holds the error. */
+  /** Returns null if the statement was not sent; {@link response} then holds the error. */
   #run(
     session: DbSession,
     sql: string,
-    params: EncodedParams,
+    params: EncodedSqlParams,
     isControl: boolean,
     driver: DriverResult | null = null,
   ): SqlStatementInfo | null {
     this.#enterSession(session)
     if (this.fatal !== null) return null
     const statement = classifyStatement(sql)
-    let rejection = isControl ? null : getStatementRejection(statement, this.isIdle)
+    let rejection = isControl ? null : getUnsupportedStatementError(statement, this.isIdle)
     if (statement.discardsTables && this.sessions.othersHaveTables)
       rejection ??= discardTempTablesError
     if (rejection !== null) {
-      this.answer.setError(rejection)
+      this.response.setError(rejection)
       return null
     }
     if (isControl) {
@@ -185,10 +185,10 @@ export class EmbeddedConnection {
     isPlan,
     sessionEffects: leaves,
   }: SqlStatementInfo): void {
-    if (isPlan) this.answer.rows = removeHistoryTriggersFromPlan(this.answer.rows)
+    if (isPlan) this.response.rows = removeHistoryTriggersFromPlan(this.response.rows)
     this.#trackSessionEffects(leaves)
     if (upsets) this.sessions.invalidateRole()
-    if (kind === 'schema' && this.answer.error === null) this.#installTriggers()
+    if (kind === 'schema' && this.response.error === null) this.#installTriggers()
   }
 
   /**
@@ -196,7 +196,7 @@ export class EmbeddedConnection {
    * that it acquired.
    */
   #trackSessionEffects(leaves: SqlSessionEffects | null): void {
-    const { error, session } = this.answer
+    const { error, session } = this.response
     if (error === null) this.sessions.trackEffects(leaves)
     this.sessions.trackNotices(session)
   }
@@ -204,18 +204,18 @@ export class EmbeddedConnection {
   /** Adds history triggers to new tables without changing the last response. */
   #installTriggers(): void {
     this.#preserveResponse(() => {
-      this.#channel.wire.query(installHistorySql)
+      this.#channel.wire.query(installRowHistoryTriggersSql)
       this.#channel.send()
     })
   }
 
   /** Runs an internal operation, which must succeed, and then restores the previous response. */
   #preserveResponse(operation: () => void): void {
-    const { rows, tag, told, session, sleptUs, error } = this.answer
+    const { rows, tag, rowChanges, session, sleptUs, error } = this.response
     operation()
     if (this.fatal !== null) return
-    assertInternalSqlSucceeded(this.answer.error)
-    Object.assign(this.answer, { rows, tag, told, session, sleptUs, error })
+    assertInternalSqlSucceeded(this.response.error)
+    Object.assign(this.response, { rows, tag, rowChanges, session, sleptUs, error })
   }
 
   /**

@@ -3,22 +3,22 @@
  * ordering.
  */
 
-import type { RunWarning } from '../../protocol/run.ts'
-import { getServiceOfInstance } from '../../trace/target-names.ts'
+import type { RunWarning } from '../../protocol/run-types.ts'
+import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import {
   createOpenTransactionWarning,
-  EmbeddedWarningCollector as Heard,
-} from '../embedded/warnings.ts'
+  EmbeddedDatabaseWarningCollector as Heard,
+} from '../embedded/single-connection-warnings.ts'
 import type { DatabaseJob } from '../session-types.ts'
 import { findSqlWarnings } from '../sql/sql-warnings.ts'
-import type { ActiveConnection } from './active-connection.ts'
+import type { PooledPgConnection } from './pooled-connection.ts'
 
 /** A wait or transaction that has lasted this long at the end of a run is considered stuck. */
 const stuckUs = 1_000_000
 const listenPattern = /^\s*listen\b/i
 
 /** Observes one database and collects warnings for the end of the run. */
-export class ServerWarningCollector<J extends DatabaseJob> {
+export class PgServerWarningCollector<J extends DatabaseJob> {
   readonly #isRepeatable: boolean
   readonly #collector = new Heard()
   #firstWait: J | null = null
@@ -39,7 +39,7 @@ export class ServerWarningCollector<J extends DatabaseJob> {
   }
 
   /** Records that a job has started to wait for a lock. */
-  waits(job: J): void {
+  recordLockWait(job: J): void {
     this.#firstWait ??= job
   }
 
@@ -48,7 +48,7 @@ export class ServerWarningCollector<J extends DatabaseJob> {
    * job.
    */
   list(
-    connections: readonly ActiveConnection<J>[],
+    connections: readonly PooledPgConnection<J>[],
     nowUs: number,
     describeWait: (job: J) => string | null,
   ): RunWarning[] {

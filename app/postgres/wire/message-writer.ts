@@ -1,8 +1,8 @@
 /** Writes messages of the PostgreSQL wire protocol, version 3, directly into a port's buffer. */
 
-import type { EncodedParams } from './encode-params.ts'
+import type { EncodedSqlParams } from './encode-params.ts'
 import { AmbiguousJsonParam, isJsonType } from './encode-params.ts'
-import type { PostgresPort } from './port.ts'
+import type { PostgresTransport } from './transport-interface.ts'
 
 /** The type byte of each protocol message. */
 export const pgMessageTypes = {
@@ -32,11 +32,11 @@ const portalByte = 80
 
 /** Buffers a sequence of messages until {@link send} executes them. */
 export class PgMessageWriter {
-  readonly #port: PostgresPort
+  readonly #port: PostgresTransport
   #offset = 0
   #messageStart = 0
 
-  constructor(port: PostgresPort) {
+  constructor(port: PostgresTransport) {
     this.#port = port
   }
 
@@ -77,7 +77,7 @@ export class PgMessageWriter {
   }
 
   /** Binds text parameters to a named statement, creating the unnamed portal. */
-  bind(name: string, params: EncodedParams, types: readonly number[]): void {
+  bind(name: string, params: EncodedSqlParams, types: readonly number[]): void {
     this.#begin(pgMessageTypes.bind, name.length + 6 * params.length)
     this.#text('')
     this.#text(name)
@@ -111,7 +111,7 @@ export class PgMessageWriter {
     this.#end()
   }
 
-  #param(param: EncodedParams[number], type: number): void {
+  #param(param: EncodedSqlParams[number], type: number): void {
     if (param === null) {
       this.#int32(-1)
       return
@@ -142,13 +142,13 @@ export class PgMessageWriter {
   }
 
   #byte(value: number): void {
-    this.#port.out[this.#offset++] = value
+    this.#port.requestBuffer[this.#offset++] = value
   }
 
   #int16(value: number): void {
-    const { out } = this.#port
-    out[this.#offset++] = value >>> 8
-    out[this.#offset++] = value
+    const { requestBuffer } = this.#port
+    requestBuffer[this.#offset++] = value >>> 8
+    requestBuffer[this.#offset++] = value
   }
 
   #int32(value: number): void {
@@ -157,15 +157,15 @@ export class PgMessageWriter {
   }
 
   #int32At(at: number, value: number): void {
-    const { out } = this.#port
-    out[at] = value >>> 24
-    out[at + 1] = value >>> 16
-    out[at + 2] = value >>> 8
-    out[at + 3] = value
+    const { requestBuffer } = this.#port
+    requestBuffer[at] = value >>> 24
+    requestBuffer[at + 1] = value >>> 16
+    requestBuffer[at + 2] = value >>> 8
+    requestBuffer[at + 3] = value
   }
 
   #text(text: string): void {
-    const { out } = this.#port
+    const { requestBuffer } = this.#port
     const { length } = text
     const from = this.#offset
     let i = 0
@@ -173,10 +173,10 @@ export class PgMessageWriter {
       for (; i < length; i++) {
         const code = text.charCodeAt(i)
         if (code > 127) break
-        out[from + i] = code
+        requestBuffer[from + i] = code
       }
     }
     this.#offset = i === length ? from + length : from + this.#port.write(text, from)
-    out[this.#offset++] = 0
+    requestBuffer[this.#offset++] = 0
   }
 }

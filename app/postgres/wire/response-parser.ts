@@ -1,6 +1,6 @@
 /** Parses PostgreSQL responses into rows, counts, errors, and Orrery's own notices. */
 
-import { infoNoticeCodes } from '../sql/bootstrap-sql.ts'
+import { internalPgNoticeCodes } from '../sql/bootstrap-sql.ts'
 import {
   decodePgCell,
   getDecoderForOid,
@@ -8,7 +8,7 @@ import {
   type TimestampConstructor,
 } from './decode-values.ts'
 import { pgMessageTypes } from './message-writer.ts'
-import type { PostgresPort } from './port.ts'
+import type { PostgresTransport } from './transport-interface.ts'
 
 /** The fields of a PostgreSQL error response. */
 export interface DatabaseErrorFields {
@@ -102,13 +102,13 @@ export class PgResponseParser {
   /** The {@link PgTransactionStatus} after the last message. */
   status: number = PgTransactionStatus.idle
   sleptUs = 0
-  told: RowChangeNotice[] = []
+  rowChanges: RowChangeNotice[] = []
   /** The notices about changes to session state. */
   session: { readonly code: string; readonly text: string }[] = []
-  readonly #port: PostgresPort
+  readonly #port: PostgresTransport
   readonly #dates: RealmDateConstructor
 
-  constructor(port: PostgresPort, dates: RealmDateConstructor) {
+  constructor(port: PostgresTransport, dates: RealmDateConstructor) {
     this.#port = port
     this.#dates = dates
   }
@@ -132,7 +132,7 @@ export class PgResponseParser {
     keepsFirst = false,
   ): void {
     const port = this.#port
-    const bytes = port.answer
+    const bytes = port.responseBuffer
     this.#clear(null)
     let offset = 0
     while (offset < length) {
@@ -182,7 +182,7 @@ export class PgResponseParser {
     this.tag = ''
     this.error = error
     this.sleptUs = 0
-    this.told = []
+    this.rowChanges = []
     this.session = []
   }
 
@@ -192,7 +192,7 @@ export class PgResponseParser {
     times: TimestampConstructor,
   ): unknown {
     const port = this.#port
-    const bytes = port.answer
+    const bytes = port.responseBuffer
     const row: Record<string, unknown> = {}
     let offset = from + 2
     for (let i = 0; i < columns.length; i++) {
@@ -209,7 +209,7 @@ export class PgResponseParser {
   }
 
   #readTextCells(from: number): (string | null)[] {
-    const bytes = this.#port.answer
+    const bytes = this.#port.responseBuffer
     const cells: (string | null)[] = []
     let offset = from + 2
     for (let remaining = int16(bytes, from); remaining > 0; remaining--) {
@@ -222,7 +222,7 @@ export class PgResponseParser {
   }
 
   #readDescription(from: number, description: PgStatementDescription): void {
-    const bytes = this.#port.answer
+    const bytes = this.#port.responseBuffer
     const columns: string[] = []
     const cells: number[] = []
     let offset = from + 2
@@ -245,12 +245,12 @@ export class PgResponseParser {
   #handleNotice(fields: Map<string, string>): void {
     const code = fields.get('C') ?? ''
     const text = fields.get('M') ?? ''
-    if (code === infoNoticeCodes.sleep) {
+    if (code === internalPgNoticeCodes.sleep) {
       const seconds = Math.min(maxSleepS, Math.max(0, Number(text) || 0))
       this.sleptUs += Math.round(seconds * 1e6)
     } else if (code.startsWith('HIST')) {
       const schema = fields.get('s') ?? ''
-      this.told.push({ code, schema, table: fields.get('t') ?? '', row: text })
+      this.rowChanges.push({ code, schema, table: fields.get('t') ?? '', row: text })
     } else if (code.startsWith('SESS')) {
       this.session.push({ code, text })
     }
@@ -268,8 +268,8 @@ const optionalFields = [
 ] as const
 
 /** Reads the fields of an error or a notice, keyed by protocol code. */
-function readFields(port: PostgresPort, from: number): Map<string, string> {
-  const bytes = port.answer
+function readFields(port: PostgresTransport, from: number): Map<string, string> {
+  const bytes = port.responseBuffer
   const fields = new Map<string, string>()
   for (let offset = from; bytes[offset] !== 0; ) {
     const end = bytes.indexOf(0, offset)
@@ -280,7 +280,7 @@ function readFields(port: PostgresPort, from: number): Map<string, string> {
 }
 
 /** Parses the error message whose body starts at `from` in the port's response. */
-export const parsePgErrorAt = (port: PostgresPort, from: number): DatabaseErrorFields =>
+export const parsePgErrorAt = (port: PostgresTransport, from: number): DatabaseErrorFields =>
   toError(readFields(port, from))
 
 function toError(fields: Map<string, string>): DatabaseErrorFields {

@@ -1,9 +1,10 @@
 /** Reconstructs the calls of a finished run, with their parents and outcomes, for use in checks. */
 import type { CallView } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
-import { HandlerIndex } from '../../trace/indexes/handlers.ts'
+import { HandlerByRowIndex } from '../../trace/indexes/handler-by-row.ts'
 import { hasMessageFault } from '../../trace/message-endpoints.ts'
 import type { TraceReader } from '../../trace/reader.ts'
+import { createHttpCallView } from './http-view.ts'
 
 /** Payloads are decoded on access, because most checks read only a few of them. */
 class CallRecord implements CallView {
@@ -15,7 +16,7 @@ class CallRecord implements CallView {
   outcome: CallView['outcome'] = 'pending'
   startedMs: number | undefined = undefined
   /** The trace row at which the callee responded. */
-  answered = 0
+  responseRow = 0
 
   constructor(reader: TraceReader, row: number, calls: CallViewIndex) {
     this.#reader = reader
@@ -35,6 +36,9 @@ class CallRecord implements CallView {
   get payload(): unknown {
     return this.#reader.payload(this.event)
   }
+  get http(): CallView['http'] {
+    return createHttpCallView(this.#reader, this.event, this.endEvent)
+  }
   get sentMs(): number {
     return this.#reader.time(this.event) / 1000
   }
@@ -42,12 +46,12 @@ class CallRecord implements CallView {
     return this.endEvent < 0 ? undefined : this.#reader.time(this.endEvent) / 1000
   }
   get result(): unknown {
-    return this.outcome === 'ok' ? this.#reader.payload(this.answered) : undefined
+    return this.outcome === 'ok' ? this.#reader.payload(this.responseRow) : undefined
   }
   get error(): string | undefined {
     if (this.outcome === 'ok' || this.outcome === 'pending') return undefined
     // Report the handler's original error message, whether or not the call crossed a network link.
-    const errorRow = this.outcome === 'failed' ? this.answered : this.endEvent
+    const errorRow = this.outcome === 'failed' ? this.responseRow : this.endEvent
     const payload = this.#reader.payload(errorRow) as { message?: string } | undefined
     return payload?.message ?? ''
   }
@@ -68,7 +72,7 @@ class CallRecord implements CallView {
     return this.#reader.payloadBytes(this.event)
   }
   get resultBytes(): number {
-    return this.outcome === 'ok' ? this.#reader.payloadBytes(this.answered) : 0
+    return this.outcome === 'ok' ? this.#reader.payloadBytes(this.responseRow) : 0
   }
 }
 
@@ -79,7 +83,7 @@ export class CallViewIndex {
   /** The calls, indexed by the row at which they begin. */
   readonly #callsByRow: (CallRecord | undefined)[]
   /** Built on first use, because few checks read a call's parent. */
-  #handlers: HandlerIndex | null = null
+  #handlers: HandlerByRowIndex | null = null
 
   constructor(reader: TraceReader) {
     this.#reader = reader
@@ -93,10 +97,10 @@ export class CallViewIndex {
   findEnclosingCall(row: number): CallView | undefined {
     const reader = this.#reader
     if (this.#handlers === null) {
-      this.#handlers = new HandlerIndex(reader)
+      this.#handlers = new HandlerByRowIndex(reader)
       this.#handlers.extend(reader.count)
     }
-    const handler = this.#handlers.of(row)
+    const handler = this.#handlers.getArrivalRow(row)
     if (handler === 0) return undefined
     switch (reader.kind(handler)) {
       case EventKind.arrive:
@@ -147,7 +151,7 @@ export class CallViewIndex {
     const call = this.#callsByRow[reader.value(row)]
     if (call === undefined || call.outcome !== 'pending') return
     if (kind === EventKind.reply || kind === EventKind.fail) {
-      call.answered = row
+      call.responseRow = row
       // Without a network link, the response row ends the call, unless a fault affects the
       // response.
       if (reader.kind(call.event) !== EventKind.arrive || hasMessageFault(reader, row)) return

@@ -1,31 +1,31 @@
 /** Tests the possible results of a check: passed, failed, not applicable, and not evaluated. */
 import { expect, test } from 'vitest'
-import { UntracedRequestLog } from '../../engine/load/untraced-requests.ts'
+import { UntracedRequestLog } from '../../engine/load/requests-after-trace-limit.ts'
 import type { always as Always, Run, sql as Sql } from '../../sdk/orrery.d.ts'
 import { TraceReader } from '../../trace/reader.ts'
-import { labBuilders } from '../sdk/lab-builders.ts'
+import { labDefinitionBuilders } from '../sdk/lab-builders.ts'
 import { type CheckEvaluationContext, evaluateCheck } from './evaluate-check.ts'
 import { createRunView } from './run-view.ts'
 
-const always = labBuilders.always as typeof Always
-const sometimes = labBuilders.sometimes as typeof Always
-const sql = labBuilders.sql as typeof Sql
+const always = labDefinitionBuilders.always as typeof Always
+const sometimes = labDefinitionBuilders.sometimes as typeof Always
+const sql = labDefinitionBuilders.sql as typeof Sql
 
 const empty = { reader: new TraceReader(), tables: { shop: { orders: [{ id: 'o-1' }] } } }
 const view = createRunView({ ...empty, knobs: { rate: 5 }, scenario: 'calm', endMs: 1_000 })
-const rest = { requests: new UntracedRequestLog(), isMissed: false }
+const remainder = { requests: new UntracedRequestLog(), isMissed: false }
 const completeRun: CheckEvaluationContext = {
   view,
-  rest,
+  remainder,
   lastEvent: 9,
-  cut: null,
-  cutForSql: null,
-  ask: undefined,
+  truncationPoint: null,
+  sqlTruncationPoint: null,
+  executeQuery: undefined,
 }
 const cut: CheckEvaluationContext = {
   ...completeRun,
-  cut: '0.5 s, event 9 of 20',
-  cutForSql: '0.5 s, event 9 of 20',
+  truncationPoint: '0.5 s, event 9 of 20',
+  sqlTruncationPoint: '0.5 s, event 9 of 20',
 }
 const findViolation = (run: Run) => {
   run.events('crash')
@@ -113,4 +113,13 @@ test('reports a check that throws as not evaluated, with the cause', () => {
   expect(missing).toMatch(
     /^the check threw an error.* lacks data that it expects: Cannot read prop/,
   )
+})
+
+test('does not take a boolean for a witness', () => {
+  const returning = (value: boolean) => () => value as never
+  expect(evaluateCheck(always('a', returning(true)), completeRun)).toMatchObject({
+    judged: false,
+    witness: { because: expect.stringContaining('the check returned true') },
+  })
+  expect(evaluateCheck(sometimes('a', returning(false)), completeRun)?.held).toBe(false)
 })

@@ -3,64 +3,79 @@
  * evaluated.
  */
 
-import type { CheckResult } from '../../protocol/run.ts'
+import type { CheckResult } from '../../protocol/run-types.ts'
 import type { Check, MissingRow, Run, Witness } from '../../sdk/orrery.d.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 import { formatCount, formatTime } from '../../trace/text/format-value.ts'
 import { findErrorSourceLocation } from '../locate-error.ts'
 import { resetLabLoopBudget } from '../loop-budget.ts'
+import type { DataBeyondTruncatedTrace } from './merge-untraced-requests.ts'
 import { type CheckQueryExecutor, evaluateSqlCheck, queryReadsTraceTables } from './sql-check.ts'
-import type { TruncatedTraceRemainder } from './untraced-request.ts'
 
 /** A finished run with the data that is needed to evaluate its checks. */
 export interface CheckEvaluationContext {
   readonly view: Run
   /** The data that is available beyond the end of a truncated trace. */
-  readonly rest: TruncatedTraceRemainder
+  readonly remainder: DataBeyondTruncatedTrace
   /** The last row of the trace, which is the default event of a witness. */
   readonly lastEvent: number
-  /** Where the trace was truncated, or null if it is complete. See {@link formatTraceEnd}. */
-  readonly cut: string | null
   /**
-   * Like `cut`, but for SQL checks. Their tables contain only the displayed rows, which can be
-   * fewer.
+   * Where the trace was truncated, or null if it is complete. See
+   * {@link formatTraceTruncationPoint}.
    */
-  readonly cutForSql: string | null
+  readonly truncationPoint: string | null
+  /**
+   * Like `truncationPoint`, but for SQL checks. Their tables contain only the displayed rows, which
+   * can be fewer.
+   */
+  readonly sqlTruncationPoint: string | null
   /** Undefined if the lab has no SQL checks. */
-  readonly ask: CheckQueryExecutor | undefined
+  readonly executeQuery: CheckQueryExecutor | undefined
 }
 
 /** Describes the point at which a trace was truncated. */
-export function formatTraceEnd(reader: TraceReader, last: number, events: number): string {
+export function formatTraceTruncationPoint(
+  reader: TraceReader,
+  last: number,
+  events: number,
+): string {
   const until = formatTime(last === 0 ? 0 : reader.time(last))
   return `${until}, event ${formatCount(last)} of ${formatCount(events)}`
 }
 
 /** Evaluates a check. Returns null if the check does not apply to this run. */
 export function evaluateCheck(check: Check, run: CheckEvaluationContext): CheckResult | null {
-  const { rest } = run
-  rest.isMissed = false
-  const view = run.cut === null ? run.view : trackIncompleteReads(run.view, rest)
+  const { remainder } = run
+  remainder.isMissed = false
+  const view = run.truncationPoint === null ? run.view : trackIncompleteReads(run.view, remainder)
   resetLabLoopBudget()
   try {
     const applies = check.when?.(view) ?? true
-    if (rest.isMissed) return createUnevaluatedResult(check, run, formatTruncationReason(run.cut))
+    if (remainder.isMissed)
+      return createUnevaluatedResult(check, run, formatTruncationReason(run.truncationPoint))
     if (!applies) return null
     if (check.sql !== undefined) {
-      const until = queryReadsTraceTables(check.sql) ? run.cutForSql : null
+      const until = queryReadsTraceTables(check.sql) ? run.sqlTruncationPoint : null
       if (until !== null) return createUnevaluatedResult(check, run, formatTruncationReason(until))
-      return evaluateSqlCheck(check, run.lastEvent, run.ask)
+      return evaluateSqlCheck(check, run.lastEvent, run.executeQuery)
     }
-    const found = toWitnessList(check.test(view))
-    return rest.isMissed
-      ? createUnevaluatedResult(check, run, formatTruncationReason(run.cut))
+    const returned: unknown = check.test(view)
+    if (typeof returned === 'boolean' && check.kind !== 'sometimes') {
+      const advice = "Return `{ because: '…' }` for a violation, and nothing otherwise"
+      return createUnevaluatedResult(check, run, `the check returned ${returned}. ${advice}`)
+    }
+    const found = toWitnessList(returned)
+    return remainder.isMissed
+      ? createUnevaluatedResult(check, run, formatTruncationReason(run.truncationPoint))
       : createResult(check, found, run.lastEvent)
   } catch (error) {
     // The truncated trace might have caused the exception.
     return createUnevaluatedResult(
       check,
       run,
-      rest.isMissed ? formatTruncationReason(run.cut) : formatCheckException(error),
+      remainder.isMissed
+        ? formatTruncationReason(run.truncationPoint)
+        : formatCheckException(error),
     )
   }
 }
@@ -70,22 +85,24 @@ export function evaluateRunMeasurement(
   measure: (view: Run) => number,
   run: CheckEvaluationContext,
 ): number | string {
-  const { rest, cut, view } = run
-  rest.isMissed = false
+  const { remainder, truncationPoint, view } = run
+  remainder.isMissed = false
   resetLabLoopBudget()
   try {
-    const value = measure(cut === null ? view : trackIncompleteReads(view, rest))
-    if (rest.isMissed) return formatTruncationReason(cut)
+    const value = measure(truncationPoint === null ? view : trackIncompleteReads(view, remainder))
+    if (remainder.isMissed) return formatTruncationReason(truncationPoint)
     return Number.isFinite(value)
       ? value
       : `the measure function returned ${value} instead of a finite number`
   } catch (error) {
-    return rest.isMissed ? formatTruncationReason(cut) : formatCheckException(error)
+    return remainder.isMissed
+      ? formatTruncationReason(truncationPoint)
+      : formatCheckException(error)
   }
 }
 
-const toWitnessList = (found: ReturnType<Check['test']>): readonly Witness[] => {
-  if (found === undefined || found === null) return []
+const toWitnessList = (found: unknown): readonly Witness[] => {
+  if (found === undefined || found === null || found === false) return []
   return Array.isArray(found) ? found : [found as Witness]
 }
 
@@ -163,11 +180,11 @@ export function formatCheckException(error: unknown): string {
  * Wraps the view of a truncated trace to detect reads of incomplete data. Only the load's requests
  * are complete, so reading other trace data sets `isMissed`.
  */
-function trackIncompleteReads(view: Run, rest: TruncatedTraceRemainder): Run {
+function trackIncompleteReads(view: Run, remainder: DataBeyondTruncatedTrace): Run {
   const markIncomplete =
     <Args extends unknown[], Result>(read: (...args: Args) => Result) =>
     (...args: Args): Result => {
-      rest.isMissed = true
+      remainder.isMissed = true
       return read(...args)
     }
   return {

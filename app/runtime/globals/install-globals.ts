@@ -11,14 +11,14 @@ import {
   hasModifiedBuiltins,
   installBuiltinIsolation,
   registerBuiltinObjects,
-  switchBuiltinOwner,
+  switchBuiltinPatchesToInstance,
 } from './builtin-isolation.ts'
 import { readVirtualClockUs } from './clock.ts'
 import type { HostFunctions } from './host-functions.ts'
 import { removeUnlistedBuiltins } from './language-allowlist.ts'
 import { installFixedLocale } from './locale.ts'
 import { installPolyfills } from './polyfills.ts'
-import { installStackTraceFormatter } from './stack.ts'
+import { installStackTraceFormatter } from './stack-traces.ts'
 import { installWebGlobals } from './web-globals.ts'
 
 /** The active simulation. A realm runs one simulation at a time. */
@@ -38,7 +38,7 @@ export const getHostFunctions = (): HostFunctions => hostFunctions
  */
 export function enterLabContext(definition: object): void {
   lab = definition
-  switchBuiltinOwner(definition)
+  switchBuiltinPatchesToInstance(definition)
 }
 
 /** Sets the simulation that supplies the realm's clock and randomness. */
@@ -54,7 +54,7 @@ export function setActiveSimulation(sim: Simulation | null): void {
 
 /** Leaves lab code and restores the original built-ins. */
 export function leaveLabCode(): void {
-  switchBuiltinOwner(null)
+  switchBuiltinPatchesToInstance(null)
 }
 
 /**
@@ -79,12 +79,12 @@ function trackInstanceSwitches(sim: Simulation): void {
     get: () => current,
     set: (next: typeof current) => {
       current = next
-      switchBuiltinOwner(next ?? lab)
+      switchBuiltinPatchesToInstance(next ?? lab)
     },
   })
 }
 
-const chance = () => running?.current?.random ?? fallbackRandom
+const getRandom = () => running?.current?.random ?? fallbackRandom
 
 function nowMs(): number {
   return runEpochMs + (running === null ? 0 : Math.floor(readVirtualClockUs(running) / 1000))
@@ -98,7 +98,7 @@ const sinceMs = () => (running === null ? 0 : readVirtualClockUs(running) / 1000
 export const nativePromiseThen = Promise.prototype.then
 
 /** Runs a task in the current instance after a delay in virtual milliseconds. */
-function later(ms: number, task: () => void): void {
+function scheduleTimeout(ms: number, task: () => void): void {
   const sim = running
   if (!sim?.current?.alive) return
   const timer = { task, args: [], everyUs: 0, exclusive: false, running: false, stopped: false }
@@ -123,8 +123,8 @@ export function installDeterministicGlobals(
   installFixedLocale()
   removeUnlistedBuiltins(realm)
   installDate(realm)
-  Math.random = () => chance().float()
-  installWebGlobals(realm, { platform, chance, later, sinceMs })
+  Math.random = () => getRandom().float()
+  installWebGlobals(realm, { platform, getRandom, scheduleTimeout, sinceMs })
   installThen()
   installStackTraceFormatter()
   const engineBuiltins = [

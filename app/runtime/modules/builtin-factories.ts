@@ -3,6 +3,7 @@ import { createAssertModule, createStrictAssertModule } from './assert.ts'
 import { createAsyncHooksModule } from './async-hooks.ts'
 import { createCryptoModule } from './crypto.ts'
 import { createGlobalObject } from './global-object.ts'
+import { createHonoNodeServerModule } from './hono-node-server.ts'
 import { createLibraryIntl } from './library-intl.ts'
 import { createClusterModule, createDiagnosticsChannelModule } from './load-time-stubs.ts'
 import type { BuiltinModuleFactory } from './module-context.ts'
@@ -11,6 +12,7 @@ import { createProcessModule } from './process.ts'
 import { createTimerPromisesModule } from './timer-promises.ts'
 
 export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinModuleFactory>> = {
+  '@hono/node-server': createHonoNodeServerModule,
   assert: createAssertModule,
   'assert/strict': createStrictAssertModule,
   async_hooks: createAsyncHooksModule,

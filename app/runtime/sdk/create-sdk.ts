@@ -9,22 +9,25 @@ import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { scheduleCpuWork, scheduleSleep } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { guardNames } from '../../protocol/compiled-module.ts'
-import { type GroupBindings, listSdkNames, type SdkGroup } from '../../sdk/manifest.ts'
+import { instrumentationHookNames } from '../../protocol/compiled-module.ts'
+import { listSdkNames, type SdkGroup, type SdkGroupBindings } from '../../sdk/manifest.ts'
+import { createHttpBindings } from './create-http-bindings.ts'
 import { createDatabaseBindings } from './database.ts'
-import { createDeferredPromise, latestResolvers } from './deferred.ts'
+import { createDeferredPromise, latestPromiseResolvers } from './deferred-promise.ts'
 import { CallError, DatabaseError, Nack } from './errors.ts'
-import { createInstanceGuards, createRequestContextGuards } from './guards.ts'
-import { createHttpBindings } from './http.ts'
+import {
+  createInstanceInstrumentationHooks,
+  createRequestContextHooks,
+} from './instrumentation-hooks.ts'
 import { createConsoleBindings, createLogBindings, createMetricApi } from './log-and-metrics.ts'
 import { type BrokerClient, createMessagingBindings, registerLocalConsumer } from './messaging.ts'
-import { createLocalPlatformClient, createPlatformBindings } from './platform.ts'
 import { createSdkRandom } from './random.ts'
+import { createLocalPlatformClient, createPlatformBindings } from './replica-management.ts'
 import { createCoroutineCall, createRpcBindings } from './rpc.ts'
-import { createTracedState } from './state.ts'
-import { createCoroutineWait, createSleepAndWorkBindings } from './time.ts'
+import { createCoroutineSleepOrWork, createSleepAndWorkBindings } from './sleep-and-work.ts'
 import { createTimerBindings } from './timers.ts'
 import { createTraceContextBindings } from './trace-context.ts'
+import { createTracedState } from './traced-state.ts'
 import { checkArgument, commonArgumentRules } from './validate-arguments.ts'
 
 type SdkBindings = Record<string, unknown>
@@ -37,7 +40,7 @@ type BindingFactory<Bindings = SdkBindings> = (
 
 const errors = { CallError, DatabaseError, Nack }
 /** The factory for each group of the manifest. A factory also creates the `$` variants. */
-const factories: { readonly [Group in SdkGroup]: BindingFactory<GroupBindings<Group>> } = {
+const factories: { readonly [Group in SdkGroup]: BindingFactory<SdkGroupBindings<Group>> } = {
   errors: () => errors,
   rpc: createRpcBindings,
   http: (sim, instance) => createHttpBindings(sim, instance, createRpcBindings(sim, instance)),
@@ -56,13 +59,13 @@ const factories: { readonly [Group in SdkGroup]: BindingFactory<GroupBindings<Gr
 }
 /** The names that are created together, and their factories. */
 const groups: readonly (readonly [names: readonly string[], create: BindingFactory])[] = [
-  [guardNames, createInstanceGuards],
+  [instrumentationHookNames, createInstanceInstrumentationHooks],
   ...Object.entries(factories).map(([group, create]) => [listSdkNames({ group }), create] as const),
 ]
 /** Maps each SDK name and its variants to an index in {@link groups}. */
 const groupIndexByName = new Map(
-  groups.flatMap(([words], i) =>
-    words.flatMap((name) =>
+  groups.flatMap(([sdkNames], i) =>
+    sdkNames.flatMap((name) =>
       [name, `$${name}`, `$$${name}`].map((variant) => [variant, i] as const),
     ),
   ),
@@ -71,7 +74,7 @@ const groupIndexByName = new Map(
 /** All names that {@link createSdkBindingLookup} can create. */
 export const allSdkBindingNames: readonly string[] = [...groupIndexByName.keys()]
 
-let shared: { readonly sim: Simulation; readonly words: SdkBindings } | null = null
+let shared: { readonly sim: Simulation; readonly bindings: SdkBindings } | null = null
 
 /**
  * Returns the bindings that all instances of a run share. Sharing keeps them in the CPU cache when
@@ -79,16 +82,16 @@ let shared: { readonly sim: Simulation; readonly words: SdkBindings } | null = n
  * call.
  */
 function getSharedBindings(sim: Simulation): SdkBindings {
-  if (shared?.sim === sim) return shared.words
+  if (shared?.sim === sim) return shared.bindings
   const waits = {
-    $$sleep: createCoroutineWait(sim, 'sleep', scheduleSleep),
-    $$work: createCoroutineWait(sim, 'work', scheduleCpuWork),
+    $$sleep: createCoroutineSleepOrWork(sim, 'sleep', scheduleSleep),
+    $$work: createCoroutineSleepOrWork(sim, 'work', scheduleCpuWork),
   }
   shared = {
     sim,
-    words: { ...createRequestContextGuards(sim), $$call: createCoroutineCall(sim), ...waits },
+    bindings: { ...createRequestContextHooks(sim), $$call: createCoroutineCall(sim), ...waits },
   }
-  return shared.words
+  return shared.bindings
 }
 
 /**
@@ -115,24 +118,24 @@ export function createInstanceInfoBindings(
   sim: Simulation,
   instance: ServiceInstance,
   knobs: Record<string, unknown>,
-): GroupBindings<'identity'> {
+): SdkGroupBindings<'identity'> {
   const { service } = instance
   return {
     self: Object.freeze({
       service: service.name,
       instance: instance.name,
       version: instance.version,
-      place: instance.replica.place,
+      place: instance.replica.region,
       replicas: service.declared,
     }),
     state: createTracedState(sim, instance),
     random: createSdkRandom(sim, instance),
-    knob: (given: string) => {
+    knob: (knobName: string) => {
       const id = checkArgument(
         { sim, instance, name: 'knob', line: 0 },
         'id',
         commonArgumentRules.name,
-        given,
+        knobName,
       )
       if (id in knobs) return knobs[id]
       const known = Object.keys(knobs).join(', ') || 'none'
@@ -144,13 +147,16 @@ export function createInstanceInfoBindings(
       if (place !== undefined) checkArgument(site, 'place', commonArgumentRules.label, place)
       const { replicas } = sim.deployment.service(name)
       const matching =
-        place === undefined ? replicas : replicas.filter((replica) => replica.place === place)
+        place === undefined ? replicas : replicas.filter((replica) => replica.region === place)
       return matching.map((replica) => replica.name)
     },
   }
 }
 
-function createMetricBindings(sim: Simulation, instance: ServiceInstance): GroupBindings<'metric'> {
+function createMetricBindings(
+  sim: Simulation,
+  instance: ServiceInstance,
+): SdkGroupBindings<'metric'> {
   const { metrics } = sim
   return {
     metric: createMetricApi(sim, instance, (kind, name, value) => metrics[kind](name, value)),
@@ -160,7 +166,7 @@ function createMetricBindings(sim: Simulation, instance: ServiceInstance): Group
 /** Creates a client for the broker in the same simulation. */
 function createLocalBrokerClient(sim: Simulation, instance: ServiceInstance): BrokerClient {
   const wrapReject =
-    (reject: typeof latestResolvers.reject, line: number) => (failure: CallFailure) =>
+    (reject: typeof latestPromiseResolvers.reject, line: number) => (failure: CallFailure) =>
       reject(withSourceLocation(new CallError(failure), instance.program, line))
   return {
     send(request) {
@@ -168,15 +174,18 @@ function createLocalBrokerClient(sim: Simulation, instance: ServiceInstance): Br
       sim.messaging.send(
         instance,
         request,
-        latestResolvers.resolve,
-        wrapReject(latestResolvers.reject, request.line),
+        latestPromiseResolvers.resolve,
+        wrapReject(latestPromiseResolvers.reject, request.line),
       )
       return sent
     },
     declare(declaration, line) {
       const declared = createDeferredPromise()
-      const [resolve, reject] = [latestResolvers.resolve, wrapReject(latestResolvers.reject, line)]
-      sim.messaging.connections.declare(instance, { asked: declaration, line, resolve, reject })
+      const [resolve, reject] = [
+        latestPromiseResolvers.resolve,
+        wrapReject(latestPromiseResolvers.reject, line),
+      ]
+      sim.messaging.connections.declare(instance, { declaration, line, resolve, reject })
       return declared
     },
     take: (request) => registerLocalConsumer(sim, instance, request),

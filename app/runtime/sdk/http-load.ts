@@ -1,7 +1,7 @@
 /** Turns the `http` option of a load into a function that returns each request's payload. */
-import { findClosestName } from '../../lab/suggestions.ts'
+import { findClosestName } from '../../lab/name-suggestions.ts'
 import type { Chance, HttpLoadRequest, LoadBase } from '../../sdk/orrery.d.ts'
-import { type HttpRequestMessage, httpProtocol } from '../../trace/http.ts'
+import { type HttpRequestMessage, httpProtocol } from '../../trace/http-message-payloads.ts'
 import { Headers } from '../globals/headers.ts'
 import { consumeBody, createBody } from '../globals/http-body.ts'
 import { URLSearchParams } from '../globals/url-search-params.ts'
@@ -18,7 +18,11 @@ function fillRoute(route: string, params: HttpLoadRequest['params']): string {
   })
 }
 
-function createMessage(method: string, route: string, request: HttpLoadRequest): HttpRequestMessage {
+function createMessage(
+  method: string,
+  route: string,
+  request: HttpLoadRequest,
+): HttpRequestMessage {
   if (!isRecord(request)) {
     throw new TypeError('http must be an object, such as {}, or a function that returns one.')
   }
@@ -61,14 +65,12 @@ export function createHttpLoadPayload(
     throw createError("with http, method must be an HTTP method and a route: 'GET /orders/:id'.")
   }
   if (payload !== undefined) throw createError('use http.json instead of payload.')
-  const convert = (request: HttpLoadRequest) => {
-    try {
-      return createMessage(method, route, request)
-    } catch (error) {
-      throw createError((error as Error).message)
-    }
+  if (typeof http === 'function')
+    return (n, chance) => createMessage(method, route, http(n, chance))
+  try {
+    const message = createMessage(method, route, http!)
+    return () => message
+  } catch (error) {
+    throw createError((error as Error).message)
   }
-  if (typeof http === 'function') return (n, chance) => convert(http(n, chance))
-  const message = convert(http!)
-  return () => message
 }

@@ -2,16 +2,20 @@
  * Implements the messaging functions of the SDK, whether the broker is local or on another thread.
  */
 
-import type { BindingSpec, BrokerDeclaration, QueueSpec } from '../../engine/broker/declarations.ts'
 import type { ExchangeSpec } from '../../engine/broker/exchanges.ts'
 import type { PublishRequest } from '../../engine/broker/publish-types.ts'
-import type { BrokerSubscriber, MessageInfo } from '../../engine/broker/subscriber.ts'
+import type { BrokerSubscriber, ConsumedMessageInfo } from '../../engine/broker/subscriber-types.ts'
+import type {
+  BrokerBindingSpec,
+  BrokerDeclaration,
+  QueueSpec,
+} from '../../engine/broker/topology-declarations.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import { clonePayload, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import type { GroupBindings } from '../../sdk/manifest.ts'
+import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { describeValue, type SdkCallSite, warnAtCallSite } from './call-site.ts'
 import {
   bindingOptionRules,
@@ -21,17 +25,17 @@ import {
   queueOptionRules,
   subscribeOptionRules,
 } from './option-schemas.ts'
-import { pendingForever, withoutSourceLine } from './source-line.ts'
+import { createNeverSettlingPromise, omitSourceLineArgument } from './source-line-tracking.ts'
 import {
   checkArgument,
   checkOptions,
   commonArgumentRules,
   copyArgument,
-  explainCopyError,
+  explainArgumentCopyError,
   type OptionRules,
 } from './validate-arguments.ts'
 
-type Handler = (payload: unknown, message: MessageInfo) => unknown
+type Handler = (payload: unknown, message: ConsumedMessageInfo) => unknown
 type PublishSettings = Omit<PublishRequest, 'name' | 'queue' | 'payload' | 'line'>
 /** The consumer options that service code passes. */
 export interface MessageConsumerSettings {
@@ -99,8 +103,8 @@ function snapshot<T>(value: T): T {
 }
 
 /** Validates and copies the options of a declaration, because the broker stores them. */
-function copyOptions<T extends object>(site: SdkCallSite, schema: OptionRules, given?: T): T {
-  const options = checkOptions(site, schema, given) ?? {}
+function copyOptions<T extends object>(site: SdkCallSite, schema: OptionRules, argument?: T): T {
+  const options = checkOptions(site, schema, argument) ?? {}
   // Each option is copied separately first, so that an error can name the option.
   for (const [name, value] of Object.entries(options)) copyArgument(site, `options.${name}`, value)
   return copyArgument(site, 'options', options) as T
@@ -117,23 +121,23 @@ export function createMessagingBindings(
   sim: Simulation,
   instance: ServiceInstance,
   broker: BrokerClient,
-): GroupBindings<'messaging'> {
+): SdkGroupBindings<'messaging'> {
   const createSite = (name: string, line: number): SdkCallSite => ({ sim, instance, name, line })
   const createSender =
     (functionName: 'publish' | 'enqueue') =>
     (line: number, to: string, payload?: unknown, settings?: PublishSettings) => {
-      if (!instance.alive) return pendingForever()
+      if (!instance.alive) return createNeverSettlingPromise()
       const site = createSite(functionName, line)
       const isQueue = functionName === 'enqueue'
       const name = checkArgument(site, isQueue ? 'queue' : 'topic', commonArgumentRules.name, to)
       const options = checkOptions(site, publishOptionRules, settings)
       const side = sim.crashPoints.countCall(instance, functionName, name, line)
-      if (side === 1) return pendingForever()
+      if (side === 1) return createNeverSettlingPromise()
       let sent: Promise<unknown>
       try {
         sent = broker.send(createSendRequest(name, isQueue, payload, line, options))
       } catch (error) {
-        throw explainCopyError(site, 'payload', error)
+        throw explainArgumentCopyError(site, 'payload', error)
       }
       if (side === 2) sim.crashPoints.crashAfterCall(instance)
       return sent
@@ -164,12 +168,12 @@ export function createMessagingBindings(
   const createDeclarer =
     <Args extends unknown[]>(
       functionName: string,
-      buildDeclaration: (site: SdkCallSite, ...given: Args) => BrokerDeclaration,
+      buildDeclaration: (site: SdkCallSite, ...argument: Args) => BrokerDeclaration,
     ) =>
-    (line: number, ...given: Args) => {
-      if (!instance.alive) return pendingForever()
+    (line: number, ...argument: Args) => {
+      if (!instance.alive) return createNeverSettlingPromise()
       const site = createSite(functionName, line)
-      return broker.declare(buildDeclaration(site, ...given), line)
+      return broker.declare(buildDeclaration(site, ...argument), line)
     }
   const $exchange = createDeclarer('exchange', (site, name: string, options?: ExchangeSpec) => ({
     name: checkArgument(site, 'name', commonArgumentRules.name, name),
@@ -182,7 +186,7 @@ export function createMessagingBindings(
   }))
   const $bind = createDeclarer(
     'bind',
-    (site, to: string, exchange: string, options?: BindingSpec) => ({
+    (site, to: string, exchange: string, options?: BrokerBindingSpec) => ({
       name: checkArgument(site, 'to', commonArgumentRules.name, to),
       bind: checkArgument(site, 'exchange', commonArgumentRules.name, exchange),
       by: copyOptions(site, bindingOptionRules, options),
@@ -190,7 +194,7 @@ export function createMessagingBindings(
   )
   const $unbind = createDeclarer(
     'unbind',
-    (site, to: string, from: string, options?: BindingSpec) => ({
+    (site, to: string, from: string, options?: BrokerBindingSpec) => ({
       name: checkArgument(site, 'to', commonArgumentRules.name, to),
       unbind: checkArgument(site, 'exchange', commonArgumentRules.name, from),
       by: copyOptions(site, bindingOptionRules, options),
@@ -202,21 +206,21 @@ export function createMessagingBindings(
   const $consume = createSubscriber('consume')
   return {
     $exchange,
-    exchange: withoutSourceLine($exchange),
+    exchange: omitSourceLineArgument($exchange),
     $queue,
-    queue: withoutSourceLine($queue),
+    queue: omitSourceLineArgument($queue),
     $bind,
-    bind: withoutSourceLine($bind),
+    bind: omitSourceLineArgument($bind),
     $unbind,
-    unbind: withoutSourceLine($unbind),
+    unbind: omitSourceLineArgument($unbind),
     $publish,
-    publish: withoutSourceLine($publish),
+    publish: omitSourceLineArgument($publish),
     $enqueue,
-    enqueue: withoutSourceLine($enqueue),
+    enqueue: omitSourceLineArgument($enqueue),
     $subscribe,
-    subscribe: withoutSourceLine($subscribe),
+    subscribe: omitSourceLineArgument($subscribe),
     $consume,
-    consume: withoutSourceLine($consume),
+    consume: omitSourceLineArgument($consume),
   }
 }
 
@@ -236,8 +240,8 @@ export function registerLocalConsumer(
     run,
     concurrency: prefetch,
     maxHandlers: concurrency,
-    working: 0,
-    ahead: prefetch > concurrency ? new Deque() : null,
+    activeHandlers: 0,
+    prefetched: prefetch > concurrency ? new Deque() : null,
     ackTimeoutUs: msToUs(options.ackTimeoutMs ?? 30_000),
     maxAttempts: options.maxAttempts ?? Number.POSITIVE_INFINITY,
     retryDelayUs: msToUs(options.retryDelayMs ?? 100),

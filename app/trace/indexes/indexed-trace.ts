@@ -1,18 +1,18 @@
 /** Maintains all indexes that the UI queries, and updates them in slices as the trace grows. */
 
 import { TraceReader } from '../reader.ts'
-import { ExchangeBindingIndex } from './bindings.ts'
-import { EventDensityIndex } from './density.ts'
+import { EventDensityIndex } from './event-density.ts'
 import { EventTimeMetricIndex } from './event-time-metrics.ts'
+import { ExchangeBindingIndex } from './exchange-bindings.ts'
 import { ExecutingLineIndex } from './executing-lines.ts'
-import { HandlerIndex } from './handlers.ts'
-import { InFlightIndex } from './in-flight.ts'
+import { HandlerByRowIndex } from './handler-by-row.ts'
+import { InFlightMessageIndex } from './in-flight-messages.ts'
 import { LaneOrderIndex } from './lane-order.ts'
+import { LogPartitionIndex } from './log-partitions.ts'
 import { OutageIndex } from './outages.ts'
-import { LogPartitionIndex } from './partitions.ts'
 import { type SequenceStepFilter, SequenceStepIndex } from './sequence-steps.ts'
 import { StateHistoryIndex } from './state-history.ts'
-import { TrafficIndex } from './traffic.ts'
+import { TrafficIndex } from './traffic-routes.ts'
 
 /** The number of rows to index between deadline checks. A slice takes well under a millisecond. */
 const rowsPerSlice = 1_024
@@ -20,10 +20,10 @@ const rowsPerSlice = 1_024
 /** A trace and its indexes. */
 export class IndexedTrace {
   readonly trace: TraceReader
-  readonly handlers: HandlerIndex
+  readonly handlers: HandlerByRowIndex
   readonly outages: OutageIndex
   readonly lanes: LaneOrderIndex
-  readonly queues: InFlightIndex
+  readonly queues: InFlightMessageIndex
   readonly density: EventDensityIndex
   readonly lines: ExecutingLineIndex
   readonly traffic: TrafficIndex
@@ -41,10 +41,10 @@ export class IndexedTrace {
   constructor(trace = new TraceReader(), until = Number.POSITIVE_INFINITY) {
     this.trace = trace
     this.until = until
-    this.handlers = new HandlerIndex(trace)
+    this.handlers = new HandlerByRowIndex(trace)
     this.outages = new OutageIndex(trace)
     this.lanes = new LaneOrderIndex(trace)
-    this.queues = new InFlightIndex(trace, this.handlers)
+    this.queues = new InFlightMessageIndex(trace, this.handlers)
     this.density = new EventDensityIndex(trace)
     this.lines = new ExecutingLineIndex(trace)
     this.traffic = new TrafficIndex(trace)
@@ -66,8 +66,8 @@ export class IndexedTrace {
   }
 
   /** True if there are new rows to index or steps to rebuild. */
-  get behind(): boolean {
-    return this.rows < this.#count || this.steps.seen < this.rows
+  get needsIndexing(): boolean {
+    return this.rows < this.#count || this.steps.indexedRows < this.rows
   }
 
   /**
@@ -75,10 +75,10 @@ export class IndexedTrace {
    * work remains.
    */
   indexRows(shouldYield: () => boolean): boolean {
-    while (this.behind) {
+    while (this.needsIndexing) {
       if (this.rows < this.#count) this.#indexSlice()
-      else this.steps.extend(Math.min(this.rows, this.steps.seen + rowsPerSlice * 4))
-      if (shouldYield()) return !this.behind
+      else this.steps.extend(Math.min(this.rows, this.steps.indexedRows + rowsPerSlice * 4))
+      if (shouldYield()) return !this.needsIndexing
     }
     return true
   }
@@ -97,7 +97,7 @@ export class IndexedTrace {
     this.partitions.extend(to)
     this.bindings.extend(to)
     // Steps for a new filter catch up separately, so extend them here only if they are current.
-    if (this.steps.seen === this.rows) this.steps.extend(to)
+    if (this.steps.indexedRows === this.rows) this.steps.extend(to)
     this.rows = to
   }
 }

@@ -1,8 +1,8 @@
 import { memo, useMemo } from 'react'
 import { CartesianGrid, Line, LineChart, ResponsiveContainer, XAxis, YAxis } from 'recharts'
 import { roundUpToTickStep } from '../timeline/ticks.ts'
+import { computeAxisTicks } from './axis-ticks.ts'
 import type { MetricChart } from './build-charts.ts'
-import { computeAxisTicks } from './scales.ts'
 
 const axisPx = 44
 const marginPx = { top: 6, right: 12, bottom: 0, left: 0 }
@@ -19,7 +19,7 @@ export const chartPlotInsets = {
 /**
  * The dash pattern of the compared run, whose lines are also thinner than those of the current run.
  */
-export const comparedRunDash = '1.5 2.5'
+export const comparedRunDashPattern = '1.5 2.5'
 const baseLineProps = {
   dot: false,
   activeDot: false,
@@ -29,20 +29,20 @@ const baseLineProps = {
 
 /**
  * Draws a chart's lines once per run; the cursor is a separate overlay. An event-time chart is
- * redrawn whenever its known data changes, and takes its y-axis from `whole`.
+ * redrawn whenever its known data changes, and takes its y-axis from `fullChart`.
  */
 export const MetricLineChart = memo(function LineDrawing(props: {
   chart: MetricChart
-  whole: MetricChart
+  fullChart: MetricChart
   colours: readonly string[]
   endMs: number
 }) {
-  const { chart, whole, colours, endMs } = props
+  const { chart, fullChart, colours, endMs } = props
   const isWindowed = chart.windowMs !== undefined
   const type = isWindowed ? 'stepAfter' : 'linear'
   const data = useMemo(() => mergePointsByTime(chart), [chart])
   const ticks = useMemo(() => computeTimeTicks(endMs), [endMs])
-  const valueTicks = useMemo(() => computeValueTicks(whole), [whole])
+  const valueTicks = useMemo(() => computeValueTicks(fullChart), [fullChart])
   return (
     <ResponsiveContainer width="100%" height="100%" debounce={50}>
       <LineChart data={data} margin={marginPx} accessibilityLayer={false}>
@@ -91,7 +91,7 @@ export const MetricLineChart = memo(function LineDrawing(props: {
                 dataKey={`o${i}`}
                 stroke={colours[i] ?? 'var(--s0)'}
                 strokeWidth={1}
-                strokeDasharray={comparedRunDash}
+                strokeDasharray={comparedRunDashPattern}
                 type={type}
                 {...baseLineProps}
               />

@@ -1,6 +1,11 @@
 /** Builds a run's charts: rates, latencies, queues, and the lab's custom metrics. */
 import type { ChartSpec } from '../../../app/sdk/orrery.d.ts'
 import type { MetricSeries } from '../../../app/trace/format.ts'
+import {
+  formatHttpStatus,
+  httpHandlerMethod,
+  isHttpCallName,
+} from '../../../app/trace/http-message-payloads.ts'
 import type { EventTimeSample } from '../../../app/trace/indexes/event-time-metrics.ts'
 import { t } from '../../i18n/translate.ts'
 import { sumByEventTimeWindow } from './time-buckets.ts'
@@ -16,11 +21,11 @@ export interface ChartLine {
   /** The matching points of the compared run, which are drawn thin and dotted. */
   readonly other?: ChartLine['points']
   /**
-   * The observations behind the points of an event-time chart. `otherTold` holds those of the
+   * The observations behind the points of an event-time chart. `comparedSamples` holds those of the
    * compared run.
    */
-  readonly told?: readonly EventTimeSample[]
-  readonly otherTold?: readonly EventTimeSample[]
+  readonly samples?: readonly EventTimeSample[]
+  readonly comparedSamples?: readonly EventTimeSample[]
 }
 
 export interface MetricChart {
@@ -71,7 +76,7 @@ export function buildMetricCharts(
         // Lines with equal values overlap, so each gets a different dash pattern.
         const dash = dashes[i % dashes.length]!
         const service = findService(name, services)
-        return { label: name, service, dash, points: points[i]!, told: observations[i]! }
+        return { label: name, service, dash, points: points[i]!, samples: observations[i]! }
       })
       charts.push({ ...createChart(`lab-${title}`, title, unit, lines), windowMs })
       continue
@@ -91,8 +96,18 @@ export function buildMetricCharts(
     })
     charts.push(createChart(`lab-${title}`, title, inTotal ? t('charts.inTotal') : unit, lines))
   }
-  const rates = latencies.map((entry) => createRateLine(entry, services))
+  const rates = latencies
+    .filter(({ name }) => !isHttpTotal(name, latencies))
+    .map((entry) => createRateLine(entry, services))
   charts.push(createChart('throughput', t('charts.throughput'), '1/s', rates))
+  for (const service of services) {
+    const prefix = `${service}.${httpHandlerMethod}.`
+    const counters = series.filter(
+      ({ name }) => name.startsWith(prefix) && /^(\d{3}|failed)$/.test(name.slice(prefix.length)),
+    )
+    for (const { name } of counters) chartedNames.add(name)
+    charts.push(createHttpStatusChart(service, counters))
+  }
   for (const entry of selectClientLatencies(latencies, services)) {
     if (chartedLatencies.has(entry.name)) continue
     const title = t('charts.latencyOf', { name: entry.name })
@@ -143,7 +158,11 @@ export function overlayComparedCharts(
     const lines = chart.lines.map((line) => {
       const match = other.lines.find(({ label }) => label === line.label)
       if (match === undefined) return line
-      return { ...line, other: match.points, ...(match.told && { otherTold: match.told }) }
+      return {
+        ...line,
+        other: match.points,
+        ...(match.samples && { comparedSamples: match.samples }),
+      }
     })
     return { ...chart, lines }
   })
@@ -166,6 +185,28 @@ function selectClientLatencies(
 ): readonly MetricSeries[] {
   const external = latencies.filter(({ name }) => !services.includes(getMetricOwner(name)))
   return (external.length > 0 ? external : latencies).slice(0, 4)
+}
+
+/** Whether a series is the sum of a service's HTTP routes, which have their own series. */
+function isHttpTotal(name: string, latencies: readonly MetricSeries[]): boolean {
+  const owner = `${getMetricOwner(name)}.`
+  const isRoute = (other: MetricSeries) =>
+    other.name.startsWith(owner) && isHttpCallName(other.name)
+  return name === owner + httpHandlerMethod && latencies.some(isRoute)
+}
+
+/** Creates a line for each status from counters such as `stock.HTTP.404`. */
+function createHttpStatusChart(service: string, counters: readonly MetricSeries[]): MetricChart {
+  const lines = counters
+    .map((entry) => ({ entry, status: Number(entry.name.split('.').at(-1)) }))
+    .filter(({ status }) => status > 0)
+    .sort((a, b) => a.status - b.status)
+    .map(({ entry, status }) => ({
+      ...createTotalLine(entry, [service]),
+      label: formatHttpStatus(status),
+    }))
+  const title = t('charts.responsesOf', { name: service })
+  return createChart(`http-${service}`, title, t('charts.inTotal'), lines)
 }
 
 function createChart(

@@ -2,14 +2,14 @@ import {
   type CheckResult,
   getCheckResultLabel,
   isCheckViolated,
-} from '../../../app/protocol/run.ts'
+} from '../../../app/protocol/run-types.ts'
 import { formatShortcut } from '../../commands/command-registry.ts'
 import { EmptyState } from '../../controls/EmptyState.tsx'
 import { Icon } from '../../controls/Icon.tsx'
 import { describeCheckOutcome, getCheckIcon } from '../../current-run/check-labels.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { formatCheckSummary } from '../../run-history/tree.ts'
+import { formatCheckSummary } from '../../run-history/branch-tree.ts'
 import { CrossRunChecks } from './CrossRunChecks.tsx'
 import './checks.css'
 
@@ -52,7 +52,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
           />
         ))}
       </ul>
-      {spec && result.host !== 'threads' && <CrossRunChecks of={spec} />}
+      {spec && result.host !== 'threads' && <CrossRunChecks request={spec} />}
       {result.checks.length === 0 && !problem && (
         <EmptyState>{t('checks.thisLabChecksNothing')}</EmptyState>
       )}
@@ -71,7 +71,7 @@ function CheckItem({
 }) {
   const store = useRunStore()
   const rows = useRun((run) => run.rows)
-  const { words: description, link } = describeCheckOutcome(check, events)
+  const { label: description, link } = describeCheckOutcome(check, events)
   const row = Math.min(check.witness?.event ?? rows, rows)
   return (
     <li className={getCheckResultLabel(check).replace(' ', '-')}>

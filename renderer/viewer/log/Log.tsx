@@ -5,12 +5,12 @@ import { formatTimestamp } from '../../../app/trace/text/format-value.ts'
 import { EmptyState } from '../../controls/EmptyState.tsx'
 import { SegmentedControl } from '../../controls/SegmentedControl.tsx'
 import { VirtualList } from '../../controls/VirtualList.tsx'
-import { RequestFilterChip } from '../../current-run/RequestChip.tsx'
+import { RequestFilterChip } from '../../current-run/RequestFilterChip.tsx'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { createWhatIfMenuHandler } from '../../run-history/branch.ts'
+import { createWhatIfMenuHandler } from '../../run-history/branch-run.ts'
 import { EmptyRunHint } from '../EmptyRunHint.tsx'
-import { useLaneColours } from '../use-lanes.ts'
+import { useLaneColours } from '../use-displayed-lanes.ts'
 import { IncrementalLogSearch, type LogEventScope } from './log-rows.ts'
 import './log.css'
 
@@ -56,7 +56,11 @@ export function RunLogPane() {
           {t('log.countLines', { count: log.found.length })}
         </span>
       </div>
-      {log.found.length === 0 && log.seen >= rows ? <EmptyLog log={log} /> : <LogLines log={log} />}
+      {log.found.length === 0 && log.searchedRows >= rows ? (
+        <EmptyLog log={log} />
+      ) : (
+        <LogLines log={log} />
+      )}
     </div>
   )
 }
@@ -90,7 +94,7 @@ function useLogRows(scope: LogEventScope, text: string): IncrementalLogSearch {
       rerender((count) => count + 1)
       if (!done) frame = requestAnimationFrame(search)
     }
-    if (log.seen < rows) frame = requestAnimationFrame(search)
+    if (log.searchedRows < rows) frame = requestAnimationFrame(search)
     return () => cancelAnimationFrame(frame)
   }, [log, rows])
   return log
@@ -109,7 +113,7 @@ function LogLines({ log }: { log: IncrementalLogSearch }) {
       count={log.found.length}
       cursor={cursor}
       isAt={cursor >= 0}
-      onGo={(index) => {
+      onNavigate={(index) => {
         store.pause()
         store.seek(log.found.at(index))
       }}

@@ -1,18 +1,18 @@
 import { useMemo } from 'react'
 import { EmptyState } from '../../controls/EmptyState.tsx'
-import { useElementSize } from '../../controls/use-size.ts'
+import { useElementSize } from '../../controls/use-element-size.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { EmptyRunHint } from '../EmptyRunHint.tsx'
 import { findUnusedMapNodes, groupLanesByNode, type LanesByMapNode } from './build-topology.ts'
-import { SystemMapCards } from './Cards.tsx'
 import { InFlightMessageMarkers } from './InFlightMessageMarkers.tsx'
-import { LoadCallLabels } from './LoadCallLabels.tsx'
+import { LoadGeneratorCallLabels } from './LoadGeneratorCallLabels.tsx'
 import type { MapLayout } from './layout/layout-types.ts'
 import { RegionFrames } from './RegionFrames.tsx'
+import { SystemMapCards } from './SystemMapCards.tsx'
 import { SystemMapEdges } from './SystemMapEdges.tsx'
 import { UnsentMessageMarkers } from './UnsentMessageMarkers.tsx'
-import { useSystemMapLayout } from './use-map.ts'
+import { useSystemMapLayout } from './use-map-layout.ts'
 import './map.css'
 
 /** Shows the system at the cursor: services, their databases, queues, and in-flight messages. */
@@ -37,15 +37,15 @@ export function SystemMap() {
 const emptySet: ReadonlySet<string> = new Set()
 
 function MapContent({ map }: { map: MapLayout }) {
-  const readings = useRun((run) => run.readings)
-  const laneCount = useRun((run) => (run.rows === 0 ? 0 : run.readings.lanes.shown.length))
+  const indexes = useRun((run) => run.indexes)
+  const laneCount = useRun((run) => (run.rows === 0 ? 0 : run.indexes.lanes.visibleLanes.length))
   // The indexed trace is mutated in place, so the lane count signals when to recompute.
   const lanes = useMemo(
-    (): LanesByMapNode => (laneCount === 0 ? new Map() : groupLanesByNode(readings)),
-    [readings, laneCount],
+    (): LanesByMapNode => (laneCount === 0 ? new Map() : groupLanesByNode(indexes)),
+    [indexes, laneCount],
   )
-  const fullTrace = useRun(({ phase, cover, readings }) =>
-    phase === 'done' ? (cover?.run.readings ?? readings) : null,
+  const fullTrace = useRun(({ phase, cover, indexes }) =>
+    phase === 'done' ? (cover?.run.indexes ?? indexes) : null,
   )
   const linkCount = useRun(() => fullTrace?.traffic.count ?? 0)
   const unusedNodes = useMemo(
@@ -57,8 +57,8 @@ function MapContent({ map }: { map: MapLayout }) {
     <div className="map-sheet" style={{ width, height, zoom: scale }}>
       <RegionFrames map={map} lanes={lanes} />
       <SystemMapEdges map={map} lanes={lanes} />
-      <LoadCallLabels map={map} lanes={lanes} />
-      <SystemMapCards map={map} lanes={lanes} apart={unusedNodes} />
+      <LoadGeneratorCallLabels map={map} lanes={lanes} />
+      <SystemMapCards map={map} lanes={lanes} unusedNodes={unusedNodes} />
       <InFlightMessageMarkers map={map} lanes={lanes} />
       <UnsentMessageMarkers map={map} lanes={lanes} />
     </div>

@@ -1,12 +1,15 @@
 import type { CSSProperties, ReactNode } from 'react'
+import { getServiceOfInstance } from '../../../app/trace/fault-target-names.ts'
 import { listTraceServices } from '../../../app/trace/indexes/lane-order.ts'
-import { getServiceOfInstance } from '../../../app/trace/target-names.ts'
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { getServiceColorByName } from '../../theme/colours.ts'
 import { mapDimensionsPx } from './layout/constants.ts'
-import { countExtraPreviewLines, distributePreviewLines } from './table-preview-line-counts.ts'
+import {
+  countExtraTablePreviewLines,
+  distributeTablePreviewLines,
+} from './table-preview-line-counts.ts'
 import {
   buildTablePreview,
   type TablePreviewData,
@@ -26,7 +29,7 @@ export function DatabaseTablePreviews(props: {
   /** A label for the database's fault state. */
   faultLabel?: ReactNode
 }) {
-  const { owners: keepers, rows, widthPx, faultLabel: ails } = props
+  const { owners, rows, widthPx, faultLabel: ails } = props
   const tables = useRun((run) => run.tables)
   const shapes = useRun((run) => run.shapes)
   const changes = useRun((run) => run.changes)
@@ -35,17 +38,17 @@ export function DatabaseTablePreviews(props: {
   const isEnd = useRun((run) => run.cursorRow === run.rows && run.result !== null)
   const checks = useRun((run) => run.result?.checks)
   const missing = checks?.flatMap((check) => check.missing ?? []) ?? []
-  const sought = isEnd ? missing.map(({ value }) => value) : []
+  const missingKeys = isEnd ? missing.map(({ value }) => value) : []
   const request = row === 0 ? 0 : reader.request(row)
-  const ownedTables = tables?.seek(row).filter(({ service }) => keepers.has(service)) ?? []
+  const ownedTables = tables?.seek(row).filter(({ service }) => owners.has(service)) ?? []
   // The name and the rows each get a line, or share one if space is limited.
   const hasSeparateLines = rows >= 2 * ownedTables.length
   const availablePx = widthPx - paddingPx - (hasSeparateLines ? 0 : inlineLabelPx)
-  const wantedLines = countExtraPreviewLines({
-    shapes: shapes.filter(({ service }) => keepers.has(service)),
+  const wantedLines = countExtraTablePreviewLines({
+    shapes: shapes.filter(({ service }) => owners.has(service)),
     changes,
   })
-  const lines = distributePreviewLines(wantedLines, rows - 2 * ownedTables.length)
+  const lines = distributeTablePreviewLines(wantedLines, rows - 2 * ownedTables.length)
   const follows = (event: number) =>
     request !== 0 && event !== 0 && reader.request(event) === request
   const services = listTraceServices(reader)
@@ -53,7 +56,7 @@ export function DatabaseTablePreviews(props: {
     const { service, table: name } = table
     const isSame = (candidate: { service: string; table: string }) =>
       candidate.service === service && candidate.table === name
-    const context = { row, follows, missing: missing.filter(isSame), isEnd, sought }
+    const context = { row, follows, missing: missing.filter(isSame), isEnd, missingKeys }
     const preview = buildTablePreview(
       table,
       shapes.find(isSame),
@@ -70,9 +73,9 @@ export function DatabaseTablePreviews(props: {
         title={t('map.of', { name, service })}
       >
         <TablePreviewRows
-          tray={preview}
+          preview={preview}
           lines={hasSeparateLines ? (lines[i] ?? 1) : 0}
-          ails={i === 0 && ails}
+          faultLabel={i === 0 && ails}
         />
       </div>
     )
@@ -84,13 +87,13 @@ const getTokenClass = ({ isFollowed, isFresh, isMissing }: TablePreviewToken): s
 
 /** If `lines` is 0, the tokens appear next to the table name. */
 function TablePreviewRows({
-  tray: preview,
+  preview,
   lines,
-  ails,
+  faultLabel,
 }: {
-  tray: TablePreviewData
+  preview: TablePreviewData
   lines: number
-  ails: ReactNode
+  faultLabel: ReactNode
 }) {
   const { table, count, tokens } = preview
   const cells = tokens.map((token) => (
@@ -103,8 +106,8 @@ function TablePreviewRows({
     <>
       <span className="map-fact">
         <span className="cut">{table}</span>
-        {ails}
-        {lines === 0 && !ails && <span className="map-tokens">{cells}</span>}
+        {faultLabel}
+        {lines === 0 && !faultLabel && <span className="map-tokens">{cells}</span>}
         <b className="num">{formatCount(count)}</b>
       </span>
       {lines > 0 && (

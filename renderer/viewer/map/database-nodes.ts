@@ -4,7 +4,7 @@
  */
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { MapNode, MapNodeLink } from './layout/topology.ts'
-import { countExtraPreviewLines, type RunTableData } from './table-preview-line-counts.ts'
+import { countExtraTablePreviewLines, type RunTableData } from './table-preview-line-counts.ts'
 
 const maxRows = 6
 /** With more replicas than this, the replicas share one card and the database appears below it. */
@@ -30,11 +30,11 @@ export const parseDatabaseNodeId = (nodeId: string): string | undefined =>
  * service.
  */
 export function findSharedDatabases(
-  readings: IndexedTrace,
+  indexes: IndexedTrace,
   lanes: ReadonlyMap<string, readonly number[]>,
   { shapes, changes }: RunTableData,
 ): SharedDatabase[] {
-  const { trace } = readings
+  const { trace } = indexes
   const disks = new Map<string, Map<string, number[]>>()
   for (const [nodeId, nodeLanes] of lanes) {
     nodeLanes.forEach((lane, i) => {
@@ -47,7 +47,7 @@ export function findSharedDatabases(
   return [...disks].flatMap(([name, users]) => {
     const [first] = users.values()
     const isShared = users.size > 1 || (first!.length > 1 && first!.length <= maxSeparateReplicas)
-    const owners = getDatabaseTableOwners(readings, name)
+    const owners = getDatabaseTableOwners(indexes, name)
     const tables = { shapes: shapes.filter(({ service }) => owners.has(service)), changes }
     return isShared && tables.shapes.length > 0 ? [{ id: prefix + name, name, users, tables }] : []
   })
@@ -98,6 +98,6 @@ type Rows = Pick<MapNode, 'disk' | 'spare'>
  */
 function computePreferredRows(tables: RunTableData): Rows {
   const disk = 2 * tables.shapes.length
-  const spare = countExtraPreviewLines(tables).reduce((sum, lines) => sum + lines, 0)
+  const spare = countExtraTablePreviewLines(tables).reduce((sum, lines) => sum + lines, 0)
   return disk > maxRows || spare === 0 ? { disk: Math.min(maxRows, disk) } : { disk, spare }
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { formatKeyChord } from '../../commands/chord.ts'
 import { isMacOS } from '../../commands/command-registry.ts'
+import { formatKeyChord } from '../../commands/key-chord.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Menu, MenuItem } from '../../controls/Menu.tsx'
 import { Select } from '../../controls/Select.tsx'
@@ -12,11 +12,11 @@ import { SqlQueryResult } from './QueryResult.tsx'
 import {
   addToQueryHistory,
   getDefaultSqlQuery,
-  retargetSqlQuery,
+  retargetSqlQueryToCursor,
   runSqlQuery,
-  runTablesScope,
   setSqlQueryText,
   sqlQueryStore,
+  traceTablesQueryScope,
 } from './query-store.ts'
 import { type ServiceTables, SqlSchemaReference } from './SqlSchemaReference.tsx'
 import './sql.css'
@@ -26,7 +26,7 @@ const debounceMs = 120
 
 /** A SQL console that queries a service's tables, or the run's trace tables, as of the cursor. */
 export function SqlConsole() {
-  const { whole: isWholeRun, texts, waiting } = useStore(sqlQueryStore, (state) => state)
+  const { isWholeRun, texts, waiting } = useStore(sqlQueryStore, (state) => state)
   const lab = useStore(labStore, ({ id }) => id) ?? ''
   const run = useRun((state) => state.run)
   const cursorRow = useRun((state) => state.cursorRow)
@@ -41,11 +41,11 @@ export function SqlConsole() {
       chosen,
       tables.map(({ name }) => name),
     )
-  const at = chosen === runTablesScope && isWholeRun ? null : cursorRow
+  const at = chosen === traceTablesQueryScope && isWholeRun ? null : cursorRow
   const submit = (sql: string) => {
     if (run === null) return
     addToQueryHistory(sql)
-    void runSqlQuery({ lab, run, whose: chosen, at, sql })
+    void runSqlQuery({ lab, run, scope: chosen, at, sql })
   }
   useQueryRefresh(lab, chosen, at)
   return (
@@ -70,11 +70,11 @@ export function SqlConsole() {
         <Button
           onClick={() => submit(text)}
           keys={formatKeyChord('Mod+Enter', isMacOS)}
-          tip={t('tables.ask')}
+          tooltip={t('tables.ask')}
         >
           {t('tables.ask')}
         </Button>
-        <ScopeSelect chosen={chosen} whole={isWholeRun} services={services} />
+        <ScopeSelect chosen={chosen} isWholeRun={isWholeRun} services={services} />
         <QueryHistoryMenu onChoose={(sql) => setSqlQueryText(key, sql)} />
         <IconButton
           icon="database"
@@ -83,7 +83,7 @@ export function SqlConsole() {
           onClick={() => setShowReference(!showReference)}
         />
         <span className="grow" />
-        <QueryStatus waiting={waiting} whole={at === null} />
+        <QueryStatus waiting={waiting} isWholeRun={at === null} />
       </div>
       {showReference && <SqlSchemaReference scope={chosen} services={services} />}
       <SqlQueryResult />
@@ -97,23 +97,28 @@ const wholeRun = 'the whole run'
 /** Selects the tables to query: a service's, the run's up to the cursor, or the whole run's. */
 function ScopeSelect(props: {
   chosen: string
-  whole: boolean
+  isWholeRun: boolean
   services: readonly ServiceTables[]
 }) {
-  const { chosen, whole: isWholeRun, services } = props
+  const { chosen, isWholeRun, services } = props
   return (
     <Select
       label={t('tables.whoseTables')}
       quiet
-      value={chosen === runTablesScope && isWholeRun ? wholeRun : chosen}
+      value={chosen === traceTablesQueryScope && isWholeRun ? wholeRun : chosen}
       options={[
-        { value: runTablesScope, label: t('tables.theRunSoFar') },
+        { value: traceTablesQueryScope, label: t('tables.theRunSoFar') },
         { value: wholeRun, label: t('tables.theWholeRun') },
         ...services.map(({ service }) => ({ value: service, label: service })),
       ]}
       onChange={(value) => {
-        const scope = value === wholeRun ? runTablesScope : value
-        sqlQueryStore.set({ whose: scope, whole: value === wholeRun, answer: null, asked: null })
+        const scope = value === wholeRun ? traceTablesQueryScope : value
+        sqlQueryStore.set({
+          scope,
+          isWholeRun: value === wholeRun,
+          result: null,
+          lastRequest: null,
+        })
       }}
     />
   )
@@ -124,8 +129,8 @@ function ScopeSelect(props: {
  * this lab.
  */
 function useSelectedScope(services: readonly ServiceTables[]): string {
-  const scope = useStore(sqlQueryStore, (state) => state.whose)
-  return services.some(({ service }) => service === scope) ? scope : runTablesScope
+  const scope = useStore(sqlQueryStore, (state) => state.scope)
+  return services.some(({ service }) => service === scope) ? scope : traceTablesQueryScope
 }
 
 function QueryHistoryMenu({ onChoose }: { onChoose: (sql: string) => void }) {
@@ -145,8 +150,8 @@ function QueryHistoryMenu({ onChoose }: { onChoose: (sql: string) => void }) {
 /**
  * Shows the row count, the event that the result applies to, and whether a query is in progress.
  */
-function QueryStatus({ waiting, whole: isWholeRun }: { waiting: boolean; whole: boolean }) {
-  const result = useStore(sqlQueryStore, (state) => state.answer)
+function QueryStatus({ waiting, isWholeRun }: { waiting: boolean; isWholeRun: boolean }) {
+  const result = useStore(sqlQueryStore, (state) => state.result)
   const { at = 0, rows = [], tag = '', problem = null } = result ?? {}
   const summary =
     result?.columns.length === 0 ? tag : t('tables.rows', { rows: rows.length, more: 0 })
@@ -168,14 +173,14 @@ function useQueryRefresh(lab: string, scope: string, at: number | null): void {
   const run = useRun((state) => state.run)
   const playing = useRun((state) => state.playing)
   const ended = useRun(({ phase }) => phase === 'done' || phase === 'failed')
-  const lastQuery = useStore(sqlQueryStore, (state) => state.asked)
+  const lastQuery = useStore(sqlQueryStore, (state) => state.lastRequest)
   useEffect(() => {
     if (lastQuery !== null && lastQuery.lab !== lab) {
-      sqlQueryStore.set({ asked: null, answer: null, failure: '' })
+      sqlQueryStore.set({ lastRequest: null, result: null, failure: '' })
       return undefined
     }
     if (lastQuery === null || run === null || playing || !ended) return undefined
-    const query = retargetSqlQuery(lastQuery, { lab, run, whose: scope, at })
+    const query = retargetSqlQueryToCursor(lastQuery, { lab, run, scope, at })
     if (query === null) return undefined
     const timer = setTimeout(() => void runSqlQuery(query), debounceMs)
     return () => clearTimeout(timer)

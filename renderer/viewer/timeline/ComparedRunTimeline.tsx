@@ -4,11 +4,11 @@ import type { RunDiff } from '../../compare/compute-comparison.ts'
 import { browserFrameScheduler } from '../../current-run/frame-scheduler.ts'
 import { RunStore } from '../../current-run/run-store.ts'
 import { RunContext, useRun } from '../../current-run/use-run.ts'
-import { getRpcClient } from '../../store/client.ts'
+import { getRpcClient } from '../../store/rpc-client-and-notices.ts'
 import { layOutTimelineLanes, minimapHeightPx, timeToTimelineX } from './dimensions.ts'
 import { TimelineLanes } from './Lanes.tsx'
 import type { TimelineWindow } from './use-time-window.ts'
-import { useTimelineTracks } from './use-tracks.ts'
+import { useTimelineTracks } from './use-timeline-tracks.ts'
 
 interface Props {
   readonly time: TimelineWindow
@@ -19,17 +19,17 @@ interface Props {
 }
 
 /** Shows the compared run on the same time axis and playhead as the current run. */
-export function ComparedRunTimeline({ found: diff, ...props }: Props & { found: RunDiff }) {
+export function ComparedRunTimeline({ diff, ...props }: Props & { diff: RunDiff }) {
   const [store] = useState(
     () => new RunStore({ client: getRpcClient, frames: browserFrameScheduler }),
   )
   useEffect(() => {
-    store.show(diff.b, diff.b.readings.trace.count)
+    store.show(diff.b, diff.b.indexes.trace.count)
     return () => store.clear()
   }, [store, diff])
   return (
     <>
-      <ComparedRunHeader found={diff} of="b" />
+      <ComparedRunHeader diff={diff} side="b" />
       <RunContext.Provider value={store}>
         <ComparedLanes {...props} />
       </RunContext.Provider>

@@ -42,7 +42,7 @@ async function probeValues(pool: pg.Pool): Promise<unknown> {
     await pool.query({ text: 'select 1', types: broken } as never).catch(describeError),
     await run(pool, 'select $1::jsonb', [[1, 2]]).then((error) => (error as { code: string }).code),
     await run(pool, 'explain (costs off, format json) select 1'),
-    await pool.query('select $1', 5 as never).catch(describeError),
+    await run(pool, 'select $1', 5 as never),
     [pg.escapeIdentifier('a"b'), pg.escapeLiteral("it's"), pg.escapeLiteral('a\\b')],
   ]
 }
@@ -121,12 +121,15 @@ async function probePool(config: pg.ClientConfig): Promise<unknown> {
   client.release()
   const results = [counts, await waiting]
   // The pool discards a client after an error, which rolls the transaction back.
-  results.push(await run(pool, 'select 1 / 0'), await run(pool, 'select * from items where id = 30'))
+  results.push(
+    await run(pool, 'select 1 / 0'),
+    await run(pool, 'select * from items where id = 30'),
+  )
   await pool.end()
   return results
 }
 
-export default async function probe(config: pg.ClientConfig): Promise<unknown> {
+export async function probe(config: pg.ClientConfig): Promise<unknown> {
   const pool = new pg.Pool(config)
   const schema = await run(
     pool,
@@ -137,5 +140,11 @@ export default async function probe(config: pg.ClientConfig): Promise<unknown> {
   const values = await probeValues(pool)
   await pool.end()
   const client = await probeClient(config)
-  return { schema, values, client, sessions: await probeSessions(config), pool: await probePool(config) }
+  return {
+    schema,
+    values,
+    client,
+    sessions: await probeSessions(config),
+    pool: await probePool(config),
+  }
 }

@@ -1,14 +1,14 @@
 /** The `exercise` command shows a lab's exercises and grades submissions. */
 
 import { type DiffHunk, diffExerciseEdits } from '../../../app/exercise/solution-diff.ts'
-import { stringifyLosslessJson } from '../../../app/formats/json.ts'
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import { resolveVariantFiles } from '../../../app/lab/lab-files.ts'
-import type { ExerciseSolution, ExerciseVerdict } from '../../../app/protocol/exercise.ts'
+import type { ExerciseSolution, ExerciseVerdict } from '../../../app/protocol/exercise-types.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
-import type { LabFiles } from '../../../app/protocol/run.ts'
-import type { SweepProgress } from '../../../app/protocol/sweep.ts'
+import type { LabFiles } from '../../../app/protocol/run-types.ts'
+import type { SweepProgress } from '../../../app/protocol/sweep-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
-import type { CliRequest } from '../args/request.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { loadLab } from '../load-lab.ts'
 import { formatLabArgument, formatProblemLine, formatRerunCommand } from '../output/run-report.ts'
@@ -16,14 +16,18 @@ import { groupDigits, wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { readCodeFolder } from '../read-code-folder.ts'
-import { assertKnownName, type CommandContext, InvalidLabError } from '../resolve-run.ts'
+import {
+  assertKnownName,
+  type CliCommandContext,
+  InvalidLabError,
+} from '../resolve-run-arguments.ts'
 
 type Exercise = LabDescription['exercises'][number]
 type ExerciseRequest = Extract<CliRequest, { command: 'exercise' }>
 
 /** Returns the exit code, which is 0 whether the submission passes or fails. */
 export async function executeExerciseCommand(
-  context: CommandContext,
+  context: CliCommandContext,
   args: ExerciseRequest,
 ): Promise<number> {
   const { terminal, supervisor } = context
@@ -55,7 +59,7 @@ export async function executeExerciseCommand(
 
 /** Grades the exercises sequentially, because each one uses a full CPU core. */
 async function grade(
-  context: CommandContext,
+  context: CliCommandContext,
   lab: LabFiles,
   exercises: readonly Exercise[],
   { code: from, exercise, json }: ExerciseRequest,
@@ -66,7 +70,7 @@ async function grade(
     const code = readCodeFolder(from!, lab, variant, (line) => terminal.warnOnce(line))
     let latest: SweepProgress | null = null
     const end = terminal.progress(() => formatProgress(id, latest), json ? 'never' : 'once')
-    const work = supervisor.judge({ lab, exercise: id, code }, (report) => {
+    const work = supervisor.grade({ lab, exercise: id, code }, (report) => {
       if (report.type === 'sweep-progress') latest = report
     })
     context.setActiveJob(work)

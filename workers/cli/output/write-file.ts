@@ -58,13 +58,13 @@ function withWriteAccess(folder: string, operation: () => void): void {
  * Writes a file atomically, so that no partial file remains even if the disk is full. Returns
  * whether an existing file was replaced.
  */
-export async function writeFileFromPieces(
+export async function writeFileFromChunks(
   file: string,
-  pieces: Iterable<string>,
+  chunks: Iterable<string>,
 ): Promise<boolean> {
   const temporary = `${file}.${randomBytes(4).toString('hex')}.tmp`
   try {
-    await pipeline(Readable.from(pieces), createWriteStream(temporary))
+    await pipeline(Readable.from(chunks), createWriteStream(temporary))
     const replaced = existsSync(file)
     renameSync(temporary, file)
     return replaced

@@ -1,7 +1,7 @@
 /** Tests the row history, and that enabling it has no other observable effect. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -16,7 +16,7 @@ insert into parts (item) values (1), (1), (2)`
 let database: EmbeddedDatabase
 let withoutHistory: TestDatabaseScheduler
 let withHistory: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 let orderSession: DbSession
 
 beforeAll(async () => {
@@ -39,7 +39,7 @@ const takeChanges = () =>
   })
 
 test('includes the initial rows in the table shapes', () => {
-  expect(state.shapes.map(({ table, key, rows }) => ({ table, key, rows }))).toEqual([
+  expect(state.tableDefinitions.map(({ table, key, rows }) => ({ table, key, rows }))).toEqual([
     {
       table: 'items',
       key: [0],
@@ -253,8 +253,8 @@ function recordResponses(scheduler: TestDatabaseScheduler, seed: number) {
   port.exec = (length) => {
     const size = exec.call(port, length)
     for (let at = 0; at < size; ) {
-      const end = at + 1 + port.answer.readInt32BE(at + 1)
-      const response = port.answer.toString('latin1', at, end)
+      const end = at + 1 + port.responseBuffer.readInt32BE(at + 1)
+      const response = port.responseBuffer.toString('latin1', at, end)
       // A plan lists the triggers that ran, and the actor removes those lines.
       const isHistory = /^N.*HIST|Trigger orrery_|"Triggers":/s.test(response)
       if (!isHistory) responses.push(response)

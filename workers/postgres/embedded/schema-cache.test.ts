@@ -1,6 +1,6 @@
 /** The table lists that are cached with a snapshot give the same results as new lists. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { type CachedTableList, copyFinalTables, listTablesForCopy } from '../copy-tables.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
@@ -14,7 +14,7 @@ const session = new DbSession('order', 'order')
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 let listed: CachedTableList
 
 beforeAll(async () => {
@@ -30,7 +30,7 @@ const names = new Set(['orders', 'notes', 'goods', 'bills'])
 
 /** Reads the tables and asserts that the cached and uncached lists give the same copies. */
 function readTables() {
-  const { tables, shapes } = scheduler.actor.finalTables()
+  const { tables, tableDefinitions } = scheduler.actor.finalTables()
   const copyTables = (cachedList?: CachedTableList) =>
     copyFinalTables(database, owners, names, cachedList).map(({ rows, ...metadata }) => [
       metadata,
@@ -38,7 +38,7 @@ function readTables() {
     ])
   const [withList, without] = [copyTables(listed), copyTables()]
   expect(withList).toEqual(without)
-  return { tables: { ...tables.order }, shapes, copies: without }
+  return { tables: { ...tables.order }, shapes: tableDefinitions, copies: without }
 }
 
 describe('reads the final tables after a schema change', () => {
@@ -61,7 +61,7 @@ describe('reads the final tables after a schema change', () => {
     // Compare with an actor that has no cached list.
     const uncached = new TestDatabaseScheduler(database)
     expect({ ...uncached.actor.finalTables().tables.order }).toEqual(changed.tables)
-    expect(uncached.actor.finalTables().shapes).toEqual(changed.shapes)
+    expect(uncached.actor.finalTables().tableDefinitions).toEqual(changed.shapes)
   })
 })
 

@@ -8,8 +8,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { imageBootstrapSql } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { PgMessageWriter } from '../../../app/postgres/wire/message-writer.ts'
+import { buildPostgresImage } from './build-startup-image.ts'
 import type { EmbeddedDatabase } from './database.ts'
-import { buildImage } from './image.ts'
 import type { EmscriptenFileNode } from './pglite-types.ts'
 
 /**
@@ -18,18 +18,18 @@ import type { EmscriptenFileNode } from './pglite-types.ts'
 export async function loadTestPostgresImage(): Promise<Uint8Array> {
   const hash = createHash('sha256').update(imageBootstrapSql)
   for (const name of [
-    'image.ts',
+    'build-startup-image.ts',
     'image-format.ts',
     'pglite-module.ts',
-    'data-directory.ts',
-    'file-tracking.ts',
+    'unpack-data-directory.ts',
+    'track-file-changes.ts',
     'deterministic-env.ts',
   ]) {
     hash.update(readFileSync(new URL(name, import.meta.url)))
   }
   const file = path.join(os.tmpdir(), `orrery-image-${hash.digest('hex').slice(0, 16)}`)
   if (!existsSync(file)) {
-    const image = await buildImage()
+    const image = await buildPostgresImage()
     writeFileSync(`${file}-${process.pid}`, image)
     renameSync(`${file}-${process.pid}`, file)
   }
@@ -40,7 +40,7 @@ export async function loadTestPostgresImage(): Promise<Uint8Array> {
 export function queryRawBytes({ port }: EmbeddedDatabase, sql: string): Uint8Array {
   const wire = new PgMessageWriter(port)
   wire.query(sql)
-  return port.answer.subarray(0, wire.send())
+  return port.responseBuffer.subarray(0, wire.send())
 }
 
 /** Sends a query and returns the printable parts of the response. */

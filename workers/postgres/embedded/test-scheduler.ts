@@ -1,8 +1,8 @@
 import {
-  DatabaseActor,
-  type DatabaseActorOptions,
-  type DatabaseActorState,
-} from '../../../app/postgres/embedded/actor.ts'
+  EmbeddedDatabaseActor,
+  type EmbeddedDatabaseActorOptions,
+  type EmbeddedDatabaseActorState,
+} from '../../../app/postgres/embedded/simulated-database.ts'
 import {
   type CommittedRowChange,
   type DatabaseActorHost,
@@ -12,7 +12,7 @@ import {
   DbSession,
   DbTransaction,
 } from '../../../app/postgres/session-types.ts'
-import { encodeParams } from '../../../app/postgres/wire/encode-params.ts'
+import { encodeSqlParams } from '../../../app/postgres/wire/encode-params.ts'
 import type { EmbeddedDatabase } from './database.ts'
 
 /** A job that records when it was executed and whether it received a response. */
@@ -26,22 +26,22 @@ const formatMs = (us: number): string => (us / 1000).toFixed(1)
 
 /** A minimal engine for actor tests, which runs an array of events in virtual time. */
 export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob> {
-  readonly actor: DatabaseActor<TestDatabaseJob>
+  readonly actor: EmbeddedDatabaseActor<TestDatabaseJob>
   /** One line per executed job, with its time, instance, statement, outcome, and cost. */
   readonly executions: string[] = []
   readonly changes: CommittedRowChange[] = []
   /** The factor by which all costs are multiplied, as under a `slow` fault. */
-  slowness = 1
+  slowdownFactor = 1
   readonly timers: DatabaseTimeoutHost<TestDatabaseJob> = {
     expireAfter: (us, job) => this.#schedule(this.#nowUs + us, () => this.actor.expire(job)),
-    slownessOf: () => this.slowness,
+    getSlowdownFactor: () => this.slowdownFactor,
     createRollback: (job) => ({ ...job, control: 'gone', sql: '', transaction: null }),
   }
   #nowUs = 0
   #events: { atUs: number; act: () => void }[] = []
 
-  constructor(database: EmbeddedDatabase, options: Partial<DatabaseActorOptions> = {}) {
-    this.actor = new DatabaseActor(database.port, this, {
+  constructor(database: EmbeddedDatabase, options: Partial<EmbeddedDatabaseActorOptions> = {}) {
+    this.actor = new EmbeddedDatabaseActor(database.port, this, {
       dates: Date,
       isShared: false,
       history: false,
@@ -53,7 +53,10 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   }
 
   /** Applies the migrations and takes the snapshot from which runs start. */
-  prepare(database: EmbeddedDatabase, migrations: Record<string, string>): DatabaseActorState {
+  prepare(
+    database: EmbeddedDatabase,
+    migrations: Record<string, string>,
+  ): EmbeddedDatabaseActorState {
     this.actor.createRoles()
     for (const [service, sql] of Object.entries(migrations)) {
       const job = this.send(0, new DbSession(service, service), sql, [], { control: 'migrate' })
@@ -68,7 +71,7 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   }
 
   /** Restores the state that {@link prepare} captured. */
-  restart(database: EmbeddedDatabase, state: DatabaseActorState, seed = 1): void {
+  restart(database: EmbeddedDatabase, state: EmbeddedDatabaseActorState, seed = 1): void {
     if (!database.restore()) throw new Error('the database could not be restored')
     database.reseed(seed)
     this.actor.reset(state)
@@ -76,7 +79,7 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
     this.changes.length = 0
     this.#events = []
     this.#nowUs = 0
-    this.slowness = 1
+    this.slowdownFactor = 1
   }
 
   /** Schedules a job to arrive at `atMs`. */
@@ -87,7 +90,7 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
     params: unknown = [],
     options: { control?: DatabaseJobKind; transaction?: DbTransaction; line?: number } = {},
   ): TestDatabaseJob {
-    const encoded = encodeParams(params)
+    const encoded = encodeSqlParams(params)
     if (!encoded.ok) throw new Error(encoded.message)
     const job: TestDatabaseJob = {
       session,
@@ -168,10 +171,12 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   }
 
   finishAfter(costUs: number, job: TestDatabaseJob): void {
-    this.#schedule(this.#nowUs + Math.round(costUs * this.slowness), () => this.actor.finished(job))
+    this.#schedule(this.#nowUs + Math.round(costUs * this.slowdownFactor), () =>
+      this.actor.finished(job),
+    )
   }
 
-  answer(job: TestDatabaseJob): void {
+  respond(job: TestDatabaseJob): void {
     if (job.isAnswered) throw new Error('a job was completed twice')
     job.isAnswered = true
   }

@@ -1,7 +1,7 @@
 /** Tests the warnings that result from the embedded database's single connection. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { DatabaseActorState } from '../../../app/postgres/embedded/actor.ts'
-import { createOpenTransactionWarning } from '../../../app/postgres/embedded/warnings.ts'
+import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
+import { createOpenTransactionWarning } from '../../../app/postgres/embedded/single-connection-warnings.ts'
 import { DbSession, type DbTransaction } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -9,7 +9,7 @@ import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: DatabaseActorState
+let state: EmbeddedDatabaseActorState
 const session = new DbSession('order', 'order')
 
 beforeAll(async () => {
@@ -30,7 +30,7 @@ const buy = (line: number, atMs: number, untilMs: number) =>
   ])
 const collectWarnings = () => {
   scheduler.run()
-  return scheduler.actor.remarks(5_000_000).map(({ line, message }) => `${line}: ${message}`)
+  return scheduler.actor.getWarnings(5_000_000).map(({ line, message }) => `${line}: ${message}`)
 }
 
 test('reports queued transactions by line, with the longest wait', () => {

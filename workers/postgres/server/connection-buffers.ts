@@ -1,5 +1,5 @@
-import type { ConnectionPort } from '../../../app/postgres/server/port.ts'
-import { WireBuffers } from '../embedded/wire-buffers.ts'
+import type { PgConnectionTransport } from '../../../app/postgres/server/server-interface.ts'
+import { PgWireBuffers } from '../embedded/wire-buffers.ts'
 
 const initialBufferBytes = 1 << 14
 
@@ -12,7 +12,7 @@ export interface ServerConnectionId {
 type Send = (bytes: Uint8Array, timeUs: number | null) => number
 
 /** The simulation's side of a server connection. `exec` passes each request to `send`. */
-export class ServerConnectionBuffers extends WireBuffers implements ConnectionPort {
+export class ServerConnectionBuffers extends PgWireBuffers implements PgConnectionTransport {
   readonly waitedUs = 0
   connected: ServerConnectionId
   /** The reason the server terminated, or null while it is running. */
@@ -31,20 +31,20 @@ export class ServerConnectionBuffers extends WireBuffers implements ConnectionPo
     return this.connected.process
   }
 
-  get answered(): number {
-    return this.answer.length
+  get responseLength(): number {
+    return this.responseBuffer.length
   }
 
   /** Stores a response. */
   setResponse(bytes: Uint8Array): void {
-    this.answer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+    this.responseBuffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   }
 
   exec(length: number): number {
     const timeUs = this.#timeUs
     this.#timeUs = null
     try {
-      return this.#send(this.out.slice(0, length), timeUs)
+      return this.#send(this.requestBuffer.slice(0, length), timeUs)
     } catch (error) {
       this.ended = (error as Error).message
       throw error

@@ -3,21 +3,24 @@
  * between runs.
  */
 
-import type { ConnectionPort, PostgresServerPort } from '../../../app/postgres/server/port.ts'
+import type {
+  PgConnectionTransport,
+  PostgresServerControl,
+} from '../../../app/postgres/server/server-interface.ts'
 import { getServiceLogin } from '../../../app/postgres/sql/roles.ts'
 import { type DatabaseTenants, maintenanceRoleName } from './accounts.ts'
-import { rewriteMessagesForVirtualTime } from './clock.ts'
 import { encodeSimpleQuery } from './connection.ts'
 import { ServerConnectionBuffers, type ServerConnectionId } from './connection-buffers.ts'
 import type { PostgresLaunchOptions } from './launch.ts'
 import {
-  type ConnectionResponse,
   nextRandomUint32,
+  type PgConnectionResponse,
   resetSessionMessages,
 } from './lockstep-connections.ts'
-import type { ServerOperation } from './operation-log.ts'
+import type { PgServerOperation } from './operation-log.ts'
 import { backUpTableRows, readDdlChangeCount, tryExecuteSqlScript } from './reset-tables.ts'
-import { ServerEnded, SyncPostgresServerClient } from './sync-client.ts'
+import { PostgresServerEndedError, SyncPostgresServerClient } from './sync-client.ts'
+import { rewriteMessagesForVirtualTime } from './virtual-clock.ts'
 
 export interface ServerDatabaseOptions {
   readonly tenants: DatabaseTenants
@@ -35,16 +38,16 @@ interface Login extends ServerConnectionId {
 }
 
 /** Every method is synchronous: the calling thread blocks while the server thread works. */
-export class ServerDatabase implements PostgresServerPort {
+export class ServerDatabase implements PostgresServerControl {
   readonly isRepeatable = process.platform !== 'win32'
   readonly connections: number
   /** The maintenance connection, whose `exec` returns the response synchronously. */
   readonly port: ServerConnectionBuffers
   /** Called with every operation of a run. */
-  watch: ((what: ServerOperation) => void) | null = null
+  watch: ((what: PgServerOperation) => void) | null = null
   readonly tenants: DatabaseTenants
   /** The operations that came before {@link snapshot}. */
-  readonly setup: ServerOperation[] = []
+  readonly setup: PgServerOperation[] = []
   readonly #thread: SyncPostgresServerClient
   readonly #isExact: boolean
   /** All connections, and those that the run has not opened or has closed. */
@@ -54,7 +57,7 @@ export class ServerDatabase implements PostgresServerPort {
   readonly #queryPorts = new Map<string, ServerConnectionBuffers>()
   /** The run's connections, in the order in which it opened them. */
   #runConnections: ServerConnectionBuffers[] = []
-  #settled: ConnectionResponse[] = []
+  #settled: PgConnectionResponse[] = []
   #isPrepared = false
   #isUsed = false
   /** The SQL that restores the initial rows, or null if that requires a new server. */
@@ -63,7 +66,7 @@ export class ServerDatabase implements PostgresServerPort {
   #isDirty = false
   #seed = 0
 
-  /** Starts an empty server. Throws {@link ServerEnded} if it does not start. */
+  /** Starts an empty server. Throws {@link PostgresServerEndedError} if it does not start. */
   constructor(
     program: URL,
     launchOptions: PostgresLaunchOptions,
@@ -123,13 +126,13 @@ export class ServerDatabase implements PostgresServerPort {
   }
 
   /** Repeats an operation that was recorded on another server. */
-  repeat(operation: ServerOperation): void {
-    if (operation.what === 'open') this.open(operation.service, operation.sql)
-    else if (operation.what === 'rest') this.rest()
+  repeat(operation: PgServerOperation): void {
+    if (operation.kind === 'open') this.open(operation.service, operation.sql)
+    else if (operation.kind === 'rest') this.resetSessions()
     else {
       const line = this.#runConnections[operation.line]!
-      if (operation.what === 'leave') this.leave(line)
-      else if (operation.what === 'cancel') this.cancel(line)
+      if (operation.kind === 'leave') this.leave(line)
+      else if (operation.kind === 'cancel') this.cancel(line)
       else this.send(line, operation.bytes, operation.timeUs)
     }
     this.settle()
@@ -158,13 +161,13 @@ export class ServerDatabase implements PostgresServerPort {
         })
         if (settled.length === 0) settled.push(...this.#thread.call('cancel', line))
         port.setResponse(settled[0]!.bytes)
-        return port.answered
+        return port.responseLength
       },
     )
     return port
   }
 
-  #record(operation: ServerOperation): void {
+  #record(operation: PgServerOperation): void {
     if (!this.#isPrepared) this.setup.push(operation)
     this.watch?.(operation)
   }
@@ -188,15 +191,15 @@ export class ServerDatabase implements PostgresServerPort {
       // The refill fails if a service has revoked its own privileges or added a rejecting trigger.
       return this.#refillSql === null || tryExecuteSqlScript(this.port, this.#refillSql) === null
     } catch (error) {
-      if (error instanceof ServerEnded) return false
+      if (error instanceof PostgresServerEndedError) return false
       throw error
     }
   }
 
   // The following methods implement the operations of a run.
 
-  open(service: string, sql: string): ConnectionPort {
-    this.#record({ what: 'open', service, sql })
+  open(service: string, sql: string): PgConnectionTransport {
+    this.#record({ kind: 'open', service, sql })
     const index = this.#runConnections.length
     const connected = this.#takeConnection(getServiceLogin(service))
     const { line } = connected
@@ -223,9 +226,9 @@ export class ServerDatabase implements PostgresServerPort {
   }
 
   /** Sends a request on a connection at a virtual time. */
-  send(line: ConnectionPort, bytes: Uint8Array, timeUs: number | null): void {
+  send(line: PgConnectionTransport, bytes: Uint8Array, timeUs: number | null): void {
     const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
-    this.#record({ what: 'send', line: index, bytes, timeUs })
+    this.#record({ kind: 'send', line: index, bytes, timeUs })
     this.#step(
       this.#runConnections[index]!.connected.line,
       rewriteMessagesForVirtualTime(bytes),
@@ -233,15 +236,15 @@ export class ServerDatabase implements PostgresServerPort {
     )
   }
 
-  leave(line: ConnectionPort): void {
+  leave(line: PgConnectionTransport): void {
     const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
-    this.#record({ what: 'leave', line: index })
+    this.#record({ kind: 'leave', line: index })
     const { connected } = this.#runConnections[index]!
     this.#step(connected.line, resetSessionMessages, null)
     this.#free.push(this.#connected.find((login) => login.line === connected.line)!)
   }
 
-  settle(): readonly ConnectionPort[] {
+  settle(): readonly PgConnectionTransport[] {
     const settled = this.#settled
     this.#settled = []
     return settled.flatMap(({ line, bytes }) => {
@@ -252,25 +255,25 @@ export class ServerDatabase implements PostgresServerPort {
     })
   }
 
-  cancel(line: ConnectionPort): void {
+  cancel(line: PgConnectionTransport): void {
     const index = this.#runConnections.indexOf(line as ServerConnectionBuffers)
-    this.#record({ what: 'cancel', line: index })
+    this.#record({ kind: 'cancel', line: index })
     this.#settled.push(...this.#thread.call('cancel', this.#runConnections[index]!.connected.line))
   }
 
-  blockersOf(line: ConnectionPort): readonly ConnectionPort[] {
+  blockersOf(line: PgConnectionTransport): readonly PgConnectionTransport[] {
     const { connected } = line as ServerConnectionBuffers
     const blockers = this.#thread.call('blockersOf', connected.line)
     return this.#runConnections.filter((candidate) => blockers.includes(candidate.connected.line))
   }
 
-  rest(): void {
+  resetSessions(): void {
     // After a run, this call only releases locks, so it is not part of the run's log.
-    if (!this.#isPrepared) this.setup.push({ what: 'rest' })
+    if (!this.#isPrepared) this.setup.push({ kind: 'rest' })
     this.#thread.call('rest')
   }
 
-  spoil(): void {
+  markDirty(): void {
     this.#isDirty = true
   }
 

@@ -3,25 +3,25 @@ import type { DatabaseTenants } from './accounts.ts'
 import type { PostgresLaunchOptions } from './launch.ts'
 
 /** One operation. `line` is the index of a connection in the order in which the run opened them. */
-export type ServerOperation =
-  | { readonly what: 'open'; readonly service: string; readonly sql: string }
-  | { readonly what: 'rest' }
-  | { readonly what: 'leave'; readonly line: number }
-  | { readonly what: 'cancel'; readonly line: number }
+export type PgServerOperation =
+  | { readonly kind: 'open'; readonly service: string; readonly sql: string }
+  | { readonly kind: 'rest' }
+  | { readonly kind: 'leave'; readonly line: number }
+  | { readonly kind: 'cancel'; readonly line: number }
   | {
-      readonly what: 'send'
+      readonly kind: 'send'
       readonly line: number
       readonly bytes: Uint8Array
       readonly timeUs: number | null
     }
 
 /** The contents of a finished log. */
-export interface ServerOperationLogData {
+export interface PgServerOperationLogData {
   /** The trace row of each operation, in ascending order. */
   readonly events: readonly number[]
-  readonly operations: readonly ServerOperation[]
+  readonly operations: readonly PgServerOperation[]
   /** The first event omitted because the log was full, or Infinity if the log is complete. */
-  readonly cutAt: number
+  readonly firstOmittedEvent: number
   /** The approximate memory usage. */
   readonly bytes: number
 }
@@ -30,13 +30,13 @@ export interface ServerOperationLogData {
  * The initial state and the operations of a run, from which its server can be reproduced at any
  * event.
  */
-export interface ServerRunRecording {
-  readonly place: PostgresLaunchOptions
+export interface PgServerRunRecording {
+  readonly launchOptions: PostgresLaunchOptions
   readonly tenants: DatabaseTenants
   /** The operations that applied the migrations before the first run. */
-  readonly setup: readonly ServerOperation[]
+  readonly setup: readonly PgServerOperation[]
   readonly seed: number
-  readonly log: ServerOperationLogData
+  readonly log: PgServerOperationLogData
 }
 
 /** Recording stops when the log reaches this size. */
@@ -46,33 +46,33 @@ const maxBytes = 64 << 20
 const overheadBytes = 100
 
 /** Collects operations during a run. */
-export class ServerOperationLog {
+export class PgServerOperationLog {
   readonly #events: number[] = []
-  readonly #operations: ServerOperation[] = []
+  readonly #operations: PgServerOperation[] = []
   #bytes = 0
   #cutAt = Number.POSITIVE_INFINITY
 
-  add(event: number, operation: ServerOperation): void {
-    this.#bytes += overheadBytes + (operation.what === 'send' ? operation.bytes.length : 0)
+  add(event: number, operation: PgServerOperation): void {
+    this.#bytes += overheadBytes + (operation.kind === 'send' ? operation.bytes.length : 0)
     if (this.#bytes > maxBytes) this.#cutAt = Math.min(this.#cutAt, event)
     if (event >= this.#cutAt) return
     this.#events.push(event)
     this.#operations.push(operation)
   }
 
-  data(): ServerOperationLogData {
+  data(): PgServerOperationLogData {
     return {
       events: this.#events,
       operations: this.#operations,
-      cutAt: this.#cutAt,
+      firstOmittedEvent: this.#cutAt,
       bytes: this.#bytes,
     }
   }
 }
 
 /** What another server needs in order to reproduce a database of a finished run. */
-export interface RecordedServer {
+export interface RecordedPgServerDatabase {
   readonly services: readonly string[]
   readonly isShared: boolean
-  readonly story: ServerRunRecording
+  readonly recording: PgServerRunRecording
 }

@@ -1,17 +1,18 @@
 /** Computes the sizes, positions, and cost of a candidate layout. */
+
+import { countReplicaChipsPerRow, layoutPenalties, mapDimensionsPx } from './constants.ts'
+import { type LayoutColumnEntry, type LayoutLayers, scoreLayerOrder } from './crossing-reduction.ts'
+import type { LayoutNode, MapLayoutGraph } from './graph.ts'
+import { addLayoutPositionPenalties } from './layout-penalties.ts'
 import type {
-  CardExtraRows,
   LayoutBandHeights,
   LayoutPenaltyCounts,
   LayoutSlotBox,
+  MapCardExtraRows,
   PlacedLayoutLayer,
-} from './boxes.ts'
-import { countReplicaChipsPerRow, layoutPenalties, mapDimensionsPx } from './constants.ts'
-import { addPositionPenalties } from './cost.ts'
-import { type LayoutColumnEntry, type LayoutLayers, scoreLayerOrder } from './crossing-reduction.ts'
-import type { LayoutNode, MapLayoutGraph } from './graph.ts'
+} from './slot-box-types.ts'
 import type { MapViewportSize } from './topology.ts'
-import { assignVerticalPositions, getGapBelowSlot } from './vertical-positions.ts'
+import { assignVerticalPositions, getGapBelowLayoutSlot } from './vertical-positions.ts'
 
 /** A candidate layout with positioned cards. */
 export interface MapLayoutCandidate {
@@ -28,41 +29,41 @@ export interface MapLayoutCandidate {
 const penaltyNames = Object.keys(layoutPenalties) as (keyof LayoutPenaltyCounts)[]
 
 /** Returns the width that a load's name needs. */
-export const getLoadCardWidth = ({ party }: LayoutNode): number =>
-  Math.max(76, Math.round(party.name.length * 6.9 + 18))
+export const getLoadGeneratorCardWidth = ({ mapNode }: LayoutNode): number =>
+  Math.max(76, Math.round(mapNode.name.length * 6.9 + 18))
 /** Returns the total width of the loads attached to a card. */
-export const getAttachedLoadsWidth = ({ attachedLoads: loads }: LayoutNode): number =>
-  loads.reduce((sum, load) => sum + getLoadCardWidth(load) + 8, -8)
+export const getAttachedLoadGeneratorsWidth = ({ attachedLoads: loads }: LayoutNode): number =>
+  loads.reduce((sum, load) => sum + getLoadGeneratorCardWidth(load) + 8, -8)
 
 /** Returns the minimum and maximum widths. */
 function getWidthRange({ node }: LayoutColumnEntry): readonly [number, number] {
   if (node === null) return [0, 0]
-  const { party } = node
-  if (party.kind === 'load') return [getLoadCardWidth(node), 130]
-  if (party.kind === 'queue' && party.topics === undefined) {
+  const { mapNode } = node
+  if (mapNode.kind === 'load') return [getLoadGeneratorCardWidth(node), 130]
+  if (mapNode.kind === 'queue' && mapNode.topics === undefined) {
     const queueWidth = Math.max(
       mapDimensionsPx.queue,
-      party.size?.w ?? 0,
-      Math.round(party.name.length * 6.3 + 12),
+      mapNode.size?.w ?? 0,
+      Math.round(mapNode.name.length * 6.3 + 12),
     )
     return [queueWidth, queueWidth]
   }
   const name = Math.max(
     mapDimensionsPx.card,
-    Math.min(200, Math.round(party.name.length * 7.6 + 76)),
+    Math.min(200, Math.round(mapNode.name.length * 7.6 + 76)),
   )
-  const loads = getAttachedLoadsWidth(node) + (node.stacked > 1 ? mapDimensionsPx.rail : 0)
+  const loads = getAttachedLoadGeneratorsWidth(node) + (node.stacked > 1 ? mapDimensionsPx.rail : 0)
   return [Math.max(name, loads), Math.max(mapDimensionsPx.widest, loads)]
 }
 
 /** Returns the height without any optional lines. */
 function getMinHeight({ node }: LayoutColumnEntry, width: number): number {
   if (node === null) return mapDimensionsPx.slot
-  const { party, attachedLoads: loads, chips, stacked } = node
-  if (party.kind === 'load') return mapDimensionsPx.load
-  if (party.topics !== undefined)
-    return mapDimensionsPx.head + mapDimensionsPx.line * Math.min(3, party.topics.length)
-  if (party.kind === 'queue') return party.size?.h ?? mapDimensionsPx.queueHigh
+  const { mapNode, attachedLoads: loads, chips, stacked } = node
+  if (mapNode.kind === 'load') return mapDimensionsPx.load
+  if (mapNode.topics !== undefined)
+    return mapDimensionsPx.head + mapDimensionsPx.line * Math.min(3, mapNode.topics.length)
+  if (mapNode.kind === 'queue') return mapNode.size?.h ?? mapDimensionsPx.queueHigh
   const lead = loads.length > 0 ? mapDimensionsPx.load + mapDimensionsPx.drop : 0
   const rows =
     chips > 0 ? Math.ceil(chips / countReplicaChipsPerRow(width)) * mapDimensionsPx.chipRow + 6 : 0
@@ -72,9 +73,9 @@ function getMinHeight({ node }: LayoutColumnEntry, width: number): number {
 }
 
 /** Returns the optional detail lines and database rows that a card can use. */
-function getPreferredRows({ node }: LayoutColumnEntry): CardExtraRows {
+function getPreferredRows({ node }: LayoutColumnEntry): MapCardExtraRows {
   if (node === null) return { lines: 0, disk: 0 }
-  const { topics, kind, lines = 0, disk = 0 } = node.party
+  const { topics, kind, lines = 0, disk = 0 } = node.mapNode
   if (topics !== undefined) return { lines: topics.length - 3, disk: 0 }
   return kind === 'service' || kind === 'disk' ? { lines, disk } : { lines: 0, disk: 0 }
 }
@@ -83,7 +84,7 @@ function getPreferredRows({ node }: LayoutColumnEntry): CardExtraRows {
  * Returns whether there is a single card on each side of the wrap, so that a vertical line can
  * replace a curve around the edge.
  */
-export const canWrapVertically = (layers: LayoutLayers, columns: number): boolean =>
+export const canWrapLayoutWithVerticalEdge = (layers: LayoutLayers, columns: number): boolean =>
   [layers[columns - 1], layers[columns]].every(
     (layer) => layer?.length === 1 && layer[0]!.node?.stacked === 1,
   )
@@ -121,9 +122,9 @@ export function positionLayoutCards(
     for (const penalty of penaltyNames) cost += layoutPenalties[penalty] * penalties[penalty]
     return cost
   }
-  const { crossings, apart } = scoreLayerOrder(layers)
+  const { crossings, separationPenalty } = scoreLayerOrder(layers)
   penalties.crossing = crossings
-  penalties.apart = apart
+  penalties.apart = separationPenalty
   penalties.turn = layers.length > columns ? 1 : 0
   if (getCost() >= limit) return undefined
   const placedLayers = assignLayersToBands(layers, columns)
@@ -132,7 +133,7 @@ export function positionLayoutCards(
   const boxes = createBoxes(placedLayers, columnLayout, heights, penalties, maxSpareRows)
   if (getCost() >= limit) return undefined
   assignVerticalPositions(placedLayers, boxes, heights)
-  addPositionPenalties(graph, layers, boxes, penalties)
+  addLayoutPositionPenalties(graph, layers, boxes, penalties)
   const cost = getCost()
   return cost >= limit ? undefined : { graph, layers, columns, boxes, penalties, cost, stage }
 }
@@ -151,7 +152,7 @@ function layOutColumns(
   stage: MapViewportSize,
   penalties: LayoutPenaltyCounts,
 ): ColumnLayout {
-  const hasCurvedWrap = layers.length > columns && !canWrapVertically(layers, columns)
+  const hasCurvedWrap = layers.length > columns && !canWrapLayoutWithVerticalEdge(layers, columns)
   const isRailed = layers
     .flat()
     .some(({ node }) => node !== null && (node.stacked > 1 || node.mesh))
@@ -207,7 +208,7 @@ const getMinLayerHeight = (
     (sum, item, i) =>
       sum +
       getMinHeight(item, getSlotWidth(item, columnLayout, column)) +
-      getGapBelowSlot(items, i),
+      getGapBelowLayoutSlot(items, i),
     0,
   )
 
@@ -260,7 +261,7 @@ function createBoxes(
       penalties.lostLine += preferred.lines - gain.lines
       penalties.lostRow += Math.max(0, preferred.disk - gain.disk)
       const w = getSlotWidth(item, columnLayout, column)
-      if (item.node?.party.kind === 'service') penalties.narrow += Math.max(0, 210 - w)
+      if (item.node?.mapNode.kind === 'service') penalties.narrow += Math.max(0, 210 - w)
       const rim = gain.disk > 0 ? mapDimensionsPx.rim : gain.lines > 0 ? 4 : 0
       const extraHeight = mapDimensionsPx.line * (gain.lines + gain.disk) + rim
       boxes.set(item, {
@@ -270,11 +271,11 @@ function createBoxes(
         right: left + room,
         w,
         h: getMinHeight(item, w) + extraHeight * (item.node?.stacked ?? 1),
-        lead:
+        topPadding:
           (item.node?.attachedLoads.length ?? 0) > 0
             ? mapDimensionsPx.load + mapDimensionsPx.drop
             : 0,
-        each: mapDimensionsPx.head + extraHeight,
+        cardHeight: mapDimensionsPx.head + extraHeight,
         gain,
         band,
       })
@@ -288,9 +289,9 @@ function distributeRows(
   items: readonly LayoutColumnEntry[],
   room: number,
   maxSpareRows: number,
-): Map<LayoutColumnEntry, CardExtraRows> {
+): Map<LayoutColumnEntry, MapCardExtraRows> {
   const gains = new Map(
-    items.map((item): [LayoutColumnEntry, CardExtraRows] => [item, { lines: 0, disk: 0 }]),
+    items.map((item): [LayoutColumnEntry, MapCardExtraRows] => [item, { lines: 0, disk: 0 }]),
   )
   let rest = room
   for (let round = 0; round < 12; round++) {
@@ -315,7 +316,7 @@ function distributeRows(
   }
   for (let round = 0; round < maxSpareRows; round++) {
     for (const [{ node }, gain] of gains) {
-      const { disk = 0, spare = 0 } = node?.party ?? {}
+      const { disk = 0, spare = 0 } = node?.mapNode ?? {}
       const neededPx = (node?.stacked ?? 1) * mapDimensionsPx.line
       if (gain.disk < disk || gain.disk >= disk + spare || rest < neededPx) continue
       rest -= neededPx

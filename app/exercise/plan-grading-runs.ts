@@ -1,0 +1,50 @@
+/**
+ * Plans the runs that a submission must pass: the exercise's scenario on several seeds, and then
+ * its trials.
+ */
+import type { Exercise, Fault, LabSpec, Trial } from '../sdk/orrery.d.ts'
+
+/** A group of runs that differ only in their seed or crash point. */
+export interface PlannedGradingTrial {
+  readonly scenario: string
+  readonly knobs: Readonly<Record<string, number | string>>
+  /** Faults in addition to those of the scenario. */
+  readonly faults: readonly Fault[]
+  /** The first of `seeds` consecutive seeds. */
+  readonly seed: number
+  readonly seeds: number
+  /**
+   * Replaces the scenario's faults with crashes at SDK calls, a sample of what a sweep tries with
+   * `crashes: 'calls'`. Grading does not use the complete set of crash points, because that would
+   * change the verdicts of released exercises.
+   */
+  readonly crashPoints: boolean
+}
+
+/**
+ * Returns whether an exercise predates trials. Such an exercise is still graded by one run and its
+ * own check, because its solution may not have been tested on anything else.
+ */
+export const isSingleRunExercise = ({ trials, suspends, wrong }: Exercise): boolean =>
+  trials === undefined && suspends === undefined && wrong === undefined
+
+/** Returns the trials of an exercise in grading order. */
+export function planGradingTrials(
+  spec: LabSpec,
+  exercise: Exercise,
+  ownSeeds?: number,
+): PlannedGradingTrial[] {
+  const defaultSeeds = isSingleRunExercise(exercise) ? 1 : 5
+  return [{ seeds: ownSeeds }, ...(exercise.trials ?? [])].map((trial: Trial) => {
+    const { scenario = exercise.scenario, faults = [], crashPoints = false } = trial
+    return {
+      scenario,
+      faults,
+      crashPoints,
+      knobs: { ...exercise.knobs, ...trial.knobs },
+      seed: exercise.seed ?? spec.scenarios[scenario]?.seed ?? 1,
+      // Crash points already multiply the number of runs, so they default to one seed.
+      seeds: trial.seeds ?? (crashPoints ? 1 : defaultSeeds),
+    }
+  })
+}

@@ -1,0 +1,113 @@
+/**
+ * Warns when the single connection made a run behave differently than it would on a real server.
+ */
+
+import type { RunWarning } from '../../protocol/run-types.ts'
+import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
+import type { DatabaseJob, DbTransaction } from '../session-types.ts'
+
+/** Shorter waits are ordinary database latency and are not reported. */
+const longWaitUs = 10_000
+/** A transaction that has been open this long at the end of a run is considered stuck. */
+const longOpenUs = 1_000_000
+
+/** Statistics for the transactions that were opened at one source line and had to wait. */
+interface WaitStats {
+  readonly service: string
+  readonly line: number
+  count: number
+  longestUs: number
+}
+
+/** Observes the transactions of one database and collects warnings for the end of the run. */
+export class EmbeddedDatabaseWarningCollector {
+  readonly #arrivedUs = new Map<DbTransaction, number>()
+  readonly #waits = new Map<string, WaitStats>()
+  readonly #listening = new Map<string, RunWarning>()
+  readonly #warnings = new Map<string, RunWarning>()
+  #openedUs = 0
+
+  /** Records when a transaction's BEGIN reached the database. */
+  arrived(transaction: DbTransaction, nowUs: number): void {
+    this.#arrivedUs.set(transaction, nowUs)
+  }
+
+  /** Records that a transaction has acquired the connection. */
+  recordTransactionStart(transaction: DbTransaction, nowUs: number): void {
+    const waitedUs = nowUs - (this.#arrivedUs.get(transaction) ?? nowUs)
+    this.#arrivedUs.delete(transaction)
+    this.#openedUs = nowUs
+    transaction.queuedUs = waitedUs
+    if (waitedUs < longWaitUs) return
+    const { line, session } = transaction
+    const { service } = session
+    const key = `${service} ${line}`
+    const waits = this.#waits.get(key) ?? { service, line, count: 0, longestUs: 0 }
+    waits.count++
+    waits.longestUs = Math.max(waits.longestUs, waitedUs)
+    this.#waits.set(key, waits)
+  }
+
+  /** Records a warning for a LISTEN statement. */
+  warnAboutListen({ session: { service }, line }: DatabaseJob): void {
+    const advice = 'Use publish and subscribe, or poll for new rows'
+    const message = `Orrery does not deliver notifications to a session that runs LISTEN. ${advice}.`
+    this.#listening.set(`${service} ${line}`, {
+      message,
+      file: `${getServiceOfInstance(service)}.ts`,
+      line,
+      service,
+    })
+  }
+
+  /** Records a warning once for each line. */
+  warn({ session: { service, file }, line }: DatabaseJob, message: string): void {
+    this.#warnings.set(`${file} ${line} ${message}`, { message, file, line, service })
+  }
+
+  /** Returns all warnings. `open` is the transaction that has not ended, if any. */
+  list(open: DbTransaction | null, nowUs: number): RunWarning[] {
+    const warnings = [
+      ...this.#listening.values(),
+      ...[...this.#waits.values()].map(createWaitWarning),
+    ]
+    warnings.push(...this.#warnings.values())
+    const openUs = nowUs - this.#openedUs
+    if (open === null || openUs < longOpenUs) return warnings
+    const waiting = [...this.#arrivedUs.keys()].filter(({ state }) => state === 'waiting').length
+    return [createOpenTransactionWarning(open, openUs, waiting), ...warnings]
+  }
+
+  clear(): void {
+    this.#arrivedUs.clear()
+    this.#waits.clear()
+    this.#listening.clear()
+    this.#warnings.clear()
+  }
+}
+
+function createWaitWarning({ service, line, count, longestUs }: WaitStats): RunWarning {
+  const subject = count === 1 ? 'A transaction' : `${count} transactions`
+  const duration = `${count === 1 ? '' : 'up to '}${Math.round(longestUs / 1000)} ms`
+  const message = `${subject} opened here waited ${duration} for other transactions, because the embedded database runs one transaction at a time. On a PostgreSQL server, they would run concurrently, which can cause lost updates.`
+  return { message, file: `${getServiceOfInstance(service)}.ts`, line, service }
+}
+
+/** Creates the warning for a transaction that was still open when the run ended. */
+export function createOpenTransactionWarning(
+  { session, line }: DbTransaction,
+  openUs: number,
+  waiting: number,
+): RunWarning {
+  const { service, instance } = session
+  const seconds = (openUs / 1e6).toFixed(1)
+  const others =
+    waiting === 0
+      ? ''
+      : ` It was blocking ${waiting} other ${waiting === 1 ? 'transaction' : 'transactions'}.`
+  const advice = session.isDriver
+    ? 'Check that every path sends COMMIT or ROLLBACK before it releases the client.'
+    : 'Check its callback for an await that never finishes.'
+  const message = `The transaction that ${instance} opened here had been open for ${seconds} s when the run ended.${others} ${advice}`
+  return { message, file: `${getServiceOfInstance(service)}.ts`, line, service }
+}

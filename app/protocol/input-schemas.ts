@@ -1,0 +1,156 @@
+/** Schemas that validate input from callers: path-safe names, knobs, seeds, and faults. */
+import { z } from 'zod'
+import { isModuleFile } from '../lab/lab-files.ts'
+import type { FaultKind, FaultOfKind } from '../sdk/fault-kinds.ts'
+import type { Fault, When } from '../sdk/orrery.d.ts'
+
+/** A lab's ID, which is the name of its folder. */
+export const labIdSchema = z.string().regex(/^[a-z0-9](?:[a-z0-9-]{0,62}[a-z0-9])?$/)
+/** A variant's ID, which is either `pattern` or the name of its folder. */
+export const variantIdSchema = labIdSchema
+export const exerciseIdSchema = z.string().min(1).max(100)
+/** The stages of {@link LabProgress} in ascending order. */
+export const labProgressSchema = z.enum(['new', 'opened', 'run', 'passed'])
+/** The user's progress in a lab. */
+export type LabProgress = z.infer<typeof labProgressSchema>
+const serviceFilePattern =
+  /^(?!(?:con|prn|aux|nul|com\d|lpt\d)[.@])[a-z0-9][a-z0-9_-]{0,62}(?:@[a-z0-9_-]+)?\.ts$/i
+/**
+ * The name of a service file, such as `order.ts` or `order@v2.ts`. Folders, leading dots, and
+ * Windows device names are rejected.
+ */
+export const serviceFileNameSchema = z.string().regex(serviceFilePattern)
+/** The name of a service file, or the path of a module such as `lib/retry.ts`. */
+export const codeFileNameSchema = z
+  .string()
+  .refine(
+    (name) => serviceFilePattern.test(name) || isModuleFile(name),
+    'must be a service file such as order.ts or a module such as lib/retry.ts',
+  )
+/**
+ * The text of an edited source file. The 512 kB limit is about 50 times the size of the longest
+ * shipped file.
+ */
+export const sourceTextSchema = z.string().max(512 << 10)
+/** A version of a text file, as `hashText` computes it. */
+export const textHashSchema = z.string().regex(/^[0-9a-f]{16}$/)
+/** The version that an edit started from; null if the file did not exist. */
+export const editBaseHashSchema = textHashSchema.nullable().optional()
+/** A seed, which is an integer from 0 to 2⁵³ − 1. */
+export const seedSchema = z.int().nonnegative()
+/** Knob values by ID. */
+export const knobValuesSchema = z.record(
+  z.string().max(100),
+  z.union([z.number(), z.string().max(200)]),
+)
+
+const name = z.string().min(1).max(100)
+const ms = z.number().nonnegative()
+const nth = z.int().positive()
+const side = z.enum(['before', 'after'])
+const when: z.ZodType<When, When> = z.union([
+  z.strictObject({ atMs: ms }),
+  z.strictObject({ event: nth }),
+  z.strictObject({ side, point: name, nth }),
+  z.strictObject({ side, call: nth }),
+])
+const messageFault = z.strictObject({
+  kind: z.enum(['drop', 'duplicate', 'deliver']),
+  from: name,
+  to: name,
+  nth,
+})
+const faultSchemas = {
+  crash: z.strictObject({
+    kind: z.literal('crash'),
+    target: name,
+    when,
+    restartAfterMs: z.optional(ms),
+    losesDisk: z.optional(z.boolean()),
+  }),
+  restart: z.strictObject({ kind: z.literal('restart'), target: name, atMs: ms }),
+  start: z.strictObject({
+    kind: z.literal('start'),
+    service: name,
+    atMs: ms,
+    version: z.optional(name),
+    place: z.optional(name),
+  }),
+  stop: z.strictObject({
+    kind: z.literal('stop'),
+    target: name,
+    atMs: ms,
+    drainMs: z.optional(ms),
+  }),
+  pause: z.strictObject({ kind: z.literal('pause'), target: name, fromMs: ms, untilMs: ms }),
+  slow: z.strictObject({
+    kind: z.literal('slow'),
+    target: name,
+    factor: z.number().positive(),
+    fromMs: ms,
+    untilMs: ms,
+  }),
+  partition: z.strictObject({
+    kind: z.literal('partition'),
+    a: name,
+    b: name,
+    fromMs: ms,
+    untilMs: ms,
+  }),
+  drop: messageFault,
+  duplicate: messageFault,
+  deliver: messageFault,
+  delay: z.strictObject({ kind: z.literal('delay'), from: name, to: name, nth, byMs: ms }),
+  overtake: z.strictObject({
+    kind: z.literal('overtake'),
+    to: name,
+    nth,
+    by: nth,
+    withinMs: z.optional(ms),
+  }),
+} satisfies { [Kind in FaultKind]: z.ZodType<FaultOfKind<Kind>> }
+// A discriminated union rejects a schema that is listed twice.
+const [firstFaultSchema, ...otherFaultSchemas] = new Set(Object.values(faultSchemas))
+/** The schema of {@link Fault}. */
+export const faultSchema: z.ZodType<Fault, Fault> = z
+  .discriminatedUnion('kind', [firstFaultSchema!, ...otherFaultSchemas])
+  .meta({ title: 'Fault' })
+
+/** The fields that identify a run. They are shared by all requests that start a run or a sweep. */
+export const runRequestFields = {
+  lab: labIdSchema,
+  /** A shipped variant, or `mine` for the user's files on top of `base`. */
+  variant: variantIdSchema,
+  /** The variant that `mine` overrides. Defaults to `pattern`. */
+  base: variantIdSchema.optional(),
+  scenario: name,
+  seed: seedSchema,
+  knobs: knobValuesSchema,
+  /** Faults in addition to those of the scenario. A sweep includes them in every schedule. */
+  faults: z.array(faultSchema).max(1_000).readonly(),
+  /** Omits the scenario's own faults. */
+  withoutScenarioFaults: z.boolean().optional(),
+  /** Service files and modules, saved or unsaved, that override all others. */
+  code: z.record(codeFileNameSchema, sourceTextSchema).optional(),
+  /** Overrides for `lab.ts` and the other definition files of a custom lab. */
+  definition: z.record(serviceFileNameSchema, sourceTextSchema).optional(),
+}
+
+export type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
+export const jsonSchema: z.ZodType<Json, Json> = z.json()
+
+/**
+ * Accepts any object without validating its contents. Use it for values that Orrery itself
+ * produced, which may contain a million rows. `name` is the type name in the API reference.
+ */
+export function createUnvalidatedSchema<T>(name: string): z.ZodType<T, T> {
+  return z.custom<T>((value) => typeof value === 'object' && value !== null).meta({ title: name })
+}
+
+/** Creates an object schema with a title for the API reference. */
+export function createTitledObjectSchema<S extends z.core.$ZodLooseShape>(
+  name: string,
+  fields: S,
+): z.ZodObject<S> {
+  return z.object(fields).meta({ title: name })
+}

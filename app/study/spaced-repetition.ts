@@ -1,0 +1,123 @@
+/** Schedules card reviews by applying the FSRS algorithm to the review history. */
+import { createEmptyCard, fsrs, type Card as Memory, type Grade as Rating } from 'ts-fsrs'
+
+/** The grades are forgotten, hard, good, and easy. */
+export type ReviewGrade = 1 | 2 | 3 | 4
+
+export interface FlashcardReview {
+  readonly lab: string
+  readonly question: string
+  readonly grade: ReviewGrade
+  /** An ISO timestamp. */
+  readonly at: string
+}
+
+// Fuzzing is disabled so that the same reviews always produce the same schedule.
+const scheduler = fsrs({ enable_fuzz: false })
+const dayMs = 86_400_000
+
+/** Removes links from a question, so that adding a link does not change the card's identity. */
+export const stripQuestionLinks = (question: string) =>
+  question.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
+
+/** Returns a key that is unique across all labs. */
+export const getStudyCardKey = ({ lab, question }: { lab: string; question: string }) =>
+  `${lab} ${stripQuestionLinks(question)}`
+
+/** Returns the FSRS state of each reviewed card, by card key. */
+export function computeCardMemoryStates(
+  reviews: readonly FlashcardReview[],
+): ReadonlyMap<string, Memory> {
+  const states = new Map<string, Memory>()
+  for (const review of reviews) {
+    const at = new Date(review.at)
+    states.set(
+      getStudyCardKey(review),
+      applyReview(states.get(getStudyCardKey(review)), at, review.grade),
+    )
+  }
+  return states
+}
+
+/**
+ * A wrong clock or an import can date the previous review after this one, and FSRS rejects a
+ * negative elapsed time. Such a review counts as if no time had passed. The card is scheduled from
+ * `at`, so that one date far in the future does not hide the card until then.
+ */
+function applyReview(memory: Memory | undefined, at: Date, grade: ReviewGrade): Memory {
+  const card = memory ?? createEmptyCard<Memory>(at)
+  const isOutOfOrder = card.last_review !== undefined && card.last_review > at
+  return scheduler.next(isOutOfOrder ? { ...card, last_review: at } : card, at, grade as Rating)
+    .card
+}
+
+/** Returns the time from `nowMs` until the next review for each grade, in milliseconds. */
+export function computeReviewIntervals(
+  memory: Memory | undefined,
+  nowMs: number,
+): Record<ReviewGrade, number> {
+  const after = (grade: ReviewGrade) =>
+    applyReview(memory, new Date(nowMs), grade).due.getTime() - nowMs
+  return { 1: after(1), 2: after(2), 3: after(3), 4: after(4) }
+}
+
+/** Returns the start of the user's study day. */
+function getStudyDayStart(nowMs: number): number {
+  const day = new Date(nowMs)
+  // A study day starts at 4:00 local time.
+  if (day.getHours() < 4) day.setTime(nowMs - dayMs)
+  return day.setHours(4, 0, 0, 0)
+}
+
+/** Returns the keys of the cards that were reviewed on the day of `nowMs`. */
+export function findCardsReviewedToday(
+  reviews: readonly FlashcardReview[],
+  nowMs: number,
+): ReadonlySet<string> {
+  const today = getStudyDayStart(nowMs)
+  // A day with a daylight saving change has 23 or 25 hours.
+  const tomorrow = getStudyDayStart(today + 1.5 * dayMs)
+  const isToday = ({ at }: FlashcardReview) => Date.parse(at) >= today && Date.parse(at) < tomorrow
+  return new Set(reviews.filter(isToday).map(getStudyCardKey))
+}
+
+/**
+ * Returns the cards to review now, with the most overdue first and new cards last, up to a daily
+ * total of `limit`. A card that repeats within the day counts once.
+ */
+export function selectDueCards<Card extends { lab: string; question: string }>(
+  cards: readonly Card[],
+  reviews: readonly FlashcardReview[],
+  { nowMs, limit }: { nowMs: number; limit: number },
+): readonly Card[] {
+  const states = computeCardMemoryStates(reviews)
+  const reviewedToday = findCardsReviewedToday(reviews, nowMs)
+  const due = cards
+    .flatMap((card) => {
+      const memory = states.get(getStudyCardKey(card))
+      return memory && memory.due.getTime() <= nowMs ? [{ card, dueMs: memory.due.getTime() }] : []
+    })
+    .sort((a, b) => a.dueMs - b.dueMs)
+    .map(({ card }) => card)
+  const repeats = due.filter((card) => reviewedToday.has(getStudyCardKey(card)))
+  const overdue = due.filter((card) => !reviewedToday.has(getStudyCardKey(card)))
+  const newCards = cards.filter((card) => !states.has(getStudyCardKey(card)))
+  return [
+    ...repeats,
+    ...[...overdue, ...newCards].slice(0, Math.max(0, limit - reviewedToday.size)),
+  ]
+}
+
+/** Formats an interval such as `10 min` or `3 days`. */
+export function formatReviewInterval(ms: number): string {
+  const units = [
+    [365 * dayMs, 'year'],
+    [30 * dayMs, 'month'],
+    [dayMs, 'day'],
+    [3_600_000, 'h'],
+    [60_000, 'min'],
+  ] as const
+  const [length, unit] = units.find(([unitMs]) => ms >= unitMs * 0.95) ?? units[4]
+  const count = Math.max(1, Math.round(ms / length))
+  return `${count} ${unit}${count > 1 && unit !== 'h' && unit !== 'min' ? 's' : ''}`
+}

@@ -1,0 +1,97 @@
+/** Holds one Monaco model for each file of each variant of the open lab. */
+import { isModuleFile } from '../../app/lab/lab-files.ts'
+import { monaco } from './monaco.ts'
+import { createModelUri, parseEditorModelUri } from './typescript/model-uri.ts'
+
+type Model = monaco.editor.ITextModel
+
+const models = new Map<string, { model: Model; revision: number }>()
+const viewStates = new Map<string, monaco.editor.ICodeEditorViewState | null>()
+let lab: string | null = null
+
+const getKey = (variant: string, file: string) => `${variant}/${file}`
+
+/** Disposes the previous lab's models. Call this before requesting a model for another lab. */
+export function switchEditorModelsToLab(id: string): void {
+  if (lab === id) return
+  for (const { model } of models.values()) model.dispose()
+  models.clear()
+  viewStates.clear()
+  lab = id
+}
+
+/**
+ * A file as the stores hold it. `revision` distinguishes text typed in the editor from text set
+ * elsewhere.
+ */
+export interface FileRevision {
+  readonly variant: string
+  readonly file: string
+  readonly text: string
+  readonly revision: number
+}
+
+/**
+ * Returns the model of a file, creating it if necessary. `text` is applied only if the revision
+ * differs, because the model is ahead of the stores while the user types and must not be reverted.
+ */
+export function getEditorModel({ variant, file, text, revision }: FileRevision): Model {
+  const key = getKey(variant, file)
+  const entry = models.get(key)
+  if (entry) {
+    if (entry.revision !== revision) replaceEditorModelText(entry.model, text)
+    entry.revision = revision
+    return entry.model
+  }
+  const uri = createModelUri(lab!, variant, file)
+  const model = monaco.editor.createModel(text, 'typescript', uri)
+  models.set(key, { model, revision })
+  return model
+}
+
+/** Gives every file of one variant a current model, so that imports of unopened files resolve. */
+export function syncVariantModels(files: readonly FileRevision[]): void {
+  for (const file of files) getEditorModel(file)
+  const names = files.map(({ file }) => file)
+  if (files[0]) disposeRemovedModules(files[0].variant, names)
+}
+
+/**
+ * Disposes the models of modules that a variant no longer has. Otherwise, imports of a deleted
+ * module would still resolve, and its type errors would still be listed.
+ */
+function disposeRemovedModules(variant: string, files: readonly string[]): void {
+  for (const [key, { model }] of models) {
+    const source = parseEditorModelUri(model.uri)
+    if (source?.variant !== variant || !isModuleFile(source.file)) continue
+    if (files.includes(source.file) || model.isAttachedToEditor()) continue
+    viewStates.delete(model.uri.path)
+    models.delete(key)
+    model.dispose()
+  }
+}
+
+/** Records that a model already contains the text of a revision. */
+export function setEditorModelRevision(variant: string, file: string, revision: number): void {
+  const entry = models.get(getKey(variant, file))
+  if (entry) entry.revision = revision
+}
+
+/** Replaces the text as one undoable edit. Does nothing if the text is unchanged. */
+export function replaceEditorModelText(model: Model, text: string): void {
+  if (model.getValue() === text) return
+  model.pushStackElement()
+  model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null)
+  model.pushStackElement()
+}
+
+export function saveEditorViewState(
+  model: Model,
+  view: monaco.editor.ICodeEditorViewState | null,
+): void {
+  viewStates.set(model.uri.path, view)
+}
+
+export function getEditorViewState(model: Model): monaco.editor.ICodeEditorViewState | null {
+  return viewStates.get(model.uri.path) ?? null
+}

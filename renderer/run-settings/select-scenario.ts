@@ -1,0 +1,40 @@
+import { t } from '../i18n/translate.ts'
+import { findOpenLabScenario, labNoticeTopic, labStore, showVariant } from '../store/lab.ts'
+import { replayVariantName } from '../store/replayed-code.ts'
+import { dismissNoticesByTopic, showNotice } from '../store/rpc-client-and-notices.ts'
+import { runSettingsStore, setScenario } from '../store/run-settings.ts'
+import { userVariant } from '../store/variant-files.ts'
+
+/**
+ * Selects a scenario and switches to its variant, unless the user's code or a replay's code is
+ * displayed.
+ */
+export function chooseScenario(id: string): void {
+  const scenario = findOpenLabScenario(id)
+  if (scenario === undefined) return
+  dismissNoticesByTopic(labNoticeTopic)
+  setScenario(scenario, findOpenLabScenario(runSettingsStore.get().scenario))
+  const { variant: scenarioVariant } = scenario
+  const { variant, edits } = labStore.get()
+  if (variant === scenarioVariant) return
+  const isCustomCode =
+    variant === replayVariantName || (variant === userVariant && Object.keys(edits).length > 0)
+  if (isCustomCode) {
+    const codeLabel = variant === userVariant ? t('run.yourCode') : t('run.theCodeOfThe')
+    showNotice(t('run.staysOpenThisScenario', { whose: codeLabel, meant: scenarioVariant }), {
+      isPersistent: false,
+      topic: labNoticeTopic,
+      action: {
+        label: t('run.show', { meant: scenarioVariant }),
+        run: () => showVariant(scenarioVariant),
+      },
+    })
+    return
+  }
+  showVariant(scenarioVariant)
+  showNotice(t('run.thisIsTheCode', { meant: scenarioVariant }), {
+    isPersistent: false,
+    topic: labNoticeTopic,
+    action: { label: t('run.backTo', { variant }), run: () => showVariant(variant) },
+  })
+}

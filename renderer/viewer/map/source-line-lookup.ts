@@ -1,0 +1,48 @@
+/** Looks up the text of an executed line in the exact code that the run used. */
+import { createContext, useContext, useMemo } from 'react'
+import type { LabContents } from '../../../app/contract/api.ts'
+import type { ExecutingLocation } from '../../../app/trace/indexes/executing-lines.ts'
+import { useStore } from '../../create-store.ts'
+import type { RunState } from '../../current-run/run-state.ts'
+import { useRun } from '../../current-run/use-run.ts'
+import { labStore } from '../../store/lab.ts'
+import { patternVariantName, userVariant } from '../../store/variant-files.ts'
+
+/** Provides source code by file name when the run does not belong to the open lab. */
+export const RunSourceCodeContext = createContext<Readonly<Record<string, string>> | null>(null)
+
+function findSource(
+  contents: LabContents | null,
+  spec: RunState['spec'],
+  file: string,
+): string | undefined {
+  if (spec === null || contents?.summary.id !== spec.lab) return undefined
+  const userSource = spec.variant === userVariant ? spec.code?.[file] : undefined
+  return (
+    userSource ??
+    contents.variants[spec.variant === userVariant ? patternVariantName : spec.variant]?.[file]
+  )
+}
+
+/**
+ * Returns a function that looks up an instance's current line, trimmed, or '' if the source is
+ * unavailable.
+ */
+export function useSourceLineLookup(): (location: ExecutingLocation | null) => string {
+  const contents = useStore(labStore, (state) => state.contents)
+  const providedCode = useContext(RunSourceCodeContext)
+  const spec = useRun((run) => run.runRequest)
+  return useMemo(() => {
+    const files = new Map<string, readonly string[]>()
+    return (location) => {
+      if (location === null) return ''
+      const source = () =>
+        providedCode === null
+          ? findSource(contents, spec, location.file)
+          : providedCode[location.file]
+      const lines = files.get(location.file) ?? source()?.split('\n') ?? []
+      files.set(location.file, lines)
+      return lines[location.line - 1]?.trim() ?? ''
+    }
+  }, [contents, spec, providedCode])
+}

@@ -1,0 +1,43 @@
+import { useMemo } from 'react'
+import type { TraceLane } from '../../app/trace/format.ts'
+import { listTraceServices } from '../../app/trace/indexes/lane-order.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { getLaneColor } from '../theme/colours.ts'
+
+/** A lane that is displayed, with its color. */
+export interface DisplayedLane {
+  /** The lane's number in the trace. */
+  readonly number: number
+  readonly lane: TraceLane
+  readonly colour: string
+}
+
+/** Returns the run's lanes in display order. */
+export function useDisplayedLanes(): readonly DisplayedLane[] {
+  const indexes = useRun((run) => run.indexes)
+  const rows = useRun((run) => run.rows)
+  // `order` keeps its identity until a lane joins, so the result does too.
+  const { order } = indexes.lanes
+  const laneCount = indexes.lanes.visibleLanes.length
+  // The trace is mutated in place, so the other dependencies signal when to recompute.
+  return useMemo(() => {
+    const services = listTraceServices(indexes.trace)
+    return indexes.lanes.visibleLanes.map((number) => {
+      const lane = indexes.trace.lane(number)
+      return { number, lane, colour: getLaneColor(services, lane) }
+    })
+  }, [indexes, order, laneCount, rows === 0])
+}
+
+/** Returns a function that maps a lane number to its color. */
+export function useLaneColours(): (lane: number) => string {
+  const reader = useRun((run) => run.reader)
+  const rows = useRun((run) => run.rows)
+  const lanes = reader.lanes.length
+  // The trace is mutated in place, so the lane count signals when to recompute.
+  return useMemo(() => {
+    const services = listTraceServices(reader)
+    const colours = reader.lanes.map((lane) => getLaneColor(services, lane))
+    return (lane) => colours[lane] ?? 'var(--s0)'
+  }, [reader, lanes, rows === 0])
+}
