@@ -14,6 +14,9 @@ const summarize = (result: pg.QueryResult | pg.QueryResult[]): unknown =>
 const run = (client: pg.Pool | pg.ClientBase, text: string, values?: unknown[]): Promise<unknown> =>
   client.query(text, values).then(summarize, describeError)
 
+const createTypes = (getTypeParser: (oid: number) => (text: string) => unknown) =>
+  ({ getTypeParser }) as pg.CustomTypesConfig
+
 async function runAll(client: pg.Client | pg.PoolClient, texts: string[]): Promise<unknown[]> {
   const results: unknown[] = []
   for (const text of texts) results.push([text, await run(client, text)])
@@ -32,14 +35,14 @@ async function probeValues(pool: pg.Pool): Promise<unknown> {
       ...[[[1], [2]], [new Uint8Array([1, 255])], undefined, true, 2n ** 60n, new Date(-1e14)],
     ],
   )
-  const types = { getTypeParser: (oid: number) => (text: string) => `${oid}:${text}` }
-  const broken = { getTypeParser: () => () => JSON.parse('null').cell }
+  const types = createTypes((oid) => (text) => `${oid}:${text}`)
+  const broken = createTypes(() => () => JSON.parse('null').cell)
   return [
     rows,
     fields.map((field) => ({ ...field })),
     summarize(await pool.query({ text: 'select 1 as id, 2 as id', rowMode: 'array' })),
-    summarize(await pool.query({ text: 'select $1::int as n', values: [7], types } as pg.QueryConfig)),
-    await pool.query({ text: 'select 1', types: broken } as pg.QueryConfig).catch(describeError),
+    summarize(await pool.query({ text: 'select $1::int as n', values: [7], types })),
+    await pool.query({ text: 'select 1', types: broken }).catch(describeError),
     await run(pool, 'select $1::jsonb', [[1, 2]]).then((error) => (error as { code: string }).code),
     await run(pool, 'explain (costs off, format json) select 1'),
     await run(pool, 'select $1', 5 as never),
