@@ -3,7 +3,7 @@
  * event.
  */
 
-import type { BrokerConnection } from './broker/connection.ts'
+import type { BrokerConnection } from './broker/client-connection-types.ts'
 import type { TopicLog } from './broker/partitioned-log.ts'
 import type { MessageDelivery } from './broker/queue-types.ts'
 import type { SimulatedBroker } from './broker/simulated-broker.ts'
@@ -120,7 +120,7 @@ const handlersByName: Readonly<Record<ActionName, ScheduledEventHandler>> = {
   statement: (sim, event) => sim.databases!.onStatement(event),
   finished: (sim, event) => sim.databases!.onFinished(event),
   answer: (sim, event) => sim.databases!.onAnswer(event),
-  gone: (sim, event) => sim.databases!.onGone(event),
+  gone: (sim, event) => sim.databases!.onConnectionClosed(event),
 }
 
 /** The handlers, indexed by action code. */

@@ -4,7 +4,7 @@
  */
 
 import { EventKind } from '../trace/format.ts'
-import { getRouteOfCall, type HttpRequestMessage } from '../trace/http.ts'
+import { getRouteOfCall, type HttpRequestMessage } from '../trace/http-message-payloads.ts'
 import { readHttpRequest, readHttpResponse } from '../trace/http-rows.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatSpanId } from '../trace/traceparent.ts'
@@ -201,10 +201,10 @@ function groupEventRows(
   }
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
-    if (handlerEventKinds.has(kind)) add(handlers.of(row), row)
+    if (handlerEventKinds.has(kind)) add(handlers.getArrivalRow(row), row)
     else if (networkEventKinds.has(kind)) {
       const parent = trace.parent(row)
-      add(byRow.has(parent) ? parent : handlers.of(parent), row)
+      add(byRow.has(parent) ? parent : handlers.getArrivalRow(parent), row)
     }
   }
   for (const { row, endRow } of all) {

@@ -5,10 +5,10 @@ import { IconButton } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
-import { extractLessonCaptions } from './captions.ts'
 import { useLessonBlocks, useLessonContext } from './lesson-context.tsx'
 import { InlineMarkdown, MarkdownBlocks } from './MarkdownBlocks.tsx'
 import { findCurrentCaptionIndex, openLesson, readingPositionStore } from './reading-position.ts'
+import { extractLessonCaptions } from './split-lesson-into-captions.ts'
 import './note.css'
 import './lesson-run-anchors.css'
 
@@ -20,7 +20,7 @@ export function LessonCaptionBar() {
 
 function CaptionLine({ contents }: { contents: LabContents }) {
   const [blocks] = useLessonBlocks(contents)
-  const world = useLessonContext(contents)
+  const context = useLessonContext(contents)
   const { description } = contents.summary
   useEffect(() => {
     if (description !== null) openLesson(description, blocks)
@@ -48,12 +48,12 @@ function CaptionLine({ contents }: { contents: LabContents }) {
         onClick={() => runCommand('read-on')}
       />
       <div className="prose" aria-live="polite">
-        {caption?.inside ? (
+        {caption?.inlines ? (
           <p>
-            <InlineMarkdown inside={caption.inside} world={world} />
+            <InlineMarkdown inlines={caption.inlines} context={context} />
           </p>
         ) : caption ? (
-          <MarkdownBlocks blocks={[reading.moments[caption.at]!.block]} world={world} />
+          <MarkdownBlocks blocks={[reading.moments[caption.at]!.block]} context={context} />
         ) : (
           <p className="dim">{contents.summary.summary}</p>
         )}

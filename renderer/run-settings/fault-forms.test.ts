@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { faultSchema } from '../../app/protocol/schemas.ts'
+import { faultSchema } from '../../app/protocol/input-schemas.ts'
 import { formatFaultDescription } from './fault-descriptions.ts'
 import { faultForms, getFaultFieldChoices, getFormForFault } from './fault-forms.ts'
 
 const targets = {
   instances: ['order#1'],
   services: ['order'],
-  parties: ['*', 'order', 'broker'],
+  endpoints: ['*', 'order', 'broker'],
   databases: ['database/order'],
 }
 

@@ -17,14 +17,14 @@ import { LazyDiagram } from '../note/MarkdownBlocks.tsx'
 import { SimulationModelDialog } from '../note/SimulationModelDialog.tsx'
 import { SavedReplaysDialog } from '../replay/SavedReplays.tsx'
 import { labStore } from '../store/lab.ts'
-import { panesStore } from '../store/panes.ts'
+import { panesStore } from '../store/visible-panes.ts'
 import { showWindowView, type WindowViewId, windowViewStore } from '../store/window-view.ts'
 import { NewFlashcardDialog } from '../study/NewFlashcardDialog.tsx'
 import { SweepDialog } from '../sweep/SweepDialog.tsx'
 import { AboutAndDataDialogs } from './About.tsx'
+import { computeWindowLayout, type WindowLayout } from './choose-window-layout.ts'
 import { useGlobalCommands } from './global-commands.ts'
 import { LessonPane } from './LessonPane.tsx'
-import { computeWindowLayout, type WindowLayout } from './layout.ts'
 import { NoticeStack } from './NoticeStack.tsx'
 import { TopBar } from './TopBar.tsx'
 import { OnboardingTour } from './Tour.tsx'
@@ -107,10 +107,10 @@ const withErrorBoundary = (stage: ReactNode) => (
 
 /** Lays out the lesson and the simulation view, or only the simulation view. */
 function LabLayout({ layout, heightPx }: { layout: WindowLayout; heightPx: number }) {
-  const isWhole = useStore(panesStore, (state) => state.isWhole)
+  const showsAllPanes = useStore(panesStore, (state) => state.showsAllPanes)
   const { columns, noteWidth, panes } = layout
   if (columns === 'one') return <SingleViewLayout />
-  if (isWhole) {
+  if (showsAllPanes) {
     return withErrorBoundary(
       <Stage panes={columns === 'beside' ? 'all' : 'one'} heightPx={heightPx} />,
     )

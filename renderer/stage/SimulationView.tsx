@@ -11,7 +11,7 @@ import { ReplayStatusBar } from '../replay/ReplayStatusBar.tsx'
 import { RunBranchBar } from '../run-history/RunBranchBar.tsx'
 import { WhatIfMenu } from '../run-history/WhatIfMenu.tsx'
 import { labStore } from '../store/lab.ts'
-import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/panes.ts'
+import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/visible-panes.ts'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
 import { SqlConsoleToggle, useOpenSqlCommand } from '../viewer/tables/TablesPane.tsx'
 import { PlaybackControls } from '../viewer/timeline/PlaybackControls.tsx'
@@ -51,7 +51,7 @@ export function SimulationView({
   useOpenSqlCommand(() => showRunView('tables'))
   useSimulationViewCommands()
   useExportCommands()
-  const isWhole = useStore(panesStore, (state) => state.isWhole)
+  const showsAllPanes = useStore(panesStore, (state) => state.showsAllPanes)
   // The map gets about half of the height that the toolbars and the timeline leave.
   const mapPx = Math.round((heightPx - 2 * 40 - 130) * 0.49)
   const time = <TimeSection />
@@ -68,7 +68,7 @@ export function SimulationView({
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
       <SimulationToolbar />
       <RunProgressBar />
-      {isWhole && <LessonCaptionBar />}
+      {showsAllPanes && <LessonCaptionBar />}
       <div className="rest">
         {panes === 'all' ? (
           <AllPanes heightPx={heightPx} time={time} />

@@ -62,6 +62,12 @@ test('locates an infinite loop', async () => {
   expect(error?.message).toContain('infinite loop at line 3 of lib/b.ts')
 })
 
+test("attributes an error in a library's timer to the line that called the library", async () => {
+  const code = `import { timeout } from 'cockatiel'; timeout(5, 'aggressive').execute(() => new Promise(() => {}))`
+  const { error } = (await run(code)).result
+  expect(error).toMatchObject({ ...location, code: 'uncaught' })
+})
+
 test('names both files if a method has two handlers', async () => {
   const { result } = await run("handle('go', () => 2)")
   expect(result.error).toMatchObject({ file: 'app.ts', line: 3 })
@@ -74,8 +80,8 @@ test('the stepper, a saved trace, and an export find the module', async () => {
   const lines = new ExecutingLineIndex(trace)
   lines.extend(trace.count)
   expect(lines.at(trace.instance(row), row)).toMatchObject(location)
-  expect(lines.ofFile('lib/b.ts', row)).toMatchObject(location)
-  expect(lines.ofFile('app.ts', row)).toBeNull()
+  expect(lines.findInFile('lib/b.ts', row)).toMatchObject(location)
+  expect(lines.findInFile('app.ts', row)).toBeNull()
   const saved = new TraceReader()
   unpackTrace(packTrace(trace), saved)
   expect([saved.module(row), saved.line(row)]).toEqual(['lib/b.ts', 3])

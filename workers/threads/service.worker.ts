@@ -5,7 +5,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { createSimulationRealm } from '../simulation/create-sandbox-realm.ts'
 import { withMicrotaskDrain } from '../simulation/drain-microtasks.ts'
-import { createRunWallClock } from './clock.ts'
+import { createRunWallClock } from './shared-wall-clock.ts'
 import type { ServiceWorkerData } from './worker-data-types.ts'
 
 /** The thread yields to receive messages at least this often. */
@@ -25,7 +25,7 @@ withMicrotaskDrain((drain) => {
     clock: api.guardHostFunction(createRunWallClock(origin)),
     drain,
     post: createPoster(port),
-    askDatabase: database === null ? null : createPoster(database),
+    postToDatabase: database === null ? null : createPoster(database),
     makeFunction,
   })
   let timer: NodeJS.Timeout | undefined

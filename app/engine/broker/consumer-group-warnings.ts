@@ -1,9 +1,9 @@
 /** Warnings about consumer groups, each reported once at the line that subscribed. */
 import type { RunWarning } from '../../protocol/run-types.ts'
 import { pluralize } from '../../trace/text/format-value.ts'
-import type { PendingSubscription } from './connection.ts'
+import type { PendingSubscription } from './client-connection-types.ts'
 import type { ConsumerGroup, QueueSubscription } from './queue-types.ts'
-import type { BrokerSubscriber } from './subscriber.ts'
+import type { BrokerSubscriber } from './subscriber-types.ts'
 
 type Subscription = Pick<BrokerSubscriber, 'instance' | 'line'>
 
@@ -57,9 +57,9 @@ function createWarning({ instance, line }: Subscription, message: string): RunWa
   return { message, file: `${instance.program}.ts`, line, service: instance.service.name }
 }
 
-function describeLoss({ whole, expiredCount, skippedCount }: ConsumerGroup): string {
+function describeLoss({ groupQueue, expiredCount, skippedCount }: ConsumerGroup): string {
   const expired =
-    `${pluralize(expiredCount, 'record')} expired unread because the consumer group ${whole.name} ` +
+    `${pluralize(expiredCount, 'record')} expired unread because the consumer group ${groupQueue.name} ` +
     "fell behind the topic's retention. Increase retentionMs, or consume faster."
   if (skippedCount === 0) return expired
   return (

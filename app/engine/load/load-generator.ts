@@ -1,5 +1,6 @@
 import type { Chance, Load } from '../../sdk/orrery.d.ts'
 import { EventKind } from '../../trace/format.ts'
+import { safeToString } from '../../trace/text/safe-to-string.ts'
 import type { MetricDistribution } from '../metrics/metrics.ts'
 import { clonePayload } from '../network/clone-payload.ts'
 import { randomStreamIds, SeededRandom } from '../random.ts'
@@ -73,7 +74,7 @@ export class LoadGenerator implements LoadGeneratorCaller {
 
   #scheduleAt(time: number): void {
     if (time <= this.#untilUs)
-      this.#run.agenda.add(time, ScheduledActionCode.arrival, null, this, null, 0, 0)
+      this.#run.scheduler.add(time, ScheduledActionCode.arrival, null, this, null, 0, 0)
   }
 
   /** Handles an arrival and schedules the next one. */
@@ -90,7 +91,15 @@ export class LoadGenerator implements LoadGeneratorCaller {
     // Each request in a burst gets its own event, so that microtasks drain between requests.
     const extraRequests = shape === 'burst' ? spec.size - 1 : 0
     for (let i = 0; i < extraRequests; i++) {
-      this.#run.agenda.add(this.#run.now, ScheduledActionCode.arrival, null, this, 'further', 0, 0)
+      this.#run.scheduler.add(
+        this.#run.now,
+        ScheduledActionCode.arrival,
+        null,
+        this,
+        'further',
+        0,
+        0,
+      )
     }
     return this.sendOneRequest()
   }
@@ -104,12 +113,21 @@ export class LoadGenerator implements LoadGeneratorCaller {
     const run = this.#run
     if (this.#exhausted) return false
     const n = ++this.#sentCount
+    let payload: unknown
+    try {
+      payload = spec.payload === undefined ? { n } : clonePayload(spec.payload(n, this.chance))
+    } catch (error) {
+      const reason = safeToString((error as Error | null | undefined)?.message ?? error)
+      const message = `Request ${n} of the load for '${spec.method}' could not be created: ${reason}`
+      run.end({ code: 'lab', message, file: 'lab.ts', event: run.recorder.count })
+      return false
+    }
     const call = run.calls.take()
     call.load = this
     call.fromLane = this.lane
     call.method = spec.method
     call.name = this.#name
-    call.payload = spec.payload === undefined ? { n } : clonePayload(spec.payload(n, this.chance))
+    call.payload = payload
     call.sentAt = run.now
     call.to = run.deployment.selectCallee(spec.to)
     const { network } = run
@@ -117,7 +135,7 @@ export class LoadGenerator implements LoadGeneratorCaller {
     const isUp = call.to?.instance.alive && !call.to.instance.paused
     // When deliveries are reordered, a request must travel as a message so that it can be
     // overtaken.
-    const isInline = isUp && run.orders === null && network.isPlain(this.lane, to)
+    const isInline = isUp && run.orders === null && network.isIdealLink(this.lane, to)
     const isDirect = isInline && network.trySendInline(run.now, this.lane, to)
     if (isDirect) run.messageLog?.inline(this.lane, to, 1)
     const kind = isDirect ? EventKind.arrive : EventKind.send

@@ -1,7 +1,7 @@
 /** Exposes to checks the load requests that ended after the trace was truncated. */
 import type { UntracedRequestLog } from '../../engine/load/requests-after-trace-limit.ts'
 import type { CallView } from '../../sdk/orrery.d.ts'
-import { isHttpCallName } from '../../trace/http.ts'
+import { isHttpCallName } from '../../trace/http-message-payloads.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 /** The data that is available beyond the end of a truncated trace. */
@@ -19,9 +19,9 @@ class UntracedRequestView implements CallView {
   readonly #remainder: DataBeyondTruncatedTrace
   readonly #index: number
 
-  constructor(reader: TraceReader, rest: DataBeyondTruncatedTrace, index: number) {
+  constructor(reader: TraceReader, remainder: DataBeyondTruncatedTrace, index: number) {
     this.#reader = reader
-    this.#remainder = rest
+    this.#remainder = remainder
     this.#index = index
   }
   get event(): number {
@@ -93,11 +93,11 @@ class UntracedRequestView implements CallView {
 export function mergeUntracedRequests(
   traced: readonly CallView[],
   reader: TraceReader,
-  rest: DataBeyondTruncatedTrace,
+  remainder: DataBeyondTruncatedTrace,
 ): CallView[] {
   const untraced = new Map<number, UntracedRequestView>()
-  for (let index = 0; index < rest.requests.count; index++) {
-    untraced.set(rest.requests.row(index), new UntracedRequestView(reader, rest, index))
+  for (let index = 0; index < remainder.requests.count; index++) {
+    untraced.set(remainder.requests.row(index), new UntracedRequestView(reader, remainder, index))
   }
   const all = traced.map((call) => {
     const ended = untraced.get(call.event)

@@ -18,10 +18,10 @@ import type { EmscriptenFileNode } from './pglite-types.ts'
 export async function loadTestPostgresImage(): Promise<Uint8Array> {
   const hash = createHash('sha256').update(imageBootstrapSql)
   for (const name of [
-    'image.ts',
+    'build-startup-image.ts',
     'image-format.ts',
     'pglite-module.ts',
-    'data-directory.ts',
+    'unpack-data-directory.ts',
     'track-file-changes.ts',
     'deterministic-env.ts',
   ]) {
@@ -40,7 +40,7 @@ export async function loadTestPostgresImage(): Promise<Uint8Array> {
 export function queryRawBytes({ port }: EmbeddedDatabase, sql: string): Uint8Array {
   const wire = new PgMessageWriter(port)
   wire.query(sql)
-  return port.answer.subarray(0, wire.send())
+  return port.responseBuffer.subarray(0, wire.send())
 }
 
 /** Sends a query and returns the printable parts of the response. */

@@ -1,7 +1,7 @@
 /** Tests the warnings that result from the embedded database's single connection. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
-import { createOpenTransactionWarning } from '../../../app/postgres/embedded/warnings.ts'
+import { createOpenTransactionWarning } from '../../../app/postgres/embedded/single-connection-warnings.ts'
 import { DbSession, type DbTransaction } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -30,7 +30,7 @@ const buy = (line: number, atMs: number, untilMs: number) =>
   ])
 const collectWarnings = () => {
   scheduler.run()
-  return scheduler.actor.remarks(5_000_000).map(({ line, message }) => `${line}: ${message}`)
+  return scheduler.actor.getWarnings(5_000_000).map(({ line, message }) => `${line}: ${message}`)
 }
 
 test('reports queued transactions by line, with the longest wait', () => {

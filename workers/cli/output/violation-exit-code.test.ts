@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { CheckResult } from '../../../app/protocol/run-types.ts'
 import type { SweepAudit, SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
-import { auditRun, mergeAudits } from '../../../app/sweep/audit.ts'
-import { evaluateRun, evaluateSweep } from './verdict.ts'
+import { auditRun, mergeAudits } from '../../../app/sweep/summarize-verified-checks.ts'
+import { evaluateRun, evaluateSweep } from './violation-exit-code.ts'
 
 const check = (kind: CheckResult['kind'], held: boolean, judged = true): CheckResult => {
   return { name: kind, kind, held, judged, witness: null, count: 0 }
@@ -23,8 +23,8 @@ test('a run passes only if a check verified something', () => {
   expect(evaluateRun({ checks: [passed], idleFaults: [fault] }, true).gaps).toHaveLength(1)
 })
 
-const audit = (place: number, checks: CheckResult[], extra = {}): SweepAudit =>
-  auditRun({ place, seed: place, faults: [] }, { checks, error: null, idleFaults: [], ...extra })
+const audit = (index: number, checks: CheckResult[], extra = {}): SweepAudit =>
+  auditRun({ index, seed: index, faults: [] }, { checks, error: null, idleFaults: [], ...extra })
 
 function listSweepGaps(options: Partial<SweepSpec>, overrides: Partial<SweepResult>): string {
   const base = { lab: { id: 'a', files: {} }, variant: '', scenario: '', seed: 1, knobs: {} }

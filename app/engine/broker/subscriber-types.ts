@@ -1,7 +1,7 @@
 import type { ServiceInstance } from '../instances/instance.ts'
 import type { Deque } from '../scheduler/deque.ts'
 import type { MessageHeaders } from './binding-match.ts'
-import type { BrokerConnection } from './connection.ts'
+import type { BrokerConnection } from './client-connection-types.ts'
 import type { DeadLetterInfo, MessageDelivery, QueueConsumer } from './queue-types.ts'
 
 /** The metadata that is passed to a subscriber's handler. */
@@ -23,9 +23,9 @@ export interface BrokerSubscriber extends QueueConsumer {
   /** The source line that registered the handler. */
   readonly line: number
   readonly run: (payload: unknown, message: ConsumedMessageInfo) => unknown
-  /** The maximum number of concurrent handler calls. `working` is the current number. */
+  /** The maximum number of concurrent handler calls. `activeHandlers` is the current number. */
   readonly maxHandlers: number
-  working: number
+  activeHandlers: number
   /** Prefetched deliveries that are waiting for a handler slot. Null if prefetch is disabled. */
-  readonly ahead: Deque<MessageDelivery> | null
+  readonly prefetched: Deque<MessageDelivery> | null
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { listPlannedFaults, replaceFaultInPlan } from './fault-plan.ts'
-import { applyRedo, applyUndo, createUndoHistory, recordUndoStep } from './undo.ts'
+import { applyRedo, applyUndo, createUndoHistory, recordUndoStep } from './undo-history.ts'
 
 test('undoes and redoes changes, and discards the redo history after a new change', () => {
   let history = recordUndoStep(recordUndoStep(createUndoHistory<number>(), 1, ''), 2, '')
@@ -46,9 +46,9 @@ test('copies all scenario faults into the plan when one of them changes', () => 
   const fromScenario = [at('a', 1), at('b', 2)]
   const plan = { faults: [at('c', 3)], withoutScenarioFaults: false }
   const summarize = (input: typeof plan) =>
-    listPlannedFaults(input, fromScenario).map(({ fault, isScenarios }) => [
+    listPlannedFaults(input, fromScenario).map(({ fault, isFromScenario }) => [
       (fault as { target: string }).target,
-      isScenarios,
+      isFromScenario,
     ])
   expect(summarize(plan)).toEqual([
     ['a', true],
