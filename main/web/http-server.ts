@@ -64,7 +64,7 @@ export async function startLoopbackServer(options: LoopbackServerOptions): Promi
     // Browsers open connections in advance. They would take a 400 on such an idle connection as the
     // response to their next request, whereas they retry after a 408 or a closed connection.
     if (error.code !== 'ERR_HTTP_REQUEST_TIMEOUT') rejectSocket(socket, 400)
-    else if ((socket as Socket).bytesRead === 0) socket.destroy()
+    else if ((socket as Socket).bytesRead === 0) closeIfStillIdle(socket as Socket)
     else rejectSocket(socket, 408)
   })
   http.on('upgrade', (request, socket, head) => {
@@ -91,6 +91,13 @@ function listen(http: Server, port: number): Promise<void> {
     http.once('error', reject)
     http.listen(port, '127.0.0.1', resolve)
   })
+}
+
+/** On a busy machine, a request can be waiting in the kernel when the timeout is detected. */
+function closeIfStillIdle(socket: Socket): void {
+  const close = (): void => void (socket.bytesRead === 0 && socket.destroy())
+  // The immediate runs after the event loop has polled for input.
+  setTimeout(() => setImmediate(close), 1_000).unref()
 }
 
 function rejectSocket(socket: Duplex, status: number): void {
