@@ -1,8 +1,5 @@
 /** Tests a service that uses a bundled library, from typing its import to stepping through it. */
-import { execFileSync } from 'node:child_process'
-import path from 'node:path'
 import { expect, test } from './fixtures.ts'
-import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
 const screenshots = process.env.ORRERY_SHOTS
@@ -113,12 +110,14 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ page, 
     await capture('exercise')
   })
 
-  await test.step('a sweep of the saved code finds no violation', () => {
-    const cli = path.join(e2eRepositoryRoot, 'out', 'workers', 'cli.js')
-    const code = path.join(orrery.folder, 'data', 'workspace', 'circuit-breaker')
-    const options = ['--code', code, '--seeds', '5']
-    const output = execFileSync(process.execPath, [cli, 'sweep', 'circuit-breaker', ...options])
-    expect(String(output)).toMatch(/^5 seeds .*: no check failed$/m)
+  await test.step('a sweep of the code finds no violation', async () => {
+    await page.keyboard.press('x')
+    const dialog = page.getByRole('dialog', { name: 'Search for failures' })
+    await dialog.getByText('Seeds', { exact: true }).first().click()
+    await dialog.getByLabel('Maximum runs').fill('5')
+    await dialog.getByRole('button', { name: 'Search' }).click()
+    await expect(dialog).toContainText('5 runs: all checks passed.', { timeout: 90_000 })
+    await capture('sweep')
   })
   expect(requestedTypes).toEqual(['cockatiel'])
 })
