@@ -5,7 +5,7 @@ import {
   exerciseIdSchema,
   labIdSchema,
   runRequestFields,
-} from '../protocol/schemas.ts'
+} from '../protocol/input-schemas.ts'
 
 const stableId = z.string().max(1_000).optional()
 const { lab: _, base: __, ...schedule } = runRequestFields
