@@ -44,7 +44,12 @@ const formatMarker = (kind: LabItemKind, id: string) =>
   kind === 'checks' ? `{ id: '${id}' }` : `{#${id}}`
 
 /** Returns what the author must do about a released item, or null if it is in order. */
-function findItemProblem(kind: LabItemKind, items: readonly LabItem[], table: ReleasedIdTable, released: ReleasedItem) {
+function findItemProblem(
+  kind: LabItemKind,
+  items: readonly LabItem[],
+  table: ReleasedIdTable,
+  released: ReleasedItem,
+) {
   const { id, text, retired } = released
   const sameText = items.find((item) => item.text === text)
   if (retired !== undefined) {

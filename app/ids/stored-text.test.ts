@@ -12,7 +12,9 @@ const lesson = `> The shop retries. **What happens?** {#retry-storm}
 
 describe('markers', () => {
   test('an ID is not part of the text, even if it contains a glossary term', () => {
-    expect(listPredictionItems(lesson)).toMatchObject([{ id: 'retry-storm', text: 'What happens?' }])
+    expect(listPredictionItems(lesson)).toMatchObject([
+      { id: 'retry-storm', text: 'What happens?' },
+    ])
     const blocks = parseMarkdownBlocks(lesson.replace('}', '}\n> {fixed-order}'), ['storm'])
     expect(blocks).toMatchObject([{ id: 'retry-storm', isOrderFixed: true }])
     expect(JSON.stringify(blocks).match(/storm|fixed-order/g)).toEqual(['storm'])
@@ -59,7 +61,9 @@ describe('cards', () => {
       { id: 'c', text: 'C?', retired: 'The lab no longer covers it.' },
     ]
     const resolve = createReviewResolver([card], table)
-    const questions = ['A?', 'B?', 'C?'].map((question) => resolve({ ...review, question }).question)
+    const questions = ['A?', 'B?', 'C?'].map(
+      (question) => resolve({ ...review, question }).question,
+    )
     expect(questions).toEqual(['New?', 'New?', 'C?'])
   })
 })
@@ -84,7 +88,10 @@ describe('saved answers', () => {
   test('an answer under the ID takes precedence over one under an old question', () => {
     const current = { '{#retry-storm}': { said: correct, shown: correct } }
     const old = { 'Old?': { said: null, shown: null } }
-    for (const stored of [{ ...current, ...old }, { ...old, ...current }])
+    for (const stored of [
+      { ...current, ...old },
+      { ...old, ...current },
+    ])
       expect(resolver.resolve(stored)['What happens?']?.said).toBe(correct)
   })
 })

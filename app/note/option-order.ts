@@ -6,7 +6,7 @@ import { getQuestionText } from './prediction-questions.ts'
 
 /** Matches an option that makes sense only after the options that are written before it. */
 const referencesToOtherOptions = [
-  /\b(the above|of these|the (former|latter))\b/i,
+  /\b(the above|the former|the latter)\b|^(all|both|neither|none) of these\.?$/i,
   /^(both|neither|the (first|second|third)( one| two)?)\.?$/i,
   /\b(first|second|third|last|previous) (option|choice)\b|\b(option|answer) [1-4]\b/i,
   /\b(more|fewer|less) than that\b|^(more|fewer|less)[,:]|^more than twice as many$/i,

@@ -81,7 +81,9 @@ export function findCheckByPrefix(
 ): CheckResult | string {
   const listSlugs = ({ name, formerNames = [] }: LabDescription['checks'][number]) =>
     [name, ...formerNames].map(slugify)
-  const matches = lab.checks.filter((check) => listSlugs(check).some((slug) => slug.startsWith(prefix)))
+  const matches = lab.checks.filter((check) =>
+    listSlugs(check).some((slug) => slug.startsWith(prefix)),
+  )
   const exact =
     lab.checks.find(({ id }) => id === prefix) ??
     matches.find((check) => listSlugs(check).includes(prefix))

@@ -29,9 +29,15 @@ export interface LabDescription {
     readonly options: readonly string[] | null
     readonly default: number | string
   }[]
-  readonly checks: readonly (CheckIdentity & { readonly name: string; readonly kind: CheckResult['kind'] })[]
+  readonly checks: readonly (CheckIdentity & {
+    readonly name: string
+    readonly kind: CheckResult['kind']
+  })[]
   /** Comparisons across several runs, with the names of those runs. */
-  readonly comparisons?: readonly (CheckIdentity & { readonly name: string; readonly runs: readonly string[] })[]
+  readonly comparisons?: readonly (CheckIdentity & {
+    readonly name: string
+    readonly runs: readonly string[]
+  })[]
   readonly charts: readonly ChartSpec[]
   readonly exercises: readonly {
     readonly id: string

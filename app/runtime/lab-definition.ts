@@ -1,6 +1,10 @@
 /** Validates the exports of a lab's files and describes the lab for the catalogue. */
 
-import { describeCheckIdentity, findCheckByReference, validateCheckIdentities } from '../ids/check-ids.ts'
+import {
+  describeCheckIdentity,
+  findCheckByReference,
+  validateCheckIdentities,
+} from '../ids/check-ids.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type {
   Check,
@@ -384,7 +388,9 @@ export function createLabDescription(
     })),
     checks: checks.map((check) => ({ ...describeCheckIdentity(check), kind: check.kind })),
     comparisons: comparisons.map((comparison) => ({
-...describeCheckIdentity(comparison), runs: Object.keys(comparison.runs) })),
+      ...describeCheckIdentity(comparison),
+      runs: Object.keys(comparison.runs),
+    })),
     charts: spec.charts ?? [],
     exercises: exercises.map((exercise) => ({
       id: exercise.id,

@@ -1,5 +1,4 @@
 import type { SimulationDatabaseApi } from '../engine/database-interface.ts'
-import { getCheckId } from '../ids/check-ids.ts'
 import { locateLine, setModuleLines } from '../engine/error-location.ts'
 import { enableDeliveryOrderLog } from '../engine/faults/reordering.ts'
 import { findUntriggeredFaults } from '../engine/faults/untriggered-faults.ts'
@@ -19,6 +18,7 @@ import type {
 } from '../engine/simulation-config.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
 import { measureExerciseTargets } from '../exercise/metric-targets.ts'
+import { getCheckId } from '../ids/check-ids.ts'
 import { listServiceVersions } from '../lab/lab-files.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
 import type { Check, Fault, Load } from '../sdk/orrery.d.ts'

@@ -158,6 +158,7 @@ export const sdkTypeExports: readonly string[] = [
   'When',
   'Witness',
   'Check',
+  'CheckIdentity',
   'CheckOptions',
   'CallView',
   'HttpCallView',

@@ -9,7 +9,10 @@ export const createStudyHandlers = (
   { cards, reviews }: StudyStore,
 ): Pick<ApiHandlers, keyof typeof studyMethods> => ({
   study: async () => ({
-    cards: [...(await labService.study.listCards()), ...cards.all().map((card) => labService.study.addCheckId(card))],
+    cards: [
+      ...(await labService.study.listCards()),
+      ...cards.all().map((card) => labService.study.addCheckId(card)),
+    ],
     reviews: await labService.study.resolveReviews(reviews.all()),
   }),
   addReview: async (review) => {

@@ -4,9 +4,9 @@
  */
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { fnv1a } from '../../app/formats/fnv1a.ts'
 import type { ApiEventPayload, FileSavedEvent } from '../../app/contract/api.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
+import { fnv1a } from '../../app/formats/fnv1a.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { expandSharedFileName, expandSharedServiceFiles } from '../../app/lab/lab-files.ts'
 import { codeFileNameSchema, labIdSchema } from '../../app/protocol/input-schemas.ts'

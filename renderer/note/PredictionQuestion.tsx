@@ -54,7 +54,12 @@ export function PredictionQuestion({ question, contents, context }: Props) {
   if (target === null || description === null)
     return <StaticPredictionQuestion question={question} context={context} />
   const { optionSeed = '' } = contents
-  return <InteractiveQuestion {...{ question, context, optionSeed, lessonRun: target }} lab={description} />
+  return (
+    <InteractiveQuestion
+      {...{ question, context, optionSeed, lessonRun: target }}
+      lab={description}
+    />
+  )
 }
 
 type InteractiveQuestionProps = Omit<Props, 'contents'> & {

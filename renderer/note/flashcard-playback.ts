@@ -2,8 +2,9 @@
  * Controls the simulation view for a flashcard that refers to a run. The run pauses at the question
  * and resumes when the card is turned.
  */
-import { findStoredCheckResult } from '../../app/ids/check-ids.ts'
+
 import type { FlashcardFailingRun } from '../../app/contract/study.ts'
+import { findStoredCheckResult } from '../../app/ids/check-ids.ts'
 import type { ParsedCardMarkdown } from '../../app/note/parse-markdown-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import { resolveRunReference } from '../../app/note/resolve-run-reference.ts'

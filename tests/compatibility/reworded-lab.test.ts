@@ -65,7 +65,10 @@ function createDataFolder(): string {
 }
 
 function startApp(dataFolder = createDataFolder()) {
-  const fork = createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold')
+  const fork = createLabProcessForker(
+    path.join(repositoryRoot, 'out/workers/lab.process.js'),
+    'cold',
+  )
   const app = startBackend({ version: '0.0.0', host: 'node', dataFolder, patternsFolder, fork })
   onTestFinished(() => app.close())
   const session = app.host.connect(() => {})
@@ -81,8 +84,14 @@ function startApp(dataFolder = createDataFolder()) {
 test('reviews, due dates, Anki GUIDs, answers, and custom cards carry over', async () => {
   const { app, call, readFile } = startApp()
   const { cards, reviews } = await call('study', {})
-  expect(reviews.map(({ question }) => question)).toEqual(['Question 0?', 'Question 1?', 'Question 0?'])
-  const stored = sample['reviews.jsonl']!.trim().split('\n').map((line) => JSON.parse(line))
+  expect(reviews.map(({ question }) => question)).toEqual([
+    'Question 0?',
+    'Question 1?',
+    'Question 0?',
+  ])
+  const stored = sample['reviews.jsonl']!.trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
   const card = cards.find(({ question }) => question === 'Question 0?')!
   const memory = computeCardMemoryStates(reviews).get(getStudyCardKey(card))
   expect(memory?.reps).toBe(2)
@@ -119,7 +128,9 @@ test('new reviews and answers are stored under their IDs', async () => {
   await call('saveAnswer', { lab: outbox, question, answer })
   const { optionSeed } = await call('openLab', { lab: outbox })
   await app.close()
-  expect(JSON.parse(readFile('answers.json'))).toEqual({ [outbox]: { [`{#${predictionId}}`]: answer } })
+  expect(JSON.parse(readFile('answers.json'))).toEqual({
+    [outbox]: { [`{#${predictionId}}`]: answer },
+  })
 
   const reopened = await startApp(dataFolder).call('openLab', { lab: outbox })
   expect(reopened).toMatchObject({ answers: { [question]: answer }, optionSeed })
@@ -144,7 +155,8 @@ test('JSON output has the IDs of checks and comparisons', async () => {
 })
 
 test('rewording an item without its ID, or editing the released text, is reported', () => {
-  const reword = (items: readonly { id: string }[]) => items.map(({ id }) => ({ id, text: `${id}?` }))
+  const reword = (items: readonly { id: string }[]) =>
+    items.map(({ id }) => ({ id, text: `${id}?` }))
   const current = {
     cards: reword(retryIds.cards),
     predictions: reword(retryIds.predictions),
@@ -160,5 +172,7 @@ test('rewording an item without its ID, or editing the released text, is reporte
   expect(findProblems({}, { predictions: [], checks: current.checks.slice(1) })).toHaveLength(2)
   expect(findProblems(retired, forgotten)).toEqual([])
   expect(findProblems(retired, {})).toEqual([expect.stringContaining('still uses')])
-  expect(findProblems({ cards: others }, forgotten)).toEqual([expect.stringContaining('has changed')])
+  expect(findProblems({ cards: others }, forgotten)).toEqual([
+    expect.stringContaining('has changed'),
+  ])
 })

@@ -17,7 +17,10 @@ const lessons = listLabIds(folder).map((id) => ({
 test('the correct option is first in about a third of the predictions', () => {
   const firstOptions = lessons.flatMap(({ id, blocks }) =>
     findPredictionQuestions(blocks).flatMap((question) =>
-      Array.from({ length: 50 }, (_, user) => orderPredictionOptions(question, `${user} ${id}`)[0]!),
+      Array.from(
+        { length: 50 },
+        (_, user) => orderPredictionOptions(question, `${user} ${id}`)[0]!,
+      ),
     ),
   )
   const share = firstOptions.filter(({ at }) => at !== null).length / firstOptions.length

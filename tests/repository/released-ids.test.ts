@@ -16,8 +16,11 @@ test('every released lab has a table', () => {
   expect(labs.length).toBeGreaterThanOrEqual(67)
 })
 
-test.each(labs)('%s: every released card, prediction, and check exists or is retired', async (lab) => {
-  const current = await readLabItems(path.join(patterns, lab), (file) => import(file))
-  const problems = findReleasedIdProblems(readReleasedIdTable(patterns, lab), current)
-  expect(problems, `patterns/_ids/${lab}.json (run \`npm run ids -- ${lab}\`)`).toEqual([])
-})
+test.each(labs)(
+  '%s: every released card, prediction, and check exists or is retired',
+  async (lab) => {
+    const current = await readLabItems(path.join(patterns, lab), (file) => import(file))
+    const problems = findReleasedIdProblems(readReleasedIdTable(patterns, lab), current)
+    expect(problems, `patterns/_ids/${lab}.json (run \`npm run ids -- ${lab}\`)`).toEqual([])
+  },
+)

@@ -74,7 +74,14 @@ async function shrinkViolation(
     const check = checks.find(({ name, held }) => name === violation.check && !held)
     if (check === undefined) return null
     const { event = 0, because = '' } = check.witness ?? {}
-    return { ...candidate, check: check.name, checkId: check.id, event, because, schedule: violation.schedule }
+    return {
+      ...candidate,
+      check: check.name,
+      checkId: check.id,
+      event,
+      because,
+      schedule: violation.schedule,
+    }
   }
   const fails = async (candidate: ShrinkCandidate) => (await findViolation(candidate)) !== null
   const { seed, faults } = violation
