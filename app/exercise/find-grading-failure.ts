@@ -6,6 +6,7 @@ import { isSingleRunExercise } from './plan-grading-runs.ts'
 /** A check that a submission fails in one run. */
 export interface ExerciseFailure {
   readonly check: string
+  readonly checkId?: string
   readonly because: string
   /** The trace row that shows the failure, or 0 if there is none. */
   readonly event: number
@@ -55,7 +56,7 @@ export function findExerciseFailure(
 
 function toFailure(result: CheckResult): ExerciseFailure {
   const { event = 0, because = 'The expected event was not observed.' } = result.witness ?? {}
-  return { check: result.name, because, event }
+  return { check: result.name, checkId: result.id, because, event }
 }
 
 /**

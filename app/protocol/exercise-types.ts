@@ -44,6 +44,8 @@ export interface FailedExerciseRun {
   readonly withoutScenarioFaults: boolean
   /** The failed check, or null if the run aborted before any check was evaluated. */
   readonly check: string | null
+  /** The ID of that check, if it was evaluated. */
+  readonly checkId?: string
   /** The failure message. */
   readonly because: string
   /** The trace row that shows the failure. */

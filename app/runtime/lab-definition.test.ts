@@ -111,7 +111,7 @@ test('describes scenarios, parameters, and checks for the catalogue', () => {
     ['rate', 1, null],
     ['order', null, ['fifo', 'lifo']],
   ])
-  expect(description.checks).toEqual([{ name: 'fine', kind: 'always' }])
+  expect(description.checks).toEqual([{ id: 'fine', name: 'fine', kind: 'always' }])
 })
 
 test('computes the end time of a run from its parameters', () => {

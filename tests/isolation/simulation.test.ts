@@ -24,6 +24,7 @@ beforeAll(async () => {
   expect(result.error).toBeNull()
   expect(result.checks).toEqual([
     {
+      id: 'three-hits-are-kept',
       name: 'three hits are kept',
       kind: 'eventually',
       judged: true,

@@ -210,12 +210,12 @@ class Grader {
     { scenario, seed, knobs, faults, crashPoints }: PlannedGradingTrial,
     plan: readonly Fault[],
     { error }: FinishedRunOutcome,
-    failureDetails: Pick<FailedExerciseRun, 'check' | 'because' | 'event'>,
+    failureDetails: Pick<FailedExerciseRun, 'check' | 'checkId' | 'because' | 'event'>,
   ): FailedExerciseRun {
     const all = [...faults, ...plan]
-    const { check, because, event } = failureDetails
+    const { check, checkId, because, event } = failureDetails
     const settings = { scenario, seed, knobs, faults: all, withoutScenarioFaults: crashPoints }
-    return { ...settings, check, because, event, problem: error }
+    return { ...settings, check, checkId, because, event, problem: error }
   }
 }
 
