@@ -114,7 +114,7 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ page, 
     await page.keyboard.press('x')
     const dialog = page.getByRole('dialog', { name: 'Search for failures' })
     await dialog.getByText('Seeds', { exact: true }).first().click()
-    await dialog.getByLabel('Maximum runs').fill('5')
+    await dialog.getByLabel('Seeds', { exact: true }).and(dialog.locator('input')).fill('5')
     await dialog.getByRole('button', { name: 'Search' }).click()
     await expect(dialog).toContainText('5 runs: all checks passed.', { timeout: 90_000 })
     await capture('sweep')
