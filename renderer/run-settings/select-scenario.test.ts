@@ -7,7 +7,9 @@ import { chooseScenario } from './select-scenario.ts'
 
 const scenario = (id: string, variant: string, seed: number) => ({ id, variant, seed })
 const scenarios = [scenario('calm', 'pattern', 1), scenario('crash', 'naive', 5)]
-const contents = { summary: { description: { scenarios } } } as unknown as LabContents
+const summary = { description: { scenarios, services: ['order'] } }
+const variants = { pattern: { 'order.ts': '' }, naive: { 'order.ts': '' } }
+const contents = { summary, variants, definition: {} } as unknown as LabContents
 
 beforeEach(() => {
   labStore.set({ contents, variant: 'pattern', edits: {} })

@@ -38,7 +38,13 @@ export function startTypeChecking(): void {
 function scheduleCheck(delayMs: number): void {
   clearTimeout(timer)
   generation += 1
-  timer = setTimeout(checkModels, delayMs, generation)
+  const startedAt = generation
+  timer = setTimeout(() => {
+    checkModels(startedAt).catch((error: unknown) => {
+      // The worker rejects a file that was closed during the check. A newer check follows.
+      if (generation === startedAt) throw error
+    })
+  }, delayMs)
 }
 
 async function checkModels(startedAt: number): Promise<void> {

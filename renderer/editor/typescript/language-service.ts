@@ -42,18 +42,24 @@ export class LabLanguageService extends TypeScriptWorker {
     // `import-completions.ts` completes specifiers, even for packages that are not loaded.
     const textBeforeCursor = this._getScriptText(file)?.slice(0, offset) ?? ''
     if (findPartialSpecifier(textBeforeCursor) !== undefined) return undefined
-    await this.#loadImportedLibraries()
+    if (!(await this.#prepareFile(file))) return undefined
     return super.getCompletionsAtPosition(file, offset)
   }
 
   override async getQuickInfoAtPosition(file: string, offset: number) {
-    await this.#loadImportedLibraries()
+    if (!(await this.#prepareFile(file))) return undefined
     return super.getQuickInfoAtPosition(file, offset)
   }
 
   override async getSignatureHelpItems(file: string, offset: number, options: unknown) {
-    await this.#loadImportedLibraries()
+    if (!(await this.#prepareFile(file))) return undefined
     return super.getSignatureHelpItems(file, offset, options)
+  }
+
+  /** Returns false if the file was closed while the declarations were loading. */
+  async #prepareFile(file: string): Promise<boolean> {
+    await this.#loadImportedLibraries()
+    return this._getScriptText(file) !== undefined
   }
 
   async #loadImportedLibraries(): Promise<void> {
