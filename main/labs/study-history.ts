@@ -1,6 +1,6 @@
 /**
- * Resolves stored reviews, answers, and custom cards against the current text of their labs. Reading
- * never changes the user's files.
+ * Resolves stored reviews, answers, and custom cards against the current text of their labs.
+ * Reading never changes the user's files.
  */
 import type { LessonAnswer, StudyCard } from '../../app/contract/study.ts'
 import { addReleasedQuestions, createReviewResolver } from '../../app/ids/card-history.ts'

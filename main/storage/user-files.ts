@@ -29,7 +29,7 @@ const maxListedEntries = 4
 
 /** The user's files in one data folder. No other instance writes to the folder concurrently. */
 export class UserFiles {
-  /** A value that differs between users. It is derived from the folder's path, so it is not stored. */
+  /** Differs between users. It is derived from the folder's path, so it is not stored. */
   readonly userSeed: string
   readonly #folder: string
   readonly #broadcast: EmitApiEvent

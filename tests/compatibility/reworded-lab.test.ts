@@ -144,8 +144,8 @@ test('new reviews and answers are stored under their IDs', async () => {
 
 test('JSON output has the IDs of checks and comparisons', async () => {
   const folder = path.join(patternsFolder, 'retry')
-  const { stdout } = await runOrreryCli('run', folder, '--comparisons', '--json')
-  expect(JSON.parse(stdout)).toMatchObject({
+  const { out } = await runOrreryCli('run', folder, '--comparisons', '--json')
+  expect(JSON.parse(out)).toMatchObject({
     checks: [
       { id: checkId, name: 'the attempts are bounded', held: true },
       { id: 'it-has-no-id', name: 'it has no ID' },
