@@ -26,6 +26,8 @@ test('a new module runs, survives a restart, and can be deleted', async ({ conte
     await page.keyboard.press('ControlOrMeta+Enter')
     await panes.show('Log')
     await expect(panes.bar).toContainText('Hello from a module', { timeout: 90_000 })
+    // The editor follows the run to other files until the run has ended.
+    await panes.waitForRunEnd()
     await panes.show('Code')
   }
 
@@ -56,6 +58,11 @@ test('a new module runs, survives a restart, and can be deleted', async ({ conte
 
   await test.step('the service is checked against the current text of the module', async () => {
     const problems = panes.code.getByRole('region', { name: 'Problems' })
+    await expect(async () => {
+      await showFile('inventory.ts')
+      await panes.waitForRender()
+      await expect(panes.lines).toContainText('lib/greeting', { timeout: 2_000 })
+    }).toPass()
     await panes.lines.click()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.press('ArrowDown')
