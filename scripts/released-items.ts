@@ -20,7 +20,7 @@ import type { ParseResult } from '../app/lab/parse-result.ts'
 import { slugify } from '../app/note/link-syntax.ts'
 import { readReleasedIdTable } from '../main/labs/released-id-tables.ts'
 
-export type LabItems = Readonly<Record<LabItemKind, readonly LabItem[]>>
+type LabItems = Readonly<Record<LabItemKind, readonly LabItem[]>>
 type ImportChecks = (file: string) => Promise<{ default: readonly NamedCheck[] }>
 
 /** Lists the cards, predictions, checks, and comparisons of a lab. A removed lab has none. */
