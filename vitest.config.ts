@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
+import { parsePatch } from './app/exercise/parse-patch.ts'
 
 export default defineConfig({
   // Tests import lab exercises directly. Elsewhere, only the lab compiler resolves the `orrery`
@@ -7,6 +8,16 @@ export default defineConfig({
   resolve: {
     alias: { orrery: fileURLToPath(new URL('tests/engine/lab-builders.ts', import.meta.url)) },
   },
+  plugins: [
+    {
+      name: 'orrery-patches',
+      transform(text, file) {
+        if (!file.endsWith('.patch')) return null
+        const edits = parsePatch(file.replace(/^.*\/(?=exercises\/)/, ''), text)
+        return { code: `export default ${JSON.stringify(edits)}`, map: null }
+      },
+    },
+  ],
   test: {
     include: ['{app,workers,main,renderer,bench,tests}/**/*.test.{ts,tsx}'],
     exclude: ['tests/e2e/**', 'node_modules/**', 'out/**'],

@@ -7,6 +7,7 @@ import { executeCompareCommand } from './cli/commands/compare.ts'
 import { executeExerciseCommand } from './cli/commands/exercise.ts'
 import { executeListCommand } from './cli/commands/list.ts'
 import { executeNewCommand, executeTypesCommand } from './cli/commands/new.ts'
+import { executePatchCommand } from './cli/commands/patch.ts'
 import { executeReplayCommand } from './cli/commands/replay.ts'
 import { executeRunCommand } from './cli/commands/run.ts'
 import { executeSqlCommand } from './cli/commands/sql.ts'
@@ -57,6 +58,8 @@ async function dispatch(context: CliCommandContext, args: readonly string[]): Pr
       return executeNewCommand(context, request)
     case 'types':
       return executeTypesCommand(context, request)
+    case 'patch':
+      return executePatchCommand(context, request)
     case 'run':
       return executeRunCommand(context, request)
     case 'exercise':

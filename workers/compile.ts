@@ -4,6 +4,7 @@ import { type ModuleLineRange, maxEncodedLine, moduleLineBase } from '../app/tra
 import { getStatementRange } from './compile/ast.ts'
 import { checkIdentifiers } from './compile/check-identifiers.ts'
 import { instrumentSourceFile } from './compile/instrument.ts'
+import { extractLabLinks } from './compile/lab-links.ts'
 import { extractModuleLinks } from './compile/links.ts'
 import {
   collectExports,
@@ -80,6 +81,7 @@ function emit(sourceFile: SourceFile, lineOffset: number): CompiledModule {
   const linked = fileLinks !== null && (isModule || fileLinks.links.length > 0) ? fileLinks : null
   checkIdentifiers(sourceFile, names, linked?.globals)
   const imports = extractSdkImports(sourceFile)
+  const links = kind === 'lab' ? extractLabLinks(sourceFile, names) : (linked?.links ?? [])
   let end = ''
   if (kind === 'lab') end = `;return${collectExports(sourceFile)}`
   else if (isModule) {
@@ -96,5 +98,5 @@ function emit(sourceFile: SourceFile, lineOffset: number): CompiledModule {
     edits.prependRight(range.start, '{')
     edits.appendLeft(range.end, `${end}}`)
   }
-  return { file, code: edits.toString(), imports, ...(linked && { links: linked.links }) }
+  return { file, code: edits.toString(), imports, ...((isModule || links.length > 0) && { links }) }
 }

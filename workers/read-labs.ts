@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { decodeTextFile } from '../app/formats/decode-text.ts'
 import { type GlossaryTerm, parseGlossary } from '../app/lab/glossary.ts'
-import { expandSharedServiceFiles, validateLabFolder } from '../app/lab/lab-files.ts'
+import { expandLabFolder, validateLabFolder } from '../app/lab/lab-files.ts'
 import { normalizeText } from '../app/lab/normalize-text.ts'
 import { type AuthoredFlashcard, parseFlashcards } from '../app/lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../app/lab/parse-note.ts'
@@ -13,6 +13,7 @@ import {
   groupLabsByChapter,
   sortLabsInReadingOrder,
 } from '../app/lab/reading-order.ts'
+import { findSharedManifest } from '../app/lab/shared-manifest.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
 
 /** A lab's files, with its lesson and cards parsed. */
@@ -38,7 +39,9 @@ export function listLabIds(folder: string): readonly string[] {
 
 /** Reads the files of one lab without parsing them. */
 export function readLabFiles(folder: string, id: string): LabFiles {
-  return { id, files: expandSharedServiceFiles(readTextFolder(path.join(folder, id))) }
+  const onDisk = readTextFolder(path.join(folder, id))
+  const sharedManifest = findSharedManifest(onDisk)
+  return { id, files: expandLabFolder(onDisk), ...(sharedManifest && { sharedManifest }) }
 }
 
 /** Reads every file below a folder. The keys are sorted relative paths with `/` separators. */

@@ -1,5 +1,7 @@
 /** The paths in the data folder that an export contains and an import accepts. */
 import { canContainModules, maxModuleDepth } from '../lab/lab-files.ts'
+import { maxPatchDepth } from '../lab/patch-files.ts'
+import { sharedManifestFile } from '../lab/shared-manifest.ts'
 import { labIdSchema } from '../protocol/schemas.ts'
 
 /** The files that hold one JSON object. An import merges them key by key. */
@@ -84,6 +86,8 @@ const isLabId = (name: string | undefined): boolean => labIdSchema.safeParse(nam
 
 function isLabFile(subfolders: readonly string[], name: string): boolean {
   if (name.endsWith('.md')) return isCodeFolder(subfolders, 1)
+  if (name.endsWith('.patch')) return isCodeFolder(subfolders, 1 + maxPatchDepth)
+  if (name === sharedManifestFile) return subfolders.length === 0
   // Modules are in subfolders of `services/` or of a variant's folder.
   return name.endsWith('.ts') && isCodeFolder(subfolders, 1 + maxModuleDepth)
 }

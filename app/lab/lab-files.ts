@@ -1,6 +1,13 @@
 /** Resolves the files in a lab folder into variants. Paths are relative and use `/`. */
 import { initialServiceVersion } from '../trace/fault-target-names.ts'
 import { formatList } from './name-suggestions.ts'
+import { isPatchFile, patchNameRule } from './patch-files.ts'
+import {
+  findSharedManifest,
+  parseSharedManifest,
+  type SharedManifest,
+  sharedManifestFile,
+} from './shared-manifest.ts'
 
 /** File contents by path within the lab folder, such as `services/order.ts`. */
 export type LabFileMap = Readonly<Record<string, string>>
@@ -57,27 +64,48 @@ export function isUsableEdit(code: LabFileMap, name: string): boolean {
 }
 
 /**
- * Expands a shared file name, so that `cart,coupon@v2.ts` becomes `cart@v2.ts` and `coupon@v2.ts`.
- * The path can start with one folder. Any other path is returned unchanged.
+ * Expands a name that is in the manifest or contains commas, so that `cart,coupon@v2.ts` becomes
+ * `cart@v2.ts` and `coupon@v2.ts`. The path can start with one folder. Any other path is returned
+ * unchanged.
  */
-export function expandSharedFileName(path: string): readonly string[] {
-  const [, folder = '', names = '', version = ''] =
-    /^([a-z0-9-]+\/)?([a-z0-9-]+(?:,[a-z0-9-]+)+)(@[a-z0-9-]+)?\.ts$/.exec(path) ?? []
-  return names === '' ? [path] : names.split(',').map((name) => `${folder}${name}${version}.ts`)
+export function expandSharedFileName(
+  path: string,
+  manifest: SharedManifest = {},
+): readonly string[] {
+  const [, folder = '', stem = '', version = ''] =
+    /^([a-z0-9-]+\/)?([a-z0-9-]+(?:,[a-z0-9-]+)*)(@[a-z0-9-]+)?\.ts$/.exec(path) ?? []
+  const names = stem.includes(',') ? stem.split(',') : manifest[`${stem}.ts`]
+  return names?.map((name) => `${folder}${name}${version}.ts`) ?? [path]
 }
 
 /**
  * Returns one entry per service, so that `services/cart,coupon.ts` supplies the code of both. A
  * service's own file takes precedence over a shared one.
  */
-export function expandSharedServiceFiles(files: LabFileMap): LabFileMap {
+export function expandSharedServiceFiles(
+  files: LabFileMap,
+  manifest: SharedManifest = {},
+): LabFileMap {
+  // At the top level of a lab, a name such as `checks.ts` is never a service.
+  const expand = (path: string) => expandSharedFileName(path, path.includes('/') ? manifest : {})
   const entries = Object.entries(files).flatMap(([path, text]) =>
-    expandSharedFileName(path).map((name) => [
-      name,
-      Object.hasOwn(files, name) ? files[name]! : text,
-    ]),
+    expand(path).map((name) => {
+      const hasOwnFile = Object.hasOwn(files, name) && expand(name).includes(name)
+      return [name, hasOwnFile ? files[name]! : text]
+    }),
   )
   return Object.fromEntries(entries)
+}
+
+/**
+ * Expands the shared files of a lab folder. The result does not contain `shared.json`, unless that
+ * file is invalid and must be reported.
+ */
+export function expandLabFolder(files: LabFileMap): LabFileMap {
+  const manifest = findSharedManifest(files)
+  if (manifest === null) return expandSharedServiceFiles(files)
+  const { [sharedManifestFile]: _, ...others } = files
+  return expandSharedServiceFiles(others, manifest)
 }
 
 /**
@@ -165,7 +193,12 @@ export function validateLabFolder(files: LabFileMap): readonly string[] {
   for (const [path, text] of Object.entries(files)) {
     const name = stripTopFolder(path)
     if (text.includes('\uFFFD')) problems.push(`${path} is not saved as UTF-8.`)
-    if (isService(path)) {
+    if (path.endsWith('.patch')) {
+      if (!isPatchFile(path)) problems.push(`${path} is not a valid patch name. ${patchNameRule}`)
+    } else if (path === sharedManifestFile) {
+      const manifest = parseSharedManifest(text)
+      if (!manifest.ok) problems.push(...manifest.problems.map((problem) => `${path}: ${problem}`))
+    } else if (isService(path)) {
       const first = name.replace(/@.*/, '.ts')
       if (first !== name && !(first in services))
         problems.push(`${path} is a version of ${first}, which is missing.`)
@@ -184,8 +217,8 @@ export function validateLabFolder(files: LabFileMap): readonly string[] {
       !requiredLabFiles.some((part) => path === part || path === findMiscased(files, part))
     ) {
       problems.push(
-        `${path} is not a valid lab file. In addition to services/ and variant folders, a lab contains only ` +
-          `${formatList(requiredLabFiles)}. File names must use lowercase letters, digits, and dashes.`,
+        `${path} is not a valid lab file. In addition to services/, variant folders, and patches, a lab contains only ` +
+          `${formatList([sharedManifestFile, ...requiredLabFiles])}. File names must use lowercase letters, digits, and dashes.`,
       )
     }
   }

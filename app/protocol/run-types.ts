@@ -16,6 +16,8 @@ export interface LabFiles {
    * `lab.ts`.
    */
   readonly files: Readonly<Record<string, string>>
+  /** The lab's `shared.json`, which is already applied to `files`. Only `--code` needs it. */
+  readonly sharedManifest?: Readonly<Record<string, readonly string[]>>
   /** Present if the command line read the lab from a path. It affects only messages. */
   readonly folder?: {
     readonly path: string

@@ -31,7 +31,7 @@ import { getServiceOfInstance, listInitialInstanceNames } from '../trace/fault-t
 import type { TableRowChange } from '../trace/format.ts'
 import { evaluateComparisonForSeed } from './checks/evaluate-comparison.ts'
 import { startMigrationDiscovery } from './collect-migrations.ts'
-import { trackBuiltinWrite } from './globals/builtin-isolation.ts'
+import { evaluateLabFile, findMissingImport, type LabFileExports } from './evaluate-lab-file.ts'
 import {
   guardHostFunction,
   guardHostFunctions,
@@ -53,7 +53,7 @@ import {
   LabError,
   resolveScenarioKnobs,
 } from './lab-definition.ts'
-import { countLabLoopIteration, resetLabLoopBudget } from './loop-budget.ts'
+import { resetLabLoopBudget } from './loop-budget.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
 import { RunSession } from './run-session.ts'
 import { CallError, DatabaseError } from './sdk/errors.ts'
@@ -87,18 +87,16 @@ export function defineLab(
   const definition = {}
   enterLabContext(definition)
   try {
+    const evaluated: Record<string, LabFileExports> = {}
     const exports: Record<string, unknown> = {}
     for (const [file, module] of Object.entries(modules)) {
       currentFile = `${id}/${file}`
-      const names = ['$t', '$b', ...module.imports.map((binding) => binding.as)]
-      const bindings = [
-        countLabLoopIteration,
-        trackBuiltinWrite,
-        ...module.imports.map((binding) => labDefinitionBuilders[binding.name]),
-      ]
-      const exported = makeFunction(module, names)(...bindings) as { default?: unknown }
-      exports[file] = exported.default
+      const problem = findMissingImport(module, evaluated)
+      if (problem !== null) return problem
+      evaluated[file] = evaluateLabFile(module, evaluated, makeFunction)
+      exports[file] = evaluated[file].default
     }
+    // A check in exercises.ts can call functions of checks.ts, but patches contain no checks.
     const checkSources = ['checks.ts', 'exercises.ts'].map((file) => modules[file]?.code ?? '')
     return Object.assign(definition, createLabDefinition(id, exports, checkSources.join('\n')))
   } catch (error) {

@@ -387,3 +387,9 @@ interface RegExpConstructor {
 interface ErrorConstructor {
   isError(value: unknown): value is Error
 }
+
+/** `exercises.ts` can import a unified diff, which evaluates to one edit per hunk. */
+declare module '*.patch' {
+  const edits: readonly import('orrery').Edit[]
+  export default edits
+}

@@ -1280,6 +1280,15 @@ export interface Edit {
   find: string
   /** The replacement text. */
   put: string
+  /** Present if the edit was imported from a patch. `find` then matches only whole lines. */
+  hunk?: {
+    /** The path of the patch within the lab. */
+    patch: string
+    /** The line of the hunk's header in the patch. */
+    line: number
+    /** The line of `file` at which the hunk applies if `find` occurs more than once. */
+    targetLine: number
+  }
 }
 /** A set of runs that is used to grade a submission. */
 export interface Trial {

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { LabFileMap } from '../../app/lab/lab-files.ts'
 import { parseNote } from '../../app/lab/parse-note.ts'
+import { sharedManifestFile } from '../../app/lab/shared-manifest.ts'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
 import { decodeStoredFileText } from '../transfer/data-import.ts'
 
@@ -27,12 +28,14 @@ export function getWorkspaceConsentLocation(lab: string, file: string): string {
 
 /**
  * Returns the code in each file of a lab. Markdown is not code, but the app runs the SQL queries in
- * the front matter of `note.md` to compute the lesson's numbers.
+ * the front matter of `note.md` to compute the lesson's numbers. `shared.json` is not code either,
+ * because it only assigns files to services, and each of those files is checked.
  */
 export function extractLabCode(files: LabFileMap): LabFileMap {
   const entries = Object.entries(files).flatMap(([file, text]): [string, string][] => {
     if (file.toLowerCase() === 'note.md') return [[file, extractQueries(text)]]
-    return file.toLowerCase().endsWith('.md') ? [] : [[file, text]]
+    const isCode = !file.toLowerCase().endsWith('.md') && file !== sharedManifestFile
+    return isCode ? [[file, text]] : []
   })
   return Object.fromEntries(entries)
 }

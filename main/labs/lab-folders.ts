@@ -3,7 +3,7 @@ import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { isBackupName } from '../../app/contract/data-folder-paths.ts'
-import { expandSharedServiceFiles, validateLabFolder } from '../../app/lab/lab-files.ts'
+import { expandLabFolder, validateLabFolder } from '../../app/lab/lab-files.ts'
 import { type AuthoredFlashcard, parseFlashcards } from '../../app/lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
 import type { LabFiles } from '../../app/protocol/run-types.ts'
@@ -56,7 +56,7 @@ export class LabFolderReader {
   /** Returns null if the lab does not exist. */
   read(id: string): LoadedLab | null {
     const onDisk = readFiles(path.join(this.#folder, labIdSchema.parse(id)))
-    const files = expandSharedServiceFiles(this.#customLabs?.withUnsaved(id, onDisk) ?? onDisk)
+    const files = expandLabFolder(this.#customLabs?.withUnsaved(id, onDisk) ?? onDisk)
     if (files['lab.ts'] === undefined) return null
     const cached = this.#cache.get(id)
     if (cached !== undefined && isDeepStrictEqual(cached.files.files, files)) return cached

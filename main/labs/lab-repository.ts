@@ -201,7 +201,7 @@ function orderLabs(labs: readonly LoadedLab[]): OrderedLabList {
 function hashLabCode({ id, files }: LabFiles): string {
   const hash = createHash('sha256').update(`${cacheVersion}\0${id}\0`)
   for (const [name, text] of Object.entries(files)) {
-    if (name.endsWith('.ts')) hash.update(`${name}\0${text.length}\0${text}`)
+    if (/\.(ts|patch)$/.test(name)) hash.update(`${name}\0${text.length}\0${text}`)
   }
   return hash.digest('hex')
 }

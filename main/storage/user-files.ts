@@ -194,7 +194,9 @@ export class UserFiles {
       expandSharedFileName(name).some((service) => names.includes(service))
     const obsolete = Object.keys(stored).filter(isAffected)
     // The other services that use a shared file get separate files before it is removed.
-    const kept = obsolete.flatMap(expandSharedFileName).filter((name) => !names.includes(name))
+    const kept = obsolete
+      .flatMap((name) => expandSharedFileName(name))
+      .filter((name) => !names.includes(name))
     await Promise.all(kept.map((name) => this.saveEdit(lab, name, edits[name]!)))
     const folder = this.#labFolder(lab)
     const saved = obsolete.map((name) => {

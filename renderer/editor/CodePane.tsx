@@ -104,16 +104,23 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
     }),
     [definition, variant, file, text, revision, editable, footnotes, executing, problems],
   )
+  // `exercises.ts` can import from `checks.ts`, which therefore needs a model as well.
+  const checks =
+    definition && file === 'exercises.ts' ? contents.definition['checks.ts'] : undefined
   // All files are type-checked, including those that are not open.
   const siblings = useMemo(
-    () =>
-      listCodeFiles(contents, edits, variant).map((name) => ({
+    () => [
+      ...listCodeFiles(contents, edits, variant).map((name) => ({
         variant,
         file: name,
         text: getVariantFileText(contents, edits, variant, name) ?? '',
         revision,
       })),
-    [contents, edits, variant, revision],
+      ...(checks === undefined
+        ? []
+        : [{ variant: 'lab', file: 'checks.ts', text: checks, revision }]),
+    ],
+    [contents, edits, variant, revision, checks],
   )
   const before = useMemo(
     () => ({

@@ -31,7 +31,8 @@ const layers: readonly Layer[] = [
   { files: 'app/replay/', from: ['app/'], packages: ['zod'] },
   { files: 'app/study/', from: ['app/'], packages: ['ts-fsrs'] },
   { files: 'app/search/', from: ['app/'], packages: ['minisearch'] },
-  // Only this file can use `diff`, because other files in its folder run inside the realm.
+  // Only these files can use `diff`, because other files in their folder run inside the realm.
+  { files: 'app/exercise/format-patch.ts', from: ['app/'], packages: ['diff'] },
   { files: 'app/exercise/solution-diff.ts', from: ['app/'], packages: ['diff'] },
   { files: 'app/note/', from: ['app/'], packages: ['marked'] },
   // Workers are the threads and processes that host the core.

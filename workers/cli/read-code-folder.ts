@@ -8,6 +8,7 @@ import {
   resolveVariantFiles,
 } from '../../app/lab/lab-files.ts'
 import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/name-suggestions.ts'
+import type { SharedManifest } from '../../app/lab/shared-manifest.ts'
 import type { LabFiles } from '../../app/protocol/run-types.ts'
 import { UsageError } from './args/usage-error.ts'
 import { isTestOrDeclaration, listRelativeImports, readModules } from './read-modules.ts'
@@ -19,8 +20,8 @@ type Warn = (line: string) => void
 
 /**
  * Reads the edited service files in a folder, or in its `services/`, and the modules that they use.
- * A name such as `a,b.ts` supplies several services. `warn` reports all other code except types and
- * tests. Throws a {@link UsageError}.
+ * A name such as `a,b.ts`, or a name in the lab's `shared.json`, supplies several services. `warn`
+ * reports all other code except types and tests. Throws a {@link UsageError}.
  */
 export function readCodeFolder(
   folder: string,
@@ -39,9 +40,9 @@ export function readCodeFolder(
   const hasInner = existsSync(inner) && statSync(inner).isDirectory()
   const sourceFolder = hasInner ? inner : folder
   const files = listSources(sourceFolder)
-  const sources = chooseSources(files, services, warn)
+  const sources = chooseSources(files, services, lab.sharedManifest, warn)
   const unmatched = files.flatMap((file) =>
-    expandSharedFileName(file)
+    expandSharedFileName(file, lab.sharedManifest)
       .filter((name) => !services.includes(name))
       .map((name) => ({ name, label: name === file ? name : `${name} (named in ${file})` })),
   )
@@ -90,12 +91,13 @@ function listSources(folder: string): string[] {
 function chooseSources(
   files: readonly string[],
   services: readonly string[],
+  manifest: SharedManifest | undefined,
   warn: Warn,
 ): Map<string, string> {
   const sources = new Map<string, string>()
   for (const service of services) {
     const shared = files.filter(
-      (file) => file !== service && expandSharedFileName(file).includes(service),
+      (file) => file !== service && expandSharedFileName(file, manifest).includes(service),
     )
     if (files.includes(service)) {
       sources.set(service, service)

@@ -35,23 +35,20 @@ const virtualGlobals: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Removes the imports from the SDK and returns the imported names. Reports any other import in a
- * lab file. `extractModuleLinks` handles the other imports of a service.
+ * Removes the imports from the SDK and returns the imported names. `extractModuleLinks` and
+ * `extractLabLinks` handle the other imports.
  */
 export function extractSdkImports(sourceFile: SourceFile): CompiledModule['imports'] {
   const imports: Imports = []
   for (const statement of sourceFile.tree.body) {
-    if (statement.type !== 'ImportDeclaration') continue
-    const isSdk = statement.source.value === 'orrery'
-    if (!isSdk && sourceFile.kind === 'service') continue
+    if (statement.type !== 'ImportDeclaration' || statement.source.value !== 'orrery') continue
     sourceFile.blank(statement.start, statement.end)
-    if (isSdk) collectSdkImports(sourceFile, statement, imports)
-    else rejectModule(sourceFile, statement)
+    collectSdkImports(sourceFile, statement, imports)
   }
   return imports
 }
 
-function listImportableNames(sourceFile: SourceFile): string {
+export function listImportableNames(sourceFile: SourceFile): string {
   return [...(sourceFile.kind === 'service' ? serviceSdkExports : labSdkExports)].join(', ')
 }
 
@@ -62,16 +59,6 @@ export function isEmptyImport(
 ): boolean {
   if (statement.type === 'ExportAllDeclaration' || statement.specifiers.length > 0) return false
   return sourceFile.text.slice(statement.start, statement.source!.start).includes('{')
-}
-
-function rejectModule(sourceFile: SourceFile, statement: ImportDeclaration): void {
-  if (isEmptyImport(sourceFile, statement)) return
-  const name = String(statement.source.value)
-  const advice = name.startsWith('.')
-    ? 'a lab file cannot import another file. Copy the code into this file'
-    : `the module '${name}' is not available in a lab file`
-  const allowed = `Only 'orrery' can be imported (${listImportableNames(sourceFile)})`
-  sourceFile.reportError(statement.start, 'import', `${advice}. ${allowed}`)
 }
 
 function collectSdkImports(

@@ -15,6 +15,8 @@ import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import { assignModuleLines } from '../../app/trace/source-lines.ts'
 import { buildLinkedProgram } from '../compile/build-program.ts'
+import { compilePatch } from '../compile/compile-patch.ts'
+import { createCompileProblem } from '../compile/source-file.ts'
 import { compileImportedModule, compileLab, compileService } from '../compile.ts'
 import type { SimulationRealm } from './create-sandbox-realm.ts'
 
@@ -68,7 +70,7 @@ function compileProgram(
 export const isRunProblem = (value: object): value is RunProblem =>
   'message' in value && 'code' in value && !('file' in value && 'imports' in value)
 
-/** Evaluates `lab.ts`, `checks.ts`, and `exercises.ts`. */
+/** Evaluates `lab.ts`, `checks.ts`, and `exercises.ts` with the patches that it imports. */
 export function loadLabDefinition(
   realm: SimulationRealm,
   lab: LabFiles,
@@ -84,6 +86,19 @@ export function loadLabDefinition(
     }
     const module = compileCached(file, text, compileLab)
     if (isRunProblem(module)) return module
+    for (const { from, line } of module.links ?? []) {
+      if (Object.hasOwn(modules, from)) continue
+      const source = lab.files[from]
+      if (source === undefined) {
+        const reason = `the imported file ${from} does not exist. Create it, or correct the path`
+        return createCompileProblem(file, 'import', line, reason)
+      }
+      const patch = compileCached(from, source, compilePatch)
+      if (isRunProblem(patch)) return patch
+      modules[from] = patch
+      texts.push(source)
+    }
+    // The realm evaluates the modules in this order, so a file comes after its imports.
     modules[file] = module
     texts.push(text)
   }

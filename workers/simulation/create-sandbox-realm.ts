@@ -54,7 +54,7 @@ export function createSimulationRealm(file: string): SimulationRealm {
  * await, whereas lab files and libraries are evaluated synchronously.
  */
 function wrapModule({ file, code }: CompiledModule, names: readonly string[]): string {
-  const isLab = /^(lab|checks|exercises)\.ts$/.test(file)
+  const isLab = /^(lab|checks|exercises)\.ts$|\.patch$/.test(file)
   const asynchronous = isLab || file.endsWith('.js') ? '' : 'async '
   // A strict function makes `this` undefined, as in a module, instead of the realm's global object.
   const head = `function ${moduleWrapperFunctionName}(${names.join(', ')}) { "use strict"`

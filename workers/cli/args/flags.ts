@@ -84,4 +84,9 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   },
   new: { json: jsonFlag },
   types: { json: jsonFlag },
+  patch: {
+    from: { value: 'DIR', help: 'Write the patch from the edited files in a folder.' },
+    to: { value: 'DIR', help: 'Write the patched files to a new folder.' },
+    json: jsonFlag,
+  },
 }

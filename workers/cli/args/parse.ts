@@ -5,6 +5,7 @@ import { parseExerciseArgs } from './exercise.ts'
 import { parseFaultArg } from './fault.ts'
 import { flagsByCommand } from './flags.ts'
 import type { CliRequest, RunArgs } from './parsed-command-types.ts'
+import { parsePatchArgs } from './patch.ts'
 import { splitCliArguments } from './split-arguments.ts'
 import { parseSweepArgs } from './sweep.ts'
 import { parseTraceOutputArgs } from './trace.ts'
@@ -53,6 +54,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   }
   if (known === 'exercise')
     return { command: 'exercise', ...parseExerciseArgs(positionals, flagValues) }
+  if (known === 'patch') return { command: 'patch', ...parsePatchArgs(positionals, flagValues) }
   if (known === 'replay') {
     const [file, extra] = positionals
     if (file === undefined) throw new UsageError('Missing file name. Use replay FILE.orrery.')

@@ -1,6 +1,7 @@
 import type { TraceExportFormat } from '../../../app/formats/trace-export.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { ExerciseArgs } from './exercise.ts'
+import type { PatchArgs } from './patch.ts'
 import type { SweepArgs } from './sweep.ts'
 
 /** The arguments that select a run. The lab supplies defaults for omitted values. */
@@ -51,6 +52,7 @@ export type CliRequest =
       readonly failOnViolation?: true
     }
   | ({ readonly command: 'exercise' } & ExerciseArgs)
+  | ({ readonly command: 'patch' } & PatchArgs)
   | {
       readonly command: 'replay'
       /** The path of a replay file. */

@@ -29,6 +29,10 @@ const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, stri
   note: { 'note <lab>': "Verify the links and numbers in a lab's lesson and cards." },
   new: { 'new DIR': 'Create a small lab in a folder, with types for your editor.' },
   types: { 'types [DIR]': "Update the SDK's type declarations in a lab's folder." },
+  patch: {
+    'patch <lab> <id> [<name>]':
+      'Write or apply exercises/<id>/<name>.patch (default name: solution).',
+  },
 }
 
 const descriptionColumn = 30

@@ -21,6 +21,7 @@ import {
   type CliCommandContext,
   InvalidLabError,
 } from '../resolve-run-arguments.ts'
+import { reportPatchErrors } from './patch-errors.ts'
 
 type Exercise = LabDescription['exercises'][number]
 type ExerciseRequest = Extract<CliRequest, { command: 'exercise' }>
@@ -43,7 +44,8 @@ export async function executeExerciseCommand(
   if (args.code !== null) return grade(context, lab, selected, args)
   if (args.show === 'solution') {
     const solution = solutions.find((item) => item.exercise === args.exercise)!
-    await terminal.print(...formatSolution(terminal, lab, selected[0]!, solution, args.json))
+    const format = () => formatSolution(terminal, lab, selected[0]!, solution, args.json)
+    await terminal.print(...reportPatchErrors(lab, format))
   } else if (args.json)
     await terminal.print(stringifyLosslessJson(args.exercise === null ? selected : selected[0]))
   else if (args.show === 'hint') {

@@ -1,6 +1,5 @@
 /** The `new` command creates a lab in a folder, and the `types` command updates its SDK types. */
-import { lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import path from 'node:path'
+import { lstatSync, readFileSync } from 'node:fs'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import { formatList } from '../../../app/lab/name-suggestions.ts'
 import { readLabFiles } from '../../read-labs.ts'
@@ -8,6 +7,7 @@ import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { declarationFiles, declarationsFolder, tsconfigText } from '../lab-folder/editor-types.ts'
 import { joinFolderPath, normalizeFolderArgument, statIfPresent } from '../lab-folder/paths.ts'
+import { writeFolderFiles } from '../lab-folder/write-files.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
@@ -31,7 +31,7 @@ export async function executeNewCommand(
       `No lab was created because ${folder} already contains ${formatList(conflicts)}. Specify another folder.`,
     )
   }
-  const written = writeFiles(folder, files, 'wx')
+  const written = writeFolderFiles(folder, files, 'wx')
   const argument = quoteShellArg(folder)
   await terminal.print(
     ...(request.json
@@ -61,7 +61,7 @@ export async function executeTypesCommand(
   const missingConfig: Record<string, string> = isPresent(tsconfig)
     ? {}
     : { 'tsconfig.json': tsconfigText }
-  const written = writeFiles(folder, { ...missingConfig, ...declarationFiles }, 'w')
+  const written = writeFolderFiles(folder, { ...missingConfig, ...declarationFiles }, 'w')
   await terminal.print(
     ...(request.json
       ? [stringifyLosslessJson({ folder, files: written })]
@@ -84,23 +84,4 @@ function isPresent(file: string): boolean {
   } catch {
     return false
   }
-}
-
-/** Writes files below a folder and returns their names. Throws a {@link UsageError}. */
-function writeFiles(
-  folder: string,
-  files: Readonly<Record<string, string>>,
-  flag: 'w' | 'wx',
-): string[] {
-  for (const [name, text] of Object.entries(files)) {
-    const file = joinFolderPath(folder, name)
-    try {
-      mkdirSync(path.dirname(file), { recursive: true })
-      writeFileSync(file, text, { flag })
-    } catch (error) {
-      const { code } = error as NodeJS.ErrnoException
-      throw new UsageError(`Cannot write ${file} (${code}). Specify a writable folder.`)
-    }
-  }
-  return Object.keys(files)
 }

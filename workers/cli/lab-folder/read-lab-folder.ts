@@ -9,6 +9,17 @@ import {
 } from '../../../app/lab/lab-files.ts'
 import { findClosestName } from '../../../app/lab/name-suggestions.ts'
 import { normalizeText } from '../../../app/lab/normalize-text.ts'
+import {
+  isPatchFile,
+  maxPatchDepth,
+  patchFolder,
+  patchNameRule,
+} from '../../../app/lab/patch-files.ts'
+import {
+  parseSharedManifest,
+  type SharedManifest,
+  sharedManifestFile,
+} from '../../../app/lab/shared-manifest.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { cliCommandPrefix } from '../program-name.ts'
@@ -63,10 +74,19 @@ function readLab(folder: string, warn: Warn): LabFiles {
         `${joinFolderPath(folder, 'services/api.ts')} for each service that lab.ts declares.`,
     )
   }
-  const replaceable = services.flatMap(expandSharedFileName)
+  const sharedManifest = entries.includes(sharedManifestFile)
+    ? readSharedManifest(folder, warn)
+    : null
+  const manifest = sharedManifest ?? {}
+  // A variant can replace a shared file, or the code of only one of its services.
+  const replaceable = [
+    ...services.flatMap((name) => expandSharedFileName(name, isModuleFile(name) ? {} : manifest)),
+    ...Object.keys(manifest),
+  ]
   const variants = entries.filter((name) => isVariant(folder, name, replaceable, warn))
   const names = [
     ...[...definitionFiles, ...lessonFiles].filter((name) => entries.includes(name)),
+    ...(entries.includes('exercises.ts') ? listPatches(folder, patchFolder, warn) : []),
     ...services.map((name) => `services/${name}`),
     ...variants.flatMap((variant) =>
       listCodeFiles(folder, variant, warn).map((name) => `${variant}/${name}`),
@@ -77,16 +97,41 @@ function readLab(folder: string, warn: Warn): LabFiles {
   )
   const sharedFiles = Object.fromEntries(
     names.flatMap((name) =>
-      expandSharedFileName(name)
+      expandSharedFileName(name, name.includes('/') ? manifest : {})
         .filter((expanded) => !names.includes(expanded))
         .map((expanded) => [expanded, name]),
     ),
   )
   return {
     id: deriveLabId(folder),
-    files: expandSharedServiceFiles(files),
+    files: expandSharedServiceFiles(files, manifest),
+    ...(sharedManifest && { sharedManifest }),
     folder: { path: folder, sharedFiles },
   }
+}
+
+/** An invalid file is not an error, because it can belong to the project that contains the lab. */
+function readSharedManifest(folder: string, warn: Warn): SharedManifest | null {
+  const file = joinFolderPath(folder, sharedManifestFile)
+  const manifest = parseSharedManifest(readText(file))
+  if (manifest.ok) return manifest.value
+  warn(`${file} is ignored. ${manifest.problems[0]}`)
+  return null
+}
+
+/** Lists the patches below a subfolder of the lab, by their paths within the lab. */
+function listPatches(folder: string, subfolder: string, warn: Warn): string[] {
+  const directory = joinFolderPath(folder, subfolder)
+  // The depth limit also ends a cycle of symlinks.
+  const isTooDeep = subfolder.split('/').length > maxPatchDepth + 1
+  if (isTooDeep || !statIfPresent(directory)?.isDirectory()) return []
+  return listEntries(directory).flatMap((entry) => {
+    const file = `${subfolder}/${entry}`
+    if (!/\.patch$/i.test(entry)) return listPatches(folder, file, warn)
+    if (isPatchFile(file)) return file
+    warn(`${joinFolderPath(folder, file)} is ignored because of its name. ${patchNameRule}`)
+    return []
+  })
 }
 
 const listEntries = (folder: string): string[] =>
@@ -155,7 +200,7 @@ function isVariant(folder: string, name: string, code: readonly string[], warn: 
   if (entries.includes('lab.ts') || entries.includes('package.json')) return false
   const replacesCode =
     entries
-      .flatMap(expandSharedFileName)
+      .flatMap((entry) => expandSharedFileName(entry))
       .some((file) => code.includes(file.replace(/@.*/, '.ts'))) ||
     code.some((file) => isModuleFile(file) && statIfPresent(`${directory}/${file}`) !== null)
   if (!replacesCode) {

@@ -1,0 +1,126 @@
+/** Tests a lab that uses patches, `shared.json`, and imports from `checks.ts`. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { findDataPathProblem } from '../../app/contract/data-folder-paths.ts'
+import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
+import { extractCodeSources } from '../../main/consent/collect-code-sources.ts'
+import { planFileImport } from '../../main/transfer/import-plan.ts'
+import { loadLabDefinition, reevaluateLabDefinition } from '../../workers/simulation/compile-lab.ts'
+import {
+  createSimulationRealm,
+  type SimulationRealm,
+} from '../../workers/simulation/create-sandbox-realm.ts'
+import { buildWorkers, runOrreryCliIn } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
+
+const service = (result: number) =>
+  `import { handle } from 'orrery'\nhandle('get', () => ${result})\n`
+const patchFile = 'exercises/two/solution.patch'
+const createPatch = (from: string, to: string) =>
+  `--- a/api.ts\n+++ b/api.ts\n@@ -2 +2 @@\n-${from}\n+${to}\n`
+const files = {
+  'lab.ts': `import { constant, lab } from 'orrery'
+    const load = [constant({ to: 'api', method: 'get', rate: 10, count: 3 })]
+    export default lab({
+      services: { api: {}, mirror: {} },
+      scenarios: { steady: { title: 'Steady', about: '', endMs: 1000, load } },
+    })`,
+  'checks.ts': `export interface Unused {}
+    export const calls: number[] = []
+    export const allReturn = (run, value) => run.requests().every(({ result }) => result === value)
+    export default []`,
+  'exercises.ts': `import { always, exercise } from 'orrery'
+    import { allReturn, calls, Unused } from './checks.ts'
+    import solution from './${patchFile}'
+    const check = always('two', (run) => (allReturn(run, 2) ? undefined : { because: 'not 2' }))
+    const title = String(calls.push(1))
+    export default [exercise({ id: 'two', title, task: '', scenario: 'steady', check, solution })]`,
+}
+
+let cwd = ''
+let realm: SimulationRealm
+beforeAll(() => {
+  buildWorkers()
+  cwd = mkdtempSync(path.join(tmpdir(), 'orrery-patches-'))
+  realm = createSimulationRealm(path.join(repositoryRoot, 'out', 'workers', 'realm.js'))
+})
+afterAll(() => rmSync(cwd, { recursive: true, force: true }))
+
+const orrery = (...args: string[]) => runOrreryCliIn(cwd, ...args)
+const read = (file: string) => readFileSync(path.join(cwd, file), 'utf8')
+function write(folder: string, contents: Readonly<Record<string, string>>): void {
+  for (const [name, text] of Object.entries(contents)) {
+    mkdirSync(path.dirname(path.join(cwd, folder, name)), { recursive: true })
+    writeFileSync(path.join(cwd, folder, name), text)
+  }
+}
+const load = (changes: Readonly<Record<string, string>> = {}) =>
+  loadLabDefinition(realm, {
+    id: 'shop',
+    files: { ...files, [patchFile]: createPatch('a', 'b'), ...changes },
+  })
+
+test('evaluates imports again for each run, inside the realm', () => {
+  const first = load() as LabDefinition
+  const second = reevaluateLabDefinition(realm, first) as LabDefinition
+  expect([first, second].map(({ exercises }) => exercises[0]!.title)).toEqual(['1', '1'])
+  expect(second.exercises[0]!.solution).not.toBe(first.exercises[0]!.solution)
+  expect(first.exercises[0]!.solution).not.toBeInstanceOf(Object)
+})
+
+test('loads the definition again if only a patch has changed', () => {
+  load()
+  const changed = load({ [patchFile]: createPatch('a', 'metric') }) as LabDefinition
+  expect(changed.exercises[0]!.solution[0]!.put).toBe('metric\n')
+  expect(changed.mayReadMetrics).toBe(false)
+})
+
+test.each([
+  ['checks.ts', 'export default []', 'exercises.ts, line 2: checks.ts has no export named'],
+  ['checks.ts', "import x from './exercises.ts'", 'checks.ts, line 1: checks.ts cannot import'],
+  ['exercises.ts', "import x from './lab.ts'", "exercises.ts, line 1: './lab.ts' cannot be"],
+  ['exercises.ts', "import x from '../x.patch'", 'is not a relative path to a patch'],
+  ['exercises.ts', "\nimport x from './exercises/x.patch'", 'line 2: the imported file'],
+  [patchFile, '--- a/api.ts\n+++ b/api.ts\nx', `${patchFile}, line 3: Expected a hunk header`],
+])('reports an invalid import: %s is %j', (file, text, message) => {
+  expect(load({ [file]: text })).toMatchObject({ message: expect.stringContaining(message) })
+})
+
+test('exports and imports patches as code, and shared.json as data', () => {
+  const paths = [`labs/my-shop/${patchFile}`, 'labs/my-shop/shared.json']
+  expect(paths.map(findDataPathProblem)).toEqual([null, null])
+  expect(paths.map((file) => extractCodeSources(file, 'text').length)).toEqual([1, 0])
+  const plans = paths.map((file) => planFileImport(file, Buffer.from('text'), null))
+  expect(plans.map((plan) => plan?.change.hasCode)).toEqual([true, false])
+})
+
+test('an author writes the first patch of an exercise from edited files and applies it', async () => {
+  const shared = { 'shared.json': '{ "backend.ts": ["api", "mirror"] }' }
+  write('shop', { ...files, ...shared, 'services/backend.ts': service(1) })
+  expect((await orrery('patch', './shop', 'two', '--to', 'draft')).code).toBe(0)
+  expect(read('draft/mirror.ts')).toBe(service(1))
+  expect((await orrery('patch', './shop', 'two', '--from', 'draft')).error).toMatch(/no changes/)
+
+  const api = `import { two } from './lib/two.ts'\n${service(1).replace('=> 1', '=> two')}`
+  write('draft', { 'api.ts': api.replaceAll('\n', '\r\n'), 'lib/two.ts': 'export const two = 2\n' })
+  expect(await orrery('patch', './shop', 'two', '--from', 'draft')).toEqual({
+    code: 0,
+    out: `Wrote shop/${patchFile}\n`,
+    error: '',
+  })
+  expect((await orrery('patch', './shop', 'two', '--to', 'draft')).error).toMatch(/not an empty/)
+  await orrery('patch', './shop', 'two', '--to', 'solved')
+  expect(read('solved/api.ts')).toBe(api)
+  expect((await orrery('exercise', './shop', 'two', '--code', 'solved')).out).toMatch(/^✓ solved/)
+
+  write('shared-answer', { 'backend.ts': service(2) })
+  const graded = await orrery('exercise', './shop', 'two', '--code', 'shared-answer')
+  expect(graded.out).toMatch(/^✓ solved/)
+
+  write('shop', { 'services/backend.ts': service(3) })
+  const stale = await orrery('exercise', './shop', 'two', '--solution')
+  expect(stale.code).toBe(1)
+  expect(stale.error).toContain(`shop/${patchFile}:3: The hunk does not apply`)
+})

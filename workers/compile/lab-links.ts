@@ -1,0 +1,58 @@
+/** Finds what `exercises.ts` imports from `checks.ts` and from patches. */
+import type { ImportDeclaration } from 'acorn'
+import { isPatchFile, patchNameRule } from '../../app/lab/patch-files.ts'
+import type { ImportedBinding, ModuleLink } from '../../app/protocol/compiled-module.ts'
+import { getModuleExportName, isEmptyImport, listImportableNames } from './modules.ts'
+import type { ScopeAnalysis } from './scopes.ts'
+import type { SourceFile } from './source-file.ts'
+
+/**
+ * Removes the imports of a lab file other than those from the SDK, and returns them as links to
+ * paths within the lab. Reports every import that is not allowed.
+ */
+export function extractLabLinks(sourceFile: SourceFile, names: ScopeAnalysis): ModuleLink[] {
+  const links: ModuleLink[] = []
+  for (const statement of sourceFile.tree.body) {
+    if (statement.type !== 'ImportDeclaration' || statement.source.value === 'orrery') continue
+    sourceFile.blank(statement.start, statement.end)
+    if (isEmptyImport(sourceFile, statement)) continue
+    const specifier = String(statement.source.value)
+    const from = sourceFile.file === 'exercises.ts' ? resolveSpecifier(specifier) : null
+    if (from === null) {
+      sourceFile.reportError(statement.start, 'import', describeRejection(sourceFile, specifier))
+      continue
+    }
+    const line = sourceFile.lines.at(statement.start)
+    links.push({ from, bindings: listUsedBindings(statement, names), line, encodedLine: line })
+  }
+  return links
+}
+
+function resolveSpecifier(specifier: string): string | null {
+  if (/^\.\/checks(\.[jt]s)?$/.test(specifier)) return 'checks.ts'
+  const path = specifier.slice('./'.length)
+  return specifier.startsWith('./') && isPatchFile(path) ? path : null
+}
+
+/** As in TypeScript, a name is not imported if it is used only as a type. */
+function listUsedBindings(statement: ImportDeclaration, names: ScopeAnalysis): ImportedBinding[] {
+  return statement.specifiers.flatMap((specifier) => {
+    const { local } = specifier
+    if (names.declarationOf.get(local)!.uses.length === 0) return []
+    if (specifier.type === 'ImportSpecifier')
+      return { name: getModuleExportName(specifier.imported), as: local.name }
+    return { name: specifier.type === 'ImportDefaultSpecifier' ? 'default' : '*', as: local.name }
+  })
+}
+
+function describeRejection(sourceFile: SourceFile, specifier: string): string {
+  const isExercises = sourceFile.file === 'exercises.ts'
+  if (isExercises && specifier.endsWith('.patch'))
+    return `'${specifier}' is not a relative path to a patch. ${patchNameRule.slice(0, -1)}`
+  if (isExercises && specifier.startsWith('.'))
+    return `'${specifier}' cannot be imported. exercises.ts can import only 'orrery', './checks.ts', and patches`
+  const advice = specifier.startsWith('.')
+    ? `${sourceFile.file} cannot import another file. Copy the code into this file`
+    : `the module '${specifier}' is not available in a lab file`
+  return `${advice}. Only 'orrery' can be imported (${listImportableNames(sourceFile)})`
+}
