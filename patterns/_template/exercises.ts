@@ -1,4 +1,13 @@
 import { always, exercise, type Run } from 'orrery'
+import forgetSolution from './exercises/forget/solution.patch'
+import wrongBeginSecondAgainAtEachUse from './exercises/forget/wrong-begin-second-again-at-each-use.patch'
+import wrongRememberNothing from './exercises/forget/wrong-remember-nothing.patch'
+import keepFiveSolution from './exercises/keep-five/solution.patch'
+import wrongForgetOneThatCameFirst from './exercises/keep-five/wrong-forget-one-that-came-first.patch'
+import wrongTakeNoMore from './exercises/keep-five/wrong-take-no-more.patch'
+import workOnceSolution from './exercises/work-once/solution.patch'
+import wrongLookAgainWhenWorkIsDone from './exercises/work-once/wrong-look-again-when-work-is-done.patch'
+import wrongMarkItAsKnown from './exercises/work-once/wrong-mark-it-as-known.patch'
 
 /** Questions in order, each with whether its answer was worked out for it. */
 function asked(run: Run) {
@@ -54,53 +63,18 @@ export default [
       const count = workedOut(run)
       return count > most.workedOut ? { because: `${count} answers were worked out` } : undefined
     }),
-    solution: [
-      {
-        file: 'answer.ts',
-        find: 'new Map<number, number>()',
-        put: 'new Map<number, { answer: number; atMs: number }>()',
-      },
-      {
-        file: 'answer.ts',
-        find: 'if (before !== undefined) return before',
-        put: 'if (before && Date.now() - before.atMs < 1_000) return before.answer',
-      },
-      {
-        file: 'answer.ts',
-        find: 'known.set(question, answer)',
-        put: 'known.set(question, { answer, atMs: Date.now() })',
-      },
-    ],
+    solution: forgetSolution,
     // What people really try. The test refuses each, in a sentence that has `told` in it.
     wrong: [
       {
         title: 'Remember nothing',
         told: 'answers were worked out',
-        edits: [
-          { file: 'answer.ts', find: '  if (before !== undefined) return before\n', put: '' },
-          { file: 'answer.ts', find: '  const before = known.get(question)\n', put: '' },
-        ],
+        edits: wrongRememberNothing,
       },
       {
         title: 'Begin the second again at each use',
         told: 'and was used',
-        edits: [
-          {
-            file: 'answer.ts',
-            find: 'new Map<number, number>()',
-            put: 'new Map<number, { answer: number; atMs: number }>()',
-          },
-          {
-            file: 'answer.ts',
-            find: 'if (before !== undefined) return before',
-            put: 'if (before && Date.now() - before.atMs < 1_000) {\n    before.atMs = Date.now()\n    return before.answer\n  }',
-          },
-          {
-            file: 'answer.ts',
-            find: 'known.set(question, answer)',
-            put: 'known.set(question, { answer, atMs: Date.now() })',
-          },
-        ],
+        edits: wrongBeginSecondAgainAtEachUse,
       },
     ],
   }),
@@ -134,40 +108,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'answer.ts',
-        find: 'if (before !== undefined) return before',
-        put: 'if (before !== undefined) {\n    known.delete(question)\n    known.set(question, before)\n    return before\n  }',
-      },
-      {
-        file: 'answer.ts',
-        find: 'known.set(question, answer)\n',
-        put: 'known.set(question, answer)\n  const oldest = [...known.keys()][0]\n  if (known.size > 5 && oldest !== undefined) known.delete(oldest)\n',
-      },
-    ],
+    solution: keepFiveSolution,
     wrong: [
       {
         title: 'Forget the one that came first',
         told: 'was forgotten',
-        edits: [
-          {
-            file: 'answer.ts',
-            find: 'known.set(question, answer)\n',
-            put: 'known.set(question, answer)\n  const oldest = [...known.keys()][0]\n  if (known.size > 5 && oldest !== undefined) known.delete(oldest)\n',
-          },
-        ],
+        edits: wrongForgetOneThatCameFirst,
       },
       {
         title: 'Take no more when it is full',
         told: 'questions after its use',
-        edits: [
-          {
-            file: 'answer.ts',
-            find: 'known.set(question, answer)',
-            put: 'if (known.size < 5) known.set(question, answer)',
-          },
-        ],
+        edits: wrongTakeNoMore,
       },
     ],
   }),
@@ -189,40 +140,17 @@ export default [
       })
       return again && { event: again.event, because: `${again.question} was worked out again` }
     }),
-    solution: [
-      {
-        file: 'answer.ts',
-        find: 'new Map<number, number>()',
-        put: 'new Map<number, Promise<number>>()',
-      },
-      {
-        file: 'answer.ts',
-        find: "  await work(knob('workMs'))\n  const answer = question * question\n",
-        put: "  const answer = work(knob('workMs')).then(() => question * question)\n",
-      },
-    ],
+    solution: workOnceSolution,
     wrong: [
       {
         title: 'Look again when the work is done',
         told: 'was worked out again',
-        edits: [
-          {
-            file: 'answer.ts',
-            find: '  const answer = question * question\n',
-            put: '  const done = known.get(question)\n  if (done !== undefined) return done\n  const answer = question * question\n',
-          },
-        ],
+        edits: wrongLookAgainWhenWorkIsDone,
       },
       {
         title: 'Mark it as known before it is',
         told: 'gave 0',
-        edits: [
-          {
-            file: 'answer.ts',
-            find: "  await work(knob('workMs'))\n",
-            put: "  known.set(question, 0)\n  await work(knob('workMs'))\n",
-          },
-        ],
+        edits: wrongMarkItAsKnown,
       },
     ],
   }),

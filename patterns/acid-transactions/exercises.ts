@@ -1,4 +1,17 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import fiveTicketsSolution from './exercises/five-tickets/solution.patch'
+import wrongLookOnceMoreJustBeforeWriting from './exercises/five-tickets/wrong-look-once-more-just-before-writing.patch'
+import wrongSubtractAndLeaveRest from './exercises/five-tickets/wrong-subtract-and-leave-rest.patch'
+import noCircleSolution from './exercises/no-circle/solution.patch'
+import wrongDoWithoutTransaction from './exercises/no-circle/wrong-do-without-transaction.patch'
+import wrongTryAgainAfterDeadlock from './exercises/no-circle/wrong-try-again-after-deadlock.patch'
+import shortLockSolution from './exercises/short-lock/solution.patch'
+import wrongSellFirstCheckNever from './exercises/short-lock/wrong-sell-first-check-never.patch'
+import wrongTakeNoLockAndTry from './exercises/short-lock/wrong-take-no-lock-and-try.patch'
+import wrongWhoeverFindsRowLocked from './exercises/short-lock/wrong-whoever-finds-row-locked.patch'
+import twoOnCallSolution from './exercises/two-on-call/solution.patch'
+import wrongAskForSerializableAndLeave from './exercises/two-on-call/wrong-ask-for-serializable-and-leave.patch'
+import wrongLockRowThatIsWritten from './exercises/two-on-call/wrong-lock-row-that-is-written.patch'
 
 /** Who asks: a buyer, or a doctor. */
 interface Asked {
@@ -49,35 +62,17 @@ export default [
       if (sold !== 5) return { because: `${sold} tickets were sold for 5 seats` }
       return unanswered(run, ({ buyer }) => `${buyer} came too late, and`) ?? unchecked(run)
     }),
-    solution: [
-      {
-        file: 'tickets.ts',
-        find: "    await tx.query(`update shows set seats = $1 where id = 'opera'`, [seats - 1])\n",
-        put: "    const taken = await tx.query(`\n      update shows set seats = seats - 1 where id = 'opera' and seats > 0`)\n    if (taken.rowCount === 0) return 'sold out'\n",
-      },
-    ],
+    solution: fiveTicketsSolution,
     wrong: [
       {
         title: 'Look once more, just before writing',
         told: '10 tickets were sold for 5 seats',
-        edits: [
-          {
-            file: 'tickets.ts',
-            find: "    await sleep(knob('checkMs'))\n",
-            put: "    await sleep(knob('checkMs'))\n    const again = await tx.query(`select seats from shows where id = 'opera'`)\n    if (again.rows[0].seats === 0) return 'sold out'\n",
-          },
-        ],
+        edits: wrongLookOnceMoreJustBeforeWriting,
       },
       {
         title: 'Subtract, and leave the rest to the table’s constraint',
         told: 'came too late, and got an error',
-        edits: [
-          {
-            file: 'tickets.ts',
-            find: "set seats = $1 where id = 'opera'`, [seats - 1])",
-            put: "set seats = seats - 1 where id = 'opera'`)",
-          },
-        ],
+        edits: wrongSubtractAndLeaveRest,
       },
     ],
   }),
@@ -110,51 +105,22 @@ export default [
         ? { because: `buyers were sent away, and ${unsold} of the seats stayed empty` }
         : undefined
     }),
-    solution: [
-      { file: 'tickets.ts', find: "    await sleep(knob('checkMs'))\n", put: '' },
-      {
-        file: 'tickets.ts',
-        find: "  metric.count('attempts')\n",
-        put: "  await sleep(knob('checkMs'))\n  metric.count('attempts')\n",
-      },
-    ],
+    solution: shortLockSolution,
     wrong: [
       {
         title: 'Sell first, check never',
         told: 'whose price nobody had checked',
-        edits: [{ file: 'tickets.ts', find: "    await sleep(knob('checkMs'))\n", put: '' }],
+        edits: wrongSellFirstCheckNever,
       },
       {
         title: 'Take no lock, and try again when another was faster',
         told: 'attempts were made',
-        edits: [
-          {
-            file: 'tickets.ts',
-            find: "handle('buy', async ({ buyer }: { buyer: string }) => {\n",
-            put: "handle('buy', async (sale) => {\n  for (;;) {\n    try {\n      return await attempt(sale)\n    } catch (error) {\n      if (error.code !== '40001') throw error\n    }\n  }\n})\n\nasync function attempt({ buyer }: { buyer: string }) {\n",
-          },
-          {
-            file: 'tickets.ts',
-            find: "    const { rows } = await tx.query(`select seats from shows where id = 'opera' for update`)\n",
-            put: "    await tx.query('set transaction isolation level repeatable read')\n    const { rows } = await tx.query(`select seats from shows where id = 'opera'`)\n",
-          },
-          {
-            file: 'tickets.ts',
-            find: "    return 'sold'\n  })\n})",
-            put: "    return 'sold'\n  })\n}",
-          },
-        ],
+        edits: wrongTakeNoLockAndTry,
       },
       {
         title: 'Whoever finds the row locked is too late',
         told: 'stayed empty',
-        edits: [
-          {
-            file: 'tickets.ts',
-            find: 'for update`)\n',
-            put: "for update skip locked`)\n    if (rows.length === 0) return 'sold out'\n",
-          },
-        ],
+        edits: wrongWhoeverFindsRowLocked,
       },
     ],
   }),
@@ -181,37 +147,17 @@ export default [
         }
       )
     }),
-    solution: [
-      {
-        file: 'bank.ts',
-        find: '  await db.transaction(async (tx) => {\n',
-        put: "  await db.transaction(async (tx) => {\n    const both = 'select from accounts where id in ($1, $2) order by id for update'\n    await tx.query(both, [from, to])\n",
-      },
-    ],
+    solution: noCircleSolution,
     wrong: [
       {
         title: 'Try again after a deadlock',
         told: 'and waited 10',
-        edits: [
-          {
-            file: 'bank.ts',
-            find: "handle('transfer', async ({ from, to, amount }: Transfer) => {\n",
-            put: "handle('transfer', (transfer) => {\n  return pay(transfer).catch((error) => {\n    if (error.code === '40P01') return pay(transfer)\n    throw error\n  })\n})\n\nasync function pay({ from, to, amount }: Transfer) {\n",
-          },
-          { file: 'bank.ts', find: '  return amount\n})', put: '  return amount\n}' },
-        ],
+        edits: wrongTryAgainAfterDeadlock,
       },
       {
         title: 'Do without the transaction',
         told: 'the accounts hold',
-        edits: [
-          {
-            file: 'bank.ts',
-            find: '  await db.transaction(async (tx) => {\n',
-            put: '  {\n    const tx = db\n',
-          },
-          { file: 'bank.ts', find: '[amount, to])\n  })\n', put: '[amount, to])\n  }\n' },
-        ],
+        edits: wrongDoWithoutTransaction,
       },
     ],
   }),
@@ -232,35 +178,17 @@ export default [
       const silent = unanswered(run, ({ name }) => `${name} asked to leave, and`)
       return silent ?? (gone.length === 0 ? { because: 'both had to stay' } : undefined)
     }),
-    solution: [
-      {
-        file: 'rota.ts',
-        find: "    await tx.query('set transaction isolation level repeatable read')\n",
-        put: '',
-      },
-      {
-        file: 'rota.ts',
-        find: "'select from doctors where on_call and name <> $1', [name]",
-        put: "'select from doctors where on_call order by name for update'",
-      },
-      { file: 'rota.ts', find: 'if (rows.length === 0)', put: 'if (rows.length < 2)' },
-    ],
+    solution: twoOnCallSolution,
     wrong: [
       {
         title: 'Ask for serializable, and leave it at that',
         told: 'asked to leave, and got an error',
-        edits: [{ file: 'rota.ts', find: 'repeatable read', put: 'serializable' }],
+        edits: wrongAskForSerializableAndLeave,
       },
       {
         title: 'Lock the row that is written',
         told: 'both have gone home',
-        edits: [
-          {
-            file: 'rota.ts',
-            find: "    const { rows } = await tx.query('select",
-            put: "    await tx.query('select from doctors where name = $1 for update', [name])\n    const { rows } = await tx.query('select",
-          },
-        ],
+        edits: wrongLockRowThatIsWritten,
       },
     ],
   }),

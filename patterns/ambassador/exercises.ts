@@ -1,19 +1,16 @@
 import { always, exercise, type Run } from 'orrery'
+import forgetTheMapSolution from './exercises/forget-the-map/solution.patch'
+import wrongPutNewAddressIntoList from './exercises/forget-the-map/wrong-put-new-address-into-list.patch'
+import wrongTryBothAddresses from './exercises/forget-the-map/wrong-try-both-addresses.patch'
+import wrongTryMoreOften from './exercises/forget-the-map/wrong-try-more-often.patch'
+import stampsTooSolution from './exercises/stamps-too/solution.patch'
+import wrongSayThatStampMayBeRepeated from './exercises/stamps-too/wrong-say-that-stamp-may-be-repeated.patch'
+import wrongWaitLongerForAnswer from './exercises/stamps-too/wrong-wait-longer-for-answer.patch'
+import tryAgainSoonerSolution from './exercises/try-again-sooner/solution.patch'
+import wrongAsShortAsCanBe from './exercises/try-again-sooner/wrong-as-short-as-can-be.patch'
+import wrongGiveUpSooner from './exercises/try-again-sooner/wrong-give-up-sooner.patch'
 
 const reads = (run: Run) => run.requests().filter(({ method }) => method === 'read')
-
-const direct = {
-  file: 'profile.ts',
-  find: "call(shards[id % 2]!, method, { id }, { timeoutMs: knob('waitMs') })",
-}
-const list = { file: 'profile.ts', find: "const shards = ['shard#1', 'shard#2']" }
-const waiting = { file: 'ambassador.ts', find: "timeoutMs: knob('waitMs')" }
-
-const repeatable = {
-  file: 'profile.ts',
-  find: "ask('stamp', id, false)",
-  put: "ask('stamp', id, true)",
-}
 
 const most = { p99Ms: 50, moreCalls: 15 }
 function p99Ms(run: Run) {
@@ -56,37 +53,22 @@ export default [
       const knows = run.calls('shard').find(({ from }) => from === 'profile')
       return knows && { event: knows.event, because: `the service called ${knows.to} by its name` }
     }),
-    solution: [
-      { ...direct, put: "call('ambassador', 'send', { method, id, mayRepeat })" },
-      { file: 'profile.ts', find: 'tried === 4', put: 'tried === 1' },
-      {
-        file: 'profile.ts',
-        find: "/** Even customers live on the first, odd ones on the second. */\nconst shards = ['shard#1', 'shard#2']\n",
-        put: '',
-      },
-    ],
+    solution: forgetTheMapSolution,
     wrong: [
       {
         title: 'Try more often',
         told: 'nobody found them',
-        edits: [{ file: 'profile.ts', find: 'tried === 4', put: 'tried === 20' }],
+        edits: wrongTryMoreOften,
       },
       {
         title: 'Put the new address into the list',
         told: 'nobody found them',
-        edits: [{ ...list, put: "const shards = ['shard#1', 'shard#3']" }],
+        edits: wrongPutNewAddressIntoList,
       },
       {
         title: 'Try both addresses',
         told: 'by its name',
-        edits: [
-          { ...list, put: "const shards = ['shard#1', 'shard#2', 'shard#3']" },
-          {
-            file: 'profile.ts',
-            find: 'shards[id % 2]!',
-            put: 'shards[id % 2 === 0 ? 0 : 2 - (tried % 2)]!',
-          },
-        ],
+        edits: wrongTryBothAddresses,
       },
     ],
   }),
@@ -120,29 +102,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      repeatable,
-      {
-        file: 'shard.ts',
-        find: "handle('stamp', async ({ id }: { id: number }) => {\n",
-        put: "const done = new Set<number>()\nhandle('stamp', async ({ id }: { id: number }, request) => {\n",
-      },
-      {
-        file: 'shard.ts',
-        find: '  customer.stamps += 1\n',
-        put: '  if (!done.has(request.id)) customer.stamps += 1\n  done.add(request.id)\n',
-      },
-    ],
+    solution: stampsTooSolution,
     wrong: [
       {
         title: 'Say that a stamp may be repeated',
         told: 'two stamps for one coffee',
-        edits: [repeatable],
+        edits: wrongSayThatStampMayBeRepeated,
       },
       {
         title: 'Wait longer for the answer',
         told: 'got an error',
-        edits: [{ ...waiting, put: 'timeoutMs: 1_000' }],
+        edits: wrongWaitLongerForAnswer,
       },
     ],
   }),
@@ -166,17 +136,17 @@ export default [
       const p99 = p99Ms(run)
       return p99 > most.p99Ms ? { because: `one read in a hundred took ${p99} ms` } : madeUp(run)
     }),
-    solution: [{ ...waiting, put: 'timeoutMs: 10' }],
+    solution: tryAgainSoonerSolution,
     wrong: [
       {
         title: 'As short as can be',
         told: 'more calls than there were',
-        edits: [{ ...waiting, put: 'timeoutMs: 1' }],
+        edits: wrongAsShortAsCanBe,
       },
       {
         title: 'Give up sooner',
         told: 'one read in a hundred took',
-        edits: [{ file: 'ambassador.ts', find: 'tried === 4', put: 'tried === 2' }],
+        edits: wrongGiveUpSooner,
       },
     ],
   }),

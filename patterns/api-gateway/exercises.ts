@@ -1,19 +1,17 @@
 import { always, type CallView, exercise, type Run } from 'orrery'
+import aQuickDoorSolution from './exercises/a-quick-door/solution.patch'
+import wrongKeepChoice from './exercises/a-quick-door/wrong-keep-choice.patch'
+import wrongLeaveSuggestionsOut from './exercises/a-quick-door/wrong-leave-suggestions-out.patch'
+import wrongStrikeOutWork from './exercises/a-quick-door/wrong-strike-out-work.patch'
+import keepMineSolution from './exercises/keep-mine/solution.patch'
+import wrongKeepThemForShorterTime from './exercises/keep-mine/wrong-keep-them-for-shorter-time.patch'
+import wrongKeepThemLikeVideos from './exercises/keep-mine/wrong-keep-them-like-videos.patch'
+import wrongPutPersonIntoEveryKey from './exercises/keep-mine/wrong-put-person-into-every-key.patch'
+import toTheDoorSolution from './exercises/to-the-door/solution.patch'
+import wrongAddLineThatWasForgotten from './exercises/to-the-door/wrong-add-line-that-was-forgotten.patch'
+import wrongOnlySendEverythingThroughGateway from './exercises/to-the-door/wrong-only-send-everything-through-gateway.patch'
 
 const services = ['videos', 'comments', 'suggestions']
-
-const throughTheGateway = [
-  {
-    file: 'browser.ts',
-    find: "  call(path.split('/')[1]!, methods[verb], { path, token })",
-    put: "  call('gateway', 'send', { verb, path, token })",
-  },
-  {
-    file: 'browser.ts',
-    find: "const methods = { GET: 'get', POST: 'add', DELETE: 'remove' }\n",
-    put: '',
-  },
-]
 
 const most = { pageMs: 200, commentsMs: 250 }
 const pages = (run: Run) => run.requests().filter(({ method }) => method === 'watch')
@@ -63,30 +61,17 @@ export default [
             }
       return undefined
     }),
-    solution: [
-      ...throughTheGateway,
-      {
-        file: 'comments.ts',
-        find: "handle('remove', async ({ path, token }: Ask) => {\n",
-        put: "handle('remove', async ({ path, token }: Ask, { from }) => {\n  if (!from.startsWith('gateway')) throw new Error('403: only the gateway may call')\n",
-      },
-    ],
+    solution: toTheDoorSolution,
     wrong: [
       {
         title: 'Add the line that was forgotten',
         told: 'had to look at an expired token',
-        edits: [
-          {
-            file: 'comments.ts',
-            find: "handle('remove', async ({ path, token }: Ask) => {\n",
-            put: "handle('remove', async ({ path, token }: Ask) => {\n  userOf(token)\n",
-          },
-        ],
+        edits: wrongAddLineThatWasForgotten,
       },
       {
         title: 'Only send everything through the gateway',
         told: 'went round the gateway',
-        edits: throughTheGateway,
+        edits: wrongOnlySendEverythingThroughGateway,
       },
     ],
   }),
@@ -118,57 +103,22 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'gateway.ts',
-        find: 'const key = path\n',
-        put: "const key = service === 'suggestions' ? token.user + path : path\n",
-      },
-      { file: 'gateway.ts', find: "if (service === 'videos')", put: "if (service !== 'comments')" },
-    ],
+    solution: keepMineSolution,
     wrong: [
       {
         title: 'Keep them like videos',
         told: 'was shown what',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: "if (service === 'videos')",
-            put: "if (service !== 'comments')",
-          },
-        ],
+        edits: wrongKeepThemLikeVideos,
       },
       {
         title: 'Keep them for a shorter time',
         told: 'was shown what',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: "if (service === 'videos')",
-            put: "if (service !== 'comments')",
-          },
-          {
-            file: 'gateway.ts',
-            find: "untilMs: performance.now() + knob('keepMs')",
-            put: "untilMs: performance.now() + (service === 'videos' ? knob('keepMs') : 250)",
-          },
-        ],
+        edits: wrongKeepThemForShorterTime,
       },
       {
         title: 'Put the person into every key',
         told: 'was asked for',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: 'const key = path\n',
-            put: 'const key = token.user + path\n',
-          },
-          {
-            file: 'gateway.ts',
-            find: "if (service === 'videos')",
-            put: "if (service !== 'comments')",
-          },
-        ],
+        edits: wrongPutPersonIntoEveryKey,
       },
     ],
   }),
@@ -203,41 +153,22 @@ export default [
       if (isChosen(run)) return undefined
       return { because: `choosing takes ${run.knobs.rankMs} ms, and nobody did that work` }
     }),
-    solution: [
-      {
-        file: 'gateway.ts',
-        find: "const answer =\n    service === 'suggestions' ? rank(path, token) : call(service, 'get', { path, token })\n",
-        put: "const answer = call(service, 'get', { path, token })\n",
-      },
-    ],
+    solution: aQuickDoorSolution,
     wrong: [
       {
         title: 'Keep the choice',
         told: 'was shown what',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: "if (service === 'videos')",
-            put: "if (service !== 'comments')",
-          },
-        ],
+        edits: wrongKeepChoice,
       },
       {
         title: 'Leave the suggestions out',
         told: 'has no suggestions',
-        edits: [
-          { file: 'gateway.ts', find: "  await work(knob('rankMs'))\n", put: '' },
-          {
-            file: 'gateway.ts',
-            find: 'next: path.length + user.length',
-            put: 'next: null',
-          },
-        ],
+        edits: wrongLeaveSuggestionsOut,
       },
       {
         title: 'Strike out the work',
         told: 'nobody did that work',
-        edits: [{ file: 'gateway.ts', find: "  await work(knob('rankMs'))\n", put: '' }],
+        edits: wrongStrikeOutWork,
       },
     ],
   }),

@@ -1,4 +1,14 @@
 import { always, type CallView, drop, eventually, exercise, type Run } from 'orrery'
+import callBackSolution from './exercises/call-back/solution.patch'
+import wrongCallAndAskAsBefore from './exercises/call-back/wrong-call-and-ask-as-before.patch'
+import wrongStopAskingServerWillCall from './exercises/call-back/wrong-stop-asking-server-will-call.patch'
+import goOnSolution from './exercises/go-on/solution.patch'
+import wrongLessPatientQueue from './exercises/go-on/wrong-less-patient-queue.patch'
+import wrongRememberItInProcess from './exercises/go-on/wrong-remember-it-in-process.patch'
+import whenToAskSolution from './exercises/when-to-ask/solution.patch'
+import wrongAskEvery15Seconds from './exercises/when-to-ask/wrong-ask-every-15-seconds.patch'
+import wrongAskEverySecondQuestionsAreCheap from './exercises/when-to-ask/wrong-ask-every-second-questions-are-cheap.patch'
+import wrongAskOnceAndTakeWhatComes from './exercises/when-to-ask/wrong-ask-once-and-take-what-comes.patch'
 
 const seconds = (ms: number) => `${Math.round(ms / 1_000)} s`
 
@@ -46,14 +56,6 @@ function unhappy(run: Run, longestMs: number, mostQuestions: number) {
   return undefined
 }
 
-const pause = "await sleep(knob('askMs'))"
-const finished =
-  "  await db.query('update builds set finished_at = now() where id = $1', [rows[0].id])\n"
-const callBack = `${finished}  await call('client', 'ready', { job }, { timeoutMs: 1_000 }).catch(() => undefined)\n`
-const called =
-  "const called = new Map<string, () => void>()\nhandle('ready', ({ job }: Receipt) => called.get(job)?.())\n\n// [1] Two short"
-const untilCalled = 'new Promise<void>((wake) => called.set(job, wake))'
-
 const most = { questions: 5, lostMs: 3_000 }
 const worstOf = (run: Run, measure: (run: Run, customer: CallView) => number) =>
   Math.max(...waiting(run).map((customer) => measure(run, customer)))
@@ -83,25 +85,22 @@ export default [
     check: always('every report arrives within 43 s, after five questions at most', (run) =>
       unhappy(run, reportMs + most.lostMs, most.questions),
     ),
-    solution: [
-      { file: 'client.ts', find: '  for (;;) {\n', put: '  await sleep(39_000)\n  for (;;) {\n' },
-      { file: 'client.ts', find: pause, put: 'await sleep(2_000)' },
-    ],
+    solution: whenToAskSolution,
     wrong: [
       {
         title: 'Ask every second: questions are cheap',
         told: 'times for the report of customer 1',
-        edits: [{ file: 'client.ts', find: pause, put: 'await sleep(1_000)' }],
+        edits: wrongAskEverySecondQuestionsAreCheap,
       },
       {
         title: 'Ask every 15 seconds',
         told: 'customer 1 waited 45 s',
-        edits: [{ file: 'client.ts', find: pause, put: 'await sleep(15_000)' }],
+        edits: wrongAskEvery15Seconds,
       },
       {
         title: 'Ask once, and take what comes',
         told: 'before the report was built',
-        edits: [{ file: 'client.ts', find: "status?.state === 'done'", put: 'status' }],
+        edits: wrongAskOnceAndTakeWhatComes,
       },
     ],
   }),
@@ -118,40 +117,17 @@ export default [
     check: eventually('every report arrives: in 42 s, or 75 s where a call got lost', (run) =>
       unhappy(run, run.events('drop').length > 0 ? 75_000 : 42_000, 3),
     ),
-    solution: [
-      { file: 'client.ts', find: '// [1] Two short', put: called },
-      {
-        file: 'client.ts',
-        find: pause,
-        put: `await Promise.race([sleep(30_000), ${untilCalled}])`,
-      },
-      { file: 'reports.ts', find: 'import { consume', put: 'import { call, consume' },
-      { file: 'reports.ts', find: finished, put: callBack },
-    ],
+    solution: callBackSolution,
     wrong: [
       {
         title: 'Stop asking: the server will call',
         told: 'customer 1 waited',
-        edits: [
-          { file: 'client.ts', find: '// [1] Two short', put: called },
-          { file: 'client.ts', find: pause, put: `await ${untilCalled}` },
-          { file: 'reports.ts', find: 'import { consume', put: 'import { call, consume' },
-          { file: 'reports.ts', find: finished, put: callBack },
-        ],
+        edits: wrongStopAskingServerWillCall,
       },
       {
         title: 'Call, and ask as before',
         told: 'times for the report of customer 1',
-        edits: [
-          { file: 'client.ts', find: '// [1] Two short', put: called },
-          {
-            file: 'client.ts',
-            find: pause,
-            put: `await Promise.race([sleep(knob('askMs')), ${untilCalled}])`,
-          },
-          { file: 'reports.ts', find: 'import { consume', put: 'import { call, consume' },
-          { file: 'reports.ts', find: finished, put: callBack },
-        ],
+        edits: wrongCallAndAskAsBefore,
       },
     ],
   }),
@@ -167,39 +143,17 @@ export default [
     check: always('every report arrives within 55 s, after 12 questions at most', (run) =>
       unhappy(run, 55_000, 12),
     ),
-    solution: [
-      {
-        file: 'reports.ts',
-        find: '    finished_at timestamptz\n',
-        put: '    finished_at timestamptz,\n    quarters integer not null default 0\n',
-      },
-      {
-        file: 'reports.ts',
-        find: '  await work(40_000)\n',
-        put: "  const reached = await db.query('select max(quarters) as quarters from builds where job = $1', [job])\n  for (let quarter = reached.rows[0].quarters; quarter < 4; quarter++) {\n    await work(10_000)\n    await db.query('update builds set quarters = $2 where id = $1', [rows[0].id, quarter + 1])\n  }\n",
-      },
-    ],
+    solution: goOnSolution,
     wrong: [
       {
         title: 'Remember it in the process',
         told: 'customer 3 waited 75 s',
-        edits: [
-          {
-            file: 'reports.ts',
-            find: '// [3] Accepted',
-            put: 'const reached = new Map<string, number>()\n\n// [3] Accepted',
-          },
-          {
-            file: 'reports.ts',
-            find: '  await work(40_000)\n',
-            put: '  for (let quarter = reached.get(job) ?? 0; quarter < 4; quarter++) {\n    await work(10_000)\n    reached.set(job, quarter + 1)\n  }\n',
-          },
-        ],
+        edits: wrongRememberItInProcess,
       },
       {
         title: 'A less patient queue',
         told: 'customer 3 waited 75 s',
-        edits: [{ file: 'reports.ts', find: 'ackTimeoutMs: 60_000', put: 'ackTimeoutMs: 35_000' }],
+        edits: wrongLessPatientQueue,
       },
     ],
   }),

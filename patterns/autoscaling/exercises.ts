@@ -1,4 +1,14 @@
 import { always, exercise, type Run } from 'orrery'
+import oldServersSolution from './exercises/old-servers/solution.patch'
+import wrongStopItAtOnceBalancer from './exercises/old-servers/wrong-stop-it-at-once-balancer.patch'
+import wrongStopOldOneAndLet from './exercises/old-servers/wrong-stop-old-one-and-let.patch'
+import patienceSolution from './exercises/patience/solution.patch'
+import wrongLookMoreOftenToBe from './exercises/patience/wrong-look-more-often-to-be.patch'
+import wrongWaitForTwoSecondsBothWays from './exercises/patience/wrong-wait-for-two-seconds-both-ways.patch'
+import slowStartSolution from './exercises/slow-start/solution.patch'
+import wrongLookTwiceAsOften from './exercises/slow-start/wrong-look-twice-as-often.patch'
+import wrongMorePatience from './exercises/slow-start/wrong-more-patience.patch'
+import wrongRoomForEverybody from './exercises/slow-start/wrong-room-for-everybody.patch'
 
 /** Times that the fleet began to grow after it had shrunk, or the other way round. */
 function turns(run: Run): number {
@@ -20,20 +30,6 @@ function paid(run: Run): number {
   return Math.round((10 * (sum(ordered) - sum(saved))) / run.endMs) / 10 + 2
 }
 
-const shrink = '  else if (servers.length > 2) void platform.stop'
-
-const stopSelf = 'platform.stop(self.instance, { drainMs: 1_000 })'
-
-/** Lets each server do this when it is eight seconds old. */
-const replaceOld = (...steps: string[]) => [
-  { file: 'server.ts', find: 'random, self, work', put: 'platform, random, self, sleep, work' },
-  {
-    file: 'server.ts',
-    find: 'let workedMs = 0\n',
-    put: `let workedMs = 0\n\nvoid sleep(8_000).then(async () => {\n  await ${steps.join('\n  await ')}\n})\n`,
-  },
-]
-
 export default [
   exercise({
     id: 'patience',
@@ -48,45 +44,17 @@ export default [
       const found = turns(run)
       return found > 12 ? { because: `it turned ${found} times` } : undefined
     }),
-    solution: [
-      {
-        file: 'scaler.ts',
-        find: 'const measured: number[] = []\n',
-        put: 'const measured: number[] = []\nlet calm = 0\n',
-      },
-      {
-        file: 'scaler.ts',
-        find: '  if (share > 0.5',
-        put: '  calm = share > 0.5 ? 0 : calm + 1\n  if (share > 0.5',
-      },
-      { file: 'scaler.ts', find: shrink, put: shrink.replace('(servers', '(calm > 10 && servers') },
-    ],
+    solution: patienceSolution,
     wrong: [
       {
         title: 'Wait for two seconds both ways',
         told: 'one in twenty waits',
-        edits: [
-          {
-            file: 'scaler.ts',
-            find: 'const measured: number[] = []\n',
-            put: 'const measured: number[] = []\nlet calm = 0\nlet rush = 0\n',
-          },
-          {
-            file: 'scaler.ts',
-            find: '  if (share > 0.5',
-            put: '  calm = share > 0.5 ? 0 : calm + 1\n  rush = share > 0.5 ? rush + 1 : 0\n  if (rush > 10',
-          },
-          {
-            file: 'scaler.ts',
-            find: shrink,
-            put: shrink.replace('(servers', '(calm > 10 && servers'),
-          },
-        ],
+        edits: wrongWaitForTwoSecondsBothWays,
       },
       {
         title: 'Look more often, to be closer to the load',
         told: 'it turned',
-        edits: [{ file: 'scaler.ts', find: 'const everyMs = 200', put: 'const everyMs = 100' }],
+        edits: wrongLookMoreOftenToBe,
       },
     ],
   }),
@@ -109,22 +77,22 @@ export default [
       { title: 'what 19 of 20 readers wait at most', unit: 'ms', atMost: 150, measure: p95 },
       { title: 'servers paid for, on average', atMost: 12, measure: paid },
     ],
-    solution: [{ file: 'scaler.ts', find: "knob('target') / 100", put: '0.35' }],
+    solution: slowStartSolution,
     wrong: [
       {
         title: 'Look twice as often',
         told: 'one reader in twenty waits',
-        edits: [{ file: 'scaler.ts', find: 'const everyMs = 200', put: 'const everyMs = 100' }],
+        edits: wrongLookTwiceAsOften,
       },
       {
         title: 'More patience',
         told: 'one reader in twenty waits',
-        edits: [{ file: 'scaler.ts', find: "knob('patienceMs')", put: '4_000' }],
+        edits: wrongMorePatience,
       },
       {
         title: 'Room for everybody',
         told: 'servers are paid for',
-        edits: [{ file: 'scaler.ts', find: "knob('target') / 100", put: '0.25' }],
+        edits: wrongRoomForEverybody,
       },
     ],
   }),
@@ -154,17 +122,17 @@ export default [
       }
       return undefined
     }),
-    solution: replaceOld("platform.start('server')", stopSelf),
+    solution: oldServersSolution,
     wrong: [
       {
         title: 'Stop the old one, and let the scaler see that one is missing',
         told: 'of the two are left',
-        edits: replaceOld(stopSelf),
+        edits: wrongStopOldOneAndLet,
       },
       {
         title: 'Stop it at once: the balancer will notice',
         told: 'a reader’s page is',
-        edits: replaceOld("platform.start('server')", 'platform.stop(self.instance)'),
+        edits: wrongStopItAtOnceBalancer,
       },
     ],
   }),

@@ -1,38 +1,17 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import atThisRateSolution from './exercises/at-this-rate/solution.patch'
+import wrongWarnWhenHalfIsGone from './exercises/at-this-rate/wrong-warn-when-half-is-gone.patch'
+import wrongWarnWhenItIsGone from './exercises/at-this-rate/wrong-warn-when-it-is-gone.patch'
+import laterSolution from './exercises/later/solution.patch'
+import wrongAnswerWithEmptyPage from './exercises/later/wrong-answer-with-empty-page.patch'
+import wrongAskOnceMore from './exercises/later/wrong-ask-once-more.patch'
+import wrongAskOnceMoreSecondLater from './exercises/later/wrong-ask-once-more-second-later.patch'
+import wrongAskTwentyTimesAtOnce from './exercises/later/wrong-ask-twenty-times-at-once.patch'
+import lessIsEnoughSolution from './exercises/less-is-enough/solution.patch'
+import wrongAskSameServerOnceMore from './exercises/less-is-enough/wrong-ask-same-server-once-more.patch'
+import wrongServeWhateverIsThere from './exercises/less-is-enough/wrong-serve-whatever-is-there.patch'
 
 const turnedAway = (run: Run) => run.requests().filter(({ outcome }) => outcome !== 'ok')
-
-/** Asks all servers again, `put` between the rounds. */
-const again = (tries: number, put: string) => [
-  { file: 'shop.ts', find: 'metric, state }', put: 'metric, sleep, state }' },
-  {
-    file: 'shop.ts',
-    find: 'async function either(wish: Wish) {\n',
-    put: `async function either(wish: Wish, tries = ${tries}): Promise<unknown> {\n`,
-  },
-  {
-    file: 'shop.ts',
-    find: "  throw new Error('no server is up')\n",
-    put: `  if (tries === 0) throw new Error('no server is up')\n${put}  return either(wish, tries - 1)\n`,
-  },
-]
-
-const ask = (put: string) => ({
-  file: 'shop.ts',
-  find: '  return Promise.all(servers.map(ask))\n',
-  put: `  return Promise.all(servers.map(${put}))\n`,
-})
-
-const counted = {
-  file: 'shop.ts',
-  find: '  const make = ',
-  put: '  seen += 1\n  const make = ',
-}
-const warning = (when: string) => ({
-  file: 'shop.ts',
-  find: 'function spend() {\n  budget -= 1\n',
-  put: `const whole = budget\nlet seen = 0\n\nfunction spend() {\n  budget -= 1\n  if (${when}) state.warning = true\n`,
-})
 
 const leastServed = 99
 const patienceMs = 8_000
@@ -76,29 +55,27 @@ export default [
         because: `${away.length} of ${all.length} visitors were turned away`,
       }
     }),
-    solution: again(24, '  await sleep(250)\n'),
+    solution: laterSolution,
     wrong: [
-      { title: 'Ask twenty times at once', told: 'were turned away', edits: again(20, '') },
+      {
+        title: 'Ask twenty times at once',
+        told: 'were turned away',
+        edits: wrongAskTwentyTimesAtOnce,
+      },
       {
         title: 'Ask once more, a second later',
         told: 'were turned away',
-        edits: again(1, '  await sleep(1_000)\n'),
+        edits: wrongAskOnceMoreSecondLater,
       },
       {
         title: 'Ask once more, when it is surely back',
         told: 'a visitor waited',
-        edits: again(1, '  await sleep(10_000)\n'),
+        edits: wrongAskOnceMore,
       },
       {
         title: 'Answer with an empty page',
         told: 'a page without seats',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: "throw new Error('no server is up')",
-            put: 'return { seats: [] }',
-          },
-        ],
+        edits: wrongAnswerWithEmptyPage,
       },
     ],
   }),
@@ -129,19 +106,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      ask('(server, at) => (at === 0 ? ask(server, at) : ask(server, at).catch(() => null))'),
-    ],
+    solution: lessIsEnoughSolution,
     wrong: [
       {
         title: 'Serve whatever is there',
         told: 'a page without seats',
-        edits: [ask('(server, at) => ask(server, at).catch(() => null)')],
+        edits: wrongServeWhateverIsThere,
       },
       {
         title: 'Ask the same server once more',
         told: 'only the offers were missing',
-        edits: [ask('(server, at) => ask(server, at).catch(() => ask(server, at))')],
+        edits: wrongAskSameServerOnceMore,
       },
     ],
   }),
@@ -185,22 +160,17 @@ export default [
           : undefined
       },
     ),
-    solution: [
-      counted,
-      warning(
-        "whole - budget > 0.1 * whole && (whole - budget) / whole > (1.5 * seen) / knob('visitors')",
-      ),
-    ],
+    solution: atThisRateSolution,
     wrong: [
       {
         title: 'Warn when half is gone',
         told: 'and the budget lasted',
-        edits: [counted, warning('budget < whole / 2')],
+        edits: wrongWarnWhenHalfIsGone,
       },
       {
         title: 'Warn when it is gone',
         told: 'before the budget was spent',
-        edits: [counted, warning('budget === 0')],
+        edits: wrongWarnWhenItIsGone,
       },
     ],
   }),

@@ -1,4 +1,15 @@
 import { always, exercise, type Run } from 'orrery'
+import aPictureSolution from './exercises/a-picture/solution.patch'
+import wrongAskWebsApiWhichHasThem from './exercises/a-picture/wrong-ask-webs-api-which-has-them.patch'
+import wrongSendAllPicturesAndLet from './exercises/a-picture/wrong-send-all-pictures-and-let.patch'
+import graphqlForAllSolution from './exercises/graphql-for-all/solution.patch'
+import wrongAskAgainAfter200Ms from './exercises/graphql-for-all/wrong-ask-again-after-200-ms.patch'
+import wrongAskForPriceAlone from './exercises/graphql-for-all/wrong-ask-for-price-alone.patch'
+import wrongGiveUpInTime from './exercises/graphql-for-all/wrong-give-up-in-time.patch'
+import wrongMakeQueryQuicker from './exercises/graphql-for-all/wrong-make-query-quicker.patch'
+import onePriceSolution from './exercises/one-price/solution.patch'
+import wrongInEachBackend from './exercises/one-price/wrong-in-each-backend.patch'
+import wrongInPhonesBackend from './exercises/one-price/wrong-in-phones-backend.patch'
 
 const people = (run: Run) => run.requests().filter(({ from }) => from === 'people')
 
@@ -15,13 +26,6 @@ function badlyServed(run: Run) {
   const failed = people(run).find(({ outcome }) => outcome === 'failed')
   return failed && { event: failed.endEvent, because: 'a phone shows an error' }
 }
-
-const showPicture = {
-  file: 'phone.ts',
-  find: "const fields = ['name', 'price']",
-  put: "const fields = ['name', 'price', 'image']",
-}
-const priceLine = { file: 'phone-api.ts', find: '    price: product.price,\n' }
 
 export default [
   exercise({
@@ -42,33 +46,17 @@ export default [
           return { event, because: 'a phone gets more than it shows' }
       return badlyServed(run)
     }),
-    solution: [
-      showPicture,
-      { ...priceLine, put: '    price: product.price,\n    image: product.images[0],\n' },
-    ],
+    solution: aPictureSolution,
     wrong: [
       {
         title: 'Send all pictures, and let the app choose',
         told: 'gets more than it shows',
-        edits: [
-          showPicture,
-          {
-            ...priceLine,
-            put: '    price: product.price,\n    image: product.images[0],\n    images: product.images,\n',
-          },
-        ],
+        edits: wrongSendAllPicturesAndLet,
       },
       {
         title: 'Ask the web’s API, which has them',
         told: 'one in twenty waited',
-        edits: [
-          showPicture,
-          {
-            file: 'phone.ts',
-            find: "    : call('phone-api', 'product', { id })",
-            put: "    : call('web-api', 'product', { id }).then((all) => ({ ...all, image: all.images[0] }))",
-          },
-        ],
+        edits: wrongAskWebsApiWhichHasThem,
       },
     ],
   }),
@@ -93,30 +81,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'catalogue.ts',
-        find: 'const price = 10 * id + 7',
-        put: 'const price = Math.floor((10 * id + 7) * 0.85)',
-      },
-    ],
+    solution: onePriceSolution,
     wrong: [
       {
         title: 'In the phone’s backend',
         told: 'a browser says',
-        edits: [{ ...priceLine, put: '    price: Math.floor(product.price * 0.85),\n' }],
+        edits: wrongInPhonesBackend,
       },
       {
         title: 'In each backend, in its own words',
         told: 'a phone says',
-        edits: [
-          { ...priceLine, put: '    price: Math.round(product.price * 0.85),\n' },
-          {
-            file: 'web-api.ts',
-            find: 'return { ...product, reviews }',
-            put: 'return { ...product, price: Math.floor(product.price * 0.85), reviews }',
-          },
-        ],
+        edits: wrongInEachBackend,
       },
     ],
   }),
@@ -151,52 +126,27 @@ export default [
         return { event: odd.endEvent, because: 'a phone shows what the catalogue never said' }
       return badlyServed(run)
     }),
-    solution: [
-      {
-        file: 'phone.ts',
-        find: "call('web-api', 'query', { id, fields })",
-        put: "call('phone-api', 'query', { id, fields })",
-      },
-      {
-        file: 'phone-api.ts',
-        find: "handle('product', async",
-        put: "handle('query', async ({ id, fields }: { id: number; fields: string[] }) => {\n  const product = await call('catalogue', 'product', { id })\n  await work(3)\n  return Object.fromEntries(fields.map((field) => [field, product[field]]))\n})\n\nhandle('product', async",
-      },
-    ],
+    solution: graphqlForAllSolution,
     wrong: [
       {
         title: 'Ask for the price alone',
         told: 'shows no name',
-        edits: [
-          {
-            file: 'phone.ts',
-            find: "const fields = ['name', 'price']",
-            put: "const fields = ['price']",
-          },
-        ],
+        edits: wrongAskForPriceAlone,
       },
       {
         title: 'Make the query quicker',
         told: 'one in twenty waited',
-        edits: [{ file: 'web-api.ts', find: 'work(3)', put: 'work(1)' }],
+        edits: wrongMakeQueryQuicker,
       },
       {
         title: 'Ask again after 200 ms',
         told: 'one in twenty waited',
-        edits: [
-          {
-            file: 'phone.ts',
-            find: "call('web-api', 'query', { id, fields })",
-            put: "call('web-api', 'query', { id, fields }, { timeoutMs: 200 }).catch(() =>\n        call('web-api', 'query', { id, fields }),\n      )",
-          },
-        ],
+        edits: wrongAskAgainAfter200Ms,
       },
       {
         title: 'Give up in time',
         told: 'shows an error',
-        edits: [
-          { file: 'phone.ts', find: '{ id, fields })', put: '{ id, fields }, { timeoutMs: 190 })' },
-        ],
+        edits: wrongGiveUpInTime,
       },
     ],
   }),

@@ -1,4 +1,13 @@
 import { eventually, exercise, type Run } from 'orrery'
+import correctSolution from './exercises/correct/solution.patch'
+import wrongCloseContestTenSecondsLater from './exercises/correct/wrong-close-contest-ten-seconds-later.patch'
+import wrongGoByWhenVoteArrives from './exercises/correct/wrong-go-by-when-vote-arrives.patch'
+import memorySolution from './exercises/memory/solution.patch'
+import wrongCloseContestLaterInstead from './exercises/memory/wrong-close-contest-later-instead.patch'
+import wrongFiveSecondsAreEnough from './exercises/memory/wrong-five-seconds-are-enough.patch'
+import whenSolution from './exercises/when/solution.patch'
+import wrongCountMomentVoteCloses from './exercises/when/wrong-count-moment-vote-closes.patch'
+import wrongCountMoreOften from './exercises/when/wrong-count-more-often.patch'
 
 const results = (run: Run, by: string) =>
   run.calls('contest', 'announce').filter(({ payload }) => payload.by === by)
@@ -11,12 +20,6 @@ function cast(run: Run, untilMs = run.endMs) {
   const of = (song: string) => votes.filter(({ payload }) => payload.song === song).length
   return { a: of('A'), b: of('B') }
 }
-
-const closes = '  if (watermarkMs() >= endMs) return\n'
-const forgets = '    open.delete(endMs)\n'
-const refuses = "  if (watermarkMs() > endMs + knob('latenessMs')) {\n"
-const drops = "    if (watermarkMs() > endMs + knob('latenessMs')) open.delete(endMs)\n"
-const beat = "every(knob('batchMs')"
 
 const most = { firstS: 3, rightS: 15, keptS: 20 }
 /** Seconds after the closing, rounded up to a tenth. What never happens takes until the end. */
@@ -56,28 +59,17 @@ export default [
       const because = `the board ends with ${told(last!.payload)}, and cast in time were ${told({ a, b })}`
       return { event: last!.event, because }
     }),
-    solution: [
-      {
-        file: 'stream.ts',
-        find: closes,
-        put: '  if (watermarkMs() > endMs + 20_000) return\n',
-      },
-      {
-        file: 'stream.ts',
-        find: forgets,
-        put: '    if (watermarkMs() > endMs + 20_000) open.delete(endMs)\n',
-      },
-    ],
+    solution: correctSolution,
     wrong: [
       {
         title: 'Close the contest ten seconds later',
         told: 'came too late',
-        edits: [{ file: 'stream.ts', find: 'now() - 2_000', put: 'now() - 12_000' }],
+        edits: wrongCloseContestTenSecondsLater,
       },
       {
         title: 'Go by when a vote arrives',
         told: 'cast in time were',
-        edits: [{ file: 'stream.ts', find: 'castMs / 60_000', put: 'performance.now() / 60_000' }],
+        edits: wrongGoByWhenVoteArrives,
       },
     ],
   }),
@@ -112,31 +104,17 @@ export default [
         because: `the contest stayed in memory for ${keptS(run)} s after the closing`,
       }
     }),
-    solution: [
-      { file: 'stream.ts', find: refuses, put: '  if (watermarkMs() > endMs + 10_000) {\n' },
-      {
-        file: 'stream.ts',
-        find: drops,
-        put: '    if (watermarkMs() > endMs + 10_000) open.delete(endMs)\n',
-      },
-    ],
+    solution: memorySolution,
     wrong: [
       {
         title: 'Five seconds are enough',
         told: 'at 75 s the board says',
-        edits: [
-          { file: 'stream.ts', find: refuses, put: '  if (watermarkMs() > endMs + 5_000) {\n' },
-          {
-            file: 'stream.ts',
-            find: drops,
-            put: '    if (watermarkMs() > endMs + 5_000) open.delete(endMs)\n',
-          },
-        ],
+        edits: wrongFiveSecondsAreEnough,
       },
       {
         title: 'Close the contest later instead',
         told: 'came too late',
-        edits: [{ file: 'stream.ts', find: 'now() - 2_000', put: 'now() - 12_000' }],
+        edits: wrongCloseContestLaterInstead,
       },
     ],
   }),
@@ -157,17 +135,17 @@ export default [
       if (first.payload.a === a && first.payload.b === b) return undefined
       return { event: first.event, because: `its first answer was ${told(first.payload)}` }
     }),
-    solution: [{ file: 'batch.ts', find: beat, put: 'every(75_000' }],
+    solution: whenSolution,
     wrong: [
       {
         title: 'Count the moment the vote closes',
         told: 'its first answer was',
-        edits: [{ file: 'batch.ts', find: beat, put: 'every(60_000' }],
+        edits: wrongCountMomentVoteCloses,
       },
       {
         title: 'Count more often',
         told: 'its first answer was',
-        edits: [{ file: 'batch.ts', find: beat, put: 'every(5_000' }],
+        edits: wrongCountMoreOften,
       },
     ],
   }),

@@ -1,4 +1,13 @@
 import { always, exercise, type Run } from 'orrery'
+import finishSolution from './exercises/finish/solution.patch'
+import wrongSendItToGreen from './exercises/finish/wrong-send-it-to-green.patch'
+import wrongWaitForSecondTwiceMean from './exercises/finish/wrong-wait-for-second-twice-mean.patch'
+import gateSolution from './exercises/gate/solution.patch'
+import wrongNoteFailureAndGoOn from './exercises/gate/wrong-note-failure-and-go-on.patch'
+import wrongOnlyAddVoucher from './exercises/gate/wrong-only-add-voucher.patch'
+import soonerSolution from './exercises/sooner/solution.patch'
+import wrongLeaveHalfOfCustomersOnBlue from './exercises/sooner/wrong-leave-half-of-customers-on-blue.patch'
+import wrongLookOnceAfter015S from './exercises/sooner/wrong-look-once-after-0-15-s.patch'
 
 const failed = (run: Run) => run.requests().filter(({ outcome }) => outcome !== 'ok')
 
@@ -17,9 +26,6 @@ function tooSoon(run: Run) {
   return { event: gone.event, because }
 }
 
-const trials = `  await Promise.all(shops.green.map((name) => call(name, 'pay', trial)))
-`
-
 export default [
   exercise({
     id: 'finish',
@@ -31,35 +37,17 @@ export default [
     scenario: 'switch',
     variant: 'naive',
     check: always('nobody gets an error', (run) => atMost(run, 0)),
-    solution: [
-      {
-        file: 'router.ts',
-        find: 'platform.stop(name)',
-        put: 'platform.stop(name, { drainMs: 5_000 })',
-      },
-    ],
+    solution: finishSolution,
     wrong: [
       {
         title: 'Wait for a second, twice the mean',
         told: 'got an error',
-        edits: [
-          {
-            file: 'router.ts',
-            find: "  await stop('blue')",
-            put: "  await sleep(1_000)\n  await stop('blue')",
-          },
-        ],
+        edits: wrongWaitForSecondTwiceMean,
       },
       {
         title: 'Send it to green if blue is gone',
         told: 'is charged again',
-        edits: [
-          {
-            file: 'router.ts',
-            find: "return await call(shop, 'pay', order)",
-            put: "return await call(shop, 'pay', order).catch(() => call(shops[live][0]!, 'pay', order))",
-          },
-        ],
+        edits: wrongSendItToGreen,
       },
     ],
   }),
@@ -80,29 +68,17 @@ export default [
     targets: [
       { title: 'customers with an error', atMost: 2, measure: (run) => failed(run).length },
     ],
-    solution: [
-      {
-        file: 'router.ts',
-        find: "  await sleep(knob('watchMs'))\n",
-        put: "  for (let ms = 0; ms < knob('watchMs') && errors === 0; ms += 20) await sleep(20)\n",
-      },
-    ],
+    solution: soonerSolution,
     wrong: [
       {
         title: 'Look once, after 0.15 s',
         told: 'blue stood by',
-        edits: [{ file: 'router.ts', find: "sleep(knob('watchMs'))", put: 'sleep(150)' }],
+        edits: wrongLookOnceAfter015S,
       },
       {
         title: 'Leave half of the customers on blue',
         told: 'got an error',
-        edits: [
-          {
-            file: 'router.ts',
-            find: 'const colour = live\n',
-            put: "const colour = turn % 2 ? live : 'blue'\n",
-          },
-        ],
+        edits: wrongLeaveHalfOfCustomersOnBlue,
       },
     ],
   }),
@@ -116,34 +92,17 @@ export default [
       'Three machines for a second or two. No customer notices, since nobody was sent there: that is what the second set is for. A rolling deployment has no such place, its first new server has customers at once.',
     scenario: 'vouchers',
     check: always('nobody gets an error', (run) => atMost(run, 0)),
-    solution: [
-      { file: 'router.ts', find: 'voucher: false', put: 'voucher: true' },
-      {
-        file: 'router.ts',
-        find: trials,
-        put: `  const trials = shops.green.map((name) => call(name, 'pay', trial))
-  const ended = await Promise.allSettled(trials)
-  if (ended.some(({ status }) => status === 'rejected')) return stop('green')
-`,
-      },
-    ],
+    solution: gateSolution,
     wrong: [
       {
         title: 'Only add the voucher',
         told: 'shops are left',
-        edits: [{ file: 'router.ts', find: 'voucher: false', put: 'voucher: true' }],
+        edits: wrongOnlyAddVoucher,
       },
       {
         title: 'Note the failure, and go on',
         told: 'got an error',
-        edits: [
-          { file: 'router.ts', find: 'voucher: false', put: 'voucher: true' },
-          {
-            file: 'router.ts',
-            find: "call(name, 'pay', trial)",
-            put: "call(name, 'pay', trial).catch(() => {})",
-          },
-        ],
+        edits: wrongNoteFailureAndGoOn,
       },
     ],
   }),

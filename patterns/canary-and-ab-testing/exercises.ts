@@ -1,16 +1,19 @@
 import { always, exercise, type Run } from 'orrery'
+import customersSolution from './exercises/customers/solution.patch'
+import wrongJudgeItSooner from './exercises/customers/wrong-judge-it-sooner.patch'
+import wrongSmallerShare from './exercises/customers/wrong-smaller-share.patch'
+import oneLookSolution from './exercises/one-look/solution.patch'
+import wrongHalfAsManyLooks from './exercises/one-look/wrong-half-as-many-looks.patch'
+import wrongMoreVisitorsBeforeEachLook from './exercises/one-look/wrong-more-visitors-before-each-look.patch'
+import soonerSolution from './exercises/sooner/solution.patch'
+import wrongAtFirstFailure from './exercises/sooner/wrong-at-first-failure.patch'
+import wrongOnlyHigherBar from './exercises/sooner/wrong-only-higher-bar.patch'
 
 /** Purchases that the new version was sent. */
 function atCanary(run: Run) {
   const fresh = new Set(run.events('restart').map(({ instance }) => instance))
   return run.calls('shop', 'buy').filter(({ to }) => fresh.has(to))
 }
-
-const dice = "const isChosen = () => Math.random() * 100 < knob('share')"
-const bar = 'canary.all < 50 || apart < 4'
-const look = `    if (Math.abs(z(a, b)) > 1.96) return true
-  }
-  return false`
 
 export default [
   exercise({
@@ -27,24 +30,17 @@ export default [
       if (met === 0) return { because: 'nobody tries the new version' }
       return met > 15 ? { because: `${met} customers met it` } : undefined
     }),
-    solution: [
-      {
-        file: 'router.ts',
-        find: dice,
-        put: "const isChosen = (customer: number) => customer % 100 < knob('share')",
-      },
-      { file: 'router.ts', find: 'isChosen() ?', put: 'isChosen(basket.customer) ?' },
-    ],
+    solution: customersSolution,
     wrong: [
       {
         title: 'A smaller share',
         told: 'customers met it',
-        edits: [{ file: 'router.ts', find: 'Math.random() * 100', put: 'Math.random() * 200' }],
+        edits: wrongSmallerShare,
       },
       {
         title: 'Judge it sooner',
         told: 'customers met it',
-        edits: [{ file: 'analyst.ts', find: 'canary.all < 50', put: 'canary.all < 20' }],
+        edits: wrongJudgeItSooner,
       },
     ],
   }),
@@ -73,17 +69,17 @@ export default [
         measure: (run) => atCanary(run).length,
       },
     ],
-    solution: [{ file: 'analyst.ts', find: bar, put: 'canary.all < 10 || apart < 5' }],
+    solution: soonerSolution,
     wrong: [
       {
         title: 'At the first failure',
         told: 'a good version was taken back',
-        edits: [{ file: 'analyst.ts', find: bar, put: 'canary.bad === 0' }],
+        edits: wrongAtFirstFailure,
       },
       {
         title: 'Only a higher bar',
         told: 'went to a broken version',
-        edits: [{ file: 'analyst.ts', find: bar, put: 'canary.all < 50 || apart < 5' }],
+        edits: wrongOnlyHigherBar,
       },
     ],
   }),
@@ -105,22 +101,17 @@ export default [
       if (found <= tests.length * 0.11) return undefined
       return { because: `${found} of ${tests.length} tests found a winner between equals` }
     }),
-    solution: [{ file: 'analyst.ts', find: look, put: '  }\n  return Math.abs(z(a, b)) > 1.96' }],
+    solution: oneLookSolution,
     wrong: [
       {
         title: 'More visitors before each look',
         told: 'found a winner',
-        edits: [
-          { file: 'analyst.ts', find: 'visit(a, 50)', put: 'visit(a, 200)' },
-          { file: 'analyst.ts', find: 'visit(b, 50)', put: 'visit(b, 200)' },
-        ],
+        edits: wrongMoreVisitorsBeforeEachLook,
       },
       {
         title: 'Half as many looks',
         told: 'found a winner',
-        edits: [
-          { file: 'analyst.ts', find: 'if (Math.abs', put: 'if (look % 2 === 0 && Math.abs' },
-        ],
+        edits: wrongHalfAsManyLooks,
       },
     ],
   }),

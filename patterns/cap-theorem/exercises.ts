@@ -1,4 +1,13 @@
 import { always, exercise, type Run } from 'orrery'
+import aNumberSolution from './exercises/a-number/solution.patch'
+import wrongShowNoneWhenOtherSide from './exercises/a-number/wrong-show-none-when-other-side.patch'
+import wrongWaitLongerForOtherSide from './exercises/a-number/wrong-wait-longer-for-other-side.patch'
+import bothSellSolution from './exercises/both-sell/solution.patch'
+import wrongSellFromOwnCopy from './exercises/both-sell/wrong-sell-from-own-copy.patch'
+import wrongWaitLongerForOwner from './exercises/both-sell/wrong-wait-longer-for-owner.patch'
+import oneDecidesSolution from './exercises/one-decides/solution.patch'
+import wrongKeepFiveInReserve from './exercises/one-decides/wrong-keep-five-in-reserve.patch'
+import wrongStopSellingWhenOtherSide from './exercises/one-decides/wrong-stop-selling-when-other-side.patch'
 
 const buyers = (run: Run) => run.requests().filter(({ method }) => method === 'buy')
 const sold = (run: Run) =>
@@ -14,14 +23,6 @@ function tooMany(run: Run) {
   const because = `${sold(run).length} lamps are paid for, and there were ${stock}`
   return first && { event: first.endEvent, because }
 }
-
-const sells = `  const answer = take(order)
-  if (answer.sold) call(other, 'sold').catch(() => {})
-  return answer
-`
-const asks = `  const answer = await call(owner, 'take', order, { timeoutMs: knob('patienceMs') })
-`
-const looks = "() => call(other, 'merge', likes, { timeoutMs: knob('patienceMs') })"
 
 export default [
   exercise({
@@ -40,29 +41,17 @@ export default [
       if (!isGoingOn) return { because: 'during the cut nobody sold anything' }
       return tooMany(run)
     }),
-    solution: [
-      {
-        file: 'shop.ts',
-        find: `handle('buy', (order: Order) => {\n${sells}})\n`,
-        put: `handle('take', take)\n\nhandle('buy', (order: Order) => {\n  if (self.instance === sides[0]) return take(order)\n  return call(sides[0]!, 'take', order, { timeoutMs: knob('patienceMs') })\n})\n`,
-      },
-    ],
+    solution: oneDecidesSolution,
     wrong: [
       {
         title: 'Keep five in reserve',
         told: 'there were',
-        edits: [{ file: 'shop.ts', find: 'if (left <= 0)', put: 'if (left <= 5)' }],
+        edits: wrongKeepFiveInReserve,
       },
       {
         title: 'Stop selling when the other side is silent',
         told: 'nobody sold anything',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: `handle('buy', (order: Order) => {\n${sells}`,
-            put: `handle('buy', async (order: Order) => {\n  await call(other, 'merge', likes, { timeoutMs: knob('patienceMs') })\n${sells}`,
-          },
-        ],
+        edits: wrongStopSellingWhenOtherSide,
       },
     ],
   }),
@@ -88,35 +77,17 @@ export default [
       const left = leftOver(run)
       return left > 0 ? { because: `${left} lamps are left over` } : tooMany(run)
     }),
-    solution: [
-      {
-        file: 'shop.ts',
-        find: "let left = knob('stock')",
-        put: "let left = knob('stock') / sides.length",
-      },
-      {
-        file: 'shop.ts',
-        find: 'if (self.instance === owner) return take(order)',
-        put: 'return take(order)',
-      },
-      { file: 'shop.ts', find: `${asks}  state.left = answer.left\n  return answer\n`, put: '' },
-    ],
+    solution: bothSellSolution,
     wrong: [
       {
         title: 'Wait longer for the owner',
         told: 'got an error',
-        edits: [{ file: 'shop.ts', find: asks, put: asks.replace("knob('patienceMs')", '500') }],
+        edits: wrongWaitLongerForOwner,
       },
       {
         title: 'Sell from the own copy when the owner is silent',
         told: 'there were',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: asks,
-            put: asks.replace(' })\n', ' }).catch(() => take(order))\n'),
-          },
-        ],
+        edits: wrongSellFromOwnCopy,
       },
     ],
   }),
@@ -145,17 +116,17 @@ export default [
       }
       return undefined
     }),
-    solution: [{ file: 'shop.ts', find: looks, put: 'total' }],
+    solution: aNumberSolution,
     wrong: [
       {
         title: 'Wait longer for the other side',
         told: 'waited',
-        edits: [{ file: 'shop.ts', find: looks, put: "() => call(other, 'merge', likes)" }],
+        edits: wrongWaitLongerForOtherSide,
       },
       {
         title: 'Show none when the other side is silent',
         told: 'were shown, after',
-        edits: [{ file: 'shop.ts', find: looks, put: `${looks}.catch(() => 0)` }],
+        edits: wrongShowNoneWhenOtherSide,
       },
     ],
   }),

@@ -1,19 +1,16 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import everyPairSolution from './exercises/every-pair/solution.patch'
+import wrongAllPairsAtSameTime from './exercises/every-pair/wrong-all-pairs-at-same-time.patch'
+import wrongEachServerAndItsNeighbour from './exercises/every-pair/wrong-each-server-and-its-neighbour.patch'
+import handOnTheSwitchSolution from './exercises/hand-on-the-switch/solution.patch'
+import wrongEndItAtFirstError from './exercises/hand-on-the-switch/wrong-end-it-at-first-error.patch'
+import wrongLookAtFiveSeconds from './exercises/hand-on-the-switch/wrong-look-at-five-seconds.patch'
+import wrongStopOnlyOneServer from './exercises/hand-on-the-switch/wrong-stop-only-one-server.patch'
+import whoeverIsLeftSolution from './exercises/whoever-is-left/solution.patch'
+import wrongAskNeighbourOnceMore from './exercises/whoever-is-left/wrong-ask-neighbour-once-more.patch'
+import wrongAskNextButOne from './exercises/whoever-is-left/wrong-ask-next-but-one.patch'
 
 const lost = (run: Run) => run.requests().filter(({ outcome }) => outcome !== 'ok')
-
-const second = {
-  file: 'balancer.ts',
-  find: '  return ask(at, request).catch(() => ask(at + 1, request))\n',
-}
-const onlyPairs = (put: string) => ({
-  file: 'drill.ts',
-  find: "  const pair = ['server#2', knob<string>('partner')]\n  return [...alone, { atMs: 9_000, servers: pair, how: 'dead', forMs: knob('lastMs') }]\n",
-  put: `${put}  return pairs.map((pair, nth) => ({ ...alone[0], atMs: 1_000 + 1_500 * nth, servers: pair }) as Blow)\n`,
-})
-const allPairs =
-  '  const pairs = servers.flatMap((a, at) => servers.slice(at + 1).map((b) => [a, b]))\n'
-const guard = (find: string, put: string) => ({ file: 'drill.ts', find, put })
 
 const mostHurt = 9
 
@@ -51,32 +48,17 @@ export default [
         }
       )
     }),
-    solution: [
-      {
-        ...second,
-        put: "  for (let next = at; next < at + servers.length; next++) {\n    const page = await ask(next, request).catch(() => undefined)\n    if (page) return page\n  }\n  throw new Error('no server answers')\n",
-      },
-    ],
+    solution: whoeverIsLeftSolution,
     wrong: [
       {
         title: 'Ask the neighbour once more',
         told: 'while server#2 and server#3 were stopped',
-        edits: [
-          {
-            ...second,
-            put: '  return ask(at, request)\n    .catch(() => ask(at + 1, request))\n    .catch(() => ask(at + 1, request))\n',
-          },
-        ],
+        edits: wrongAskNeighbourOnceMore,
       },
       {
         title: 'Ask the next but one',
         told: 'while server#2 and server#4 were stopped',
-        edits: [
-          {
-            ...second,
-            put: '  return ask(at, request).catch(() => ask(at + 2, request))\n',
-          },
-        ],
+        edits: wrongAskNextButOne,
       },
     ],
   }),
@@ -105,23 +87,17 @@ export default [
         .find((pair) => !tried.has(pair))
       return missing ? { because: `${missing} were never stopped together` } : undefined
     }),
-    solution: [onlyPairs(allPairs)],
+    solution: everyPairSolution,
     wrong: [
       {
         title: 'Each server and its neighbour',
         told: 'were never stopped together',
-        edits: [
-          onlyPairs(
-            '  const pairs = servers.map((a, at) => [a, servers[(at + 1) % servers.length] ?? a])\n',
-          ),
-        ],
+        edits: wrongEachServerAndItsNeighbour,
       },
       {
         title: 'All pairs at the same time',
         told: 'servers were stopped at once',
-        edits: [
-          { ...onlyPairs(allPairs), put: onlyPairs(allPairs).put.replace(' + 1_500 * nth', '') },
-        ],
+        edits: wrongAllPairsAtSameTime,
       },
     ],
   }),
@@ -155,24 +131,22 @@ export default [
         ? { event: end.event, because: `the drill was ended when ${before} had got no page` }
         : undefined
     }),
-    solution: [
-      guard("100 * served >= knob('guard')", "knob('guard') === 0 || now.lost - before.lost < 3"),
-    ],
+    solution: handOnTheSwitchSolution,
     wrong: [
       {
         title: 'End it at the first error',
         told: 'the drill was ended when',
-        edits: [guard("100 * served >= knob('guard')", 'served === 1')],
+        edits: wrongEndItAtFirstError,
       },
       {
         title: 'Look at five seconds, which is steadier',
         told: 'customers got no page',
-        edits: [guard('reports.at(-10)', 'reports.at(-50)')],
+        edits: wrongLookAtFiveSeconds,
       },
       {
         title: 'Stop only one server',
         told: 'two servers together',
-        edits: [{ file: 'drill.ts', find: 'servers: pair,', put: 'servers: pair.slice(1),' }],
+        edits: wrongStopOnlyOneServer,
       },
     ],
   }),

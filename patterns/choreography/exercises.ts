@@ -1,4 +1,16 @@
-import { type Edit, eventually, exercise, type Run } from 'orrery'
+import { eventually, exercise, type Run } from 'orrery'
+import aStepInTheMiddleSolution from './exercises/a-step-in-the-middle/solution.patch'
+import wrongChangeCoachAlone from './exercises/a-step-in-the-middle/wrong-change-coach-alone.patch'
+import wrongSaySkillsparsedAgainWithMoreSkills from './exercises/a-step-in-the-middle/wrong-say-skillsparsed-again-with-more-skills.patch'
+import nobodyLeftWonderingSolution from './exercises/nobody-left-wondering/solution.patch'
+import wrongWaitForOnePersonAfterOther from './exercises/nobody-left-wondering/wrong-wait-for-one-person-after-other.patch'
+import wrongWarnEverybodyAtOnce from './exercises/nobody-left-wondering/wrong-warn-everybody-at-once.patch'
+import readBothSolution from './exercises/read-both/solution.patch'
+import wrongDoNotLookAtVersion from './exercises/read-both/wrong-do-not-look-at-version.patch'
+import wrongReadNewVersionOnly from './exercises/read-both/wrong-read-new-version-only.patch'
+import whoHasFewJobsSolution from './exercises/who-has-few-jobs/solution.patch'
+import wrongFewerThanThreeSkillsWillDo from './exercises/who-has-few-jobs/wrong-fewer-than-three-skills-will-do.patch'
+import wrongJobSearchCallsCoach from './exercises/who-has-few-jobs/wrong-job-search-calls-coach.patch'
 
 interface Candidate {
   id: string
@@ -6,29 +18,6 @@ interface Candidate {
 }
 
 const candidates = (run: Run) => run.table<Candidate>('candidate', 'candidates')
-
-const coachImport: Edit = {
-  file: 'coach.ts',
-  find: "import { db, metric, subscribe } from 'orrery'",
-  put: "import { db, metric, publish, subscribe } from 'orrery'",
-}
-const coachListens = "subscribe('SkillsParsed', async ({ candidate, skills }: SkillsParsed) => {\n"
-const improves = (topic: string): readonly Edit[] => [
-  coachImport,
-  {
-    file: 'coach.ts',
-    find: '  candidate: string\n',
-    put: '  correlationId: string\n  candidate: string\n',
-  },
-  {
-    file: 'coach.ts',
-    find: coachListens,
-    put: `subscribe('SkillsParsed', async ({ correlationId, candidate, skills }: SkillsParsed) => {
-  const learnt = skills.length > 1 ? skills : [...skills, 'driving']
-  await publish('${topic}', { correlationId, version: 1, candidate, skills: learnt })
-`,
-  },
-]
 
 const most = { silenceMs: 1_000, moreLetters: 20 }
 const letters = (run: Run) =>
@@ -48,23 +37,6 @@ const mostSilent = (run: Run) => post(run).reduce((a, b) => (b.silenceMs > a.sil
 /** Letters beyond the two that everybody gets. */
 const moreLetters = (run: Run) =>
   post(run).reduce((sum, { texts }) => sum + Math.max(0, texts.length - 2), 0)
-
-const watches = (concurrency: number, patienceMs: number): readonly Edit[] => [
-  {
-    file: 'mail.ts',
-    find: `({ candidate }: { candidate: string }) =>
-  write(candidate, 'welcome', 'welcome, we are looking for jobs for you'),
-)`,
-    put: `{ concurrency: ${concurrency} }, async (event: { candidate: string }) => {
-  const { candidate } = event
-  await write(candidate, 'welcome', 'welcome, we are looking for jobs for you')
-  await sleep(${patienceMs})
-  const sent = "select from letters where candidate = $1 and about = 'jobs'"
-  const { rowCount } = await db.query(sent, [candidate])
-  if (rowCount === 0) await write(candidate, 'delay', 'it takes a little longer today')
-})`,
-  },
-]
 
 export default [
   exercise({
@@ -87,45 +59,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      { file: 'coach.ts', find: '  skills: string[]\n', put: '  jobs: string[]\n' },
-      {
-        file: 'coach.ts',
-        find: coachListens,
-        put: "subscribe('JobsFound', async ({ candidate, jobs }: SkillsParsed) => {\n",
-      },
-      { file: 'coach.ts', find: 'if (skills.length > 1)', put: 'if (jobs.length > 2)' },
-      { file: 'coach.ts', find: 'skills.length} skill', put: 'jobs.length} jobs' },
-    ],
+    solution: whoHasFewJobsSolution,
     wrong: [
       {
         title: 'The job search calls the coach',
         told: 'jobs calls coach',
-        edits: [
-          { file: 'coach.ts', find: 'db, metric, subscribe', put: 'db, handle, metric' },
-          {
-            file: 'coach.ts',
-            find: `${coachListens}  if (skills.length > 1) return\n`,
-            put: "handle('invite', async ({ candidate, skills }: SkillsParsed) => {\n",
-          },
-          { file: 'jobs.ts', find: 'import { metric', put: 'import { call, metric' },
-          {
-            file: 'jobs.ts',
-            find: "  metric.count('found')\n",
-            put: "  metric.count('found')\n  if (jobs.length < 3) await call('coach', 'invite', { candidate, skills })\n",
-          },
-        ],
+        edits: wrongJobSearchCallsCoach,
       },
       {
         title: 'Fewer than three skills will do',
         told: 'is invited, with',
-        edits: [
-          {
-            file: 'coach.ts',
-            find: 'if (skills.length > 1) return',
-            put: 'if (skills.length > 2) return',
-          },
-        ],
+        edits: wrongFewerThanThreeSkillsWillDo,
       },
     ],
   }),
@@ -145,37 +89,17 @@ export default [
       const without = candidates(run).find(({ jobs }) => !jobs?.length)
       return without && { because: `${without.id} was told of no job` }
     }),
-    solution: [
-      { file: 'parser.ts', find: '  cv: string\n', put: '  cv?: string\n  documents?: string[]\n' },
-      { file: 'parser.ts', find: 'candidate, cv }', put: 'candidate, cv, documents }' },
-      { file: 'parser.ts', find: 'version !== 1', put: 'version > 2' },
-      { file: 'parser.ts', find: 'I read 1', put: 'I read 1 and 2' },
-      {
-        file: 'parser.ts',
-        find: '    await work(60)\n',
-        put: "    await work(60)\n    const text = version === 1 ? cv! : documents!.join(' ')\n",
-      },
-      { file: 'parser.ts', find: 'cv.includes', put: 'text.includes' },
-    ],
+    solution: readBothSolution,
     wrong: [
       {
         title: 'Do not look at the version',
         told: 'was told of no job',
-        edits: [
-          { file: 'parser.ts', find: 'version !== 1', put: 'version > 2' },
-          { file: 'parser.ts', find: 'cv.includes', put: 'String(cv).includes' },
-        ],
+        edits: wrongDoNotLookAtVersion,
       },
       {
         title: 'Read the new version only',
         told: 'I read 2',
-        edits: [
-          { file: 'parser.ts', find: '  cv: string\n', put: '  documents: string[]\n' },
-          { file: 'parser.ts', find: 'candidate, cv }', put: 'candidate, documents }' },
-          { file: 'parser.ts', find: 'version !== 1', put: 'version !== 2' },
-          { file: 'parser.ts', find: 'I read 1', put: 'I read 2' },
-          { file: 'parser.ts', find: 'cv.includes', put: "documents.join(' ').includes" },
-        ],
+        edits: wrongReadNewVersionOnly,
       },
     ],
   }),
@@ -212,20 +136,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      ...improves('SkillsImproved'),
-      { file: 'jobs.ts', find: "subscribe('SkillsParsed'", put: "subscribe('SkillsImproved'" },
-    ],
+    solution: aStepInTheMiddleSolution,
     wrong: [
       {
         title: 'Change the coach alone',
         told: 'the job search did not know',
-        edits: improves('SkillsImproved'),
+        edits: wrongChangeCoachAlone,
       },
       {
         title: 'Say SkillsParsed again, with more skills',
         told: 'go round in a ring',
-        edits: improves('SkillsParsed'),
+        edits: wrongSaySkillsparsedAgainWithMoreSkills,
       },
     ],
   }),
@@ -258,13 +179,17 @@ export default [
       if (more <= most.moreLetters) return undefined
       return { because: `${more} more letters were written: most people have their jobs in time` }
     }),
-    solution: watches(40, 800),
+    solution: nobodyLeftWonderingSolution,
     wrong: [
-      { title: 'Warn everybody at once', told: 'more letters were written', edits: watches(40, 0) },
+      {
+        title: 'Warn everybody at once',
+        told: 'more letters were written',
+        edits: wrongWarnEverybodyAtOnce,
+      },
       {
         title: 'Wait for one person after the other',
         told: 'for a second letter',
-        edits: watches(1, 800),
+        edits: wrongWaitForOnePersonAfterOther,
       },
     ],
   }),

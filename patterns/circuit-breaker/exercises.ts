@@ -1,4 +1,16 @@
-import { always, type Edit, exercise, partition, type Run, slow } from 'orrery'
+import { always, exercise, partition, type Run, slow } from 'orrery'
+import acceptAndChargeLaterSolution from './exercises/accept-and-charge-later/solution.patch'
+import wrongCatchEveryError from './exercises/accept-and-charge-later/wrong-catch-every-error.patch'
+import wrongCatchInsideBreaker from './exercises/accept-and-charge-later/wrong-catch-inside-breaker.patch'
+import askLessOftenSolution from './exercises/ask-less-often/solution.patch'
+import wrongDoubleWithoutEnd from './exercises/ask-less-often/wrong-double-without-end.patch'
+import wrongNeverStartAgainFromBeginning from './exercises/ask-less-often/wrong-never-start-again-from-beginning.patch'
+import noticeSoonerSolution from './exercises/notice-sooner/solution.patch'
+import wrongHardlyWait from './exercises/notice-sooner/wrong-hardly-wait.patch'
+import wrongOpenAtOneFailure from './exercises/notice-sooner/wrong-open-at-one-failure.patch'
+import threeGoodTrialsSolution from './exercises/three-good-trials/solution.patch'
+import wrongCountGoodTrialsWhateverFailed from './exercises/three-good-trials/wrong-count-good-trials-whatever-failed.patch'
+import wrongLetEverybodyThroughUntilThree from './exercises/three-good-trials/wrong-let-everybody-through-until-three.patch'
 
 /** Turns of the breaker, in order. */
 function switches(run: Run) {
@@ -6,28 +18,6 @@ function switches(run: Run) {
 }
 
 const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`
-
-const edit = (find: string, put: string): Edit => ({ file: 'checkout.ts', find, put })
-const behind = (find: string, more: string) => edit(find, find + more)
-const variables = 'let openedAtMs = 0\n'
-const turning = "function turn(to: 'closed' | 'open' | 'half-open') {\n"
-const passing = "  if (state.breaker === 'closed') return\n"
-const closing = "  if (state.breaker === 'half-open') turn('closed')\n"
-
-/** How long it stays open lies in a variable. */
-const variableWait: readonly Edit[] = [
-  behind(variables, "let openForMs = knob('openMs')\n"),
-  edit("Date.now() - openedAtMs >= knob('openMs')", 'Date.now() - openedAtMs >= openForMs'),
-]
-
-/** Half-open, the next caller passes when no trial is out. */
-const nextTrial: readonly Edit[] = [
-  behind(variables, 'let trialRunning = false\nlet goodTrials = 0\n'),
-  behind(
-    passing,
-    "  if (state.breaker === 'half-open' && !trialRunning) {\n    trialRunning = true\n    return\n  }\n",
-  ),
-]
 
 const most = { wasted: 5, lost: 2 }
 /** Seconds that all who got no receipt have waited, together. */
@@ -67,32 +57,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      behind(
-        "  const payment = await guarded(() =>\n    call('payments', 'charge', order, { timeoutMs: knob('timeoutMs') }),\n  )",
-        '.catch((error) => {\n    if (error instanceof Unavailable) return { paid: false, later: true }\n    throw error\n  })',
-      ),
-    ],
+    solution: acceptAndChargeLaterSolution,
     wrong: [
       {
         title: 'Catch every error',
         told: 'may have been charged already',
-        edits: [
-          behind(
-            "{ timeoutMs: knob('timeoutMs') }),\n  )",
-            '.catch(() => ({ paid: false, later: true }))',
-          ),
-        ],
+        edits: wrongCatchEveryError,
       },
       {
         title: 'Catch inside the breaker',
         told: 'may have been charged already',
-        edits: [
-          edit(
-            "{ timeoutMs: knob('timeoutMs') }),\n  )",
-            "{ timeoutMs: knob('timeoutMs') }).catch(() => ({\n      paid: false,\n      later: true,\n    })),\n  )",
-          ),
-        ],
+        edits: wrongCatchInsideBreaker,
       },
     ],
   }),
@@ -141,36 +116,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      ...variableWait,
-      behind(
-        turning,
-        "  if (to === 'closed') openForMs = knob('openMs')\n  if (to === 'open' && state.breaker === 'half-open') openForMs = Math.min(8_000, openForMs * 2)\n",
-      ),
-    ],
+    solution: askLessOftenSolution,
     wrong: [
       {
         title: 'Never start again from the beginning',
         told: 'it had just opened, and nobody asked for',
-        edits: [
-          ...variableWait,
-          behind(
-            turning,
-            "  if (to === 'open' && state.breaker === 'half-open') openForMs = Math.min(8_000, openForMs * 2)\n",
-          ),
-        ],
+        edits: wrongNeverStartAgainFromBeginning,
       },
       {
         title: 'Double without an end',
         told: 'instead of 8.0 s',
-        edits: [
-          behind(variables, 'let failedTrials = 0\n'),
-          behind(
-            turning,
-            "  if (to === 'closed') failedTrials = 0\n  if (to === 'open' && state.breaker === 'half-open') failedTrials += 1\n",
-          ),
-          behind(">= knob('openMs')", ' * 2 ** failedTrials'),
-        ],
+        edits: wrongDoubleWithoutEnd,
       },
     ],
   }),
@@ -222,43 +178,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      ...nextTrial,
-      edit(
-        "  turn('half-open')\n}",
-        "  turn('half-open')\n  trialRunning = true\n  goodTrials = 0\n}",
-      ),
-      edit(
-        closing,
-        "  if (state.breaker === 'half-open') {\n    trialRunning = false\n    goodTrials += 1\n    if (goodTrials === 3) turn('closed')\n  }\n",
-      ),
-    ],
+    solution: threeGoodTrialsSolution,
     wrong: [
       {
         title: 'Let everybody through until three have succeeded',
         told: 'a trial left while another was still out',
-        edits: [
-          behind(variables, 'let goodTrials = 0\n'),
-          edit(passing, "  if (state.breaker !== 'open') return\n"),
-          edit("if (state.breaker !== 'open' || !rested)", 'if (!rested)'),
-          edit("  turn('half-open')\n}", "  turn('half-open')\n  goodTrials = 0\n}"),
-          edit(
-            closing,
-            "  if (state.breaker === 'half-open') {\n    goodTrials += 1\n    if (goodTrials === 3) turn('closed')\n  }\n",
-          ),
-        ],
+        edits: wrongLetEverybodyThroughUntilThree,
       },
       {
         title: 'Count good trials, whatever failed between them',
         told: 'good trials in a row, not 3',
-        edits: [
-          ...nextTrial,
-          edit("  turn('half-open')\n}", "  turn('half-open')\n  trialRunning = true\n}"),
-          edit(
-            closing,
-            "  if (state.breaker === 'half-open') {\n    trialRunning = false\n    goodTrials += 1\n    if (goodTrials === 3) {\n      goodTrials = 0\n      turn('closed')\n    }\n  }\n",
-          ),
-        ],
+        edits: wrongCountGoodTrialsWhateverFailed,
       },
     ],
   }),
@@ -282,10 +212,10 @@ export default [
       const isBack = run.calls('payments', 'charge').at(-1)?.outcome === 'ok'
       return isBack ? undefined : { because: 'payments came back, and checkout did not' }
     }),
-    solution: [edit("knob('timeoutMs')", '100')],
+    solution: noticeSoonerSolution,
     wrong: [
-      { title: 'Open at one failure', told: 'in vain', edits: [edit("knob('failures')", '1')] },
-      { title: 'Hardly wait', told: 'payments was well', edits: [edit("knob('timeoutMs')", '20')] },
+      { title: 'Open at one failure', told: 'in vain', edits: wrongOpenAtOneFailure },
+      { title: 'Hardly wait', told: 'payments was well', edits: wrongHardlyWait },
     ],
   }),
 ]

@@ -1,4 +1,13 @@
 import { always, exercise, type Run } from 'orrery'
+import aNewLogoSolution from './exercises/a-new-logo/solution.patch'
+import wrongForgetAllPictures from './exercises/a-new-logo/wrong-forget-all-pictures.patch'
+import wrongKeepEverythingForSecondAtMost from './exercises/a-new-logo/wrong-keep-everything-for-second-at-most.patch'
+import notAllAtOnceSolution from './exercises/not-all-at-once/solution.patch'
+import wrongKeepThemForLonger from './exercises/not-all-at-once/wrong-keep-them-for-longer.patch'
+import wrongLittleChance from './exercises/not-all-at-once/wrong-little-chance.patch'
+import oneFetchForAllSolution from './exercises/one-fetch-for-all/solution.patch'
+import wrongKeepPromiseForGood from './exercises/one-fetch-for-all/wrong-keep-promise-for-good.patch'
+import wrongShowOldOneMeanwhile from './exercises/one-fetch-for-all/wrong-show-old-one-meanwhile.patch'
 
 /** The second in which the origin is asked for most, and how much that is. */
 function peak(run: Run) {
@@ -31,40 +40,6 @@ function tooOld(run: Run) {
   return undefined
 }
 
-const fetching = {
-  file: 'edge.ts',
-  find: "const copy = await call('origin', 'get', { picture }, { timeoutMs: 3_000 })",
-  put: 'const copy = await fetched(picture)',
-}
-const fetched = (end: string) => ({
-  file: 'edge.ts',
-  find: "handle('get', async",
-  put: `const fetches = new Map<number, Promise<Picture>>()
-function fetched(picture: number) {
-  const open = fetches.get(picture)
-  if (open) return open
-  const fetch = call<Picture>('origin', 'get', { picture }, { timeoutMs: 3_000 })
-  fetches.set(picture, fetch)
-  ${end}
-  return fetch
-}
-
-handle('get', async`,
-})
-
-const forget = (pictures: string) => [
-  {
-    file: 'origin.ts',
-    find: 'import { call, handle, knob,',
-    put: 'import { call, handle, instances, knob,',
-  },
-  {
-    file: 'origin.ts',
-    find: '  state.changed = picture\n',
-    put: `  state.changed = picture\n  for (const edge of instances('edge'))\n    for (const one of ${pictures}) call(edge, 'forget', { picture: one })\n`,
-  },
-]
-
 const most = { fetches: 100, oldLogoMs: 1_000 }
 const logos = (run: Run) =>
   run.requests().filter(({ method, payload }) => method === 'get' && payload.picture === 1)
@@ -91,35 +66,17 @@ export default [
         return { event, because: `the origin was asked for ${count} within a second` }
       return tooOld(run)
     }),
-    solution: [
-      {
-        file: 'edge.ts',
-        find: "untilMs: performance.now() + knob('ttlMs')",
-        put: "untilMs: performance.now() + knob('ttlMs') * (1 - Math.random() / 2)",
-      },
-    ],
+    solution: notAllAtOnceSolution,
     wrong: [
       {
         title: 'Keep them for longer',
         told: 'was kept for',
-        edits: [
-          {
-            file: 'edge.ts',
-            find: "untilMs: performance.now() + knob('ttlMs')",
-            put: "untilMs: performance.now() + 3 * knob('ttlMs')",
-          },
-        ],
+        edits: wrongKeepThemForLonger,
       },
       {
         title: 'A little chance',
         told: 'within a second',
-        edits: [
-          {
-            file: 'edge.ts',
-            find: "untilMs: performance.now() + knob('ttlMs')",
-            put: "untilMs: performance.now() + knob('ttlMs') - 100 * Math.random()",
-          },
-        ],
+        edits: wrongLittleChance,
       },
     ],
   }),
@@ -149,23 +106,17 @@ export default [
       }
       return tooOld(run)
     }),
-    solution: [fetching, fetched('fetch.finally(() => fetches.delete(picture)).catch(() => {})')],
+    solution: oneFetchForAllSolution,
     wrong: [
       {
         title: 'Keep the promise for good',
         told: 'was kept for',
-        edits: [fetching, fetched('')],
+        edits: wrongKeepPromiseForGood,
       },
       {
         title: 'Show the old one meanwhile',
         told: 'while it was being fetched',
-        edits: [
-          {
-            file: 'edge.ts',
-            find: '  try {\n',
-            put: '  if (known) known.untilMs = performance.now() + 1_000\n  try {\n',
-          },
-        ],
+        edits: wrongShowOldOneMeanwhile,
       },
     ],
   }),
@@ -203,17 +154,17 @@ export default [
       )
       return none && { event: none.event, because: `somebody in ${none.from} gets no logo at all` }
     }),
-    solution: forget('[picture]'),
+    solution: aNewLogoSolution,
     wrong: [
       {
         title: 'Keep everything for a second at most',
         told: 'within a second',
-        edits: [{ file: 'edge.ts', find: "knob('ttlMs') * (1 - Math.random() / 2)", put: '1_000' }],
+        edits: wrongKeepEverythingForSecondAtMost,
       },
       {
         title: 'Forget all pictures',
         told: 'within a second',
-        edits: forget('Array.from({ length: 100 }, (_, at) => at + 1)'),
+        edits: wrongForgetAllPictures,
       },
     ],
   }),

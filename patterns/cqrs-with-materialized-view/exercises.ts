@@ -1,4 +1,13 @@
 import { always, crash, exercise, type Run } from 'orrery'
+import askOnceSolution from './exercises/ask-once/solution.patch'
+import wrongAskForFirstTenOnly from './exercises/ask-once/wrong-ask-for-first-ten-only.patch'
+import wrongWaitLessForSummary from './exercises/ask-once/wrong-wait-less-for-summary.patch'
+import countedOnceSolution from './exercises/counted-once/solution.patch'
+import wrongRememberAllInMemory from './exercises/counted-once/wrong-remember-all-in-memory.patch'
+import wrongRememberLastOne from './exercises/counted-once/wrong-remember-last-one.patch'
+import fewerWritesSolution from './exercises/fewer-writes/solution.patch'
+import wrongAcknowledgeAtOnce from './exercises/fewer-writes/wrong-acknowledge-at-once.patch'
+import wrongWriteMoreSeldom from './exercises/fewer-writes/wrong-write-more-seldom.patch'
 
 /** Each time the view was written: a transaction, or a statement without one. */
 const commits = (run: Run) => {
@@ -28,14 +37,6 @@ const asked = (run: Run) => {
   return Math.max(0, ...calls.values())
 }
 
-const counted =
-  "subscribe('review.posted', async ({ course, stars }: Review, { publishedAtMs }) => {\n  await db.query(\n    `insert into found (course, reviews, stars) values ($1, 1, $2) on conflict (course)\n     do update set reviews = found.reviews + 1, stars = found.stars + $2`,\n    [course, stars],\n  )\n  metric.observe('behind', performance.now() - publishedAtMs)\n})\n"
-const transaction =
-  "subscribe('review.posted', ({ id, course, stars }: Review, { publishedAtMs }) =>\n  db.transaction(async (tx) => {\n    const once = 'insert into counted values ($1) on conflict do nothing'\n    if ((await tx.query(once, [id])).rowCount === 0) return\n    await tx.query(\n      `insert into found (course, reviews, stars) values ($1, 1, $2) on conflict (course)\n       do update set reviews = found.reviews + 1, stars = found.stars + $2`,\n      [course, stars],\n    )\n    metric.observe('behind', performance.now() - publishedAtMs)\n  }),\n)\n"
-const inBatches =
-  "let batch = emptyBatch()\nfunction emptyBatch() {\n  let done = () => {}\n  const written = new Promise<void>((resolve) => {\n    done = resolve\n  })\n  return { reviews: [] as Review[], written, done }\n}\n\nsubscribe('review.posted', { concurrency: 100 }, (review: Review) => {\n  batch.reviews.push(review)\n  return batch.written\n})\n\nevery(250, async () => {\n  const { reviews, done } = batch\n  if (reviews.length === 0) return\n  batch = emptyBatch()\n  await db.transaction(async (tx) => {\n    for (const { id, course, stars } of reviews) {\n      const once = 'insert into counted values ($1) on conflict do nothing'\n      if ((await tx.query(once, [id])).rowCount === 0) continue\n      await tx.query(\n        `insert into found (course, reviews, stars) values ($1, 1, $2) on conflict (course)\n         do update set reviews = found.reviews + 1, stars = found.stars + $2`,\n        [course, stars],\n      )\n    }\n  })\n  done()\n})\n"
-const words = "import { db, handle, metric, subscribe } from 'orrery'\n"
-
 export default [
   exercise({
     id: 'counted-once',
@@ -58,36 +59,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'search.ts',
-        find: '    stars integer not null default 0\n  );\n',
-        put: '    stars integer not null default 0\n  );\n  create table counted (review text primary key);\n',
-      },
-      { file: 'search.ts', find: counted, put: transaction },
-    ],
+    solution: countedOnceSolution,
     wrong: [
       {
         title: 'Remember the last one',
         told: 'and shows',
-        edits: [
-          {
-            file: 'search.ts',
-            find: "subscribe('review.posted', async ({ course, stars }: Review, { publishedAtMs }) => {\n",
-            put: "let last = ''\nsubscribe('review.posted', async ({ id, course, stars }: Review, { publishedAtMs }) => {\n  if (id === last) return\n  last = id\n",
-          },
-        ],
+        edits: wrongRememberLastOne,
       },
       {
         title: 'Remember all in memory',
         told: 'and shows',
-        edits: [
-          {
-            file: 'search.ts',
-            find: "subscribe('review.posted', async ({ course, stars }: Review, { publishedAtMs }) => {\n",
-            put: "const known = new Set<string>()\nsubscribe('review.posted', async ({ id, course, stars }: Review, { publishedAtMs }) => {\n  if (known.has(id)) return\n  known.add(id)\n",
-          },
-        ],
+        edits: wrongRememberAllInMemory,
       },
     ],
   }),
@@ -115,46 +97,17 @@ export default [
       const missing = run.table('reviews', 'reviews').length - run.table('search', 'counted').length
       return missing === 0 ? undefined : { because: `${missing} reviews are not in the view` }
     }),
-    solution: [
-      { file: 'search.ts', find: transaction, put: inBatches },
-      {
-        file: 'search.ts',
-        find: words,
-        put: "import { db, every, handle, subscribe } from 'orrery'\n",
-      },
-    ],
+    solution: fewerWritesSolution,
     wrong: [
       {
         title: 'Acknowledge at once',
         told: 'are not in the view',
-        edits: [
-          {
-            file: 'search.ts',
-            find: transaction,
-            put: inBatches.replace('  return batch.written\n', ''),
-          },
-          {
-            file: 'search.ts',
-            find: words,
-            put: "import { db, every, handle, subscribe } from 'orrery'\n",
-          },
-        ],
+        edits: wrongAcknowledgeAtOnce,
       },
       {
         title: 'Write more seldom',
         told: 'only after',
-        edits: [
-          {
-            file: 'search.ts',
-            find: transaction,
-            put: inBatches.replace('every(250,', 'every(1_500,'),
-          },
-          {
-            file: 'search.ts',
-            find: words,
-            put: "import { db, every, handle, subscribe } from 'orrery'\n",
-          },
-        ],
+        edits: wrongWriteMoreSeldom,
       },
     ],
   }),
@@ -176,34 +129,17 @@ export default [
       const p95 = run.percentile(waits, 0.95)
       return p95 > 20 ? { because: `one in twenty takes ${Math.round(p95)} ms` } : undefined
     }),
-    solution: [
-      {
-        file: 'reviews.ts',
-        find: '/** How a course is rated, from all its reviews: 2 ms of work. */\n',
-        put: "handle('summaries', async ({ courses }: { courses: number[] }) => {\n  await work(2)\n  const sum = 'select course, count(*)::integer as reviews, sum(stars)::integer as stars'\n  const many = 'from reviews where course = any($1) group by course'\n  return (await db.query([sum, many].join(' '), [courses])).rows\n})\n\n",
-      },
-      {
-        file: 'search.ts',
-        find: "  const found = await Promise.all(\n    courses.map(async ({ id, title, price }) => {\n      const summary = call<Summary>('reviews', 'summary', { course: id }, { timeoutMs: 2_000 })\n      return { course: id, title, price, ...(await summary.catch(() => unknown)) }\n    }),\n  )\n",
-        put: "  const summaries = await call<(Summary & { course: number })[]>('reviews', 'summaries', {\n    courses: courses.map(({ id }) => id),\n  })\n  const found = courses.map(({ id, title, price }) => {\n    const { reviews, stars } = summaries.find((one) => one.course === id) ?? unknown\n    return { course: id, title, price, reviews, stars }\n  })\n",
-      },
-    ],
+    solution: askOnceSolution,
     wrong: [
       {
         title: 'Wait less for a summary',
         told: 'a search makes',
-        edits: [{ file: 'search.ts', find: 'timeoutMs: 2_000', put: 'timeoutMs: 15' }],
+        edits: wrongWaitLessForSummary,
       },
       {
         title: 'Ask for the first ten only',
         told: 'a search makes',
-        edits: [
-          {
-            file: 'search.ts',
-            find: '    courses.map(async',
-            put: '    courses.slice(0, 10).map(async',
-          },
-        ],
+        edits: wrongAskForFirstTenOnly,
       },
     ],
   }),

@@ -1,4 +1,17 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import inBatchesSolution from './exercises/in-batches/solution.patch'
+import wrongAddBatchAndLeaveRest from './exercises/in-batches/wrong-add-batch-and-leave-rest.patch'
+import wrongCollectDifferencesInMemory from './exercises/in-batches/wrong-collect-differences-in-memory.patch'
+import oneStarNeedsWordsSolution from './exercises/one-star-needs-words/solution.patch'
+import wrongLeaveItOutOfPage from './exercises/one-star-needs-words/wrong-leave-it-out-of-page.patch'
+import wrongLeaveItToConstraint from './exercises/one-star-needs-words/wrong-leave-it-to-constraint.patch'
+import wrongLookAtNewReviewsOnly from './exercises/one-star-needs-words/wrong-look-at-new-reviews-only.patch'
+import wrongKeepItUntilEventComes from './exercises/spare-the-database/wrong-keep-it-until-event-comes.patch'
+import wrongKeepPageForMinute from './exercises/spare-the-database/wrong-keep-page-for-minute.patch'
+import starsApartSolution from './exercises/stars-apart/solution.patch'
+import wrongAskServiceThatHasReviews from './exercises/stars-apart/wrong-ask-service-that-has-reviews.patch'
+import wrongBeginWithBest from './exercises/stars-apart/wrong-begin-with-best.patch'
+import wrongCountLinesThatAreAtHand from './exercises/stars-apart/wrong-count-lines-that-are-at-hand.patch'
 
 /** Statements of products that change the table of ratings. */
 const ratingWrites = (run: Run) =>
@@ -7,34 +20,6 @@ const ratingWrites = (run: Run) =>
       ? !/^\s*select/i.test(name)
       : false
   })
-
-const everyReview =
-  "    const wasCounted = before && before.rating !== null\n    await tx.query(\n      'update ratings set reviews = reviews + $2, stars = stars + $3 where product = $1',\n      [\n        product,\n        (rating === null ? 0 : 1) - (wasCounted ? 1 : 0),\n        (rating ?? 0) - (before?.rating ?? 0),\n      ],\n    )\n"
-const importEvery = {
-  file: 'products.ts',
-  find: 'import { db, handle,',
-  put: 'import { db, every, handle,',
-}
-const twiceASecond = {
-  file: 'products.ts',
-  find: '// [6] A page',
-  put: 'every(500, () =>\n  db.query(`update ratings set reviews = n, stars = sum from (\n    select product as of, count(rating) as n, coalesce(sum(rating), 0) as sum\n    from review_lines group by product) lines where product = lines.of`),\n)\n\n// [6] A page',
-}
-
-const countStars = (from: string) => ({
-  file: 'products.ts',
-  find: '  const { reviews, stars } = rating.rows[0]\n',
-  put: `  const each = ${from}\n  const { reviews, stars } = rating.rows[0]\n`,
-})
-const perStar = (order: string) =>
-  `(\n    await db.query(\n      \`select count(rating)::integer as n from generate_series(1, 5) star\n       left join review_lines on product = $1 and rating = star group by star order by ${order}\`,\n      [product],\n    )\n  ).rows.map(({ n }) => n)`
-const showStars = {
-  file: 'products.ts',
-  find: 'lines: lines.rows }',
-  put: 'lines: lines.rows, stars: each }',
-}
-
-const tooShort = "rating === 1 && text.length < 10) return { rejected: 'say what was wrong' }"
 
 const most = { queries: 60, ageMs: 1_000 }
 /** Statements of products for a hundred pages. */
@@ -105,40 +90,22 @@ export default [
         return undefined
       },
     ),
-    solution: [countStars(perStar('star')), showStars],
+    solution: starsApartSolution,
     wrong: [
       {
         title: 'Count the lines that are at hand',
         told: 'and stars for 5 of them',
-        edits: [
-          countStars(
-            '[1, 2, 3, 4, 5].map((star) => lines.rows.filter((line) => line.rating === star).length)',
-          ),
-          showStars,
-        ],
+        edits: wrongCountLinesThatAreAtHand,
       },
       {
         title: 'Begin with the best',
         told: 'these stars have an average of',
-        edits: [countStars(perStar('star desc')), showStars],
+        edits: wrongBeginWithBest,
       },
       {
         title: 'Ask the service that has the reviews',
         told: 'asked reviews for stars',
-        edits: [
-          {
-            file: 'products.ts',
-            find: 'import { db, handle,',
-            put: 'import { call, db, handle,',
-          },
-          countStars("await call('reviews', 'stars', { product })"),
-          showStars,
-          {
-            file: 'reviews.ts',
-            find: 'async function relay',
-            put: "handle('stars', async ({ product }: { product: string }) => {\n  const count = await db.query(\n    `select count(order_id)::integer as n from generate_series(1, 5) star left join\n       (reviews join orders on id = order_id and product = $1) on rating = star\n     group by star order by star`,\n    [product],\n  )\n  return count.rows.map(({ n }) => n)\n})\n\nasync function relay",
-          },
-        ],
+        edits: wrongAskServiceThatHasReviews,
       },
     ],
   }),
@@ -166,29 +133,17 @@ export default [
       }
       return undefined
     }),
-    solution: [importEvery, { file: 'products.ts', find: everyReview, put: '' }, twiceASecond],
+    solution: inBatchesSolution,
     wrong: [
       {
         title: 'Add the batch, and leave the rest',
         told: 'when the next review came',
-        edits: [importEvery, twiceASecond],
+        edits: wrongAddBatchAndLeaveRest,
       },
       {
         title: 'Collect the differences in memory',
         told: 'the page of the',
-        edits: [
-          importEvery,
-          {
-            file: 'products.ts',
-            find: everyReview,
-            put: '    const wasCounted = before && before.rating !== null\n    const more = waiting.get(product) ?? { reviews: 0, stars: 0 }\n    more.reviews += (rating === null ? 0 : 1) - (wasCounted ? 1 : 0)\n    more.stars += (rating ?? 0) - (before?.rating ?? 0)\n    waiting.set(product, more)\n',
-          },
-          {
-            file: 'products.ts',
-            find: '// [5] An event',
-            put: "const waiting = new Map<string, { reviews: number; stars: number }>()\nevery(500, async () => {\n  const all = [...waiting]\n  waiting.clear()\n  const add = 'update ratings set reviews = reviews + $2, stars = stars + $3 where product = $1'\n  for (const [product, { reviews, stars }] of all) await db.query(add, [product, reviews, stars])\n})\n\n// [5] An event",
-          },
-        ],
+        edits: wrongCollectDifferencesInMemory,
       },
     ],
   }),
@@ -217,46 +172,22 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'reviews.ts',
-        find: '      const done = await tx.query(change',
-        put: `      if (${tooShort}\n      const done = await tx.query(change`,
-      },
-    ],
+    solution: oneStarNeedsWordsSolution,
     wrong: [
       {
         title: 'Look at new reviews only',
         told: 'in a changed review',
-        edits: [
-          {
-            file: 'reviews.ts',
-            find: "handle(\n  'postReview',\n  command(\n    `insert into reviews values ($1, $2, $3) on conflict do nothing returning version`,\n    'there is a review of this order',\n  ),\n)",
-            put: `const post = command(\n  \`insert into reviews values ($1, $2, $3) on conflict do nothing returning version\`,\n  'there is a review of this order',\n)\nhandle('postReview', (review: Command) => {\n  const { rating, text } = review\n  if (${tooShort}\n  return post(review)\n})`,
-          },
-        ],
+        edits: wrongLookAtNewReviewsOnly,
       },
       {
         title: 'Leave it to a constraint',
         told: 'got an error, not a reason',
-        edits: [
-          {
-            file: 'reviews.ts',
-            find: '    text text not null,\n    version',
-            put: '    text text not null check (rating > 1 or length(text) >= 10),\n    version',
-          },
-        ],
+        edits: wrongLeaveItToConstraint,
       },
       {
         title: 'Leave it out of the page',
         told: 'in a new review',
-        edits: [
-          {
-            file: 'products.ts',
-            find: 'rating is not null order by',
-            put: '(rating > 1 or length(text) >= 10) order by',
-          },
-        ],
+        edits: wrongLeaveItOutOfPage,
       },
     ],
   }),
@@ -280,16 +211,15 @@ export default [
         ? { because: `an instance showed a page ${ms} ms out of date` }
         : undefined
     }),
+    // This solution changes part of a line that an earlier solution also changes. A patch matches
+    // whole lines, so it would not apply on top of that solution.
     solution: keepFor(250),
     wrong: [
-      { title: 'Keep a page for a minute', told: 'out of date', edits: keepFor(60_000) },
+      { title: 'Keep a page for a minute', told: 'out of date', edits: wrongKeepPageForMinute },
       {
         title: 'Keep it until an event comes',
         told: 'out of date',
-        edits: [
-          ...keepFor(60_000),
-          inProducts('= review\n', '= review\n    kept.delete(product)\n'),
-        ],
+        edits: wrongKeepItUntilEventComes,
       },
     ],
   }),

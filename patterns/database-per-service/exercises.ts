@@ -1,4 +1,13 @@
 import { always, type CallView, exercise, type Run } from 'orrery'
+import aNewNameForAllSolution from './exercises/a-new-name-for-all/solution.patch'
+import wrongChangeBothServicesAtOnce from './exercises/a-new-name-for-all/wrong-change-both-services-at-once.patch'
+import wrongSecondTopicWithNewName from './exercises/a-new-name-for-all/wrong-second-topic-with-new-name.patch'
+import oneServerSolution from './exercises/one-server/solution.patch'
+import wrongTransactionThatOnlyReads from './exercises/one-server/wrong-transaction-that-only-reads.patch'
+import wrongWorkItOutOnceSecond from './exercises/one-server/wrong-work-it-out-once-second.patch'
+import surviveTheRenameSolution from './exercises/survive-the-rename/solution.patch'
+import wrongViewThatKeepsOldName from './exercises/survive-the-rename/wrong-view-that-keeps-old-name.patch'
+import wrongWhenItFailsShowLastFigures from './exercises/survive-the-rename/wrong-when-it-fails-show-last-figures.patch'
 
 const buys = (run: Run) => run.calls('checkout', 'buy')
 const reports = (run: Run) => run.calls('reports', 'report')
@@ -43,70 +52,17 @@ export default [
       if (failed) return { event: failed.event, because: `the report failed: ${failed.error}` }
       return complaint(run)
     }),
-    solution: [
-      {
-        file: 'checkout.ts',
-        find: 'import { db, handle, knob }',
-        put: 'import { db, handle, knob, publish }',
-      },
-      {
-        file: 'checkout.ts',
-        find: '  return { id: stored.rows[0].id }\n',
-        put: "  const { id } = stored.rows[0]\n  await publish('sold', { id, item, amount })\n  return { id }\n",
-      },
-      {
-        file: 'reports.ts',
-        find: "import { db, handle } from 'orrery'\n",
-        put: `import { db, handle, knob, subscribe } from 'orrery'
-
-await db.migrate('create table turnover (item text primary key, orders integer not null, amount integer not null)')
-await db.migrate(
-  "insert into turnover select (array['lens', 'mount', 'tripod', 'camera'])[1 + n % 4] as item, count(*), sum(5 + n % 91) from generate_series(1, " +
-    knob('orders') +
-    ') n group by item',
-)
-
-subscribe('sold', async ({ item, amount }) => {
-  await db.query('update turnover set orders = orders + 1, amount = amount + $2 where item = $1', [item, amount])
-})
-`,
-      },
-      {
-        file: 'reports.ts',
-        find: `
-  select item, count(*)::integer as orders, sum(amount)::integer as amount
-  from checkout.orders group by item order by item`,
-        put: 'select item, orders, amount from turnover order by item',
-      },
-    ],
+    solution: surviveTheRenameSolution,
     wrong: [
       {
         title: 'A view that keeps the old name',
         told: 'a report reads every order',
-        edits: [
-          {
-            file: 'checkout.ts',
-            find: 'grant select on orders to public',
-            put: 'create view for_reports as select item, amount from orders; grant select on for_reports to public',
-          },
-          { file: 'reports.ts', find: 'from checkout.orders', put: 'from checkout.for_reports' },
-        ],
+        edits: wrongViewThatKeepsOldName,
       },
       {
         title: 'When it fails, show the last figures',
         told: 'ms old',
-        edits: [
-          {
-            file: 'reports.ts',
-            find: 'const board = `',
-            put: 'let last: unknown[] = []\nconst board = `',
-          },
-          {
-            file: 'reports.ts',
-            find: '  return (await asked).rows\n',
-            put: '  last = await asked.then(({ rows }) => rows).catch(() => last)\n  return last\n',
-          },
-        ],
+        edits: wrongWhenItFailsShowLastFigures,
       },
     ],
   }),
@@ -125,75 +81,17 @@ subscribe('sold', async ({ item, amount }) => {
       { title: '19 of 20 buyers within', unit: 'ms', atMost: 10, measure: slowest },
       { title: 'oldest report', unit: 'ms', atMost: 300, measure: oldest },
     ],
-    solution: [
-      {
-        file: 'reports.ts',
-        find: '// [7] Everything is kept',
-        put: `await db.migrate(\`
-  create table turnover (item text primary key, orders integer not null, amount integer not null);
-  insert into turnover select item, count(*), sum(amount) from sales group by item;
-\`)
-
-// [7] Everything is kept`,
-      },
-      {
-        file: 'reports.ts',
-        find: `  await db.query('insert into sales values ($1, $2, $3, $4) on conflict do nothing', [
-    id,
-    item,
-    amount,
-    bill,
-  ])
-`,
-        put: `  await db.query(
-    \`with fresh as (insert into sales values ($1, $2, $3, $4) on conflict do nothing returning id)
-     update turnover set orders = orders + 1, amount = amount + $3
-     where item = $2 and exists (select from fresh)\`,
-    [id, item, amount, bill],
-  )
-`,
-      },
-      {
-        file: 'reports.ts',
-        find: `
-  select item, count(*)::integer as orders, sum(amount)::integer as amount
-  from sales group by item order by item`,
-        put: 'select item, orders, amount from turnover order by item',
-      },
-    ],
+    solution: oneServerSolution,
     wrong: [
       {
         title: 'A transaction that only reads',
         told: 'a report reads every order',
-        edits: [
-          {
-            file: 'reports.ts',
-            find: "handle('report', async () => (await db.query(board)).rows)\n",
-            put: `handle('report', () =>
-  db.transaction(async (tx) => {
-    await tx.query('set transaction read only')
-    return (await tx.query(board)).rows
-  }),
-)
-`,
-          },
-        ],
+        edits: wrongTransactionThatOnlyReads,
       },
       {
         title: 'Work it out once a second',
         told: 'ms old',
-        edits: [
-          {
-            file: 'reports.ts',
-            find: "handle('report', async () => (await db.query(board)).rows)\n",
-            put: `let last = { rows: [] as unknown[], atMs: Number.NEGATIVE_INFINITY }
-handle('report', async () => {
-  if (Date.now() - last.atMs > 1_000) last = { rows: (await db.query(board)).rows, atMs: Date.now() }
-  return last.rows
-})
-`,
-          },
-        ],
+        edits: wrongWorkItOutOnceSecond,
       },
     ],
   }),
@@ -219,42 +117,17 @@ handle('report', async () => {
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'checkout.ts',
-        find: '{ id, item, amount, bill })',
-        put: '{ id, item, amount, price: amount, bill })',
-      },
-    ],
+    solution: aNewNameForAllSolution,
     wrong: [
       {
         title: 'Change both services at once',
         told: 'which others read',
-        edits: [
-          {
-            file: 'checkout.ts',
-            find: '{ id, item, amount, bill })',
-            put: '{ id, item, price: amount, bill })',
-          },
-          { file: 'reports.ts', find: '  amount: number\n', put: '  price: number\n' },
-          {
-            file: 'reports.ts',
-            find: 'async ({ id, item, amount }: Sold)',
-            put: 'async ({ id, item, price }: Sold)',
-          },
-          { file: 'reports.ts', find: '[id, item, amount],', put: '[id, item, price],' },
-        ],
+        edits: wrongChangeBothServicesAtOnce,
       },
       {
         title: 'A second topic with the new name',
         told: 'was told without a price',
-        edits: [
-          {
-            file: 'checkout.ts',
-            find: "  await publish('sold', { id, item, amount, bill })\n",
-            put: "  await publish('sold', { id, item, amount, bill })\n  await publish('sold.v2', { id, item, price: amount, bill })\n",
-          },
-        ],
+        edits: wrongSecondTopicWithNewName,
       },
     ],
   }),

@@ -1,4 +1,12 @@
 import { always, crash, eventually, exercise, type Knobs, type Run } from 'orrery'
+import askAtTheDoorSolution from './exercises/ask-at-the-door/solution.patch'
+import wrongLeaveItOutOfQueue from './exercises/ask-at-the-door/wrong-leave-it-out-of-queue.patch'
+import wrongLookAfterItHasBeenSent from './exercises/ask-at-the-door/wrong-look-after-it-has-been-sent.patch'
+import letOthersPassSolution from './exercises/let-others-pass/solution.patch'
+import wrongRetryFaster from './exercises/let-others-pass/wrong-retry-faster.patch'
+import wrongTryOnce from './exercises/let-others-pass/wrong-try-once.patch'
+import wrongLogItAndReturn from './exercises/no-hope-no-retry/wrong-log-it-and-return.patch'
+import wrongOneAttemptForAll from './exercises/no-hope-no-retry/wrong-one-attempt-for-all.patch'
 
 const hasAddress = ({ payload }: { payload: { address: string | null } }) =>
   payload.address !== null
@@ -87,35 +95,17 @@ export default [
         return late && { event: late.event, because: `${late.id} waited ${late.ms} ms` }
       },
     ),
-    solution: [
-      {
-        file: 'fulfilment.ts',
-        find: '{ maxAttempts:',
-        put: '{ concurrency: 4, maxAttempts:',
-      },
-    ],
+    solution: letOthersPassSolution,
     wrong: [
       {
         title: 'Retry faster',
         told: 'what passes in a second needs longer',
-        edits: [
-          {
-            file: 'fulfilment.ts',
-            find: "retryDelayMs: knob('retryDelayMs')",
-            put: 'retryDelayMs: 10',
-          },
-        ],
+        edits: wrongRetryFaster,
       },
       {
         title: 'Try once',
         told: 'was put aside after 1 of 5 deliveries',
-        edits: [
-          {
-            file: 'fulfilment.ts',
-            find: "maxAttempts: knob('maxAttempts')",
-            put: 'maxAttempts: 1',
-          },
-        ],
+        edits: wrongTryOnce,
       },
     ],
   }),
@@ -156,6 +146,8 @@ export default [
           : { because: 'o-99 was replayed and is not packed' }
       },
     ),
+    // This solution changes part of a line that an earlier solution also changes. A patch matches
+    // whole lines, so it would not apply on top of that solution.
     solution: [
       {
         file: 'fulfilment.ts',
@@ -182,29 +174,12 @@ export default [
       {
         title: 'One attempt for all',
         told: 'has an address, and was put aside',
-        edits: [
-          {
-            file: 'fulfilment.ts',
-            find: "maxAttempts: knob('maxAttempts')",
-            put: 'maxAttempts: 1',
-          },
-        ],
+        edits: wrongOneAttemptForAll,
       },
       {
         title: 'Log it and return',
         told: 'support has no letter about o-99',
-        edits: [
-          {
-            file: 'fulfilment.ts',
-            find: 'import { consume, db, knob,',
-            put: 'import { consume, db, knob, log,',
-          },
-          {
-            file: 'fulfilment.ts',
-            find: 'pack)\n',
-            put: '(order: Order) =>\n    pack(order).catch((error) => {\n      if (!(error instanceof NoAddress)) throw error\n      log(error.message)\n    }))\n',
-          },
-        ],
+        edits: wrongLogItAndReturn,
       },
     ],
   }),
@@ -231,35 +206,17 @@ export default [
       const [dead] = run.events('deadLetter')
       return dead && { event: dead.event, because: `${dead.payload.id} was put aside` }
     }),
-    solution: [
-      {
-        file: 'shop.ts',
-        find: "handle('placeOrder', async (order: Order) => {\n",
-        put: "handle('placeOrder', async (order: Order) => {\n  if (!order.address?.includes(',')) throw new Error('where shall we send it?')\n",
-      },
-    ],
+    solution: askAtTheDoorSolution,
     wrong: [
       {
         title: 'Leave it out of the queue, and thank the customer',
         told: 'has no address, and was accepted',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: "handle('placeOrder', async (order: Order) => {\n",
-            put: "handle('placeOrder', async (order: Order) => {\n  if (!order.address) return { accepted: order.id }\n",
-          },
-        ],
+        edits: wrongLeaveItOutOfQueue,
       },
       {
         title: 'Look after it has been sent',
         told: 'lies in the queue all the same',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: "  metric.count('taken')\n",
-            put: "  metric.count('taken')\n  if (!order.address) throw new Error('where shall we send it?')\n",
-          },
-        ],
+        edits: wrongLookAfterItHasBeenSent,
       },
     ],
   }),

@@ -1,31 +1,18 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import atTheDoorSolution from './exercises/at-the-door/solution.patch'
+import wrongDivideByHowManyCome from './exercises/at-the-door/wrong-divide-by-how-many-come.patch'
+import wrongWhatLastOnesWaited from './exercises/at-the-door/wrong-what-last-ones-waited.patch'
+import beforeTheRushSolution from './exercises/before-the-rush/solution.patch'
+import wrongDivideSecondByResponseTime from './exercises/before-the-rush/wrong-divide-second-by-response-time.patch'
+import wrongTakeWhatIsAnsweredBusy from './exercises/before-the-rush/wrong-take-what-is-answered-busy.patch'
+import someOfThemSolution from './exercises/some-of-them/solution.patch'
+import wrongTakeInAsMany from './exercises/some-of-them/wrong-take-in-as-many.patch'
+import wrongTakeInHundred from './exercises/some-of-them/wrong-take-in-hundred.patch'
+import wrongTakeInNobodyWhile from './exercises/some-of-them/wrong-take-in-nobody-while.patch'
 
 const named = (run: Run) => run.events('state').find(({ name }) => name === 'capacity')
 /** Visitors a second at this time. */
 const loadAt = (run: Run, atMs: number) => 10 + (80 * atMs) / (1_000 * run.knobs.climbS)
-
-const inReport = (field: string, interfaceOf: string) => [
-  {
-    file: 'shop.ts',
-    find: 'inside, idleAtMs, p95Ms }',
-    put: `inside, idleAtMs, p95Ms, ${field} }`,
-  },
-  { file: 'dashboard.ts', find: '  p95Ms: number\n', put: `  p95Ms: number\n${interfaceOf}` },
-]
-const stretch = {
-  file: 'dashboard.ts',
-  find: '  const before = reports.at(-6)\n  if (!before || now.idleAtMs > Date.now() - 5_000) return undefined\n  return (now.answered - before.answered) / 5\n',
-}
-const told = (value: string) => ({
-  file: 'dashboard.ts',
-  find: "  metric.gauge('load', load)\n",
-  put: `  state.newcomerMs = ${value}\n  metric.gauge('load', load)\n`,
-})
-const full = (most: number) => ({
-  file: 'shop.ts',
-  find: '  arrived += 1\n',
-  put: `  arrived += 1\n  if (inside >= ${most}) throw new Error('the shop is full, come back later')\n`,
-})
 
 const leastReached = 95
 const mostP95Ms = 500
@@ -68,39 +55,17 @@ export default [
         ? { event: capacity.event, because: `when it was named, ${load} visitors a second came` }
         : undefined
     }),
-    solution: [
-      { file: 'shop.ts', find: 'let answered = 0\n', put: 'let answered = 0\nlet busyMs = 0\n' },
-      {
-        file: 'shop.ts',
-        find: "    await work(knob('pageMs') * (0.8 + 0.4 * Math.random()))\n",
-        put: "    const workMs = knob('pageMs') * (0.8 + 0.4 * Math.random())\n    await work(workMs)\n    busyMs += workMs\n",
-      },
-      ...inReport('busyMs', '  busyMs: number\n'),
-      {
-        ...stretch,
-        put: '  return now.answered < 100 ? undefined : (1_000 * now.answered) / now.busyMs\n',
-      },
-    ],
+    solution: beforeTheRushSolution,
     wrong: [
       {
         title: 'Take what is answered, busy or not',
         told: 'the dashboard says',
-        edits: [
-          {
-            ...stretch,
-            put: '  const before = reports.at(-6)\n  return before && (now.answered - before.answered) / 5\n',
-          },
-        ],
+        edits: wrongTakeWhatIsAnsweredBusy,
       },
       {
         title: 'Divide a second by the response time',
         told: 'the dashboard says',
-        edits: [
-          {
-            ...stretch,
-            put: '  return now.answered < 100 ? undefined : 1_000 / now.p95Ms\n',
-          },
-        ],
+        edits: wrongDivideSecondByResponseTime,
       },
     ],
   }),
@@ -130,17 +95,17 @@ export default [
         ? { because: 'there is no `newcomerMs` on the screen' }
         : undefined
     }),
-    solution: [told('(1_000 * now.inside) / Math.max(1, answered)')],
+    solution: atTheDoorSolution,
     wrong: [
       {
         title: 'What the last ones waited',
         told: 'were on the screen',
-        edits: [told('now.p95Ms')],
+        edits: wrongWhatLastOnesWaited,
       },
       {
         title: 'Divide by how many come',
         told: 'were on the screen',
-        edits: [told('(1_000 * now.inside) / Math.max(1, load)')],
+        edits: wrongDivideByHowManyCome,
       },
     ],
   }),
@@ -175,22 +140,22 @@ export default [
         return p95 > mostP95Ms ? { because: `one in twenty waited ${p95} ms or more` } : undefined
       },
     ),
-    solution: [full(20)],
+    solution: someOfThemSolution,
     wrong: [
       {
         title: 'Take in a hundred',
         told: 'reached anybody',
-        edits: [full(100)],
+        edits: wrongTakeInHundred,
       },
       {
         title: 'Take in nobody while one is served',
         told: 'reached anybody',
-        edits: [full(1)],
+        edits: wrongTakeInNobodyWhile,
       },
       {
         title: 'Take in as many as just have the patience',
         told: 'one in twenty waited',
-        edits: [full(40)],
+        edits: wrongTakeInAsMany,
       },
     ],
   }),

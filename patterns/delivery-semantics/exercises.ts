@@ -1,4 +1,14 @@
 import { always, crash, drop, eventually, exercise, pause, type Run } from 'orrery'
+import chargeOnceSolution from './exercises/charge-once/solution.patch'
+import wrongHaveBrokerDeliverOnce from './exercises/charge-once/wrong-have-broker-deliver-once.patch'
+import wrongLookFirstThenInsert from './exercises/charge-once/wrong-look-first-then-insert.patch'
+import wrongRememberIdsInSet from './exercises/charge-once/wrong-remember-ids-in-set.patch'
+import giveUpHonestlySolution from './exercises/give-up-honestly/solution.patch'
+import wrongDeadlineAroundItAll from './exercises/give-up-honestly/wrong-deadline-around-it-all.patch'
+import wrongStopAndAnswerAsAlways from './exercises/give-up-honestly/wrong-stop-and-answer-as-always.patch'
+import viewsAtLeastOnceSolution from './exercises/views-at-least-once/solution.patch'
+import wrongOnlyLedgerAcknowledgesLater from './exercises/views-at-least-once/wrong-only-ledger-acknowledges-later.patch'
+import wrongOnlySenderWaits from './exercises/views-at-least-once/wrong-only-sender-waits.patch'
 
 const most = { waitedMs: 420, sent: 2 }
 
@@ -56,51 +66,22 @@ export default [
         lost && { event: lost.event, because: `${lost.payload.id} was confirmed and never made` }
       )
     }),
-    solution: [
-      {
-        file: 'ledger.ts',
-        find: '    id text not null,\n    amount',
-        put: '    id text not null unique,\n    amount',
-      },
-      {
-        file: 'ledger.ts',
-        find: "values ($1, $2)', [id, amount]",
-        put: "values ($1, $2) on conflict (id) do nothing', [id, amount]",
-      },
-    ],
+    solution: chargeOnceSolution,
     wrong: [
       {
         title: 'Remember the ids in a Set',
         told: 'what it had in memory was gone',
-        edits: [
-          {
-            file: 'ledger.ts',
-            find: "consume('charges', many, async ({ id, amount }: { id: string; amount: number }) => {\n",
-            put: "const made = new Set<string>()\nconsume('charges', many, async ({ id, amount }: { id: string; amount: number }) => {\n  if (made.has(id)) return\n  made.add(id)\n",
-          },
-        ],
+        edits: wrongRememberIdsInSet,
       },
       {
         title: 'Look first, then insert',
         told: 'copies were worked on at the same time',
-        edits: [
-          {
-            file: 'ledger.ts',
-            find: "  await db.query('insert into charges",
-            put: "  const { rowCount } = await db.query('select 1 from charges where id = $1', [id])\n  if (rowCount > 0) return\n  await db.query('insert into charges",
-          },
-        ],
+        edits: wrongLookFirstThenInsert,
       },
       {
         title: 'Have the broker deliver once',
         told: 'each was taken for the first',
-        edits: [
-          {
-            file: 'ledger.ts',
-            find: "consume('charges', many,",
-            put: "consume('charges', { ...many, maxAttempts: 1 },",
-          },
-        ],
+        edits: wrongHaveBrokerDeliverOnce,
       },
     ],
   }),
@@ -126,40 +107,17 @@ export default [
       const where = taken.has(payload.id) ? 'between broker and ledger' : 'on its way to the broker'
       return { event, because: `${payload.id} was noted, and lost ${where}` }
     }),
-    solution: [
-      {
-        file: 'sender.ts',
-        find: "handle('view', (view: Happening) => {\n  enqueue('views', view, { id: view.id }).catch(() => metric.count('forgotten'))\n",
-        put: "handle('view', async (view: Happening) => {\n  await untilConfirmed('views', view)\n",
-      },
-      {
-        file: 'ledger.ts',
-        find: "consume('views', { ...many, maxAttempts: 1 }, ({ id }: { id: string }) => {\n  db.query(",
-        put: "consume('views', many, async ({ id }: { id: string }) => {\n  await db.query(",
-      },
-    ],
+    solution: viewsAtLeastOnceSolution,
     wrong: [
       {
         title: 'Only the sender waits',
         told: 'lost between broker and ledger',
-        edits: [
-          {
-            file: 'sender.ts',
-            find: "handle('view', (view: Happening) => {\n  enqueue('views', view, { id: view.id }).catch(() => metric.count('forgotten'))\n",
-            put: "handle('view', async (view: Happening) => {\n  await untilConfirmed('views', view)\n",
-          },
-        ],
+        edits: wrongOnlySenderWaits,
       },
       {
         title: 'Only the ledger acknowledges later',
         told: 'lost on its way to the broker',
-        edits: [
-          {
-            file: 'ledger.ts',
-            find: "consume('views', { ...many, maxAttempts: 1 }, ({ id }: { id: string }) => {\n  db.query(",
-            put: "consume('views', many, async ({ id }: { id: string }) => {\n  await db.query(",
-          },
-        ],
+        edits: wrongOnlyLedgerAcknowledgesLater,
       },
     ],
   }),
@@ -197,36 +155,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      { file: 'sender.ts', find: '  for (;;) {', put: '  for (let attempt = 1; ; attempt++) {' },
-      {
-        file: 'sender.ts',
-        find: '    } catch {\n',
-        put: '    } catch (error) {\n      if (attempt === 2) throw error\n',
-      },
-    ],
+    solution: giveUpHonestlySolution,
     wrong: [
       {
         title: 'Stop, and answer as always',
         told: 'was told yes, and nobody had confirmed it',
-        edits: [
-          {
-            file: 'sender.ts',
-            find: '  for (;;) {',
-            put: '  for (let attempt = 1; attempt <= 2; attempt++) {',
-          },
-        ],
+        edits: wrongStopAndAnswerAsAlways,
       },
       {
         title: 'A deadline around it all',
         told: 'was given up, and still sent',
-        edits: [
-          {
-            file: 'sender.ts',
-            find: 'async function untilConfirmed(queue: string, happening: Happening) {\n',
-            put: "function untilConfirmed(queue: string, happening: Happening) {\n  const deadline = sleep(2 * knob('confirmMs')).then(() => {\n    throw new Error('no confirmation')\n  })\n  return Promise.race([sendOn(queue, happening), deadline])\n}\n\nasync function sendOn(queue: string, happening: Happening) {\n",
-          },
-        ],
+        edits: wrongDeadlineAroundItAll,
       },
     ],
   }),

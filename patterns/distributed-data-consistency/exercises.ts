@@ -1,4 +1,13 @@
 import { eventually, exercise, type Run } from 'orrery'
+import compareSolution from './exercises/compare/solution.patch'
+import wrongTryThreeTimes from './exercises/compare/wrong-try-three-times.patch'
+import wrongWaitLongerForAnswer from './exercises/compare/wrong-wait-longer-for-answer.patch'
+import fewerEventsSolution from './exercises/fewer-events/solution.patch'
+import wrongOneListAtEnd from './exercises/fewer-events/wrong-one-list-at-end.patch'
+import wrongOnlyLookLessOften from './exercises/fewer-events/wrong-only-look-less-often.patch'
+import newestSolution from './exercises/newest/solution.patch'
+import wrongTakeOnlyVersionThatIsNext from './exercises/newest/wrong-take-only-version-that-is-next.patch'
+import wrongWriteOnlyNumberThatDiffers from './exercises/newest/wrong-write-only-number-that-differs.patch'
 
 interface Customer {
   id: number
@@ -31,25 +40,6 @@ function longestWait(run: Run) {
   return Math.max(0, ...waits)
 }
 
-const lastCall = '  return { version: changed.rows[0].version }\n})\n'
-const telling = "await call(copy, 'customerChanged', changed.rows[0], { timeoutMs: 100 })"
-const loop = `  for (const { trace, ...customer } of untold.rows) {
-    await resumeTrace(trace, () => publish('customer.changed', customer))
-    await db.query('update customers set told = $2 where id = $1', [customer.id, customer.version])
-  }
-`
-const bundle = `  if (untold.rowCount === 0) return
-  await publish('customer.changed', untold.rows)
-  for (const { id, version } of untold.rows)
-    await db.query('update customers set told = $2 where id = $1', [id, version])
-`
-
-const takesLists = ['accounts', 'loans', 'cards'].map((copy) => ({
-  file: `${copy}.ts`,
-  find: 'async (customer: Customer) => {\n  const { id, mobile, version } = customer\n',
-  put: 'async (customers: Customer[]) => {\n  for (const { id, mobile, version } of customers)\n',
-}))
-
 export default [
   exercise({
     id: 'compare',
@@ -61,50 +51,17 @@ export default [
     scenario: 'cards-away',
     variant: 'naive',
     check: eventually('no copy is left with an old number', wrongNumber),
-    solution: [
-      {
-        file: 'customers.ts',
-        find: "import { call, db, handle, log, metric } from 'orrery'",
-        put: "import { call, db, every, handle, log, metric } from 'orrery'",
-      },
-      {
-        file: 'customers.ts',
-        find: lastCall,
-        put: `${lastCall}
-every(1_000, async () => {
-  const all = await db.query('select id, mobile, version from customers')
-  for (const copy of ['accounts', 'loans', 'cards']) {
-    for (const customer of all.rows)
-      await call(copy, 'customerChanged', customer, { timeoutMs: 100 }).catch(() => {})
-  }
-})
-`,
-      },
-    ],
+    solution: compareSolution,
     wrong: [
       {
         title: 'Try three times',
         told: 'cards still has',
-        edits: [
-          {
-            file: 'customers.ts',
-            find: telling,
-            put: `for (let attempt = 1; ; attempt++) {
-        try {
-          ${telling}
-          break
-        } catch (error) {
-          if (attempt === 3) throw error
-          await new Promise((resolve) => setTimeout(resolve, 100))
-        }
-      }`,
-          },
-        ],
+        edits: wrongTryThreeTimes,
       },
       {
         title: 'Wait longer for the answer',
         told: 'cards still has',
-        edits: [{ file: 'customers.ts', find: 'timeoutMs: 100', put: 'timeoutMs: 2_000' }],
+        edits: wrongWaitLongerForAnswer,
       },
     ],
   }),
@@ -119,35 +76,17 @@ every(1_000, async () => {
     scenario: 'correction',
     variant: 'last-arrival',
     check: eventually('the newest number wins', wrongNumber),
-    solution: [
-      {
-        file: 'loans.ts',
-        find: 'version = $3 where id = $1',
-        put: 'version = $3 where id = $1 and version < $3',
-      },
-    ],
+    solution: newestSolution,
     wrong: [
       {
         title: 'Write only a number that differs',
         told: 'loans still has',
-        edits: [
-          {
-            file: 'loans.ts',
-            find: 'version = $3 where id = $1',
-            put: 'version = $3 where id = $1 and mobile <> $2',
-          },
-        ],
+        edits: wrongWriteOnlyNumberThatDiffers,
       },
       {
         title: 'Take only the version that is next',
         told: 'loans still has',
-        edits: [
-          {
-            file: 'loans.ts',
-            find: 'version = $3 where id = $1',
-            put: 'version = $3 where id = $1 and version = $3 - 1',
-          },
-        ],
+        edits: wrongTakeOnlyVersionThatIsNext,
       },
     ],
   }),
@@ -171,25 +110,17 @@ every(1_000, async () => {
       if (wait > 600) return { because: `one change was told after ${wait} ms` }
       return wrongNumber(run)
     }),
-    solution: [
-      { file: 'customers.ts', find: loop, put: bundle },
-      { file: 'customers.ts', find: "every(knob('pollMs')", put: 'every(500' },
-      ...takesLists,
-    ],
+    solution: fewerEventsSolution,
     wrong: [
       {
         title: 'Only look less often',
         told: 'events were sent',
-        edits: [{ file: 'customers.ts', find: "every(knob('pollMs')", put: 'every(500' }],
+        edits: wrongOnlyLookLessOften,
       },
       {
         title: 'One list at the end',
         told: 'one change was told after',
-        edits: [
-          { file: 'customers.ts', find: loop, put: bundle },
-          { file: 'customers.ts', find: "every(knob('pollMs')", put: 'every(2_600' },
-          ...takesLists,
-        ],
+        edits: wrongOneListAtEnd,
       },
     ],
   }),

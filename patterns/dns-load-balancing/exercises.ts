@@ -1,4 +1,14 @@
 import { always, exercise, partition, type Run } from 'orrery'
+import aNameServiceThatLooksSolution from './exercises/a-name-service-that-looks/solution.patch'
+import wrongCheckHealthAndKeepTtl from './exercises/a-name-service-that-looks/wrong-check-health-and-keep-ttl.patch'
+import wrongLeaveOut from './exercises/a-name-service-that-looks/wrong-leave-out.patch'
+import wrongTtlOf10Ms from './exercises/a-name-service-that-looks/wrong-ttl-of-10-ms.patch'
+import moveQuietlySolution from './exercises/move-quietly/solution.patch'
+import wrongGiveNewMachineSecond from './exercises/move-quietly/wrong-give-new-machine-second.patch'
+import wrongTtlOfNothing from './exercises/move-quietly/wrong-ttl-of-nothing.patch'
+import theNextAddressSolution from './exercises/the-next-address/solution.patch'
+import wrongAskNameServiceAgain from './exercises/the-next-address/wrong-ask-name-service-again.patch'
+import wrongTrySameAddressAgain from './exercises/the-next-address/wrong-try-same-address-again.patch'
 
 const pages = (run: Run) => run.requests().filter(({ method }) => method === 'open')
 const failed = (run: Run) =>
@@ -8,9 +18,6 @@ const failed = (run: Run) =>
 const lookups = (run: Run) =>
   Math.ceil((10_000 * run.calls('dns', 'lookup').length) / run.endMs) / 10
 const most = { errors: 60, lookups: 20 }
-
-const firstOnly = '  const [address] = await resolve(network)\n  return get(address!)\n'
-const openAnyway = "import { call, handle, log } from 'orrery'\n"
 
 export default [
   exercise({
@@ -33,35 +40,17 @@ export default [
         }
       )
     }),
-    solution: [
-      {
-        file: 'browser.ts',
-        find: firstOnly,
-        put: '  const [first, ...others] = await resolve(network)\n  let page = get(first!)\n  for (const address of others) page = page.catch(() => get(address))\n  return page\n',
-      },
-    ],
+    solution: theNextAddressSolution,
     wrong: [
       {
         title: 'Try the same address again',
         told: 'visitors did',
-        edits: [
-          {
-            file: 'browser.ts',
-            find: firstOnly,
-            put: '  const [address] = await resolve(network)\n  return get(address!).catch(() => get(address!))\n',
-          },
-        ],
+        edits: wrongTrySameAddressAgain,
       },
       {
         title: 'Ask the name service again',
         told: 'visitors did',
-        edits: [
-          {
-            file: 'browser.ts',
-            find: firstOnly,
-            put: '  const [address] = await resolve(network)\n  return get(address!).catch(async () => {\n    copies.delete(network)\n    const [another] = await resolve(network)\n    return get(another!)\n  })\n',
-          },
-        ],
+        edits: wrongAskNameServiceAgain,
       },
     ],
   }),
@@ -90,51 +79,17 @@ export default [
         ? undefined
         : { because: 'the old machine is still on' }
     }),
-    solution: [
-      {
-        file: 'admin.ts',
-        find: "import { call, handle, log } from 'orrery'\n",
-        put: "import { call, handle, knob, log, sleep } from 'orrery'\n",
-      },
-      {
-        file: 'admin.ts',
-        find: "  await call(from, 'stop')\n",
-        put: "  await sleep(knob('ttlMs') + 100)\n  await call(from, 'stop')\n",
-      },
-    ],
+    solution: moveQuietlySolution,
     wrong: [
       {
         title: 'Give the new machine a second to warm up',
         told: 'still called the old machine',
-        edits: [
-          {
-            file: 'admin.ts',
-            find: openAnyway,
-            put: "import { call, handle, log, sleep } from 'orrery'\n",
-          },
-          {
-            file: 'admin.ts',
-            find: "  await call(from, 'stop')\n",
-            put: "  await sleep(1_000)\n  await call(from, 'stop')\n",
-          },
-        ],
+        edits: wrongGiveNewMachineSecond,
       },
       {
         title: 'A TTL of nothing',
         told: 'times a second',
-        edits: [
-          { file: 'dns.ts', find: "ttlMs: knob('ttlMs')", put: 'ttlMs: 0' },
-          {
-            file: 'admin.ts',
-            find: openAnyway,
-            put: "import { call, handle, log, sleep } from 'orrery'\n",
-          },
-          {
-            file: 'admin.ts',
-            find: "  await call(from, 'stop')\n",
-            put: "  await sleep(200)\n  await call(from, 'stop')\n",
-          },
-        ],
+        edits: wrongTtlOfNothing,
       },
     ],
   }),
@@ -172,51 +127,22 @@ export default [
         because: `${death.instance} never came first, and nobody could know that it would die`,
       }
     }),
-    solution: [
-      {
-        file: 'dns.ts',
-        find: "import { handle, instances, knob, state } from 'orrery'\n",
-        put: "import { call, every, handle, instances, state } from 'orrery'\n",
-      },
-      { file: 'dns.ts', find: "ttlMs: knob('ttlMs')", put: 'ttlMs: 1_000' },
-      {
-        file: 'dns.ts',
-        find: 'let turn = 0\n',
-        put: "let turn = 0\n\nevery(200, async () => {\n  for (const address of [...records])\n    await call(address, 'get', undefined, { timeoutMs: 1_000 }).catch(() => {\n      records.splice(records.indexOf(address), 1)\n    })\n})\n",
-      },
-    ],
+    solution: aNameServiceThatLooksSolution,
     wrong: [
       {
         title: 'A TTL of 10 ms',
         told: 'saw an error',
-        edits: [{ file: 'dns.ts', find: "ttlMs: knob('ttlMs')", put: 'ttlMs: 10' }],
+        edits: wrongTtlOf10Ms,
       },
       {
         title: 'Check health, and keep the TTL',
         told: 'saw an error',
-        edits: [
-          {
-            file: 'dns.ts',
-            find: "import { handle, instances, knob, state } from 'orrery'\n",
-            put: "import { call, every, handle, instances, knob, state } from 'orrery'\n",
-          },
-          {
-            file: 'dns.ts',
-            find: 'let turn = 0\n',
-            put: "let turn = 0\n\nevery(200, async () => {\n  for (const address of [...records])\n    await call(address, 'get', undefined, { timeoutMs: 1_000 }).catch(() => {\n      records.splice(records.indexOf(address), 1)\n    })\n})\n",
-          },
-        ],
+        edits: wrongCheckHealthAndKeepTtl,
       },
       {
         title: 'Leave out the one that is going to die',
         told: 'nobody could know',
-        edits: [
-          {
-            file: 'dns.ts',
-            find: "instances('server')",
-            put: "instances('server').filter((name) => name !== 'server#2')",
-          },
-        ],
+        edits: wrongLeaveOut,
       },
     ],
   }),

@@ -1,4 +1,17 @@
 import { always, crash, exercise, type Run } from 'orrery'
+import aNewQuestionSolution from './exercises/a-new-question/solution.patch'
+import wrongLookAtArrivingEventsOnly from './exercises/a-new-question/wrong-look-at-arriving-events-only.patch'
+import wrongTakeEveryAmount from './exercises/a-new-question/wrong-take-every-amount.patch'
+import aRuleOverHistorySolution from './exercises/a-rule-over-history/solution.patch'
+import wrongAskOnceBeforeLoop from './exercises/a-rule-over-history/wrong-ask-once-before-loop.patch'
+import wrongCountWithdrawalsInsteadOfLooking from './exercises/a-rule-over-history/wrong-count-withdrawals-instead-of-looking.patch'
+import wrongRememberLastTwoInMemory from './exercises/a-rule-over-history/wrong-remember-last-two-in-memory.patch'
+import correctByAppendingSolution from './exercises/correct-by-appending/solution.patch'
+import wrongAppendRightAmount from './exercises/correct-by-appending/wrong-append-right-amount.patch'
+import wrongTakeTriggerAway from './exercises/correct-by-appending/wrong-take-trigger-away.patch'
+import readLessSolution from './exercises/read-less/solution.patch'
+import wrongMemoryInPlaceOfSnapshots from './exercises/read-less/wrong-memory-in-place-of-snapshots.patch'
+import wrongTakeSnapshotsMoreOften from './exercises/read-less/wrong-take-snapshots-more-often.patch'
 
 interface Event {
   position: number
@@ -35,54 +48,12 @@ const refusedInVain = (run: Run) => {
   })
 }
 
-/** In place of the `update` in `rewrite`: an event with the `amount` that the line puts there. */
-const appended = (missing: string) => [
-  {
-    file: 'ledger.ts',
-    find: 'import { DatabaseError,',
-    put: 'import { call, DatabaseError,',
-  },
-  {
-    file: 'ledger.ts',
-    find: "  const change = 'update events set amount = $3 where entity = $1 and version = $2'\n  await db.query(change, [entity, version, amount])\n  return {}\n",
-    put: `  const old = 'select amount from events where entity = $1 and version = $2'\n  const wrong = (await db.query(old, [entity, version])).rows[0].amount\n  const missing = ${missing}\n  const type = missing < 0 ? 'withdrawn' : 'deposited'\n  return call('ledger', 'change', { entity, type, amount: Math.abs(missing) })\n`,
-  },
-]
-
-const largestColumn = {
-  file: 'statements.ts',
-  find: 'create table amounts (entity text primary key, version integer not null, amount integer not null);',
-  put: 'create table amounts (\n    entity text primary key, version integer not null, amount integer not null,\n    largest integer not null default 0\n  );',
-}
-const keepLargest = (when: string) => ({
-  file: 'statements.ts',
-  find: '  if (next.rowCount === 0) return\n',
-  put: `  if (next.rowCount === 0) return\n  if (${when}) {\n    const larger = 'update amounts set largest = greatest(largest, $2) where entity = $1'\n    await tx.query(larger, [entity, amount])\n  }\n`,
-})
-
-const refuseThird =
-  "if (type === 'withdrawn' && before.join() === 'withdrawn,withdrawn')\n      return { refused: 'pay something in first' }\n"
-const lastTwo =
-  "    const last = 'select type from events where entity = $1 order by version desc limit 2'\n    const before = (await db.query(last, [entity])).rows.map((row) => row.type)\n"
-
 const most = { read: 2, snapshots: 12 }
 /** Events that a change has read, on average. */
 const eventsRead = (run: Run) =>
   Number(run.mean(run.requests().flatMap(({ result }) => result?.replayed ?? [])).toFixed(1))
 const snapshots = (run: Run) =>
   run.events('query').filter(({ name }) => /(into|update)\s+snapshots/i.test(name)).length
-
-const inLedger = (find: string, put: string) => ({ file: 'ledger.ts', find, put })
-const snapshotWhenDue =
-  "if (next.version % knob('snapshotEvery') === 0) await snapshot(entity, next)"
-const rememberState = [
-  inLedger('// [2] From', 'const latest = new Map<string, Amount>()\n\n// [2] From'),
-  inLedger('kept.rows[0] ??', 'latest.get(entity) ?? kept.rows[0] ??'),
-  inLedger(
-    '  return { ...fold(',
-    '  latest.set(entity, fold(from, later.rows))\n  return { ...fold(',
-  ),
-]
 
 export default [
   exercise({
@@ -107,23 +78,17 @@ export default [
       const is = `the last event is “${last?.type} ${last?.amount}”`
       return { because: `${is}: with the 50 that stay, 450 are missing` }
     }),
-    solution: appended('amount - wrong'),
+    solution: correctByAppendingSolution,
     wrong: [
       {
         title: 'Take the trigger away',
         told: 'nobody can tell any more why Bob was once told 100',
-        edits: [
-          {
-            file: 'ledger.ts',
-            find: '  create trigger append_only before update or delete or truncate on events\n    for each statement execute function refuse();\n',
-            put: '',
-          },
-        ],
+        edits: wrongTakeTriggerAway,
       },
       {
         title: 'Append the right amount',
         told: 'with the 50 that stay, 450 are missing',
-        edits: appended('amount'),
+        edits: wrongAppendRightAmount,
       },
     ],
   }),
@@ -155,24 +120,17 @@ export default [
       }
       return undefined
     }),
-    solution: [largestColumn, keepLargest('change < 0')],
+    solution: aNewQuestionSolution,
     wrong: [
       {
         title: 'Look at arriving events only',
         told: 'events from before the rebuild are missing',
-        edits: [
-          largestColumn,
-          {
-            file: 'statements.ts',
-            find: "subscribe('ledger.event', (event: Event) => db.transaction((tx) => apply(tx, event)))",
-            put: "subscribe('ledger.event', (event: Event) =>\n  db.transaction(async (tx) => {\n    await apply(tx, event)\n    const larger = 'update amounts set largest = greatest(largest, $2) where entity = $1'\n    if (minus.has(event.type)) await tx.query(larger, [event.entity, event.amount])\n  }),\n)",
-          },
-        ],
+        edits: wrongLookAtArrivingEventsOnly,
       },
       {
         title: 'Take every amount',
         told: 'came in, the most that left is',
-        edits: [largestColumn, keepLargest('amount > 0')],
+        edits: wrongTakeEveryAmount,
       },
     ],
   }),
@@ -203,56 +161,22 @@ export default [
         because: `a withdrawal of ${payload.amount} was refused, and no two lay before it`,
       }
     }),
-    solution: [
-      {
-        file: 'ledger.ts',
-        find: '    if (next.amount < 0) return',
-        put: `${lastTwo}    ${refuseThird}    if (next.amount < 0) return`,
-      },
-    ],
+    solution: aRuleOverHistorySolution,
     wrong: [
       {
         title: 'Ask once, before the loop',
         told: 'who allowed the third did not know of the two before it',
-        edits: [
-          {
-            file: 'ledger.ts',
-            find: '  for (;;) {\n    const { replayed',
-            put: `${lastTwo}    ${refuseThird}  for (;;) {\n    const { replayed`,
-          },
-        ],
+        edits: wrongAskOnceBeforeLoop,
       },
       {
         title: 'Remember the last two in memory',
         told: 'who allowed the third did not know of the two before it',
-        edits: [
-          {
-            file: 'ledger.ts',
-            find: "handle('change',",
-            put: "const recent = new Map<string, string[]>()\n\nhandle('change',",
-          },
-          {
-            file: 'ledger.ts',
-            find: '    if (next.amount < 0) return',
-            put: `    const before = recent.get(entity) ?? []\n    ${refuseThird}    if (next.amount < 0) return`,
-          },
-          {
-            file: 'ledger.ts',
-            find: '      await db.query(append, event)\n',
-            put: '      await db.query(append, event)\n      recent.set(entity, [...before.slice(-1), type])\n',
-          },
-        ],
+        edits: wrongRememberLastTwoInMemory,
       },
       {
         title: 'Count withdrawals instead of looking at the last two',
         told: 'was refused, and no two lay before it',
-        edits: [
-          {
-            file: 'ledger.ts',
-            find: '    if (next.amount < 0) return',
-            put: "    const old = \"select 1 from events where entity = $1 and type = 'withdrawn'\"\n    const { rowCount } = await db.query(old, [entity])\n    if (type === 'withdrawn' && rowCount >= 2) return { refused: 'pay something in first' }\n    if (next.amount < 0) return",
-          },
-        ],
+        edits: wrongCountWithdrawalsInsteadOfLooking,
       },
     ],
   }),
@@ -279,17 +203,17 @@ export default [
       })
       return odd && { event: odd.event, because: 'a change was not made, or tells no `replayed`' }
     }),
-    solution: rememberState,
+    solution: readLessSolution,
     wrong: [
       {
         title: 'Take snapshots more often',
         told: 'snapshots were written',
-        edits: [inLedger("knob('snapshotEvery')", '4')],
+        edits: wrongTakeSnapshotsMoreOften,
       },
       {
         title: 'Memory in place of snapshots',
         told: 'events were read',
-        edits: [...rememberState, inLedger(snapshotWhenDue, '')],
+        edits: wrongMemoryInPlaceOfSnapshots,
       },
     ],
   }),

@@ -1,4 +1,14 @@
 import { always, exercise, type Run } from 'orrery'
+import atOnceSolution from './exercises/at-once/solution.patch'
+import wrongRefuseReadThatWouldHave from './exercises/at-once/wrong-refuse-read-that-would-have.patch'
+import wrongSetTimerTo10Ms from './exercises/at-once/wrong-set-timer-to-10-ms.patch'
+import wrongSetTimerTo100Ms from './exercises/at-once/wrong-set-timer-to-100-ms.patch'
+import staySolution from './exercises/stay/solution.patch'
+import wrongPassOnNewsFourTimes from './exercises/stay/wrong-pass-on-news-four-times.patch'
+import wrongWaitMomentBeforeFirstReload from './exercises/stay/wrong-wait-moment-before-first-reload.patch'
+import twoOfThreeSolution from './exercises/two-of-three/solution.patch'
+import wrongGiveUpAfter400Ms from './exercises/two-of-three/wrong-give-up-after-400-ms.patch'
+import wrongWaitForNone from './exercises/two-of-three/wrong-wait-for-none.patch'
 
 const visits = (run: Run) => run.requests().filter(({ outcome }) => outcome === 'ok')
 
@@ -7,12 +17,6 @@ function missing(run: Run) {
   const because = `${people.length} people missed their comment at least once`
   return people[0] && { event: people[0].endEvent, because }
 }
-
-const asksAny = "call<Page>('replica', 'read'"
-const postsAny = "await call('replica', 'post', { text })"
-const timer = 'every(200'
-const takes = '  learn(self.instance, own)\n  return'
-const all = 'await Promise.all('
 
 /** Who sees an error, or never looks, misses nothing and is not served either. */
 function unserved(run: Run) {
@@ -43,24 +47,17 @@ export default [
       'everybody sees their own comment at each reload',
       (run) => unserved(run) ?? missing(run),
     ),
-    solution: [
-      {
-        file: 'phone.ts',
-        find: postsAny,
-        put: "const { by } = await call('replica', 'post', { text })",
-      },
-      { file: 'phone.ts', find: asksAny, put: "call<Page>(by, 'read'" },
-    ],
+    solution: staySolution,
     wrong: [
       {
         title: 'Pass on the news four times as often',
         told: 'missed their comment',
-        edits: [{ file: 'replica.ts', find: timer, put: 'every(50' }],
+        edits: wrongPassOnNewsFourTimes,
       },
       {
         title: 'Wait a moment before the first reload',
         told: 'missed their comment',
-        edits: [{ file: 'phone.ts', find: postsAny, put: `${postsAny}\n  await sleep(80)` }],
+        edits: wrongWaitMomentBeforeFirstReload,
       },
     ],
   }),
@@ -86,34 +83,22 @@ export default [
       const slow = slowReads(run)
       return { event: slow[0]!.event, because: `${slow.length} of ${all} reads waited` }
     }),
-    solution: [
-      {
-        file: 'replica.ts',
-        find: takes,
-        put: "  learn(self.instance, own)\n  for (const other of others) call(other, 'news', { from: self.instance, list: own })\n  return",
-      },
-    ],
+    solution: atOnceSolution,
     wrong: [
       {
         title: 'Set the timer to 10 ms',
         told: 'messages of news',
-        edits: [{ file: 'replica.ts', find: timer, put: 'every(10' }],
+        edits: wrongSetTimerTo10Ms,
       },
       {
         title: 'Set the timer to 100 ms',
         told: 'reads waited',
-        edits: [{ file: 'replica.ts', find: timer, put: 'every(100' }],
+        edits: wrongSetTimerTo100Ms,
       },
       {
         title: 'Refuse a read that would have to wait',
         told: 'their four reloads',
-        edits: [
-          {
-            file: 'replica.ts',
-            find: "learn(name, await call(name, 'list'))",
-            put: "throw new Error('not here yet')",
-          },
-        ],
+        edits: wrongRefuseReadThatWouldHave,
       },
     ],
   }),
@@ -145,23 +130,17 @@ export default [
       if (slow.length <= 7) return missing(run)
       return { event: slow[0]!.event, because: `${slow.length} people waited to post` }
     }),
-    solution: [{ file: 'replica.ts', find: all, put: 'await Promise.any(' }],
+    solution: twoOfThreeSolution,
     wrong: [
       {
         title: 'Wait for none',
         told: 'only replica',
-        edits: [{ file: 'replica.ts', find: all, put: 'void Promise.all(' }],
+        edits: wrongWaitForNone,
       },
       {
         title: 'Give up after 400 ms',
         told: 'waited to post',
-        edits: [
-          {
-            file: 'replica.ts',
-            find: "call(other, 'news', news)",
-            put: "call(other, 'news', news, { timeoutMs: 400 }).catch(() => {})",
-          },
-        ],
+        edits: wrongGiveUpAfter400Ms,
       },
     ],
   }),

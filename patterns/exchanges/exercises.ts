@@ -1,4 +1,16 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import askForReturnsSolution from './exercises/ask-for-returns/solution.patch'
+import wrongCatchWhatComesBack from './exercises/ask-for-returns/wrong-catch-what-comes-back.patch'
+import wrongWaitLongerForConfirmation from './exercises/ask-for-returns/wrong-wait-longer-for-confirmation.patch'
+import enoughInHandSolution from './exercises/enough-in-hand/solution.patch'
+import wrongOneLetterAtTime from './exercises/enough-in-hand/wrong-one-letter-at-time.patch'
+import wrongWorkOnAllEightAtOnce from './exercises/enough-in-hand/wrong-work-on-all-eight-at-once.patch'
+import lostPropertySolution from './exercises/lost-property/solution.patch'
+import wrongAlternateAloneWithoutQueue from './exercises/lost-property/wrong-alternate-alone-without-queue.patch'
+import wrongQueueThatGetsEverything from './exercises/lost-property/wrong-queue-that-gets-everything.patch'
+import ordersAndNothingElseSolution from './exercises/orders-and-nothing-else/solution.patch'
+import wrongBindExactKey from './exercises/orders-and-nothing-else/wrong-bind-exact-key.patch'
+import wrongStarForCountry from './exercises/orders-and-nothing-else/wrong-star-for-country.patch'
 
 /** Queues that got a copy of a request's letter. */
 const queuesOf = (run: Run) => {
@@ -23,7 +35,6 @@ function waiting(run: Run) {
 }
 const dozenMs = (run: Run) =>
   Math.ceil((invoices(run)[11]?.atMs ?? run.endMs) - run.requests()[0]!.sentMs)
-const takes = (put: string) => [{ file: 'accounting.ts', find: "prefetch: knob('prefetch')", put }]
 
 export default [
   exercise({
@@ -45,35 +56,17 @@ export default [
         return [{ event, because: `${id} is confirmed, and its letter lies in no queue` }]
       })
     }),
-    solution: [
-      {
-        file: 'shop.ts',
-        find: "publish('events', order, { key,",
-        put: "publish('events', order, { key, mandatory: true,",
-      },
-    ],
+    solution: askForReturnsSolution,
     wrong: [
       {
         title: 'Catch what comes back, and log it',
         told: 'its letter lies in no queue',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: "publish('events', order, { key, headers: { what, country: country ?? 'home' } })",
-            put: "publish('events', order, { key, mandatory: true }).catch(console.log)",
-          },
-        ],
+        edits: wrongCatchWhatComesBack,
       },
       {
         title: 'Wait longer for the confirmation',
         told: 'its letter lies in no queue',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: "publish('events', order, { key,",
-            put: "publish('events', order, { key, timeoutMs: 60_000,",
-          },
-        ],
+        edits: wrongWaitLongerForConfirmation,
       },
     ],
   }),
@@ -95,17 +88,17 @@ export default [
           return { event, because: `the cancellation of ${id} came to accounting` }
         })
     }),
-    solution: [{ file: 'accounting.ts', find: "key: 'order.#'", put: "key: 'order.created.#'" }],
+    solution: ordersAndNothingElseSolution,
     wrong: [
       {
         title: 'Bind the exact key',
         told: 'no letter went to accounting',
-        edits: [{ file: 'accounting.ts', find: "key: 'order.#'", put: "key: 'order.created'" }],
+        edits: wrongBindExactKey,
       },
       {
         title: 'A star for the country',
         told: 'no letter went to accounting',
-        edits: [{ file: 'accounting.ts', find: "key: 'order.#'", put: "key: 'order.created.*'" }],
+        edits: wrongStarForCountry,
       },
     ],
   }),
@@ -131,45 +124,17 @@ export default [
         })
       },
     ),
-    solution: [
-      {
-        file: 'shop.ts',
-        find: 'import { exchange,',
-        put: 'import { bind, exchange, queue,',
-      },
-      {
-        file: 'shop.ts',
-        find: "await exchange('events', { type: knob<Type>('type') })\n",
-        put: "await exchange('lost', { type: 'fanout' })\nawait queue('unclaimed')\nawait bind('unclaimed', 'lost')\nawait exchange('events', { type: knob<Type>('type'), alternate: 'lost' })\n",
-      },
-    ],
+    solution: lostPropertySolution,
     wrong: [
       {
         title: 'A queue that gets everything',
         told: 'and is unclaimed too',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: 'import { exchange,',
-            put: 'import { bind, exchange, queue,',
-          },
-          {
-            file: 'shop.ts',
-            find: "await exchange('events', { type: knob<Type>('type') })\n",
-            put: "await exchange('events', { type: knob<Type>('type') })\nawait queue('unclaimed')\nawait bind('unclaimed', 'events', { key: '#' })\n",
-          },
-        ],
+        edits: wrongQueueThatGetsEverything,
       },
       {
         title: 'The alternate alone, without a queue',
         told: 'lies in no queue',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: "await exchange('events', { type: knob<Type>('type') })\n",
-            put: "await exchange('lost', { type: 'fanout' })\nawait exchange('events', { type: knob<Type>('type'), alternate: 'lost' })\n",
-          },
-        ],
+        edits: wrongAlternateAloneWithoutQueue,
       },
     ],
   }),
@@ -210,13 +175,13 @@ export default [
         because: `twelve invoices took ${dozenMs(run)} ms: the one who is awake was idle in between`,
       }
     }),
-    solution: takes('prefetch: 2'),
+    solution: enoughInHandSolution,
     wrong: [
-      { title: 'One letter at a time', told: 'was idle in between', edits: takes('prefetch: 1') },
+      { title: 'One letter at a time', told: 'was idle in between', edits: wrongOneLetterAtTime },
       {
         title: 'Work on all eight at once',
         told: 'waited for the sleeper',
-        edits: takes('concurrency: 8'),
+        edits: wrongWorkOnAllEightAtOnce,
       },
     ],
   }),

@@ -1,4 +1,15 @@
 import { always, type CallView, exercise, type Run } from 'orrery'
+import aBadDaySolution from './exercises/a-bad-day/solution.patch'
+import wrongDoWithoutPrice from './exercises/a-bad-day/wrong-do-without-price.patch'
+import wrongTryEveryPartAgain from './exercises/a-bad-day/wrong-try-every-part-again.patch'
+import wrongWaitLonger from './exercises/a-bad-day/wrong-wait-longer.patch'
+import eachAloneSolution from './exercises/each-alone/solution.patch'
+import wrongEveryPartMayBeMissing from './exercises/each-alone/wrong-every-part-may-be-missing.patch'
+import wrongOnlyReviewsMayBeMissing from './exercises/each-alone/wrong-only-reviews-may-be-missing.patch'
+import wrongWhatHasNoPriceCosts0 from './exercises/each-alone/wrong-what-has-no-price-costs-0.patch'
+import oneNeedsAnotherSolution from './exercises/one-needs-another/solution.patch'
+import wrongOneAfterOther from './exercises/one-needs-another/wrong-one-after-other.patch'
+import wrongPriceAndStockAtOnce from './exercises/one-needs-another/wrong-price-and-stock-at-once.patch'
 
 const pages = (run: Run) => run.requests().filter(({ method }) => method === 'page')
 const waitedMs = (run: Run, { latencyMs, sentMs }: CallView) => latencyMs ?? run.endMs - sentMs
@@ -15,32 +26,6 @@ function mispriced(run: Run) {
     }
   }
   return undefined
-}
-
-const together = (price: string, stock: string, reviews: string) => [
-  { file: 'gateway.ts', find: "    ask('price', id),\n", put: `    ask('price', id)${price},\n` },
-  { file: 'gateway.ts', find: "    ask('stock', id),\n", put: `    ask('stock', id)${stock},\n` },
-  {
-    file: 'gateway.ts',
-    find: "    ask('reviews', id),\n",
-    put: `    ask('reviews', id)${reviews},\n`,
-  },
-]
-const orNothing = '.catch(() => ({}))'
-
-const orderly = {
-  file: 'gateway.ts',
-  find: "  const reviews = orNothing(ask('reviews', id))\n",
-}
-const askWithModel = {
-  file: 'gateway.ts',
-  find: "  call(part, 'get', { id }, { timeoutMs: wayMs + knob('limitMs') })",
-  put: "  call(part, 'get', { id, model }, { timeoutMs: wayMs + knob('limitMs') })",
-}
-const takeModel = {
-  file: 'gateway.ts',
-  find: 'const ask = (part: string, id: number) =>',
-  put: 'const ask = (part: string, id: number, model?: number) =>',
 }
 
 const leastServed = 98
@@ -83,22 +68,22 @@ export default [
         }
       )
     }),
-    solution: together('', orNothing, orNothing),
+    solution: eachAloneSolution,
     wrong: [
       {
         title: 'Every part may be missing',
         told: 'has no price',
-        edits: together(orNothing, orNothing, orNothing),
+        edits: wrongEveryPartMayBeMissing,
       },
       {
         title: 'What has no price costs 0',
         told: 'says 0 €',
-        edits: together('.catch(() => ({ price: 0 }))', orNothing, orNothing),
+        edits: wrongWhatHasNoPriceCosts0,
       },
       {
         title: 'Only reviews may be missing',
         told: 'nobody could buy it',
-        edits: together('', '', orNothing),
+        edits: wrongOnlyReviewsMayBeMissing,
       },
     ],
   }),
@@ -127,39 +112,17 @@ export default [
         }
       )
     }),
-    solution: [
-      askWithModel,
-      takeModel,
-      {
-        ...orderly,
-        put: "  const reviews = orNothing(stock.then(({ model }) => ask('reviews', id, model)))\n",
-      },
-    ],
+    solution: oneNeedsAnotherSolution,
     wrong: [
       {
         title: 'One after the other',
         told: 'took 2',
-        edits: [
-          askWithModel,
-          takeModel,
-          { file: 'gateway.ts', find: "if (how === 'in-turn') await price", put: 'await price' },
-          {
-            ...orderly,
-            put: "  const { model } = await stock\n  const reviews = orNothing(ask('reviews', id, model))\n",
-          },
-        ],
+        edits: wrongOneAfterOther,
       },
       {
         title: 'Price and stock at once, then reviews',
         told: 'took 19',
-        edits: [
-          askWithModel,
-          takeModel,
-          {
-            ...orderly,
-            put: "  await price\n  const { model } = await stock\n  const reviews = orNothing(ask('reviews', id, model))\n",
-          },
-        ],
+        edits: wrongPriceAndStockAtOnce,
       },
     ],
   }),
@@ -186,46 +149,22 @@ export default [
       )
       return dropped ? { because: `no page shows its ${dropped} any more` } : undefined
     }),
-    solution: [
-      {
-        file: 'gateway.ts',
-        find: "  const price = ask('price', id)\n",
-        put: "  const price = ask('price', id).catch(() => ask('price', id))\n",
-      },
-    ],
+    solution: aBadDaySolution,
     wrong: [
       {
         title: 'Try every part again',
         told: 'one in a hundred waited',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: "  call(part, 'get', { id }, { timeoutMs: wayMs + knob('limitMs') })",
-            put: "  once(part, id).catch(() => once(part, id))\nconst once = (part: string, id: number) =>\n  call(part, 'get', { id }, { timeoutMs: wayMs + knob('limitMs') })",
-          },
-        ],
+        edits: wrongTryEveryPartAgain,
       },
       {
         title: 'Wait longer',
         told: 'got a page',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: "  call(part, 'get', { id }, { timeoutMs: wayMs + knob('limitMs') })",
-            put: "  call(part, 'get', { id }, { timeoutMs: wayMs + 1_000 })",
-          },
-        ],
+        edits: wrongWaitLonger,
       },
       {
         title: 'Do without the price',
         told: 'has no price',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: "  const price = ask('price', id)\n",
-            put: "  const price = ask('price', id).catch(() => ({}))\n",
-          },
-        ],
+        edits: wrongDoWithoutPrice,
       },
     ],
   }),

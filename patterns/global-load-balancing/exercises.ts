@@ -1,4 +1,13 @@
 import { always, exercise, type Run } from 'orrery'
+import falseAlarmSolution from './exercises/false-alarm/solution.patch'
+import wrongLookMoreSeldom from './exercises/false-alarm/wrong-look-more-seldom.patch'
+import wrongTenInRow from './exercises/false-alarm/wrong-ten-in-row.patch'
+import leadAwaySolution from './exercises/lead-away/solution.patch'
+import wrongShortTtl from './exercises/lead-away/wrong-short-ttl.patch'
+import wrongTryAgain from './exercises/lead-away/wrong-try-again.patch'
+import theSecondDisasterSolution from './exercises/the-second-disaster/solution.patch'
+import wrongAllToOtherOne from './exercises/the-second-disaster/wrong-all-to-other-one.patch'
+import wrongAskMoreOften from './exercises/the-second-disaster/wrong-ask-more-often.patch'
 
 const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`
 const cities = ['berlin', 'boston', 'tokyo']
@@ -42,39 +51,17 @@ export default [
     scenario: 'region-burns',
     variant: 'naive',
     check: always('3 s after the fire everybody has pages', helpless(3_000)),
-    solution: [
-      {
-        file: 'names.ts',
-        find: "import { handle, instances, knob } from 'orrery'\n",
-        put: "import { call, every, handle, instances, knob } from 'orrery'\n",
-      },
-      {
-        file: 'names.ts',
-        find: "  const [gate] = instances('gate', nearest[from])\n",
-        put: "  const home = nearest[from]!\n  const next = from === 'boston' ? 'europe' : 'america'\n  const [gate] = instances('gate', missed.get(home)! < 2 ? home : next)\n",
-      },
-      {
-        file: 'names.ts',
-        find: '// Everybody gets the shortest way.\n',
-        put: "const missed = new Map(Object.values(nearest).map((region) => [region, 0]))\n\nevery(500, () => {\n  for (const [region, times] of missed)\n    call(instances('gate', region)[0]!, 'health', undefined, { timeoutMs: 200 }).then(\n      () => missed.set(region, 0),\n      () => missed.set(region, times + 1),\n    )\n})\n\n",
-      },
-    ],
+    solution: leadAwaySolution,
     wrong: [
       {
         title: 'A short TTL',
         told: 'still got no page',
-        edits: [{ file: 'names.ts', find: "ttlMs: knob('ttlMs')", put: 'ttlMs: 50' }],
+        edits: wrongShortTtl,
       },
       {
         title: 'Try again',
         told: 'still got no page',
-        edits: [
-          {
-            file: 'browser.ts',
-            find: "return call(gate, 'get', undefined, { timeoutMs: 1_000 })",
-            put: "const get = () => call(gate, 'get', undefined, { timeoutMs: 1_000 })\n  return get().catch(get)",
-          },
-        ],
+        edits: wrongTryAgain,
       },
     ],
   }),
@@ -103,17 +90,17 @@ export default [
         }
       return isOnFire ? helpless(2_500)(run) : undefined
     }),
-    solution: [{ file: 'names.ts', find: 'missed[region] === 0', put: 'missed[region]! < 2' }],
+    solution: falseAlarmSolution,
     wrong: [
       {
         title: 'Ten in a row',
         told: 'still got no page',
-        edits: [{ file: 'names.ts', find: 'missed[region] === 0', put: 'missed[region]! < 10' }],
+        edits: wrongTenInRow,
       },
       {
         title: 'Look more seldom',
         told: 'still got no page',
-        edits: [{ file: 'names.ts', find: "every(knob('checkMs'),", put: 'every(4_000,' }],
+        edits: wrongLookMoreSeldom,
       },
     ],
   }),
@@ -142,34 +129,17 @@ export default [
         because: `in ${named(slow)} every twentieth waits ${Math.round(tail(run, slow))} ms or longer`,
       }
     }),
-    solution: [
-      {
-        file: 'names.ts',
-        find: '  const region = [home!, ...others].find(isUp) ?? home!\n',
-        put: '  const alive = others.filter(isUp)\n  const region = isUp(home!) ? home! : (alive[turn++ % alive.length] ?? home!)\n',
-      },
-      {
-        file: 'names.ts',
-        find: '// [3] Where the visitor is and who is alive, both decide.\n',
-        put: 'let turn = 0\n\n',
-      },
-    ],
+    solution: theSecondDisasterSolution,
     wrong: [
       {
         title: 'All to the other one',
         told: 'every twentieth waits',
-        edits: [
-          {
-            file: 'names.ts',
-            find: '[home!, ...others].find(isUp)',
-            put: '[home!, ...others.reverse()].find(isUp)',
-          },
-        ],
+        edits: wrongAllToOtherOne,
       },
       {
         title: 'Ask more often',
         told: 'every twentieth waits',
-        edits: [{ file: 'names.ts', find: "ttlMs: knob('ttlMs')", put: 'ttlMs: 200' }],
+        edits: wrongAskMoreOften,
       },
     ],
   }),

@@ -1,13 +1,21 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import anotherAmountSolution from './exercises/another-amount/solution.patch'
+import wrongBookDifference from './exercises/another-amount/wrong-book-difference.patch'
+import wrongLastOneWins from './exercises/another-amount/wrong-last-one-wins.patch'
+import wrongRefuseEveryKeyThatIsKnown from './exercises/another-amount/wrong-refuse-every-key-that-is-known.patch'
+import forgetKeysSolution from './exercises/forget-keys/solution.patch'
+import wrongDeleteKeyOnceItIsAnswered from './exercises/forget-keys/wrong-delete-key-once-it-is-answered.patch'
+import wrongNeverAskAgain from './exercises/forget-keys/wrong-never-ask-again.patch'
+import wrongOneSecondIsAmple from './exercises/forget-keys/wrong-one-second-is-ample.patch'
+import tappedTwiceSolution from './exercises/tapped-twice/solution.patch'
+import wrongMakeKeyInAccount from './exercises/tapped-twice/wrong-make-key-in-account.patch'
+import wrongRefuseSameAmountWithinSecond from './exercises/tapped-twice/wrong-refuse-same-amount-within-second.patch'
 
 /** What came into all accounts together; each held 1,000 before. */
 const bookedIn = (run: Run) =>
   run
     .table<{ balance: number }>('account', 'accounts')
     .reduce((sum, { balance }) => sum + balance - 1_000, 0)
-
-const madeKey = 'const key = crypto.randomUUID()'
-const knownAlready = "      log('known already:', key)\n"
 
 const mostKeptMs = 3_000
 const paidIn = (run: Run) => run.requests().reduce((sum, { payload }) => sum + payload.amount, 0)
@@ -39,36 +47,17 @@ export default [
         ? undefined
         : { because: `forms sent: ${forms}, top-ups booked: ${bookings}` }
     }),
-    solution: [
-      {
-        file: 'app.ts',
-        find: 'async ({ account, amount }: TopUp)',
-        put: 'async ({ form, account, amount }: TopUp)',
-      },
-      { file: 'app.ts', find: madeKey, put: "const key = ['form', form].join('-')" },
-    ],
+    solution: tappedTwiceSolution,
     wrong: [
       {
         title: 'Refuse the same amount within a second',
         told: 'top-ups booked: 1',
-        edits: [
-          {
-            file: 'account.ts',
-            find: '    const taken = await',
-            put: "    const recent = await tx.query(\n      \"select 1 from requests where amount = $1 and taken_at > now() - interval '1 second'\",\n      [amount],\n    )\n    if (recent.rowCount > 0) throw new Error('you have just paid that')\n    const taken = await",
-          },
-        ],
+        edits: wrongRefuseSameAmountWithinSecond,
       },
       {
         title: 'Make the key in the account',
         told: 'top-ups booked: 10',
-        edits: [
-          {
-            file: 'account.ts',
-            find: "handle('topUp', ({ key, account, amount }: TopUp) =>\n  db.transaction(async (tx) => {\n",
-            put: `handle('topUp', ({ account, amount }: TopUp) =>\n  db.transaction(async (tx) => {\n    ${madeKey}\n`,
-          },
-        ],
+        edits: wrongMakeKeyInAccount,
       },
     ],
   }),
@@ -90,46 +79,22 @@ export default [
       const how = other.outcome === 'failed' ? 'refused' : 'answered as if it were paid'
       return { event: other.event, because: `the 700 was ${how}, and ${bookedIn(run)} is booked` }
     }),
-    solution: [
-      {
-        file: 'account.ts',
-        find: knownAlready,
-        put: `      if (first.rows[0].amount !== amount) throw new Error('this key was for another amount')\n${knownAlready}`,
-      },
-    ],
+    solution: anotherAmountSolution,
     wrong: [
       {
         title: 'Book the difference',
         told: 'answered as if it were paid, and 700 is booked',
-        edits: [
-          {
-            file: 'account.ts',
-            find: knownAlready,
-            put: `      const more = amount - first.rows[0].amount\n      await tx.query('update accounts set balance = balance + $2 where id = $1', [account, more])\n${knownAlready}`,
-          },
-        ],
+        edits: wrongBookDifference,
       },
       {
         title: 'The last one wins',
         told: 'and 800 is booked',
-        edits: [
-          {
-            file: 'account.ts',
-            find: 'on conflict (key) do nothing',
-            put: 'on conflict (key) do update set amount = excluded.amount',
-          },
-        ],
+        edits: wrongLastOneWins,
       },
       {
         title: 'Refuse every key that is known',
         told: 'asked again and was refused',
-        edits: [
-          {
-            file: 'account.ts',
-            find: knownAlready,
-            put: `      if (first.rowCount === 1) throw new Error('this key was used before')\n${knownAlready}`,
-          },
-        ],
+        edits: wrongRefuseEveryKeyThatIsKnown,
       },
     ],
   }),
@@ -158,42 +123,22 @@ export default [
       if (keptMs(run) <= mostKeptMs) return undefined
       return { because: `the last key went ${keptMs(run)} ms after the last top-up` }
     }),
-    solution: [
-      { file: 'account.ts', find: 'import { db, handle,', put: 'import { db, every, handle,' },
-      {
-        file: 'account.ts',
-        find: '// [3] The key',
-        put: 'every(500, () =>\n  db.query("delete from requests where taken_at < now() - interval \'2 seconds\'"),\n)\n\n// [3] The key',
-      },
-    ],
+    solution: forgetKeysSolution,
     wrong: [
       {
         title: 'Delete a key once it is answered',
         told: 'a key was gone too soon',
-        edits: [
-          {
-            file: 'account.ts',
-            find: "'update requests set balance = $2 where key = $1', [key, rows[0].balance]",
-            put: "'delete from requests where key = $1', [key]",
-          },
-        ],
+        edits: wrongDeleteKeyOnceItIsAnswered,
       },
       {
         title: 'One second is ample',
         told: 'a key was gone too soon',
-        edits: [
-          { file: 'account.ts', find: 'import { db, handle,', put: 'import { db, every, handle,' },
-          {
-            file: 'account.ts',
-            find: '// [3] The key',
-            put: 'every(100, () =>\n  db.query("delete from requests where taken_at < now() - interval \'1 second\'"),\n)\n\n// [3] The key',
-          },
-        ],
+        edits: wrongOneSecondIsAmple,
       },
       {
         title: 'Never ask again, and no key is needed',
         told: 'never confirmed',
-        edits: [{ file: 'app.ts', find: "attempt === knob('attempts')", put: 'attempt === 1' }],
+        edits: wrongNeverAskAgain,
       },
     ],
   }),

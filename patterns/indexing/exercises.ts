@@ -1,4 +1,16 @@
 import { always, type CallView, exercise, type Run } from 'orrery'
+import aRangeOfMailSolution from './exercises/a-range-of-mail/solution.patch'
+import wrongBehindAnotherColumn from './exercises/a-range-of-mail/wrong-behind-another-column.patch'
+import wrongIndexOfBeginnings from './exercises/a-range-of-mail/wrong-index-of-beginnings.patch'
+import anotherOrderSolution from './exercises/another-order/solution.patch'
+import wrongDaySecond from './exercises/another-order/wrong-day-second.patch'
+import wrongOneIndexMore from './exercises/another-order/wrong-one-index-more.patch'
+import rowsThatLieTogetherSolution from './exercises/rows-that-lie-together/solution.patch'
+import wrongIndexOfJustTheseRows from './exercises/rows-that-lie-together/wrong-index-of-just-these-rows.patch'
+import wrongReadOnlyFirstFew from './exercises/rows-that-lie-together/wrong-read-only-first-few.patch'
+import theMissingIndexSolution from './exercises/the-missing-index/solution.patch'
+import wrongBehindKeyInOneIndex from './exercises/the-missing-index/wrong-behind-key-in-one-index.patch'
+import wrongForbidScan from './exercises/the-missing-index/wrong-forbid-scan.patch'
 
 const asked = (run: Run, start: string) =>
   run.calls('sales', 'plan').find(({ payload, outcome }) => {
@@ -6,14 +18,6 @@ const asked = (run: Run, start: string) =>
   })
 const told = ({ payload, result: { pages, indexes } }: CallView) =>
   `\`${payload.where}\` reads ${pages} pages ${indexes[0] ? `through ${indexes[0]}` : 'without an index'}`
-
-/** One more statement, beside those that make the indexes. */
-const also = (statement: string) => ({
-  file: 'sales.ts',
-  find: '// [5] Only the rows that are asked for.\n',
-  put: `${statement}\n// [5] Only the rows that are asked for.\n`,
-})
-const threeColumns = '(customer, product, day)`'
 
 /** Two questions to `sales_4`: how each begins, the rows it finds, and the pages it may read. */
 const goals = [
@@ -39,17 +43,17 @@ export default [
         return { event, because: `${told(plan)}, which knows no amounts` }
       return result.indexes.length === 0 ? { event, because: told(plan) } : undefined
     }),
-    solution: [also("await db.migrate('create index by_amount on sales_4 (amount)')")],
+    solution: theMissingIndexSolution,
     wrong: [
       {
         title: 'Behind the key, in one index',
         told: 'without an index',
-        edits: [also("await db.migrate('create index by_amount on sales_4 (id, amount)')")],
+        edits: wrongBehindKeyInOneIndex,
       },
       {
         title: 'Forbid the scan',
         told: 'which knows no amounts',
-        edits: [also("await db.query('set enable_seqscan = off')")],
+        edits: wrongForbidScan,
       },
     ],
   }),
@@ -75,17 +79,17 @@ export default [
       const because = indexes[0] ? `${told(plan)}: one more for each write to keep` : told(plan)
       return { event: plan.event, because }
     }),
-    solution: [{ file: 'sales.ts', find: threeColumns, put: '(day, customer, product)`' }],
+    solution: anotherOrderSolution,
     wrong: [
       {
         title: 'The day second',
         told: 'without an index',
-        edits: [{ file: 'sales.ts', find: threeColumns, put: '(customer, day, product)`' }],
+        edits: wrongDaySecond,
       },
       {
         title: 'One index more',
         told: 'one more for each write to keep',
-        edits: [also("await db.migrate('create index by_day on sales_4 (day)')")],
+        edits: wrongOneIndexMore,
       },
     ],
   }),
@@ -108,17 +112,17 @@ export default [
       }
       return undefined
     }),
-    solution: [{ file: 'sales.ts', find: 'using hash (email)', put: '(email)' }],
+    solution: aRangeOfMailSolution,
     wrong: [
       {
         title: 'An index of the beginnings',
         told: 'without an index',
-        edits: [{ file: 'sales.ts', find: 'using hash (email)', put: '(left(email, 12))' }],
+        edits: wrongIndexOfBeginnings,
       },
       {
         title: 'Behind another column',
         told: 'reads',
-        edits: [{ file: 'sales.ts', find: 'using hash (email)', put: '(region, email)' }],
+        edits: wrongBehindAnotherColumn,
       },
     ],
   }),
@@ -148,25 +152,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      also(
-        "await db.migrate('create index in_order on sales_4 (amount); cluster sales_4 using in_order')",
-      ),
-    ],
+    solution: rowsThatLieTogetherSolution,
     wrong: [
       {
         title: 'An index of just these rows',
         told: 'pages through only_33',
-        edits: [
-          also("await db.migrate('create index only_33 on sales_4 (amount) where amount = 33')"),
-        ],
+        edits: wrongIndexOfJustTheseRows,
       },
       {
         title: 'Read only the first few',
         told: 'rows instead of 83',
-        edits: [
-          { file: 'sales.ts', find: `where \${where}\`)`, put: `where \${where} limit 5\`)` },
-        ],
+        edits: wrongReadOnlyFirstFew,
       },
     ],
   }),

@@ -1,4 +1,13 @@
 import { always, crash, exercise, type Run } from 'orrery'
+import lineSolution from './exercises/line/solution.patch'
+import wrongForgetNothing from './exercises/line/wrong-forget-nothing.patch'
+import wrongMakeBatchTenTimesAsFast from './exercises/line/wrong-make-batch-ten-times-as-fast.patch'
+import twiceSolution from './exercises/twice/solution.patch'
+import wrongLeaveOutWhoeverIsCalledRobot from './exercises/twice/wrong-leave-out-whoever-is-called-robot.patch'
+import wrongSkipClick from './exercises/twice/wrong-skip-click.patch'
+import wholeAgainSolution from './exercises/whole-again/solution.patch'
+import wrongEachSecond from './exercises/whole-again/wrong-each-second.patch'
+import wrongEveryThreeSeconds from './exercises/whole-again/wrong-every-three-seconds.patch'
 
 const answers = (run: Run) => run.calls('site', 'views').filter(({ outcome }) => outcome === 'ok')
 const clicks = (run: Run) => run.calls('site', 'watch')
@@ -8,10 +17,6 @@ function people(run: Run, atMs: number) {
   const before = clicks(run).filter(({ sentMs }) => sentMs < atMs)
   return new Set(before.map(({ payload }) => payload.who).filter((who) => who !== 'robot')).size
 }
-
-const forgets = '  if (untilMs !== lastBatch) recent = []\n'
-const counts = '  return recent.length\n'
-const beat = "every(knob('batchMs')"
 
 const mostShortMs = 3_200
 const mostLookedAt = 3_000
@@ -55,29 +60,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'speed.ts',
-        find: forgets,
-        put: '  recent = recent.filter(({ atMs }) => atMs >= untilMs)\n',
-      },
-    ],
+    solution: lineSolution,
     wrong: [
       {
         title: 'Make the batch ten times as fast',
         told: 'people had watched',
-        edits: [
-          {
-            file: 'batch.ts',
-            find: "work(knob('countingMs'))",
-            put: "work(knob('countingMs') / 10)",
-          },
-        ],
+        edits: wrongMakeBatchTenTimesAsFast,
       },
       {
         title: 'Forget nothing',
         told: 'clicks',
-        edits: [{ file: 'speed.ts', find: forgets, put: '' }],
+        edits: wrongForgetNothing,
       },
     ],
   }),
@@ -106,17 +99,17 @@ export default [
       const { ms, event } = longestShort(run)
       return ms > mostShortMs ? { event, because: `the page was short for ${ms} ms` } : undefined
     }),
-    solution: [{ file: 'batch.ts', find: beat, put: 'every(2_000' }],
+    solution: wholeAgainSolution,
     wrong: [
       {
         title: 'Each second',
         told: 'looked at',
-        edits: [{ file: 'batch.ts', find: beat, put: 'every(1_000' }],
+        edits: wrongEachSecond,
       },
       {
         title: 'Every three seconds',
         told: 'was short',
-        edits: [{ file: 'batch.ts', find: beat, put: 'every(3_000' }],
+        edits: wrongEveryThreeSeconds,
       },
     ],
   }),
@@ -138,35 +131,17 @@ export default [
       return undefined
     }),
     suspends: ['the number falls, because false views are taken out'],
-    solution: [
-      {
-        file: 'speed.ts',
-        find: counts,
-        put: '  return new Set(recent.map(({ who }) => who)).size\n',
-      },
-    ],
+    solution: twiceSolution,
     wrong: [
       {
         title: 'Leave out whoever is called robot',
         told: 'are shown for',
-        edits: [
-          {
-            file: 'speed.ts',
-            find: counts,
-            put: "  return recent.filter(({ who }) => who !== 'robot').length\n",
-          },
-        ],
+        edits: wrongLeaveOutWhoeverIsCalledRobot,
       },
       {
         title: 'Skip a click if the one before was by the same',
         told: 'are shown for',
-        edits: [
-          {
-            file: 'speed.ts',
-            find: '  recent.push(click)\n',
-            put: '  if (recent.at(-1)?.who !== click.who) recent.push(click)\n',
-          },
-        ],
+        edits: wrongSkipClick,
       },
     ],
   }),

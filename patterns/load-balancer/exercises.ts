@@ -1,33 +1,18 @@
 import { always, exercise, pause, type Run } from 'orrery'
-
-const choice = '(b.open < a.open ? b : a)'
-const byTable =
-  '  const bound = sessions.get(session)\n  const server = bound?.up ? bound : roundRobin(up)\n  if (server) sessions.set(session, server)\n  return server\n'
-const hashOf = (text: string) =>
-  `    let hash = 0\n    for (const letter of ${text})\n      hash = Math.imul(hash ^ letter.charCodeAt(0), 16777619) >>> 0\n`
-const withErrors = {
-  file: 'balancer.ts',
-  find: 'import { call, every,',
-  put: 'import { CallError, call, every,',
-}
-const tryAgain = (code: string) => ({
-  file: 'balancer.ts',
-  find: '  } finally {\n    server.open -= 1\n  }\n',
-  put: `  } catch (error) {\n${code}    return await forward(request)\n  } finally {\n    server.open -= 1\n  }\n`,
-})
-const strikes = [
-  { file: 'balancer.ts', find: '  up: boolean\n', put: '  up: boolean\n  strikes: number\n' },
-  {
-    file: 'balancer.ts',
-    find: '{ name, up: false, weight',
-    put: '{ name, up: false, strikes: 0, weight',
-  },
-  {
-    file: 'balancer.ts',
-    find: '    server.up = false\n  }\n  state',
-    put: '    server.strikes += 1\n    if (server.strikes >= 2) server.up = false\n  }\n  state',
-  },
-]
+import stickinessWithoutMemorySolution from './exercises/stickiness-without-memory/solution.patch'
+import wrongHashModuloAllServersThere from './exercises/stickiness-without-memory/wrong-hash-modulo-all-servers-there.patch'
+import wrongHashModuloServersThatAreUp from './exercises/stickiness-without-memory/wrong-hash-modulo-servers-that-are-up.patch'
+import tryAnotherSolution from './exercises/try-another/solution.patch'
+import wrongCheckTenTimesAsOften from './exercises/try-another/wrong-check-ten-times-as-often.patch'
+import wrongTryAgainWhateverError from './exercises/try-another/wrong-try-again-whatever-error.patch'
+import wrongTryAnotherAndLeaveDead from './exercises/try-another/wrong-try-another-and-leave-dead.patch'
+import twoStrikesSolution from './exercises/two-strikes/solution.patch'
+import wrongCheckHalfAsOften from './exercises/two-strikes/wrong-check-half-as-often.patch'
+import wrongForgiveEverySilence from './exercises/two-strikes/wrong-forgive-every-silence.patch'
+import wrongTwoFailuresHoweverFarApart from './exercises/two-strikes/wrong-two-failures-however-far-apart.patch'
+import weightedLeastConnectionsSolution from './exercises/weighted-least-connections/solution.patch'
+import wrongLeaveOutOneThatIsComing from './exercises/weighted-least-connections/wrong-leave-out-one-that-is-coming.patch'
+import wrongMultiply from './exercises/weighted-least-connections/wrong-multiply.patch'
 
 const mostUnnoticedMs = 2_500
 const downs = (run: Run) => run.events('state').filter(({ payload }) => payload === 'down')
@@ -81,32 +66,22 @@ export default [
         failed && { event: failed.event, because: 'a request was refused, and not tried elsewhere' }
       )
     }),
-    solution: [
-      withErrors,
-      tryAgain(
-        "    if (!(error instanceof CallError) || error.code !== 'refused') throw error\n    server.up = false\n",
-      ),
-    ],
+    solution: tryAnotherSolution,
     wrong: [
       {
         title: 'Try again whatever the error',
         told: 'may have done',
-        edits: [tryAgain('    server.up = false\n')],
+        edits: wrongTryAgainWhateverError,
       },
       {
         title: 'Check ten times as often',
         told: 'refused, and',
-        edits: [{ file: 'balancer.ts', find: "every(knob('checkEveryMs')", put: 'every(100' }],
+        edits: wrongCheckTenTimesAsOften,
       },
       {
         title: 'Try another, and leave the dead one on the list',
         told: 'had refused, and was asked again',
-        edits: [
-          withErrors,
-          tryAgain(
-            "    if (!(error instanceof CallError) || error.code !== 'refused') throw error\n",
-          ),
-        ],
+        edits: wrongTryAnotherAndLeaveDead,
       },
     ],
   }),
@@ -138,33 +113,22 @@ export default [
       if (ms <= mostUnnoticedMs) return undefined
       return { because: `a server is dead and still used after ${ms} ms` }
     }),
-    solution: [
-      ...strikes,
-      {
-        file: 'balancer.ts',
-        find: '    server.up = true\n',
-        put: '    server.up = true\n    server.strikes = 0\n',
-      },
-    ],
+    solution: twoStrikesSolution,
     wrong: [
-      { title: 'Two failures, however far apart', told: 'and is alive', edits: strikes },
+      {
+        title: 'Two failures, however far apart',
+        told: 'and is alive',
+        edits: wrongTwoFailuresHoweverFarApart,
+      },
       {
         title: 'Check half as often',
         told: 'and is alive',
-        edits: [
-          {
-            file: 'balancer.ts',
-            find: "every(knob('checkEveryMs')",
-            put: "every(2 * knob('checkEveryMs')",
-          },
-        ],
+        edits: wrongCheckHalfAsOften,
       },
       {
         title: 'Forgive every silence',
         told: 'is dead and still used',
-        edits: [
-          { file: 'balancer.ts', find: '    server.up = false\n  }\n  state', put: '  }\n  state' },
-        ],
+        edits: wrongForgiveEverySilence,
       },
     ],
   }),
@@ -198,35 +162,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'balancer.ts',
-        find: choice,
-        put: '((b.open + 1) / b.weight < (a.open + 1) / a.weight ? b : a)',
-      },
-    ],
+    solution: weightedLeastConnectionsSolution,
     wrong: [
       {
         title: 'Leave out the one that is coming',
         told: 'with 0 open was chosen',
-        edits: [
-          {
-            file: 'balancer.ts',
-            find: choice,
-            put: '(b.open / b.weight < a.open / a.weight ? b : a)',
-          },
-        ],
+        edits: wrongLeaveOutOneThatIsComing,
       },
       {
         title: 'Multiply',
         told: 'server#4 with',
-        edits: [
-          {
-            file: 'balancer.ts',
-            find: choice,
-            put: '((b.open + 1) * b.weight < (a.open + 1) * a.weight ? b : a)',
-          },
-        ],
+        edits: wrongMultiply,
       },
     ],
   }),
@@ -258,35 +204,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'balancer.ts',
-        find: byTable,
-        put: `  const rank = (server: Server) => {\n${hashOf('server.name + session')}    return hash\n  }\n  return up.reduce((a, b) => (rank(b) > rank(a) ? b : a))\n`,
-      },
-    ],
+    solution: stickinessWithoutMemorySolution,
     wrong: [
       {
         title: 'The hash, modulo the servers that are up',
         told: 'is alive',
-        edits: [
-          {
-            file: 'balancer.ts',
-            find: byTable,
-            put: `${hashOf('session').replace(/^ {2}/gm, '')}  return up[hash % up.length]\n`,
-          },
-        ],
+        edits: wrongHashModuloServersThatAreUp,
       },
       {
         title: 'The hash, modulo all servers there ever were',
         told: 'which is dead',
-        edits: [
-          {
-            file: 'balancer.ts',
-            find: byTable,
-            put: `${hashOf('session').replace(/^ {2}/gm, '')}  return [...servers.values()][hash % servers.size]\n`,
-          },
-        ],
+        edits: wrongHashModuloAllServersThere,
       },
     ],
   }),

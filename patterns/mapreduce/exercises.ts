@@ -1,4 +1,13 @@
 import { always, eventually, exercise, type Run, slow } from 'orrery'
+import backupTasksSolution from './exercises/backup-tasks/solution.patch'
+import wrongGiveEachTaskToWhoeverAsks from './exercises/backup-tasks/wrong-give-each-task-to-whoever-asks.patch'
+import wrongLeaveSlowWorkerOut from './exercises/backup-tasks/wrong-leave-slow-worker-out.patch'
+import inOrderSolution from './exercises/in-order/solution.patch'
+import wrongAllIntoOnePartition from './exercises/in-order/wrong-all-into-one-partition.patch'
+import wrongLetterModuloPartitions from './exercises/in-order/wrong-letter-modulo-partitions.patch'
+import topTenSolution from './exercises/top-ten/solution.patch'
+import wrongFirstPartitionsTen from './exercises/top-ten/wrong-first-partitions-ten.patch'
+import wrongWordsOfSameCount from './exercises/top-ten/wrong-words-of-same-count.patch'
 
 type Pair = [key: string, value: number]
 interface TaskRow {
@@ -6,23 +15,6 @@ interface TaskRow {
   n: number
   output: Pair[] | null
 }
-
-const topTen = (pairs: string, order: string) => ({
-  file: 'master.ts',
-  find: '  return { keys: parts.rows.flatMap(({ output }) => output).length }',
-  put: `  const pairs: [string, number][] = ${pairs}
-  const sorted = pairs.sort(([a, m], [b, n]) => ${order})
-  return { keys: pairs.length, top: sorted.slice(0, 10) }`,
-})
-const hashing = `  let hash = 2166136261
-  for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 16777619)
-  return (hash >>> 0) % partitions`
-const partitionBy = (code: string) => ({ file: 'worker.ts', find: hashing, put: code })
-
-const nextTask = `  const next = () =>
-    (maps.every(isDone) ? reduces : maps).find((it) => !isDone(it) && it.running === null)
-`
-const askNext = { file: 'master.ts', find: 'const it = next()', put: 'const it = next(worker)' }
 
 const most = { jobMs: 450, mapsAgain: 8 }
 const jobMs = (run: Run) => Math.round(run.requests()[0]?.latencyMs ?? run.endMs)
@@ -60,43 +52,17 @@ export default [
         ? undefined
         : { because: `the job took ${tookMs} ms: it waited for ${late}` }
     }),
-    solution: [
-      {
-        file: 'master.ts',
-        find: nextTask,
-        put: `  const next = (worker: string) => {
-    const open = (maps.every(isDone) ? reduces : maps).filter((it) => !isDone(it))
-    return open.find((it) => it.running === null) ?? open.find((it) => it.running !== worker)
-  }
-`,
-      },
-      askNext,
-    ],
+    solution: backupTasksSolution,
     wrong: [
       {
         title: 'Leave the slow worker out',
         told: 'it waited for worker#2',
-        edits: [
-          {
-            file: 'master.ts',
-            find: "const workers = instances('worker')",
-            put: "const workers = instances('worker').filter((one) => one !== 'worker#3')",
-          },
-        ],
+        edits: wrongLeaveSlowWorkerOut,
       },
       {
         title: 'Give each task to whoever asks',
         told: 'while others had not been begun',
-        edits: [
-          {
-            file: 'master.ts',
-            find: nextTask,
-            put: `  const next = (worker: string) =>
-    (maps.every(isDone) ? reduces : maps).find((it) => !isDone(it) && it.running !== worker)
-`,
-          },
-          askNext,
-        ],
+        edits: wrongGiveEachTaskToWhoeverAsks,
       },
     ],
   }),
@@ -126,17 +92,17 @@ export default [
       const because = `in place ${wrong + 1} is ${tell(top[wrong])}, and should be ${tell(sorted[wrong])}`
       return { because }
     }),
-    solution: [topTen('parts.rows.flatMap(({ output }) => output)', 'n - m || (a < b ? -1 : 1)')],
+    solution: topTenSolution,
     wrong: [
       {
         title: 'The first partition’s ten',
         told: 'and should be',
-        edits: [topTen('parts.rows[0].output', 'n - m || (a < b ? -1 : 1)')],
+        edits: wrongFirstPartitionsTen,
       },
       {
         title: 'Words of the same count as they come',
         told: 'and should be',
-        edits: [topTen('parts.rows.flatMap(({ output }) => output)', 'n - m')],
+        edits: wrongWordsOfSameCount,
       },
     ],
   }),
@@ -160,20 +126,17 @@ export default [
       if (wrong < 0) return undefined
       return { because: `“${words[wrong]}” comes after “${words[wrong - 1]}”` }
     }),
-    solution: [
-      partitionBy(`  const letter = Math.min(25, Math.max(0, key.charCodeAt(0) - 97))
-  return Math.floor((letter * partitions) / 26)`),
-    ],
+    solution: inOrderSolution,
     wrong: [
       {
         title: 'All into one partition',
         told: 'only 1 of 4 partitions have words',
-        edits: [partitionBy('  return Math.min(0, key.length, partitions)')],
+        edits: wrongAllIntoOnePartition,
       },
       {
         title: 'The letter, modulo the partitions',
         told: 'comes after',
-        edits: [partitionBy('  return key.charCodeAt(0) % partitions')],
+        edits: wrongLetterModuloPartitions,
       },
     ],
   }),

@@ -1,41 +1,22 @@
 import { always, exercise, type Run } from 'orrery'
+import freshAndCheapSolution from './exercises/fresh-and-cheap/solution.patch'
+import wrongRefreshAtEveryTick from './exercises/fresh-and-cheap/wrong-refresh-at-every-tick.patch'
+import wrongRefreshForEveryEightReviews from './exercises/fresh-and-cheap/wrong-refresh-for-every-eight-reviews.patch'
+import howOldIsItSolution from './exercises/how-old-is-it/solution.patch'
+import wrongRememberItInVariable from './exercises/how-old-is-it/wrong-remember-it-in-variable.patch'
+import wrongSayWhatTimeItIs from './exercises/how-old-is-it/wrong-say-what-time-it-is.patch'
+import notMoreThanNeededSolution from './exercises/not-more-than-needed/solution.patch'
+import wrongCountAndNeverBeginAgain from './exercises/not-more-than-needed/wrong-count-and-never-begin-again.patch'
+import wrongLetFifthReviewerDoIt from './exercises/not-more-than-needed/wrong-let-fifth-reviewer-do-it.patch'
+import wrongTickLessOften from './exercises/not-more-than-needed/wrong-tick-less-often.patch'
+import oneTopicOnlySolution from './exercises/one-topic-only/solution.patch'
+import wrongForgetToRefreshIt from './exercises/one-topic-only/wrong-forget-to-refresh-it.patch'
+import wrongRefreshItByClock from './exercises/one-topic-only/wrong-refresh-it-by-clock.patch'
 
 const refreshes = (run: Run) =>
   run
     .events('query')
     .filter(({ name }) => /refresh materialized view (concurrently )?top_courses/i.test(name))
-
-const ofProgramming = (kind: string) => ({
-  file: 'courses.ts',
-  find: '; analyze`)\n',
-  put: `; analyze\`)\nconst ofProgramming = (sql: string) => sql.replaceAll('top_courses', 'top_programming')\nawait db.migrate(${kind})\n`,
-})
-const ownView = "ofProgramming(view).replace('group by', \"where topic = 'programming' group by\")"
-const readOwn = {
-  file: 'courses.ts',
-  find: "handle('top', async ({ topic }: { topic: string }) => (await db.query(read, [topic])).rows)",
-  put: "handle('top', async ({ topic }: { topic: string }) => {\n  const own = topic === 'programming' ? ofProgramming(read) : read\n  return (await db.query(own, [topic])).rows\n})",
-}
-const refreshBoth = {
-  file: 'courses.ts',
-  find: "  await connection.query('refresh materialized view top_courses')\n",
-  put: "  await connection.query('refresh materialized view top_courses')\n  await connection.query('refresh materialized view top_programming')\n",
-}
-
-const count = { file: 'courses.ts', find: '  changed = true\n', put: '  changed += 1\n' }
-const fromNothing = { file: 'courses.ts', find: 'let changed = true\n', put: 'let changed = 0\n' }
-const countAgain = { file: 'courses.ts', find: '  changed = false\n', put: '  changed = 0\n' }
-const ifFive = {
-  file: 'courses.ts',
-  find: '(changed ? refresh() : undefined)',
-  put: '(changed >= 5 ? refresh() : undefined)',
-}
-
-const answerWith = (asOf: string) => ({
-  file: 'courses.ts',
-  find: "handle('top', async ({ topic }: { topic: string }) => (await db.query(read, [topic])).rows)",
-  put: `handle('top', async ({ topic }: { topic: string }) => {\n  const courses = (await db.query(read, [topic])).rows\n  return { asOf: ${asOf}, courses }\n})`,
-})
 
 const most = { behindMs: 250, refreshes: 12 }
 /** The longest that a review waited for the next refresh. */
@@ -46,11 +27,6 @@ function behindMs(run: Run) {
   })
   return Math.round(Math.max(0, ...waits))
 }
-const clock = (put: string) => ({
-  file: 'courses.ts',
-  find: "every(knob('everyMs'), () => (changed ? refresh() : undefined))",
-  put,
-})
 
 export default [
   exercise({
@@ -85,25 +61,17 @@ export default [
         return { event: view?.event ?? 0, because }
       },
     ),
-    solution: [ofProgramming(ownView), refreshBoth, readOwn],
+    solution: oneTopicOnlySolution,
     wrong: [
       {
         title: 'Forget to refresh it',
         told: 'nobody refreshes `top_programming`',
-        edits: [ofProgramming(ownView), readOwn],
+        edits: wrongForgetToRefreshIt,
       },
       {
         title: 'Refresh it by a clock of its own',
         told: 'it misses one of',
-        edits: [
-          ofProgramming(ownView),
-          readOwn,
-          {
-            file: 'courses.ts',
-            find: "handle('topLive',",
-            put: "every(500, () => db.query('refresh materialized view top_programming'))\n\nhandle('topLive',",
-          },
-        ],
+        edits: wrongRefreshItByClock,
       },
     ],
   }),
@@ -141,47 +109,22 @@ export default [
       }
       return undefined
     }),
-    solution: [fromNothing, countAgain, ifFive, count],
+    solution: notMoreThanNeededSolution,
     wrong: [
       {
         title: 'Count, and never begin again',
         told: 'it was worked out for',
-        edits: [
-          fromNothing,
-          { file: 'courses.ts', find: '  changed = false\n', put: '' },
-          ifFive,
-          count,
-        ],
+        edits: wrongCountAndNeverBeginAgain,
       },
       {
         title: 'Let the fifth reviewer do it',
         told: 'a reviewer had to wait for the refresh',
-        edits: [
-          fromNothing,
-          countAgain,
-          count,
-          {
-            file: 'courses.ts',
-            find: "if (knob<string>('refresh') === 'scheduled')\n  every(knob('everyMs'), () => (changed ? refresh() : undefined))\n",
-            put: '',
-          },
-          {
-            file: 'courses.ts',
-            find: "if (knob<string>('refresh') === 'on write') await refresh(tx)",
-            put: 'if (changed >= 5) await refresh(tx)',
-          },
-        ],
+        edits: wrongLetFifthReviewerDoIt,
       },
       {
         title: 'Tick less often',
         told: 'five reviews had come, and a tick went by',
-        edits: [
-          {
-            file: 'courses.ts',
-            find: "every(knob('everyMs'), ",
-            put: "every(5 * knob('everyMs'), ",
-          },
-        ],
+        edits: wrongTickLessOften,
       },
     ],
   }),
@@ -212,36 +155,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'courses.ts',
-        find: `as \${ratings} group by c.id\n`,
-        put: `as select *, now() as as_of from (\${ratings} group by c.id) as best\n`,
-      },
-      answerWith('new Date(courses[0].as_of).getTime()'),
-    ],
+    solution: howOldIsItSolution,
     wrong: [
       {
         title: 'Remember it in a variable',
         told: 'the view is of',
-        edits: [
-          {
-            file: 'courses.ts',
-            find: 'let changed = true\n',
-            put: 'let changed = true\nlet asOf = Date.now()\n',
-          },
-          {
-            file: 'courses.ts',
-            find: '  changed = false\n',
-            put: '  changed = false\n  asOf = Date.now()\n',
-          },
-          answerWith('asOf'),
-        ],
+        edits: wrongRememberItInVariable,
       },
       {
         title: 'Say what time it is',
         told: 'the view is of',
-        edits: [answerWith('Date.now()')],
+        edits: wrongSayWhatTimeItIs,
       },
     ],
   }),
@@ -271,22 +195,17 @@ export default [
       const lost = run.calls('courses', 'postReview').find(({ outcome }) => outcome !== 'ok')
       return lost && { event: lost.event, because: 'a review was not taken' }
     }),
-    solution: [clock('every(200, () => (changed ? refresh() : undefined))')],
+    solution: freshAndCheapSolution,
     wrong: [
       {
         title: 'Refresh at every tick',
         told: 'the view was worked out',
-        edits: [clock('every(200, () => refresh())')],
+        edits: wrongRefreshAtEveryTick,
       },
       {
         title: 'Refresh for every eight reviews',
         told: 'ms for a refresh',
-        edits: [
-          fromNothing,
-          countAgain,
-          count,
-          clock('every(20, () => (changed >= 8 ? refresh() : undefined))'),
-        ],
+        edits: wrongRefreshForEveryEightReviews,
       },
     ],
   }),

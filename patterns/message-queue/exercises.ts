@@ -1,4 +1,12 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import aFurtherStepSolution from './exercises/a-further-step/solution.patch'
+import wrongForEachBillThatComes from './exercises/a-further-step/wrong-for-each-bill-that-comes.patch'
+import wrongWhereOrderComesIn from './exercises/a-further-step/wrong-where-order-comes-in.patch'
+import expressLaneSolution from './exercises/express-lane/solution.patch'
+import wrongMoreOrdersAtOnce from './exercises/express-lane/wrong-more-orders-at-once.patch'
+import wrongQueueThatNobodyTakesFrom from './exercises/express-lane/wrong-queue-that-nobody-takes-from.patch'
+import wrongCountOnlyWhatComesIn from './exercises/honest-no/wrong-count-only-what-comes-in.patch'
+import wrongLetCustomerWaitInPlace from './exercises/honest-no/wrong-let-customer-wait-in-place.patch'
 
 const most = { percent: 50, othersMs: 6_000 }
 
@@ -45,39 +53,17 @@ export default [
       if (percent(run) <= most.percent && rest <= most.othersMs) return undefined
       return { because: `orders over 250 waited ${big} ms on average, the others ${rest} ms` }
     }),
-    solution: [
-      {
-        file: 'front.ts',
-        find: "await enqueue('orders',",
-        put: "await enqueue(order.amount > 250 ? 'express' : 'orders',",
-      },
-      {
-        file: 'reservation.ts',
-        find: "consume('orders', { concurrency: 1 }, async (order: Order) => {\n",
-        put: 'const reserve = async (order: Order) => {\n',
-      },
-      {
-        file: 'reservation.ts',
-        find: '  state.reserved += 1\n})\n',
-        put: "  state.reserved += 1\n}\n\nconsume('orders', { concurrency: 1 }, reserve)\nconsume('express', { concurrency: 1 }, reserve)\n",
-      },
-    ],
+    solution: expressLaneSolution,
     wrong: [
       {
         title: 'A queue that nobody takes from',
         told: 'lies in express, untouched',
-        edits: [
-          {
-            file: 'front.ts',
-            find: "await enqueue('orders',",
-            put: "await enqueue(order.amount > 250 ? 'express' : 'orders',",
-          },
-        ],
+        edits: wrongQueueThatNobodyTakesFrom,
       },
       {
         title: 'More orders at once',
         told: 'orders over 250 waited',
-        edits: [{ file: 'reservation.ts', find: 'concurrency: 1', put: 'concurrency: 8' }],
+        edits: wrongMoreOrdersAtOnce,
       },
     ],
   }),
@@ -110,6 +96,8 @@ export default [
         return slow && { event: slow.event, because: `${slow.id} was taken and needed longer` }
       },
     ),
+    // This solution changes part of a line that an earlier solution also changes. A patch matches
+    // whole lines, so it would not apply on top of that solution.
     solution: [
       {
         file: 'front.ts',
@@ -146,44 +134,12 @@ export default [
       {
         title: 'Count only what comes in',
         told: 'was refused while',
-        edits: [
-          {
-            file: 'front.ts',
-            find: "handle('placeOrder', async (order: Order) => {\n",
-            put: "handle('placeOrder', async (order: Order) => {\n  if (taken >= 100) throw new Error('too many orders, please come back later')\n",
-          },
-        ],
+        edits: wrongCountOnlyWhatComesIn,
       },
       {
         title: 'Let the customer wait in place of the order',
         told: 'nobody was refused',
-        edits: [
-          {
-            file: 'front.ts',
-            find: 'import { enqueue, handle, metric }',
-            put: 'import { consume, enqueue, handle, metric, sleep }',
-          },
-          {
-            file: 'front.ts',
-            find: 'let taken = 0\n',
-            put: "let taken = 0\nlet finished = 0\nconsume('finished', () => {\n  finished += 1\n})\n",
-          },
-          {
-            file: 'front.ts',
-            find: "handle('placeOrder', async (order: Order) => {\n",
-            put: "handle('placeOrder', async (order: Order) => {\n  while (taken - finished >= 100) await sleep(10)\n",
-          },
-          {
-            file: 'mail.ts',
-            find: 'import { consume, log,',
-            put: 'import { consume, enqueue, log,',
-          },
-          {
-            file: 'mail.ts',
-            find: '  const tookMs =',
-            put: "  await enqueue('finished', id)\n  const tookMs =",
-          },
-        ],
+        edits: wrongLetCustomerWaitInPlace,
       },
     ],
   }),
@@ -224,35 +180,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'billing.ts',
-        find: '    state.takings += order.amount\n',
-        put: "    state.takings += order.amount\n    const points = Math.floor(order.amount / 10)\n    await enqueue('points', { id: order.id, points }, { id: order.id })\n",
-      },
-    ],
+    solution: aFurtherStepSolution,
     wrong: [
       {
         title: 'For each bill that comes',
         told: 'its bill came again',
-        edits: [
-          {
-            file: 'billing.ts',
-            find: "  await enqueue('mails',",
-            put: "  await enqueue('points', { id: order.id, points: Math.floor(order.amount / 10) })\n  await enqueue('mails',",
-          },
-        ],
+        edits: wrongForEachBillThatComes,
       },
       {
         title: 'Where the order comes in',
         told: 'before it was charged',
-        edits: [
-          {
-            file: 'front.ts',
-            find: '  taken += 1\n',
-            put: "  taken += 1\n  await enqueue('points', { id: order.id, points: Math.floor(order.amount / 10) })\n",
-          },
-        ],
+        edits: wrongWhereOrderComesIn,
       },
     ],
   }),

@@ -1,4 +1,13 @@
 import { always, crash, exercise, partition, type Run } from 'orrery'
+import collectSolution from './exercises/collect/solution.patch'
+import wrongKeepLogInMemory from './exercises/collect/wrong-keep-log-in-memory.patch'
+import wrongObjectForEachLine from './exercises/collect/wrong-object-for-each-line.patch'
+import copiesSolution from './exercises/copies/solution.patch'
+import wrongThreeDisksByChance from './exercises/copies/wrong-three-disks-by-chance.patch'
+import wrongWriteItThreeTimes from './exercises/copies/wrong-write-it-three-times.patch'
+import enoughSolution from './exercises/enough/solution.patch'
+import wrongConfirmAfterFirst from './exercises/enough/wrong-confirm-after-first.patch'
+import wrongMakeDoWithTwoCopies from './exercises/enough/wrong-make-do-with-two-copies.patch'
 
 const gets = (run: Run) => run.requests().filter(({ method }) => method === 'get')
 const puts = (run: Run) => run.requests().filter(({ method }) => method === 'put')
@@ -8,10 +17,6 @@ function gone(run: Run) {
   const because = `${films.length} films are gone, ${films[0]?.payload.name} for one`
   return films[0] && { event: films[0].endEvent, because }
 }
-
-const one = 'return [disks[turn % disks.length]!]'
-const waits = '  const kept = (await Promise.all(copies)).flat()\n'
-const sends = "  await call('store', 'append', { bucket: 'logs', name: 'today', data: text })\n"
 
 const mostBytes = 60_000
 const mostObjects = 10
@@ -42,31 +47,17 @@ export default [
     variant: 'naive',
     trials: [{ faults: [crash('disk#3').at(1_750)] }],
     check: always('every film is there after two disks have died', gone),
-    solution: [
-      {
-        file: 'store.ts',
-        find: one,
-        put: 'return [0, 1, 2].map((i) => disks[(turn + i) % disks.length]!)',
-      },
-    ],
+    solution: copiesSolution,
     wrong: [
       {
         title: 'Write it three times to its disk',
         told: 'films are gone',
-        edits: [
-          { file: 'store.ts', find: one, put: `return [0, 1, 2].map(() => disks[turn % 4]!)` },
-        ],
+        edits: wrongWriteItThreeTimes,
       },
       {
         title: 'Three disks by chance',
         told: 'films are gone',
-        edits: [
-          {
-            file: 'store.ts',
-            find: one,
-            put: 'return [0, 1, 2].map(() => disks[Math.floor(Math.random() * 4)]!)',
-          },
-        ],
+        edits: wrongThreeDisksByChance,
       },
     ],
   }),
@@ -92,46 +83,17 @@ export default [
       const missing = linesMissing(run)
       return missing > 0 ? { because: `${missing} lines are in no object` } : undefined
     }),
-    solution: [
-      {
-        file: 'logger.ts',
-        find: sends,
-        put: `  open.push(text)
-  if (open.length < 10) return
-  const data = open.join('')
-  open = []
-  await call('store', 'put', { bucket: 'logs', name: \`today-\${lines}\`, data })
-`,
-      },
-      {
-        file: 'logger.ts',
-        find: 'let lines = 0\n',
-        put: 'let lines = 0\nlet open: string[] = []\n',
-      },
-    ],
+    solution: collectSolution,
     wrong: [
       {
         title: 'An object for each line',
         told: 'objects',
-        edits: [
-          {
-            file: 'logger.ts',
-            find: sends,
-            put: `  await call('store', 'put', { bucket: 'logs', name: \`today-\${lines}\`, data: text })\n`,
-          },
-        ],
+        edits: wrongObjectForEachLine,
       },
       {
         title: 'Keep the log in memory',
         told: 'are in no object',
-        edits: [
-          { file: 'logger.ts', find: sends, put: '  open.push(text)\n' },
-          {
-            file: 'logger.ts',
-            find: 'let lines = 0\n',
-            put: 'let lines = 0\nconst open: string[] = []\n',
-          },
-        ],
+        edits: wrongKeepLogInMemory,
       },
     ],
   }),
@@ -156,31 +118,17 @@ export default [
       }
       return gone(run)
     }),
-    solution: [
-      {
-        file: 'store.ts',
-        find: waits,
-        put: `  const kept: string[] = []
-  const all = copies.map(async (copy) => void kept.push(...(await copy)))
-  await new Promise<void>((done) => {
-    for (const copy of all) copy.then(() => kept.length >= 2 && done())
-    Promise.all(all).then(() => done())
-  })
-`,
-      },
-    ],
+    solution: enoughSolution,
     wrong: [
       {
         title: 'Confirm after the first',
         told: 'gone',
-        edits: [
-          { file: 'store.ts', find: waits, put: '  const kept = await Promise.race(copies)\n' },
-        ],
+        edits: wrongConfirmAfterFirst,
       },
       {
         title: 'Make do with two copies',
         told: 'an upload took',
-        edits: [{ file: 'store.ts', find: "slice(0, knob('copies'))", put: 'slice(0, 2)' }],
+        edits: wrongMakeDoWithTwoCopies,
       },
     ],
   }),

@@ -1,4 +1,16 @@
 import { always, drop, exercise, type Run } from 'orrery'
+import askAtOnceSolution from './exercises/ask-at-once/solution.patch'
+import wrongAskOneAndCountAnswerTwice from './exercises/ask-at-once/wrong-ask-one-and-count-answer-twice.patch'
+import wrongDoNotWaitForThem from './exercises/ask-at-once/wrong-do-not-wait-for-them.patch'
+import wrongTakeFirstAnswer from './exercises/ask-at-once/wrong-take-first-answer.patch'
+import passItOnSolution from './exercises/pass-it-on/solution.patch'
+import wrongLogMore from './exercises/pass-it-on/wrong-log-more.patch'
+import wrongSearchByTimeInstead from './exercises/pass-it-on/wrong-search-by-time-instead.patch'
+import wrongThirdOrderIsThirdRequest from './exercises/pass-it-on/wrong-third-order-is-third-request.patch'
+import whatBuyersFeelSolution from './exercises/what-buyers-feel/solution.patch'
+import wrongRingAbove50Already from './exercises/what-buyers-feel/wrong-ring-above-50-already.patch'
+import wrongRingAtEverySlowCheckout from './exercises/what-buyers-feel/wrong-ring-at-every-slow-checkout.patch'
+import wrongRingWhenSomebodyWaits from './exercises/what-buyers-feel/wrong-ring-when-somebody-waits.patch'
 
 /** What searches for buyers who had an answer brought. */
 const found = (run: Run) => {
@@ -42,45 +54,22 @@ export default [
       }
       return undefined
     }),
-    solution: [{ file: 'order.ts', find: 'const number = next()', put: 'const number = id' }],
+    solution: passItOnSolution,
     wrong: [
       {
         title: 'Search by time instead',
         told: 'some are of other buyers',
-        edits: [
-          {
-            file: 'collector.ts',
-            find: 'lines.push(line)',
-            put: 'lines.push({ ...line, atMs: performance.now() } as Line)',
-          },
-          {
-            file: 'collector.ts',
-            find: 'lines.filter((line) => line.id === id)',
-            put: 'lines.filter(({ atMs }: any) => {\n    const own = lines.find((one) => one.id === id) as any\n    return Math.abs(atMs - own?.atMs) < 6_000\n  })',
-          },
-        ],
+        edits: wrongSearchByTimeInstead,
       },
       {
         title: 'The third order is the third request',
         told: 'of 6 services only',
-        edits: [
-          {
-            file: 'collector.ts',
-            find: 'line.id === id)',
-            put: "line.id === id || line.id === id.replace('req', 'order'))",
-          },
-        ],
+        edits: wrongThirdOrderIsThirdRequest,
       },
       {
         title: 'Log more',
         told: 'of 6 services only',
-        edits: [
-          {
-            file: 'order.ts',
-            find: "  await call('payment'",
-            put: "  tell(id, from, began, 'paying')\n  await call('payment'",
-          },
-        ],
+        edits: wrongLogMore,
       },
     ],
   }),
@@ -118,45 +107,22 @@ export default [
       if (slow(run).length < 2 || (rang && rang.atMs - first!.sentMs <= 30_000)) return undefined
       return { event: first!.endEvent, because: 'buyers waited for seconds, and nobody was called' }
     }),
-    solution: [
-      {
-        file: 'monitor.ts',
-        find: "state.alert = 'quiet'\n",
-        put: "state.alert = 'quiet'\nlet slowVisits = 0\n",
-      },
-      {
-        file: 'monitor.ts',
-        find: '  const isFiring = ',
-        put: '  slowVisits = waitedMs > 1_000 ? slowVisits + 1 : 0\n  const isFiring = slowVisits > 1 || ',
-      },
-    ],
+    solution: whatBuyersFeelSolution,
     wrong: [
       {
         title: 'Ring above 50 % already',
         told: 'nobody was called',
-        edits: [{ file: 'monitor.ts', find: 'busiest > 90', put: 'busiest > 50' }],
+        edits: wrongRingAbove50Already,
       },
       {
         title: 'Ring when somebody waits for ten seconds',
         told: 'nobody was called',
-        edits: [
-          {
-            file: 'monitor.ts',
-            find: '  const isFiring = ',
-            put: '  const isFiring = waitedMs > 10_000 || ',
-          },
-        ],
+        edits: wrongRingWhenSomebodyWaits,
       },
       {
         title: 'Ring at every slow checkout',
         told: 'somebody was woken for it',
-        edits: [
-          {
-            file: 'monitor.ts',
-            find: '  const isFiring = ',
-            put: '  const isFiring = waitedMs > 1_000 || ',
-          },
-        ],
+        edits: wrongRingAtEverySlowCheckout,
       },
     ],
   }),
@@ -191,46 +157,22 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'inventory.ts',
-        find: "  const answers: string[] = []\n  for (const supplier of ['north', 'south']) answers.push(await ask(supplier))\n",
-        put: "  const answers = await Promise.all(['north', 'south'].map(ask))\n",
-      },
-    ],
+    solution: askAtOnceSolution,
     wrong: [
       {
         title: 'Take the first answer',
         told: 'it went on with 1 of 2 answers',
-        edits: [
-          {
-            file: 'inventory.ts',
-            find: "  for (const supplier of ['north', 'south']) answers.push(await ask(supplier))\n",
-            put: "  answers.push(await Promise.race(['north', 'south'].map(ask)))\n",
-          },
-        ],
+        edits: wrongTakeFirstAnswer,
       },
       {
         title: 'Ask one, and count the answer twice',
         told: 'for the two answers, and had',
-        edits: [
-          {
-            file: 'inventory.ts',
-            find: "  for (const supplier of ['north', 'south']) answers.push(await ask(supplier))\n",
-            put: "  const answer = await ask('north')\n  answers.push(answer, answer)\n",
-          },
-        ],
+        edits: wrongAskOneAndCountAnswerTwice,
       },
       {
         title: 'Do not wait for them',
         told: 'it went on with 0 of 2 answers',
-        edits: [
-          {
-            file: 'inventory.ts',
-            find: 'answers.push(await ask(supplier))',
-            put: 'void ask(supplier).then((one) => answers.push(one))',
-          },
-        ],
+        edits: wrongDoNotWaitForThem,
       },
     ],
   }),

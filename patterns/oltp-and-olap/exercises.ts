@@ -1,4 +1,13 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import allAboutOneSolution from './exercises/all-about-one/solution.patch'
+import wrongAskAllColumnsAtOnce from './exercises/all-about-one/wrong-ask-all-columns-at-once.patch'
+import wrongAskForFirstTwoOnly from './exercises/all-about-one/wrong-ask-for-first-two-only.patch'
+import askACopySolution from './exercises/ask-a-copy/solution.patch'
+import wrongAskOnceAndRememberAnswer from './exercises/ask-a-copy/wrong-ask-once-and-remember-answer.patch'
+import wrongIndexOnAgeAtTill from './exercises/ask-a-copy/wrong-index-on-age-at-till.patch'
+import changedRowsSolution from './exercises/changed-rows/solution.patch'
+import wrongCopyAllOfItEachTime from './exercises/changed-rows/wrong-copy-all-of-it-each-time.patch'
+import wrongCopyLastFiveHundredAgain from './exercises/changed-rows/wrong-copy-last-five-hundred-again.patch'
 
 const slowest = (run: Run) =>
   run.percentile(
@@ -39,60 +48,17 @@ export default [
       { title: '19 of 20 buyers within', unit: 'ms', atMost: 10, measure: slowest },
       { title: 'oldest answer', unit: 'ms', atMost: 800, measure: oldest },
     ],
-    solution: [
-      {
-        file: 'office.ts',
-        find: "import { call, handle } from 'orrery'\n",
-        put: `import { call, db, every, handle, knob } from 'orrery'
-
-await db.migrate(
-  'create table ages (id integer primary key, age smallint not null);' +
-    'insert into ages select n, 18 + n * 37 % 70 from generate_series(1, ' + knob('customers') + ') n',
-)
-let after = knob('customers')
-every(500, async () => {
-  const rows = await call('till', 'changes', { after }, { timeoutMs: 1_000 })
-  if (rows.length === 0) return
-  await db.query(
-    'insert into ages select * from unnest($1::integer[], $2::smallint[]) on conflict (id) do update set age = excluded.age',
-    [rows.map((row) => row.id), rows.map((row) => row.age)],
-  )
-  after = rows.at(-1).mark
-})
-`,
-      },
-      {
-        file: 'office.ts',
-        find: "handle('averageAge', () => call('till', 'averageAge', {}, { timeoutMs: 2_000 }))\n",
-        put: `handle('averageAge', async () => {
-  const found = await db.query('select avg(age)::float8 as age, count(*)::integer as customers from ages')
-  return found.rows[0]
-})
-`,
-      },
-    ],
+    solution: askACopySolution,
     wrong: [
       {
         title: 'An index on the age, at the till',
         told: 'behind the analyst',
-        edits: [
-          {
-            file: 'till.ts',
-            find: '  create index by_version on customers (version);\n',
-            put: '  create index by_version on customers (version);\n  create index by_age on customers (age);\n',
-          },
-        ],
+        edits: wrongIndexOnAgeAtTill,
       },
       {
         title: 'Ask once, and remember the answer',
         told: 'ms old',
-        edits: [
-          {
-            file: 'office.ts',
-            find: "handle('averageAge', () => call('till', 'averageAge', {}, { timeoutMs: 2_000 }))\n",
-            put: "let answer: unknown\nhandle('averageAge', async () => {\n  answer ??= await call('till', 'averageAge', {}, { timeoutMs: 2_000 })\n  return answer\n})\n",
-          },
-        ],
+        edits: wrongAskOnceAndRememberAnswer,
       },
     ],
   }),
@@ -113,22 +79,17 @@ every(500, async () => {
         ? undefined
         : { because: `customer 421 is ${here}, and ${there} in the copy` }
     }),
-    solution: [
-      { file: 'till.ts', find: 'id as mark', put: 'version as mark' },
-      { file: 'till.ts', find: 'id > $1 order by id', put: 'version > $1 order by version' },
-    ],
+    solution: changedRowsSolution,
     wrong: [
       {
         title: 'Copy all of it each time',
         told: 'behind a statement that read',
-        edits: [
-          { file: 'till.ts', find: 'id > $1 order by id', put: '$1::integer > 0 order by id' },
-        ],
+        edits: wrongCopyAllOfItEachTime,
       },
       {
         title: 'Copy the last five hundred again',
         told: 'in the copy',
-        edits: [{ file: 'till.ts', find: 'id > $1 order by id', put: 'id > $1 - 500 order by id' }],
+        edits: wrongCopyLastFiveHundredAgain,
       },
     ],
   }),
@@ -162,40 +123,17 @@ every(500, async () => {
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'office.ts',
-        find: "handle('profile', async ({ id }: { id: number }) => {\n",
-        put: "handle('profile', ({ id }: { id: number }) => call('till', 'profile', { id }, { timeoutMs: 1_000 }))\n\nhandle('profileOfLastNight', async ({ id }: { id: number }) => {\n",
-      },
-    ],
+    solution: allAboutOneSolution,
     wrong: [
       {
         title: 'Ask for the first two only',
         told: 'is missing',
-        edits: [
-          {
-            file: 'office.ts',
-            find: '= {}\n  for (const name of names) {',
-            put: '= {}\n  for (const name of names.slice(0, 2)) {',
-          },
-        ],
+        edits: wrongAskForFirstTwoOnly,
       },
       {
         title: 'Ask all columns at once',
         told: 'it took',
-        edits: [
-          {
-            file: 'office.ts',
-            find: '= {}\n  for (const name of names) {',
-            put: '= {}\n  const ask = async (name: string) => {',
-          },
-          {
-            file: 'office.ts',
-            find: '    profile[name] = found.rows[0].value\n  }\n',
-            put: '    profile[name] = found.rows[0].value\n  }\n  await Promise.all(names.map(ask))\n',
-          },
-        ],
+        edits: wrongAskAllColumnsAtOnce,
       },
     ],
   }),

@@ -1,39 +1,19 @@
-import { always, crash, type Edit, eventually, exercise, type Run } from 'orrery'
+import { always, crash, eventually, exercise, type Run } from 'orrery'
+import allWithin900MsSolution from './exercises/all-within-900-ms/solution.patch'
+import wrongTickFirstSoThatNothing from './exercises/all-within-900-ms/wrong-tick-first-so-that-nothing.patch'
+import wrongWaitLessForEachAnswer from './exercises/all-within-900-ms/wrong-wait-less-for-each-answer.patch'
+import twoAtOnceSolution from './exercises/two-at-once/solution.patch'
+import wrongEverythingAtOnceButMail from './exercises/two-at-once/wrong-everything-at-once-but-mail.patch'
+import wrongStartBothAndGoOn from './exercises/two-at-once/wrong-start-both-and-go-on.patch'
+import whatNobodyWaitsForSolution from './exercises/what-nobody-waits-for/solution.patch'
+import wrongGoOnWithoutFilm from './exercises/what-nobody-waits-for/wrong-go-on-without-film.patch'
+import wrongStartStepAndDo from './exercises/what-nobody-waits-for/wrong-start-step-and-do.patch'
 
 /** When a service began with each sign-up for the last time, and when it had answered. */
 const step = (run: Run, service: string) =>
   new Map(run.calls(service).map((call) => [call.payload.flow as string, call]))
 
 const signUps = (run: Run) => run.requests().filter(({ method }) => method === 'signUp')
-
-const list = `const steps: Step[] = [
-  { service: 'user', does: 'register' },
-  { service: 'payment', does: 'authorize' },
-  { service: 'location', does: 'assign' },
-  { service: 'recommendation', does: 'suggest' },
-  { service: 'mail', does: 'welcome' },
-]
-`
-const loop = `  for (const step of steps) {
-    const refused = await take(flow, step)
-`
-const stages = (put: string): Edit[] => [
-  { file: 'signup.ts', find: list, put },
-  {
-    file: 'signup.ts',
-    find: loop,
-    put: `  for (const stage of steps) {
-    const answers = await Promise.all(stage.map((step) => take(flow, step)))
-    const refused = answers.find(Boolean)
-`,
-  },
-]
-const resume = '  for (const flow of left.rows) await resumeTrace(flow.trace, () => run(flow))\n'
-const resumeAll: Edit = {
-  file: 'signup.ts',
-  find: resume,
-  put: '  await Promise.all(left.rows.map((flow) => resumeTrace(flow.trace, () => run(flow))))\n',
-}
 
 const mostWaitMs = 900
 
@@ -91,44 +71,17 @@ export default [
         return undefined
       },
     ),
-    solution: stages(`const steps: Step[][] = [
-  [{ service: 'user', does: 'register' }],
-  [{ service: 'payment', does: 'authorize' }],
-  [
-    { service: 'location', does: 'assign' },
-    { service: 'recommendation', does: 'suggest' },
-  ],
-  [{ service: 'mail', does: 'welcome' }],
-]
-`),
+    solution: twoAtOnceSolution,
     wrong: [
       {
         title: 'Everything at once but the mail',
         told: 'before it had an account',
-        edits: stages(`const steps: Step[][] = [
-  [
-    { service: 'user', does: 'register' },
-    { service: 'payment', does: 'authorize' },
-    { service: 'location', does: 'assign' },
-    { service: 'recommendation', does: 'suggest' },
-  ],
-  [{ service: 'mail', does: 'welcome' }],
-]
-`),
+        edits: wrongEverythingAtOnceButMail,
       },
       {
         title: 'Start both and go on',
         told: 'was welcomed with a step still open',
-        edits: [
-          {
-            file: 'signup.ts',
-            find: loop,
-            put: `  for (const step of steps) {
-    const open = take(flow, step)
-    const refused = ['assign', 'suggest'].includes(step.does) ? undefined : await open
-`,
-          },
-        ],
+        edits: wrongStartBothAndGoOn,
       },
     ],
   }),
@@ -157,29 +110,17 @@ export default [
       const { ms, event, because } = longestWait(run)
       return ms > mostWaitMs ? { event, because } : undefined
     }),
-    solution: [resumeAll],
+    solution: allWithin900MsSolution,
     wrong: [
       {
         title: 'Tick first, so that nothing is done again',
         told: 'was never welcomed',
-        edits: [
-          resumeAll,
-          {
-            file: 'signup.ts',
-            find: '  const { refused } = await insist(step, flow.form)\n',
-            put: "  await db.query('update flows set done = array_append(done, $2) where id = $1', [flow.id, step.does])\n  const { refused } = await insist(step, flow.form)\n",
-          },
-          {
-            file: 'signup.ts',
-            find: '  if (!refused) await db.query(tick, [flow.id, step.does])\n',
-            put: '',
-          },
-        ],
+        edits: wrongTickFirstSoThatNothing,
       },
       {
         title: 'Wait less for each answer',
         told: 'was never welcomed',
-        edits: [resumeAll, { file: 'signup.ts', find: 'timeoutMs: 300', put: 'timeoutMs: 60' }],
+        edits: wrongWaitLessForEachAnswer,
       },
     ],
   }),
@@ -211,38 +152,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'signup.ts',
-        find: "  { service: 'recommendation', does: 'suggest' },\n  { service: 'mail', does: 'welcome' },\n",
-        put: "  { service: 'mail', does: 'welcome' },\n  { service: 'recommendation', does: 'suggest' },\n",
-      },
-    ],
+    solution: whatNobodyWaitsForSolution,
     wrong: [
       {
         title: 'Go on without a film',
         told: 'never got a film',
-        edits: [
-          {
-            file: 'signup.ts',
-            find: "      metric.count('repeated')\n",
-            put: "      metric.count('repeated')\n      if (does === 'suggest') return {}\n",
-          },
-        ],
+        edits: wrongGoOnWithoutFilm,
       },
       {
         title: 'Start the step and do not wait for it',
         told: 'never got a film',
-        edits: [
-          {
-            file: 'signup.ts',
-            find: loop,
-            put: `  for (const step of steps) {
-    const open = take(flow, step)
-    const refused = step.does === 'suggest' ? undefined : await open
-`,
-          },
-        ],
+        edits: wrongStartStepAndDo,
       },
     ],
   }),

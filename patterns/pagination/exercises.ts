@@ -1,18 +1,22 @@
 import { always, type CallView, eventually, exercise, type Run } from 'orrery'
+import largestFirstSolution from './exercises/largest-first/solution.patch'
+import wrongGoOnWithSameAmount from './exercises/largest-first/wrong-go-on-with-same-amount.patch'
+import wrongGoOnWithSmallerAmounts from './exercises/largest-first/wrong-go-on-with-smaller-amounts.patch'
+import previousPageSolution from './exercises/previous-page/solution.patch'
+import wrongOffsetJustForGoingBack from './exercises/previous-page/wrong-offset-just-for-going-back.patch'
+import wrongServerRemembersWhereOneWas from './exercises/previous-page/wrong-server-remembers-where-one-was.patch'
+import soonAndSmallSolution from './exercises/soon-and-small/solution.patch'
+import soonAndSmallWrongAllOnOnePage from './exercises/soon-and-small/wrong-all-on-one-page.patch'
+import wrongDoNotPause from './exercises/soon-and-small/wrong-do-not-pause.patch'
+import whatCameMeanwhileSolution from './exercises/what-came-meanwhile/solution.patch'
+import wrongAllOnOnePage from './exercises/what-came-meanwhile/wrong-all-on-one-page.patch'
+import wrongTurnEachPageRound from './exercises/what-came-meanwhile/wrong-turn-each-page-round.patch'
 
 const pagesOf = (run: Run, { request }: CallView) =>
   run.calls('payments', 'list').filter((call) => call.request === request && call.outcome === 'ok')
 
 const idsOf = ({ result }: CallView): number[] =>
   result.payments.map(({ id }: { id: number }) => id)
-
-const newestFirst = 'where id < $1 order by id desc limit $2'
-const first = '{ id: 2 ** 31 - 1 }'
-const values = '[start.id, limit + 1]'
-const token = 'JSON.stringify({ id: last.id })'
-const given = '  const payments = rows.slice(0, limit)\n'
-const answer =
-  '  return { payments, next: last && rows.length > limit ? tokenAfter(last) : undefined }\n'
 
 /** The most rows that Postgres touched for one page, and where; 0 if it was not asked. */
 function mostTouched(run: Run): { rows: number; event: number } {
@@ -31,8 +35,6 @@ function mostTouched(run: Run): { rows: number; event: number } {
 const mostReadingMs = 1_500
 const mostRows = 250
 const readingMs = (run: Run) => Math.ceil(run.calls('reader', 'addUp')[0]?.latencyMs ?? run.endMs)
-const inReader = (find: string, put: string) => [{ file: 'reader.ts', find, put }]
-const pagesHold = (rows: number) => inReader('read(limit, token)', `read(${rows}, token)`)
 
 export default [
   exercise({
@@ -66,34 +68,17 @@ export default [
         }
       )
     }),
-    solution: [
-      { file: 'payments.ts', find: newestFirst, put: 'where id > $1 order by id limit $2' },
-      { file: 'payments.ts', find: first, put: '{ id: 0 }' },
-    ],
+    solution: whatCameMeanwhileSolution,
     wrong: [
       {
         title: 'Turn each page round',
         told: 'and were on no page',
-        edits: [
-          {
-            file: 'payments.ts',
-            find: '  return { payments, next',
-            put: '  return { payments: [...payments].reverse(), next',
-          },
-        ],
+        edits: wrongTurnEachPageRound,
       },
       {
         title: 'All on one page',
         told: 'were on one page',
-        edits: [
-          { file: 'payments.ts', find: 'rows.slice(0, limit)', put: 'rows' },
-          { file: 'payments.ts', find: values, put: '[start.id, 100_000]' },
-          {
-            file: 'payments.ts',
-            find: 'last && rows.length > limit ?',
-            put: 'last && rows.length === 100_000 ?',
-          },
-        ],
+        edits: wrongAllOnOnePage,
       },
     ],
   }),
@@ -118,45 +103,17 @@ export default [
         }
       return undefined
     }),
-    solution: [
-      { file: 'payments.ts', find: token, put: 'JSON.stringify(last)' },
-      { file: 'payments.ts', find: first, put: '{ amount: 2 ** 31 - 1, id: 0 }' },
-      {
-        file: 'payments.ts',
-        find: newestFirst,
-        put: 'where (amount, id) < ($1, $2) order by amount desc, id desc limit $3',
-      },
-      { file: 'payments.ts', find: values, put: '[start.amount, start.id, limit + 1]' },
-      {
-        file: 'payments.ts',
-        find: "migrate('analyze')",
-        put: "migrate('create index by_amount on payments (amount, id); analyze')",
-      },
-    ],
+    solution: largestFirstSolution,
     wrong: [
       {
         title: 'Go on with smaller amounts',
         told: 'and on no page',
-        edits: [
-          { file: 'payments.ts', find: token, put: 'JSON.stringify({ id: last.amount })' },
-          {
-            file: 'payments.ts',
-            find: newestFirst,
-            put: 'where amount < $1 order by amount desc, id desc limit $2',
-          },
-        ],
+        edits: wrongGoOnWithSmallerAmounts,
       },
       {
         title: 'Go on with the same amount',
         told: 'was added up 2 times',
-        edits: [
-          { file: 'payments.ts', find: token, put: 'JSON.stringify({ id: last.amount })' },
-          {
-            file: 'payments.ts',
-            find: newestFirst,
-            put: 'where amount <= $1 order by amount desc, id desc limit $2',
-          },
-        ],
+        edits: wrongGoOnWithSameAmount,
       },
     ],
   }),
@@ -192,66 +149,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'payments.ts',
-        find: 'const startOf',
-        put: 'const tokenBefore = (first: Payment) => btoa(JSON.stringify({ id: first.id, isBack: true }))\nconst startOf',
-      },
-      {
-        file: 'payments.ts',
-        find: `'select id, amount from payments ${newestFirst}'`,
-        put: "start.isBack\n      ? 'select id, amount from payments where id > $1 order by id limit $2'\n      : 'select id, amount from payments where id < $1 order by id desc limit $2'",
-      },
-      { file: 'payments.ts', find: given, put: `${given}  if (start.isBack) payments.reverse()\n` },
-      {
-        file: 'payments.ts',
-        find: answer,
-        put: '  const hasNext = start.isBack || rows.length > limit\n  return {\n    payments,\n    next: last && hasNext ? tokenAfter(last) : undefined,\n    previous: payments[0] && tokenBefore(payments[0]),\n  }\n',
-      },
-    ],
+    solution: previousPageSolution,
     wrong: [
       {
         title: 'An offset, just for going back',
         told: 'rows were touched for one page',
-        edits: [
-          {
-            file: 'payments.ts',
-            find: `'select id, amount from payments ${newestFirst}'`,
-            put: "start.isBack\n      ? 'select id, amount from payments order by id desc offset $1 limit $2'\n      : 'select id, amount from payments where id < $1 order by id desc limit $2'",
-          },
-          {
-            file: 'payments.ts',
-            find: values,
-            put: '[start.isBack ? start.page * limit : start.id, limit + 1]',
-          },
-          {
-            file: 'payments.ts',
-            find: answer,
-            put: '  const page = start.page ?? 0\n  return {\n    payments,\n    next: last && btoa(JSON.stringify({ id: last.id, page: page + 1 })),\n    previous: btoa(JSON.stringify({ isBack: true, page: page - 1 })),\n  }\n',
-          },
-        ],
+        edits: wrongOffsetJustForGoingBack,
       },
       {
         title: 'The server remembers where one was',
         told: 'and now with',
-        edits: [
-          {
-            file: 'payments.ts',
-            find: 'const startOf',
-            put: 'const visited: (string | undefined)[] = []\nconst startOf',
-          },
-          {
-            file: 'payments.ts',
-            find: '  const start = startOf(token)\n',
-            put: '  const start = startOf(token)\n  visited.push(token)\n',
-          },
-          {
-            file: 'payments.ts',
-            find: '  return { payments, next',
-            put: '  return { payments, previous: visited.at(-2), next',
-          },
-        ],
+        edits: wrongServerRemembersWhereOneWas,
       },
     ],
   }),
@@ -281,10 +189,10 @@ export default [
       const tookMs = readingMs(run)
       return tookMs > mostReadingMs ? { because: `adding up took ${tookMs} ms` } : undefined
     }),
-    solution: pagesHold(200),
+    solution: soonAndSmallSolution,
     wrong: [
-      { title: 'All on one page', told: 'rows were touched', edits: pagesHold(2_000) },
-      { title: 'Do not pause', told: 'more than ten pages', edits: inReader('await pause', '') },
+      { title: 'All on one page', told: 'rows were touched', edits: soonAndSmallWrongAllOnOnePage },
+      { title: 'Do not pause', told: 'more than ten pages', edits: wrongDoNotPause },
     ],
   }),
 ]

@@ -1,4 +1,14 @@
 import { always, crash, eventually, exercise, type Run } from 'orrery'
+import fromTheFirstRecordSolution from './exercises/from-the-first-record/solution.patch'
+import wrongAskForMoreAtOnce from './exercises/from-the-first-record/wrong-ask-for-more-at-once.patch'
+import wrongJoinThoseWhoHaveReadIt from './exercises/from-the-first-record/wrong-join-those-who-have-read-it.patch'
+import keepUpAloneSolution from './exercises/keep-up-alone/solution.patch'
+import wrongDoNotWaitForStore from './exercises/keep-up-alone/wrong-do-not-wait-for-store.patch'
+import wrongHaveMoreRecordsSentAhead from './exercises/keep-up-alone/wrong-have-more-records-sent-ahead.patch'
+import whichKeySolution from './exercises/which-key/solution.patch'
+import wrongBranch from './exercises/which-key/wrong-branch.patch'
+import wrongOneKeyForAll from './exercises/which-key/wrong-one-key-for-all.patch'
+import wrongTime from './exercises/which-key/wrong-time.patch'
 
 const readBy = (run: Run, service: string) =>
   run.deliveries('movements').filter(({ to }) => to.startsWith(service))
@@ -40,46 +50,22 @@ export default [
         return [{ event, because: `${account} pays, and is opened in another partition` }]
       })
     }),
-    solution: [
-      {
-        file: 'bank.ts',
-        find: "publish('movements', movement)",
-        put: "publish('movements', movement, { key: movement.account })",
-      },
-    ],
+    solution: whichKeySolution,
     wrong: [
       {
         title: 'The branch',
         told: 'is opened in another partition',
-        edits: [
-          {
-            file: 'bank.ts',
-            find: "publish('movements', movement)",
-            put: "publish('movements', movement, { key: movement.branch })",
-          },
-        ],
+        edits: wrongBranch,
       },
       {
         title: 'The time',
         told: 'is opened in another partition',
-        edits: [
-          {
-            file: 'bank.ts',
-            find: "publish('movements', movement)",
-            put: "publish('movements', movement, { key: String(Date.now()) })",
-          },
-        ],
+        edits: wrongTime,
       },
       {
         title: 'One key for all',
         told: 'all records lie in one partition',
-        edits: [
-          {
-            file: 'bank.ts',
-            find: "publish('movements', movement)",
-            put: "publish('movements', movement, { key: 'bank' })",
-          },
-        ],
+        edits: wrongOneKeyForAll,
       },
     ],
   }),
@@ -106,29 +92,17 @@ export default [
         return ms > mostLagMs ? [{ event, because: `${what} was stored ${ms} ms late` }] : []
       })
     }),
-    solution: [
-      {
-        file: 'ledger.ts',
-        find: "subscribe('movements', async",
-        put: "subscribe('movements', { concurrency: 3 }, async",
-      },
-    ],
+    solution: keepUpAloneSolution,
     wrong: [
       {
         title: 'Do not wait for the store',
         told: 'before anybody knew that it is stored',
-        edits: [{ file: 'ledger.ts', find: '  await call(', put: '  call(' }],
+        edits: wrongDoNotWaitForStore,
       },
       {
         title: 'Have more records sent ahead',
         told: 's late',
-        edits: [
-          {
-            file: 'ledger.ts',
-            find: "subscribe('movements', async",
-            put: "subscribe('movements', { prefetch: 20 }, async",
-          },
-        ],
+        edits: wrongHaveMoreRecordsSentAhead,
       },
     ],
   }),
@@ -151,35 +125,17 @@ export default [
         ? { because: `${written} records lie there, and the auditors have read ${audited}` }
         : undefined
     }),
-    solution: [
-      {
-        file: 'audit.ts',
-        find: "subscribe('movements', (",
-        put: "subscribe('movements', { from: 'start' }, (",
-      },
-    ],
+    solution: fromTheFirstRecordSolution,
     wrong: [
       {
         title: 'Join those who have read it',
         told: 'and the auditors have read 0',
-        edits: [
-          {
-            file: 'audit.ts',
-            find: "subscribe('movements', (",
-            put: "subscribe('movements', { group: 'ledger', from: 'start' }, (",
-          },
-        ],
+        edits: wrongJoinThoseWhoHaveReadIt,
       },
       {
         title: 'Ask for more at once',
         told: 'and the auditors have read 0',
-        edits: [
-          {
-            file: 'audit.ts',
-            find: "subscribe('movements', (",
-            put: "subscribe('movements', { concurrency: 10 }, (",
-          },
-        ],
+        edits: wrongAskForMoreAtOnce,
       },
     ],
   }),

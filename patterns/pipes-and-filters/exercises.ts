@@ -1,4 +1,14 @@
-import { always, crash, type Edit, eventually, exercise, type Run } from 'orrery'
+import { always, crash, eventually, exercise, type Run } from 'orrery'
+import decodeOnceSolution from './exercises/decode-once/solution.patch'
+import wrongLeaveOutSmallestSize from './exercises/decode-once/wrong-leave-out-smallest-size.patch'
+import wrongTakeThreeFilmsAtOnce from './exercises/decode-once/wrong-take-three-films-at-once.patch'
+import noWorkForStolenFilmsSolution from './exercises/no-work-for-stolen-films/solution.patch'
+import wrongLeaveJoinerAsItIs from './exercises/no-work-for-stolen-films/wrong-leave-joiner-as-it-is.patch'
+import wrongLetComplianceClearThemAll from './exercises/no-work-for-stolen-films/wrong-let-compliance-clear-them-all.patch'
+import theNextNarrowPlaceSolution from './exercises/the-next-narrow-place/solution.patch'
+import wrongAcknowledgeAtOnceAndWorkAfterwards from './exercises/the-next-narrow-place/wrong-acknowledge-at-once-and-work-afterwards.patch'
+import wrongDoNotWriteDown from './exercises/the-next-narrow-place/wrong-do-not-write-down.patch'
+import wrongMakeTranscoderFasterStill from './exercises/the-next-narrow-place/wrong-make-transcoder-faster-still.patch'
 
 const outcomes = (run: Run) => [
   ...run.published('film.published'),
@@ -18,16 +28,6 @@ function late(run: Run, mostMs: number) {
   const tookMs = wholeMs(run)
   return tookMs > mostMs ? { because: `the last was ready after ${tookMs} ms` } : undefined
 }
-
-const decodeOnce: readonly Edit[] = [
-  { file: 'transcode.ts', find: '    await work(10) // decode\n', put: '' },
-  {
-    file: 'transcode.ts',
-    find: '  const done: string[] = []\n',
-    put: '  const done: string[] = []\n  await work(10) // decode\n',
-  },
-]
-const subtitling = "subscribe('film.cut', async ({ film, sound }: Film) => {\n"
 
 const mostWholeMs = 2_300
 
@@ -56,23 +56,17 @@ export default [
           return { event, because: `${payload.film} has only the sizes ${payload.sizes}` }
       return run.scenario === 'premiere' ? late(run, 3_200) : undefined
     }),
-    solution: decodeOnce,
+    solution: decodeOnceSolution,
     wrong: [
       {
         title: 'Leave out the smallest size',
         told: 'has only the sizes',
-        edits: [{ file: 'transcode.ts', find: ", '480p': 2", put: '' }],
+        edits: wrongLeaveOutSmallestSize,
       },
       {
         title: 'Take three films at once',
         told: 'the last was ready after 4',
-        edits: [
-          {
-            file: 'transcode.ts',
-            find: "subscribe('film.cut', async",
-            put: "subscribe('film.cut', { concurrency: 3 }, async",
-          },
-        ],
+        edits: wrongTakeThreeFilmsAtOnce,
       },
     ],
   }),
@@ -92,39 +86,22 @@ export default [
       if (run.scenario !== 'premiere') return undefined
       return late(run, mostWholeMs) ?? skimped(run)
     }),
-    solution: [
-      {
-        file: 'subtitles.ts',
-        find: subtitling,
-        put: "subscribe('film.cut', { concurrency: 3 }, async ({ film, sound }: Film) => {\n",
-      },
-    ],
+    solution: theNextNarrowPlaceSolution,
     wrong: [
       {
         title: 'Make the transcoder faster still',
         told: 'the last was ready after 3',
-        edits: decodeOnce,
+        edits: wrongMakeTranscoderFasterStill,
       },
       {
         title: 'Do not write down what is said',
         told: 'ms of work, and got',
-        edits: [{ file: 'subtitles.ts', find: 'await work(15)', put: '' }],
+        edits: wrongDoNotWriteDown,
       },
       {
         title: 'Acknowledge at once, and work afterwards',
         told: 'never came out',
-        edits: [
-          {
-            file: 'subtitles.ts',
-            find: subtitling,
-            put: "subscribe('film.cut', (film: Film) => {\n  subtitle(film)\n})\n\nasync function subtitle({ film, sound }: Film) {\n",
-          },
-          {
-            file: 'subtitles.ts',
-            find: "  metric.count('done')\n})\n",
-            put: "  metric.count('done')\n}\n",
-          },
-        ],
+        edits: wrongAcknowledgeAtOnceAndWorkAfterwards,
       },
     ],
   }),
@@ -150,46 +127,17 @@ export default [
         }
       )
     }),
-    solution: [
-      { file: 'compliance.ts', find: 'metric, subscribe', put: 'metric, publish, subscribe' },
-      {
-        file: 'compliance.ts',
-        find: "  await enqueue('parts', part)",
-        put: "  if (!isStolen) await publish('film.cleared', { film })\n  await enqueue('parts', part)",
-      },
-      { file: 'transcode.ts', find: "subscribe('film.cut'", put: "subscribe('film.cleared'" },
-      {
-        file: 'publisher.ts',
-        find: "  if (!wanted.every((name) => parts.has(name))) return\n  const isStolen = parts.get('compliance')?.isStolen\n",
-        put: "  const isStolen = parts.get('compliance')?.isStolen\n  const isReady = (name: string) => parts.has(name) || (isStolen && name === 'files')\n  if (!wanted.every(isReady)) return\n",
-      },
-    ],
+    solution: noWorkForStolenFilmsSolution,
     wrong: [
       {
         title: 'Let compliance clear them all',
         told: 'is stolen, and transcoded',
-        edits: [
-          { file: 'compliance.ts', find: 'metric, subscribe', put: 'metric, publish, subscribe' },
-          {
-            file: 'compliance.ts',
-            find: "  await enqueue('parts', part)",
-            put: "  await publish('film.cleared', { film, isStolen })\n  await enqueue('parts', part)",
-          },
-          { file: 'transcode.ts', find: "subscribe('film.cut'", put: "subscribe('film.cleared'" },
-        ],
+        edits: wrongLetComplianceClearThemAll,
       },
       {
         title: 'Leave the joiner as it is',
         told: '10 films are not ready',
-        edits: [
-          { file: 'compliance.ts', find: 'metric, subscribe', put: 'metric, publish, subscribe' },
-          {
-            file: 'compliance.ts',
-            find: "  await enqueue('parts', part)",
-            put: "  if (!isStolen) await publish('film.cleared', { film })\n  await enqueue('parts', part)",
-          },
-          { file: 'transcode.ts', find: "subscribe('film.cut'", put: "subscribe('film.cleared'" },
-        ],
+        edits: wrongLeaveJoinerAsItIs,
       },
     ],
   }),

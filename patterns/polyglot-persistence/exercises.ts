@@ -1,4 +1,14 @@
 import { always, exercise, type Run } from 'orrery'
+import neighboursSolution from './exercises/neighbours/solution.patch'
+import wrongBiggerIndex from './exercises/neighbours/wrong-bigger-index.patch'
+import wrongFewerJoins from './exercises/neighbours/wrong-fewer-joins.patch'
+import notInCirclesSolution from './exercises/not-in-circles/solution.patch'
+import wrongAnotherIndex from './exercises/not-in-circles/wrong-another-index.patch'
+import wrongGoTwoStepsOnly from './exercises/not-in-circles/wrong-go-two-steps-only.patch'
+import twoQuestionsSolution from './exercises/two-questions/solution.patch'
+import wrongColumnBesideDocument from './exercises/two-questions/wrong-column-beside-document.patch'
+import wrongCopyThatNoNewPriceReaches from './exercises/two-questions/wrong-copy-that-no-new-price-reaches.patch'
+import wrongIndexOnPriceInDocument from './exercises/two-questions/wrong-index-on-price-in-document.patch'
 
 /** Pages of 8 kB that the first question of a kind touched. */
 function touched(run: Run, method: string): number {
@@ -24,23 +34,6 @@ const torn = (run: Run) => {
   return found && { event: found.event, because: 'a product page lacks pictures or attributes' }
 }
 
-const average = "avg((page ->> 'price')::integer)::float8 as average from pages"
-const reprice = `async ({ product, price }: Asked & { price: number }) => {
-  await db.query(
-    "update pages set page = page || jsonb_build_object('price', $2::integer) where product = $1",
-    [product, price],
-  )
-})
-`
-const pricesApart = [
-  {
-    file: 'catalogue.ts',
-    find: '  analyze;\n',
-    put: "  create table prices as\n    select product, (page ->> 'price')::integer as price from pages;\n  analyze;\n",
-  },
-  { file: 'catalogue.ts', find: average, put: 'avg(price)::float8 as average from prices' },
-]
-
 export default [
   exercise({
     id: 'not-in-circles',
@@ -57,23 +50,17 @@ export default [
       const pages = touched(run, 'near')
       return pages > 800 ? { because: `${pages} pages are touched` } : undefined
     }),
-    solution: [{ file: 'friends.ts', find: 'union all', put: 'union' }],
+    solution: notInCirclesSolution,
     wrong: [
       {
         title: 'Go two steps only',
         told: 'people are found',
-        edits: [{ file: 'friends.ts', find: 'steps < 3', put: 'steps < 2' }],
+        edits: wrongGoTwoStepsOnly,
       },
       {
         title: 'Another index',
         told: 'pages are touched',
-        edits: [
-          {
-            file: 'friends.ts',
-            find: '  analyze;\n',
-            put: '  create index friends_back on friends (whom);\n  analyze;\n',
-          },
-        ],
+        edits: wrongAnotherIndex,
       },
     ],
   }),
@@ -103,51 +90,22 @@ export default [
       'both are cheap',
       (run) => torn(run) ?? touches(run, 'page', 5) ?? touches(run, 'average', 10),
     ),
-    solution: [
-      ...pricesApart,
-      {
-        file: 'catalogue.ts',
-        find: reprice,
-        put: `({ product, price }: Asked & { price: number }) =>
-  db.transaction(async (tx) => {
-    await tx.query('update prices set price = $2 where product = $1', [product, price])
-    await tx.query(
-      "update pages set page = page || jsonb_build_object('price', $2::integer) where product = $1",
-      [product, price],
-    )
-  }),
-)
-`,
-      },
-    ],
+    solution: twoQuestionsSolution,
     wrong: [
       {
         title: 'A column beside the document',
         told: 'touches',
-        edits: [
-          {
-            file: 'catalogue.ts',
-            find: '  analyze;\n',
-            put: "  alter table pages add price integer;\n  update pages set price = (page ->> 'price')::integer;\n  analyze;\n",
-          },
-          {
-            file: 'catalogue.ts',
-            find: average,
-            put: 'avg(price)::float8 as average from pages',
-          },
-        ],
+        edits: wrongColumnBesideDocument,
       },
-      { title: 'A copy that no new price reaches', told: 'and the average by', edits: pricesApart },
+      {
+        title: 'A copy that no new price reaches',
+        told: 'and the average by',
+        edits: wrongCopyThatNoNewPriceReaches,
+      },
       {
         title: 'An index on the price in the document',
         told: 'touches',
-        edits: [
-          {
-            file: 'catalogue.ts',
-            find: '  analyze;\n',
-            put: "  create index by_price on pages (((page ->> 'price')::integer));\n  analyze;\n",
-          },
-        ],
+        edits: wrongIndexOnPriceInDocument,
       },
     ],
   }),
@@ -166,35 +124,17 @@ export default [
       'a product page touches 14 pages at most, and is whole',
       (run) => torn(run) ?? touches(run, 'page', 14),
     ),
-    solution: [
-      {
-        file: 'catalogue.ts',
-        find: '  analyze;\n',
-        put: '  cluster pictures using pictures_of;\n  cluster attributes using attributes_of;\n  analyze;\n',
-      },
-    ],
+    solution: neighboursSolution,
     wrong: [
       {
         title: 'A bigger index',
         told: 'touches',
-        edits: [
-          {
-            file: 'catalogue.ts',
-            find: 'on attributes (product)',
-            put: 'on attributes (product, name)',
-          },
-        ],
+        edits: wrongBiggerIndex,
       },
       {
         title: 'Fewer joins',
         told: 'lacks pictures',
-        edits: [
-          {
-            file: 'catalogue.ts',
-            find: "       'pictures', (select jsonb_agg(file) from pictures where product = id),\n",
-            put: '',
-          },
-        ],
+        edits: wrongFewerJoins,
       },
     ],
   }),

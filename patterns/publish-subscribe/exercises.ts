@@ -1,4 +1,13 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import catchUpSolution from './exercises/catch-up/solution.patch'
+import wrongDoNotWaitUntilMail from './exercises/catch-up/wrong-do-not-wait-until-mail.patch'
+import wrongTenMailsAtOnce from './exercises/catch-up/wrong-ten-mails-at-once.patch'
+import oneQueueSolution from './exercises/one-queue/solution.patch'
+import wrongNameGroupInOneOfThem from './exercises/one-queue/wrong-name-group-in-one-of-them.patch'
+import wrongNotificationTakesFromItToo from './exercises/one-queue/wrong-notification-takes-from-it-too.patch'
+import pointsSolution from './exercises/points/solution.patch'
+import wrongLetOrderBringItsPoints from './exercises/points/wrong-let-order-bring-its-points.patch'
+import wrongTenthOfAllAmountsTogether from './exercises/points/wrong-tenth-of-all-amounts-together.patch'
 
 /** Ms from notification's return until the last mail that was due by then has gone out. */
 function catchUpMs(run: Run) {
@@ -49,47 +58,17 @@ export default [
         return [{ event: last?.event, because: `${who} has ${has} points, and ${points} are due` }]
       })
     }),
-    solution: [
-      {
-        file: 'loyalty.ts',
-        find: 'state.orders = 0\n',
-        put: 'state.orders = 0\nstate.points = 0\n',
-      },
-      { file: 'loyalty.ts', find: 'async ({ customer }', put: 'async ({ customer, amount }' },
-      {
-        file: 'loyalty.ts',
-        find: '  state.orders += 1\n',
-        put: '  state.orders += 1\n  state.points += Math.floor(amount / 10)\n',
-      },
-    ],
+    solution: pointsSolution,
     wrong: [
       {
         title: 'Let the order bring its points',
         told: 'the order team had to add “points”',
-        edits: [
-          {
-            file: 'order.ts',
-            find: '{ id, customer, amount }, { id }',
-            put: '{ id, customer, amount, points: Math.floor(amount / 10) }, { id }',
-          },
-        ],
+        edits: wrongLetOrderBringItsPoints,
       },
       {
         title: 'A tenth of all amounts together',
         told: 'are due',
-        edits: [
-          {
-            file: 'loyalty.ts',
-            find: 'state.orders = 0\n',
-            put: 'state.orders = 0\nlet total = 0\n',
-          },
-          { file: 'loyalty.ts', find: 'async ({ customer }', put: 'async ({ customer, amount }' },
-          {
-            file: 'loyalty.ts',
-            find: '  state.orders += 1\n',
-            put: '  state.orders += 1\n  total += amount\n  state.points = Math.floor(total / 10)\n',
-          },
-        ],
+        edits: wrongTenthOfAllAmountsTogether,
       },
     ],
   }),
@@ -111,40 +90,17 @@ export default [
         ? undefined
         : { because: `notification worked ${tookMs} ms on what had waited` }
     }),
-    solution: [
-      {
-        file: 'notification.ts',
-        find: '  const server = await connect()\n',
-        put: '',
-      },
-      {
-        file: 'notification.ts',
-        find: '// [4]',
-        put: 'const server = await connect()\n\n// [4]',
-      },
-    ],
+    solution: catchUpSolution,
     wrong: [
       {
         title: 'Ten mails at once',
         told: 'on what had waited',
-        edits: [
-          {
-            file: 'notification.ts',
-            find: "subscribe('OrderPlaced', async",
-            put: "subscribe('OrderPlaced', { concurrency: 10 }, async",
-          },
-        ],
+        edits: wrongTenMailsAtOnce,
       },
       {
         title: 'Do not wait until a mail is out',
         told: 'on what had waited',
-        edits: [
-          {
-            file: 'notification.ts',
-            find: '  await server.send(',
-            put: '  void server.send(',
-          },
-        ],
+        edits: wrongDoNotWaitUntilMail,
       },
     ],
   }),
@@ -166,31 +122,17 @@ export default [
         return [{ event, because: `${id} came to ${where} of the two` }]
       }),
     ),
-    solution: ['fulfilment.ts', 'billing.ts'].map((file) => ({
-      file,
-      find: "subscribe('OrderPlaced', async",
-      put: "subscribe('OrderPlaced', { group: 'office' }, async",
-    })),
+    solution: oneQueueSolution,
     wrong: [
       {
         title: 'Name the group in one of them',
         told: 'came to both',
-        edits: [
-          {
-            file: 'billing.ts',
-            find: "subscribe('OrderPlaced', async",
-            put: "subscribe('OrderPlaced', { group: 'office' }, async",
-          },
-        ],
+        edits: wrongNameGroupInOneOfThem,
       },
       {
         title: 'Notification takes from it too',
         told: 'came to neither',
-        edits: ['fulfilment.ts', 'billing.ts', 'notification.ts'].map((file) => ({
-          file,
-          find: "subscribe('OrderPlaced', async",
-          put: "subscribe('OrderPlaced', { group: 'office' }, async",
-        })),
+        edits: wrongNotificationTakesFromItToo,
       },
     ],
   }),

@@ -1,4 +1,13 @@
 import { always, type CallView, eventually, exercise, type Run } from 'orrery'
+import holdThemSolution from './exercises/hold-them/solution.patch'
+import wrongHoldAllOfThemHowever from './exercises/hold-them/wrong-hold-all-of-them-however.patch'
+import wrongWaitAndThenLetItThrough from './exercises/hold-them/wrong-wait-and-then-let-it-through.patch'
+import oneCountSolution from './exercises/one-count/solution.patch'
+import wrongAskWhetherThereIsToken from './exercises/one-count/wrong-ask-whether-there-is-token.patch'
+import wrongHalfLimitForEachGateway from './exercises/one-count/wrong-half-limit-for-each-gateway.patch'
+import ordersFirstSolution from './exercises/orders-first/solution.patch'
+import wrongLetInEveryOrderHowever from './exercises/orders-first/wrong-let-in-every-order-however.patch'
+import wrongServeOrdersOnly from './exercises/orders-first/wrong-serve-orders-only.patch'
 
 /** Calls that came through to the API, by user. */
 function passed(run: Run): Map<string, CallView[]> {
@@ -11,49 +20,6 @@ function passed(run: Run): Map<string, CallView[]> {
   }
   return found
 }
-
-const passWait = {
-  file: 'gateway.ts',
-  find: '  if (retryAfterMs > 0) throw new TooManyRequests(retryAfterMs)\n',
-  put: '  if (retryAfterMs > 1_000) throw new TooManyRequests(retryAfterMs)\n  await sleep(retryAfterMs)\n',
-}
-const withSleep = [
-  { file: 'gateway.ts', find: 'knob, state }', put: 'knob, sleep, state }' },
-  { file: 'gateway.ts', find: '(request: Request) => {\n', put: 'async (request: Request) => {\n' },
-]
-/** Takes a token that is not there yet, if it will be within `most`. */
-const onCredit = (most: string) => ({
-  file: 'gateway.ts',
-  find: '  if (now < 1) return (1 - now) / tokensPerMs\n  buckets.set(user, { tokens: now - 1, atMs: nowMs })\n  watch(user, burst - Math.floor(now - 1), burst)\n  return 0\n',
-  put: `  const waitMs = Math.max(0, (1 - now) / tokensPerMs)\n${most}  buckets.set(user, { tokens: now - 1, atMs: nowMs })\n  return waitMs\n`,
-})
-
-const imports = {
-  file: 'gateway.ts',
-  find: 'call, handle, knob, state }',
-  put: 'call, handle, instances, knob, state }',
-}
-const home =
-  "/** Where a user is counted, whichever gateway was asked. */\nfunction homeOf(user: string) {\n  const gateways = instances('gateway')\n  let sum = 0\n  for (const letter of user) sum += letter.charCodeAt(0)\n  return gateways[sum % gateways.length] ?? 'gateway'\n}\n\n"
-const countAtHome = (handlers: string, ask: string) => [
-  imports,
-  {
-    file: 'gateway.ts',
-    find: "// [3] At the door, before the call has cost anybody anything.\nhandle('get', (request: Request) => {\n",
-    put: `${home}${handlers}// [3] At the door, before the call has cost anybody anything.\nhandle('get', async (request: Request) => {\n`,
-  },
-  {
-    file: 'gateway.ts',
-    find: "  const waitMs = knob<string>('algorithm') === 'log' ? logWaitMs : bucketWaitMs\n  const retryAfterMs = waitMs(request.user, performance.now())\n",
-    put: ask,
-  },
-]
-
-const most = (orders: string, rest: string) => ({
-  file: 'api.ts',
-  find: "  if (inside >= knob('inside')) throw",
-  put: `  const most = page === '/order' ? ${orders} : ${rest}\n  if (inside >= most) throw`,
-})
 
 const leastOrdersPercent = 99
 const leastPerSecond = 95
@@ -104,17 +70,17 @@ export default [
       }
       return undefined
     }),
-    solution: [...withSleep, passWait, onCredit('  if (waitMs > 1_000) return waitMs\n')],
+    solution: holdThemSolution,
     wrong: [
       {
         title: 'Wait, and then let it through',
         told: 'calls through within',
-        edits: [...withSleep, passWait],
+        edits: wrongWaitAndThenLetItThrough,
       },
       {
         title: 'Hold all of them, however long it takes',
         told: 'was held for',
-        edits: [...withSleep, { ...passWait, put: '  await sleep(retryAfterMs)\n' }, onCredit('')],
+        edits: wrongHoldAllOfThemHowever,
       },
     ],
   }),
@@ -151,28 +117,17 @@ export default [
         }
       )
     }),
-    solution: countAtHome(
-      "handle('take', (user: string) => {\n  const waitMs = knob<string>('algorithm') === 'log' ? logWaitMs : bucketWaitMs\n  return waitMs(user, performance.now())\n})\n\n",
-      "  const retryAfterMs = await call(homeOf(request.user), 'take', request.user)\n",
-    ),
+    solution: oneCountSolution,
     wrong: [
       {
         title: 'Half the limit for each gateway',
         told: 'the app was turned away',
-        edits: [
-          { file: 'gateway.ts', find: "knob('limit')", put: "knob('limit') / 2" },
-          { file: 'gateway.ts', find: "knob('burst')", put: "Math.floor(knob('burst') / 2)" },
-        ],
+        edits: wrongHalfLimitForEachGateway,
       },
       {
         title: 'Ask whether there is a token, then take it',
         told: 'with nothing left in its bucket',
-        edits: [
-          ...countAtHome(
-            "handle('look', (user: string) => {\n  const before = buckets.get(user)\n  const waitMs = bucketWaitMs(user, performance.now())\n  if (before) buckets.set(user, before)\n  else buckets.delete(user)\n  return waitMs\n})\nhandle('take', (user: string) => bucketWaitMs(user, performance.now()))\n\n",
-            "  const home = homeOf(request.user)\n  const retryAfterMs = await call(home, 'look', request.user)\n  if (retryAfterMs === 0) await call(home, 'take', request.user)\n",
-          ),
-        ],
+        edits: wrongAskWhetherThereIsToken,
       },
     ],
   }),
@@ -206,17 +161,17 @@ export default [
         ? { because: `only ${rate} calls a second were served` }
         : undefined
     }),
-    solution: [most("knob('inside')", "knob('inside') / 2")],
+    solution: ordersFirstSolution,
     wrong: [
       {
         title: 'Serve orders only',
         told: 'calls a second were served',
-        edits: [most("knob('inside')", '0')],
+        edits: wrongServeOrdersOnly,
       },
       {
         title: 'Let in every order, however many are there',
         told: 'ms at the API',
-        edits: [most('1_000', "knob('inside')")],
+        edits: wrongLetInEveryOrderHowever,
       },
     ],
   }),

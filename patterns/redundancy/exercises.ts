@@ -1,15 +1,18 @@
 import { always, crash, exercise, pause, type Run } from 'orrery'
+import fenceSolution from './exercises/fence/solution.patch'
+import wrongFourTimesAsManySigns from './exercises/fence/wrong-four-times-as-many-signs.patch'
+import wrongRefuseSeatThatIsTaken from './exercises/fence/wrong-refuse-seat-that-is-taken.patch'
+import holdTheLineSolution from './exercises/hold-the-line/solution.patch'
+import wrongAskAgainWhateverError from './exercises/hold-the-line/wrong-ask-again-whatever-error.patch'
+import wrongWaitLongerForAnswer from './exercises/hold-the-line/wrong-wait-longer-for-answer.patch'
+import patienceSolution from './exercises/patience/solution.patch'
+import wrongBeatHundredTimesSecond from './exercises/patience/wrong-beat-hundred-times-second.patch'
+import wrongForgiveFewer from './exercises/patience/wrong-forgive-fewer.patch'
 
 const written = (run: Run) =>
   [...run.calls('ledger', 'write')]
     .filter(({ startedMs }) => startedMs !== undefined)
     .sort((a, b) => a.startedMs! - b.startedMs!)
-
-const signature = '({ seat, buyer }: Sale) => {\n'
-const alarm = "knob('beatMs') * knob('misses')"
-const beats = "every(knob('beatMs')"
-const giveUp = '      if (!isRefusedByLedger(error)) throw error\n'
-const withSleep = { file: 'door.ts', find: 'handle, metric }', put: 'handle, metric, sleep }' }
 
 const mostFindingMs = 310
 const mostSigns = 60
@@ -54,32 +57,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'ledger.ts',
-        find: signature,
-        put: "({ seat, buyer, term: under }: Sale) => {\n  if (under < term) throw Object.assign(new Error('its term is over'), { name: 'OldTerm' })\n",
-      },
-    ],
+    solution: fenceSolution,
     wrong: [
       {
         title: 'Refuse a seat that is taken',
         told: 'seat',
-        edits: [
-          {
-            file: 'ledger.ts',
-            find: signature,
-            put: `${signature}  if (seats.has(seat)) throw new Error('taken')\n`,
-          },
-        ],
+        edits: wrongRefuseSeatThatIsTaken,
       },
       {
         title: 'Four times as many signs of life',
         told: 'whose term was over',
-        edits: [
-          { file: 'node.ts', find: alarm, put: `(${alarm}) / 4` },
-          { file: 'node.ts', find: beats, put: "every(knob('beatMs') / 4" },
-        ],
+        edits: wrongFourTimesAsManySigns,
       },
     ],
   }),
@@ -106,23 +94,17 @@ export default [
       if (signs > mostSigns) return { because: `${signs} signs of life were sent in a second` }
       return undefined
     }),
-    solution: [
-      { file: 'node.ts', find: alarm, put: '50 * 6' },
-      { file: 'node.ts', find: beats, put: 'every(50' },
-    ],
+    solution: patienceSolution,
     wrong: [
       {
         title: 'Forgive fewer',
         told: 'was taken for a death',
-        edits: [{ file: 'node.ts', find: alarm, put: "knob('beatMs') * 3" }],
+        edits: wrongForgiveFewer,
       },
       {
         title: 'Beat a hundred times a second',
         told: 'signs of life were sent',
-        edits: [
-          { file: 'node.ts', find: alarm, put: '10 * 29' },
-          { file: 'node.ts', find: beats, put: 'every(10' },
-        ],
+        edits: wrongBeatHundredTimesSecond,
       },
     ],
   }),
@@ -152,24 +134,17 @@ export default [
       })
       return home && { event: home.event, because: `${home.payload.buyer} was sent home` }
     }),
-    solution: [
-      withSleep,
-      {
-        file: 'door.ts',
-        find: giveUp,
-        put: `      if (error instanceof CallError && error.code === 'refused') await sleep(50)\n      else if (!isRefusedByLedger(error)) throw error\n`,
-      },
-    ],
+    solution: holdTheLineSolution,
     wrong: [
       {
         title: 'Ask again whatever the error',
         told: 'has two seats',
-        edits: [withSleep, { file: 'door.ts', find: giveUp, put: '      await sleep(50)\n' }],
+        edits: wrongAskAgainWhateverError,
       },
       {
         title: 'Wait longer for an answer',
         told: 'was sent home',
-        edits: [{ file: 'door.ts', find: 'timeoutMs: 3_000', put: 'timeoutMs: 10_000' }],
+        edits: wrongWaitLongerForAnswer,
       },
     ],
   }),

@@ -1,4 +1,18 @@
 import { always, crash, exercise, partition, type Run } from 'orrery'
+import outliveTheLeaderSolution from './exercises/outlive-the-leader/solution.patch'
+import wrongConfirmWhenCopiesShouldHaveArrived from './exercises/outlive-the-leader/wrong-confirm-when-copies-should-have-arrived.patch'
+import outliveTheLeaderWrongSendCopiesAtOnce from './exercises/outlive-the-leader/wrong-send-copies-at-once.patch'
+import wrongWaitForBoth from './exercises/outlive-the-leader/wrong-wait-for-both.patch'
+import wrongWaitForFirstFollower from './exercises/outlive-the-leader/wrong-wait-for-first-follower.patch'
+import ownWritesSolution from './exercises/own-writes/solution.patch'
+import wrongLookAgainUntilItIsThere from './exercises/own-writes/wrong-look-again-until-it-is-there.patch'
+import wrongReadFromLeader from './exercises/own-writes/wrong-read-from-leader.patch'
+import wrongSayThatItIsThere from './exercises/own-writes/wrong-say-that-it-is-there.patch'
+import wrongSendCopiesAtOnce from './exercises/own-writes/wrong-send-copies-at-once.patch'
+import wrongWaitUntilCopyShouldBeThere from './exercises/own-writes/wrong-wait-until-copy-should-be-there.patch'
+import twoNumbersSolution from './exercises/two-numbers/solution.patch'
+import wrongWriteToAllReadFromOne from './exercises/two-numbers/wrong-write-to-all-read-from-one.patch'
+import wrongWriteToOneReadFromTwo from './exercises/two-numbers/wrong-write-to-one-read-from-two.patch'
 
 /** The first customer who looks and does not find the order, or is only told so. */
 const blind = (run: Run) => {
@@ -53,61 +67,32 @@ export default [
         ? { because: 'the leader answered every list, and the followers none' }
         : undefined
     }),
-    solution: [
-      {
-        file: 'shop.ts',
-        find: "handle('list', ({ id }: { id: string }) =>\n  call(random.pick(followers), 'read', { id }, { timeoutMs: 300 }),\n)\n",
-        put: "handle('list', async (wanted: { id: string; position: number }) => {\n  const seen = await call(random.pick(followers), 'read', wanted, { timeoutMs: 300 })\n  return seen ?? call(leader, 'read', wanted, { timeoutMs: 300 })\n})\n",
-      },
-    ],
+    solution: ownWritesSolution,
     wrong: [
       {
         title: 'Wait until the copy should be there',
         told: 'half of the lists took more than',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: "handle('list', ({ id }: { id: string }) =>\n  call(",
-            put: "handle('list', async ({ id }: { id: string }) =>\n  new Promise((done) => setTimeout(done, 100)).then(() => call(",
-          },
-          {
-            file: 'shop.ts',
-            find: "'read', { id }, { timeoutMs: 300 }),\n",
-            put: "'read', { id }, { timeoutMs: 300 })),\n",
-          },
-        ],
+        edits: wrongWaitUntilCopyShouldBeThere,
       },
       {
         title: 'Look again until it is there',
         told: 'is not in the list',
-        edits: [
-          {
-            file: 'customer.ts',
-            find: "  const seen = await call<boolean>('shop', 'list', { id, position })\n",
-            put: "  let seen = false\n  while (!seen) seen = await call<boolean>('shop', 'list', { id, position })\n",
-          },
-        ],
+        edits: wrongLookAgainUntilItIsThere,
       },
       {
         title: 'Send the copies at once',
         told: 'is not in the list',
-        edits: [{ file: 'store.ts', find: "  await sleep(knob('lagMs'))\n", put: '' }],
+        edits: wrongSendCopiesAtOnce,
       },
       {
         title: 'Say that it is there',
         told: 'no store has said so',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: "handle('list', ({ id }: { id: string }) =>\n  call(random.pick(followers), 'read', { id }, { timeoutMs: 300 }),\n)\n",
-            put: "handle('list', async ({ id }: { id: string }) => {\n  await call(random.pick(followers), 'read', { id }, { timeoutMs: 300 })\n  return true\n})\n",
-          },
-        ],
+        edits: wrongSayThatItIsThere,
       },
       {
         title: 'Read from the leader',
         told: 'and the followers none',
-        edits: [{ file: 'shop.ts', find: 'call(random.pick(followers)', put: 'call(leader' }],
+        edits: wrongReadFromLeader,
       },
     ],
   }),
@@ -163,51 +148,27 @@ export default [
         )
       },
     ),
-    solution: [
-      {
-        file: 'store.ts',
-        find: '  for (const name of followers) void copyLater(name, row)\n',
-        put: '  await Promise.any(followers.map((name) => copy(name, row)))\n',
-      },
-    ],
+    solution: outliveTheLeaderSolution,
     wrong: [
       {
         title: 'Wait for both',
         told: 'though only a follower is dead',
-        edits: [
-          {
-            file: 'store.ts',
-            find: '  for (const name of followers) void copyLater(name, row)\n',
-            put: '  await Promise.all(followers.map((name) => copy(name, row)))\n',
-          },
-        ],
+        edits: wrongWaitForBoth,
       },
       {
         title: 'Send the copies at once, and wait for none',
         told: 'was confirmed and is lost',
-        edits: [{ file: 'store.ts', find: "  await sleep(knob('lagMs'))\n", put: '' }],
+        edits: outliveTheLeaderWrongSendCopiesAtOnce,
       },
       {
         title: 'Wait for the first follower',
         told: 'though only a follower is dead',
-        edits: [
-          {
-            file: 'store.ts',
-            find: '  for (const name of followers) void copyLater(name, row)\n',
-            put: '  await copy(followers[0]!, row)\n  void copyLater(followers[1]!, row)\n',
-          },
-        ],
+        edits: wrongWaitForFirstFollower,
       },
       {
         title: 'Confirm when the copies should have arrived',
         told: 'one order in twenty took more than',
-        edits: [
-          {
-            file: 'store.ts',
-            find: '  for (const name of followers) void copyLater(name, row)\n',
-            put: "  for (const name of followers) void copyLater(name, row)\n  await sleep(knob('lagMs') + 15)\n",
-          },
-        ],
+        edits: wrongConfirmWhenCopiesShouldHaveArrived,
       },
     ],
   }),
@@ -233,26 +194,17 @@ export default [
         }
       )
     }),
-    solution: [
-      { file: 'shop.ts', find: "knob('w')", put: '2' },
-      { file: 'shop.ts', find: "knob('r')", put: '2' },
-    ],
+    solution: twoNumbersSolution,
     wrong: [
       {
         title: 'Write to all, read from one',
         told: 'too few stores answered',
-        edits: [
-          { file: 'shop.ts', find: "knob('w')", put: '3' },
-          { file: 'shop.ts', find: "knob('r')", put: '1' },
-        ],
+        edits: wrongWriteToAllReadFromOne,
       },
       {
         title: 'Write to one, read from two',
         told: 'is not in the list',
-        edits: [
-          { file: 'shop.ts', find: "knob('w')", put: '1' },
-          { file: 'shop.ts', find: "knob('r')", put: '2' },
-        ],
+        edits: wrongWriteToOneReadFromTwo,
       },
     ],
   }),

@@ -1,4 +1,17 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import keepTheLineShortSolution from './exercises/keep-the-line-short/solution.patch'
+import wrongGiveUpAfter140Ms from './exercises/keep-the-line-short/wrong-give-up-after-140-ms.patch'
+import wrongLetNobodyWait from './exercises/keep-the-line-short/wrong-let-nobody-wait.patch'
+import wrongMakePagesCheaper from './exercises/keep-the-line-short/wrong-make-pages-cheaper.patch'
+import objectiveSolution from './exercises/objective/solution.patch'
+import wrongAddUpHistogramUpTo100 from './exercises/objective/wrong-add-up-histogram-up-to-100.patch'
+import wrongPerCentInsteadOfShare from './exercises/objective/wrong-per-cent-instead-of-share.patch'
+import twoAtOnceSolution from './exercises/two-at-once/solution.patch'
+import wrongLetGatewayAskForTwo from './exercises/two-at-once/wrong-let-gateway-ask-for-two.patch'
+import wrongTakeLimitAway from './exercises/two-at-once/wrong-take-limit-away.patch'
+import whereTheWaitIsSolution from './exercises/where-the-wait-is/solution.patch'
+import wrongCountFromArrivalAtGateway from './exercises/where-the-wait-is/wrong-count-from-arrival-at-gateway.patch'
+import wrongStartClockOfQueueInServer from './exercises/where-the-wait-is/wrong-start-clock-of-queue-in-server.patch'
 
 /** Pages that were answered, with their times. */
 const answered = (run: Run) =>
@@ -14,21 +27,6 @@ function p95Ms(run: Run) {
 }
 const lostPercent = (run: Run) =>
   Math.round(100 - (100 * answered(run).length) / run.calls('gateway', 'get').length)
-
-/** The gateway refuses a request while it has so many in hand. */
-const admit = (count: number) => [
-  { file: 'gateway.ts', find: '// [1] The clock', put: 'let inHand = 0\n\n// [1] The clock' },
-  {
-    file: 'gateway.ts',
-    find: '  const arrivedMs =',
-    put: `  if (inHand >= ${count}) throw new Error('too busy, please come back')\n  inHand += 1\n  const arrivedMs =`,
-  },
-  {
-    file: 'gateway.ts',
-    find: '  record(responseMs)\n',
-    put: '  inHand -= 1\n  record(responseMs)\n',
-  },
-]
 
 export default [
   exercise({
@@ -59,80 +57,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'gateway.ts',
-        find: "const { body, processingMs } = await call('server', 'render', page)",
-        put: "const sentMs = performance.now()\n  const { body, processingMs, queueMs } = await call('server', 'render', { ...page, sentMs })",
-      },
-      {
-        file: 'gateway.ts',
-        find: 'return { body, responseMs,',
-        put: 'const networkMs = responseMs - processingMs - queueMs\n  return { body, networkMs, queueMs, responseMs,',
-      },
-      {
-        file: 'server.ts',
-        find: 'async ({ path }: { path: string }) => {',
-        put: 'async ({ path, sentMs }: { path: string; sentMs: number }) => {',
-      },
-      {
-        file: 'server.ts',
-        find: ', processingMs }\n',
-        put: ', processingMs, queueMs: begunMs - sentMs }\n',
-      },
-    ],
+    solution: whereTheWaitIsSolution,
     wrong: [
       {
         title: 'Start the clock of the queue in the server',
         told: 'are told of it',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: 'const { body, processingMs } =',
-            put: 'const { body, processingMs, queueMs } =',
-          },
-          {
-            file: 'gateway.ts',
-            find: 'return { body, responseMs,',
-            put: 'const networkMs = responseMs - processingMs - queueMs\n  return { body, networkMs, queueMs, responseMs,',
-          },
-          {
-            file: 'server.ts',
-            find: '    const begunMs = performance.now()\n',
-            put: '    const arrivedMs = performance.now()\n    const begunMs = performance.now()\n',
-          },
-          {
-            file: 'server.ts',
-            find: ', processingMs }\n',
-            put: ', processingMs, queueMs: begunMs - arrivedMs }\n',
-          },
-        ],
+        edits: wrongStartClockOfQueueInServer,
       },
       {
         title: 'Count from the arrival at the gateway',
         told: 'are told of it',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: "const { body, processingMs } = await call('server', 'render', page)",
-            put: "const { body, processingMs, queueMs } = await call('server', 'render', {\n    ...page,\n    sentMs: arrivedMs,\n  })",
-          },
-          {
-            file: 'gateway.ts',
-            find: 'return { body, responseMs,',
-            put: 'const networkMs = responseMs - processingMs - queueMs\n  return { body, networkMs, queueMs, responseMs,',
-          },
-          {
-            file: 'server.ts',
-            find: 'async ({ path }: { path: string }) => {',
-            put: 'async ({ path, sentMs }: { path: string; sentMs: number }) => {',
-          },
-          {
-            file: 'server.ts',
-            find: ', processingMs }\n',
-            put: ', processingMs, queueMs: begunMs - sentMs }\n',
-          },
-        ],
+        edits: wrongCountFromArrivalAtGateway,
       },
     ],
   }),
@@ -160,35 +95,17 @@ export default [
       const inWords = `${(100 * share).toFixed(1)} % were, and ${(100 * told).toFixed(1)} % are reported`
       return { event, because: inWords }
     }),
-    solution: [
-      {
-        file: 'gateway.ts',
-        find: '    max: percentile(sorted, 100),\n',
-        put: '    max: percentile(sorted, 100),\n    within100: sorted.filter((ms) => ms <= 100).length / Math.max(1, sorted.length),\n',
-      },
-    ],
+    solution: objectiveSolution,
     wrong: [
       {
         title: 'Add up the histogram up to 100',
         told: '% are reported',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: '    max: percentile(sorted, 100),\n',
-            put: '    max: percentile(sorted, 100),\n    within100:\n      [...histogram].reduce((sum, [from, count]) => (from <= 100 ? sum + count : sum), 0) /\n      Math.max(1, sorted.length),\n',
-          },
-        ],
+        edits: wrongAddUpHistogramUpTo100,
       },
       {
         title: 'Per cent instead of a share',
         told: 'a share is 1 at most',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: '    max: percentile(sorted, 100),\n',
-            put: '    max: percentile(sorted, 100),\n    within100: (100 * sorted.filter((ms) => ms <= 100).length) / Math.max(1, sorted.length),\n',
-          },
-        ],
+        edits: wrongPerCentInsteadOfShare,
       },
     ],
   }),
@@ -214,23 +131,17 @@ export default [
       const because = count < 2 ? 'no two pages were begun at once' : `it began ${count} at once`
       return { event, because }
     }),
-    solution: [{ file: 'server.ts', find: '{ concurrency: 1 }', put: '{ concurrency: 2 }' }],
+    solution: twoAtOnceSolution,
     wrong: [
       {
         title: 'Take the limit away',
         told: 'it began',
-        edits: [{ file: 'server.ts', find: '  { concurrency: 1 },\n', put: '' }],
+        edits: wrongTakeLimitAway,
       },
       {
         title: 'Let the gateway ask for two at once',
         told: 'no two pages were begun at once',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: 'waitingMs: responseMs - processingMs }\n})',
-            put: 'waitingMs: responseMs - processingMs }\n}, { concurrency: 2 })',
-          },
-        ],
+        edits: wrongLetGatewayAskForTwo,
       },
     ],
   }),
@@ -262,24 +173,18 @@ export default [
       const isWorked = count >= answered(run).length && mean > 0.8 * run.knobs.serviceMs
       return isWorked ? undefined : { because: 'pages were served without their work' }
     }),
-    solution: admit(8),
+    solution: keepTheLineShortSolution,
     wrong: [
-      { title: 'Let nobody wait', told: 'got no page', edits: admit(1) },
+      { title: 'Let nobody wait', told: 'got no page', edits: wrongLetNobodyWait },
       {
         title: 'Give up after 140 ms',
         told: 'got no page',
-        edits: [
-          {
-            file: 'gateway.ts',
-            find: "'render', page)",
-            put: "'render', page, { timeoutMs: 140 })",
-          },
-        ],
+        edits: wrongGiveUpAfter140Ms,
       },
       {
         title: 'Make the pages cheaper',
         told: 'without their work',
-        edits: [{ file: 'server.ts', find: 'work(taskMs())', put: 'work(taskMs() / 2)' }],
+        edits: wrongMakePagesCheaper,
       },
     ],
   }),

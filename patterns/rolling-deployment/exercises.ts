@@ -1,4 +1,14 @@
 import { always, exercise, type Run } from 'orrery'
+import bothSolution from './exercises/both/solution.patch'
+import wrongReplaceAllFiveAtOnce from './exercises/both/wrong-replace-all-five-at-once.patch'
+import wrongWriteBothAndReadNewOne from './exercises/both/wrong-write-both-and-read-new-one.patch'
+import soonerSolution from './exercises/sooner/solution.patch'
+import wrongDontWaitAndSee from './exercises/sooner/wrong-dont-wait-and-see.patch'
+import wrongGoBackWhateverNewOnesSay from './exercises/sooner/wrong-go-back-whatever-new-ones-say.patch'
+import wrongThreeAtOnce from './exercises/sooner/wrong-three-at-once.patch'
+import startFirstSolution from './exercises/start-first/solution.patch'
+import wrongDontWaitUntilOld from './exercises/start-first/wrong-dont-wait-until-old.patch'
+import wrongStartAllNewOnesFirst from './exercises/start-first/wrong-start-all-new-ones-first.patch'
 
 const failed = (run: Run) => run.requests().filter(({ outcome }) => outcome !== 'ok')
 
@@ -31,15 +41,6 @@ function serving(run: Run) {
     return { event, there }
   })
 }
-
-const renames = 'rename column name to full_name'
-const swap = `    await stop(batch)
-    const fresh = await start(batch.length, 'v2')
-`
-const startFirst = `    const fresh = await start(batch.length, 'v2')
-    await stop(batch)
-`
-const few = "old.slice(replaced, replaced + knob('batch'))"
 
 const mostRollOutMs = 5_000
 const mostWaitMs = 300
@@ -76,37 +77,17 @@ export default [
     scenario: 'renamed',
     variant: 'naive',
     check: always('no errors, and no old names', (run) => errors(run) ?? oldName(run)),
-    solution: [
-      { file: 'shop@v2.ts', find: renames, put: 'add column full_name text' },
-      {
-        file: 'shop@v2.ts',
-        find: 'set full_name = $2 where',
-        put: 'set name = $2, full_name = $2 where',
-      },
-      { file: 'shop@v2.ts', find: 'select full_name from', put: 'select name from' },
-      { file: 'shop@v2.ts', find: 'rows[0].full_name', put: 'rows[0].name' },
-    ],
+    solution: bothSolution,
     wrong: [
       {
         title: 'Write both, and read the new one',
         told: 'had been changed',
-        edits: [
-          {
-            file: 'shop@v2.ts',
-            find: renames,
-            put: 'add column full_name text',
-          },
-          {
-            file: 'shop@v2.ts',
-            find: 'set full_name = $2 where',
-            put: 'set name = $2, full_name = $2 where',
-          },
-        ],
+        edits: wrongWriteBothAndReadNewOne,
       },
       {
         title: 'Replace all five at once',
         told: 'requests failed',
-        edits: [{ file: 'deployer.ts', find: few, put: 'old.slice(0, 5)' }],
+        edits: wrongReplaceAllFiveAtOnce,
       },
     ],
   }),
@@ -141,22 +122,22 @@ export default [
       const tookMs = rollOutMs(run)
       return tookMs > mostRollOutMs ? { because: `it took ${tookMs} ms` } : undefined
     }),
-    solution: [{ file: 'deployer.ts', find: few, put: 'old.slice(replaced, replaced + 2)' }],
+    solution: soonerSolution,
     wrong: [
       {
         title: 'Three at once',
         told: 'waited',
-        edits: [{ file: 'deployer.ts', find: few, put: 'old.slice(replaced, replaced + 3)' }],
+        edits: wrongThreeAtOnce,
       },
       {
         title: 'Don’t wait and see',
         told: 'requests failed',
-        edits: [{ file: 'deployer.ts', find: 'sleep(1_000)', put: 'sleep(1)' }],
+        edits: wrongDontWaitAndSee,
       },
       {
         title: 'Go back, whatever the new ones say',
         told: 'version 1 still answers',
-        edits: [{ file: 'deployer.ts', find: 'if (Math.max(...failed) === 0) continue', put: '' }],
+        edits: wrongGoBackWhateverNewOnesSay,
       },
     ],
   }),
@@ -177,20 +158,17 @@ export default [
       if (isUnfinished(run)) return { because: 'version 1 still answers in the end' }
       return errors(run)
     }),
-    solution: [{ file: 'deployer.ts', find: swap, put: startFirst }],
+    solution: startFirstSolution,
     wrong: [
       {
         title: 'Don’t wait until the old one has finished',
         told: 'only',
-        edits: [{ file: 'deployer.ts', find: 'drainMs: 2_000', put: 'drainMs: 0' }],
+        edits: wrongDontWaitUntilOld,
       },
       {
         title: 'Start all new ones first',
         told: 'servers are there',
-        edits: [
-          { file: 'deployer.ts', find: swap, put: startFirst },
-          { file: 'deployer.ts', find: few, put: 'old.slice(0, 5)' },
-        ],
+        edits: wrongStartAllNewOnesFirst,
       },
     ],
   }),

@@ -1,12 +1,14 @@
 import { always, eventually, exercise, type Run } from 'orrery'
-
-const fields = "released: { 2: 'to', 1: 'from', 3: 'cents' }"
-const ask =
-  "const ask = (verb: string, what: Ask) => call('bank', verb, what, { timeoutMs: 100 })\n"
-const repeating = (unless: string) =>
-  `async function ask(verb: string, what: Ask): Promise<unknown> {\n  try {\n    return await call('bank', verb, what, { timeoutMs: 100 })\n  } catch (error) {\n    const isSilence = error instanceof CallError && error.code !== 'failed'\n    if (!isSilence${unless}) throw error\n    return ask(verb, what)\n  }\n}\n`
-const withCallError = { file: 'edge.ts', find: 'import { call,', put: 'import { CallError, call,' }
-const get = "handle('GET', async (what: Ask) => {\n"
+import aNewFieldSolution from './exercises/a-new-field/solution.patch'
+import wrongPutItWhereItReadsWell from './exercises/a-new-field/wrong-put-it-where-it-reads-well.patch'
+import wrongWhoeverSendsNoNote from './exercises/a-new-field/wrong-whoever-sends-no-note.patch'
+import repeatWhatMayBeSolution from './exercises/repeat-what-may-be/solution.patch'
+import wrongRepeatEverythingHttpIsMade from './exercises/repeat-what-may-be/wrong-repeat-everything-http-is-made.patch'
+import wrongRepeatGetAlone from './exercises/repeat-what-may-be/wrong-repeat-get-alone.patch'
+import twoVersionsSolution from './exercises/two-versions/solution.patch'
+import wrongAnswerV1LikeV2 from './exercises/two-versions/wrong-answer-v1-like-v2.patch'
+import wrongAskBankEachTimeAndTranslate from './exercises/two-versions/wrong-ask-bank-each-time-and-translate.patch'
+import wrongKeepOldShapeUnder from './exercises/two-versions/wrong-keep-old-shape-under.patch'
 
 const mostCalls = 9
 const bankCalls = (run: Run) => run.calls('bank', 'GET').length
@@ -56,55 +58,17 @@ export default [
         ? { because: 'the landlord wrote “rent”, and the bank kept nothing of it' }
         : undefined
     }),
-    solution: [
-      {
-        file: 'bank.ts',
-        find: fields,
-        put: "released: { 2: 'to', 1: 'from', 3: 'cents', 4: 'note' }",
-      },
-      {
-        file: 'bank.ts',
-        find: 'const { from, to, cents } =',
-        put: 'const { from, to, cents, note } =',
-      },
-      {
-        file: 'bank.ts',
-        find: '(payer, payee, cents) values ($1, $2, $3)',
-        put: '(payer, payee, cents, note) values ($1, $2, $3, $4)',
-      },
-      {
-        file: 'bank.ts',
-        find: '      to,\n      cents,\n    ])',
-        put: '      to,\n      cents,\n      note ?? null,\n    ])',
-      },
-    ],
+    solution: aNewFieldSolution,
     wrong: [
       {
         title: 'Put it where it reads well',
         told: 'was refused',
-        edits: [
-          {
-            file: 'bank.ts',
-            find: fields,
-            put: "released: { 2: 'to', 1: 'from', 3: 'note', 4: 'cents' }",
-          },
-        ],
+        edits: wrongPutItWhereItReadsWell,
       },
       {
         title: 'Whoever sends no note has to update',
         told: 'a transfer of the shop was refused',
-        edits: [
-          {
-            file: 'bank.ts',
-            find: fields,
-            put: "released: { 2: 'to', 1: 'from', 3: 'cents', 4: 'note' }",
-          },
-          {
-            file: 'bank.ts',
-            find: 'const { from, to, cents } = unpacked(bytes)\n',
-            put: "const { from, to, cents, note } = unpacked(bytes)\n  if (!note) throw new Error('a note is missing')\n",
-          },
-        ],
+        edits: wrongWhoeverSendsNoNote,
       },
     ],
   }),
@@ -132,23 +96,17 @@ export default [
         ? undefined
         : { because: `the browsers added ${posts} customers, and the bank has ${added} new ones` }
     }),
-    solution: [
-      withCallError,
-      { file: 'edge.ts', find: ask, put: repeating(" || verb === 'POST'") },
-    ],
+    solution: repeatWhatMayBeSolution,
     wrong: [
       {
         title: 'Repeat everything: HTTP is made for it',
         told: 'the bank has 3 new ones',
-        edits: [withCallError, { file: 'edge.ts', find: ask, put: repeating('') }],
+        edits: wrongRepeatEverythingHttpIsMade,
       },
       {
         title: 'Repeat GET alone: it is the safe one',
         told: 'a PUT had no answer',
-        edits: [
-          withCallError,
-          { file: 'edge.ts', find: ask, put: repeating(" || verb !== 'GET'") },
-        ],
+        edits: wrongRepeatGetAlone,
       },
     ],
   }),
@@ -169,45 +127,22 @@ export default [
     check: always('old clients read the name, for fewer than ten calls', oldClients, {
       scenarios: ['old-client'],
     }),
-    solution: [
-      {
-        file: 'edge.ts',
-        find: get,
-        put: `handle('GET', async (what: Ask) => {\n  if (!what.uri.startsWith('/v1/')) return read(what)\n  const { firstName, lastName, city } = await read({ uri: what.uri.replace('/v1/', '/v2/') })\n  return { name: [firstName, lastName].join(' '), city, links: { self: what.uri } }\n})\n\nasync function read(what: Ask): Promise<any> {\n`,
-      },
-      {
-        file: 'edge.ts',
-        find: '  return kept.get(what.uri)\n})\n',
-        put: '  return kept.get(what.uri)\n}\n',
-      },
-    ],
+    solution: twoVersionsSolution,
     wrong: [
       {
         title: 'Answer /v1/ like /v2/',
         told: 'and has firstName',
-        edits: [{ file: 'bank.ts', find: " || !uri.startsWith('/v2/')", put: '' }],
+        edits: wrongAnswerV1LikeV2,
       },
       {
         title: 'Keep the old shape under its old address',
         told: 'should say Ada Holm, and says Ada Berg',
-        edits: [
-          {
-            file: 'edge.ts',
-            find: get,
-            put: `${get}  if (what.uri.startsWith('/v1/') && !kept.has(what.uri)) {\n    const { firstName, lastName } = await ask('GET', { uri: what.uri.replace('/v1/', '/v2/') })\n    kept.set(what.uri, { name: [firstName, lastName].join(' ') })\n  }\n`,
-          },
-        ],
+        edits: wrongKeepOldShapeUnder,
       },
       {
         title: 'Ask the bank each time, and translate',
         told: '30 calls reached the bank',
-        edits: [
-          {
-            file: 'edge.ts',
-            find: get,
-            put: `${get}  if (what.uri.startsWith('/v1/')) {\n    const { firstName, lastName } = await ask('GET', { uri: what.uri.replace('/v1/', '/v2/') })\n    return { name: [firstName, lastName].join(' ') }\n  }\n`,
-          },
-        ],
+        edits: wrongAskBankEachTimeAndTranslate,
       },
     ],
   }),

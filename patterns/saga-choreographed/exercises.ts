@@ -1,4 +1,14 @@
 import { always, type CallView, crash, eventually, exercise, type Run, slow } from 'orrery'
+import addAStepSolution from './exercises/add-a-step/solution.patch'
+import wrongForgetWhoHasToHear from './exercises/add-a-step/wrong-forget-who-has-to-hear.patch'
+import wrongLeaveBillingAsItIs from './exercises/add-a-step/wrong-leave-billing-as-it-is.patch'
+import oneSaleForASeatSolution from './exercises/one-sale-for-a-seat/solution.patch'
+import wrongAddIndexAndAnswerAsBefore from './exercises/one-sale-for-a-seat/wrong-add-index-and-answer-as-before.patch'
+import wrongLookFirstThenWrite from './exercises/one-sale-for-a-seat/wrong-look-first-then-write.patch'
+import wrongMakeSeatUnique from './exercises/one-sale-for-a-seat/wrong-make-seat-unique.patch'
+import whoIsStuckSolution from './exercises/who-is-stuck/solution.patch'
+import wrongSetTimerForEachSale from './exercises/who-is-stuck/wrong-set-timer-for-each-sale.patch'
+import wrongTakeWhoeverCameLongAgo from './exercises/who-is-stuck/wrong-take-whoever-came-long-ago.patch'
 
 const sales = (run: Run) => run.requests().filter(({ method }) => method === 'buyTicket')
 
@@ -12,51 +22,6 @@ function endings(run: Run): ReadonlyMap<string, number> {
     ),
   )
 }
-
-const acceptTerms = {
-  file: 'security.ts',
-  find: '// [3] What happened',
-  put: "subscribe('security.validated', async (sale: Sale) => {\n  const topic = sale.customer.endsWith('9') ? 'terms.refused' : 'terms.accepted'\n  await publish(topic, sale)\n})\n\n// [3] What happened",
-}
-const moneyAfterTerms = {
-  file: 'billing.ts',
-  find: "subscribe('security.validated',",
-  put: "subscribe('terms.accepted',",
-}
-const cancelRefused = {
-  file: 'order.ts',
-  find: "subscribe('billing.declined', cancel)\n",
-  put: "subscribe('billing.declined', cancel)\nsubscribe('terms.refused', cancel)\n",
-}
-
-const cameAt = {
-  file: 'order.ts',
-  find: '    announced boolean not null default false\n',
-  put: '    announced boolean not null default false,\n    came_at timestamptz not null default now()\n',
-}
-const lookEvery250 = (pending: string) => ({
-  file: 'order.ts',
-  find: '// [2] Order listens',
-  put: `every(250, async () => {\n  const stuck = await db.query(\n    "select saga from orders where ${pending} and came_at < now() - interval '500 ms'",\n  )\n  for (const { saga } of stuck.rows) log(saga, 'is stuck')\n})\n\n// [2] Order listens`,
-})
-
-const oneSale = (where: string) => ({
-  file: 'order.ts',
-  find: '    announced boolean not null default false\n  );\n',
-  put: `    announced boolean not null default false\n  );\n  create unique index one_sale_for_a_seat on orders (seat)${where};\n`,
-})
-const sayWhetherStored = [
-  {
-    file: 'order.ts',
-    find: "  await db.query(\n    'insert into orders",
-    put: "  const stored = await db.query(\n    'insert into orders",
-  },
-  {
-    file: 'order.ts',
-    find: '  return { accepted: sale.saga }\n',
-    put: '  return { accepted: stored.rowCount === 1 ? sale.saga : null }\n',
-  },
-]
 
 const mostUnnoticedMs = 800
 
@@ -114,17 +79,17 @@ export default [
       }
       return undefined
     }),
-    solution: [acceptTerms, moneyAfterTerms, cancelRefused],
+    solution: addAStepSolution,
     wrong: [
       {
         title: 'Forget who has to hear of a refusal',
         told: 'order has not heard of the refusal',
-        edits: [acceptTerms, moneyAfterTerms],
+        edits: wrongForgetWhoHasToHear,
       },
       {
         title: 'Leave billing as it is',
         told: 'billing did not wait for the terms',
-        edits: [acceptTerms, cancelRefused],
+        edits: wrongLeaveBillingAsItIs,
       },
     ],
   }),
@@ -157,23 +122,17 @@ export default [
         return { event, because: `${saga} waited ${waitedMs} ms, and nobody said so` }
       },
     ),
-    solution: [cameAt, lookEvery250("status = 'pending'")],
+    solution: whoIsStuckSolution,
     wrong: [
       {
         title: 'Set a timer for each sale',
         told: 'and nobody said so',
-        edits: [
-          {
-            file: 'order.ts',
-            find: '  return { accepted: sale.saga }\n',
-            put: "  setTimeout(async () => {\n    const pending = \"select from orders where saga = $1 and status = 'pending'\"\n    if ((await db.query(pending, [sale.saga])).rowCount > 0) log(sale.saga, 'is stuck')\n  }, 500)\n  return { accepted: sale.saga }\n",
-          },
-        ],
+        edits: wrongSetTimerForEachSale,
       },
       {
         title: 'Take whoever came long ago',
         told: 'was called stuck when it had ended',
-        edits: [cameAt, lookEvery250('true')],
+        edits: wrongTakeWhoeverCameLongAgo,
       },
     ],
   }),
@@ -214,28 +173,22 @@ export default [
       }
       return undefined
     }),
-    solution: [oneSale(" where status <> 'cancelled'"), ...sayWhetherStored],
+    solution: oneSaleForASeatSolution,
     wrong: [
       {
         title: 'Make the seat unique',
         told: 'was free again',
-        edits: [oneSale(''), ...sayWhetherStored],
+        edits: wrongMakeSeatUnique,
       },
       {
         title: 'Look first, then write',
         told: 'were both let in for',
-        edits: [
-          {
-            file: 'order.ts',
-            find: "  await db.query(\n    'insert into orders",
-            put: "  const live = \"select from orders where seat = $1 and status <> 'cancelled'\"\n  if ((await db.query(live, [sale.seat])).rowCount > 0) return { accepted: null }\n  await db.query(\n    'insert into orders",
-          },
-        ],
+        edits: wrongLookFirstThenWrite,
       },
       {
         title: 'Add the index, and answer as before',
         told: 'was told yes, and has no order',
-        edits: [oneSale(" where status <> 'cancelled'")],
+        edits: wrongAddIndexAndAnswerAsBefore,
       },
     ],
   }),

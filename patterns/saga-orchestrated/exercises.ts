@@ -1,4 +1,18 @@
 import { always, type CallView, crash, eventually, exercise, type Run } from 'orrery'
+import addAStepSolution from './exercises/add-a-step/solution.patch'
+import wrongAskWhenMoneyIsHeldAlready from './exercises/add-a-step/wrong-ask-when-money-is-held-already.patch'
+import wrongThrowWhereItShouldRefuse from './exercises/add-a-step/wrong-throw-where-it-should-refuse.patch'
+import wrongWriteHandlerAndForgetStep from './exercises/add-a-step/wrong-write-handler-and-forget-step.patch'
+import answerBeforeTheMailSolution from './exercises/answer-before-the-mail/solution.patch'
+import wrongAnswerAndLetSagaRun from './exercises/answer-before-the-mail/wrong-answer-and-let-saga-run.patch'
+import wrongAnswerJustBeforeMail from './exercises/answer-before-the-mail/wrong-answer-just-before-mail.patch'
+import wrongTakeMailOutOfSaga from './exercises/answer-before-the-mail/wrong-take-mail-out-of-saga.patch'
+import chargeAtOnceSolution from './exercises/charge-at-once/solution.patch'
+import wrongForgetWayBack from './exercises/charge-at-once/wrong-forget-way-back.patch'
+import wrongPayBackWheneverAsked from './exercises/charge-at-once/wrong-pay-back-whenever-asked.patch'
+import doNotWaitForEverSolution from './exercises/do-not-wait-for-ever/solution.patch'
+import wrongAnswerAfter50MsWhatever from './exercises/do-not-wait-for-ever/wrong-answer-after-50-ms-whatever.patch'
+import wrongAskLessOften from './exercises/do-not-wait-for-ever/wrong-ask-less-often.patch'
 
 const sales = (run: Run) => run.requests().filter(({ method }) => method === 'buyTicket')
 
@@ -7,56 +21,6 @@ function firstOf(calls: readonly CallView[]): ReadonlyMap<string, CallView> {
   const first = new Map<string, CallView>()
   for (const call of calls) if (!first.has(call.payload.saga)) first.set(call.payload.saga, call)
   return first
-}
-
-const vetting = "  { service: 'security', does: 'vet' },\n"
-const seat = "  { service: 'reservation', does: 'reserve' },\n"
-const terms = "  { service: 'security', does: 'acceptTerms' },\n"
-const termsAfterVetting = { file: 'orchestrator.ts', find: vetting, put: vetting + terms }
-const acceptTerms = {
-  file: 'security.ts',
-  find: "handle('vet',",
-  put: "handle('acceptTerms', ({ customer }: Wish) =>\n  customer.endsWith('9') ? { refused: 'the terms' } : {},\n)\n\nhandle('vet',",
-}
-
-/** Makes `buyTicket` answer when a step is done, while the saga goes on. */
-const answerAfter = (does: string) => [
-  {
-    file: 'orchestrator.ts',
-    find: '// [2] Asks until',
-    put: `const answered = steps.findIndex(({ does }) => does === '${does}') + 1\n\n// [2] Asks until`,
-  },
-  {
-    file: 'orchestrator.ts',
-    find: 'async function run(saga: Saga): Promise<Saga> {\n  let now = saga\n',
-    put: 'async function run(saga: Saga, tell: (now: Saga) => void = () => {}): Promise<Saga> {\n  let now = saga\n',
-  },
-  {
-    file: 'orchestrator.ts',
-    find: '    await db.query(change, [id, step, going, reason])\n',
-    put: "    await db.query(change, [id, step, going, reason])\n    if (step >= answered || going === 'compensated') tell(now)\n",
-  },
-  {
-    file: 'orchestrator.ts',
-    find: '  const { going, reason } = await run(begun.rows[0])\n',
-    put: '  const saga = begun.rows[0]\n  const { step, reason } = await new Promise<Saga>((resolve) => run(saga, resolve))\n',
-  },
-  {
-    file: 'orchestrator.ts',
-    find: "going === 'completed' ? wish.seat",
-    put: 'step >= answered ? wish.seat',
-  },
-]
-
-const takeAtOnce = {
-  file: 'billing.ts',
-  find: "'authorized' : 'declined'",
-  put: "'captured' : 'declined'",
-}
-const captureNothing = {
-  file: 'billing.ts',
-  find: "handle('capture', async ({ saga }: Wish) => {\n  const change = \"update payments set status = 'captured' where saga = $1 and status = 'authorized'\"\n  await db.query(change, [saga])\n  return {}\n})",
-  put: "handle('capture', () => ({}))",
 }
 
 const mostNoMs = 60
@@ -92,29 +56,22 @@ export default [
       }
       return undefined
     }),
-    solution: [termsAfterVetting, acceptTerms],
+    solution: addAStepSolution,
     wrong: [
       {
         title: 'Write the handler, and forget the step',
         told: 'the list of steps does not name `acceptTerms`',
-        edits: [acceptTerms],
+        edits: wrongWriteHandlerAndForgetStep,
       },
       {
         title: 'Throw where it should refuse',
         told: 'so it is asked for ever: return what is refused',
-        edits: [
-          termsAfterVetting,
-          {
-            file: 'security.ts',
-            find: "handle('vet',",
-            put: "handle('acceptTerms', ({ customer }: Wish) => {\n  if (customer.endsWith('9')) throw new Error('the terms')\n  return {}\n})\n\nhandle('vet',",
-          },
-        ],
+        edits: wrongThrowWhereItShouldRefuse,
       },
       {
         title: 'Ask when the money is held already',
         told: 'was held before the terms',
-        edits: [{ file: 'orchestrator.ts', find: seat, put: terms + seat }, acceptTerms],
+        edits: wrongAskWhenMoneyIsHeldAlready,
       },
     ],
   }),
@@ -139,36 +96,22 @@ export default [
       const because = `the seat of ${late.payload.saga} was safe, and its buyer waited for what comes after`
       return { event: late.event, because }
     }),
-    solution: answerAfter('reserve'),
+    solution: answerBeforeTheMailSolution,
     wrong: [
       {
         title: 'Answer, and let the saga run',
         told: 'is theirs, and does not hold it',
-        edits: [
-          {
-            file: 'orchestrator.ts',
-            find: "  const { going, reason } = await run(begun.rows[0])\n  return { seat: going === 'completed' ? wish.seat : null, reason }\n",
-            put: '  run(begun.rows[0])\n  return { seat: wish.seat, reason: null }\n',
-          },
-        ],
+        edits: wrongAnswerAndLetSagaRun,
       },
       {
         title: 'Answer just before the mail',
         told: 'its buyer waited for what comes after',
-        edits: answerAfter('markPurchased'),
+        edits: wrongAnswerJustBeforeMail,
       },
       {
         title: 'Take the mail out of the saga, and send it at the end',
         told: 'nobody wrote to the buyer of',
-        edits: [
-          ...answerAfter('reserve'),
-          { file: 'orchestrator.ts', find: "  { service: 'email', does: 'confirm' },\n", put: '' },
-          {
-            file: 'orchestrator.ts',
-            find: '  metric.count(now.going)\n',
-            put: "  metric.count(now.going)\n  if (now.going === 'completed') insist('email', 'confirm', now.wish)\n",
-          },
-        ],
+        edits: wrongTakeMailOutOfSaga,
       },
     ],
   }),
@@ -203,35 +146,17 @@ export default [
       const isShut = !isQuick && run.knobs.seats > 2 && refused(run).length === sales(run).length
       return isShut ? { because: 'seats were free, and everybody was told no' } : undefined
     }),
-    solution: [
-      {
-        file: 'order.ts',
-        find: "  return holder?.status === 'purchased' ? { refused: 'the seat is sold' } : { again: true }\n",
-        put: "  return { refused: holder ? 'the seat is sold or about to be' : 'the sale was cancelled' }\n",
-      },
-    ],
+    solution: doNotWaitForEverSolution,
     wrong: [
       {
         title: 'Ask less often',
         told: 'ms for its no',
-        edits: [
-          {
-            file: 'orchestrator.ts',
-            find: '      if (!answer.again) return answer\n',
-            put: "      if (!answer.again) return answer\n      if (waitMs > 100) return { refused: 'the seat is being sold' }\n",
-          },
-        ],
+        edits: wrongAskLessOften,
       },
       {
         title: 'Answer after 50 ms, whatever the saga does',
         told: 'was told no while it went on',
-        edits: [
-          {
-            file: 'orchestrator.ts',
-            find: '  const { going, reason } = await run(begun.rows[0])\n',
-            put: "  const late = sleep(50).then(() => ({ going: 'late', reason: 'the seat is being sold' }))\n  const { going, reason } = await Promise.race([run(begun.rows[0]), late])\n",
-          },
-        ],
+        edits: wrongAnswerAfter50MsWhatever,
       },
     ],
   }),
@@ -263,33 +188,17 @@ export default [
       })
       return late && { event: late.event, because: '`capture` still changes a payment' }
     }),
-    solution: [
-      takeAtOnce,
-      captureNothing,
-      {
-        file: 'billing.ts',
-        find: "status = 'released' where saga = $1 and status = 'authorized'\n",
-        put: "status = 'released' where saga = $1 and status = 'captured'\n",
-      },
-    ],
+    solution: chargeAtOnceSolution,
     wrong: [
       {
         title: 'Forget the way back',
         told: '`release` did not find its money',
-        edits: [takeAtOnce, captureNothing],
+        edits: wrongForgetWayBack,
       },
       {
         title: 'Pay back whenever asked',
         told: 'more back than was taken',
-        edits: [
-          takeAtOnce,
-          captureNothing,
-          {
-            file: 'billing.ts',
-            find: "status = 'released' where saga = $1 and status = 'authorized'\n",
-            put: "status = 'released' where saga = $1\n",
-          },
-        ],
+        edits: wrongPayBackWheneverAsked,
       },
     ],
   }),

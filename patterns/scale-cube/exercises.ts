@@ -1,4 +1,14 @@
 import { always, type CallView, exercise, type Run } from 'orrery'
+import fullHouseSolution from './exercises/full-house/solution.patch'
+import wrongGiveUpAfter700Ms from './exercises/full-house/wrong-give-up-after-700-ms.patch'
+import wrongOneLimitForAllServers from './exercises/full-house/wrong-one-limit-for-all-servers.patch'
+import wrongTellAllWhoWantLamps from './exercises/full-house/wrong-tell-all-who-want-lamps.patch'
+import ownServerSolution from './exercises/own-server/solution.patch'
+import wrongServerForEachFunction from './exercises/own-server/wrong-server-for-each-function.patch'
+import wrongSpreadLoadMoreEvenly from './exercises/own-server/wrong-spread-load-more-evenly.patch'
+import payingGoesOnSolution from './exercises/paying-goes-on/solution.patch'
+import wrongKeepServerForPaying from './exercises/paying-goes-on/wrong-keep-server-for-paying.patch'
+import wrongKeepServerForSearching from './exercises/paying-goes-on/wrong-keep-server-for-searching.patch'
 
 const waited = (run: Run) => (visit: CallView) => visit.latencyMs ?? run.endMs - visit.sentMs
 /** P95 of what the visits of a rush's time waited that `which` chooses, ms. */
@@ -6,14 +16,6 @@ function p95(run: Run, which: (visit: CallView) => boolean) {
   const chosen = run.requests().filter((visit) => visit.sentMs > 1_200 && which(visit))
   return run.percentile(chosen.map(waited(run)), 0.95)
 }
-
-const toAll = "handle('visit', (visit) => call('server', 'visit', visit))"
-const choose = (server: string) => ({
-  file: 'router.ts',
-  find: toAll,
-  put: `let turn = 0\nhandle('visit', (visit) => call(${server}, 'visit', visit))`,
-})
-const open = '  open.set(server, opened(server) + 1)\n'
 
 const mostWaitMs = 700
 const leastPerSecond = 15
@@ -65,19 +67,17 @@ export default [
     check: always('books, shoes and tea are served within 500 ms', (run) => {
       return suffers(run, ({ payload }) => payload.shop !== 'lamps')
     }),
-    solution: [choose("'server#' + (['lamps', 'books', 'shoes', 'tea'].indexOf(visit.shop) + 1)")],
+    solution: ownServerSolution,
     wrong: [
       {
         title: 'A server for each function',
         told: 'one in twenty waited',
-        edits: [
-          choose("'server#' + (['browse', 'search', 'cart', 'pay'].indexOf(visit.does) + 1)"),
-        ],
+        edits: wrongServerForEachFunction,
       },
       {
         title: 'Spread the load more evenly',
         told: 'one in twenty waited',
-        edits: [choose("'server#' + ((turn++ % 4) + 1)")],
+        edits: wrongSpreadLoadMoreEvenly,
       },
     ],
   }),
@@ -104,46 +104,22 @@ export default [
       const served = servedPerSecond(run)
       return served < leastPerSecond ? { because: `${served} a second were served` } : undefined
     }),
-    solution: [
-      {
-        file: 'router.ts',
-        find: open,
-        put: `  if (opened(server) >= 12) throw new Error('full')\n${open}`,
-      },
-    ],
+    solution: fullHouseSolution,
     wrong: [
       {
         title: 'Give up after 700 ms',
         told: 'a second were served',
-        edits: [
-          {
-            file: 'router.ts',
-            find: "await call(server, 'visit', visit)",
-            put: "await call(server, 'visit', visit, { timeoutMs: 690 })",
-          },
-        ],
+        edits: wrongGiveUpAfter700Ms,
       },
       {
         title: 'Tell all who want lamps that it is full',
         told: '0 a second were served',
-        edits: [
-          {
-            file: 'router.ts',
-            find: open,
-            put: `  if (visit.shop === 'lamps') return { isFull: true }\n${open}`,
-          },
-        ],
+        edits: wrongTellAllWhoWantLamps,
       },
       {
         title: 'One limit for all servers',
         told: 'was turned away',
-        edits: [
-          {
-            file: 'router.ts',
-            find: open,
-            put: `  if ([...open.values()].reduce((a, b) => a + b, 0) >= 12) throw new Error('full')\n${open}`,
-          },
-        ],
+        edits: wrongOneLimitForAllServers,
       },
     ],
   }),
@@ -164,17 +140,17 @@ export default [
     check: always('whoever pays is served within 500 ms', (run) => {
       return suffers(run, ({ payload }) => payload.does === 'pay')
     }),
-    solution: [choose("visit.does === 'pay' ? 'server#4' : 'server#' + ((turn++ % 3) + 1)")],
+    solution: payingGoesOnSolution,
     wrong: [
       {
         title: 'Keep a server for paying that the others use too',
         told: 'one in twenty waited',
-        edits: [choose("visit.does === 'pay' ? 'server#4' : 'server#' + ((turn++ % 4) + 1)")],
+        edits: wrongKeepServerForPaying,
       },
       {
         title: 'Keep a server for searching',
         told: 'one in twenty waited',
-        edits: [choose("visit.does === 'search' ? 'server' : 'server#' + ((turn++ % 4) + 1)")],
+        edits: wrongKeepServerForSearching,
       },
     ],
   }),

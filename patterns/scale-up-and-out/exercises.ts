@@ -1,4 +1,13 @@
 import { always, exercise, type Run } from 'orrery'
+import blocksSolution from './exercises/blocks/solution.patch'
+import wrongLetEachMachineCountForItself from './exercises/blocks/wrong-let-each-machine-count-for-itself.patch'
+import wrongMoveOn from './exercises/blocks/wrong-move-on.patch'
+import lessTalkSolution from './exercises/less-talk/solution.patch'
+import wrongMakeNumbersFaster from './exercises/less-talk/wrong-make-numbers-faster.patch'
+import wrongTellNobody from './exercises/less-talk/wrong-tell-nobody.patch'
+import whileWaitingSolution from './exercises/while-waiting/solution.patch'
+import wrongBuyOneTwiceAsStrong from './exercises/while-waiting/wrong-buy-one-twice-as-strong.patch'
+import wrongDoNotWaitForNumber from './exercises/while-waiting/wrong-do-not-wait-for-number.patch'
 
 const invoices = (run: Run) =>
   run.requests().filter(({ method, outcome }) => method === 'invoice' && outcome === 'ok')
@@ -19,19 +28,6 @@ function badNumber(run: Run) {
   }
   return undefined
 }
-
-const allNews = '  const news = [...earned].filter(([machine]) => !gone.has(machine))\n'
-const inBlocks = {
-  file: 'machine.ts',
-  find: "  const number = await call('numbers', 'next')\n",
-  put: "  if (numbers.length === 0) numbers = await call('numbers', 'next')\n  const number = numbers.shift()\n",
-}
-const stock = {
-  file: 'machine.ts',
-  find: 'interface Order {',
-  put: 'let numbers: number[] = []\ninterface Order {',
-}
-const oneAtATime = '{ concurrency: 1 }'
 
 const leastPerSecond = 80
 const mostAgeMs = 2_500
@@ -84,23 +80,17 @@ export default [
       if (ms > mostAgeMs) return { event, because: `the boss was told a sum that was ${ms} ms old` }
       return badNumber(run)
     }),
-    solution: [
-      {
-        file: 'machine.ts',
-        find: allNews,
-        put: '  const news: Earned = [[self.instance, earned.get(self.instance)!]]\n',
-      },
-    ],
+    solution: lessTalkSolution,
     wrong: [
       {
         title: 'Tell nobody',
         told: 'the boss was told',
-        edits: [{ file: 'machine.ts', find: '  tellEverybody()\n', put: '' }],
+        edits: wrongTellNobody,
       },
       {
         title: 'Make the numbers faster',
         told: 'they write',
-        edits: [{ file: 'numbers.ts', find: "  await work(knob('numberMs'))\n", put: '' }],
+        edits: wrongMakeNumbersFaster,
       },
     ],
   }),
@@ -118,23 +108,17 @@ export default [
       if (written < 140) return { because: `it writes ${written.toFixed(0)}` }
       return badNumber(run)
     }),
-    solution: [{ file: 'machine.ts', find: oneAtATime, put: '{ concurrency: 4 }' }],
+    solution: whileWaitingSolution,
     wrong: [
       {
         title: 'Buy one twice as strong',
         told: 'it writes',
-        edits: [{ file: 'machine.ts', find: '? 16 : 1', put: '? 32 : 1' }],
+        edits: wrongBuyOneTwiceAsStrong,
       },
       {
         title: 'Do not wait for the number',
         told: 'has no number',
-        edits: [
-          {
-            file: 'machine.ts',
-            find: "const number = await call('numbers', 'next')",
-            put: "const number = undefined\n  call('numbers', 'next').catch(() => {})",
-          },
-        ],
+        edits: wrongDoNotWaitForNumber,
       },
     ],
   }),
@@ -155,44 +139,17 @@ export default [
         return { because: `numbers were fetched ${asked} times for ${written} invoices` }
       return badNumber(run)
     }),
-    solution: [
-      stock,
-      inBlocks,
-      {
-        file: 'numbers.ts',
-        find: '  last += 1\n  return last\n',
-        put: '  last += 10\n  return Array.from({ length: 10 }, (_, at) => last - 9 + at)\n',
-      },
-    ],
+    solution: blocksSolution,
     wrong: [
       {
         title: 'Let each machine count for itself',
         told: 'have the number',
-        edits: [
-          {
-            file: 'machine.ts',
-            find: 'interface Order {',
-            put: 'let last = 0\ninterface Order {',
-          },
-          {
-            file: 'machine.ts',
-            find: "await call('numbers', 'next')",
-            put: '++last',
-          },
-        ],
+        edits: wrongLetEachMachineCountForItself,
       },
       {
         title: 'Move on by one, and hand out ten',
         told: 'have the number',
-        edits: [
-          stock,
-          inBlocks,
-          {
-            file: 'numbers.ts',
-            find: '  return last\n',
-            put: '  return Array.from({ length: 10 }, (_, at) => last + at)\n',
-          },
-        ],
+        edits: wrongMoveOn,
       },
     ],
   }),

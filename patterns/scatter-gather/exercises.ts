@@ -1,33 +1,16 @@
-import { always, type Edit, eventually, exercise, type Run } from 'orrery'
+import { always, eventually, exercise, type Run } from 'orrery'
+import allButOneSolution from './exercises/all-but-one/solution.patch'
+import wrongGiveAllOfThemLessTime from './exercises/all-but-one/wrong-give-all-of-them-less-time.patch'
+import wrongTakeFirstThatAnswers from './exercises/all-but-one/wrong-take-first-that-answers.patch'
+import askAgainSolution from './exercises/ask-again/solution.patch'
+import wrongAllPricesOrError from './exercises/ask-again/wrong-all-prices-or-error.patch'
+import wrongLongerDeadline from './exercises/ask-again/wrong-longer-deadline.patch'
+import wrongShorterDeadline from './exercises/ask-again/wrong-shorter-deadline.patch'
+import howFarSolution from './exercises/how-far/solution.patch'
+import wrongCountReports from './exercises/how-far/wrong-count-reports.patch'
+import wrongSayHowManyThereWillBe from './exercises/how-far/wrong-say-how-many-there-will-be.patch'
 
 const searches = (run: Run) => run.calls('search', 'search')
-
-const ask = `    call<Quote>(vendor, 'quote', wish, { timeoutMs: deadlineMs }),
-`
-const settle = '  const settled = await Promise.allSettled(asked)\n'
-const collect =
-  "  const quotes = settled.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))\n"
-/** Goes on when so many have answered, or when all are settled. */
-const enough = (count: string): readonly Edit[] => [
-  { file: 'search.ts', find: settle, put: '  const quotes: Quote[] = []\n' },
-  {
-    file: 'search.ts',
-    find: collect,
-    put: `  await new Promise<void>((done) => {
-    const heard = asked.map((one) =>
-      one.then(
-        (quote) => {
-          quotes.push(quote)
-          if (quotes.length >= ${count}) done()
-        },
-        () => {},
-      ),
-    )
-    Promise.all(heard).then(() => done())
-  })
-`,
-  },
-]
 
 const mostSearchMs = 130
 const leastWholePercent = 98
@@ -77,34 +60,22 @@ export default [
       const lacking = partial(run)
       return { event: lacking[0]!.endEvent, because: `${lacking.length} searches lack a price` }
     }),
-    solution: [
-      {
-        file: 'search.ts',
-        find: ask,
-        put: `    call<Quote>(vendor, 'quote', wish, { timeoutMs: 65 }).catch(() =>
-      call<Quote>(vendor, 'quote', wish, { timeoutMs: 64 }),
-    ),
-`,
-      },
-    ],
+    solution: askAgainSolution,
     wrong: [
       {
         title: 'A shorter deadline',
         told: 'searches lack a price',
-        edits: [{ file: 'search.ts', find: 'timeoutMs: deadlineMs', put: 'timeoutMs: 100' }],
+        edits: wrongShorterDeadline,
       },
       {
         title: 'All prices, or an error',
         told: 'searches lack a price',
-        edits: [
-          { file: 'search.ts', find: 'timeoutMs: deadlineMs', put: 'timeoutMs: 100' },
-          { file: 'search.ts', find: settle, put: `  await Promise.all(asked)\n${settle}` },
-        ],
+        edits: wrongAllPricesOrError,
       },
       {
         title: 'A longer deadline',
         told: 'a search took 30',
-        edits: [{ file: 'search.ts', find: 'timeoutMs: deadlineMs', put: 'timeoutMs: 400' }],
+        edits: wrongLongerDeadline,
       },
     ],
   }),
@@ -127,17 +98,17 @@ export default [
       }
       return undefined
     }),
-    solution: enough('asked.length - 1'),
+    solution: allButOneSolution,
     wrong: [
       {
         title: 'Take the first that answers',
         told: 'an answer with 1 prices',
-        edits: enough('1'),
+        edits: wrongTakeFirstThatAnswers,
       },
       {
         title: 'Give all of them less time',
         told: 'an answer with',
-        edits: [{ file: 'search.ts', find: 'timeoutMs: deadlineMs', put: 'timeoutMs: 50' }],
+        edits: wrongGiveAllOfThemLessTime,
       },
     ],
   }),
@@ -165,31 +136,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      { file: 'report.ts', find: 'length, rooms }', put: 'length, rooms, parts: parts.length }' },
-    ],
+    solution: howFarSolution,
     wrong: [
       {
         title: 'Count the reports',
         told: 'parts, and',
-        edits: [
-          {
-            file: 'report.ts',
-            find: 'length, rooms }',
-            put: 'length, rooms, parts: reports.size }',
-          },
-        ],
+        edits: wrongCountReports,
       },
       {
         title: 'Say how many there will be',
         told: 'says 8 parts',
-        edits: [
-          {
-            file: 'report.ts',
-            find: 'length, rooms }',
-            put: "length, rooms, parts: instances('vendor').length }",
-          },
-        ],
+        edits: wrongSayHowManyThereWillBe,
       },
     ],
   }),

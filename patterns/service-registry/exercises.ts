@@ -1,14 +1,15 @@
 import { always, exercise, partition, type Run } from 'orrery'
+import fewVainCallsSolution from './exercises/few-vain-calls/solution.patch'
+import wrongAskAndTellAllTime from './exercises/few-vain-calls/wrong-ask-and-tell-all-time.patch'
+import wrongLeaseAsLongAsHeartbeat from './exercises/few-vain-calls/wrong-lease-as-long-as-heartbeat.patch'
+import signOffSolution from './exercises/sign-off/solution.patch'
+import wrongSayNothingAndWait from './exercises/sign-off/wrong-say-nothing-and-wait.patch'
+import wrongSignOffAndCloseAtOnce from './exercises/sign-off/wrong-sign-off-and-close-at-once.patch'
+import theLastListSolution from './exercises/the-last-list/solution.patch'
+import wrongAskRegistrySecondTime from './exercises/the-last-list/wrong-ask-registry-second-time.patch'
+import wrongKeepItOnly from './exercises/the-last-list/wrong-keep-it-only.patch'
 
 const orders = (run: Run) => run.requests().filter(({ method }) => method === 'order')
-
-const renewal =
-  "  known = await call('registry', 'find', 'stock', { timeoutMs: 100 }).catch(() => [])\n"
-const strikeOut = {
-  file: 'shop.ts',
-  find: '    } catch (error) {\n',
-  put: '    } catch (error) {\n      known = known.filter((one) => one !== instance)\n',
-}
 
 const mostVain = 7
 const mostPerSecond = 20
@@ -54,35 +55,17 @@ export default [
       const because = `${lost.length} orders were turned away, the first at ${(first.sentMs / 1_000).toFixed(1)} s`
       return { event: first.endEvent, because }
     }),
-    solution: [
-      {
-        file: 'shop.ts',
-        find: renewal,
-        put: "  const found = await call('registry', 'find', 'stock', { timeoutMs: 100 }).catch(() => [])\n  if (found.length > 0) known = found\n",
-      },
-    ],
+    solution: theLastListSolution,
     wrong: [
       {
         title: 'Keep it only when no answer comes',
         told: 'orders were turned away',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: renewal,
-            put: "  known = await call('registry', 'find', 'stock', { timeoutMs: 100 }).catch(() => known)\n",
-          },
-        ],
+        edits: wrongKeepItOnly,
       },
       {
         title: 'Ask the registry a second time',
         told: 'orders were turned away',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: renewal,
-            put: "  const find = () => call('registry', 'find', 'stock', { timeoutMs: 100 })\n  known = await find().catch(find).catch(() => [])\n",
-          },
-        ],
+        edits: wrongAskRegistrySecondTime,
       },
     ],
   }),
@@ -105,45 +88,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'stock.ts',
-        find: 'import { call, every, handle, knob, self, work }',
-        put: 'import { call, every, handle, knob, self, sleep, work }',
-      },
-      {
-        file: 'stock.ts',
-        find: "handle('leave', () => {\n  beats.stop()\n",
-        put: "handle('leave', async () => {\n  beats.stop()\n  await call('registry', 'leave', { instance: self.instance })\n  await sleep(2 * knob('renewMs'))\n",
-      },
-    ],
+    solution: signOffSolution,
     wrong: [
       {
         title: 'Sign off, and close at once',
         told: 'which was closed',
-        edits: [
-          {
-            file: 'stock.ts',
-            find: "handle('leave', () => {\n  beats.stop()\n",
-            put: "handle('leave', async () => {\n  beats.stop()\n  await call('registry', 'leave', { instance: self.instance })\n",
-          },
-        ],
+        edits: wrongSignOffAndCloseAtOnce,
       },
       {
         title: 'Say nothing, and wait for the lease to end',
         told: 'still at work a second later',
-        edits: [
-          {
-            file: 'stock.ts',
-            find: 'import { call, every, handle, knob, self, work }',
-            put: 'import { call, every, handle, knob, self, sleep, work }',
-          },
-          {
-            file: 'stock.ts',
-            find: "handle('leave', () => {\n  beats.stop()\n",
-            put: "handle('leave', async () => {\n  beats.stop()\n  await sleep(knob('leaseMs') + 2 * knob('renewMs'))\n",
-          },
-        ],
+        edits: wrongSayNothingAndWait,
       },
     ],
   }),
@@ -197,21 +152,17 @@ export default [
       },
       { scenarios: ['instance-dies'] },
     ),
-    solution: [strikeOut],
+    solution: fewVainCallsSolution,
     wrong: [
       {
         title: 'A lease as long as a heartbeat',
         told: 'was taken off the list',
-        edits: [{ file: 'registry.ts', find: "knob('leaseMs')", put: '310' }],
+        edits: wrongLeaseAsLongAsHeartbeat,
       },
       {
         title: 'Ask and tell all the time',
         told: 'requests a second',
-        edits: [
-          { file: 'registry.ts', find: "knob('leaseMs')", put: '350' },
-          { file: 'stock.ts', find: "every(knob('beatMs')", put: 'every(30' },
-          { file: 'shop.ts', find: "every(knob('renewMs')", put: 'every(30' },
-        ],
+        edits: wrongAskAndTellAllTime,
       },
     ],
   }),

@@ -1,4 +1,13 @@
 import { always, exercise, type Run } from 'orrery'
+import aDayHasOneShardSolution from './exercises/a-day-has-one-shard/solution.patch'
+import wrongBetterHash from './exercises/a-day-has-one-shard/wrong-better-hash.patch'
+import wrongMorePlacesOnRing from './exercises/a-day-has-one-shard/wrong-more-places-on-ring.patch'
+import growQuietlySolution from './exercises/grow-quietly/solution.patch'
+import wrongAddAsManyAsThereAre from './exercises/grow-quietly/wrong-add-as-many-as-there-are.patch'
+import wrongLeaveThemWhereTheyAre from './exercises/grow-quietly/wrong-leave-them-where-they-are.patch'
+import oneShardAPageSolution from './exercises/one-shard-a-page/solution.patch'
+import wrongAskOnlyOneOfThem from './exercises/one-shard-a-page/wrong-ask-only-one-of-them.patch'
+import wrongKeepAllOrdersTogether from './exercises/one-shard-a-page/wrong-keep-all-orders-together.patch'
 
 const moved = (run: Run) =>
   run.calls('shard', 'drop').reduce((sum, { payload }) => sum + payload.length, 0)
@@ -19,12 +28,6 @@ function skew(run: Run) {
   return (Math.max(...orders) * orders.length) / orders.reduce((sum, one) => sum + one, 0)
 }
 
-const findAll =
-  "  const answers = shards.map((shard) => call<Order[]>(shard, 'find', { customer }))\n  return (await Promise.all(answers)).flat()\n"
-const byId = '({ id }: Order) => String(id)'
-const byDay = '({ day }: Order) => day'
-const rest = 'shards[hash(key) % shards.length]!'
-
 export default [
   exercise({
     id: 'grow-quietly',
@@ -43,29 +46,17 @@ export default [
       if (count === 0) return { because: 'none moved, and the new shard is empty' }
       return isUneven ? { because: 'one shard has far more than the others' } : undefined
     }),
-    solution: [
-      {
-        file: 'router.ts',
-        find: rest,
-        put: 'shards.reduce((best, one) => (hash(key + one) > hash(key + best) ? one : best))',
-      },
-    ],
+    solution: growQuietlySolution,
     wrong: [
       {
         title: 'Add as many as there are',
         told: 'orders moved',
-        edits: [
-          {
-            file: 'router.ts',
-            find: rest,
-            put: 'shards[hash(key) % (shards.length > 4 ? 8 : 4) % shards.length]!',
-          },
-        ],
+        edits: wrongAddAsManyAsThereAre,
       },
       {
         title: 'Leave them where they are',
         told: 'the new shard is empty',
-        edits: [{ file: 'router.ts', find: rest, put: 'shards[hash(key) % 4]!' }],
+        edits: wrongLeaveThemWhereTheyAre,
       },
     ],
   }),
@@ -99,37 +90,17 @@ export default [
         }
       )
     }),
-    solution: [
-      { file: 'router.ts', find: byId, put: '({ customer }: Order) => customer' },
-      {
-        file: 'router.ts',
-        find: findAll,
-        put: "  return call(ownerOf(customer, ring), 'find', { customer })\n",
-      },
-    ],
+    solution: oneShardAPageSolution,
     wrong: [
       {
         title: 'Ask only one of them',
         told: 'has 2 orders, and sees',
-        edits: [
-          {
-            file: 'router.ts',
-            find: findAll,
-            put: "  return call(ownerOf(customer, ring), 'find', { customer })\n",
-          },
-        ],
+        edits: wrongAskOnlyOneOfThem,
       },
       {
         title: 'Keep all orders together',
         told: 'times the mean',
-        edits: [
-          { file: 'router.ts', find: byId, put: "(_order: Order) => 'orders'" },
-          {
-            file: 'router.ts',
-            find: findAll,
-            put: "  return call(ownerOf('orders', ring), 'find', { customer })\n",
-          },
-        ],
+        edits: wrongKeepAllOrdersTogether,
       },
     ],
   }),
@@ -153,29 +124,17 @@ export default [
       )
       return p99 > 50 ? { because: `one in a hundred waits ${Math.round(p99)} ms` } : undefined
     }),
-    solution: [
-      {
-        file: 'router.ts',
-        find: byDay,
-        put: "({ day, customer }: Order) => [day, customer].join(' ')",
-      },
-    ],
+    solution: aDayHasOneShardSolution,
     wrong: [
       {
         title: 'A better hash',
         told: 'one in a hundred waits',
-        edits: [
-          {
-            file: 'router.ts',
-            find: 'return (h ^ (h >>> 13)) >>> 0',
-            put: 'return Math.imul(h ^ (h >>> 13), 3_266_489_909) >>> 0',
-          },
-        ],
+        edits: wrongBetterHash,
       },
       {
         title: 'More places on the ring',
         told: 'one in a hundred waits',
-        edits: [{ file: 'router.ts', find: "length: knob('places')", put: 'length: 400' }],
+        edits: wrongMorePlacesOnRing,
       },
     ],
   }),

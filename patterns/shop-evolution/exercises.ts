@@ -1,4 +1,14 @@
 import { always, exercise, type Run } from 'orrery'
+import secondMachineSolution from './exercises/second-machine/solution.patch'
+import wrongNineCopiesOfMachineTables from './exercises/second-machine/wrong-nine-copies-of-machine-tables.patch'
+import wrongOnlyDatabaseGetsMachine from './exercises/second-machine/wrong-only-database-gets-machine.patch'
+import wrongWorkThatTakesNoTime from './exercises/second-machine/wrong-work-that-takes-no-time.patch'
+import theBillSolution from './exercises/the-bill/solution.patch'
+import wrongHalfAsManyOfAll from './exercises/the-bill/wrong-half-as-many-of-all.patch'
+import wrongSaveGatewaysWhichDoSoLittle from './exercises/the-bill/wrong-save-gateways-which-do-so-little.patch'
+import whoIsWhereSolution from './exercises/who-is-where/solution.patch'
+import wrongMoreDatabasesWhichTakeTurns from './exercises/who-is-where/wrong-more-databases-which-take-turns.patch'
+import wrongTwiceServers from './exercises/who-is-where/wrong-twice-servers.patch'
 
 const machines = (run: Run) =>
   run.events('ready').filter(({ instance }) => !/^(plan|visitor)/.test(instance)).length
@@ -43,37 +53,6 @@ const targets = (most: number) => [
   { title: 'P95', unit: 'ms', atMost: 2_000, measure: p95 },
 ]
 
-const plan = (find: string, put: string) => ({ file: 'plan.ts', find, put })
-const oneShop = "await platform.start('shop')\n"
-const nineShops = "for (let n = 0; n < 9; n++) await platform.start('shop')\n"
-const elsewhere = [
-  {
-    file: 'shop.ts',
-    find: "import { handle, knob, sleep, work } from 'orrery'",
-    put: "import { call, handle, knob, sleep, work } from 'orrery'",
-  },
-  {
-    file: 'shop.ts',
-    find: '  await work(statementMs)\n  return rows.get(key) ?? []\n',
-    put: "  return call('database', 'read', { key })\n",
-  },
-  {
-    file: 'shop.ts',
-    find: '  await work(statements * statementMs)\n  rows.set(key, [...(rows.get(key) ?? []), row])\n',
-    put: "  await call('database', 'add', { key, row, statements })\n",
-  },
-  {
-    file: 'shop.ts',
-    find: '  const taken = await read(key)\n  rows.delete(key)\n  return taken\n',
-    put: "  return call('database', 'take', { key })\n",
-  },
-]
-
-const moreDatabases = [
-  plan("'carts-db': 1,", "'carts-db': 5,"),
-  plan("'orders-db': 1,", "'orders-db': 4,"),
-]
-
 export default [
   exercise({
     id: 'second-machine',
@@ -86,25 +65,22 @@ export default [
     variant: 'monolith',
     check: always('12,000 a second with ten machines', within(10)),
     targets: targets(10),
-    solution: [...elsewhere, plan(oneShop, `await platform.start('database')\n${nineShops}`)],
+    solution: secondMachineSolution,
     wrong: [
       {
         title: 'Nine copies of the machine, tables and all',
         told: 'on the phone her cart held',
-        edits: [plan(oneShop, nineShops)],
+        edits: wrongNineCopiesOfMachineTables,
       },
       {
         title: 'Work that takes no time',
         told: 'without its work',
-        edits: [
-          { file: 'shop.ts', find: "knob('serverMs') * knob('heap')", put: '0' },
-          { file: 'shop.ts', find: "knob('statementMs') * knob('heap')", put: '0' },
-        ],
+        edits: wrongWorkThatTakesNoTime,
       },
       {
         title: 'Only the database gets a machine of its own',
         told: 'one in twenty waits',
-        edits: [...elsewhere, plan(oneShop, `await platform.start('database')\n${oneShop}`)],
+        edits: wrongOnlyDatabaseGetsMachine,
       },
     ],
   }),
@@ -120,29 +96,17 @@ export default [
     variant: 'split',
     check: always('300,000 a second with a hundred machines', within(100)),
     targets: targets(100),
-    solution: [
-      ...moreDatabases,
-      {
-        file: 'carts.ts',
-        find: "(_customer: number) => 'carts-db'",
-        put: "(customer: number) => 'carts-db#' + (1 + (customer % 5))",
-      },
-      {
-        file: 'orders.ts',
-        find: "(_customer: number) => 'orders-db'",
-        put: "(customer: number) => 'orders-db#' + (1 + (customer % 4))",
-      },
-    ],
+    solution: whoIsWhereSolution,
     wrong: [
       {
         title: 'More databases, which take turns',
         told: 'on the phone her cart held',
-        edits: moreDatabases,
+        edits: wrongMoreDatabasesWhichTakeTurns,
       },
       {
         title: 'Twice the servers',
         told: 'one in twenty waits',
-        edits: [plan("10 * knob('busy')", "5 * knob('busy')")],
+        edits: wrongTwiceServers,
       },
     ],
   }),
@@ -157,17 +121,17 @@ export default [
     scenario: '300k',
     check: always('300,000 a second with eighty machines', within(80)),
     targets: targets(80),
-    solution: [plan("10 * knob('busy')", '850')],
+    solution: theBillSolution,
     wrong: [
       {
         title: 'Half as many of all',
         told: 'with each second of the rush',
-        edits: [plan("10 * knob('busy')", '1_500')],
+        edits: wrongHalfAsManyOfAll,
       },
       {
         title: 'Save the gateways, which do so little',
         told: 'one in twenty waits',
-        edits: [plan('shop: machines(1, statementMs)', 'shop: 5')],
+        edits: wrongSaveGatewaysWhichDoSoLittle,
       },
     ],
   }),

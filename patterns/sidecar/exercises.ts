@@ -1,4 +1,13 @@
 import { always, exercise, type Run } from 'orrery'
+import cardNumbersSolution from './exercises/card-numbers/solution.patch'
+import wrongHideThemAtLogServer from './exercises/card-numbers/wrong-hide-them-at-log-server.patch'
+import wrongLeaveSuchLinesOut from './exercises/card-numbers/wrong-leave-such-lines-out.patch'
+import saveAfterSendingSolution from './exercises/save-after-sending/solution.patch'
+import wrongDoBothAtOnce from './exercises/save-after-sending/wrong-do-both-at-once.patch'
+import wrongNeverNoteAnything from './exercises/save-after-sending/wrong-never-note-anything.patch'
+import soonerSolution from './exercises/sooner/solution.patch'
+import wrongEvery10Ms from './exercises/sooner/wrong-every-10-ms.patch'
+import wrongWaitUntilBatchIsWorthIt from './exercises/sooner/wrong-wait-until-batch-is-worth-it.patch'
 
 interface Line {
   n: number
@@ -29,9 +38,6 @@ function lost(run: Run) {
     }
   )
 }
-
-const saving = "  await call('disk', 'save', { position: position + lines.length })\n"
-const sending = "  await call('collector', 'append', { lines })\n"
 
 const mostLateMs = 250
 const mostPerSecond = 6
@@ -70,27 +76,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      { file: 'shipper.ts', find: saving, put: '' },
-      { file: 'shipper.ts', find: sending, put: sending + saving },
-    ],
+    solution: saveAfterSendingSolution,
     wrong: [
       {
         title: 'Do both at once',
         told: 'never came to the log server',
-        edits: [
-          { file: 'shipper.ts', find: saving, put: '' },
-          {
-            file: 'shipper.ts',
-            find: sending,
-            put: "  await Promise.all([\n    call('disk', 'save', { position: position + lines.length }),\n    call('collector', 'append', { lines }),\n  ])\n",
-          },
-        ],
+        edits: wrongDoBothAtOnce,
       },
       {
         title: 'Never note anything',
         told: 'held lines that had come before',
-        edits: [{ file: 'shipper.ts', find: saving, put: '' }],
+        edits: wrongNeverNoteAnything,
       },
     ],
   }),
@@ -117,24 +113,17 @@ export default [
       const p95 = lateMs(run)
       return p95 > mostLateMs ? { because: `one line in twenty came ${p95} ms late` } : undefined
     }),
-    solution: [{ file: 'shipper.ts', find: "every(knob('pauseMs')", put: 'every(200' }],
+    solution: soonerSolution,
     wrong: [
       {
         title: 'Every 10 ms',
         told: 'calls a second',
-        edits: [{ file: 'shipper.ts', find: "every(knob('pauseMs')", put: 'every(10' }],
+        edits: wrongEvery10Ms,
       },
       {
         title: 'Wait until a batch is worth it',
         told: 'never came to the log server',
-        edits: [
-          { file: 'shipper.ts', find: "every(knob('pauseMs')", put: 'every(50' },
-          {
-            file: 'shipper.ts',
-            find: 'if (lines.length === 0) return',
-            put: 'if (lines.length < 40) return',
-          },
-        ],
+        edits: wrongWaitUntilBatchIsWorthIt,
       },
     ],
   }),
@@ -159,35 +148,17 @@ export default [
       return undefined
     }),
     suspends: ['every line that checkout wrote reaches the log server'],
-    solution: [
-      {
-        file: 'shipper.ts',
-        find: sending,
-        put: "  const safe = lines.map((line: any) => ({\n    ...line,\n    text: line.text.replace(/\\d{4} /g, '**** '),\n  }))\n  await call('collector', 'append', { lines: safe })\n",
-      },
-    ],
+    solution: cardNumbersSolution,
     wrong: [
       {
         title: 'Hide them at the log server',
         told: 'left the pod',
-        edits: [
-          {
-            file: 'collector.ts',
-            find: 'lines.set(line.n, line)',
-            put: "lines.set(line.n, { ...line, text: line.text.replace(/\\d{4} /g, '**** ') })",
-          },
-        ],
+        edits: wrongHideThemAtLogServer,
       },
       {
         title: 'Leave such lines out',
         told: 'never came to the log server',
-        edits: [
-          {
-            file: 'shipper.ts',
-            find: sending,
-            put: "  const safe = lines.filter((line: any) => !/\\d{4} /.test(line.text))\n  await call('collector', 'append', { lines: safe })\n",
-          },
-        ],
+        edits: wrongLeaveSuchLinesOut,
       },
     ],
   }),

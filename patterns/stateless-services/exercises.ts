@@ -1,4 +1,14 @@
 import { always, type CallView, crash, exercise, type Run } from 'orrery'
+import intoTheStoreSolution from './exercises/into-the-store/solution.patch'
+import wrongMoveCartsAndStaySticky from './exercises/into-the-store/wrong-move-carts-and-stay-sticky.patch'
+import wrongOnlyLetBalancerForget from './exercises/into-the-store/wrong-only-let-balancer-forget.patch'
+import wrongReadCartAddAndWrite from './exercises/into-the-store/wrong-read-cart-add-and-write.patch'
+import signItSolution from './exercises/sign-it/solution.patch'
+import wrongMakeItUnreadable from './exercises/sign-it/wrong-make-it-unreadable.patch'
+import wrongRefuseWhatCantBeTrue from './exercises/sign-it/wrong-refuse-what-cant-be-true.patch'
+import storeRestartsSolution from './exercises/store-restarts/solution.patch'
+import wrongCopyInBrowserUnsigned from './exercises/store-restarts/wrong-copy-in-browser-unsigned.patch'
+import wrongCopyInEachServer from './exercises/store-restarts/wrong-copy-in-each-server.patch'
 
 /** Every shopper's confirmed clicks, in order. */
 function byShopper(run: Run): CallView[][] {
@@ -24,47 +34,6 @@ function short(run: Run) {
     return []
   })
 }
-
-const inMemory =
-  '  const { things, total } = carts.get(session) ?? { things: 0, total: 0 }\n  const cart = { things: things + 1, total: total + prices[item]! }\n  carts.set(session, cart)\n  state.carts = carts.size\n'
-const inStore =
-  "  const cart = await call('store', 'add', { session, price: prices[item] }, { timeoutMs: 500 })\n"
-const withCall = {
-  file: 'shop.ts',
-  find: 'import { handle, knob, metric, self, state, work }',
-  put: 'import { call, handle, knob, metric, self, work }',
-}
-const noMap = {
-  file: 'shop.ts',
-  find: '/** Carts by session. */\nconst carts = new Map<string, { things: number; total: number }>()\n',
-  put: '',
-}
-const notSticky = { file: 'shop.ts', find: 'session, server: self.instance }', put: 'session }' }
-
-const signature =
-  "\nconst secret = 'four words nobody would guess'\nfunction signatureOf(text: string) {\n  let hash = 0x811c9dc5\n  for (const letter of secret + text + secret)\n    hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193) >>> 0\n  return hash.toString(36)\n}\n"
-const afterPrices = (code: string) => ({
-  file: 'shop.ts',
-  find: 'mirror: 60, rug: 120 }\n',
-  put: `mirror: 60, rug: 120 }\n${code}`,
-})
-const readCookie = 'JSON.parse(cookies.cart ?? \'{"things":0,"total":0}\')'
-
-const restoring = {
-  file: 'store.ts',
-  find: 'carts.get(session) ?? { things: 0, total: 0 }',
-  put: 'carts.get(session) ?? copy ?? { things: 0, total: 0 }',
-}
-const takesCopy = {
-  file: 'store.ts',
-  find: "handle('add', ({ session, price }: { session: string; price: number }) => {",
-  put: "handle('add', ({ session, price, copy }: { session: string; price: number; copy?: Cart }) => {",
-}
-const sendsCopy = (copy: string) => ({
-  file: 'shop.ts',
-  find: '{ session, price: prices[item] }',
-  put: `{ session, price: prices[item], copy: ${copy} }`,
-})
 
 const mostCalls = 1
 const leastServedPercent = 80
@@ -96,36 +65,22 @@ export default [
       { knobs: { atOnce: 2 } },
     ],
     check: always('whichever server answers, the cart is whole', short),
-    solution: [withCall, noMap, { file: 'shop.ts', find: inMemory, put: inStore }, notSticky],
+    solution: intoTheStoreSolution,
     wrong: [
       {
         title: 'Move the carts, and stay sticky',
         told: 'clicks after its return',
-        edits: [withCall, noMap, { file: 'shop.ts', find: inMemory, put: inStore }],
+        edits: wrongMoveCartsAndStaySticky,
       },
       {
         title: 'Only let the balancer forget',
         told: 'things and sees',
-        edits: [notSticky],
+        edits: wrongOnlyLetBalancerForget,
       },
       {
         title: 'Read the cart, add, and write it back',
         told: 'things and sees',
-        edits: [
-          withCall,
-          noMap,
-          notSticky,
-          {
-            file: 'shop.ts',
-            find: inMemory,
-            put: "  const { things, total } = await call('store', 'get', session)\n  const cart = { things: things + 1, total: total + prices[item]! }\n  await call('store', 'put', { session, cart })\n",
-          },
-          {
-            file: 'store.ts',
-            find: 'const carts = new Map<string, Cart>()\n',
-            put: "const carts = new Map<string, Cart>()\nhandle('get', (session: string) => carts.get(session) ?? { things: 0, total: 0 })\nhandle('put', ({ session, cart }: { session: string; cart: Cart }) => {\n  carts.set(session, cart)\n})\n",
-          },
-        ],
+        edits: wrongReadCartAddAndWrite,
       },
     ],
   }),
@@ -149,43 +104,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      afterPrices(signature),
-      { file: 'shop.ts', find: 'cart?: string }', put: 'cart?: string; signature?: string }' },
-      {
-        file: 'shop.ts',
-        find: `  const { things, total } = ${readCookie}\n`,
-        put: `  if (cookies.cart && cookies.signature !== signatureOf(cookies.cart))\n    throw new Error('a forged cart')\n  const { things, total } = ${readCookie}\n`,
-      },
-      {
-        file: 'shop.ts',
-        find: '  return { cart, cookies: { cart: JSON.stringify(cart) } }',
-        put: '  const text = JSON.stringify(cart)\n  return { cart, cookies: { cart: text, signature: signatureOf(text) } }',
-      },
-    ],
+    solution: signItSolution,
     wrong: [
       {
         title: 'Make it unreadable',
         told: 'rewrote the cart, and it was accepted',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: readCookie,
-            put: 'cookies.cart ? JSON.parse(atob(cookies.cart)) : { things: 0, total: 0 }',
-          },
-          { file: 'shop.ts', find: 'JSON.stringify(cart) }', put: 'btoa(JSON.stringify(cart)) }' },
-        ],
+        edits: wrongMakeItUnreadable,
       },
       {
         title: 'Refuse what can’t be true',
         told: 'rewrote the cart, and it was accepted',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: '  const cart = {',
-            put: "  if (total < 40 * things) throw new Error('too cheap')\n  const cart = {",
-          },
-        ],
+        edits: wrongRefuseWhatCantBeTrue,
       },
     ],
   }),
@@ -216,61 +145,17 @@ export default [
         return { because: `only ${served} of 100 honest clicks were served` }
       return short(run)
     }),
-    solution: [
-      afterPrices(signature),
-      {
-        file: 'shop.ts',
-        find: 'cookies: { session?: string }',
-        put: 'cookies: { session?: string; copy?: string; signature?: string }',
-      },
-      {
-        file: 'shop.ts',
-        find: '  const session = cookies.session ?? crypto.randomUUID()\n',
-        put: "  const { session = crypto.randomUUID(), copy, signature } = cookies\n  if (copy && signature !== signatureOf(session + copy)) throw new Error('a forged cart')\n",
-      },
-      sendsCopy('copy && JSON.parse(copy)'),
-      {
-        file: 'shop.ts',
-        find: '  return { cart, cookies: { session } }',
-        put: '  const next = JSON.stringify(cart)\n  return { cart, cookies: { session, copy: next, signature: signatureOf(session + next) } }',
-      },
-      takesCopy,
-      restoring,
-    ],
+    solution: storeRestartsSolution,
     wrong: [
       {
         title: 'A copy in each server',
         told: 'things and sees',
-        edits: [
-          afterPrices('const copies = new Map<string, unknown>()\n'),
-          sendsCopy('copies.get(session)'),
-          {
-            file: 'shop.ts',
-            find: '  return { cart, cookies: { session } }',
-            put: '  copies.set(session, cart)\n  return { cart, cookies: { session } }',
-          },
-          takesCopy,
-          restoring,
-        ],
+        edits: wrongCopyInEachServer,
       },
       {
         title: 'A copy in the browser, unsigned',
         told: 'with one more they cost',
-        edits: [
-          {
-            file: 'shop.ts',
-            find: 'cookies: { session?: string }',
-            put: 'cookies: { session?: string; copy?: string }',
-          },
-          sendsCopy('cookies.copy && JSON.parse(cookies.copy)'),
-          {
-            file: 'shop.ts',
-            find: '  return { cart, cookies: { session } }',
-            put: '  return { cart, cookies: { session, copy: JSON.stringify(cart) } }',
-          },
-          takesCopy,
-          restoring,
-        ],
+        edits: wrongCopyInBrowserUnsigned,
       },
     ],
   }),

@@ -1,4 +1,13 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import hopSolution from './exercises/hop/solution.patch'
+import wrongAnyHopShorterThanWindow from './exercises/hop/wrong-any-hop-shorter-than-window.patch'
+import wrongMakeWindowTwiceAsLong from './exercises/hop/wrong-make-window-twice-as-long.patch'
+import lastSolution from './exercises/last/solution.patch'
+import wrongCloseEverythingEveryHalfSecond from './exercises/last/wrong-close-everything-every-half-second.patch'
+import wrongMakeGapShorter from './exercises/last/wrong-make-gap-shorter.patch'
+import sixSolution from './exercises/six/solution.patch'
+import wrongKeepAsManyAsLimitSays from './exercises/six/wrong-keep-as-many-as-limit-says.patch'
+import wrongKeepExactlyTenSeconds from './exercises/six/wrong-keep-exactly-ten-seconds.patch'
 
 const alarms = (run: Run) =>
   run.calls('login', 'alarm').filter(({ payload }) => payload.user === 'anna')
@@ -20,30 +29,6 @@ const places = (run: Run) =>
       .filter(({ instance }) => instance === 'guard')
       .map(({ payload }) => (Array.isArray(payload) ? payload.length : 1)),
   )
-
-const bucket = `  const fromMs = Math.floor(atMs / sizeMs) * sizeMs
-  const last = buckets.get(user)
-  const count = last?.fromMs === fromMs ? last.count + 1 : 1
-  buckets.set(user, { fromMs, count })
-`
-/** Hopping windows in place of the bucket: `count` is that of the fullest. */
-const hopping = (hopMs: string) => `  const hopMs = ${hopMs}
-  let count = 0
-  for (let fromMs = Math.floor(atMs / hopMs) * hopMs; fromMs > atMs - sizeMs; fromMs -= hopMs) {
-    const key = \`\${user} from \${fromMs}\`
-    const inWindow = (buckets.get(key)?.count ?? 0) + 1
-    buckets.set(key, { fromMs, count: inWindow })
-    count = Math.max(count, inWindow)
-  }
-  for (const [key, { fromMs }] of buckets) if (fromMs < atMs - 2 * sizeMs) buckets.delete(key)
-`
-const keeps = "all.filter((ms) => ms > newestMs - sizeMs - knob('lateMs'))"
-const imports = 'import { knob, publish, state, subscribe }'
-const patience = "  await goOn(newestMs - knob('lateMs'))\n})\n"
-const withClock = (untilMs: string) => [
-  { file: 'sessions.ts', find: imports, put: 'import { every, knob, publish, state, subscribe }' },
-  { file: 'sessions.ts', find: patience, put: `${patience}every(500, () => goOn(${untilMs}))\n` },
-]
 
 export default [
   exercise({
@@ -68,17 +53,17 @@ export default [
       { knobs: { burstMs: 13_500 }, seeds: 1 },
       { scenario: 'tunnel', seeds: 1 },
     ],
-    solution: [{ file: 'guard.ts', find: bucket, put: hopping('5_000') }],
+    solution: hopSolution,
     wrong: [
       {
         title: 'Any hop shorter than the window',
         told: 'lay whole in no window',
-        edits: [{ file: 'guard.ts', find: bucket, put: hopping('9_000') }],
+        edits: wrongAnyHopShorterThanWindow,
       },
       {
         title: 'Make the window twice as long',
         told: 'eight tries in 15 s',
-        edits: [{ file: 'guard.ts', find: 'sizeMs = 10_000', put: 'sizeMs = 20_000' }],
+        edits: wrongMakeWindowTwiceAsLong,
       },
     ],
   }),
@@ -106,19 +91,17 @@ export default [
       if (places(run) <= 6) return undefined
       return { event, because: `the guard kept ${places(run)} times for one account` }
     }),
-    solution: [{ file: 'guard.ts', find: keeps, put: 'all.slice(-limit - 1)' }],
+    solution: sixSolution,
     wrong: [
       {
         title: 'Keep exactly ten seconds',
         told: 'the guard kept 8 times',
-        edits: [
-          { file: 'guard.ts', find: keeps, put: 'all.filter((ms) => ms > newestMs - sizeMs)' },
-        ],
+        edits: wrongKeepExactlyTenSeconds,
       },
       {
         title: 'Keep as many as the limit says',
         told: 'raised no alarm',
-        edits: [{ file: 'guard.ts', find: keeps, put: 'all.slice(-limit)' }],
+        edits: wrongKeepAsManyAsLimitSays,
       },
     ],
   }),
@@ -145,23 +128,17 @@ export default [
       const { user, atMs } = lost.payload
       return { event: lost.event, because: `${user}’s session of ${atMs / 1_000} s is still open` }
     }),
-    solution: withClock('performance.now() - 1_000'),
+    solution: lastSolution,
     wrong: [
       {
         title: 'Make the gap shorter',
         told: 'is still open',
-        edits: [
-          {
-            file: 'sessions.ts',
-            find: "untilMs - toMs > knob('gapMs')",
-            put: 'untilMs - toMs > 500',
-          },
-        ],
+        edits: wrongMakeGapShorter,
       },
       {
         title: 'Close everything every half second',
         told: 'leaves out the try',
-        edits: withClock('Infinity'),
+        edits: wrongCloseEverythingEveryHalfSecond,
       },
     ],
   }),

@@ -1,4 +1,16 @@
 import { always, eventually, exercise, type Run } from 'orrery'
+import askSoonerSolution from './exercises/ask-sooner/solution.patch'
+import wrongAskLaterInstead from './exercises/ask-sooner/wrong-ask-later-instead.patch'
+import wrongDoNotAskTwice from './exercises/ask-sooner/wrong-do-not-ask-twice.patch'
+import wrongThreeHundredHedgesAndNoMore from './exercises/ask-sooner/wrong-three-hundred-hedges-and-no-more.patch'
+import goodEnoughSolution from './exercises/good-enough/solution.patch'
+import wrongAlwaysWaitFor150Ms from './exercises/good-enough/wrong-always-wait-for-150-ms.patch'
+import wrongCountWhatSleepHasWon from './exercises/good-enough/wrong-count-what-sleep-has-won.patch'
+import wrongHardlyWaitAtAll from './exercises/good-enough/wrong-hardly-wait-at-all.patch'
+import wrongRaceWholePage from './exercises/good-enough/wrong-race-whole-page.patch'
+import shareOfSlowSolution from './exercises/share-of-slow/solution.patch'
+import wrongCountCalls from './exercises/share-of-slow/wrong-count-calls.patch'
+import wrongPerCentInsteadOfShare from './exercises/share-of-slow/wrong-per-cent-instead-of-share.patch'
 
 const pages = (run: Run) => run.requests().filter(({ method }) => method === 'open')
 
@@ -68,62 +80,27 @@ export default [
       if (percent <= mostMissing(run.knobs.slowPercent)) return undefined
       return { because: `${percent} % of the parts were left out` }
     }),
-    solution: [
-      {
-        file: 'page.ts',
-        find: '  return timed(pages, ',
-        put: '  const inTime = parts.map((part) => Promise.race([part, sleep(150)]))\n  return timed(pages, ',
-      },
-      {
-        file: 'page.ts',
-        find: 'Promise.all(parts)).then((got) => ({ parts: got.length }))',
-        put: 'Promise.all(inTime)).then((got) => {\n    const there = got.filter((part) => part !== undefined).length\n    return { parts: there, missing: got.length - there }\n  })',
-      },
-    ],
+    solution: goodEnoughSolution,
     wrong: [
       {
         title: 'Race the whole page',
         told: 'it told 0 and 100',
-        edits: [
-          {
-            file: 'page.ts',
-            find: 'Promise.all(parts)).then((got) => ({ parts: got.length }))',
-            put: "Promise.race([Promise.all(parts), sleep(150)])).then((got) => {\n    const there = got?.length ?? 0\n    return { parts: there, missing: knob('parts') - there }\n  })",
-          },
-        ],
+        edits: wrongRaceWholePage,
       },
       {
         title: 'Count what the sleep has won as a part',
         told: 'it told 100 and 0',
-        edits: [
-          {
-            file: 'page.ts',
-            find: 'Promise.all(parts)).then((got) => ({ parts: got.length }))',
-            put: "Promise.all(parts.map((part) => Promise.race([part, sleep(150)])))).then((got) => ({\n    parts: got.length,\n    missing: knob('parts') - got.length,\n  }))",
-          },
-        ],
+        edits: wrongCountWhatSleepHasWon,
       },
       {
         title: 'Hardly wait at all',
         told: 'of the parts were left out',
-        edits: [
-          {
-            file: 'page.ts',
-            find: 'Promise.all(parts)).then((got) => ({ parts: got.length }))',
-            put: 'Promise.all(parts.map((part) => Promise.race([part, sleep(35)])))).then((got) => {\n    const there = got.filter((part) => part !== undefined).length\n    return { parts: there, missing: got.length - there }\n  })',
-          },
-        ],
+        edits: wrongHardlyWaitAtAll,
       },
       {
         title: 'Always wait for 150 ms',
         told: 'a page was complete, and came',
-        edits: [
-          {
-            file: 'page.ts',
-            find: "  return timed(pages, 'page', Promise.all(parts)).then((got) => ({ parts: got.length }))",
-            put: "  let there = 0\n  for (const part of parts) part.then(() => (there += 1))\n  return timed(pages, 'page', sleep(150)).then(() => ({ parts: there, missing: knob('parts') - there }))",
-          },
-        ],
+        edits: wrongAlwaysWaitFor150Ms,
       },
     ],
   }),
@@ -152,55 +129,22 @@ export default [
       }
       return hedges === 0 ? { because: 'nobody was asked twice' } : undefined
     }),
-    solution: [
-      {
-        file: 'page.ts',
-        find: 'const pages: number[] = []\n',
-        put: 'const pages: number[] = []\nlet wanted = 0\nlet hedges = 0\n',
-      },
-      {
-        file: 'page.ts',
-        find: '  const asked: Promise<Part>[] = []\n',
-        put: '  const asked: Promise<Part>[] = []\n  wanted += 1\n',
-      },
-      {
-        file: 'page.ts',
-        find: "    if (nth > 0) metric.count('hedges')\n",
-        put: "    if (nth > 0) {\n      if (hedges + 1 > wanted / 10) break\n      hedges += 1\n      metric.count('hedges')\n    }\n",
-      },
-    ],
+    solution: askSoonerSolution,
     wrong: [
       {
         title: 'Ask later instead',
         told: 'hedges for the first',
-        edits: [
-          {
-            file: 'page.ts',
-            find: "const afterMs = knob('hedgeMs')",
-            put: "const afterMs = Math.max(40, knob('hedgeMs'))",
-          },
-        ],
+        edits: wrongAskLaterInstead,
       },
       {
         title: 'Three hundred hedges, and no more',
         told: 'hedges for the first',
-        edits: [
-          {
-            file: 'page.ts',
-            find: 'const pages: number[] = []\n',
-            put: 'const pages: number[] = []\nlet hedges = 0\n',
-          },
-          {
-            file: 'page.ts',
-            find: "    if (nth > 0) metric.count('hedges')\n",
-            put: "    if (nth > 0) {\n      if (hedges === 300) break\n      hedges += 1\n      metric.count('hedges')\n    }\n",
-          },
-        ],
+        edits: wrongThreeHundredHedgesAndNoMore,
       },
       {
         title: 'Do not ask twice',
         told: 'nobody was asked twice',
-        edits: [{ file: 'page.ts', find: '(afterMs > 0 ? 3 : 1)', put: '1' }],
+        edits: wrongDoNotAskTwice,
       },
     ],
   }),
@@ -231,35 +175,17 @@ export default [
         because: `${percent(slow)} of the pages were slow, ${percent(told)} are reported`,
       }
     }),
-    solution: [
-      {
-        file: 'page.ts',
-        find: '  return { page: of(pages), call: of(calls) }',
-        put: '  const slow = pages.filter((ms) => ms >= 1_000).length\n  return { page: of(pages), call: of(calls), slowShare: slow / Math.max(1, pages.length) }',
-      },
-    ],
+    solution: shareOfSlowSolution,
     wrong: [
       {
         title: 'Count the calls',
         told: 'of the pages were slow',
-        edits: [
-          {
-            file: 'page.ts',
-            find: '  return { page: of(pages), call: of(calls) }',
-            put: '  const slow = calls.filter((ms) => ms >= 1_000).length\n  return { page: of(pages), call: of(calls), slowShare: slow / Math.max(1, calls.length) }',
-          },
-        ],
+        edits: wrongCountCalls,
       },
       {
         title: 'Per cent instead of a share',
         told: 'a share is 1 at most',
-        edits: [
-          {
-            file: 'page.ts',
-            find: '  return { page: of(pages), call: of(calls) }',
-            put: '  const slow = pages.filter((ms) => ms >= 1_000).length\n  return { page: of(pages), call: of(calls), slowShare: (100 * slow) / Math.max(1, pages.length) }',
-          },
-        ],
+        edits: wrongPerCentInsteadOfShare,
       },
     ],
   }),

@@ -1,4 +1,17 @@
 import { always, crash, delay, eventually, exercise, type Run } from 'orrery'
+import announceACancellationSolution from './exercises/announce-a-cancellation/solution.patch'
+import wrongPublishItAtOnce from './exercises/announce-a-cancellation/wrong-publish-it-at-once.patch'
+import wrongWriteSecondRowAfterTransaction from './exercises/announce-a-cancellation/wrong-write-second-row-after-transaction.patch'
+import giveUpOnPoisonSolution from './exercises/give-up-on-poison/solution.patch'
+import wrongGiveUpAfterFirstDelivery from './exercises/give-up-on-poison/wrong-give-up-after-first-delivery.patch'
+import wrongReturnInsteadOfThrowing from './exercises/give-up-on-poison/wrong-return-instead-of-throwing.patch'
+import nudgeTheRelaySolution from './exercises/nudge-the-relay/solution.patch'
+import wrongLookMoreOften from './exercises/nudge-the-relay/wrong-look-more-often.patch'
+import wrongNudgeAndDoWithoutClock from './exercises/nudge-the-relay/wrong-nudge-and-do-without-clock.patch'
+import wrongStartAnotherRelayAfterEachCommit from './exercises/nudge-the-relay/wrong-start-another-relay-after-each-commit.patch'
+import tidyOutboxSolution from './exercises/tidy-outbox/solution.patch'
+import wrongDeleteBeforeSending from './exercises/tidy-outbox/wrong-delete-before-sending.patch'
+import wrongEmptyTableWhenAllHave from './exercises/tidy-outbox/wrong-empty-table-when-all-have.patch'
 
 /** An order that nobody was told about, and where it was stored; undefined if there is none. */
 const silent = (run: Run) => {
@@ -41,40 +54,17 @@ export default [
       const left = run.table('order', 'outbox').length
       return left > 0 ? { because: `${left} rows that were sent are still there` } : undefined
     }),
-    solution: [
-      {
-        file: 'order.ts',
-        find: 'update outbox set sent_at = now() where sequence = $1',
-        put: 'delete from outbox where sequence = $1',
-      },
-    ],
+    solution: tidyOutboxSolution,
     wrong: [
       {
         title: 'Delete before sending',
         told: 'its row was deleted before it was sent',
-        edits: [
-          {
-            file: 'order.ts',
-            find: "    await db.query('update outbox set sent_at = now() where sequence = $1', [sequence])\n",
-            put: '',
-          },
-          {
-            file: 'order.ts',
-            find: '    await resumeTrace(trace',
-            put: "    await db.query('delete from outbox where sequence = $1', [sequence])\n    await resumeTrace(trace",
-          },
-        ],
+        edits: wrongDeleteBeforeSending,
       },
       {
         title: 'Empty the table when all have been sent',
         told: 'its row was deleted before it was sent',
-        edits: [
-          {
-            file: 'order.ts',
-            find: "    metric.count('announced')\n  }\n",
-            put: "    metric.count('announced')\n  }\n  if (unsent.rowCount > 0) await db.query('delete from outbox')\n",
-          },
-        ],
+        edits: wrongEmptyTableWhenAllHave,
       },
     ],
   }),
@@ -109,35 +99,17 @@ export default [
       }
       return undefined
     }),
-    solution: [
-      {
-        file: 'order.ts',
-        find: "($1, $2, $3)', event)\n",
-        put: "($1, $2, $3)', event)\n    if (quantity >= 3) {\n      const held = ['order.held', order, traceContext()]\n      await tx.query('insert into outbox (topic, payload, trace) values ($1, $2, $3)', held)\n    }\n",
-      },
-    ],
+    solution: announceACancellationSolution,
     wrong: [
       {
         title: 'Publish it at once',
         told: 'was held before it was announced',
-        edits: [
-          {
-            file: 'order.ts',
-            find: "  metric.count('stored')\n",
-            put: "  metric.count('stored')\n  if (order.quantity >= 3) await publish('order.held', order)\n",
-          },
-        ],
+        edits: wrongPublishItAtOnce,
       },
       {
         title: 'Write the second row after the transaction',
         told: 'is stored, and nobody heard of its hold',
-        edits: [
-          {
-            file: 'order.ts',
-            find: "  metric.count('stored')\n",
-            put: "  metric.count('stored')\n  if (order.quantity >= 3) {\n    await db.query('insert into outbox (topic, payload) values ($1, $2)', ['order.held', order])\n  }\n",
-          },
-        ],
+        edits: wrongWriteSecondRowAfterTransaction,
       },
     ],
   }),
@@ -178,50 +150,22 @@ export default [
       if (count <= most.looks) return undefined
       return { because: `${count} looks into the outbox for 20 orders` }
     }),
-    solution: [
-      {
-        file: 'order.ts',
-        find: "  metric.count('stored')\n",
-        put: "  metric.count('stored')\n  wake()\n",
-      },
-      {
-        file: 'order.ts',
-        find: "every(knob('pollMs'), () => relay().catch((error) => log('the broker is away,', error.message)))\n",
-        put: "let running = false\nlet again = false\nasync function wake() {\n  again = true\n  if (running) return\n  running = true\n  while (again) {\n    again = false\n    await relay().catch((error) => log('the broker is away,', error.message))\n  }\n  running = false\n}\n\nevery(knob('pollMs'), wake)\n",
-      },
-    ],
+    solution: nudgeTheRelaySolution,
     wrong: [
       {
         title: 'Look more often',
         told: 'looks into the outbox for 20 orders',
-        edits: [{ file: 'order.ts', find: "every(knob('pollMs')", put: 'every(20' }],
+        edits: wrongLookMoreOften,
       },
       {
         title: 'Start another relay after each commit',
         told: 'left after',
-        edits: [
-          {
-            file: 'order.ts',
-            find: "  metric.count('stored')\n",
-            put: "  metric.count('stored')\n  relay().catch((error) => log('the broker is away,', error.message))\n",
-          },
-        ],
+        edits: wrongStartAnotherRelayAfterEachCommit,
       },
       {
         title: 'Nudge, and do without the clock',
         told: 'nobody looks there any more',
-        edits: [
-          {
-            file: 'order.ts',
-            find: "  metric.count('stored')\n",
-            put: "  metric.count('stored')\n  wake()\n",
-          },
-          {
-            file: 'order.ts',
-            find: "every(knob('pollMs'), () => relay().catch((error) => log('the broker is away,', error.message)))\n",
-            put: "let last = Promise.resolve()\nfunction wake() {\n  last = last.then(relay).catch((error) => log('the broker is away,', error.message))\n}\n",
-          },
-        ],
+        edits: wrongNudgeAndDoWithoutClock,
       },
     ],
   }),
@@ -251,35 +195,17 @@ export default [
         ? { because: `${mounts.length} mounts were not shipped, and only ${dead} are set aside` }
         : undefined
     }),
-    solution: [
-      {
-        file: 'shipping.ts',
-        find: "subscribe('order.created', async (order: OrderCreated, message) => {\n",
-        put: "subscribe('order.created', { maxAttempts: 3 }, async (order: OrderCreated, message) => {\n  if (order.item === 'mount') throw new Error('no mounts today')\n",
-      },
-    ],
+    solution: giveUpOnPoisonSolution,
     wrong: [
       {
         title: 'Return instead of throwing',
         told: 'and only 0 are set aside',
-        edits: [
-          {
-            file: 'shipping.ts',
-            find: "subscribe('order.created', async (order: OrderCreated, message) => {\n",
-            put: "subscribe('order.created', { maxAttempts: 3 }, async (order: OrderCreated, message) => {\n  if (order.item === 'mount') return\n",
-          },
-        ],
+        edits: wrongReturnInsteadOfThrowing,
       },
       {
         title: 'Give up after the first delivery',
         told: 'is no mount and was not shipped',
-        edits: [
-          {
-            file: 'shipping.ts',
-            find: "subscribe('order.created', async (order: OrderCreated, message) => {\n",
-            put: "subscribe('order.created', { maxAttempts: 1 }, async (order: OrderCreated, message) => {\n  if (order.item === 'mount') throw new Error('no mounts today')\n",
-          },
-        ],
+        edits: wrongGiveUpAfterFirstDelivery,
       },
     ],
   }),

@@ -123,7 +123,7 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
   orrery.preferTourDone()
   const data = path.join(orrery.folder, 'data')
   const names = readdirSync(retry, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(ts|md)$/.test(name))
+    .filter((name) => /\.(ts|md|patch)$/.test(name))
     .map((name) => name.replaceAll(path.sep, '/'))
   const labFiles = (id: string) => ({
     ...Object.fromEntries(names.map((name) => [`labs/${id}/${name}`, readShipped(name)])),
