@@ -1,6 +1,7 @@
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { exerciseMethods } from '../../app/contract/exercises.ts'
+import { PatchError } from '../../app/exercise/parse-patch.ts'
 import { diffExerciseEdits } from '../../app/exercise/solution-diff.ts'
 import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -49,10 +50,7 @@ export function createExerciseHandlers(
       if (solution === undefined) {
         throw createOrreryError('not-found', error?.message ?? `${exercise} has no solution.`)
       }
-      const changes = diffExerciseEdits(
-        resolveVariantFiles(shipped.files, variant)!,
-        solution.edits,
-      )
+      const changes = diffSolution(resolveVariantFiles(shipped.files, variant)!, solution.edits)
       return { changes, answer: solution.answer }
     },
     markExercise: ({ lab, exercise, solved }) =>
@@ -61,5 +59,14 @@ export function createExerciseHandlers(
         await labService.markExercise(lab, exercise, solved)
         return { solved: files.progress.solved(lab), progress: files.progress.getStage(lab) }
       }),
+  }
+}
+
+/** A patch stops applying if the user changes the same lines in a custom lab. */
+const diffSolution: typeof diffExerciseEdits = (services, edits) => {
+  try {
+    return diffExerciseEdits(services, edits)
+  } catch (error) {
+    throw error instanceof PatchError ? createOrreryError('invalid', error.message) : error
   }
 }
