@@ -6,13 +6,6 @@
  */
 
 import { z } from 'zod'
-import type { LabDescription } from '../protocol/lab-description.ts'
-import type {
-  RunProblem as Problem,
-  RunDoneReport,
-  RunPosition,
-  RunProgress,
-} from '../protocol/run-types.ts'
 import {
   codeFileNameSchema,
   createTitledObjectSchema,
@@ -24,7 +17,14 @@ import {
   runRequestFields,
   sourceTextSchema,
   textHashSchema,
-} from '../protocol/schemas.ts'
+} from '../protocol/input-schemas.ts'
+import type { LabDescription } from '../protocol/lab-description.ts'
+import type {
+  RunProblem as Problem,
+  RunDoneReport,
+  RunPosition,
+  RunProgress,
+} from '../protocol/run-types.ts'
 import type { SqlQueryResult } from '../protocol/sql-query.ts'
 import type { TracePart } from '../trace/format.ts'
 import { consentMethods } from './consent.ts'
@@ -38,7 +38,7 @@ import { searchMethods } from './search.ts'
 import { lessonAnswersSchema, studyMethods } from './study.ts'
 import { sweepEvents, sweepMethods } from './sweeps.ts'
 
-export type { LabProgress } from '../protocol/schemas.ts'
+export type { LabProgress } from '../protocol/input-schemas.ts'
 
 const files = z.record(z.string(), z.string())
 
@@ -241,7 +241,7 @@ export interface FileSaveConflictEvent extends FileSavedEvent {
   readonly copy: string
 }
 /** A message for the user, with details for a bug report. */
-export interface ApiNotice {
+export interface UserNoticeEvent {
   readonly message: string
   readonly detail: string
 }
@@ -291,7 +291,7 @@ export const apiEvents = {
     says: 'Reports that a replay file was opened from outside the app. The first window to call `takeReplay` receives it.',
   },
   notice: {
-    payload: createUnvalidatedSchema<ApiNotice>('Notice'),
+    payload: createUnvalidatedSchema<UserNoticeEvent>('Notice'),
     says: 'Carries a message for the user, such as a report of a damaged file or a full disk.',
   },
   connection: {

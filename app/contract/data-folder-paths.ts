@@ -2,7 +2,7 @@
 import { canContainModules, maxModuleDepth } from '../lab/lab-files.ts'
 import { maxPatchDepth } from '../lab/patch-files.ts'
 import { sharedManifestFile } from '../lab/shared-manifest.ts'
-import { labIdSchema } from '../protocol/schemas.ts'
+import { labIdSchema } from '../protocol/input-schemas.ts'
 
 /** The files that hold one JSON object. An import merges them key by key. */
 export const jsonObjectFiles: readonly string[] = [

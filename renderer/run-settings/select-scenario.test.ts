@@ -3,11 +3,13 @@ import type { LabContents } from '../../app/contract/api.ts'
 import { labStore } from '../store/lab.ts'
 import { noticeStore } from '../store/rpc-client-and-notices.ts'
 import { runSettingsStore } from '../store/run-settings.ts'
-import { chooseScenario } from './scenario.ts'
+import { chooseScenario } from './select-scenario.ts'
 
 const scenario = (id: string, variant: string, seed: number) => ({ id, variant, seed })
 const scenarios = [scenario('calm', 'pattern', 1), scenario('crash', 'naive', 5)]
-const contents = { summary: { description: { scenarios } } } as unknown as LabContents
+const summary = { description: { scenarios, services: ['order'] } }
+const variants = { pattern: { 'order.ts': '' }, naive: { 'order.ts': '' } }
+const contents = { summary, variants, definition: {} } as unknown as LabContents
 
 beforeEach(() => {
   labStore.set({ contents, variant: 'pattern', edits: {} })

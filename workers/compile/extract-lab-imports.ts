@@ -2,7 +2,11 @@
 import type { ImportDeclaration } from 'acorn'
 import { isPatchFile, patchNameRule } from '../../app/lab/patch-files.ts'
 import type { ImportedBinding, ModuleLink } from '../../app/protocol/compiled-module.ts'
-import { getModuleExportName, isEmptyImport, listImportableNames } from './modules.ts'
+import {
+  getModuleExportName,
+  isEmptyImport,
+  listImportableNames,
+} from './rewrite-imports-and-exports.ts'
 import type { ScopeAnalysis } from './scopes.ts'
 import type { SourceFile } from './source-file.ts'
 
