@@ -6,7 +6,7 @@ export interface PatchArgs {
   readonly exercise: string
   /** The name of the patch in the exercise's folder, without `.patch`. */
   readonly name: string
-  /** `from` writes the patch from the files in `folder`, and `to` writes the patched files there. */
+  /** `from` reads the edited files in `folder`, and `to` writes the patched files there. */
   readonly direction: 'from' | 'to'
   readonly folder: string
   readonly json: boolean
