@@ -12,6 +12,7 @@ import { executeRunCommand } from './cli/commands/run.ts'
 import { executeSqlCommand } from './cli/commands/sql.ts'
 import { executeSweepCommand } from './cli/commands/sweep.ts'
 import { executeTraceCommand } from './cli/commands/trace.ts'
+import { executeVerifyCommand } from './cli/commands/verify.ts'
 import { executeVerifyNoteCommand } from './cli/commands/verify-note.ts'
 import { formatProblemLine } from './cli/output/run-report.ts'
 import { Terminal } from './cli/output/terminal.ts'
@@ -63,6 +64,8 @@ async function dispatch(context: CliCommandContext, args: readonly string[]): Pr
       return executeExerciseCommand(context, request)
     case 'note':
       return executeVerifyNoteCommand(context, request)
+    case 'verify':
+      return executeVerifyCommand(context, request)
     case 'replay':
       return executeReplayCommand(context, request)
     case 'sweep':
@@ -104,7 +107,8 @@ function reportError(terminal: Terminal, error: unknown): number {
  * would claim that the checks passed.
  */
 function exitOnStreamError(error: NodeJS.ErrnoException): void {
-  process.exit(error.code === 'EPIPE' && !process.argv.includes('--fail-on-violation') ? 0 : 1)
+  const reportsVerdict = process.argv[2] === 'verify' || process.argv.includes('--fail-on-violation')
+  process.exit(error.code === 'EPIPE' && !reportsVerdict ? 0 : 1)
 }
 process.stdout.on('error', exitOnStreamError)
 process.stderr.on('error', exitOnStreamError)

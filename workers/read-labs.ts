@@ -79,6 +79,12 @@ export function readLabLibrary(folder: string): ParseResult<LabLibrary> {
   return { ok: true, value: { labs: ordered.value.map(({ lab }) => lab), chapters, glossary } }
 }
 
+/** Reads the glossary that all labs of a folder share. */
+export function readGlossary(folder: string): ParseResult<readonly GlossaryTerm[]> {
+  const text = readText(path.join(folder, 'glossary.md'))
+  return text === null ? { ok: true, value: [] } : parseGlossary(text)
+}
+
 function parseFile<T>(
   name: string,
   text: string | undefined,

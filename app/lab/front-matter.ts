@@ -157,6 +157,12 @@ class FrontMatterParser {
   }
 }
 
+/** Parses the value of a field that holds a list, such as `[a, b]`. The brackets are optional. */
+export function parseStringList(text: string): string[] {
+  const items = splitAtCommas(text.replace(/^\[(.*)\]$/, '$1'))
+  return items.map(unquote).filter((item) => item.trim() !== '')
+}
+
 /** A field name is one word that starts in lowercase, so a sentence with a colon stays a string. */
 function parseField(text: string): [string, string] | null {
   const match = /^([a-z][A-Za-z]*):\s+(.+)$/.exec(text)

@@ -75,7 +75,7 @@ test('reports every error in a lesson', () => {
     ok: false,
     problems: [
       'unknown key "sumary": the valid values are title, summary, chapter, after, sources, models, ' +
-        'doesNotModel and figures. Did you mean summary?',
+        'doesNotModel, figures, terms and claims. Did you mean summary?',
       `line 20: expected a block setting of the form name="value", found "???".`,
       'line 20: {run} has no setting "sohw": the valid values are scenario, variant, show, seed and knobs. ' +
         'Did you mean show?',

@@ -1,7 +1,7 @@
 /**
  * Parses a lab's lesson into its front matter, live blocks, footnote references, and word count.
  */
-import { type FrontMatter, type FrontMatterItem, parseFrontMatter } from './front-matter.ts'
+import { type FrontMatter, type FrontMatterItem, parseFrontMatter, parseStringList } from './front-matter.ts'
 import { suggestAlternatives } from './name-suggestions.ts'
 import { createParseResult, type ParseResult } from './parse-result.ts'
 
@@ -18,6 +18,17 @@ export interface LessonLiveBlockDirective {
   readonly line: number
 }
 
+/** A standard term that the lesson teaches, with its synonyms. */
+export interface LessonTerm {
+  readonly term: string
+  readonly also: readonly string[]
+}
+
+/** A claim with the check that tests it, or with the reason why it turned out to be wrong. */
+export type LessonClaim =
+  | { readonly claim: string; readonly check: string }
+  | { readonly claim: string; readonly wrong: string }
+
 export interface ParsedNote {
   readonly title: string
   readonly summary: string
@@ -27,6 +38,9 @@ export interface ParsedNote {
   readonly sources: readonly CourseSource[]
   readonly models: readonly string[]
   readonly doesNotModel: readonly string[]
+  /** Present only in a lesson that follows the standard that `orrery verify` enforces. */
+  readonly terms?: readonly LessonTerm[]
+  readonly claims?: readonly LessonClaim[]
   /** The SQL queries that compute the lesson's live numbers, by name. */
   readonly figures: Readonly<Record<string, string>>
   /** The lesson without its front matter. */
@@ -47,6 +61,8 @@ const keys = [
   'models',
   'doesNotModel',
   'figures',
+  'terms',
+  'claims',
 ]
 /** The settings that each block accepts. */
 const blockSettings: Record<LessonLiveBlockDirective['name'], readonly string[]> = {
@@ -76,6 +92,8 @@ export function parseNote(text: string): ParseResult<ParsedNote> {
     sources: readSources(head, problems),
     models: readStrings(head, 'models', problems),
     doesNotModel: readStrings(head, 'doesNotModel', problems),
+    ...(head.has('terms') ? { terms: readTerms(head, problems) } : {}),
+    ...(head.has('claims') ? { claims: readClaims(head, problems) } : {}),
     figures: readFigures(head, problems),
     markdown: body.trim(),
     blocks,
@@ -126,6 +144,30 @@ function readSources(head: FrontMatter, problems: string[]): readonly CourseSour
       problems.push('each item in "sources" must have the form { course: …, section: … }.')
     }
     return { course, section }
+  })
+}
+
+function readTerms(head: FrontMatter, problems: string[]): readonly LessonTerm[] {
+  return readItems(head, 'terms').map((item) => {
+    const fields = typeof item === 'string' ? new Map([['term', item]]) : item
+    const term = fields.get('term')?.trim() ?? ''
+    if (term === '' || [...fields.keys()].some((key) => key !== 'term' && key !== 'also'))
+      problems.push('each item in "terms" must be a term or have the form { term: …, also: […] }.')
+    return { term, also: parseStringList(fields.get('also') ?? '') }
+  })
+}
+
+function readClaims(head: FrontMatter, problems: string[]): readonly LessonClaim[] {
+  return readItems(head, 'claims').flatMap((item): LessonClaim[] => {
+    if (typeof item !== 'string' && item.size === 2) {
+      const [claim, check, wrong] = ['claim', 'check', 'wrong'].map((key) => item.get(key))
+      if (claim && check) return [{ claim, check }]
+      if (claim && wrong) return [{ claim, wrong }]
+    }
+    problems.push(
+      'each item in "claims" must have the form { claim: …, check: … } or { claim: …, wrong: … }.',
+    )
+    return []
   })
 }
 

@@ -1,4 +1,4 @@
-import type { ChartSpec, Fault } from '../sdk/orrery.d.ts'
+import type { ChartSpec, Check, Fault, UntoleratedFault } from '../sdk/orrery.d.ts'
 import type { ExerciseSolution } from './exercise-types.ts'
 import type { CheckResult, RunProblem } from './run-types.ts'
 
@@ -29,10 +29,12 @@ export interface LabDescription {
     readonly options: readonly string[] | null
     readonly default: number | string
   }[]
-  readonly checks: readonly { readonly name: string; readonly kind: CheckResult['kind'] }[]
+  readonly checks: readonly { readonly name: string; readonly kind: CheckResult['kind']; readonly role?: NonNullable<Check['role']> }[]
   /** Comparisons across several runs, with the names of those runs. */
   readonly comparisons?: readonly { readonly name: string; readonly runs: readonly string[] }[]
   readonly charts: readonly ChartSpec[]
+  /** Absent if the lab declares none. */
+  readonly untoleratedFaults?: readonly UntoleratedFault[]
   readonly exercises: readonly {
     readonly id: string
     readonly title: string

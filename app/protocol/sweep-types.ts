@@ -2,6 +2,7 @@
  * The request and result types of a sweep, which executes many runs to find one that fails a check.
  */
 import type { Fault } from '../sdk/orrery.d.ts'
+import type { FaultVerificationResult, FaultVerificationSpec } from './fault-verification-types.ts'
 import type { RunProblem, RunSpec } from './run-types.ts'
 
 /**
@@ -52,6 +53,8 @@ export interface SweepSpec {
   readonly reduce?: readonly SweepViolation[]
   /** Adds a {@link SweepAudit} to the result, except in `comparisons` mode. */
   readonly audit?: boolean
+  /** Instead of sweeping, executes the runs of `orrery verify` in all scenarios of the lab. */
+  readonly verification?: FaultVerificationSpec
 }
 /** What the runs of a sweep verified. It tells a sweep that passed from one that tested nothing. */
 export interface SweepAudit {
@@ -211,6 +214,8 @@ export interface SweepResult {
   readonly comparisons?: readonly ComparisonResult[]
   /** Present only if the specification requested it. */
   readonly audit?: SweepAudit
+  /** Present only if the specification requested it. */
+  readonly verification?: FaultVerificationResult
 }
 /** The progress of a sweep, which is sent several times per second. */
 export interface SweepProgress {

@@ -12,6 +12,7 @@ import type {
   ServiceSpec,
 } from '../sdk/orrery.d.ts'
 import { validateComparisonRuns } from './checks/evaluate-comparison.ts'
+import { validateUntoleratedFaults } from './validate-untolerated-faults.ts'
 
 /** The validated exports of `lab.ts`, `checks.ts`, and `exercises.ts`. */
 export interface LabDefinition {
@@ -39,7 +40,7 @@ export class LabError extends Error {
 }
 
 const allowedKeys = {
-  lab: ['services', 'topics', 'links', 'knobs', 'scenarios', 'database', 'charts'],
+  lab: ['services', 'topics', 'links', 'knobs', 'scenarios', 'database', 'charts', 'untoleratedFaults'],
   scenario: [
     'title',
     'about',
@@ -140,6 +141,8 @@ export function createLabDefinition(
       `The windowMs of chart '${title}' must be a finite number greater than 0, but is ${windowMs}.`,
     )
   }
+  const declarationProblem = validateUntoleratedFaults(spec.untoleratedFaults ?? [])
+  if (declarationProblem !== '') throw new LabError(file, declarationProblem)
   if (Object.keys(spec.scenarios ?? {}).length === 0) {
     throw new LabError(file, 'The lab declares no scenarios. Add at least one scenario.')
   }
@@ -200,6 +203,8 @@ export function getScenarioEndMs(
   return typeof endMs === 'function' ? validateEndMs(`${id}/lab.ts`, name, endMs(knobs())) : endMs
 }
 
+const checkRoles = ['invariant', 'performance', 'demonstration']
+
 function parseChecks(
   id: string,
   exports: Record<string, unknown>,
@@ -223,6 +228,11 @@ function parseChecks(
           `Two checks are named '${name}'. Give each check a unique name.`,
         )
       names.add(name)
+    }
+    for (const { name, role } of checks as Check[]) {
+      if (role === undefined || checkRoles.includes(role)) continue
+      const message = `The check '${name}' has the unknown role '${role}'. Valid roles: ${checkRoles.join(', ')}.`
+      throw new LabError(`${id}/checks.ts`, message)
     }
     return { checks, comparisons }
   }
@@ -371,9 +381,10 @@ export function createLabDescription(
       options: 'options' in knob ? knob.options : null,
       default: knob.default,
     })),
-    checks: checks.map(({ name, kind }) => ({ name, kind })),
+    checks: checks.map(({ name, kind, role }) => ({ name, kind, ...(role && { role }) })),
     comparisons: comparisons.map(({ name, runs }) => ({ name, runs: Object.keys(runs) })),
     charts: spec.charts ?? [],
+    ...(spec.untoleratedFaults?.length ? { untoleratedFaults: spec.untoleratedFaults } : {}),
     exercises: exercises.map((exercise) => ({
       id: exercise.id,
       title: exercise.title,

@@ -692,6 +692,38 @@ export interface LabSpec {
   }
   /** Custom charts of the metrics that the services record. */
   charts?: ChartSpec[]
+  /**
+   * The faults that the reference solution cannot tolerate. `orrery verify` excuses the matching
+   * failures, and the app shows each reason below the lesson.
+   */
+  untoleratedFaults?: readonly UntoleratedFault[]
+}
+/** A kind of fault that `orrery verify` injects, or `knob` for a changed parameter. */
+export type UntoleratedFaultKind = 'crash' | 'pause' | 'partition' | 'duplicate' | 'delay' | 'knob'
+/** The checks that `orrery verify` evaluates in every lab. */
+export type BuiltinCheckId =
+  | 'uncaught-errors'
+  | 'unfinished-requests'
+  | 'recovery'
+  | 'lost-requests'
+  | 'aborted-runs'
+/** A known limit of the pattern: a fault under which certain checks fail. */
+export interface UntoleratedFault {
+  /** The kind of fault, or several kinds that fail for the same reason. */
+  kind: UntoleratedFaultKind | readonly UntoleratedFaultKind[]
+  /**
+   * A service, an instance, a load, `database/<name>`, or `broker`. A fault on a link matches if
+   * either end is the target. For `knob`, this is a parameter ID or a setting such as `mode=fast`.
+   */
+  target: string
+  /** Restricts a partition, a duplicate, or a delay to the link between the target and this peer. */
+  peer?: string
+  /** The scenarios to which the declaration applies. Defaults to all scenarios. */
+  scenarios?: readonly string[]
+  /** The checks that may fail: the lab's own checks, or any {@link BuiltinCheckId}. */
+  checks: readonly string[]
+  /** One or two sentences that tell the learner what goes wrong and why. */
+  reason: string
 }
 /** A chart of metrics that the lab's services record. */
 export interface ChartSpec {
@@ -982,6 +1014,8 @@ export interface Check {
   readonly scenarios?: readonly string[]
   /** A precondition. If it is set, the check applies only to runs for which it returns true. */
   readonly when?: (run: Run) => boolean
+  /** What the check is for. See {@link CheckOptions.role}. */
+  readonly role?: 'invariant' | 'performance' | 'demonstration'
 }
 /** Options that limit where a check applies. In other runs, it is neither evaluated nor shown. */
 export interface CheckOptions {
@@ -995,6 +1029,13 @@ export interface CheckOptions {
    * from passing trivially for code that has no circuit breaker.
    */
   when?: (run: Run) => boolean
+  /**
+   * What the check is for. An `invariant` must hold under any single additional fault, which
+   * `orrery verify` tests. A `performance` check bounds latency, throughput, or cost in the scenario
+   * as written. A `demonstration` shows that the scenario produces the behavior that the lesson
+   * describes. Without a role, `verify` treats `always` and `eventually` checks as invariants.
+   */
+  role?: 'invariant' | 'performance' | 'demonstration'
 }
 /** The body of a check: a function of the run, or a SQL query over the run's tables. */
 export type CheckTest = Check['test'] | SqlQuery

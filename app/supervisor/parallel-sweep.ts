@@ -104,10 +104,20 @@ function mergeResults(parts: readonly SweepResult[], failure: RunProblem | null)
     examples: [...examples.values()].sort((a, b) => a.schedule - b.schedule),
     unfinished: mergeUnfinished(parts),
     error: failure,
+    ...mergeVerifications(parts),
     ...(parts[0]!.comparisons === undefined
       ? {}
       : { comparisons: mergeComparisonResults(parts.map(({ comparisons = [] }) => comparisons)) }),
   }
+}
+
+function mergeVerifications(parts: readonly SweepResult[]): Pick<SweepResult, 'verification'> {
+  const all = parts.flatMap(({ verification }) => verification ?? [])
+  if (all.length === 0) return {}
+  const runs = all.flatMap((part) => part.runs).sort((a, b) => a.index - b.index)
+  // The parts have the same plan, unless one was stopped while it was still planning.
+  const plannedRuns = Math.max(...all.map((part) => part.plannedRuns))
+  return { verification: { ...all[0]!, plannedRuns, runs } }
 }
 
 function mergeUnfinished(parts: readonly SweepResult[]): UnfinishedSweepSchedules | null {

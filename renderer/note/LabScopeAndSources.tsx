@@ -1,4 +1,5 @@
 import type { LabContents } from '../../app/contract/api.ts'
+import type { UntoleratedFault } from '../../app/sdk/orrery.d.ts'
 import { formatCourseName } from '../catalogue/course-outline.ts'
 import { runCommand } from '../commands/command-registry.ts'
 import { t } from '../i18n/translate.ts'
@@ -6,10 +7,12 @@ import { t } from '../i18n/translate.ts'
 /** Lists what the lab does and does not model, and the course sections that it covers. */
 export function LabScopeAndSources({ contents }: { contents: LabContents }) {
   const { models, doesNotModel, sources } = contents.note
+  const untoleratedFaults = contents.summary.description?.untoleratedFaults ?? []
   return (
     <section className="sources" aria-label={t('note.aboutThisLab')}>
       <TitledList title={t('note.thisLabModels')} items={models} />
       <TitledList title={t('note.itDoesNotModel')} items={doesNotModel} />
+      <TitledList title={t('note.untoleratedFaults')} items={untoleratedFaults.map(formatUntoleratedFault)} />
       <p>
         <button type="button" className="link" onClick={() => runCommand('simulation-page')}>
           {t('note.whatEveryRunModels')}
@@ -33,6 +36,11 @@ export function LabScopeAndSources({ contents }: { contents: LabContents }) {
       />
     </section>
   )
+}
+
+function formatUntoleratedFault({ kind, target, peer, reason }: UntoleratedFault): string {
+  const kinds = [kind].flat().map((name) => t('note.untoleratedFaultKind', { kind: name }))
+  return `${kinds.join(', ')} (${peer === undefined ? target : `${target} ↔ ${peer}`}): ${reason}`
 }
 
 function TitledList({ title, items }: { title: string; items: readonly string[] }) {

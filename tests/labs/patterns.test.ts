@@ -81,9 +81,11 @@ test.each(listLabIds(folder))('%s: the code and the lesson have a readable lengt
   const total = lengths.reduce((sum, length) => sum + length, 0)
   expect(total).toBeGreaterThanOrEqual(60)
   expect(total).toBeLessThanOrEqual(250)
-  const note = countLines(parseLabNote(files).markdown)
-  expect(note).toBeGreaterThanOrEqual(40)
-  expect(note).toBeLessThanOrEqual(120)
+  const { markdown, terms, words } = parseLabNote(files)
+  // A lesson with terms follows the longer outline, which verify.test.ts checks.
+  const [length, min, max] = terms ? [words, 1_000, 2_000] : [countLines(markdown), 40, 120]
+  expect(length).toBeGreaterThanOrEqual(min)
+  expect(length).toBeLessThanOrEqual(max)
 })
 
 const runnable = ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)))

@@ -16,6 +16,8 @@ const budgetSeconds = {
   sweep: 3,
   /** All trials of one exercise's solution. */
   solution: 0.3,
+  /** The sampled runs of `orrery verify`. Its baselines and comparisons come on top. */
+  verify: 3,
 }
 
 /** Returns the event budget for a kind of test. `services` maps file names to the lab's code. */

@@ -3,6 +3,7 @@ import { traceExportFormats } from '../../../app/formats/trace-export.ts'
 import type { CliFlagTable } from './flag-definition.ts'
 import type { CliRequest } from './parsed-command-types.ts'
 import { sweepFlags } from './sweep.ts'
+import { verifyFlags } from './verify.ts'
 
 export type CliCommandName = Exclude<CliRequest['command'], 'help'>
 
@@ -82,6 +83,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     seeds: { value: 'N', help: 'Also report links to events that are missing on seeds 1 to N.' },
     json: jsonFlag,
   },
+  verify: { ...verifyFlags, json: jsonFlag },
   new: { json: jsonFlag },
   types: { json: jsonFlag },
 }

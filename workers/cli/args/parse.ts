@@ -9,6 +9,7 @@ import { splitCliArguments } from './split-arguments.ts'
 import { parseSweepArgs } from './sweep.ts'
 import { parseTraceOutputArgs } from './trace.ts'
 import { parseIntegerFlag, UsageError } from './usage-error.ts'
+import { parseVerifyArgs } from './verify.ts'
 
 export { UsageError } from './usage-error.ts'
 
@@ -50,6 +51,10 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     const seeds = parseIntegerFlag('--seeds', flagValues.get('seeds')?.[0] ?? '0', 0, 1_000)
     const lab = parseLabArg(known, positionals)
     return { command: 'note', lab, json: has('json'), write: has('write'), seeds }
+  }
+  if (known === 'verify') {
+    const lab = parseLabArg(known, positionals)
+    return { command: 'verify', lab, json: has('json'), ...parseVerifyArgs(flagValues) }
   }
   if (known === 'exercise')
     return { command: 'exercise', ...parseExerciseArgs(positionals, flagValues) }

@@ -2,6 +2,7 @@ import type { TraceExportFormat } from '../../../app/formats/trace-export.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { ExerciseArgs } from './exercise.ts'
 import type { SweepArgs } from './sweep.ts'
+import type { VerifyArgs } from './verify.ts'
 
 /** The arguments that select a run. The lab supplies defaults for omitted values. */
 export interface RunArgs {
@@ -50,6 +51,7 @@ export type CliRequest =
       /** Makes the exit code depend on the checks. */
       readonly failOnViolation?: true
     }
+  | ({ readonly command: 'verify'; readonly lab: string; readonly json: boolean } & VerifyArgs)
   | ({ readonly command: 'exercise' } & ExerciseArgs)
   | {
       readonly command: 'replay'

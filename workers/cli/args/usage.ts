@@ -27,6 +27,7 @@ const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, stri
     'sql <lab> "select …"': 'Run a lab and query its tables, such as events, messages, and calls.',
   },
   note: { 'note <lab>': "Verify the links and numbers in a lab's lesson and cards." },
+  verify: { 'verify <lab>': 'Test a lab under additional faults, and check its lesson.' },
   new: { 'new DIR': 'Create a small lab in a folder, with types for your editor.' },
   types: { 'types [DIR]': "Update the SDK's type declarations in a lab's folder." },
 }
@@ -90,6 +91,6 @@ Exit codes:
   1  The code did not compile, the run aborted, a replay diverged, a query failed, or a lesson
      has an error.
   2  The arguments are invalid.
-  3  With --fail-on-violation, a check failed.
+  3  With --fail-on-violation, a check failed. With verify, there are findings.
   4  With --fail-on-violation, the result is inconclusive, as when the lab has no checks.
 `

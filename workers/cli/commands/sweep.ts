@@ -151,7 +151,7 @@ function formatProgress(latest: SweepProgress | null, elapsedMs: number): string
  * Uses one process per core. Each has its own databases, so the count is capped to limit memory
  * use.
  */
-function getProcessCount(): number {
+export function getProcessCount(): number {
   return Math.min(8, availableParallelism())
 }
 

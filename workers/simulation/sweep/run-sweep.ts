@@ -32,6 +32,7 @@ import {
 } from './run-schedule.ts'
 import { computeScheduleFingerprint, shrinkViolations } from './shrink-violations.ts'
 import { TraceBufferPool } from './trace-buffer-pool.ts'
+import { runFaultVerification } from './verify-faults.ts'
 
 const progressMs = 100
 /** This problem takes precedence over the outcome of the interrupted run. */
@@ -48,6 +49,7 @@ export async function executeSweep(
   post: PostMessage,
 ): Promise<void> {
   if (request.mode === 'comparisons') return runLabComparisons(runner, run, request, post)
+  if (request.verification !== undefined) return runFaultVerification(runner, run, request, post)
   const startMs = performance.now()
   const findings = new SweepViolationCollector()
   const withoutScenarioFaults =

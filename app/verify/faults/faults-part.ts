@@ -1,0 +1,174 @@
+/** Verifies that the reference solution keeps its invariants under one additional fault. */
+import { formatList } from '../../lab/name-suggestions.ts'
+import {
+  type FaultVerificationResult,
+  type VerificationFailure,
+  type VerificationRun,
+  type VerificationRunResult,
+  verifiedFaultKinds,
+} from '../../protocol/fault-verification-types.ts'
+import type { LabDescription } from '../../protocol/lab-description.ts'
+import { groupBy } from '../../sweep/sampling.ts'
+import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
+import { formatCount, pluralize } from '../../trace/text/format-value.ts'
+import type { Finding, VerificationContext, VerificationPart } from '../verification-part.ts'
+import { getFailureKey, isInvariant } from './outcome-failures.ts'
+import {
+  builtinCheckTitles,
+  listFaultTargets,
+  UntoleratedFaultMatcher,
+} from './untolerated-faults.ts'
+
+interface FailedRun {
+  readonly run: VerificationRunResult
+  readonly failure: VerificationFailure
+}
+
+export const faultsPart: VerificationPart = {
+  id: 'faults',
+  title: 'Faults',
+  async verify(context) {
+    const { description, sample } = context
+    const result = await context.sweep({ mode: 'seeds', seeds: 1, verification: { sample } })
+    const { verification = { plannedRuns: 0, omissions: [], runs: [] }, error } = result
+    const { runs, plannedRuns } = verification
+    const matcher = new UntoleratedFaultMatcher(description)
+    const failed = runs.flatMap((run) => run.failures.map((failure) => ({ run, failure })))
+    const unexcused = failed.filter(({ run, failure }) => !matcher.excuses(run, failure))
+    const isComplete =
+      error === null &&
+      countPlannedRuns(runs) === plannedRuns &&
+      (sample === null || verification.omissions.length === 0)
+    return {
+      findings: [
+        ...groupFailures(unexcused),
+        ...matcher.findUnknownReferences(),
+        ...(isComplete ? matcher.findUnusedDeclarations() : []),
+      ],
+      warnings: findRoleWarnings(description),
+      tried: describeTried(description, runs, failed.length - unexcused.length),
+      notTried: describeNotTried(context, verification, isComplete),
+      skipped: false,
+      error,
+    }
+  },
+}
+
+const unique = <T>(items: readonly T[]): T[] => [...new Set(items)]
+const countPlannedRuns = (runs: readonly VerificationRunResult[]) =>
+  runs.filter(({ isBaseline }) => !isBaseline).length
+
+/** Describes a run without its times and instance numbers, so that similar runs are grouped. */
+function describeCause({ fault, knobs }: VerificationRun): string {
+  const [knob] = Object.entries(knobs)
+  if (fault === null) return knob === undefined ? 'no additional fault' : `parameter ${knob[0]}`
+  const [a, b] = listFaultTargets(fault).map(getServiceOfInstance)
+  const preposition = fault.kind === 'partition' ? `between ${a} and` : `from ${a} to`
+  const subject = b === undefined ? `of ${a}` : `${preposition} ${b}`
+  return `${fault.kind} ${subject}${knob === undefined ? '' : ` with ${knob.join('=')}`}`
+}
+
+function formatTitle(failure: VerificationFailure): string {
+  if (failure.type === 'builtin') {
+    const location = failure.location === undefined ? '' : ` in ${failure.location}`
+    return `${builtinCheckTitles[failure.check]}${location} (${failure.check})`
+  }
+  const problem = failure.type === 'invariant' ? 'fails' : 'cannot be evaluated'
+  return `The invariant "${failure.check}" ${problem}`
+}
+
+/** Returns one finding for each combination of a problem and a cause. */
+function groupFailures(failed: readonly FailedRun[]): Finding[] {
+  const problems = groupBy(failed, ({ failure }) => getFailureKey(failure))
+  return [...problems.values()].flatMap((ofProblem) =>
+    [...groupBy(ofProblem, ({ run }) => describeCause(run))].map(([cause, group]) => {
+      const { run, failure } = group[0]!
+      const { scenario, seed, knobs, fault } = run
+      return {
+        code: failure.type === 'builtin' ? failure.check : failure.type,
+        title: formatTitle(failure),
+        message: failure.message,
+        example: { scenario, seed, knobs, fault },
+        occurrences: {
+          cause,
+          runs: group.length,
+          scenarios: unique(group.map((entry) => entry.run.scenario)),
+        },
+      }
+    }),
+  )
+}
+
+function findRoleWarnings({ checks }: LabDescription): string[] {
+  const warnings: string[] = []
+  const names = checks
+    .filter(({ kind, role }) => kind !== 'sometimes' && role === undefined)
+    .map(({ name }) => `"${name}"`)
+  if (names.length > 0) {
+    warnings.push(
+      `These checks have no role, so they count as invariants: ${formatList(names)}. ` +
+        "Set role to 'invariant', 'performance', or 'demonstration' in their options.",
+    )
+  }
+  if (!checks.some(isInvariant))
+    warnings.push('The lab has no invariant, so only the built-in checks were evaluated.')
+  return warnings
+}
+
+function describeTried(
+  { checks }: LabDescription,
+  runs: readonly VerificationRunResult[],
+  excusedCount: number,
+): string[] {
+  if (runs.length === 0) return []
+  const scenarios = formatList(unique(runs.map(({ scenario }) => scenario)))
+  const invariants = pluralize(checks.filter(isInvariant).length, 'invariant')
+  const lines = [
+    `${pluralize(runs.length, 'run')} of the reference solution in ${scenarios} tested ` +
+      `${invariants} and the built-in checks.`,
+  ]
+  const faults = runs.flatMap(({ fault, isFaultIdle }) => (fault && !isFaultIdle ? [fault] : []))
+  for (const kind of verifiedFaultKinds) {
+    const ofKind = faults.filter((fault) => fault.kind === kind)
+    if (ofKind.length === 0) continue
+    const targets = formatList(unique(ofKind.flatMap(listFaultTargets)).sort())
+    lines.push(`${pluralize(ofKind.length, `${kind} fault`)} affected ${targets}.`)
+  }
+  const settings = runs.flatMap(({ knobs }) => Object.entries(knobs))
+  for (const [id, entries] of groupBy(settings, ([knob]) => knob)) {
+    const values = formatList(unique(entries.map(([, value]) => String(value))))
+    lines.push(`The parameter ${id} was set to ${values}.`)
+  }
+  if (excusedCount > 0)
+    lines.push(`The declarations in lab.ts excused ${pluralize(excusedCount, 'failure')}.`)
+  return lines
+}
+
+function describeNotTried(
+  { description, sample }: VerificationContext,
+  { runs, plannedRuns, omissions }: FaultVerificationResult,
+  isComplete: boolean,
+): string[] {
+  const lines = [...omissions]
+  const omitted = plannedRuns - countPlannedRuns(runs)
+  if (omitted > 0) {
+    const reason = sample === null ? 'The verification ended before' : 'The sample omitted'
+    lines.push(`${reason} ${formatCount(omitted)} of the ${formatCount(plannedRuns)} planned runs.`)
+  }
+  if (!isComplete && description.untoleratedFaults !== undefined)
+    lines.push('Declarations that excuse nothing are reported only after a complete verification.')
+  const idle = runs.filter(({ isFaultIdle }) => isFaultIdle).length
+  if (idle > 0) lines.push(`In ${pluralize(idle, 'run')}, the additional fault did not trigger.`)
+  const skipped = runs.flatMap(({ skippedChecks }) => skippedChecks)
+  for (const [check, { length }] of groupBy(skipped, String))
+    lines.push(`In ${pluralize(length, 'run')}, there was too little data for the check ${check}.`)
+  const others = description.checks.filter((check) => !isInvariant(check)).length
+  if (others > 0)
+    lines.push(`${pluralize(others, 'performance or demonstration check')} did not count.`)
+  lines.push(
+    'No run had two additional faults, a dropped message, a lost disk, a fault during startup or ' +
+      'at the very end, a paused broker, or a partitioned database.',
+    "Faults used only each scenario's own seed and numeric parameter values.",
+  )
+  return lines
+}

@@ -1,0 +1,57 @@
+/** The interface between `orrery verify` and its parts. */
+import type { GlossaryTerm } from '../lab/glossary.ts'
+import type {
+  VerificationRun,
+  VerificationSample,
+} from '../protocol/fault-verification-types.ts'
+import type { LabDescription } from '../protocol/lab-description.ts'
+import type { LabFiles, RunProblem } from '../protocol/run-types.ts'
+import type { SweepResult, SweepSpec } from '../protocol/sweep-types.ts'
+
+/** A problem in a lab. It stands for all similar occurrences and describes the first one. */
+export interface Finding {
+  /** A stable identifier of the rule, such as `invariant` or `term-not-explained`. */
+  readonly code: string
+  /** Findings with the same title are shown together. */
+  readonly title: string
+  readonly message: string
+  /** The run that shows the problem, if the finding comes from runs. */
+  readonly example?: VerificationRun
+  readonly occurrences?: FindingOccurrences
+}
+
+export interface FindingOccurrences {
+  /** What the runs have in common, such as `crash of store`. */
+  readonly cause: string
+  readonly runs: number
+  readonly scenarios: readonly string[]
+}
+
+/** The result of one part. All strings are complete sentences. */
+export interface PartResult {
+  readonly findings: readonly Finding[]
+  /** Remarks that do not make the verification fail. */
+  readonly warnings: readonly string[]
+  readonly tried: readonly string[]
+  readonly notTried: readonly string[]
+  /** True if the part does not apply to the lab. `notTried` gives the reason. */
+  readonly skipped: boolean
+  /** The problem that kept the part from finishing. */
+  readonly error: RunProblem | null
+}
+
+export interface VerificationContext {
+  readonly lab: LabFiles
+  readonly description: LabDescription
+  readonly glossary: readonly GlossaryTerm[]
+  readonly sample: VerificationSample | null
+  /** Runs a sweep on the reference solution in up to `maxProcesses` processes. */
+  sweep(spec: Omit<SweepSpec, 'base'>, maxProcesses?: number): Promise<SweepResult>
+}
+
+export interface VerificationPart {
+  /** The value of `--only` that selects this part. */
+  readonly id: string
+  readonly title: string
+  verify(context: VerificationContext): Promise<PartResult>
+}

@@ -1,0 +1,286 @@
+/** Tests `orrery verify` on small labs with known defects. */
+import { exec } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { type PartReport, type VerificationOptions, verifyLab } from '../../app/verify/verify-lab.ts'
+import {
+  completeLab,
+  createFixtureLab,
+  createResultCheck,
+  createService,
+  type LabFileTexts,
+} from '../fixtures/verify-labs.ts'
+import { buildWorkers, createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
+
+vi.setConfig({ testTimeout: 180_000 })
+
+let supervisor: Supervisor
+let cwd = ''
+beforeAll(() => {
+  buildWorkers()
+  supervisor = createRealSupervisor(0, 2)
+  cwd = mkdtempSync(path.join(tmpdir(), 'orrery-verify-'))
+}, 180_000)
+afterAll(() => {
+  supervisor.close()
+  rmSync(cwd, { recursive: true, force: true })
+})
+
+async function verifyPart(
+  only: string,
+  files: LabFileTexts,
+  options: Partial<VerificationOptions> = {},
+): Promise<PartReport> {
+  const lab = options.lab ?? { id: 'fixture', files, folder: { path: 'fixture', sharedFiles: {} } }
+  const { lab: description, error } = await supervisor.describe(lab)
+  if (description === null) throw new Error(error!.message)
+  const glossary = [{ term: 'Broker', meaning: 'A broker stores messages.' }]
+  const defaults = { lab, description, glossary, supervisor, only, sample: null, processCount: 1 }
+  const report = (await verifyLab({ ...defaults, ...options })).find(({ id }) => id === only)!
+  expect(report.error).toBeNull()
+  return report
+}
+
+const summarize = ({ findings }: PartReport) =>
+  findings.map(({ code, occurrences, message }) => `${code}: ${occurrences?.cause ?? message}`)
+const findFaults = async (files: LabFileTexts) => summarize(await verifyPart('faults', files))
+
+/** A counter in memory, which a crash resets. */
+const createCounterLab = (extra = '', role: string | null = 'invariant') =>
+  createFixtureLab({
+    code: { api: "let count = 0\nhandle('get', () => ++count)" },
+    checks: createResultCheck('nothing is forgotten', 'payload.n > 20 && result === 1', role),
+    extra,
+  })
+
+describe('faults', () => {
+  test('a correct lab passes, although faults break its performance check', async () => {
+    const report = await verifyPart('faults', completeLab)
+    expect(report).toMatchObject({ findings: [], warnings: [] })
+    for (const kind of ['crash', 'pause', 'partition', 'duplicate', 'delay'])
+      expect(report.tried.join('\n')).toMatch(new RegExp(`\\d+ ${kind} faults affected api`))
+    expect(report.notTried.join('\n')).not.toContain('did not trigger')
+  })
+
+  test('a check without a role counts as an invariant and causes a warning', async () => {
+    const report = await verifyPart('faults', createCounterLab('', null))
+    expect(summarize(report)).toContain('invariant: crash of api')
+    expect(report.findings[0]!.occurrences!.runs).toBeGreaterThan(1)
+    expect(report.warnings).toEqual([expect.stringContaining('have no role')])
+    await expect(findFaults(createCounterLab('', 'safety'))).rejects.toThrow("unknown role 'safety'")
+  })
+
+  test('finds a handler that is not idempotent', async () => {
+    const code = {
+      api: `const seen = new Set()
+        handle('get', ({ n }) => { state.repeated ||= seen.has(n); seen.add(n); return state.repeated })`,
+    }
+    const checks = createResultCheck('nothing is applied twice', 'result', 'invariant')
+    expect(await findFaults(createFixtureLab({ code, checks }))).toEqual([
+      'invariant: duplicate from clients to api',
+    ])
+  })
+
+  test('finds a failure at a middle value of a knob, which can be declared', async () => {
+    const create = (declarations: string) =>
+      createFixtureLab({
+        code: { api: "handle('get', () => knob('size'))" },
+        checks: createResultCheck('the size works', 'result > 20 && result < 30', 'invariant'),
+        extra: `knobs: { size: { about: '', unit: '', min: 0, max: 100, default: 0 } },
+          untoleratedFaults: [${declarations}]`,
+      })
+    const { findings } = await verifyPart('faults', create(''))
+    expect(findings).toMatchObject([{ example: { knobs: { size: 25 }, fault: null } }])
+    const declared = "{ kind: 'knob', target: 'size', checks: ['the size works'], reason: 'No.' }"
+    expect(await findFaults(create(declared))).toEqual([])
+  })
+
+  test('finds a crash in the short period after a rare state change', async () => {
+    const code = {
+      api: `handle('get', () => call('lock', 'read'))
+        setTimeout(async () => {
+          if (Date.now() % 10000 > 1250) return
+          await call('lock', 'set', true).catch(() => {})
+          state.migrating = true
+          await sleep(20)
+          await call('lock', 'set', false).catch(() => {})
+        }, 1234)`,
+      lock: `let isLocked = false
+        handle('set', (value) => { isLocked = value })
+        handle('read', () => { if (isLocked) throw new Error('locked') })`,
+    }
+    const { findings } = await verifyPart('faults', createFixtureLab({ code }))
+    const found = findings.find(({ occurrences }) => occurrences?.cause === 'crash of api')
+    expect(found).toMatchObject({ code: 'recovery', example: { fault: { when: { atMs: 1239 } } } })
+  })
+
+  test('finds uncaught errors and requests that never finish without any check', async () => {
+    const code = {
+      api: `handle('get', () => new Promise((resolve) => { call('store', 'read').then(resolve) }))`,
+      store: "handle('read', () => 1)",
+    }
+    expect(await findFaults(createFixtureLab({ code }))).toEqual(
+      expect.arrayContaining([
+        'uncaught-errors: crash of store',
+        'unfinished-requests: crash of store',
+      ]),
+    )
+  })
+
+  test('finds a router option that sends every request to a crashed instance', async () => {
+    const code = {
+      api: `const servers = instances('server')
+        const open = new Map(servers.map((name) => [name, 0]))
+        handle('get', async ({ n }) => {
+          const server = knob('policy') === 'round-robin' ? servers[n % 4]
+            : servers.reduce((a, b) => (open.get(b) < open.get(a) ? b : a))
+          open.set(server, open.get(server) + 1)
+          try { return await call(server, 'read') } finally { open.set(server, open.get(server) - 1) }
+        })`,
+      server: "handle('read', () => sleep(90))",
+    }
+    const services = 'api: {}, server: { replicas: 4 }'
+    const extra = `knobs: {
+      policy: { about: '', options: ['round-robin', 'least-open'], default: 'round-robin' } }`
+    expect(await findFaults(createFixtureLab({ code, services, extra, rate: 40 }))).toEqual([
+      'lost-requests: crash of server with policy=least-open',
+    ])
+  })
+
+  test('crashes the database and the broker', async () => {
+    const code = {
+      api: `handle('get', async () => { await db.query('select 1'); await publish('seen', {}) })`,
+      audit: "subscribe('seen', () => {})",
+    }
+    const services = 'api: { database: true }, audit: {}'
+    const { tried } = await verifyPart('faults', createFixtureLab({ code, services, rate: 2 }))
+    expect(tried.join('\n')).toContain('crash faults affected api, audit, broker and database/api.')
+  })
+
+  test('a declaration excuses only failures of its kind, target, and checks', async () => {
+    const declare = (fields: string) =>
+      findFaults(
+        createCounterLab(`untoleratedFaults: [{ kind: 'crash', target: 'api',
+          checks: ['nothing is forgotten'], reason: 'The count is in memory.', ${fields} }]`),
+      )
+    const unused = expect.stringMatching(/^unused-declaration: .* matches no failure/)
+    expect(await declare('')).toEqual([])
+    for (const fields of ["kind: 'pause'", "target: 'broker'", "checks: ['recovery']"])
+      expect(await declare(fields)).toEqual(['invariant: crash of api', unused])
+    expect(await declare("kind: ['crash', 'delay']")).toEqual([
+      expect.stringContaining('lists "delay" without a matching failure'),
+    ])
+    expect(await declare("checks: ['nothing is forgoten']")).toContainEqual(
+      expect.stringMatching(/^invalid-declaration: .*Did you mean nothing is forgotten\?/),
+    )
+    await expect(declare("reason: ''")).rejects.toThrow('Entry 1 of untoleratedFaults needs a reason')
+  })
+
+  test('a sample depends on its seed, but not on the number of processes', async () => {
+    const files = createCounterLab(
+      "untoleratedFaults: [{ kind: 'pause', target: 'api', checks: ['recovery'], reason: 'No.' }]",
+    )
+    const draw = (seed: number, processCount: number) =>
+      verifyPart('faults', files, { sample: { size: 12, seed }, processCount })
+    const report = await draw(1, 1)
+    expect(report.tried[0]).toMatch(/^13 runs /)
+    expect(report.notTried[0]).toMatch(/^The sample omitted \d+ of the \d+ planned runs/)
+    expect(report.findings.map(({ code }) => code)).not.toContain('unused-declaration')
+    expect(await draw(1, 2)).toEqual(report)
+    expect(await draw(2, 1)).not.toEqual(report)
+  })
+})
+
+describe('content', () => {
+  const findContent = async (files: LabFileTexts) =>
+    summarize(await verifyPart('content', { ...completeLab, ...files }))
+  const editLesson = (from: string, to: string) => ({
+    'note.md': completeLab['note.md']!.replace(from, to),
+  })
+
+  test('a complete custom lab passes, but a shipped lab needs glossary entries', async () => {
+    expect(await findContent({})).toEqual([])
+    const lab = { id: 'fixture', files: completeLab }
+    expect(summarize(await verifyPart('content', completeLab, { lab }))).toEqual([
+      'term-not-defined: Define "fencing widget" in glossary.md.',
+    ])
+  })
+
+  test.each([
+    ['Guard-widgets reject', 'Components reject', ['term-not-explained']],
+    ['  - broker', '  - quorum', ['term-not-explained', 'term-not-defined']],
+    ['check: results are positive', 'check: results are even', ['claim-without-check']],
+    [', wrong: It needs a server', '', ['invalid-file']],
+    ['## In production\n', '', ['outline']],
+    ['Products use it.', '', ['outline']],
+    ['## How it works', '## Overview\n\nText.\n\n## How it works', ['outline']],
+    ['## A topic', '## One\n\nText.\n\n## Two\n\nText.\n\n## Three', ['outline']],
+  ])('reports a lesson in which %j becomes %j', async (from, to, codes) => {
+    const found = await findContent(editLesson(from, to))
+    expect(found.map((line) => line.split(':')[0])).toEqual(codes)
+  })
+
+  test('reports sections that are out of order', async () => {
+    const swapped = completeLab['note.md']!.replace(/## (Exercises|Interview questions)/g, (found) =>
+      found === '## Exercises' ? '## Interview questions' : '## Exercises',
+    )
+    expect(await findContent({ 'note.md': swapped })).toEqual([
+      expect.stringContaining('out of order'),
+    ])
+  })
+
+  test('reports a naive variant that does not lose, and missing cards and exercises', async () => {
+    const found = await findContent({
+      'naive/api.ts': createService("handle('get', () => 2)"),
+      'cards.md': '## Why?\n\nBecause.',
+      'exercises.ts': 'export default []',
+    })
+    expect(found.map((line) => line.split(':')[0])).toEqual([
+      'comparison-fails',
+      'no-naive-comparison',
+      'card-count',
+      'exercise-count',
+    ])
+  })
+})
+
+describe('command line', () => {
+  const orrery = (...args: string[]) => runOrreryCliIn(cwd, 'verify', ...args)
+  function write(folder: string, files: LabFileTexts): void {
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(path.dirname(path.join(cwd, folder, name)), { recursive: true })
+      writeFileSync(path.join(cwd, folder, name), text)
+    }
+  }
+
+  test('exits with 3 and prints a command that reproduces the finding', async () => {
+    write('counter', createCounterLab())
+    const { code, out } = await orrery('./counter')
+    expect(code).toBe(3)
+    expect(out).toContain('The invariant "nothing is forgotten" fails')
+    expect(out).toMatch(/Content: skipped\s+Not tried\s+- The lab has no lesson/)
+    const command = /^ *reproduce {2}(.*)$/m.exec(out)![1]!
+    const { stdout } = await promisify(exec)(`${command} --json`, { cwd })
+    expect(JSON.parse(stdout).checks[0]).toMatchObject({ name: 'nothing is forgotten', held: false })
+  })
+
+  test('exits with 0 for a part that passes, and with 2 for invalid arguments', async () => {
+    write('complete', completeLab)
+    const { code, out } = await orrery('./complete', '--only', 'content', '--json')
+    expect(code).toBe(0)
+    expect(JSON.parse(out)).toMatchObject({
+      passed: true,
+      parts: [
+        { id: 'faults', skipped: true },
+        { id: 'content', skipped: false, findings: [] },
+      ],
+    })
+    const unknown = await orrery('./complete', '--only', 'fault')
+    expect(unknown).toMatchObject({ code: 2, error: expect.stringContaining('Did you mean faults?') })
+    expect((await orrery('./complete', '--seed', '2')).code).toBe(2)
+  })
+})

@@ -1,0 +1,77 @@
+/** The `verify` command reports where a lab does not meet the standard for labs. */
+import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import type { SweepProgress } from '../../../app/protocol/sweep-types.ts'
+import { pluralize } from '../../../app/trace/text/format-value.ts'
+import { verifyLab } from '../../../app/verify/verify-lab.ts'
+import { readGlossary } from '../../read-labs.ts'
+import type { CliRequest } from '../args/parsed-command-types.ts'
+import { loadLab } from '../load-lab.ts'
+import { formatProblemLine } from '../output/run-report.ts'
+import { formatElapsedMs, groupDigits } from '../output/table.ts'
+import { formatPartReport, formatReproduceCommand } from '../output/verification-report.ts'
+import { type CliCommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
+import { getProcessCount } from './sweep.ts'
+
+/** Returns the exit code: 1 if a part did not finish, 3 if there are findings, and otherwise 0. */
+export async function executeVerifyCommand(
+  context: CliCommandContext,
+  { lab: argument, only, sample, json }: Extract<CliRequest, { command: 'verify' }>,
+): Promise<number> {
+  const { terminal, supervisor } = context
+  const startedMs = performance.now()
+  const formatElapsed = () => formatElapsedMs(performance.now() - startedMs)
+  const lab = loadLab(context, argument)
+  const glossary = readGlossary(context.folder)
+  if (!glossary.ok) {
+    for (const problem of glossary.problems) terminal.printError(`glossary.md: ${problem}`)
+    return 1
+  }
+  const { lab: description, error } = await supervisor.describe(lab)
+  if (description === null) throw new InvalidLabError(error!, lab)
+
+  let status = ''
+  let endProgress = () => {}
+  const parts = await verifyLab({
+    ...{ lab, description, glossary: glossary.value, sample, only, supervisor },
+    processCount: getProcessCount(),
+    onJob: context.setActiveJob,
+    onProgress: ({ id }, progress) => {
+      status = `Verifying the ${id} of ${lab.id} …${formatProgress(progress)}`
+      if (progress !== null) return
+      const withoutTerminal = json ? 'never' : 'once'
+      endProgress = terminal.progress(() => `${status} ${formatElapsed()}`, withoutTerminal)
+    },
+  })
+  endProgress()
+
+  const findingCount = parts.reduce((sum, { findings }) => sum + findings.length, 0)
+  const errors = parts.flatMap((part) => part.error ?? [])
+  if (json) {
+    const reports = parts.map((part) => ({
+      ...part,
+      findings: part.findings.map((finding) => ({
+        ...finding,
+        reproduce: formatReproduceCommand(lab, part.id, finding),
+      })),
+    }))
+    const passed = findingCount === 0 && errors.length === 0
+    await terminal.print(stringifyLosslessJson({ lab: lab.id, passed, sample, parts: reports }))
+  } else {
+    await terminal.print(
+      terminal.style('bold', lab.id),
+      ...parts.flatMap((part) => formatPartReport(terminal, lab, part)),
+      '',
+      `${pluralize(findingCount, 'finding')} in ${formatElapsed()}.`,
+    )
+  }
+  for (const problem of errors)
+    terminal.printError(terminal.style('red', formatProblemLine(problem, { lab })))
+  if (errors.length > 0) return 1
+  return findingCount > 0 ? 3 : 0
+}
+
+function formatProgress(progress: SweepProgress | null): string {
+  if (progress === null || progress.total === 0) return ''
+  const { done, total, violations } = progress
+  return ` ${groupDigits(done)} of ${groupDigits(total)} runs, ${groupDigits(violations)} failed,`
+}

@@ -1,0 +1,55 @@
+/** Formats the result of the `verify` command. */
+import { patternVariantId } from '../../../app/lab/lab-files.ts'
+import { formatList } from '../../../app/lab/name-suggestions.ts'
+import type { LabFiles } from '../../../app/protocol/run-types.ts'
+import { groupBy } from '../../../app/sweep/sampling.ts'
+import { pluralize } from '../../../app/trace/text/format-value.ts'
+import type { Finding } from '../../../app/verify/verification-part.ts'
+import type { PartReport } from '../../../app/verify/verify-lab.ts'
+import { cliCommandPrefix } from '../program-name.ts'
+import { formatFaultForTerminal } from './format-fault.ts'
+import { formatLabArgument, formatRerunCommand } from './run-report.ts'
+import { wrapText } from './table.ts'
+import type { Terminal } from './terminal.ts'
+
+/** Returns the command for the run that shows a finding, or otherwise for the finding's part. */
+export function formatReproduceCommand(lab: LabFiles, part: string, { example }: Finding): string {
+  if (example === undefined)
+    return `${cliCommandPrefix} verify ${formatLabArgument(lab)} --only ${part}`
+  const { fault, ...settings } = example
+  const faults = fault === null ? [] : [fault]
+  return formatRerunCommand({ lab, variant: patternVariantId, ...settings }, { code: null, faults })
+}
+
+export function formatPartReport(terminal: Terminal, lab: LabFiles, part: PartReport): string[] {
+  const wrap = (prefix: string, text: string) =>
+    wrapText(text, terminal.width - prefix.length).map(
+      (line, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + line,
+    )
+  const lines = ['', `${terminal.style('bold', part.title)}: ${formatStatus(terminal, part)}`]
+  for (const [title, findings] of groupBy(part.findings, (finding) => finding.title)) {
+    lines.push('', `${terminal.style('red', '✗')} ${terminal.style('bold', title)}`)
+    const commands = findings.map((finding) => formatReproduceCommand(lab, part.id, finding))
+    for (const [index, { message, example, occurrences }] of findings.entries()) {
+      if (occurrences === undefined) lines.push(...wrap('  - ', message))
+      else {
+        const { cause, runs, scenarios } = occurrences
+        lines.push(...wrap('  - ', `${cause}: ${pluralize(runs, 'run')} in ${formatList(scenarios)}`))
+        if (example?.fault) lines.push(`    example    ${formatFaultForTerminal(example.fault)}`)
+        lines.push(...wrap('    result     ', message))
+      }
+      if (commands[index] !== commands[index + 1]) lines.push(`    reproduce  ${commands[index]}`)
+    }
+  }
+  const lists = { Warnings: part.warnings, Tried: part.tried, 'Not tried': part.notTried }
+  for (const [heading, items] of Object.entries(lists))
+    if (items.length > 0) lines.push('', heading, ...items.flatMap((item) => wrap('  - ', item)))
+  return lines
+}
+
+function formatStatus(terminal: Terminal, { findings, skipped, error }: PartReport): string {
+  if (skipped) return terminal.style('yellow', 'skipped')
+  const count = pluralize(findings.length, 'finding')
+  if (error !== null) return terminal.style('red', `incomplete, ${count} so far`)
+  return findings.length === 0 ? terminal.style('green', 'passed') : terminal.style('red', count)
+}
