@@ -11,7 +11,9 @@ import { fileURLToPath } from 'node:url'
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const vitest = path.join(root, 'node_modules', 'vitest', 'vitest.mjs')
 const labs = process.argv.slice(2)
-const files = ['patterns', 'exercises', 'knobs', 'verify'].map((name) => `tests/labs/${name}.test.ts`)
+const files = ['patterns', 'exercises', 'knobs', 'verify'].map(
+  (name) => `tests/labs/${name}.test.ts`,
+)
 if (labs.length === 0) files.push('tests/reference-model/reference.test.ts')
 const nameFilter = labs.length === 0 ? [] : ['-t', `^(${labs.join('|')})[ :]`]
 // The files run sequentially because each one already uses all cores.

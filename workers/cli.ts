@@ -107,7 +107,8 @@ function reportError(terminal: Terminal, error: unknown): number {
  * would claim that the checks passed.
  */
 function exitOnStreamError(error: NodeJS.ErrnoException): void {
-  const reportsVerdict = process.argv[2] === 'verify' || process.argv.includes('--fail-on-violation')
+  const reportsVerdict =
+    process.argv[2] === 'verify' || process.argv.includes('--fail-on-violation')
   process.exit(error.code === 'EPIPE' && !reportsVerdict ? 0 : 1)
 }
 process.stdout.on('error', exitOnStreamError)

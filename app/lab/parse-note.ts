@@ -1,7 +1,12 @@
 /**
  * Parses a lab's lesson into its front matter, live blocks, footnote references, and word count.
  */
-import { type FrontMatter, type FrontMatterItem, parseFrontMatter, parseStringList } from './front-matter.ts'
+import {
+  type FrontMatter,
+  type FrontMatterItem,
+  parseFrontMatter,
+  parseStringList,
+} from './front-matter.ts'
 import { suggestAlternatives } from './name-suggestions.ts'
 import { createParseResult, type ParseResult } from './parse-result.ts'
 

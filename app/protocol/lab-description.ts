@@ -29,7 +29,11 @@ export interface LabDescription {
     readonly options: readonly string[] | null
     readonly default: number | string
   }[]
-  readonly checks: readonly { readonly name: string; readonly kind: CheckResult['kind']; readonly role?: NonNullable<Check['role']> }[]
+  readonly checks: readonly {
+    readonly name: string
+    readonly kind: CheckResult['kind']
+    readonly role?: NonNullable<Check['role']>
+  }[]
   /** Comparisons across several runs, with the names of those runs. */
   readonly comparisons?: readonly { readonly name: string; readonly runs: readonly string[] }[]
   readonly charts: readonly ChartSpec[]

@@ -40,7 +40,16 @@ export class LabError extends Error {
 }
 
 const allowedKeys = {
-  lab: ['services', 'topics', 'links', 'knobs', 'scenarios', 'database', 'charts', 'untoleratedFaults'],
+  lab: [
+    'services',
+    'topics',
+    'links',
+    'knobs',
+    'scenarios',
+    'database',
+    'charts',
+    'untoleratedFaults',
+  ],
   scenario: [
     'title',
     'about',

@@ -26,7 +26,8 @@ function findProblem(declaration: Record<string, unknown>): string {
   if (!isList([kind].flat(), (item) => kinds.includes(item)))
     return `needs a kind, which is one or more of ${kinds.join(', ')}`
   const unknown = Object.keys(declaration).find((key) => !keys.includes(key))
-  if (unknown !== undefined) return `has an unknown key '${unknown}'. Valid keys: ${keys.join(', ')}`
+  if (unknown !== undefined)
+    return `has an unknown key '${unknown}'. Valid keys: ${keys.join(', ')}`
   if (!isText(target)) return 'needs a target, such as the name of a service'
   if (peer !== undefined && !isText(peer)) return 'has a peer that is not a name'
   if (scenarios !== undefined && !isList(scenarios, isText))

@@ -716,7 +716,7 @@ export interface UntoleratedFault {
    * either end is the target. For `knob`, this is a parameter ID or a setting such as `mode=fast`.
    */
   target: string
-  /** Restricts a partition, a duplicate, or a delay to the link between the target and this peer. */
+  /** Restricts the declaration to the link between the target and this peer. */
   peer?: string
   /** The scenarios to which the declaration applies. Defaults to all scenarios. */
   scenarios?: readonly string[]
@@ -1031,9 +1031,9 @@ export interface CheckOptions {
   when?: (run: Run) => boolean
   /**
    * What the check is for. An `invariant` must hold under any single additional fault, which
-   * `orrery verify` tests. A `performance` check bounds latency, throughput, or cost in the scenario
-   * as written. A `demonstration` shows that the scenario produces the behavior that the lesson
-   * describes. Without a role, `verify` treats `always` and `eventually` checks as invariants.
+   * `orrery verify` tests. A `performance` check bounds latency, throughput, or cost in the
+   * scenario as written. A `demonstration` shows the behavior that the lesson describes. Without a
+   * role, `verify` treats `always` and `eventually` checks as invariants.
    */
   role?: 'invariant' | 'performance' | 'demonstration'
 }

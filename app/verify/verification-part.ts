@@ -1,9 +1,6 @@
 /** The interface between `orrery verify` and its parts. */
 import type { GlossaryTerm } from '../lab/glossary.ts'
-import type {
-  VerificationRun,
-  VerificationSample,
-} from '../protocol/fault-verification-types.ts'
+import type { VerificationRun, VerificationSample } from '../protocol/fault-verification-types.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { LabFiles, RunProblem } from '../protocol/run-types.ts'
 import type { SweepResult, SweepSpec } from '../protocol/sweep-types.ts'

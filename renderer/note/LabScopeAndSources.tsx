@@ -12,7 +12,10 @@ export function LabScopeAndSources({ contents }: { contents: LabContents }) {
     <section className="sources" aria-label={t('note.aboutThisLab')}>
       <TitledList title={t('note.thisLabModels')} items={models} />
       <TitledList title={t('note.itDoesNotModel')} items={doesNotModel} />
-      <TitledList title={t('note.untoleratedFaults')} items={untoleratedFaults.map(formatUntoleratedFault)} />
+      <TitledList
+        title={t('note.untoleratedFaults')}
+        items={untoleratedFaults.map(formatUntoleratedFault)}
+      />
       <p>
         <button type="button" className="link" onClick={() => runCommand('simulation-page')}>
           {t('note.whatEveryRunModels')}

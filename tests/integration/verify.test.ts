@@ -6,7 +6,11 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { type PartReport, type VerificationOptions, verifyLab } from '../../app/verify/verify-lab.ts'
+import {
+  type PartReport,
+  type VerificationOptions,
+  verifyLab,
+} from '../../app/verify/verify-lab.ts'
 import {
   completeLab,
   createFixtureLab,
@@ -71,7 +75,9 @@ describe('faults', () => {
     expect(summarize(report)).toContain('invariant: crash of api')
     expect(report.findings[0]!.occurrences!.runs).toBeGreaterThan(1)
     expect(report.warnings).toEqual([expect.stringContaining('have no role')])
-    await expect(findFaults(createCounterLab('', 'safety'))).rejects.toThrow("unknown role 'safety'")
+    await expect(findFaults(createCounterLab('', 'safety'))).rejects.toThrow(
+      "unknown role 'safety'",
+    )
   })
 
   test('finds a handler that is not idempotent', async () => {
@@ -177,7 +183,9 @@ describe('faults', () => {
     expect(await declare("checks: ['nothing is forgoten']")).toContainEqual(
       expect.stringMatching(/^invalid-declaration: .*Did you mean nothing is forgotten\?/),
     )
-    await expect(declare("reason: ''")).rejects.toThrow('Entry 1 of untoleratedFaults needs a reason')
+    await expect(declare("reason: ''")).rejects.toThrow(
+      'Entry 1 of untoleratedFaults needs a reason',
+    )
   })
 
   test('a sample depends on its seed, but not on the number of processes', async () => {
@@ -225,8 +233,9 @@ describe('content', () => {
   })
 
   test('reports sections that are out of order', async () => {
-    const swapped = completeLab['note.md']!.replace(/## (Exercises|Interview questions)/g, (found) =>
-      found === '## Exercises' ? '## Interview questions' : '## Exercises',
+    const swapped = completeLab['note.md']!.replace(
+      /## (Exercises|Interview questions)/g,
+      (found) => (found === '## Exercises' ? '## Interview questions' : '## Exercises'),
     )
     expect(await findContent({ 'note.md': swapped })).toEqual([
       expect.stringContaining('out of order'),
@@ -265,7 +274,10 @@ describe('command line', () => {
     expect(out).toMatch(/Content: skipped\s+Not tried\s+- The lab has no lesson/)
     const command = /^ *reproduce {2}(.*)$/m.exec(out)![1]!
     const { stdout } = await promisify(exec)(`${command} --json`, { cwd })
-    expect(JSON.parse(stdout).checks[0]).toMatchObject({ name: 'nothing is forgotten', held: false })
+    expect(JSON.parse(stdout).checks[0]).toMatchObject({
+      name: 'nothing is forgotten',
+      held: false,
+    })
   })
 
   test('exits with 0 for a part that passes, and with 2 for invalid arguments', async () => {
@@ -280,7 +292,10 @@ describe('command line', () => {
       ],
     })
     const unknown = await orrery('./complete', '--only', 'fault')
-    expect(unknown).toMatchObject({ code: 2, error: expect.stringContaining('Did you mean faults?') })
+    expect(unknown).toMatchObject({
+      code: 2,
+      error: expect.stringContaining('Did you mean faults?'),
+    })
     expect((await orrery('./complete', '--seed', '2')).code).toBe(2)
   })
 })

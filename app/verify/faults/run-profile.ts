@@ -124,7 +124,8 @@ export function createRunProfile(trace: TraceReader, endMs: number): RunProfile 
     if (stepKinds.has(kind)) {
       // SQL text can contain values, so the source line identifies a statement.
       const isSql = kind === EventKind.query || kind === EventKind.rows
-      const site = `${isSql ? `${trace.lane(lane).service} ${kind}` : key} ${trace.encodedLine(row)}`
+      const operation = isSql ? `${trace.lane(lane).service} ${kind}` : key
+      const site = `${operation} ${trace.encodedLine(row)}`
       getOrCreate(steps, site, () => []).push({ instance: name, event: row, atMs })
     }
   }

@@ -95,7 +95,9 @@ export class UntoleratedFaultMatcher {
           .map((name) => ({
             code: 'invalid-declaration',
             title: 'A declared fault refers to something that does not exist',
-            message: `${describe(declared)} names the ${noun} "${name}": ${suggestAlternatives(name, known)}`,
+            message:
+              `${describe(declared)} names the ${noun} "${name}": ` +
+              suggestAlternatives(name, known),
           }))
       return [
         ...report('check', declared.checks, knownChecks),
@@ -106,7 +108,9 @@ export class UntoleratedFaultMatcher {
 
   #listReferences({ type, check }: VerificationFailure): string[] {
     if (type === 'builtin') return [check]
-    return this.#description.checks.filter(({ name }) => name === check).flatMap(listCheckReferences)
+    return this.#description.checks
+      .filter(({ name }) => name === check)
+      .flatMap(listCheckReferences)
   }
 
   #findMatchingKinds(declared: UntoleratedFault, run: VerificationRun): string[] {

@@ -34,7 +34,9 @@ export function formatPartReport(terminal: Terminal, lab: LabFiles, part: PartRe
       if (occurrences === undefined) lines.push(...wrap('  - ', message))
       else {
         const { cause, runs, scenarios } = occurrences
-        lines.push(...wrap('  - ', `${cause}: ${pluralize(runs, 'run')} in ${formatList(scenarios)}`))
+        lines.push(
+          ...wrap('  - ', `${cause}: ${pluralize(runs, 'run')} in ${formatList(scenarios)}`),
+        )
         if (example?.fault) lines.push(`    example    ${formatFaultForTerminal(example.fault)}`)
         lines.push(...wrap('    result     ', message))
       }

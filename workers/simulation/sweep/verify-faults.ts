@@ -244,6 +244,8 @@ class FaultVerifier {
     if (isRunProblem(completed)) return completed
     if (this.#runner.stopping) return stoppedProblem
 
+    // This undoes the changes that the checks made to built-in objects of the realm.
+    this.#runner.realm.api.leaveLabCode()
     const { session, outcome } = completed
     const endMs = outcome.virtualMs
     const trace = session.reader()
