@@ -83,7 +83,11 @@ describe('faults', () => {
   test('finds a handler that is not idempotent', async () => {
     const code = {
       api: `const seen = new Set()
-        handle('get', ({ n }) => { state.repeated ||= seen.has(n); seen.add(n); return state.repeated })`,
+        handle('get', ({ n }) => {
+          state.repeated ||= seen.has(n)
+          seen.add(n)
+          return state.repeated
+        })`,
     }
     const checks = createResultCheck('nothing is applied twice', 'result', 'invariant')
     expect(await findFaults(createFixtureLab({ code, checks }))).toEqual([
@@ -145,7 +149,8 @@ describe('faults', () => {
           const server = knob('policy') === 'round-robin' ? servers[n % 4]
             : servers.reduce((a, b) => (open.get(b) < open.get(a) ? b : a))
           open.set(server, open.get(server) + 1)
-          try { return await call(server, 'read') } finally { open.set(server, open.get(server) - 1) }
+          try { return await call(server, 'read') }
+          finally { open.set(server, open.get(server) - 1) }
         })`,
       server: "handle('read', () => sleep(90))",
     }
@@ -154,6 +159,17 @@ describe('faults', () => {
       policy: { about: '', options: ['round-robin', 'least-open'], default: 'round-robin' } }`
     expect(await findFaults(createFixtureLab({ code, services, extra, rate: 40 }))).toEqual([
       'lost-requests: crash of server with policy=least-open',
+    ])
+  })
+
+  test('finds a missing failover that a restart would hide', async () => {
+    const code = {
+      api: "handle('get', () => call('server#1', 'read'))",
+      server: "handle('read', () => 1)",
+    }
+    const services = 'api: {}, server: { replicas: 2 }'
+    expect(await findFaults(createFixtureLab({ code, services }))).toEqual([
+      'recovery: permanent crash of server',
     ])
   })
 

@@ -65,7 +65,9 @@ function describeCause({ fault, knobs }: VerificationRun): string {
   const [a, b] = listFaultTargets(fault).map(getServiceOfInstance)
   const preposition = fault.kind === 'partition' ? `between ${a} and` : `from ${a} to`
   const subject = b === undefined ? `of ${a}` : `${preposition} ${b}`
-  return `${fault.kind} ${subject}${knob === undefined ? '' : ` with ${knob.join('=')}`}`
+  const isPermanent = fault.kind === 'crash' && fault.restartAfterMs === undefined
+  const kind = isPermanent ? 'permanent crash' : fault.kind
+  return `${kind} ${subject}${knob === undefined ? '' : ` with ${knob.join('=')}`}`
 }
 
 function formatTitle(failure: VerificationFailure): string {

@@ -7,16 +7,18 @@ import type { FinishedRunOutcome } from '../../runtime/run-outcome.ts'
 export const isInvariant = ({ kind, role }: LabDescription['checks'][number]): boolean =>
   kind !== 'sometimes' && (role ?? 'invariant') === 'invariant'
 
+/** `eventually` checks count only if the fault has healed, because they may need every instance. */
 export function findOutcomeFailures(
   { checks, error, uncaught }: Pick<FinishedRunOutcome, 'checks' | 'error' | 'uncaught'>,
   description: LabDescription,
+  isHealed: boolean,
 ): VerificationFailure[] {
   const invariants = description.checks.filter(isInvariant).map(({ name }) => name)
   const failures: VerificationFailure[] = []
   if (error !== null && error.code !== 'uncaught')
     failures.push({ type: 'builtin', check: 'aborted-runs', message: error.message })
-  for (const { name, judged, held, witness } of checks) {
-    if (held || !invariants.includes(name)) continue
+  for (const { name, kind, judged, held, witness } of checks) {
+    if (held || !invariants.includes(name) || (kind === 'eventually' && !isHealed)) continue
     const type = judged ? 'invariant' : 'unevaluated'
     failures.push({ type, check: name, message: witness?.because ?? '' })
   }

@@ -2,6 +2,7 @@
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { sweepCrashRestartDelayMs } from '../../sweep/crash-points.ts'
 import { groupBy } from '../../sweep/sampling.ts'
+import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import type { ProfiledLink, RunProfile } from './run-profile.ts'
 
 /** The period in which a fault affects the system. */
@@ -12,6 +13,11 @@ export interface Outage {
 
 export interface PlannedFault extends Outage {
   readonly fault: Fault
+  /**
+   * Present if an instance crashes and does not restart. It is the number of instances that its
+   * service had. `untilMs` is then the time by which the others should have noticed.
+   */
+  readonly replicas?: number
 }
 
 /** This outlasts the 3 s after which the connections across a partition break. */
@@ -119,6 +125,19 @@ function planTimedCrashes(profile: RunProfile, outage: Outage): PlannedFault[] {
   )
 }
 
+/** A restart can hide a failover that does not work, because the old instance resumes its role. */
+function planPermanentCrashes(profile: RunProfile, outage: Outage): PlannedFault[] {
+  const services = groupBy(listRunningInstances(profile, outage.fromMs), getServiceOfInstance)
+  return [...services.values()]
+    .filter((instances) => instances.length > 1)
+    .flatMap((instances) =>
+      instances.map((target): PlannedFault => {
+        const fault: Fault = { kind: 'crash', target, when: { atMs: outage.fromMs } }
+        return { ...outage, fault, replicas: instances.length }
+      }),
+    )
+}
+
 /** Crashes at fixed times would miss short gaps, such as the one between a commit and a publish. */
 function planCrashesAtSteps(profile: RunProfile, window: FaultWindow): PlannedFault[] {
   const { shortMs } = window
@@ -197,6 +216,9 @@ export function planAllFaults(profile: RunProfile): PlannedFault[] {
   ])
   return [
     ...outages.flatMap((outage) => planTimedCrashes(profile, outage)),
+    ...outages
+      .filter(({ fromMs, untilMs }) => untilMs - fromMs === window.shortMs)
+      .flatMap((outage) => planPermanentCrashes(profile, outage)),
     ...planCrashesAtSteps(profile, window),
     ...outages.flatMap((outage) => planPauses(profile, outage)),
     ...outages.flatMap((outage) => planPartitions(profile, outage)),

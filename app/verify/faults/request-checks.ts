@@ -101,8 +101,16 @@ function checkUnfinishedRequests(
 function checkRecovery(
   requests: readonly ClientRequest[],
   baseline: readonly ClientRequest[],
-  healedMs: number,
+  planned: PlannedFault,
 ): Verdict {
+  const { replicas } = planned
+  const healedMs = getHealTimeMs(planned)
+  // An instance that stays down may keep failing an equal share of the requests, as a shard does.
+  const toleratedRate = toleratedErrorRate + (replicas === undefined ? 0 : 1 / replicas)
+  const situation =
+    replicas === undefined
+      ? `The fault had healed by ${formatMs(healedMs)}`
+      : `The crash left ${replicas - 1} of the service's ${replicas} instances running`
   let verdict: Verdict = 'skipped'
   for (const [type, ofType] of groupBy(requests, (request) => request.type)) {
     const fromMs = Math.max(healedMs + minRecoveryMs, (healedMs + ofType.at(-1)!.sentMs) / 2)
@@ -113,10 +121,10 @@ function checkRecovery(
     verdict = null
     const failed = countFailed(late)
     const excessRate = failed / late.length - countFailed(expected) / expected.length
-    if (failed < minRequests || excessRate <= toleratedErrorRate) continue
+    if (failed < minRequests || excessRate <= toleratedRate) continue
     return {
       message:
-        `The fault had healed by ${formatMs(healedMs)}, but ${failed} of the ${late.length} ` +
+        `${situation}, but ${failed} of the ${late.length} ` +
         `${type} requests after ${formatMs(fromMs)} failed. Without the fault, ` +
         `${countFailed(expected)} of ${expected.length} fail.`,
     }
@@ -138,7 +146,7 @@ function checkLostRequests(
   planned: PlannedFault,
 ): Verdict {
   const instance = findUnavailableInstance(planned.fault)
-  if (instance === null) return null
+  if (instance === null || planned.replicas !== undefined) return null
   const overlaps = ({ sentMs, endMs }: ClientRequest) =>
     sentMs <= planned.untilMs && endMs >= planned.fromMs
   const [during, expected] = [requests.filter(overlaps), baseline.filter(overlaps)]
@@ -176,7 +184,7 @@ export function evaluateRequestChecks(
   const outage = { fromMs: planned?.fromMs ?? 0, untilMs: healedMs }
   const verdicts: [BuiltinCheckId, Verdict][] = [
     ['unfinished-requests', checkUnfinishedRequests(requests, baseline, outage, endMs)],
-    ['recovery', planned && checkRecovery(requests, baseline, healedMs)],
+    ['recovery', planned && checkRecovery(requests, baseline, planned)],
     ['lost-requests', planned && checkLostRequests(requests, baseline, planned)],
   ]
   return {

@@ -14,7 +14,7 @@ import type { Finding } from '../verification-part.ts'
 export const builtinCheckTitles: Readonly<Record<BuiltinCheckId, string>> = {
   'uncaught-errors': 'A service has an uncaught error',
   'unfinished-requests': 'Requests never finish',
-  recovery: 'The system does not recover after the fault has healed',
+  recovery: 'The system does not recover',
   'lost-requests': "An outage fails far more requests than the instance's share",
   'aborted-runs': 'The run aborts',
 }

@@ -257,7 +257,8 @@ class FaultVerifier {
 
     const expected = planned === null ? requests : (baseline?.requests ?? null)
     const checked = evaluateRequestChecks(requests, expected, planned, endMs)
-    const failures = [...findOutcomeFailures(outcome, this.#description), ...checked.failures]
+    const isHealed = planned?.replicas === undefined
+    const failures = [...findOutcomeFailures(outcome, this.#description, isHealed), ...checked.failures]
     this.#results.push({
       ...{ index, scenario, seed, knobs, fault, isBaseline },
       isFaultIdle: fault !== null && outcome.idleFaults.includes(fault),
