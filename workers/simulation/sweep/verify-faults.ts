@@ -258,7 +258,10 @@ class FaultVerifier {
     const expected = planned === null ? requests : (baseline?.requests ?? null)
     const checked = evaluateRequestChecks(requests, expected, planned, endMs)
     const isHealed = planned?.replicas === undefined
-    const failures = [...findOutcomeFailures(outcome, this.#description, isHealed), ...checked.failures]
+    const failures = [
+      ...findOutcomeFailures(outcome, this.#description, isHealed),
+      ...checked.failures,
+    ]
     this.#results.push({
       ...{ index, scenario, seed, knobs, fault, isBaseline },
       isFaultIdle: fault !== null && outcome.idleFaults.includes(fault),
