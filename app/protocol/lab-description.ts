@@ -1,4 +1,4 @@
-import type { ChartSpec, CheckIdentity, Fault } from '../sdk/orrery.d.ts'
+import type { ChartSpec, Check, CheckIdentity, Fault, UntoleratedFault } from '../sdk/orrery.d.ts'
 import type { ExerciseSolution } from './exercise-types.ts'
 import type { CheckResult, RunProblem } from './run-types.ts'
 
@@ -32,6 +32,7 @@ export interface LabDescription {
   readonly checks: readonly (CheckIdentity & {
     readonly name: string
     readonly kind: CheckResult['kind']
+    readonly role?: NonNullable<Check['role']>
   })[]
   /** Comparisons across several runs, with the names of those runs. */
   readonly comparisons?: readonly (CheckIdentity & {
@@ -39,6 +40,8 @@ export interface LabDescription {
     readonly runs: readonly string[]
   })[]
   readonly charts: readonly ChartSpec[]
+  /** Absent if the lab declares none. */
+  readonly untoleratedFaults?: readonly UntoleratedFault[]
   readonly exercises: readonly {
     readonly id: string
     readonly title: string

@@ -17,6 +17,7 @@ import type {
   ServiceSpec,
 } from '../sdk/orrery.d.ts'
 import { validateComparisonRuns } from './checks/evaluate-comparison.ts'
+import { validateUntoleratedFaults } from './validate-untolerated-faults.ts'
 
 /** The validated exports of `lab.ts`, `checks.ts`, and `exercises.ts`. */
 export interface LabDefinition {
@@ -44,7 +45,16 @@ export class LabError extends Error {
 }
 
 const allowedKeys = {
-  lab: ['services', 'topics', 'links', 'knobs', 'scenarios', 'database', 'charts'],
+  lab: [
+    'services',
+    'topics',
+    'links',
+    'knobs',
+    'scenarios',
+    'database',
+    'charts',
+    'untoleratedFaults',
+  ],
   scenario: [
     'title',
     'about',
@@ -145,6 +155,8 @@ export function createLabDefinition(
       `The windowMs of chart '${title}' must be a finite number greater than 0, but is ${windowMs}.`,
     )
   }
+  const declarationProblem = validateUntoleratedFaults(spec.untoleratedFaults ?? [])
+  if (declarationProblem !== '') throw new LabError(file, declarationProblem)
   if (Object.keys(spec.scenarios ?? {}).length === 0) {
     throw new LabError(file, 'The lab declares no scenarios. Add at least one scenario.')
   }
@@ -205,6 +217,8 @@ export function getScenarioEndMs(
   return typeof endMs === 'function' ? validateEndMs(`${id}/lab.ts`, name, endMs(knobs())) : endMs
 }
 
+const checkRoles = ['invariant', 'performance', 'demonstration']
+
 function parseChecks(
   id: string,
   exports: Record<string, unknown>,
@@ -231,6 +245,11 @@ function parseChecks(
     }
     const problem = validateCheckIdentities([...checks, ...comparisons])
     if (problem !== null) throw new LabError(`${id}/checks.ts`, problem)
+    for (const { name, role } of checks as Check[]) {
+      if (role === undefined || checkRoles.includes(role)) continue
+      const message = `The check '${name}' has the unknown role '${role}'. Valid roles: ${checkRoles.join(', ')}.`
+      throw new LabError(`${id}/checks.ts`, message)
+    }
     return { checks, comparisons }
   }
   throw new LabError(
@@ -386,12 +405,13 @@ export function createLabDescription(
       options: 'options' in knob ? knob.options : null,
       default: knob.default,
     })),
-    checks: checks.map((check) => ({ ...describeCheckIdentity(check), kind: check.kind })),
+    checks: checks.map((check) => ({ ...describeCheckIdentity(check), kind: check.kind, ...(check.role && { role: check.role }) })),
     comparisons: comparisons.map((comparison) => ({
       ...describeCheckIdentity(comparison),
       runs: Object.keys(comparison.runs),
     })),
     charts: spec.charts ?? [],
+    ...(spec.untoleratedFaults?.length ? { untoleratedFaults: spec.untoleratedFaults } : {}),
     exercises: exercises.map((exercise) => ({
       id: exercise.id,
       title: exercise.title,
