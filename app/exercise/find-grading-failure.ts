@@ -13,14 +13,17 @@ export interface ExerciseFailure {
 
 /**
  * Returns the lab checks that a submission may violate: those suspended by this exercise or by an
- * earlier one. Users keep editing the same code, so it may still contain earlier solutions.
+ * earlier one. Users keep editing the same code, so it may still contain earlier solutions. An
+ * exercise with `editable` has its own code, so it neither inherits nor passes on suspensions.
  */
 export function getChecksSuspendedByExercise(
   exercises: readonly Exercise[],
   exercise: Exercise,
 ): ReadonlySet<string> {
+  if (exercise.editable !== undefined) return new Set(exercise.suspends)
   const until = exercises.indexOf(exercise) + 1
-  return new Set(exercises.slice(0, until).flatMap(({ suspends = [] }) => suspends))
+  const sharingCode = exercises.slice(0, until).filter(({ editable }) => editable === undefined)
+  return new Set(sharingCode.flatMap(({ suspends = [] }) => suspends))
 }
 
 /**

@@ -25,8 +25,8 @@ export interface PlannedGradingTrial {
  * Returns whether an exercise predates trials. Such an exercise is still graded by one run and its
  * own check, because its solution may not have been tested on anything else.
  */
-export const isSingleRunExercise = ({ trials, suspends, wrong }: Exercise): boolean =>
-  trials === undefined && suspends === undefined && wrong === undefined
+export const isSingleRunExercise = ({ trials, suspends, wrong, editable }: Exercise): boolean =>
+  trials === undefined && suspends === undefined && wrong === undefined && editable === undefined
 
 /** Returns the trials of an exercise in grading order. */
 export function planGradingTrials(

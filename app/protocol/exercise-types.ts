@@ -8,9 +8,12 @@ export interface ExerciseSubmission {
   readonly lab: LabFiles
   /** The exercise's ID. */
   readonly exercise: string
-  /** Edited service files by name, such as `order.ts`. They override the files of `variant`. */
+  /**
+   * Edited service files by name, such as `order.ts`. They override the files of `variant` and the
+   * exercise's starting code.
+   */
   readonly code: Readonly<Record<string, string>>
-  /** Defaults to the variant that the exercise starts from. */
+  /** Defaults to the exercise's variant, which an exercise with `editable` always uses. */
   readonly variant?: string
   /**
    * The number of seeds for the exercise's own scenario. Defaults to 5, or to 1 for an exercise
@@ -67,8 +70,8 @@ export interface ExerciseVerdict {
   readonly measured: readonly ExerciseTargetMeasurement[]
   readonly failed: FailedExerciseRun | null
   /**
-   * The reason why grading did not finish: the code does not compile or hangs, or the user stopped
-   * it.
+   * The reason why grading did not finish: the code changes a read-only file, does not compile, or
+   * hangs, or the user stopped it.
    */
   readonly error: RunProblem | null
 }

@@ -1,4 +1,4 @@
-import type { ChartSpec, Fault } from '../sdk/orrery.d.ts'
+import type { ChartSpec, Edit, Fault } from '../sdk/orrery.d.ts'
 import type { ExerciseSolution } from './exercise-types.ts'
 import type { CheckResult, RunProblem } from './run-types.ts'
 
@@ -43,6 +43,10 @@ export interface LabDescription {
     /** Knob values that override those of the scenario. Absent if the exercise sets none. */
     readonly knobs?: Readonly<Record<string, number | string>>
     readonly seed?: number
+    /** The files that can be edited. Absent if the exercise does not restrict them. */
+    readonly editable?: readonly string[]
+    /** The edits that produce the starting code from the variant. */
+    readonly start?: readonly Edit[]
   }[]
 }
 /**

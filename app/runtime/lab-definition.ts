@@ -1,5 +1,6 @@
 /** Validates the exports of a lab's files and describes the lab for the catalogue. */
 
+import { findExerciseFieldProblem } from '../exercise/validate-exercise.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type {
   Check,
@@ -251,6 +252,8 @@ function parseExercises(
   }
   for (const exercise of exercises as Exercise[]) {
     const { trials = [], suspends = [] } = exercise
+    const fieldProblem = findExerciseFieldProblem(exercise)
+    if (fieldProblem !== null) reject(exercise, fieldProblem)
     for (const { scenario, knobs = {} } of [exercise, ...trials]) {
       if (scenario !== undefined && spec.scenarios[scenario] === undefined) {
         reject(
@@ -383,6 +386,8 @@ export function createLabDescription(
       variant: exercise.variant ?? 'pattern',
       ...(exercise.knobs === undefined ? {} : { knobs: exercise.knobs }),
       ...(exercise.seed === undefined ? {} : { seed: exercise.seed }),
+      ...(exercise.editable === undefined ? {} : { editable: exercise.editable }),
+      ...(exercise.start === undefined ? {} : { start: exercise.start }),
     })),
   }
 }

@@ -170,5 +170,6 @@ export const sdkTypeExports: readonly string[] = [
   'Exercise',
   'Edit',
   'Trial',
+  'AlternativeSolution',
   'WrongAnswer',
 ]

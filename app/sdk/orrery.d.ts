@@ -1302,6 +1302,13 @@ export interface Trial {
    */
   crashPoints?: boolean
 }
+/** A correct answer that is built differently from the reference solution. */
+export interface AlternativeSolution {
+  /** A short description of the approach. */
+  title: string
+  /** The edits that produce this answer from the starting code. */
+  edits: readonly Edit[]
+}
 /** A common wrong answer and the feedback that it must produce. */
 export interface WrongAnswer {
   /** A short description of the mistake. */
@@ -1339,6 +1346,17 @@ export interface Exercise {
   scenario: string
   /** The variant that provides the starting code. Defaults to `pattern`. */
   variant?: string
+  /**
+   * The files that the learner can edit, such as `order.ts` or `lib/retry.ts`. The learner can also
+   * add modules. All other files are read-only. An exercise that sets this option is independent of
+   * the lab's other exercises, and it is also graded on the default trials.
+   */
+  editable?: readonly string[]
+  /**
+   * The edits that produce the starting code from the variant. `solution`, `alternatives`, and
+   * `wrong` apply to the result. Requires `editable`.
+   */
+  start?: readonly Edit[]
   /** Parameter values that override those of the scenario. */
   knobs?: Record<string, number | string>
   /** The seed with which the exercise runs. */
@@ -1357,12 +1375,15 @@ export interface Exercise {
    */
   trials?: readonly Trial[]
   /**
-   * The names of lab checks that a solution is allowed to fail. All other checks must pass. These
-   * checks remain suspended in later exercises, because the learner continues with the same code.
+   * The names of lab checks that a solution is allowed to fail. All other checks must pass.
+   * Among exercises without `editable`, these checks remain suspended in later exercises, because
+   * the learner continues with the same code.
    */
   suspends?: readonly string[]
   /** The edits that produce the reference solution. */
   solution: readonly Edit[]
+  /** Further correct solutions. Grading must accept each of them. */
+  alternatives?: readonly AlternativeSolution[]
   /** At least two wrong answers. Grading must reject each of them. */
   wrong?: readonly WrongAnswer[]
   /** A hint that refers to the starting code. */

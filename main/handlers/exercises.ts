@@ -1,8 +1,8 @@
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { exerciseMethods } from '../../app/contract/exercises.ts'
+import { resolveStartingCode } from '../../app/exercise/exercise-files.ts'
 import { diffExerciseEdits } from '../../app/exercise/solution-diff.ts'
-import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import type { RunManager } from '../run-manager.ts'
@@ -42,7 +42,7 @@ export function createExerciseHandlers(
     },
     exerciseResults: ({ lab }) => ({ results: results.all().filter((item) => item.lab === lab) }),
     exerciseSolution: async ({ lab, exercise }) => {
-      const { variant } = await requireExercise(lab, exercise)
+      const described = await requireExercise(lab, exercise)
       const { files: shipped } = await labService.lab(lab)
       const { solutions = [], error } = await supervisor.describe(shipped)
       const solution = solutions.find((item) => item.exercise === exercise)
@@ -50,7 +50,7 @@ export function createExerciseHandlers(
         throw createOrreryError('not-found', error?.message ?? `${exercise} has no solution.`)
       }
       const changes = diffExerciseEdits(
-        resolveVariantFiles(shipped.files, variant)!,
+        resolveStartingCode(shipped.files, described).files,
         solution.edits,
       )
       return { changes, answer: solution.answer }

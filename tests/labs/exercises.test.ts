@@ -2,6 +2,7 @@
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { applyExerciseEdits } from '../../app/exercise/apply-edits.ts'
+import { buildAnswerCode } from '../../app/exercise/exercise-files.ts'
 import {
   findExerciseFailure,
   getChecksSuspendedByExercise,
@@ -71,15 +72,13 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
     exercises = module.default
   })
 
-  const grade = async (
-    { id: exercise, variant = 'pattern', solution }: Exercise,
-    edits: readonly Edit[],
-  ) => {
+  const grade = async (definition: Exercise, edits: readonly Edit[]) => {
+    const { id: exercise, variant = 'pattern', solution, alternatives = [] } = definition
     const services = resolveVariantFiles(lab.files, variant)!
-    const code = applyExerciseEdits(services, edits)
+    const code = buildAnswerCode(lab.files, definition, edits)
     // A wrong answer is rejected by the first run that exposes it, so only solutions need a budget.
     const enoughEvents =
-      edits === solution
+      edits === solution || alternatives.some((alternative) => alternative.edits === edits)
         ? getTestEventBudget('solution', services, requiresPostgresServer(lab))
         : undefined
     return (await supervisor.grade({ lab, exercise, code, enoughEvents }).done).verdict
@@ -99,7 +98,8 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
   cachedTest('can solve each exercise on top of the earlier solutions', files, async () => {
     const attempts: { exercise: Exercise; code: Readonly<Record<string, string>> }[] = []
     let code = resolveVariantFiles(lab.files, 'pattern')!
-    for (const exercise of exercises) {
+    // An exercise with `editable` starts from its own code.
+    for (const exercise of exercises.filter(({ editable }) => editable === undefined)) {
       const edited = tryApplyEdits(code, exercise.solution)
       if (edited === null || (exercise.variant ?? 'pattern') !== 'pattern') continue
       code = { ...code, ...edited }
@@ -135,6 +135,9 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
       const attempts = exercises.flatMap((exercise) => [
         { exercise, name: 'as shipped', edits: [], expected: /^(?!error|solved)/ },
         { exercise, name: 'its solution', edits: exercise.solution, expected: /^solved$/ },
+        ...(exercise.alternatives ?? []).map(({ title, edits }) => {
+          return { exercise, name: title, edits, expected: /^solved$/ }
+        }),
         ...(exercise.wrong ?? []).map(({ title, edits, told: help }) => {
           return { exercise, name: title, edits, expected: help }
         }),
@@ -147,7 +150,8 @@ describe.each(ids.filter((id) => canRunLabOnThisMachine(readLabFiles(folder, id)
             ? verdict.failed?.because.includes(expected)
             : expected.test(message)
         if (!isExpected) return [`${exercise.id}, ${name}: ${message} (expected: ${expected})`]
-        if (verdict.solved) return findMissedTargets(exercise, verdict)
+        if (verdict.solved)
+          return edits === exercise.solution ? findMissedTargets(exercise, verdict) : []
         const { measured } = verdict
         const meetsTargets =
           measured.length === exercise.targets?.length && measured.every(isExerciseTargetReached)

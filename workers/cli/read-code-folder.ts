@@ -4,6 +4,7 @@ import path from 'node:path'
 import { decodeTextFile, findInvalidUtf8Line } from '../../app/formats/decode-text.ts'
 import {
   expandSharedFileName,
+  type LabFileMap,
   listServiceFileNames,
   resolveVariantFiles,
 } from '../../app/lab/lab-files.ts'
@@ -20,15 +21,16 @@ type Warn = (line: string) => void
 /**
  * Reads the edited service files in a folder, or in its `services/`, and the modules that they use.
  * A name such as `a,b.ts` supplies several services. `warn` reports all other code except types and
- * tests. Throws a {@link UsageError}.
+ * tests. `overrides` is an exercise's starting code. Throws a {@link UsageError}.
  */
 export function readCodeFolder(
   folder: string,
   lab: LabFiles,
   variant: string,
   warn: Warn,
+  overrides: LabFileMap = {},
 ): Record<string, string> {
-  const shipped = resolveVariantFiles(lab.files, variant) ?? {}
+  const shipped = resolveVariantFiles(lab.files, variant, overrides) ?? {}
   const services = listServiceFileNames(shipped)
   if (!existsSync(folder) || !statSync(folder).isDirectory()) {
     throw new UsageError(

@@ -2,6 +2,12 @@
  * Resolves command-line arguments to a run by loading the lab and validating the arguments against
  * it.
  */
+import {
+  type ExerciseFileSpec,
+  findReadOnlyViolation,
+  resolveStartingCode,
+  type StartingCode,
+} from '../../app/exercise/exercise-files.ts'
 import { isModuleFile, resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/name-suggestions.ts'
 import { parseNote } from '../../app/lab/parse-note.ts'
@@ -49,11 +55,13 @@ type Knob = LabDescription['knobs'][number]
 
 /**
  * Throws a {@link UsageError} if an argument does not match the lab, or an {@link InvalidLabError}
- * if the lab cannot be loaded.
+ * if the lab cannot be loaded. If `exerciseId` names an exercise with its own starting code, the run
+ * uses that code, and the exercise's settings are the defaults.
  */
 export async function resolveCliRun(
   { terminal, supervisor, folder }: CliCommandContext,
   args: RunArgs,
+  exerciseId?: string,
 ): Promise<ResolvedCliRun> {
   const lab = loadLab({ terminal, folder }, args.lab)
   const end = terminal.progress(() => `Starting ${lab.id} …`, 'never')
@@ -61,20 +69,34 @@ export async function resolveCliRun(
   end()
   if (described.lab === null) throw new InvalidLabError(described.error!, lab)
   const description = described.lab
-  const variant = args.variant || 'pattern'
+  const exercise = description.exercises.find(
+    ({ id, editable }) => id === exerciseId && editable !== undefined,
+  )
+  const variant = args.variant || (exercise?.variant ?? 'pattern')
   assertKnownName('variant', variant, description.variants)
-  const scenario = args.scenario ?? getDefaultScenarioId(description, variant)
+  if (exercise !== undefined && variant !== exercise.variant) {
+    throw new UsageError(
+      `The exercise ${exercise.id} has its own starting code, so it cannot run with --variant ${variant}.`,
+    )
+  }
+  const scenario = args.scenario ?? exercise?.scenario ?? getDefaultScenarioId(description, variant)
   const scenarios = description.scenarios.map((candidate) => candidate.id)
   assertKnownName('scenario', scenario, scenarios)
   const own = description.scenarios.find((candidate) => candidate.id === scenario)
   const warn = (line: string) => terminal.printError(line)
+  const starting = exercise && loadStartingCode(lab, exercise)
+  const edited =
+    args.code === null ? null : readCodeFolder(args.code, lab, variant, warn, starting?.overrides)
+  const violation = exercise && findReadOnlyViolation(exercise, starting!.files, edited ?? {})
+  if (violation) warn(`Grading will reject this code. ${violation.message}`)
+  const hasCode = edited !== null || exercise?.start !== undefined
   const spec: RunSpec = {
     lab,
     variant,
     scenario,
-    seed: args.seed ?? own?.seed ?? 1,
-    knobs: parseKnobs(args.knobs, description.knobs),
-    ...(args.code === null ? {} : { code: readCodeFolder(args.code, lab, variant, warn) }),
+    seed: args.seed ?? exercise?.seed ?? own?.seed ?? 1,
+    knobs: { ...exercise?.knobs, ...parseKnobs(args.knobs, description.knobs) },
+    ...(hasCode ? { code: { ...starting?.overrides, ...edited } } : {}),
     ...(args.faults.length === 0 ? {} : { faults: args.faults }),
     ...(args.host === 'threads' ? { host: args.host } : {}),
     ...(args.withoutScenarioFaults ? { withoutScenarioFaults: true } : {}),
@@ -82,6 +104,17 @@ export async function resolveCliRun(
   if (lab.folder !== undefined) warnAboutUndeclaredServices(terminal, spec, description)
   const note = parseNote(lab.files['note.md'] ?? '')
   return { spec, title: note.ok ? note.value.title : lab.id, description }
+}
+
+/** Returns the starting code of an exercise, or throws an {@link InvalidLabError}. */
+export function loadStartingCode(lab: LabFiles, exercise: ExerciseFileSpec): StartingCode {
+  try {
+    return resolveStartingCode(lab.files, exercise)
+  } catch (error) {
+    const file = `${lab.id}/exercises.ts`
+    const message = `${file}: ${(error as Error).message}`
+    throw new InvalidLabError({ code: 'lab', message, file }, lab)
+  }
 }
 
 /** Reports each service file in a lab folder that never runs because `lab.ts` omits its service. */

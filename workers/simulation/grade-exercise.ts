@@ -1,5 +1,6 @@
 /** Grades an exercise submission by executing runs until one fails or all pass. */
 import type { CrashPointSite } from '../../app/engine/faults/crash.ts'
+import { resolveGradedCode } from '../../app/exercise/resolve-graded-code.ts'
 import {
   findExerciseFailure,
   getChecksSuspendedByExercise,
@@ -48,11 +49,18 @@ export async function gradeExerciseSubmission(
     const empty = { variant, solved: false, runs: 0, seeds: 0, measured: [], failed: null }
     verdict = { ...base, ...empty, error: exercise }
   } else {
+    const graded = resolveGradedCode(spec, exercise)
+    if ('message' in graded) {
+      const empty = { solved: false, runs: 0, seeds: 0, measured: [], failed: null }
+      verdict = { ...base, ...empty, variant: exercise.variant ?? 'pattern', error: graded }
+      post({ type: 'report', report: { type: 'judged', run, verdict } })
+      return
+    }
     const { exercises } = definition as LabDefinition
     const grader = new Grader(
       runner,
       run,
-      spec,
+      { ...spec, variant: graded.variant, code: graded.answer },
       exercise,
       getChecksSuspendedByExercise(exercises, exercise),
       post,

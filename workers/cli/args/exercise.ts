@@ -7,6 +7,8 @@ export interface ExerciseArgs {
   readonly exercise: string | null
   /** The folder that contains the submission to grade. */
   readonly code: string | null
+  /** The folder to which the starting code is written. */
+  readonly start?: string
   readonly show: 'task' | 'hint' | 'solution'
   readonly json: boolean
 }
@@ -23,15 +25,18 @@ export function parseExerciseArgs(
     throw new UsageError(`Unexpected argument "${extra}". exercise takes one lab and one exercise.`)
   }
   const code = flagValues.get('code')?.[0] ?? null
-  const actions = ['code', 'hint', 'solution'].filter((flag) => flagValues.has(flag))
+  const start = flagValues.get('start')?.[0]
+  const actions = ['code', 'start', 'hint', 'solution'].filter((flag) => flagValues.has(flag))
   if (actions.length > 1) {
     throw new UsageError(
       `${actions.map((flag) => `--${flag}`).join(' and ')} cannot be used together.`,
     )
   }
   if (exercise === null && actions.length > 0 && code === null) {
-    throw new UsageError(`Missing exercise ID. Use exercise ${lab} <id> --${actions[0]}.`)
+    const flag = start === undefined ? `--${actions[0]}` : '--start DIR'
+    throw new UsageError(`Missing exercise ID. Use exercise ${lab} <id> ${flag}.`)
   }
   const show = flagValues.has('hint') ? 'hint' : flagValues.has('solution') ? 'solution' : 'task'
-  return { lab, exercise, code, show, json: flagValues.has('json') }
+  const json = flagValues.has('json')
+  return { lab, exercise, code, show, json, ...(start === undefined ? {} : { start }) }
 }

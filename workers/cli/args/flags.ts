@@ -73,6 +73,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   },
   exercise: {
     code: { value: 'DIR', help: 'Grade the service files in a folder.' },
+    start: { value: 'DIR', help: 'Write the starting code to a folder.' },
     hint: { help: 'Show the hint.' },
     solution: { help: "Show the solution and the answer to the exercise's question." },
     json: jsonFlag,

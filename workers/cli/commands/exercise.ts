@@ -2,7 +2,7 @@
 
 import { type DiffHunk, diffExerciseEdits } from '../../../app/exercise/solution-diff.ts'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
-import { resolveVariantFiles } from '../../../app/lab/lab-files.ts'
+import { formatList } from '../../../app/lab/name-suggestions.ts'
 import type { ExerciseSolution, ExerciseVerdict } from '../../../app/protocol/exercise-types.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
@@ -20,7 +20,10 @@ import {
   assertKnownName,
   type CliCommandContext,
   InvalidLabError,
+  loadStartingCode,
 } from '../resolve-run-arguments.ts'
+import { quoteShellArg } from '../shell-quoting.ts'
+import { writeStartingCode } from '../write-starting-code.ts'
 
 type Exercise = LabDescription['exercises'][number]
 type ExerciseRequest = Extract<CliRequest, { command: 'exercise' }>
@@ -41,7 +44,9 @@ export async function executeExerciseCommand(
   if (exercises.length === 0)
     throw new UsageError(`The lab ${args.lab} has no exercises. Define them in exercises.ts.`)
   if (args.code !== null) return grade(context, lab, selected, args)
-  if (args.show === 'solution') {
+  if (args.start !== undefined) {
+    await terminal.print(...startExercise(lab, selected[0]!, args.start, args.json))
+  } else if (args.show === 'solution') {
     const solution = solutions.find((item) => item.exercise === args.exercise)!
     await terminal.print(...formatSolution(terminal, lab, selected[0]!, solution, args.json))
   } else if (args.json)
@@ -52,9 +57,26 @@ export async function executeExerciseCommand(
   } else
     await terminal.print(
       ...selected.flatMap((item) => formatTask(terminal, item)),
-      ...formatNextStep(lab, args),
+      ...formatNextStep(lab, args, selected),
     )
   return 0
+}
+
+/** Writes the starting code and returns the lines to print. */
+function startExercise(lab: LabFiles, exercise: Exercise, folder: string, json: boolean): string[] {
+  const { files } = loadStartingCode(lab, exercise)
+  writeStartingCode(folder, files)
+  const names = Object.keys(files)
+  const { id, editable = names } = exercise
+  const readOnly = names.filter((name) => !editable.includes(name))
+  if (json) return [stringifyLosslessJson({ exercise: id, folder, editable, readOnly })]
+  const command = `${cliCommandPrefix} exercise ${formatLabArgument(lab)} ${id}`
+  return [
+    `Wrote the starting code to ${folder}.`,
+    `You can edit ${formatList(editable)} and add new modules.`,
+    ...(readOnly.length === 0 ? [] : [`Do not change ${formatList(readOnly)}.`]),
+    `To grade your files, run: ${command} --code ${quoteShellArg(folder)}`,
+  ]
 }
 
 /** Grades the exercises sequentially, because each one uses a full CPU core. */
@@ -66,8 +88,10 @@ async function grade(
 ): Promise<number> {
   const { terminal, supervisor } = context
   const verdicts: ExerciseVerdict[] = []
-  for (const { id, title, variant } of exercises) {
-    const code = readCodeFolder(from!, lab, variant, (line) => terminal.warnOnce(line))
+  for (const current of exercises) {
+    const { id, title, variant, editable } = current
+    const overrides = editable && loadStartingCode(lab, current).overrides
+    const code = readCodeFolder(from!, lab, variant, (line) => terminal.warnOnce(line), overrides)
     let latest: SweepProgress | null = null
     const end = terminal.progress(() => formatProgress(id, latest), json ? 'never' : 'once')
     const work = supervisor.grade({ lab, exercise: id, code }, (report) => {
@@ -119,15 +143,23 @@ function formatVerdict(
   ]
 }
 
-function formatTask(terminal: Terminal, { id, title, task }: Exercise): string[] {
+function formatTask(terminal: Terminal, { id, title, task, editable }: Exercise): string[] {
   const head = `${terminal.style('cyan', id)}  ${title}`
-  return [head, ...wrapText(task, terminal.width - 2).map((line) => `  ${line}`), '']
+  const paragraphs = editable ? [task, `Editable files: ${editable.join(', ')}`] : [task]
+  const lines = paragraphs.flatMap((text) => wrapText(text, terminal.width - 2))
+  return [head, ...lines.map((line) => `  ${line}`), '']
 }
 
-function formatNextStep(lab: LabFiles, { exercise }: ExerciseRequest): string[] {
-  const id = exercise ?? '<id>'
+function formatNextStep(
+  lab: LabFiles,
+  { exercise }: ExerciseRequest,
+  shown: readonly Exercise[],
+): string[] {
+  const command = `${cliCommandPrefix} exercise ${formatLabArgument(lab)} ${exercise ?? '<id>'}`
+  const hasOwnCode = shown.some(({ editable }) => editable !== undefined)
   return [
-    `To grade your files, run: ${cliCommandPrefix} exercise ${formatLabArgument(lab)} ${id} --code DIR`,
+    ...(hasOwnCode ? [`To get the starting code, run: ${command} --start DIR`] : []),
+    `To grade your files, run: ${command} --code DIR`,
     'For a hint, use --hint instead of --code.',
   ]
 }
@@ -135,11 +167,11 @@ function formatNextStep(lab: LabFiles, { exercise }: ExerciseRequest): string[] 
 function formatSolution(
   terminal: Terminal,
   lab: LabFiles,
-  { variant }: Exercise,
+  exercise: Exercise,
   { edits, answer }: ExerciseSolution,
   json: boolean,
 ): string[] {
-  const changes = diffExerciseEdits(resolveVariantFiles(lab.files, variant)!, edits)
+  const changes = diffExerciseEdits(loadStartingCode(lab, exercise).files, edits)
   if (json) return [stringifyLosslessJson({ changes, answer })]
   return [
     ...changes.flatMap((item) => formatHunk(terminal, item)),
