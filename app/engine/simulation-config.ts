@@ -2,7 +2,7 @@ import type { RunLimits } from '../protocol/run-limits.ts'
 import type { Fault, LinkSpec, Load } from '../sdk/orrery.d.ts'
 import type { LogTopicConfig } from './broker/partitioned-log.ts'
 import type { SimulationDatabaseApi } from './database-interface.ts'
-import type { ServiceInstance } from './instances/instance.ts'
+import type { HandlerCpuCost, ServiceInstance } from './instances/instance.ts'
 import type { RunRecorder } from './recording/recorder.ts'
 import type { EventScheduler } from './scheduler/scheduler.ts'
 import type { SimulationContext } from './simulation-context.ts'
@@ -16,6 +16,7 @@ export interface SimulatedServiceConfig {
   readonly restartAfterUs: number
   readonly startUs: number
   readonly cores?: number
+  readonly getCpuCostMs?: HandlerCpuCost | null
   readonly regions: readonly string[]
   readonly routes?: readonly string[]
   readonly versions: readonly string[]

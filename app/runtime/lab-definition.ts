@@ -13,6 +13,7 @@ import type {
   ServiceSpec,
 } from '../sdk/orrery.d.ts'
 import { validateComparisonRuns } from './checks/evaluate-comparison.ts'
+import { findCpuCostProblem } from './cpu-costs.ts'
 
 /** The validated exports of `lab.ts`, `checks.ts`, and `exercises.ts`. */
 export interface LabDefinition {
@@ -52,7 +53,7 @@ const allowedKeys = {
     'seed',
     'crashPoints',
   ],
-  service: ['replicas', 'database', 'restartAfterMs', 'startMs', 'places', 'cores', 'routes'],
+  service: ['replicas', 'database', 'restartAfterMs', 'startMs', 'places', 'cores', 'routes', 'cpuMs'],
   topic: ['partitions', 'retentionMs'],
 }
 
@@ -114,6 +115,8 @@ export function createLabDefinition(
     rejectUnknownKeys(file, `Service '${name}'`, allowedKeys.service, service)
     validateStartMs(file, name, service)
     validateRoutes(file, name, service.routes ?? [])
+    const costProblem = findCpuCostProblem(name, service)
+    if (costProblem !== null) throw new LabError(file, costProblem)
   }
   for (const [name, topic] of Object.entries(spec.topics ?? {})) {
     rejectUnknownKeys(file, `Topic '${name}'`, allowedKeys.topic, topic)

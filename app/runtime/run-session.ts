@@ -32,6 +32,7 @@ import {
 } from './checks/evaluate-check.ts'
 import type { DataBeyondTruncatedTrace } from './checks/merge-untraced-requests.ts'
 import { createRunView, type RunMetricData, type RunViewInput } from './checks/run-view.ts'
+import { createHandlerCpuCost } from './cpu-costs.ts'
 import {
   enterLabContext,
   nativePromiseThen,
@@ -163,6 +164,7 @@ export class RunSession {
         restartAfterUs: restartAfterMs === undefined ? -1 : msToUs(restartAfterMs),
         startUs: msToUs(typeof startMs === 'function' ? startMs(this.knobs) : startMs),
         cores: resolveServiceCores(name, spec, this.knobs),
+        getCpuCostMs: createHandlerCpuCost(name, spec, this.knobs),
         regions,
         routes: spec.routes ?? [],
         versions: listServiceVersions(Object.keys(services), name),

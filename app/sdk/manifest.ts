@@ -140,6 +140,7 @@ export const sdkTypeExports: readonly string[] = [
   'QueryResult',
   'Queryable',
   'ServiceSpec',
+  'CpuCost',
   'TopicSpec',
   'Target',
   'LinkSpec',

@@ -572,7 +572,20 @@ export interface ServiceSpec {
    * a digit become `:id`. This option does not affect how requests are handled.
    */
   routes?: readonly string[]
+  /**
+   * The CPU time that an instance spends before a handler starts, as if the handler began with
+   * {@link work}. The service's code cannot remove this cost.
+   *
+   * A key is a method (`rank`), an HTTP route (`GET /orders/:id`), or a topic or queue that the
+   * service consumes. The first matching route applies. `*` applies to everything else.
+   */
+  cpuMs?: Record<string, CpuCost>
 }
+/**
+ * CPU time in milliseconds, or a function that computes it for each call or message. For an HTTP
+ * request, `payload` is an {@link HttpMessageView} that also has the `method` and the `path`.
+ */
+export type CpuCost = number | ((knobs: Knobs, payload: any) => number)
 /**
  * The configuration of a log topic. As in Kafka, the topic retains published records, and each
  * consumer group reads them at its own pace.

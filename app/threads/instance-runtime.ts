@@ -118,6 +118,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
         restartAfterUs: -1,
         startUs: 0,
         cores: 1,
+        getCpuCostMs: null,
         replicas: [],
         allReplicas: [],
         roundRobinIndex: 0,
@@ -169,7 +170,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
   }
 
   #dispatch(message: readonly unknown[]): void {
-    const [kind, id, second, third, fourth, span, request] = message as [number, ...unknown[]]
+    const [kind, id, second, third, fourth, span, request, costMs] = message as [number, ...unknown[]]
     switch (kind) {
       case instanceMessageKinds.go:
         this.runEvent(id as number, 0, () => this.#boot())
@@ -180,7 +181,11 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
         const handler = isCall
           ? this.methods.get(second as string)
           : this.consumers[second as number]
-        this.#handle(id, handler!, third, fourth, span as number, request as number)
+        const start = () => this.#handle(id, handler!, third, fourth)
+        this.runEvent(span as number, request as number, () => {
+          if (costMs === 0) start()
+          else this.processor.enqueue(this, this.instance, costMs as number, handler!.line, start)
+        })
         break
       }
       case instanceMessageKinds.settled:
@@ -296,8 +301,6 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
     handler: ThreadServiceHandler,
     payload: unknown,
     metadata: unknown,
-    span: number,
-    request: number,
   ): void {
     const done = (value: unknown) => {
       if (!this.instance.alive) return
@@ -316,16 +319,14 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
           this.span,
         ])
     }
-    this.runEvent(span, request, () => {
-      try {
-        this.reportHandlerStart(this.recorder.nameOf(handler.name), handler.line)
-        const result = handler.run(payload, metadata)
-        if (result instanceof Promise) this.nativeThen.call(result, done, threw)
-        else done(result)
-      } catch (error) {
-        threw(error)
-      }
-    })
+    try {
+      this.reportHandlerStart(this.recorder.nameOf(handler.name), handler.line)
+      const result = handler.run(payload, metadata)
+      if (result instanceof Promise) this.nativeThen.call(result, done, threw)
+      else done(result)
+    } catch (error) {
+      threw(error)
+    }
   }
 
   #settle(id: number, kind: number, value: unknown, span: number, request: number): void {

@@ -227,11 +227,21 @@ export class InstanceThreadProxy {
     return pending
   }
 
-  /** Invokes a handler in the thread and returns a promise of its result. */
-  #invoke(kind: number, handlerKey: unknown, payload: unknown, about: unknown): Promise<unknown> {
+  /**
+   * Invokes a handler in the thread and returns a promise of its result. The CPU cost is computed
+   * here, because only the coordinator has the lab's definition.
+   */
+  #invoke(
+    kind: number,
+    handlerKey: unknown,
+    name: string,
+    payload: unknown,
+    about: unknown,
+  ): Promise<unknown> {
+    const costMs = this.instance.service.getCpuCostMs?.(name, payload) ?? 0
     const { span, request } = this.coordinator
     const id = ++this.#invocations
-    this.#outbox.push([kind, id, handlerKey, payload, about, span, request])
+    this.#outbox.push([kind, id, handlerKey, payload, about, span, request, costMs])
     return new Promise((resolve, reject) => {
       this.#invoked.set(id, { resolve, reject, request })
     })
@@ -244,7 +254,7 @@ export class InstanceThreadProxy {
       method,
       name: coordinator.recorder.nameOf(method),
       line,
-      run: (payload, from) => this.#invoke(instanceMessageKinds.handle, method, payload, from),
+      run: (payload, from) => this.#invoke(instanceMessageKinds.handle, method, method, payload, from),
       isCoroutine: false,
       takesCallerInfo: true,
       concurrency: concurrency < 0 ? noLimit : concurrency,
@@ -256,7 +266,7 @@ export class InstanceThreadProxy {
 
   take(spec: ConsumerRegistration, key: number): void {
     const run = (payload: unknown, message: ConsumedMessageInfo) =>
-      this.#invoke(instanceMessageKinds.take, key, payload, message)
+      this.#invoke(instanceMessageKinds.take, key, spec.name, payload, message)
     registerLocalConsumer(this.coordinator, this.instance, { ...spec, run })
   }
 

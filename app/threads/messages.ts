@@ -49,10 +49,14 @@ export const coordinatorMessageKinds = {
 export const instanceMessageKinds = {
   /** Runs the service's top-level code. Fields: span. */
   go: 0,
-  /** Invokes a call handler. Fields: invocation, method, payload, caller, span, request. */
+  /**
+   * Invokes a call handler. Fields: invocation, method, payload, caller, span, request, CPU cost in
+   * milliseconds.
+   */
   handle: 1,
   /**
-   * Invokes a consumer. Fields: invocation, handler key, payload, message metadata, span, request.
+   * Invokes a consumer. Fields: invocation, handler key, payload, message metadata, span, request,
+   * CPU cost in milliseconds.
    */
   take: 2,
   /** A request succeeded. Fields: ID, result, span, request. */

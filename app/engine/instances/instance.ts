@@ -37,6 +37,12 @@ export interface RpcMethodHandler {
   readonly latency: MetricDistribution
 }
 
+/**
+ * Returns the CPU time in milliseconds that the lab charges before a handler starts. `name` is the
+ * method, topic, or queue for which the handler was registered.
+ */
+export type HandlerCpuCost = (name: string, payload: unknown) => number
+
 /** The state that all replicas of a service share. */
 export interface DeployedService {
   readonly name: string
@@ -47,6 +53,8 @@ export interface DeployedService {
   /** The delay from a crash to the automatic restart, or −1 to stay down. */
   readonly restartAfterUs: number
   readonly cores: number
+  /** Null if the lab declares no CPU costs for the service. */
+  readonly getCpuCostMs: HandlerCpuCost | null
   /** The time that the platform takes to start an instance. */
   readonly startUs: number
   /**

@@ -26,6 +26,7 @@ export function declareService(sim: CrashFaultContext, plan: SimulatedServiceCon
     hasOwnDisks: plan.hasOwnDisks ?? false,
     restartAfterUs: plan.restartAfterUs,
     cores: plan.cores ?? 1,
+    getCpuCostMs: plan.getCpuCostMs ?? null,
     startUs: plan.startUs,
     regions: plan.regions,
     routes: plan.routes ?? [],

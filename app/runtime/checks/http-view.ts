@@ -12,7 +12,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-function createMessageView({ headers, body = '', bodyBase64 }: HttpMessage): HttpMessageView {
+export function createHttpMessageView({ headers, body = '', bodyBase64 }: HttpMessage): HttpMessageView {
   const { 'set-cookie': cookies = [], ...others } = headers
   return {
     headers: others as Record<string, string>,
@@ -39,7 +39,7 @@ export function createHttpCallView(
     route: getRouteOfCall(reader.name(row)),
     path: request.path,
     status: response?.status,
-    request: createMessageView(request),
-    response: response === null ? undefined : createMessageView(response),
+    request: createHttpMessageView(request),
+    response: response === null ? undefined : createHttpMessageView(response),
   }
 }

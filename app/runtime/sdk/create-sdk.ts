@@ -5,6 +5,7 @@
  */
 
 import { withSourceLocation } from '../../engine/error-location.ts'
+import { chargeCpuCost } from '../../engine/instances/charge-cpu-cost.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { scheduleCpuWork, scheduleSleep } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
@@ -188,6 +189,9 @@ function createLocalBrokerClient(sim: Simulation, instance: ServiceInstance): Br
       sim.messaging.connections.declare(instance, { declaration, line, resolve, reject })
       return declared
     },
-    take: (request) => registerLocalConsumer(sim, instance, request),
+    take(request) {
+      const run = chargeCpuCost(sim, instance, request)
+      registerLocalConsumer(sim, instance, { ...request, run })
+    },
   }
 }

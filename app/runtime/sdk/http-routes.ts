@@ -24,7 +24,7 @@ function deriveRoute(pathname: string): string {
 }
 
 /** `:name` matches one segment, and a final `*` matches the rest of the path. */
-function matchesRoute(route: string, pathname: string): boolean {
+export function matchesRoute(route: string, pathname: string): boolean {
   const expected = route.split('/')
   const actual = pathname.split('/')
   const isPrefix = expected.at(-1) === '*'

@@ -1,6 +1,7 @@
 /** Implements the SDK's `call` and `handle` functions. */
 
 import { formatLine, withSourceLocation } from '../../engine/error-location.ts'
+import { chargeCoroutineCpuCost, chargeCpuCost } from '../../engine/instances/charge-cpu-cost.ts'
 import type {
   AwaitContinuation,
   RpcCall,
@@ -162,11 +163,12 @@ export function createRpcBindings(
   ) => {
     const site = { sim, instance, name: 'handle', line }
     const { method, concurrency } = checkHandleArguments(site, name, run, options)
+    const charge = isCoroutine ? chargeCoroutineCpuCost : chargeCpuCost
     const handler: RpcMethodHandler = {
       method,
       name: sim.recorder.nameOf(method),
       line,
-      run,
+      run: charge(sim, instance, { name: method, line, run }),
       isCoroutine,
       takesCallerInfo: run.length > 1,
       concurrency: concurrency ?? unlimited,
