@@ -106,4 +106,13 @@ export class SeededRandom {
 }
 
 /** Each purpose has its own stream, so extra draws for one purpose never shift another. */
-export const randomStreamIds = { network: 1, load: 1_000, instance: 100_000, database: 2 } as const
+export const randomStreamIds = {
+  network: 1,
+  database: 2,
+  scenarioLoads: 3,
+  scenarioFaults: 4,
+  gradingDuplicates: 5,
+  gradingCrashes: 6,
+  load: 1_000,
+  instance: 100_000,
+} as const

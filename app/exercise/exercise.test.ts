@@ -126,3 +126,13 @@ test('shows a solution as a diff with two lines of context', () => {
     ['shop.ts:6', ' six', ' seven', '-eight', ' '],
   ])
 })
+
+test('does not carry suspended checks into or out of an exercise with its own code', () => {
+  const exercises: Exercise[] = [
+    { ...task, suspends: ['first'] },
+    { ...task, suspends: ['second'], editable: ['shop.ts'] },
+    { ...task, suspends: ['third'] },
+  ]
+  const suspended = exercises.map((item) => [...getChecksSuspendedByExercise(exercises, item)])
+  expect(suspended).toEqual([['first'], ['second'], ['first', 'third']])
+})

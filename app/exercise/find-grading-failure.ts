@@ -1,6 +1,6 @@
 /** Determines from the check results of one run why a submission fails. */
 import { type CheckResult, isCheckViolated } from '../protocol/run-types.ts'
-import type { Exercise } from '../sdk/orrery.d.ts'
+import type { Check, Exercise } from '../sdk/orrery.d.ts'
 import { isSingleRunExercise } from './plan-grading-runs.ts'
 
 /** A check that a submission fails in one run. */
@@ -55,6 +55,30 @@ export function findExerciseFailure(
     )
   })
   return broken === undefined ? null : toFailure(broken)
+}
+
+/** A check without a role is an invariant, unless it only looks for an example. */
+const isInvariant = ({ kind, role }: Check): boolean =>
+  kind !== 'sometimes' && (role ?? 'invariant') === 'invariant'
+
+/**
+ * Lists the checks that fail in a default trial, with the exercise's own check first. The author
+ * did not design the trial, so a check whose precondition does not occur is not a failure.
+ */
+export function listDefaultTrialFailures(
+  { check: own }: Exercise,
+  labChecks: readonly Check[],
+  { suspended, invariantsOnly }: { suspended: ReadonlySet<string>; invariantsOnly: boolean },
+  results: readonly CheckResult[],
+): ExerciseFailure[] {
+  const required = [own, ...labChecks.filter(({ name }) => !suspended.has(name))]
+    .filter((check) => !invariantsOnly || isInvariant(check))
+    .map(({ name }) => name)
+  return results.flatMap((result) => {
+    if (result.held || !required.includes(result.name)) return []
+    if (result.name === own.name) return { ...toFailure(result), because: explainFailure(result) }
+    return isCheckViolated(result) || !result.judged ? toFailure(result) : []
+  })
 }
 
 function toFailure(result: CheckResult): ExerciseFailure {

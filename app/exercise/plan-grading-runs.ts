@@ -48,3 +48,26 @@ export function planGradingTrials(
     }
   })
 }
+
+/** The number of seeds for each default trial. */
+export const defaultTrialSeeds = 3
+
+/**
+ * Returns the default trials on the lab's other scenarios. It omits the scenarios that the exercise
+ * skips and those that one of its own trials already runs unchanged.
+ */
+export function planOtherScenarios(spec: LabSpec, exercise: Exercise): PlannedGradingTrial[] {
+  const { editable, trials = [], skip = {} } = exercise
+  if (editable === undefined) return []
+  const unchanged = trials.filter(({ knobs, faults, crashPoints }) => {
+    return knobs === undefined && faults === undefined && !crashPoints
+  })
+  const omitted = [
+    ...[exercise, ...unchanged].map(({ scenario }) => scenario),
+    ...Object.keys(skip.scenarios ?? {}),
+  ]
+  const others = Object.keys(spec.scenarios)
+    .filter((scenario) => !omitted.includes(scenario))
+    .map((scenario): Trial => ({ scenario, seeds: defaultTrialSeeds }))
+  return planGradingTrials(spec, { ...exercise, trials: others }).slice(1)
+}

@@ -1,22 +1,49 @@
 /** Validates the fields of an exercise that declares its editable files. */
-import type { Exercise } from '../sdk/orrery.d.ts'
+import type { Exercise, SkippedTrials } from '../sdk/orrery.d.ts'
 
 /** Returns the rest of a sentence that starts with the exercise's name, or null if it is valid. */
-export function findExerciseFieldProblem(exercise: Exercise): string | null {
-  const { editable, start = [], alternatives = [] } = exercise
+export function findExerciseFieldProblem(
+  exercise: Exercise,
+  scenarios: readonly string[],
+): string | null {
+  const { editable, start = [], skip = {}, alternatives = [] } = exercise
   const hasEdits = (answer: { edits?: unknown } | null) => Array.isArray(answer?.edits)
   if (!Array.isArray(alternatives) || !alternatives.every(hasEdits)) {
     return 'has invalid alternatives. Use an array of { title, edits }.'
   }
   if (editable === undefined) {
-    return exercise.start === undefined
-      ? null
-      : 'sets start but not editable. List the files that the learner can edit.'
+    const field = (['start', 'skip'] as const).find((name) => exercise[name] !== undefined)
+    return field ? `sets ${field} but not editable. List the files that the learner can edit.` : null
   }
   const isFileList = Array.isArray(editable) && editable.every((file) => typeof file === 'string')
   if (!isFileList || editable.length === 0) {
     return "must list at least one file under editable, as in editable: ['order.ts']."
   }
   if (!Array.isArray(start)) return 'has an invalid start. Use an array of edits.'
+  return findSkipProblem(skip, scenarios)
+}
+
+const skipKeys = ['scenarios', 'duplicate', 'crash', 'failedRequests']
+
+const isRecord = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+function findSkipProblem(skip: SkippedTrials, known: readonly string[]): string | null {
+  if (!isRecord(skip) || !isRecord(skip.scenarios ?? {})) {
+    return "has an invalid skip. Use an object such as { crash: 'reason', scenarios: { id: 'reason' } }."
+  }
+  const unknownKey = Object.keys(skip).find((key) => !skipKeys.includes(key))
+  if (unknownKey !== undefined) {
+    return `skips the unknown trial '${unknownKey}'. Valid keys: ${skipKeys.join(', ')}.`
+  }
+  const { scenarios, ...others } = skip
+  const unknownScenario = Object.keys(scenarios ?? {}).find((id) => !known.includes(id))
+  if (unknownScenario !== undefined) {
+    return `skips the unknown scenario '${unknownScenario}'. Available scenarios: ${known.join(', ')}.`
+  }
+  for (const [name, reason] of [...Object.entries(others), ...Object.entries(scenarios ?? {})]) {
+    if (typeof reason === 'string' && reason.trim() !== '') continue
+    return `skips '${name}' without a reason. Use a sentence that explains why the trial does not apply.`
+  }
   return null
 }

@@ -62,13 +62,18 @@ export interface ExerciseVerdict {
   /** The variant whose files the submission overrides. */
   readonly variant: string
   readonly solved: boolean
-  /** The number of runs that were executed. */
+  /** The number of runs that were executed with the submission, except for the waived ones. */
   readonly runs: number
   /** The number of seeds requested for the exercise's own scenario. */
   readonly seeds: number
   /** The worst measurement of each target in the runs of the exercise's own scenario. */
   readonly measured: readonly ExerciseTargetMeasurement[]
   readonly failed: FailedExerciseRun | null
+  /**
+   * The default trials that the submission failed but that do not count, because the reference
+   * solution does not pass them either. Absent if there are none.
+   */
+  readonly waived?: readonly FailedExerciseRun[]
   /**
    * The reason why grading did not finish: the code changes a read-only file, does not compile, or
    * hangs, or the user stopped it.

@@ -14,6 +14,7 @@ import type {
 } from '../sdk/orrery.d.ts'
 import { validateComparisonRuns } from './checks/evaluate-comparison.ts'
 import { findCpuCostProblem } from './cpu-costs.ts'
+import { resolveScenarioFaults } from './scenario-lists.ts'
 
 /** The validated exports of `lab.ts`, `checks.ts`, and `exercises.ts`. */
 export interface LabDefinition {
@@ -255,7 +256,7 @@ function parseExercises(
   }
   for (const exercise of exercises as Exercise[]) {
     const { trials = [], suspends = [] } = exercise
-    const fieldProblem = findExerciseFieldProblem(exercise)
+    const fieldProblem = findExerciseFieldProblem(exercise, Object.keys(spec.scenarios))
     if (fieldProblem !== null) reject(exercise, fieldProblem)
     for (const { scenario, knobs = {} } of [exercise, ...trials]) {
       if (scenario !== undefined && spec.scenarios[scenario] === undefined) {
@@ -332,13 +333,13 @@ function validateKnobValue(name: string, knob: Knob, value: number | string): st
   return `The parameter '${name}' must be between ${knob.min} and ${knob.max} ${knob.unit}, but is ${value}.`
 }
 
-/** Returns a scenario's faults for its default parameters, or none if computing them throws. */
+/**
+ * Returns a scenario's faults for its default parameters and seed, or none if computing them throws.
+ */
 function getDefaultFaults(definition: LabDefinition, scenario: ScenarioSpec): readonly Fault[] {
-  const { faults = [] } = scenario
   try {
-    return typeof faults === 'function'
-      ? faults(resolveScenarioKnobs(definition, scenario, {}))
-      : faults
+    const knobs = resolveScenarioKnobs(definition, scenario, {})
+    return resolveScenarioFaults(scenario, knobs, scenario.seed ?? 1)
   } catch {
     // The error is reported when the scenario runs.
     return []

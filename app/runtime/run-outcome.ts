@@ -1,3 +1,4 @@
+import type { RequestTally } from '../exercise/failed-requests.ts'
 import type { ExerciseTargetMeasurement } from '../protocol/exercise-types.ts'
 import type {
   CheckResult,
@@ -35,4 +36,6 @@ export interface FinishedRunOutcome {
   readonly remarks: readonly RunWarning[]
   /** The measurements for the targets of the graded exercise. Absent if there are no targets. */
   readonly measured?: readonly ExerciseTargetMeasurement[]
+  /** Present if the run finished and the graded exercise declares `editable`. */
+  readonly requests?: RequestTally
 }

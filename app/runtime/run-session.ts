@@ -17,10 +17,11 @@ import type {
   SimulationDependencies,
 } from '../engine/simulation-config.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
+import { tallyRequests } from '../exercise/failed-requests.ts'
 import { measureExerciseTargets } from '../exercise/metric-targets.ts'
 import { listServiceVersions } from '../lab/lab-files.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
-import type { Check, Fault, Load } from '../sdk/orrery.d.ts'
+import type { Check, Fault } from '../sdk/orrery.d.ts'
 import type { TraceLane } from '../trace/format.ts'
 import { TraceReader } from '../trace/reader.ts'
 import { resolveModuleLocation } from '../trace/source-lines.ts'
@@ -47,9 +48,9 @@ import {
 import { runLinkedProgram } from './link-program.ts'
 import { loadServiceModule } from './load-module.ts'
 import { findErrorSourceLocation } from './locate-error.ts'
-import { resetLabLoopBudget } from './loop-budget.ts'
 import type { RunInputs } from './run-inputs.ts'
 import type { FinishedRunOutcome, RunEvaluationOptions } from './run-outcome.ts'
+import { resolveScenarioFaults, resolveScenarioLoads } from './scenario-lists.ts'
 import { createSdkBindingLookup } from './sdk/create-sdk.ts'
 import {
   hasPerInstanceDatabase,
@@ -105,7 +106,7 @@ export class RunSession {
     this.#endMs = getScenarioEndMs(definition, input.scenario, () => this.knobs)
     const scenarioFaults = input.withoutScenarioFaults
       ? []
-      : this.#resolveList<Fault>(scenario.faults)
+      : resolveScenarioFaults(scenario, this.knobs, seed)
     const plan: SimulationConfig = {
       seed,
       endMs: this.#endMs,
@@ -118,7 +119,7 @@ export class RunSession {
       services: this.#planServices(),
       topics: resolveTopicConfigs(definition, this.knobs),
       links: definition.spec.links ?? [],
-      loads: input.bootOnly ? [] : this.#resolveList<Load>(scenario.load),
+      loads: input.bootOnly ? [] : resolveScenarioLoads(scenario, this.knobs, seed),
       faults: input.bootOnly ? [] : [...scenarioFaults, ...input.faults],
       limits,
       budgets: perEventExecutionLimits,
@@ -138,11 +139,6 @@ export class RunSession {
       new Simulation(plan, { recorder: new TraceRecorder(recording, input.ports), ...ports })
     this.lanes = this.sim.recorder.lanes
     setActiveSimulation(this.sim)
-  }
-
-  #resolveList<T>(list: T[] | ((knobs: Record<string, unknown>) => T[]) | undefined): T[] {
-    resetLabLoopBudget()
-    return typeof list === 'function' ? list(this.knobs) : (list ?? [])
   }
 
   #planServices(): SimulatedServiceConfig[] {
@@ -334,7 +330,17 @@ export class RunSession {
         ...(sim.databases?.listWarnings(endUs) ?? []),
       ].map((warning) => resolveModuleLocation(this.#input.moduleLines, warning)),
       ...this.#measureTargets(exercise, judged.view),
+      ...this.#tallyRequests(exercise, judged.view),
     }
+  }
+
+  #tallyRequests(
+    id: string | undefined,
+    view: ReturnType<typeof createRunView>,
+  ): Pick<FinishedRunOutcome, 'requests'> {
+    const exercise = this.#input.definition.exercises.find((candidate) => candidate.id === id)
+    if (exercise?.editable === undefined || this.sim.problem !== null) return {}
+    return { requests: tallyRequests(view, this.faults.length > 0) }
   }
 
   #measureTargets(

@@ -171,6 +171,7 @@ export const sdkTypeExports: readonly string[] = [
   'Exercise',
   'Edit',
   'Trial',
+  'SkippedTrials',
   'AlternativeSolution',
   'WrongAnswer',
 ]

@@ -736,10 +736,10 @@ export interface ScenarioSpec {
    * parameters.
    */
   endMs: number | ((knobs: Knobs) => number)
-  /** The load generators, or a function that creates them from the parameters. */
-  load: Load[] | ((knobs: Knobs) => Load[])
-  /** The faults to inject, or a function that creates them from the parameters. */
-  faults?: Fault[] | ((knobs: Knobs) => Fault[])
+  /** The load generators, or a function that creates them from the parameters and the seed. */
+  load: Load[] | ((knobs: Knobs, chance: Chance) => Load[])
+  /** The faults to inject, or a function that creates them from the parameters and the seed. */
+  faults?: Fault[] | ((knobs: Knobs, chance: Chance) => Fault[])
   /** The parameter values for this scenario. The user's settings override them. */
   knobs?: Record<string, number | string>
   /** The variant that the scenario runs by default. Defaults to `pattern`. */
@@ -799,6 +799,8 @@ export interface Chance {
   exponential(mean: number): number
   /** Returns true with the given probability, from 0 to 1. */
   chance(probability: number): boolean
+  /** Returns an ID with 64 random bits, such as `order-3f9a0c41d27be865` for the prefix `order`. */
+  id(prefix: string): string
 }
 /** A load generator, which simulates clients that send requests to a service. */
 export interface Load extends LoadBase {
@@ -1315,6 +1317,17 @@ export interface Trial {
    */
   crashPoints?: boolean
 }
+/** The parts of default grading that an exercise omits. Each value is the reason for the omission. */
+export interface SkippedTrials {
+  /** The other scenarios to omit, by ID. */
+  scenarios?: Record<string, string>
+  /** Omits the runs with a duplicated message. */
+  duplicate?: string
+  /** Omits the runs with a crash and a restart. */
+  crash?: string
+  /** Omits the comparison of failed requests with the reference solution. */
+  failedRequests?: string
+}
 /** A correct answer that is built differently from the reference solution. */
 export interface AlternativeSolution {
   /** A short description of the approach. */
@@ -1387,6 +1400,8 @@ export interface Exercise {
    * seeds.
    */
   trials?: readonly Trial[]
+  /** The default trials to omit, each with a reason. Requires `editable`. */
+  skip?: SkippedTrials
   /**
    * The names of lab checks that a solution is allowed to fail. All other checks must pass.
    * Among exercises without `editable`, these checks remain suspended in later exercises, because

@@ -1,78 +1,66 @@
 /** Grades an exercise submission by executing runs until one fails or all pass. */
 import type { CrashPointSite } from '../../app/engine/faults/crash.ts'
-import { resolveGradedCode } from '../../app/exercise/resolve-graded-code.ts'
+import { type DefaultFault, drawDefaultFaults } from '../../app/exercise/draw-default-faults.ts'
+import { compareFailedRequests } from '../../app/exercise/failed-requests.ts'
 import {
+  type ExerciseFailure,
   findExerciseFailure,
   getChecksSuspendedByExercise,
+  listDefaultTrialFailures,
 } from '../../app/exercise/find-grading-failure.ts'
 import { pickWorseMeasurements } from '../../app/exercise/metric-targets.ts'
 import {
+  defaultTrialSeeds,
   type PlannedGradingTrial,
   planGradingTrials,
+  planOtherScenarios,
 } from '../../app/exercise/plan-grading-runs.ts'
+import { type GradedCode, resolveGradedCode } from '../../app/exercise/resolve-graded-code.ts'
 import type {
   ExerciseSubmission,
   ExerciseTargetMeasurement,
   ExerciseVerdict,
   FailedExerciseRun,
 } from '../../app/protocol/exercise-types.ts'
-import type { RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
+import type { RunProblem } from '../../app/protocol/run-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
+import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { Exercise, Fault } from '../../app/sdk/orrery.d.ts'
 import { planCrashesAtCallSites } from '../../app/sweep/crash-points.ts'
 import { isRunProblem, loadLabDefinition } from './compile-lab.ts'
-import type { SimulationThreadMessage } from './messages.ts'
-import type { PreparedRun, SimulationRunner } from './simulation-runner.ts'
-import { getRunAbortProblem, runSweepSchedule } from './sweep/run-schedule.ts'
-import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
-
-type PostMessage = (message: SimulationThreadMessage) => void
-const stoppedProblem: RunProblem = { code: 'stopped', message: 'The check was stopped.' }
+import {
+  type GradingJob,
+  GradingRunExecutor,
+  type GradingRunObserver,
+  type GradingRunSettings,
+} from './grading-run-executor.ts'
+import type { SimulationRunner } from './simulation-runner.ts'
+import { getRunAbortProblem } from './sweep/run-schedule.ts'
 
 /** Grades a submission and reports the verdict. */
 export async function gradeExerciseSubmission(
   runner: SimulationRunner,
   run: number,
   spec: ExerciseSubmission,
-  post: PostMessage,
+  post: GradingJob['post'],
 ): Promise<void> {
-  const definition = loadLabDefinition(runner.realm, spec.lab)
-  const exercise = isRunProblem(definition)
-    ? definition
-    : (definition.exercises.find(({ id }) => id === spec.exercise) ??
-      createUnknownExerciseProblem(definition, spec))
-  const base = { lab: spec.lab.id, exercise: spec.exercise }
-  let verdict: ExerciseVerdict
-  if (isRunProblem(exercise)) {
-    const variant = spec.variant ?? ''
-    const empty = { variant, solved: false, runs: 0, seeds: 0, measured: [], failed: null }
-    verdict = { ...base, ...empty, error: exercise }
-  } else {
-    const graded = resolveGradedCode(spec, exercise)
-    if ('message' in graded) {
-      const empty = { solved: false, runs: 0, seeds: 0, measured: [], failed: null }
-      verdict = { ...base, ...empty, variant: exercise.variant ?? 'pattern', error: graded }
-      post({ type: 'report', report: { type: 'judged', run, verdict } })
-      return
-    }
-    const { exercises } = definition as LabDefinition
-    const grader = new Grader(
-      runner,
-      run,
-      { ...spec, variant: graded.variant, code: graded.answer },
-      exercise,
-      getChecksSuspendedByExercise(exercises, exercise),
-      post,
-    )
-    const trials = planGradingTrials((definition as LabDefinition).spec, exercise, spec.seeds)
-    const { failed, error } = await grader.all(trials)
-    const { variant, runs, measured } = grader
-    const solved = failed === null && error === null
-    const { seeds } = trials[0]!
-    verdict = { ...base, variant, solved, runs, seeds, measured, failed, error }
-  }
+  const verdict = await grade({ runner, run, post }, spec)
   post({ type: 'report', report: { type: 'judged', run, verdict } })
+}
+
+async function grade(job: GradingJob, spec: ExerciseSubmission): Promise<ExerciseVerdict> {
+  const reject = (error: RunProblem, variant = spec.variant ?? ''): ExerciseVerdict => {
+    const empty = { solved: false, runs: 0, seeds: 0, measured: [], failed: null }
+    return { lab: spec.lab.id, exercise: spec.exercise, variant, ...empty, error }
+  }
+  const definition = loadLabDefinition(job.runner.realm, spec.lab)
+  if (isRunProblem(definition)) return reject(definition)
+  const exercise = definition.exercises.find(({ id }) => id === spec.exercise)
+  if (exercise === undefined) return reject(createUnknownExerciseProblem(definition, spec))
+  const code = resolveGradedCode(spec, exercise)
+  if (isRunProblem(code)) return reject(code, exercise.variant ?? 'pattern')
+  return new Grader(job, spec, definition, exercise, code).grade()
 }
 
 function createUnknownExerciseProblem(
@@ -91,144 +79,269 @@ interface GradingResult {
 }
 const passed: GradingResult = { failed: null, error: null }
 
+/** Ends grading when a run cannot start or the user stops the job. */
+class GradingInterrupted extends Error {
+  readonly problem: RunProblem
+  constructor(problem: RunProblem) {
+    super(problem.message)
+    this.problem = problem
+  }
+}
+
 class Grader {
-  runs = 0
-  measured: readonly ExerciseTargetMeasurement[] = []
-  readonly variant: string
-  readonly #runner: SimulationRunner
-  readonly #run: number
+  readonly #job: GradingJob
   readonly #spec: ExerciseSubmission
+  readonly #definition: LabDefinition
   readonly #exercise: Exercise
+  readonly #code: GradedCode
   readonly #suspended: ReadonlySet<string>
-  readonly #post: PostMessage
-  /** Whether the current trial is the exercise's main one. */
-  #isMainTrial = true
-  /** The number of runs that are known to be planned. */
+  readonly #executor: GradingRunExecutor
+  readonly #waived: FailedExerciseRun[] = []
+  #measured: readonly ExerciseTargetMeasurement[] = []
+  /** The runs of the answer that were executed, and those that are known to be planned. */
+  #runs = 0
   #total = 0
   /** The total number of events in the runs so far. */
   #events = 0
 
   constructor(
-    runner: SimulationRunner,
-    run: number,
+    job: GradingJob,
     spec: ExerciseSubmission,
+    definition: LabDefinition,
     exercise: Exercise,
-    suspended: ReadonlySet<string>,
-    post: PostMessage,
+    code: GradedCode,
   ) {
-    this.variant = spec.variant ?? exercise.variant ?? 'pattern'
-    this.#runner = runner
-    this.#run = run
+    this.#job = job
     this.#spec = spec
+    this.#definition = definition
     this.#exercise = exercise
-    this.#suspended = suspended
-    this.#post = post
+    this.#code = code
+    this.#suspended = getChecksSuspendedByExercise(definition.exercises, exercise)
+    const { lab, limits = {} } = spec
+    const shared = { lab, limits, variant: code.variant, exercise: exercise.id }
+    this.#executor = new GradingRunExecutor(job, shared)
   }
 
-  async all(trials: readonly PlannedGradingTrial[]): Promise<GradingResult> {
-    this.#total = trials.reduce((sum, { seeds }) => sum + seeds, 0)
+  async grade(): Promise<ExerciseVerdict> {
+    const { lab, exercise, seeds } = this.#spec
+    const trials = planGradingTrials(this.#definition.spec, this.#exercise, seeds)
+    const { failed, error } = await this.#runAll(trials).catch((thrown: unknown) => {
+      if (thrown instanceof GradingInterrupted) return { failed: null, error: thrown.problem }
+      throw thrown
+    })
+    return {
+      lab: lab.id,
+      exercise,
+      variant: this.#code.variant,
+      solved: failed === null && error === null,
+      runs: this.#runs - this.#waived.length,
+      seeds: trials[0]!.seeds,
+      measured: this.#measured,
+      failed,
+      error,
+      ...(this.#waived.length === 0 ? {} : { waived: this.#waived }),
+    }
+  }
+
+  async #runAll(trials: readonly PlannedGradingTrial[]): Promise<GradingResult> {
+    const others = planOtherScenarios(this.#definition.spec, this.#exercise)
+    this.#total = [...trials, ...others].reduce((sum, { seeds }) => sum + seeds, 0)
     for (const trial of trials) {
-      this.#isMainTrial = trial === trials[0]
-      const result = await this.#runTrial(trial)
+      const result = await this.#forEachSeed(trial, (settings) =>
+        this.#gradeDeclaredTrial(settings, trial === trials[0]),
+      )
+      if (result !== passed) return result
+    }
+    for (const trial of others) {
+      const result = await this.#forEachSeed(trial, (settings) => this.#gradeDefaultRun(settings))
+      if (result !== passed) return result
+    }
+    if (this.#code.reference === null) return passed
+    return this.#forEachSeed({ ...trials[0]!, seeds: defaultTrialSeeds }, (settings) =>
+      this.#gradeDefaultFaults(settings),
+    )
+  }
+
+  async #forEachSeed(
+    { scenario, seed: firstSeed, knobs, faults, crashPoints, seeds }: PlannedGradingTrial,
+    gradeSeed: (settings: GradingRunSettings) => Promise<GradingResult>,
+  ): Promise<GradingResult> {
+    const { enoughEvents = Number.POSITIVE_INFINITY } = this.#spec
+    for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
+      if (seed > firstSeed && this.#events >= enoughEvents) break
+      const settings = { scenario, seed, knobs, faults, withoutScenarioFaults: crashPoints }
+      const result = await gradeSeed(settings)
       if (result !== passed) return result
     }
     return passed
   }
 
-  async #runTrial(trial: PlannedGradingTrial): Promise<GradingResult> {
-    const { scenario, seed, knobs, faults, crashPoints, seeds } = trial
-    const { lab, code, limits = {}, enoughEvents = Number.POSITIVE_INFINITY } = this.#spec
-    const settings = { scenario, seed, knobs, faults, withoutScenarioFaults: crashPoints }
-    const base: RunSpec = { lab, variant: this.variant, code, limits, ...settings }
-    const prepared = await this.#runner.prepare(base)
-    if (isRunProblem(prepared)) return { failed: null, error: prepared }
-    const memory = new TraceBufferPool(this.#run, this.#post)
-    for (let currentSeed = seed; currentSeed < seed + seeds; currentSeed++) {
-      if (currentSeed > seed && this.#events >= enoughEvents) break
-      const sites: CrashPointSite[] | null = crashPoints ? [] : null
-      const baseline = await this.#runOnce(
-        prepared,
-        { ...trial, seed: currentSeed },
-        [],
-        memory,
-        sites,
-      )
-      if (baseline !== passed) return baseline
-      const plans = planCrashesAtCallSites(sites ?? [])
-      this.#total += plans.length
-      for (const plan of plans) {
-        const result = await this.#runOnce(
-          prepared,
-          { ...trial, seed: currentSeed },
-          plan,
-          memory,
-          null,
-        )
-        if (result !== passed) return result
-      }
+  /** Grades one seed of the exercise's scenario or of one of its `trials`. */
+  async #gradeDeclaredTrial(settings: GradingRunSettings, isMain: boolean): Promise<GradingResult> {
+    const sites: CrashPointSite[] | null = settings.withoutScenarioFaults ? [] : null
+    const outcome = await this.#runAnswer(settings, {
+      onStart: ({ sim }) => {
+        // A repeated run records its sites again.
+        sites?.splice(0)
+        sim.crashPoints.sites = sites
+      },
+    })
+    if (isMain) this.#measured = pickWorseMeasurements(this.#measured, outcome.measured ?? [])
+    const baseline = this.#applyAllChecks(settings, outcome)
+    if (baseline !== passed) return baseline
+    if (this.#needsRequestComparison(outcome)) {
+      const excess = this.#compareRequests(outcome, await this.#runReference(settings))
+      if (excess !== null) return createFailedResult(settings, outcome, excess)
+    }
+    // Crash points are positions in the answer's code, so the reference has no equivalent runs.
+    const plans = planCrashesAtCallSites(sites ?? [])
+    this.#total += plans.length
+    for (const plan of plans) {
+      const crashed = addFaults(settings, plan)
+      const result = this.#applyAllChecks(crashed, await this.#runAnswer(crashed))
+      if (result !== passed) return result
     }
     return passed
   }
 
-  async #runOnce(
-    prepared: PreparedRun,
-    trial: PlannedGradingTrial,
-    plan: readonly Fault[],
-    memory: TraceBufferPool,
-    sites: CrashPointSite[] | null,
-  ): Promise<GradingResult> {
-    const { seed, scenario } = trial
-    const completed = await runSweepSchedule(
-      this.#runner,
-      prepared,
-      { seed, faults: plan },
-      memory,
-      {
-        exercise: this.#exercise.id,
-        watch: ({ sim }) => {
-          // A repeated run records its sites again.
-          sites?.splice(0)
-          sim.crashPoints.sites = sites
-        },
-      },
-    )
-    if (isRunProblem(completed)) return { failed: null, error: completed }
-    if (this.#runner.stopping) return { failed: null, error: stoppedProblem }
-    this.runs++
-    this.#events += completed.outcome.events
-    completed.session.release()
-    const counts = { done: this.runs, total: this.#total, violations: 0 }
-    this.#post({ type: 'report', report: { type: 'sweep-progress', run: this.#run, ...counts } })
-    const { outcome } = completed
-    if (this.#isMainTrial)
-      this.measured = pickWorseMeasurements(this.measured, outcome.measured ?? [])
-    const abortProblem = getRunAbortProblem(outcome)
-    if (abortProblem !== null) {
-      return {
-        failed: this.#createFailedRun(trial, plan, outcome, describeAbort(abortProblem)),
-        error: abortProblem,
-      }
-    }
-    const failure = findExerciseFailure(this.#exercise, this.#suspended, scenario, outcome.checks)
-    if (failure === null) return passed
-    return { failed: this.#createFailedRun(trial, plan, outcome, failure), error: null }
+  #applyAllChecks(settings: GradingRunSettings, outcome: FinishedRunOutcome): GradingResult {
+    const failure =
+      findAbort(outcome) ??
+      findExerciseFailure(this.#exercise, this.#suspended, settings.scenario, outcome.checks)
+    return failure === null ? passed : createFailedResult(settings, outcome, failure)
   }
 
-  #createFailedRun(
-    { scenario, seed, knobs, faults, crashPoints }: PlannedGradingTrial,
-    plan: readonly Fault[],
-    { error }: FinishedRunOutcome,
-    failureDetails: Pick<FailedExerciseRun, 'check' | 'because' | 'event'>,
-  ): FailedExerciseRun {
-    const all = [...faults, ...plan]
-    const { check, because, event } = failureDetails
-    const settings = { scenario, seed, knobs, faults: all, withoutScenarioFaults: crashPoints }
-    return { ...settings, check, because, event, problem: error }
+  /** Grades one seed of the exercise's scenario with each default fault. */
+  async #gradeDefaultFaults(settings: GradingRunSettings): Promise<GradingResult> {
+    const { editable = [], skip = {} } = this.#exercise
+    if (skip.crash !== undefined && skip.duplicate !== undefined) return passed
+    let faults: readonly DefaultFault[] = []
+    await this.#runReference(settings, {
+      onFinish: (session, inputs) => {
+        faults = drawDefaultFaults(this.#exercise, {
+          trace: session.reader(),
+          seed: settings.seed,
+          endMs: session.sim.endUs / 1000,
+          services: findEditableServices(inputs, editable),
+        })
+      },
+    })
+    this.#total += faults.length
+    for (const fault of faults) {
+      const result = await this.#gradeDefaultRun(settings, fault)
+      if (result !== passed) return result
+    }
+    return passed
+  }
+
+  /**
+   * Grades a run that the exercise does not declare. The reference solution runs only if something
+   * goes wrong, and the answer is excused for whatever the reference does not achieve either.
+   */
+  async #gradeDefaultRun(base: GradingRunSettings, extra?: DefaultFault): Promise<GradingResult> {
+    const [settings = base, ...nearby] =
+      extra === undefined ? [] : [extra.fault, ...extra.nearby].map((one) => addFaults(base, [one]))
+    const listFailures = (outcome: FinishedRunOutcome): Failure[] => {
+      const abort = findAbort(outcome)
+      if (abort !== null) return [abort]
+      const rules = { suspended: this.#suspended, invariantsOnly: extra !== undefined }
+      const { checks } = this.#definition
+      return listDefaultTrialFailures(this.#exercise, checks, rules, outcome.checks)
+    }
+    const outcome = await this.#runAnswer(settings)
+    const failures = listFailures(outcome)
+    if (failures.length === 0 && !this.#needsRequestComparison(outcome)) return passed
+    const findUnexcused = (reference: FinishedRunOutcome): Failure | null => {
+      const excused = listFailures(reference).map(({ check }) => check)
+      if (excused.includes(null) || (extra !== undefined && excused.length > 0)) return null
+      const failure = failures.find(({ check }) => !excused.includes(check))
+      return failure ?? this.#compareRequests(outcome, reference)
+    }
+    const waive = (failure: Failure | undefined): GradingResult => {
+      if (failure !== undefined) this.#waived.push(describeFailedRun(settings, outcome, failure))
+      return passed
+    }
+    const failure = findUnexcused(await this.#runReference(settings))
+    if (failure === null) return waive(failures[0])
+    for (const similar of nearby) {
+      if (findUnexcused(await this.#runReference(similar)) === null) return waive(failure)
+    }
+    return createFailedResult(settings, outcome, failure)
+  }
+
+  #needsRequestComparison({ requests }: FinishedRunOutcome): boolean {
+    return (requests?.failed ?? 0) > 0 && this.#exercise.skip?.failedRequests === undefined
+  }
+
+  #compareRequests(answer: FinishedRunOutcome, reference: FinishedRunOutcome): Failure | null {
+    if (!this.#needsRequestComparison(answer) || reference.requests === undefined) return null
+    // A fault that waits for a particular call or message might never reach the reference.
+    if (reference.idleFaults.length > answer.idleFaults.length) return null
+    return compareFailedRequests(answer.requests!, reference.requests)
+  }
+
+  async #runAnswer(
+    settings: GradingRunSettings,
+    observer?: GradingRunObserver,
+  ): Promise<FinishedRunOutcome> {
+    const outcome = await this.#executor.execute(this.#code.answer, settings, observer)
+    if (isRunProblem(outcome)) throw new GradingInterrupted(outcome)
+    this.#events += outcome.events
+    const { run, post } = this.#job
+    const counts = { done: ++this.#runs, total: this.#total, violations: 0 }
+    post({ type: 'report', report: { type: 'sweep-progress', run, ...counts } })
+    return outcome
+  }
+
+  async #runReference(
+    settings: GradingRunSettings,
+    observer?: GradingRunObserver,
+  ): Promise<FinishedRunOutcome> {
+    const outcome = await this.#executor.execute(this.#code.reference!, settings, observer)
+    if (!isRunProblem(outcome)) {
+      this.#events += outcome.events
+      return outcome
+    }
+    if (outcome.code === 'stopped') throw new GradingInterrupted(outcome)
+    const file = `${this.#definition.id}/exercises.ts`
+    const message = `${file}: The solution of the exercise '${this.#exercise.id}' does not run. ${outcome.message}`
+    throw new GradingInterrupted({ code: 'lab', message, file })
   }
 }
 
-const describeAbort = ({ message, event = 0 }: RunProblem) => ({
-  check: null,
-  because: message,
-  event,
-})
+/** A failed check, or an aborted run if `check` is null. */
+type Failure = Omit<ExerciseFailure, 'check'> & { readonly check: string | null }
+
+function findAbort(outcome: FinishedRunOutcome): Failure | null {
+  const problem = getRunAbortProblem(outcome)
+  return problem && { check: null, because: problem.message, event: problem.event ?? 0 }
+}
+
+function addFaults(settings: GradingRunSettings, faults: readonly Fault[]): GradingRunSettings {
+  return { ...settings, faults: [...settings.faults, ...faults] }
+}
+
+function describeFailedRun(
+  settings: GradingRunSettings,
+  { error }: FinishedRunOutcome,
+  { check, because, event }: Failure,
+): FailedExerciseRun {
+  return { ...settings, check, because, event, problem: error }
+}
+
+function createFailedResult(
+  settings: GradingRunSettings,
+  outcome: FinishedRunOutcome,
+  failure: Failure,
+): GradingResult {
+  const failed = describeFailedRun(settings, outcome, failure)
+  return { failed, error: getRunAbortProblem(outcome) }
+}
+
+/** Returns the services whose own file, or one of whose modules, is editable. */
+function findEditableServices({ services }: RunInputs, editable: readonly string[]): Set<string> {
+  const programs = Object.entries(services).filter(([, module]) =>
+    [module, ...(module.program?.modules ?? [])].some(({ file }) => editable.includes(file)),
+  )
+  return new Set(programs.map(([program]) => program.replace(/@.*/, '')))
+}

@@ -192,5 +192,9 @@ export function createRandomChoiceApi(random: SeededRandom): Chance {
     pick: (from) => from[random.below(from.length)]!,
     exponential: (mean) => random.exponential() * mean,
     chance: (probability) => random.chance(probability),
+    id: (prefix) => {
+      const digits = [random.bits(), random.bits()].map((n) => n.toString(16).padStart(8, '0'))
+      return `${prefix}-${digits.join('')}`
+    },
   }
 }

@@ -119,14 +119,16 @@ function formatVerdict(
   terminal: Terminal,
   lab: LabFiles,
   title: string,
-  { exercise, variant, solved, runs, measured, failed, error }: ExerciseVerdict,
+  { exercise, variant, solved, runs, measured, failed, error, waived }: ExerciseVerdict,
   code: string,
 ): string[] {
   const name = `${title}${terminal.style('dim', ` · ${exercise}`)}`
   const numbers = measured.map(({ title, value, unit }) => `           ${title}: ${value} ${unit}`)
   if (solved) {
     const line = `${terminal.style('green', '✓ solved')}   ${name} (${pluralize(runs, 'run')} passed)`
-    return [line, ...numbers]
+    if (waived === undefined) return [line, ...numbers]
+    const note = `Not counted: ${pluralize(waived.length, 'run')} that the reference solution does not pass either.`
+    return [line, ...numbers, terminal.style('dim', `           ${note}`)]
   }
   const head = `${terminal.style('red', '✗ failed')}   ${name}`
   if (failed === null || error !== null) return [head]

@@ -1,0 +1,81 @@
+/** Executes the runs of one grading job, with either the answer or the reference solution. */
+import type { LabFileMap } from '../../app/lab/lab-files.ts'
+import type { FailedExerciseRun } from '../../app/protocol/exercise-types.ts'
+import type { RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
+import type { RunInputs } from '../../app/runtime/run-inputs.ts'
+import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
+import type { RunSession } from '../../app/runtime/run-session.ts'
+import { isRunProblem } from './compile-lab.ts'
+import type { SimulationThreadMessage } from './messages.ts'
+import type { PreparedRun, SimulationRunner } from './simulation-runner.ts'
+import { runSweepSchedule } from './sweep/run-schedule.ts'
+import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
+
+/** The settings that distinguish the runs of a grading job. */
+export type GradingRunSettings = Pick<
+  FailedExerciseRun,
+  'scenario' | 'seed' | 'knobs' | 'faults' | 'withoutScenarioFaults'
+>
+
+export interface GradingRunObserver {
+  /** Called before the first event, and again if the run is repeated. */
+  readonly onStart?: (session: RunSession) => void
+  /** Called after the checks, while the trace is still available. */
+  readonly onFinish?: (session: RunSession, inputs: RunInputs) => void
+}
+
+export interface GradingJob {
+  readonly runner: SimulationRunner
+  /** The ID of the job. */
+  readonly run: number
+  readonly post: (message: SimulationThreadMessage) => void
+}
+
+const stoppedProblem: RunProblem = { code: 'stopped', message: 'The check was stopped.' }
+
+type SharedSpec = Pick<RunSpec, 'lab' | 'variant' | 'limits'> & { readonly exercise: string }
+
+export class GradingRunExecutor {
+  readonly #job: GradingJob
+  readonly #shared: SharedSpec
+  /** Only the latest preparation is valid, because the next one can reuse its databases. */
+  #latest: {
+    readonly code: LabFileMap
+    readonly key: string
+    readonly prepared: PreparedRun
+    readonly memory: TraceBufferPool
+  } | null = null
+
+  constructor(job: GradingJob, shared: SharedSpec) {
+    this.#job = job
+    this.#shared = shared
+  }
+
+  /** Returns a problem if the run cannot start or if the user stops the job. */
+  async execute(
+    code: LabFileMap,
+    { faults, ...settings }: GradingRunSettings,
+    { onStart = () => {}, onFinish }: GradingRunObserver = {},
+  ): Promise<FinishedRunOutcome | RunProblem> {
+    const { runner, run, post } = this.#job
+    const { exercise, ...shared } = this.#shared
+    const key = JSON.stringify([settings.scenario, settings.knobs, settings.withoutScenarioFaults])
+    if (this.#latest?.code !== code || this.#latest.key !== key) {
+      this.#latest = null
+      const prepared = await runner.prepare({ ...shared, ...settings, code })
+      if (isRunProblem(prepared)) return prepared
+      this.#latest = { code, key, prepared, memory: new TraceBufferPool(run, post) }
+    }
+    const { prepared, memory } = this.#latest
+    const schedule = { seed: settings.seed, faults }
+    const options = { exercise, watch: onStart }
+    const completed = await runSweepSchedule(runner, prepared, schedule, memory, options)
+    if (isRunProblem(completed)) return completed
+    if (runner.stopping) return stoppedProblem
+    // The observer is host code, so it must not run with the lab's changes to built-in objects.
+    runner.realm.api.leaveLabCode()
+    onFinish?.(completed.session, prepared.inputs)
+    completed.session.release()
+    return completed.outcome
+  }
+}
