@@ -997,6 +997,8 @@ export interface Check {
   readonly scenarios?: readonly string[]
   /** A precondition. If it is set, the check applies only to runs for which it returns true. */
   readonly when?: (run: Run) => boolean
+  /** What the check is for. See {@link CheckOptions.role}. */
+  readonly role?: 'invariant' | 'performance' | 'demonstration'
 }
 /** Options that limit where a check applies. In other runs, it is neither evaluated nor shown. */
 export interface CheckOptions {
@@ -1010,6 +1012,13 @@ export interface CheckOptions {
    * from passing trivially for code that has no circuit breaker.
    */
   when?: (run: Run) => boolean
+  /**
+   * What the check is for. An `invariant` must hold under any single additional fault, which
+   * `orrery verify` tests. A `performance` check bounds latency, throughput, or cost in the scenario
+   * as written. A `demonstration` shows that the scenario produces the behavior that the lesson
+   * describes. Without a role, `verify` treats `always` and `eventually` checks as invariants.
+   */
+  role?: 'invariant' | 'performance' | 'demonstration'
 }
 /** The body of a check: a function of the run, or a SQL query over the run's tables. */
 export type CheckTest = Check['test'] | SqlQuery
