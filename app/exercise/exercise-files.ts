@@ -64,7 +64,7 @@ function applyNamedEdits(files: LabFileMap, edits: readonly Edit[], subject: str
 /** Editors can change line endings and the final newline when they save an unchanged file. */
 const normalizeCopy = (text: string): string => text.replace(/\r\n/g, '\n').trimEnd()
 
-/** Returns a problem for the first submitted file that alters the read-only environment, or null. */
+/** Returns a problem for the first submitted file that alters the environment, or null. */
 export function findReadOnlyViolation(
   { editable }: ExerciseFileSpec,
   starting: LabFileMap,

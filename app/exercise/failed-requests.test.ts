@@ -20,7 +20,14 @@ test('counts errors, 4xx responses, and overdue requests, and notes those that a
   })
 })
 
-const calm = { total: 1_000, failed: 0, interrupted: 0, firstEvent: 0, crashes: 0, hasFaults: false }
+const calm = {
+  total: 1_000,
+  failed: 0,
+  interrupted: 0,
+  firstEvent: 0,
+  crashes: 0,
+  hasFaults: false,
+}
 const crashed = { crashes: 1, hasFaults: true }
 
 test.each<[string, Partial<RequestTally>, Partial<RequestTally>, number]>([

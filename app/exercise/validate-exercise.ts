@@ -13,7 +13,9 @@ export function findExerciseFieldProblem(
   }
   if (editable === undefined) {
     const field = (['start', 'skip'] as const).find((name) => exercise[name] !== undefined)
-    return field ? `sets ${field} but not editable. List the files that the learner can edit.` : null
+    return field
+      ? `sets ${field} but not editable. List the files that the learner can edit.`
+      : null
   }
   const isFileList = Array.isArray(editable) && editable.every((file) => typeof file === 'string')
   if (!isFileList || editable.length === 0) {

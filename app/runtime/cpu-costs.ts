@@ -7,7 +7,7 @@ import {
   httpHandlerMethod,
   isHttpCallName,
   isHttpRequest,
-} from '../trace/http.ts'
+} from '../trace/http-message-payloads.ts'
 import { safeToString } from '../trace/text/safe-to-string.ts'
 import { createHttpMessageView } from './checks/http-view.ts'
 import { resetLabLoopBudget } from './loop-budget.ts'

@@ -57,7 +57,7 @@ test('reports each definition error with its file', () => {
       "shop/lab.ts: The default export of lab.ts must be lab({ services, scenarios, … }).",
       "shop/lab.ts: The lab has an unknown key 'servics'. Valid keys: services, topics, links, knobs, scenarios, database, charts.",
       "shop/lab.ts: The lab declares no services. Add at least one service.",
-      "shop/lab.ts: Service 'shop' has an unknown key 'replica'. Valid keys: replicas, database, restartAfterMs, startMs, places, cores.",
+      "shop/lab.ts: Service 'shop' has an unknown key 'replica'. Valid keys: replicas, database, restartAfterMs, startMs, places, cores, routes, cpuMs.",
       "shop/lab.ts: The lab declares no scenarios. Add at least one scenario.",
       "shop/lab.ts: The endMs of scenario 'calm' must be a finite number greater than 0, but is 0.",
       "shop/lab.ts: Scenario 'calm' sets the unknown parameter 'rat'. Declare it under knobs, or correct the name.",

@@ -54,7 +54,16 @@ const allowedKeys = {
     'seed',
     'crashPoints',
   ],
-  service: ['replicas', 'database', 'restartAfterMs', 'startMs', 'places', 'cores', 'routes', 'cpuMs'],
+  service: [
+    'replicas',
+    'database',
+    'restartAfterMs',
+    'startMs',
+    'places',
+    'cores',
+    'routes',
+    'cpuMs',
+  ],
   topic: ['partitions', 'retentionMs'],
 }
 

@@ -1326,7 +1326,7 @@ export interface Trial {
    */
   crashPoints?: boolean
 }
-/** The parts of default grading that an exercise omits. Each value is the reason for the omission. */
+/** The parts of default grading that an exercise omits. Each value is the reason. */
 export interface SkippedTrials {
   /** The other scenarios to omit, by ID. */
   scenarios?: Record<string, string>

@@ -170,7 +170,10 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
   }
 
   #dispatch(message: readonly unknown[]): void {
-    const [kind, id, second, third, fourth, span, request, costMs] = message as [number, ...unknown[]]
+    const [kind, id, second, third, fourth, span, request, costMs] = message as [
+      number,
+      ...unknown[],
+    ]
     switch (kind) {
       case instanceMessageKinds.go:
         this.runEvent(id as number, 0, () => this.#boot())
@@ -296,12 +299,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
     }
   }
 
-  #handle(
-    id: unknown,
-    handler: ThreadServiceHandler,
-    payload: unknown,
-    metadata: unknown,
-  ): void {
+  #handle(id: unknown, handler: ThreadServiceHandler, payload: unknown, metadata: unknown): void {
     const done = (value: unknown) => {
       if (!this.instance.alive) return
       try {

@@ -254,7 +254,8 @@ export class InstanceThreadProxy {
       method,
       name: coordinator.recorder.nameOf(method),
       line,
-      run: (payload, from) => this.#invoke(instanceMessageKinds.handle, method, method, payload, from),
+      run: (payload, from) =>
+        this.#invoke(instanceMessageKinds.handle, method, method, payload, from),
       isCoroutine: false,
       takesCallerInfo: true,
       concurrency: concurrency < 0 ? noLimit : concurrency,

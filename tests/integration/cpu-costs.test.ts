@@ -61,7 +61,10 @@ test.each([1, 2])('has the timing and utilization of work() on %i cores', async 
     const code = `import { handle, log, work } from 'orrery'
 handle('go', async () => { ${statement}; log(performance.now()) })`
     const services = `{ app: { cores: ${cores}, cpuMs: ${cpuMs} } }`
-    const { result, texts } = await runProgram(supervisor, createProgramSpec({ 'app.ts': code }, services))
+    const { result, texts } = await runProgram(
+      supervisor,
+      createProgramSpec({ 'app.ts': code }, services),
+    )
     return { texts, metrics: result.metrics }
   }
   const declared = await run('', '{ go: 250 }')

@@ -34,7 +34,10 @@ test('accepts the solution on every default trial, without performance checks un
 
 test('accepts a design that has more requests in flight at a crash', async () => {
   const code = {
-    'shop.ts': createShop(`await sleep(delayMs)\n${chargeOrder}`, "import { delayMs } from './lib/batch.ts'"),
+    'shop.ts': createShop(
+      `await sleep(delayMs)\n${chargeOrder}`,
+      "import { delayMs } from './lib/batch.ts'",
+    ),
     'lib/batch.ts': 'export const delayMs = 400',
     'bank.ts': lab.files['services/bank.ts']!.replaceAll('\n', '\r\n'),
   }
@@ -56,7 +59,10 @@ test.each([
 test.each([
   ["editable: ['shp.ts']", /lists shp\.ts as editable, but its starting code has no such file/],
   ["start: [{ file: 'shop.ts', find: 'nowhere', put: '' }]", /The starting code .* is invalid/],
-  ["solution: [{ file: 'bank.ts', find: 'new Set()', put: '[]' }]", /changes bank\.ts, which is not/],
+  [
+    "solution: [{ file: 'bank.ts', find: 'new Set()', put: '[]' }]",
+    /changes bank\.ts, which is not/,
+  ],
   ['editable: undefined', /sets start but not editable/],
   ['editable: []', /must list at least one file/],
   ['skip: { crash: true }', /skips 'crash' without a reason/],
@@ -86,16 +92,20 @@ test.each([
     failed: { faults: [{ kind: 'crash', target: 'shop', restartAfterMs: 100 }] },
     skip: "crash: 'The next exercise covers crashes.'",
   },
-])('rejects an answer that $mistake, unless the trial is skipped', async ({ body, failed, skip }) => {
-  const verdict = await gradeShop(body)
-  expect(verdict.failed).toMatchObject(failed)
-  const { check, because, event, problem: _, ...settings } = verdict.failed!
-  const code = { 'shop.ts': createShop(body) }
-  const again = await supervisor.run({ lab, variant: 'pattern', code, exercise, ...settings }).done
-  const repeated = again.result.checks.find(({ name }) => name === check)
-  expect(repeated?.witness).toEqual({ event, because })
-  expect((await gradeShop(body, `skip: { ${skip} }`)).solved).toBe(true)
-})
+])(
+  'rejects an answer that $mistake, unless the trial is skipped',
+  async ({ body, failed, skip }) => {
+    const verdict = await gradeShop(body)
+    expect(verdict.failed).toMatchObject(failed)
+    const { check, because, event, problem: _, ...settings } = verdict.failed!
+    const code = { 'shop.ts': createShop(body) }
+    const again = await supervisor.run({ lab, variant: 'pattern', code, exercise, ...settings })
+      .done
+    const repeated = again.result.checks.find(({ name }) => name === check)
+    expect(repeated?.witness).toEqual({ event, because })
+    expect((await gradeShop(body, `skip: { ${skip} }`)).solved).toBe(true)
+  },
+)
 
 test('does not ask an answer to survive a fault that the reference does not survive', async () => {
   const edit = { file: 'shop.ts', find: '// Charge here.', put: chargeLater }
@@ -157,9 +167,12 @@ test('writes, runs, and grades the starting code on the command line', async () 
     mkdirSync(path.dirname(file), { recursive: true })
     writeFileSync(file, text)
   }
-  const cli = (...args: string[]) => runOrreryCliIn(root, 'exercise', './payment', exercise, ...args)
+  const cli = (...args: string[]) =>
+    runOrreryCliIn(root, 'exercise', './payment', exercise, ...args)
   const shop = path.join(root, 'answer', 'shop.ts')
-  expect((await cli('--start', 'answer')).out).toContain('You can edit shop.ts and add new modules.')
+  expect((await cli('--start', 'answer')).out).toContain(
+    'You can edit shop.ts and add new modules.',
+  )
   expect(readFileSync(shop, 'utf8')).toContain('// Charge here.')
   expect((await cli('--solution')).out).toMatch(/- +\/\/ Charge here\.\n\+ +await call/)
   const run = await runOrreryCliIn(root, 'run', './payment', '--exercise', exercise)

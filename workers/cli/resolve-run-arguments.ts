@@ -55,8 +55,8 @@ type Knob = LabDescription['knobs'][number]
 
 /**
  * Throws a {@link UsageError} if an argument does not match the lab, or an {@link InvalidLabError}
- * if the lab cannot be loaded. If `exerciseId` names an exercise with its own starting code, the run
- * uses that code, and the exercise's settings are the defaults.
+ * if the lab cannot be loaded. If `exerciseId` names an exercise with its own starting code, the
+ * run uses that code, and the exercise's settings are the defaults.
  */
 export async function resolveCliRun(
   { terminal, supervisor, folder }: CliCommandContext,

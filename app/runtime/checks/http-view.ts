@@ -12,7 +12,11 @@ function parseJson(text: string): unknown {
   }
 }
 
-export function createHttpMessageView({ headers, body = '', bodyBase64 }: HttpMessage): HttpMessageView {
+export function createHttpMessageView({
+  headers,
+  body = '',
+  bodyBase64,
+}: HttpMessage): HttpMessageView {
   const { 'set-cookie': cookies = [], ...others } = headers
   return {
     headers: others as Record<string, string>,
