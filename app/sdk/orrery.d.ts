@@ -1014,9 +1014,9 @@ export interface CheckOptions {
   when?: (run: Run) => boolean
   /**
    * What the check is for. An `invariant` must hold under any single additional fault, which
-   * `orrery verify` tests. A `performance` check bounds latency, throughput, or cost in the scenario
-   * as written. A `demonstration` shows that the scenario produces the behavior that the lesson
-   * describes. Without a role, `verify` treats `always` and `eventually` checks as invariants.
+   * `orrery verify` tests. A `performance` check bounds latency, throughput, or cost in the
+   * scenario as written. A `demonstration` shows the behavior that the lesson describes. Without a
+   * role, `verify` treats `always` and `eventually` checks as invariants.
    */
   role?: 'invariant' | 'performance' | 'demonstration'
 }
