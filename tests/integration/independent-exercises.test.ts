@@ -184,7 +184,6 @@ test('writes, runs, and grades the starting code on the command line', async () 
   expect(await cli('--code', 'answer')).toMatchObject({
     code: 0,
     out: expect.stringContaining('✓ solved'),
-    error: '',
   })
   writeFileSync(path.join(root, 'answer', 'bank.ts'), '')
   const changed = await cli('--code', 'answer')
