@@ -342,9 +342,7 @@ function validateKnobValue(name: string, knob: Knob, value: number | string): st
   return `The parameter '${name}' must be between ${knob.min} and ${knob.max} ${knob.unit}, but is ${value}.`
 }
 
-/**
- * Returns a scenario's faults for its default parameters and seed, or none if computing them throws.
- */
+/** Returns a scenario's faults for its default parameters and seed, or none if that throws. */
 function getDefaultFaults(definition: LabDefinition, scenario: ScenarioSpec): readonly Fault[] {
   try {
     const knobs = resolveScenarioKnobs(definition, scenario, {})
