@@ -1,6 +1,6 @@
 /** Determines from the check results of one run why a submission fails. */
 import { type CheckResult, isCheckViolated } from '../protocol/run-types.ts'
-import type { Exercise } from '../sdk/orrery.d.ts'
+import type { Check, Exercise } from '../sdk/orrery.d.ts'
 import { isSingleRunExercise } from './plan-grading-runs.ts'
 
 /** A check that a submission fails in one run. */
@@ -14,14 +14,17 @@ export interface ExerciseFailure {
 
 /**
  * Returns the lab checks that a submission may violate: those suspended by this exercise or by an
- * earlier one. Users keep editing the same code, so it may still contain earlier solutions.
+ * earlier one. Users keep editing the same code, so it may still contain earlier solutions. An
+ * exercise with `editable` has its own code, so it neither inherits nor passes on suspensions.
  */
 export function getChecksSuspendedByExercise(
   exercises: readonly Exercise[],
   exercise: Exercise,
 ): ReadonlySet<string> {
+  if (exercise.editable !== undefined) return new Set(exercise.suspends)
   const until = exercises.indexOf(exercise) + 1
-  return new Set(exercises.slice(0, until).flatMap(({ suspends = [] }) => suspends))
+  const sharingCode = exercises.slice(0, until).filter(({ editable }) => editable === undefined)
+  return new Set(sharingCode.flatMap(({ suspends = [] }) => suspends))
 }
 
 /**
@@ -52,6 +55,30 @@ export function findExerciseFailure(
     return result !== own && !isSuspended && (isCheckViolated(result) || !result.judged)
   })
   return broken === undefined ? null : toFailure(broken)
+}
+
+/** A check without a role is an invariant, unless it only looks for an example. */
+const isInvariant = ({ kind, role }: Check): boolean =>
+  kind !== 'sometimes' && (role ?? 'invariant') === 'invariant'
+
+/**
+ * Lists the checks that fail in a default trial, with the exercise's own check first. The author
+ * did not design the trial, so a check whose precondition does not occur is not a failure.
+ */
+export function listDefaultTrialFailures(
+  { check: own }: Exercise,
+  labChecks: readonly Check[],
+  { suspended, invariantsOnly }: { suspended: ReadonlySet<string>; invariantsOnly: boolean },
+  results: readonly CheckResult[],
+): ExerciseFailure[] {
+  const required = [own, ...labChecks.filter(({ name }) => !suspended.has(name))]
+    .filter((check) => !invariantsOnly || isInvariant(check))
+    .map(({ name }) => name)
+  return results.flatMap((result) => {
+    if (result.held || !required.includes(result.name)) return []
+    if (result.name === own.name) return { ...toFailure(result), because: explainFailure(result) }
+    return isCheckViolated(result) || !result.judged ? toFailure(result) : []
+  })
 }
 
 function toFailure(result: CheckResult): ExerciseFailure {

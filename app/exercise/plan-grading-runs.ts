@@ -25,8 +25,8 @@ export interface PlannedGradingTrial {
  * Returns whether an exercise predates trials. Such an exercise is still graded by one run and its
  * own check, because its solution may not have been tested on anything else.
  */
-export const isSingleRunExercise = ({ trials, suspends, wrong }: Exercise): boolean =>
-  trials === undefined && suspends === undefined && wrong === undefined
+export const isSingleRunExercise = ({ trials, suspends, wrong, editable }: Exercise): boolean =>
+  trials === undefined && suspends === undefined && wrong === undefined && editable === undefined
 
 /** Returns the trials of an exercise in grading order. */
 export function planGradingTrials(
@@ -47,4 +47,27 @@ export function planGradingTrials(
       seeds: trial.seeds ?? (crashPoints ? 1 : defaultSeeds),
     }
   })
+}
+
+/** The number of seeds for each default trial. */
+export const defaultTrialSeeds = 3
+
+/**
+ * Returns the default trials on the lab's other scenarios. It omits the scenarios that the exercise
+ * skips and those that one of its own trials already runs unchanged.
+ */
+export function planOtherScenarios(spec: LabSpec, exercise: Exercise): PlannedGradingTrial[] {
+  const { editable, trials = [], skip = {} } = exercise
+  if (editable === undefined) return []
+  const unchanged = trials.filter(({ knobs, faults, crashPoints }) => {
+    return knobs === undefined && faults === undefined && !crashPoints
+  })
+  const omitted = [
+    ...[exercise, ...unchanged].map(({ scenario }) => scenario),
+    ...Object.keys(skip.scenarios ?? {}),
+  ]
+  const others = Object.keys(spec.scenarios)
+    .filter((scenario) => !omitted.includes(scenario))
+    .map((scenario): Trial => ({ scenario, seeds: defaultTrialSeeds }))
+  return planGradingTrials(spec, { ...exercise, trials: others }).slice(1)
 }

@@ -1,5 +1,6 @@
 /** Validates the exports of a lab's files and describes the lab for the catalogue. */
 
+import { findExerciseFieldProblem } from '../exercise/validate-exercise.ts'
 import {
   describeCheckIdentity,
   findCheckByReference,
@@ -17,6 +18,8 @@ import type {
   ServiceSpec,
 } from '../sdk/orrery.d.ts'
 import { validateComparisonRuns } from './checks/evaluate-comparison.ts'
+import { findCpuCostProblem } from './cpu-costs.ts'
+import { resolveScenarioFaults } from './scenario-lists.ts'
 import { validateUntoleratedFaults } from './validate-untolerated-faults.ts'
 
 /** The validated exports of `lab.ts`, `checks.ts`, and `exercises.ts`. */
@@ -66,7 +69,16 @@ const allowedKeys = {
     'seed',
     'crashPoints',
   ],
-  service: ['replicas', 'database', 'restartAfterMs', 'startMs', 'places', 'cores', 'routes'],
+  service: [
+    'replicas',
+    'database',
+    'restartAfterMs',
+    'startMs',
+    'places',
+    'cores',
+    'routes',
+    'cpuMs',
+  ],
   topic: ['partitions', 'retentionMs'],
 }
 
@@ -128,6 +140,8 @@ export function createLabDefinition(
     rejectUnknownKeys(file, `Service '${name}'`, allowedKeys.service, service)
     validateStartMs(file, name, service)
     validateRoutes(file, name, service.routes ?? [])
+    const costProblem = findCpuCostProblem(name, service)
+    if (costProblem !== null) throw new LabError(file, costProblem)
   }
   for (const [name, topic] of Object.entries(spec.topics ?? {})) {
     rejectUnknownKeys(file, `Topic '${name}'`, allowedKeys.topic, topic)
@@ -277,6 +291,8 @@ function parseExercises(
   }
   for (const exercise of exercises as Exercise[]) {
     const { trials = [], suspends = [] } = exercise
+    const fieldProblem = findExerciseFieldProblem(exercise, Object.keys(spec.scenarios))
+    if (fieldProblem !== null) reject(exercise, fieldProblem)
     for (const { scenario, knobs = {} } of [exercise, ...trials]) {
       if (scenario !== undefined && spec.scenarios[scenario] === undefined) {
         reject(
@@ -360,13 +376,11 @@ function validateKnobValue(name: string, knob: Knob, value: number | string): st
   return `The parameter '${name}' must be between ${knob.min} and ${knob.max} ${knob.unit}, but is ${value}.`
 }
 
-/** Returns a scenario's faults for its default parameters, or none if computing them throws. */
+/** Returns a scenario's faults for its default parameters and seed, or none if that throws. */
 function getDefaultFaults(definition: LabDefinition, scenario: ScenarioSpec): readonly Fault[] {
-  const { faults = [] } = scenario
   try {
-    return typeof faults === 'function'
-      ? faults(resolveScenarioKnobs(definition, scenario, {}))
-      : faults
+    const knobs = resolveScenarioKnobs(definition, scenario, {})
+    return resolveScenarioFaults(scenario, knobs, scenario.seed ?? 1)
   } catch {
     // The error is reported when the scenario runs.
     return []
@@ -421,6 +435,8 @@ export function createLabDescription(
       variant: exercise.variant ?? 'pattern',
       ...(exercise.knobs === undefined ? {} : { knobs: exercise.knobs }),
       ...(exercise.seed === undefined ? {} : { seed: exercise.seed }),
+      ...(exercise.editable === undefined ? {} : { editable: exercise.editable }),
+      ...(exercise.start === undefined ? {} : { start: exercise.start }),
     })),
   }
 }

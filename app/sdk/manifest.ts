@@ -140,6 +140,7 @@ export const sdkTypeExports: readonly string[] = [
   'QueryResult',
   'Queryable',
   'ServiceSpec',
+  'CpuCost',
   'TopicSpec',
   'Target',
   'LinkSpec',
@@ -171,5 +172,7 @@ export const sdkTypeExports: readonly string[] = [
   'Exercise',
   'Edit',
   'Trial',
+  'SkippedTrials',
+  'AlternativeSolution',
   'WrongAnswer',
 ]

@@ -572,7 +572,20 @@ export interface ServiceSpec {
    * a digit become `:id`. This option does not affect how requests are handled.
    */
   routes?: readonly string[]
+  /**
+   * The CPU time that an instance spends before a handler starts, as if the handler began with
+   * {@link work}. The service's code cannot remove this cost.
+   *
+   * A key is a method (`rank`), an HTTP route (`GET /orders/:id`), or a topic or queue that the
+   * service consumes. The first matching route applies. `*` applies to everything else.
+   */
+  cpuMs?: Record<string, CpuCost>
 }
+/**
+ * CPU time in milliseconds, or a function that computes it for each call or message. For an HTTP
+ * request, `payload` is an {@link HttpMessageView} that also has the `method` and the `path`.
+ */
+export type CpuCost = number | ((knobs: Knobs, payload: any) => number)
 /**
  * The configuration of a log topic. As in Kafka, the topic retains published records, and each
  * consumer group reads them at its own pace.
@@ -755,10 +768,10 @@ export interface ScenarioSpec {
    * parameters.
    */
   endMs: number | ((knobs: Knobs) => number)
-  /** The load generators, or a function that creates them from the parameters. */
-  load: Load[] | ((knobs: Knobs) => Load[])
-  /** The faults to inject, or a function that creates them from the parameters. */
-  faults?: Fault[] | ((knobs: Knobs) => Fault[])
+  /** The load generators, or a function that creates them from the parameters and the seed. */
+  load: Load[] | ((knobs: Knobs, chance: Chance) => Load[])
+  /** The faults to inject, or a function that creates them from the parameters and the seed. */
+  faults?: Fault[] | ((knobs: Knobs, chance: Chance) => Fault[])
   /** The parameter values for this scenario. The user's settings override them. */
   knobs?: Record<string, number | string>
   /** The variant that the scenario runs by default. Defaults to `pattern`. */
@@ -818,6 +831,8 @@ export interface Chance {
   exponential(mean: number): number
   /** Returns true with the given probability, from 0 to 1. */
   chance(probability: number): boolean
+  /** Returns an ID with 64 random bits, such as `order-3f9a0c41d27be865` for the prefix `order`. */
+  id(prefix: string): string
 }
 /** A load generator, which simulates clients that send requests to a service. */
 export interface Load extends LoadBase {
@@ -1362,6 +1377,24 @@ export interface Trial {
    */
   crashPoints?: boolean
 }
+/** The parts of default grading that an exercise omits. Each value is the reason. */
+export interface SkippedTrials {
+  /** The other scenarios to omit, by ID. */
+  scenarios?: Record<string, string>
+  /** Omits the runs with a duplicated message. */
+  duplicate?: string
+  /** Omits the runs with a crash and a restart. */
+  crash?: string
+  /** Omits the comparison of failed requests with the reference solution. */
+  failedRequests?: string
+}
+/** A correct answer that is built differently from the reference solution. */
+export interface AlternativeSolution {
+  /** A short description of the approach. */
+  title: string
+  /** The edits that produce this answer from the starting code. */
+  edits: readonly Edit[]
+}
 /** A common wrong answer and the feedback that it must produce. */
 export interface WrongAnswer {
   /** A short description of the mistake. */
@@ -1399,6 +1432,17 @@ export interface Exercise {
   scenario: string
   /** The variant that provides the starting code. Defaults to `pattern`. */
   variant?: string
+  /**
+   * The files that the learner can edit, such as `order.ts` or `lib/retry.ts`. The learner can also
+   * add modules. All other files are read-only. An exercise that sets this option is independent of
+   * the lab's other exercises, and it is also graded on the default trials.
+   */
+  editable?: readonly string[]
+  /**
+   * The edits that produce the starting code from the variant. `solution`, `alternatives`, and
+   * `wrong` apply to the result. Requires `editable`.
+   */
+  start?: readonly Edit[]
   /** Parameter values that override those of the scenario. */
   knobs?: Record<string, number | string>
   /** The seed with which the exercise runs. */
@@ -1416,13 +1460,18 @@ export interface Exercise {
    * seeds.
    */
   trials?: readonly Trial[]
+  /** The default trials to omit, each with a reason. Requires `editable`. */
+  skip?: SkippedTrials
   /**
-   * The names of lab checks that a solution is allowed to fail. All other checks must pass. These
-   * checks remain suspended in later exercises, because the learner continues with the same code.
+   * The names of lab checks that a solution is allowed to fail. All other checks must pass.
+   * Among exercises without `editable`, these checks remain suspended in later exercises, because
+   * the learner continues with the same code.
    */
   suspends?: readonly string[]
   /** The edits that produce the reference solution. */
   solution: readonly Edit[]
+  /** Further correct solutions. Grading must accept each of them. */
+  alternatives?: readonly AlternativeSolution[]
   /** At least two wrong answers. Grading must reject each of them. */
   wrong?: readonly WrongAnswer[]
   /** A hint that refers to the starting code. */

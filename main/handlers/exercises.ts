@@ -1,9 +1,9 @@
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { exerciseMethods } from '../../app/contract/exercises.ts'
+import { resolveStartingCode } from '../../app/exercise/exercise-files.ts'
 import { PatchError } from '../../app/exercise/parse-patch.ts'
 import { diffExerciseEdits } from '../../app/exercise/solution-diff.ts'
-import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import type { RunManager } from '../run-manager.ts'
@@ -43,14 +43,14 @@ export function createExerciseHandlers(
     },
     exerciseResults: ({ lab }) => ({ results: results.all().filter((item) => item.lab === lab) }),
     exerciseSolution: async ({ lab, exercise }) => {
-      const { variant } = await requireExercise(lab, exercise)
+      const described = await requireExercise(lab, exercise)
       const { files: shipped } = await labService.lab(lab)
       const { solutions = [], error } = await supervisor.describe(shipped)
       const solution = solutions.find((item) => item.exercise === exercise)
       if (solution === undefined) {
         throw createOrreryError('not-found', error?.message ?? `${exercise} has no solution.`)
       }
-      const changes = diffSolution(resolveVariantFiles(shipped.files, variant)!, solution.edits)
+      const changes = reportPatchErrors(() => diffExerciseEdits(resolveStartingCode(shipped.files, described).files, solution.edits))
       return { changes, answer: solution.answer }
     },
     markExercise: ({ lab, exercise, solved }) =>
@@ -63,9 +63,9 @@ export function createExerciseHandlers(
 }
 
 /** A patch stops applying if the user changes the same lines in a custom lab. */
-const diffSolution: typeof diffExerciseEdits = (services, edits) => {
+function reportPatchErrors<T>(applyPatches: () => T): T {
   try {
-    return diffExerciseEdits(services, edits)
+    return applyPatches()
   } catch (error) {
     throw error instanceof PatchError ? createOrreryError('invalid', error.message) : error
   }
