@@ -61,8 +61,8 @@ export function startBackend(options: BackendOptions): OrreryBackend {
     customLabs,
   )
   const shippedLabs = {
-    all: () => catalogue.allShipped().map((lab) => lab.files),
-    has: (id: string) => catalogue.shipped(id) !== null,
+    all: () => catalogue.allShipped(),
+    has: (id: string) => catalogue.shipped(id) !== null || catalogue.hasArchive(id),
   }
   const consent = new ConsentManager(dataFolder, shippedLabs, dispatcher.broadcast)
   const supervisor = guardSupervisorWithConsent(unguarded, consent)

@@ -21,6 +21,7 @@ import {
   exerciseIdSchema,
   labIdSchema,
   labProgressSchema,
+  revisionSchema,
   runRequestFields,
   sourceTextSchema,
   textHashSchema,
@@ -33,6 +34,7 @@ import { exerciseEvents, exerciseMethods } from './exercises.ts'
 import { importExportMethods } from './import-export.ts'
 import { preferenceMethods } from './preferences.ts'
 import { replayMethods } from './replays.ts'
+import { labRevisionInfoSchema, revisionMethods } from './revisions.ts'
 import { runHistoryMethods } from './run-history.ts'
 import { searchMethods } from './search.ts'
 import { lessonAnswersSchema, studyMethods } from './study.ts'
@@ -75,6 +77,8 @@ export type LabCatalogue = z.infer<typeof catalogue>
 const labContents = createTitledObjectSchema('LabContents', {
   /** The description is null here only if `problem` is set. */
   summary: labSummary,
+  /** Present only if the lab has archived revisions. */
+  revisions: labRevisionInfoSchema.optional(),
   note: z.object({
     /** The lesson, without its front matter. */
     markdown: z.string(),
@@ -134,14 +138,22 @@ export const apiMethods = {
     says: 'Returns the page that explains what the simulation does and does not model.',
   },
   openLab: {
-    params: z.strictObject({ lab: labIdSchema }),
+    params: z.strictObject({
+      lab: labIdSchema,
+      revision: z.union([revisionSchema, z.literal('current')]).optional(),
+      /** Without `revision`, a revision that has this variant and scenario is opened. */
+      variant: z.string().optional(),
+      scenario: z.string().optional(),
+    }),
     result: labContents,
-    says: 'Returns the lesson, variant files, edits, cards, and user note of a lab.',
+    says: 'Returns the lesson, variant files, edits, cards, and user note of a lab. The default revision is the one that the user has edited, or else the current one.',
   },
+  ...revisionMethods,
   ...customLabMethods,
   saveFile: {
     params: z.strictObject({
       lab: labIdSchema,
+      revision: revisionSchema.optional(),
       file: codeFileNameSchema,
       text: sourceTextSchema,
       baseHash: editBaseHashSchema,
@@ -152,6 +164,7 @@ export const apiMethods = {
   resetFile: {
     params: z.strictObject({
       lab: labIdSchema,
+      revision: revisionSchema.optional(),
       file: codeFileNameSchema.optional(),
       baseHashes: z.record(z.string(), textHashSchema).optional(),
     }),

@@ -30,6 +30,7 @@ export const consentMethods = {
   reviewCode: {
     params: z.strictObject({
       lab: labIdSchema,
+      revision: runRequestFields.revision,
       /** The default is `mine`, which includes the user's workspace files. */
       variant: variantIdSchema.optional(),
       code: runRequestFields.code,

@@ -4,6 +4,7 @@ import {
   codeFileNameSchema,
   editBaseHashSchema,
   labIdSchema,
+  revisionSchema,
   sourceTextSchema,
 } from '../protocol/schemas.ts'
 
@@ -21,7 +22,7 @@ const labParams = z.strictObject({ lab: labIdSchema })
 
 export const customLabMethods = {
   copyLab: {
-    params: labParams,
+    params: labParams.extend({ revision: revisionSchema.optional() }),
     result: z.object({ lab: labIdSchema, folder: z.string() }),
     says: 'Copies a lab, including the user’s edits, into a custom lab and returns its ID and folder.',
   },

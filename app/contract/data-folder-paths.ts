@@ -8,6 +8,7 @@ export const jsonObjectFiles: readonly string[] = [
   'exercises.json',
   'preferences.json',
   'progress.json',
+  'revisions.json',
 ]
 
 /** The files that hold one JSON value per line. An import merges them line by line. */
@@ -27,6 +28,12 @@ export const dataFolders: readonly string[] = [
   'runs',
   'workspace',
 ]
+
+/** Returns the name of the folder in `workspace/` that holds the edits of one revision. */
+export const getWorkspaceName = (lab: string, revision: number): string => `${lab}@${revision}`
+
+/** Returns the lab ID in the name of a workspace, which is `<lab>` or `<lab>@<revision>`. */
+export const getLabOfWorkspace = (name: string): string => name.replace(/@[1-9]\d{0,3}$/, '')
 
 const timestamp = String.raw`\d{4}-\d\d-\d\dT[\d-]+Z(?:-\d+)?`
 const backupSuffix = new RegExp(String.raw`(?:\.as-it-was-${timestamp})+(?=(?:\.json)?$)`)
@@ -70,7 +77,11 @@ function isKnownFile(names: readonly string[]): boolean {
     case 'runs':
       return lab === undefined && /\.orrery$/i.test(name)
     case 'workspace':
-      return isLabId(lab) && isCodeFolder(subfolders, maxModuleDepth) && /\.ts$/i.test(name)
+      return (
+        isLabId(getLabOfWorkspace(lab ?? '')) &&
+        isCodeFolder(subfolders, maxModuleDepth) &&
+        /\.ts$/i.test(name)
+      )
     case 'labs':
       return isLabId(lab) && isLabFile(subfolders, name)
     case 'bin':

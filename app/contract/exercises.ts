@@ -9,11 +9,13 @@ import {
   exerciseIdSchema,
   labIdSchema,
   labProgressSchema,
+  revisionSchema,
   sourceTextSchema,
 } from '../protocol/schemas.ts'
 import type { SweepProgress } from '../protocol/sweep-types.ts'
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }
+const exerciseParams = { ...exerciseKey, revision: revisionSchema.optional() }
 
 const result = createTitledObjectSchema('ExerciseResult', {
   ...exerciseKey,
@@ -40,7 +42,7 @@ export const isExerciseResult = (value: unknown): value is ExerciseResult =>
 export const exerciseMethods = {
   judgeExercise: {
     params: z.strictObject({
-      ...exerciseKey,
+      ...exerciseParams,
       /** Files that override the user's files, whether or not they are saved. */
       code: z.record(codeFileNameSchema, sourceTextSchema).optional(),
       /** The number of seeds for the exercise's main run. Defaults to a small number. */
@@ -55,7 +57,7 @@ export const exerciseMethods = {
     says: 'Lists the results of the user’s submissions for a lab, oldest first.',
   },
   exerciseSolution: {
-    params: z.strictObject(exerciseKey),
+    params: z.strictObject(exerciseParams),
     result: z.object({
       changes: z.array(createUnvalidatedSchema<DiffHunk>('Change')),
       /** The Markdown answer to the task's closing question, or an empty string. */
@@ -64,7 +66,7 @@ export const exerciseMethods = {
     says: 'Returns the solution of an exercise as a diff against the shipped files, with the answer to its question.',
   },
   markExercise: {
-    params: z.strictObject({ ...exerciseKey, solved: z.boolean() }),
+    params: z.strictObject({ ...exerciseParams, solved: z.boolean() }),
     result: z.object({ solved: z.array(z.string()), progress: labProgressSchema }),
     says: 'Marks an exercise as solved or unsolved. A lab is passed when all of its exercises are solved.',
   },

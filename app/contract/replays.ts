@@ -1,6 +1,10 @@
 /** Methods for replay files, both in the data folder and opened from elsewhere. */
 import { z } from 'zod'
-import { createTitledObjectSchema, createUnvalidatedSchema } from '../protocol/schemas.ts'
+import {
+  createTitledObjectSchema,
+  createUnvalidatedSchema,
+  revisionSchema,
+} from '../protocol/schemas.ts'
 import { maxReplayCharacters, type Replay } from '../replay/replay-format.ts'
 import { runTimestampSchema } from './run-history.ts'
 
@@ -57,6 +61,8 @@ export const replayMethods = {
     result: z.object({
       replay: createUnvalidatedSchema<Replay>('Replay'),
       labChanged: z.boolean(),
+      /** The revision that the run was recorded with, if the lab has archived revisions. */
+      revision: revisionSchema.optional(),
     }),
     says: 'Reads a replay file or a history entry and validates it against the lab. It fails with the reason if it cannot be run.',
   },

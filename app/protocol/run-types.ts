@@ -16,6 +16,8 @@ export interface LabFiles {
    * `lab.ts`.
    */
   readonly files: Readonly<Record<string, string>>
+  /** The revision that a suggested command must name to select these files. */
+  readonly revision?: number
   /** Present if the command line read the lab from a path. It affects only messages. */
   readonly folder?: {
     readonly path: string

@@ -19,13 +19,20 @@ export function createConsentHandlers(
   catalogue: LabRepository,
 ): Pick<ApiHandlers, keyof typeof consentMethods> {
   return {
-    reviewCode: async ({ lab: id, variant = userVariantId, code = {}, definition = {} }) => {
-      const lab = await labService.lab(id)
+    reviewCode: async ({
+      lab: id,
+      revision,
+      variant = userVariantId,
+      code = {},
+      definition = {},
+    }) => {
+      const usesEdits = variant === userVariantId
+      const names = { variants: usesEdits ? [] : [variant], files: Object.keys(code) }
+      const lab = await labService.lab(id, { revision, names, prefersCurrent: !usesEdits })
       const original = extractLabCode(catalogue.findOriginal(id)?.files.files ?? {})
-      const services =
-        resolveVariantFiles(lab.files.files, variant === userVariantId ? 'pattern' : variant) ?? {}
+      const services = resolveVariantFiles(lab.files.files, usesEdits ? 'pattern' : variant) ?? {}
       const inLab = consent.inspectLab(lab.files)
-      const inWorkspace = variant === userVariantId ? await labService.pendingEdits(lab) : {}
+      const inWorkspace = usesEdits ? await labService.pendingEdits(lab) : {}
       const inRun = consent.findPending({ ...code, ...definition })
       return {
         files: [

@@ -1,8 +1,6 @@
 /** Implements every method of the contract, for both the Electron and Node.js hosts. */
 import type { ApiResult } from '../../app/contract/api.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
-import { createOrreryError } from '../../app/contract/errors.ts'
-import { isModuleFile } from '../../app/lab/lab-files.ts'
 import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { SweepSpec } from '../../app/protocol/sweep-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -37,7 +35,9 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
   const { files, consent, about } = options
   const labService = new LabService(options)
   const runs = new RunManager(options.supervisor)
-  const searchService = new SearchService(options.catalogue, files, options.study)
+  const searchService = new SearchService(options.catalogue, files, options.study, (lab) =>
+    labService.findWorkspace(lab),
+  )
   return {
     about: () => about,
     catalogue: () => {
@@ -45,7 +45,12 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
       return labService.catalogue()
     },
     simulationPage: async () => ({ markdown: await options.catalogue.simulationPage() }),
-    openLab: ({ lab }) => labService.open(lab),
+    openLab: (params) => labService.open(params),
+    selectRevision: async ({ lab, revision }) => {
+      await labService.lab(lab, { revision })
+      await files.revisions.set(lab, 'selected', revision)
+      return {}
+    },
     ...createWritingHandlers(labService, files),
     ...createCustomLabHandlers(labService, files, options.ownLabs, consent),
     ...createConsentHandlers(consent, labService, options.catalogue),
@@ -96,24 +101,23 @@ type WritingHandlers = Pick<ApiHandlers, 'saveFile' | 'resetFile' | 'saveNote' |
 
 /** Creates the handlers that save the user's code, note, and progress. */
 const createWritingHandlers = (labService: LabService, files: UserFiles): WritingHandlers => ({
-  saveFile: async ({ lab, file, text, baseHash }) => {
+  saveFile: async (params) => {
+    const { lab, file, text, baseHash } = params
     const { saved } = await labService.runSerially(async () => {
-      const serviceFiles = await labService.serviceFiles(lab)
-      if (!serviceFiles.has(file) && !isModuleFile(file))
-        throw createOrreryError('not-found', `${lab} has no service file ${file}.`)
-      await labService.beforeSaveEdit(lab, file, text)
+      const workspace = await labService.beforeSaveEdit(params)
       const wasEdited = files.isEdited(lab)
-      const saved = files.saveEdit(lab, file, text, baseHash)
+      const saved = files.saveEdit(workspace, file, text, baseHash)
       if (!wasEdited) labService.notifyChanged(lab)
       return { saved }
     })
     await saved
     return {}
   },
-  resetFile: async ({ lab, file, baseHashes }, { emit }) => {
-    const { removed, saved } = await labService.runSerially(() =>
-      files.removeEdits(lab, file, baseHashes),
-    )
+  resetFile: async ({ lab, revision, file, baseHashes }, { emit }) => {
+    const { removed, saved } = await labService.runSerially(async () => {
+      const workspace = await labService.findWorkspace(lab, { revision, names: { files: [file] } })
+      return files.removeEdits(workspace, file, baseHashes)
+    })
     labService.notifyChanged(lab)
     // The edits stay removed in memory even if the files cannot be deleted.
     await saved.catch(({ message, detail }) => emit('notice', { message, detail }))

@@ -20,13 +20,13 @@ export function createCustomLabHandlers(
     )
   }
   return {
-    copyLab: ({ lab }) =>
+    copyLab: ({ lab, revision }) =>
       labService.runSerially(async () => {
-        const original = await labService.lab(lab)
-        const edits = await files.edits(lab)
+        const original = await labService.lab(lab, { revision })
+        const edits = await files.edits(original.workspace)
         labService.requireConsent(original, edits)
         // An edit of a file that the lab lacks cannot be reviewed, so a pending one is not copied.
-        const pending = consent.inspectWorkspace(lab, edits)
+        const pending = consent.inspectWorkspace(original.workspace, edits)
         const approved = Object.entries(edits).filter(([file]) => !(file in pending))
         const copy = await customLabs.copy(original.files, Object.fromEntries(approved), (id) =>
           files.hasDataFor(id),

@@ -1,3 +1,4 @@
+import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { exerciseMethods } from '../../app/contract/exercises.ts'
@@ -16,23 +17,26 @@ export function createExerciseHandlers(
   supervisor: Supervisor,
   { results }: StudyStore,
 ): Pick<ApiHandlers, keyof typeof exerciseMethods> {
-  const requireExercise = async (lab: string, exercise: string) => {
-    labService.requireConsent(await labService.lab(lab))
-    const found = (await labService.exercises(lab)).find(({ id }) => id === exercise)
+  const requireExercise = async ({ lab, revision, exercise, code }: ApiParams<'judgeExercise'>) => {
+    const names = { exercise, files: Object.keys(code ?? {}) }
+    const resolved = await labService.lab(lab, { revision, names })
+    labService.requireConsent(resolved)
+    const found = (await labService.exercises(resolved)).find(({ id }) => id === exercise)
     if (found === undefined)
       throw createOrreryError('not-found', `${lab} has no exercise ${exercise}.`)
-    return found
+    return { resolved, found }
   }
   return {
-    judgeExercise: async ({ lab, exercise, code, seeds }, caller) => {
-      await requireExercise(lab, exercise)
-      const attempt = await labService.createSubmission(lab, exercise, code)
+    judgeExercise: async (params, caller) => {
+      const { lab, exercise, code, seeds } = params
+      const { resolved } = await requireExercise(params)
+      const attempt = await labService.createSubmission(resolved, exercise, code)
       const submission = seeds === undefined ? attempt : { ...attempt, seeds }
       return runs.grade(submission, caller, (verdict) => {
         const { solved, error, measured } = verdict
         // If the lab has since become unreadable, the error is reported when the lab is next
         // opened.
-        if (solved) labService.markExercise(lab, exercise, true).catch(() => {})
+        if (solved) labService.markExercise(resolved, exercise, true).catch(() => {})
         if (!solved && (error !== null || measured.length === 0)) return
         const at = new Date().toISOString()
         const result = { lab, exercise, at, solved, seeds: verdict.seeds }
@@ -41,9 +45,11 @@ export function createExerciseHandlers(
       })
     },
     exerciseResults: ({ lab }) => ({ results: results.all().filter((item) => item.lab === lab) }),
-    exerciseSolution: async ({ lab, exercise }) => {
-      const { variant } = await requireExercise(lab, exercise)
-      const { files: shipped } = await labService.lab(lab)
+    exerciseSolution: async (params) => {
+      const { exercise } = params
+      const { resolved, found } = await requireExercise(params)
+      const { variant } = found
+      const shipped = resolved.files
       const { solutions = [], error } = await supervisor.describe(shipped)
       const solution = solutions.find((item) => item.exercise === exercise)
       if (solution === undefined) {
@@ -55,10 +61,10 @@ export function createExerciseHandlers(
       )
       return { changes, answer: solution.answer }
     },
-    markExercise: ({ lab, exercise, solved }) =>
+    markExercise: ({ lab, revision, exercise, solved }) =>
       labService.runSerially(async () => {
-        await requireExercise(lab, exercise)
-        await labService.markExercise(lab, exercise, solved)
+        const { resolved } = await requireExercise({ lab, revision, exercise })
+        await labService.markExercise(resolved, exercise, solved)
         return { solved: files.progress.solved(lab), progress: files.progress.getStage(lab) }
       }),
   }

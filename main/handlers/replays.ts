@@ -40,10 +40,12 @@ export function createReplayHandlers(
   runs: RunManager,
 ): Pick<ApiHandlers, keyof typeof replayMethods | keyof typeof runHistoryMethods> {
   /** Must finish before a window receives a replay. */
-  const recordCode = async ({ lab, code }: Replay): Promise<void> => {
+  const recordCode = async (replay: Replay): Promise<void> => {
+    const { lab, code } = replay
     if (Object.keys(code).length === 0) return
-    const edits = await userFiles.edits(lab)
-    const pending = consent.inspectWorkspace(lab, edits)
+    const workspace = await labService.findWorkspace(lab, { replay })
+    const edits = await userFiles.edits(workspace)
+    const pending = consent.inspectWorkspace(workspace, edits)
     const own = Object.entries(edits).flatMap(([file, text]) => (file in pending ? [] : [text]))
     consent.recordReplay(code, own)
   }
@@ -65,11 +67,13 @@ export function createReplayHandlers(
       const replay = await replays.read(
         'at' in source ? { text: history.getReplayText(source.at) } : source,
       )
-      const { files } = await labService.lab(replay.lab)
+      const names = { exercise: replay.exercise }
+      const { files, revisions } = await labService.lab(replay.lab, { replay, names })
       const spec = replayToRunSpec(replay, files)
       if (typeof spec === 'string') throw createOrreryError('invalid', spec)
       await recordCode(replay)
-      return { replay, labChanged: labHasChanged(replay, files) }
+      const labChanged = labHasChanged(replay, files)
+      return { replay, labChanged, ...(revisions && { revision: revisions.revision }) }
     },
     pastRuns: ({ lab, most: limit }) => ({ runs: history.list(lab, limit) }),
     keepPastRun: async ({ run, ...summary }, caller) => {

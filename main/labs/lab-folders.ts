@@ -72,7 +72,7 @@ export class LabFolderReader {
   }
 }
 
-function parseLab({ id, files }: LabFiles, isCustom: boolean): LoadedLab {
+export function parseLab({ id, files }: LabFiles, isCustom: boolean): LoadedLab {
   const note = parseNote(files['note.md'] ?? '')
   const cards = parseFlashcards(files['cards.md'] ?? '')
   const faults = [

@@ -7,14 +7,20 @@ import { type GlossaryTerm, parseGlossary } from '../../app/lab/glossary.ts'
 import { groupLabsByChapter, sortLabsInReadingOrder } from '../../app/lab/reading-order.ts'
 import type { LabDescribedReport, LabDescription } from '../../app/protocol/lab-description.ts'
 import type { LabFiles, RunProblem } from '../../app/protocol/run-types.ts'
+import type { LabRevision } from '../../app/revisions/lab-revision.ts'
+import { listArchivedLabIds, readLabArchive } from '../../workers/lab-archive.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { CustomLabStore } from './custom-labs.ts'
-import { invalidLabsChapterName, LabFolderReader, type LoadedLab } from './lab-folders.ts'
+import { invalidLabsChapterName, LabFolderReader, type LoadedLab, parseLab } from './lab-folders.ts'
 
 /** All labs, in reading order. */
 export interface OrderedLabList {
   readonly chapters: readonly { readonly title: string; readonly labs: readonly string[] }[]
   readonly labs: readonly LoadedLab[]
+}
+
+export interface LoadedRevision extends LabRevision {
+  readonly lab: LoadedLab
 }
 
 /** The result of evaluating a lab's definition. */
@@ -44,6 +50,8 @@ export class LabRepository {
   readonly #inFlight = new Map<string, Promise<LabDescriptionResult>>()
   /** The content hash of the last description of each custom lab. */
   readonly #lastHashByLab = new Map<string, string>()
+  /** Archives never change while the app runs, so each is read once. */
+  readonly #archives = new Map<string, readonly LoadedRevision[]>()
 
   /**
    * `cacheFile` is only an optimization and may be missing or damaged. `customLabs` holds the
@@ -105,8 +113,36 @@ export class LabRepository {
     return this.#shippedLabs.read(id)
   }
 
-  allShipped(): LoadedLab[] {
-    return this.#shippedLabs.readAll()
+  /** Returns the files of every revision of every shipped lab. */
+  allShipped(): LabFiles[] {
+    const archived = listArchivedLabIds(this.#folder).flatMap((id) =>
+      readLabArchive(this.#folder, id).map(({ files }) => ({ id, files })),
+    )
+    return [...this.#shippedLabs.readAll().map((lab) => lab.files), ...archived]
+  }
+
+  hasArchive(id: string): boolean {
+    return this.#readArchive(id).length > 0
+  }
+
+  /** Returns the revisions of a shipped lab, newest first. */
+  revisions(id: string): readonly LoadedRevision[] {
+    const archive = this.#readArchive(id)
+    const lab = this.shipped(id)
+    if (lab === null) return archive
+    const current = { revision: archive.length + 1, simulation: null, files: lab.files.files, lab }
+    return [current, ...archive]
+  }
+
+  #readArchive(id: string): readonly LoadedRevision[] {
+    const archive =
+      this.#archives.get(id) ??
+      readLabArchive(this.#folder, id).map((revision) => ({
+        ...revision,
+        lab: parseLab({ id, files: revision.files }, false),
+      }))
+    this.#archives.set(id, archive)
+    return archive
   }
 
   /** Returns the shipped lab that a custom lab was copied from, judging by the copy's ID. */

@@ -1,10 +1,17 @@
-import type { ApiResult, LabContents, LabProgress, LabSummary } from '../../app/contract/api.ts'
+import type {
+  ApiParams,
+  ApiResult,
+  LabContents,
+  LabProgress,
+  LabSummary,
+} from '../../app/contract/api.ts'
 import { labDefinitionFiles } from '../../app/contract/custom-labs.ts'
 import type { ApiHandlers, EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { StudyCard } from '../../app/contract/study.ts'
 import {
   describeUnusedEdits,
+  isModuleFile,
   isUsableEdit,
   listVariantNames,
   listVariantOverrides,
@@ -13,17 +20,21 @@ import {
 import type { ExerciseSubmission } from '../../app/protocol/exercise-types.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { RunSpec } from '../../app/protocol/run-types.ts'
+import type { RequestedNames } from '../../app/revisions/match-names.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import { createConsentError } from '../consent/require-consent.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 import type { LoadedLab } from './lab-folders.ts'
 import type { LabDescriptionResult, LabRepository } from './lab-repository.ts'
+import { type ResolvedLab, type RevisionRequest, RevisionResolver } from './revision-resolver.ts'
 
 /** The name of the variant that consists of the user's edited files. */
 export const userVariantId = 'mine'
 
 /** The parameters that runs and sweeps have in common. */
-type RunParams = Omit<Parameters<ApiHandlers['startRun']>[0], 'history' | 'exercise' | 'host'>
+type RunParams = Omit<Parameters<ApiHandlers['startRun']>[0], 'history' | 'host'> & {
+  readonly services?: readonly string[] | undefined
+}
 
 /** File contents by name. */
 type FileContents = Readonly<Record<string, string>>
@@ -42,6 +53,7 @@ export class LabService {
   readonly #files: UserFiles
   readonly #consent: ConsentManager
   readonly #broadcast: EmitApiEvent
+  readonly #revisions: RevisionResolver
   /** The labs that are queued to be described, so that each is requested only once. */
   readonly #describing = new Set<string>()
   readonly #serviceFiles = new Map<string, ReadonlySet<string>>()
@@ -55,6 +67,7 @@ export class LabService {
     this.#files = files
     this.#consent = consent
     this.#broadcast = broadcast
+    this.#revisions = new RevisionResolver(catalogue, files)
   }
 
   /** Returns the cards of all labs in reading order. */
@@ -66,9 +79,15 @@ export class LabService {
     return all.filter((card) => first.get(card.question) === card)
   }
 
-  async lab(id: string): Promise<LoadedLab> {
-    const lab = await this.#catalogue.lab(id)
-    if (lab === null) throw createOrreryError('not-found', `There is no lab “${id}”.`)
+  /** Adds the revision to a custom card that was saved without one, if it is now archived. */
+  labelCard(card: StudyCard): StudyCard {
+    if (card.run === undefined || card.run.revision !== undefined) return card
+    const revision = this.#revisions.findUnlabeledArchivedRevision(card.lab)
+    return revision === undefined ? card : { ...card, run: { ...card.run, revision } }
+  }
+
+  async lab(id: string, request: RevisionRequest = {}): Promise<ResolvedLab> {
+    const lab = await this.#revisions.resolve(id, request)
     this.#serviceFiles.set(
       id,
       new Set(Object.keys(resolveVariantFiles(lab.files.files, 'pattern') ?? {})),
@@ -79,43 +98,78 @@ export class LabService {
   }
 
   /** Returns the user's edits of a lab that were imported and are not approved. */
-  async pendingEdits(lab: LoadedLab): Promise<FileContents> {
-    return this.#consent.hasPending ? this.#pendingAmong(lab, await this.#files.edits(lab.id)) : {}
+  async pendingEdits(lab: ResolvedLab): Promise<FileContents> {
+    if (!this.#consent.hasPending) return {}
+    return this.#pendingAmong(lab, await this.#files.edits(lab.workspace))
   }
 
-  #pendingAmong({ id, files }: LoadedLab, edits: FileContents): FileContents {
+  #pendingAmong({ workspace, files }: ResolvedLab, edits: FileContents): FileContents {
     const services = resolveVariantFiles(files.files, 'pattern') ?? {}
-    return filterToUsableEdits(services, this.#consent.inspectWorkspace(id, edits))
+    return filterToUsableEdits(services, this.#consent.inspectWorkspace(workspace, edits))
   }
 
   /**
    * Throws `consent` if the stored lab or the stored edits are not approved. The supervisor's own
    * check cannot replace this one, because an unsaved change hides a pending file from it.
    */
-  requireConsent(lab: LoadedLab, edits: FileContents = {}): void {
+  requireConsent(lab: ResolvedLab, edits: FileContents = {}): void {
     const pending = this.#pendingFiles(lab, edits)
     if (pending.length > 0) throw createConsentError(pending)
   }
 
-  #pendingFiles(lab: LoadedLab, edits: FileContents): string[] {
+  #pendingFiles(lab: ResolvedLab, edits: FileContents): string[] {
     const inLab = this.#consent.findPendingInLab(lab.files)
     return Object.keys({ ...inLab, ...this.#pendingAmong(lab, edits) })
   }
 
-  /** Must be called before an edit is saved, so that editing pending code does not approve it. */
-  async beforeSaveEdit(id: string, file: string, text: string): Promise<void> {
-    if (!this.#consent.hasPending) return
-    this.#consent.beforeSaveEdit(id, file, text, await this.#files.edits(id))
+  /**
+   * Validates an edit and returns its workspace. It must be called before the edit is saved, so
+   * that editing pending code does not approve it.
+   */
+  async beforeSaveEdit({ lab: id, revision, file, text }: ApiParams<'saveFile'>): Promise<string> {
+    const isVersioned = revision !== undefined || this.#catalogue.hasArchive(id)
+    const lab = isVersioned ? await this.lab(id, { revision, names: { files: [file] } }) : null
+    const isService = lab
+      ? Object.hasOwn(lab.files.files, `services/${file}`)
+      : (await this.serviceFiles(id)).has(file)
+    if (!isService && !isModuleFile(file))
+      throw createOrreryError('not-found', `${id} has no service file ${file}.`)
+    if (lab !== null) this.#revisions.beforeSaveEdit(lab, file, text)
+    const workspace = lab?.workspace ?? id
+    if (this.#consent.hasPending)
+      this.#consent.beforeSaveEdit(workspace, file, text, await this.#files.edits(workspace))
+    return workspace
+  }
+
+  /** Returns the folder that holds a revision's edits. The lab itself does not have to exist. */
+  async findWorkspace(id: string, request: RevisionRequest = {}): Promise<string> {
+    const isVersioned = request.revision !== undefined || this.#catalogue.hasArchive(id)
+    return isVersioned ? (await this.lab(id, request)).workspace : id
+  }
+
+  /** Returns the revision of a lab that a run uses. */
+  labForRun(params: RunParams): Promise<ResolvedLab> {
+    const usesEdits = params.variant === userVariantId
+    const names: RequestedNames = {
+      variants: [usesEdits ? params.base : params.variant],
+      scenario: params.scenario,
+      exercise: params.exercise,
+      knobs: Object.entries(params.knobs),
+      files: Object.keys(params.code ?? {}),
+      services: params.services ?? [],
+      faults: params.faults,
+    }
+    return this.lab(params.lab, { revision: params.revision, names, prefersCurrent: !usesEdits })
   }
 
   /** Builds a run specification from the request and the current files. */
   async createRunSpec(params: RunParams): Promise<RunSpec> {
-    const lab = await this.lab(params.lab)
+    const lab = await this.labForRun(params)
     const variant = params.variant === userVariantId ? (params.base ?? 'pattern') : params.variant
     const services = resolveVariantFiles(lab.files.files, variant)
     if (services === null)
       throw createOrreryError('not-found', `${lab.id} has no variant ${variant}.`)
-    const edits = params.variant === userVariantId ? await this.#files.edits(lab.id) : {}
+    const edits = params.variant === userVariantId ? await this.#files.edits(lab.workspace) : {}
     this.requireConsent(lab, edits)
     const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = params
     const code = filterToUsableEdits(services, { ...edits, ...params.code })
@@ -154,13 +208,14 @@ export class LabService {
     }
   }
 
-  async open(id: string): Promise<LabContents> {
-    const lab = await this.lab(id)
+  async open({ lab: id, revision, variant, scenario }: ApiParams<'openLab'>): Promise<LabContents> {
+    const variantName = variant === userVariantId ? undefined : variant
+    const lab = await this.lab(id, { revision, names: { variants: [variantName], scenario } })
     if (this.#orderById.size === 0) await this.catalogue()
     this.advanceProgress(id, 'opened')
     const [description, edits, ownNote, glossary] = await Promise.all([
       this.#catalogue.description(lab),
-      this.#files.edits(id),
+      this.#files.edits(lab.workspace),
       this.#files.note(id),
       this.#catalogue.glossary(),
     ])
@@ -168,6 +223,7 @@ export class LabService {
     const variants = listVariantNames(all)
     return {
       summary: this.#summary(lab, description),
+      ...(lab.revisions && { revisions: lab.revisions }),
       note: {
         markdown: lab.note.markdown,
         sources: lab.note.sources.map((source) => ({ ...source })),
@@ -184,7 +240,7 @@ export class LabService {
       // Of a lab that ships, the exercises would tell their solutions.
       definition: pick(all, lab.own ? labDefinitionFiles : ['lab.ts', 'checks.ts']),
       edits,
-      unsaved: this.#files.unsaved(id),
+      unsaved: this.#files.unsaved(lab.workspace),
       needsConsent: this.#pendingFiles(lab, edits).length > 0,
       faults: [...lab.faults, ...describeUnusedEdits(all, edits)],
       cards: lab.cards.map((card) => ({ ...card })),
@@ -206,19 +262,18 @@ export class LabService {
     if (this.#files.progress.getStage(lab) !== 'new') this.advanceProgress(lab, 'run')
   }
 
-  async exercises(id: string): Promise<LabDescription['exercises']> {
-    const { description } = await this.#catalogue.description(await this.lab(id))
+  async exercises(lab: LoadedLab): Promise<LabDescription['exercises']> {
+    const { description } = await this.#catalogue.description(lab)
     return description?.exercises ?? []
   }
 
   /** Builds an exercise submission from the user's files, including unsaved changes. */
   async createSubmission(
-    id: string,
+    stored: ResolvedLab,
     exercise: string,
     unsaved: FileContents = {},
   ): Promise<ExerciseSubmission> {
-    const stored = await this.lab(id)
-    const edits = await this.#files.edits(id)
+    const edits = await this.#files.edits(stored.workspace)
     this.requireConsent(stored, edits)
     const lab = stored.files
     const services = resolveVariantFiles(lab.files, 'pattern') ?? {}
@@ -232,10 +287,11 @@ export class LabService {
   /**
    * Records an exercise's status immediately. Solving the last exercise marks the lab as passed.
    */
-  async markExercise(id: string, exercise: string, isSolved: boolean): Promise<void> {
+  async markExercise(lab: LoadedLab, exercise: string, isSolved: boolean): Promise<void> {
+    const { id } = lab
     if (!this.#files.progress.markExercise(id, exercise, isSolved)) return
     const solved = this.#files.progress.solved(id)
-    const all = await this.exercises(id)
+    const all = await this.exercises(lab)
     if (all.every((item) => solved.includes(item.id))) this.#files.progress.advance(id, 'passed')
     this.notifyChanged(id)
   }

@@ -30,6 +30,7 @@ export class SearchService {
   readonly #catalogue: LabRepository
   readonly #files: UserFiles
   readonly #study: StudyStore
+  readonly #findWorkspace: (lab: string) => Promise<string>
   readonly #index = new SearchIndex<SearchHitLocation>()
   /** The documents of each owner and a hash of their source. */
   readonly #indexed = new Map<string, { readonly from: string; readonly texts: Documents }>()
@@ -41,10 +42,16 @@ export class SearchService {
   /** The indexing of user content, which starts with each search. */
   #userIndexing: Promise<void> | null = null
 
-  constructor(catalogue: LabRepository, files: UserFiles, study: StudyStore) {
+  constructor(
+    catalogue: LabRepository,
+    files: UserFiles,
+    study: StudyStore,
+    findWorkspace: (lab: string) => Promise<string>,
+  ) {
     this.#catalogue = catalogue
     this.#files = files
     this.#study = study
+    this.#findWorkspace = findWorkspace
   }
 
   /** Starts indexing after a delay, so that it does not compete with the window for CPU time. */
@@ -118,7 +125,8 @@ export class SearchService {
   async #indexUserContent(): Promise<void> {
     const labs = this.#files.listLabsWithUserContent()
     for (const lab of labs) {
-      const [edits, note] = await Promise.all([this.#files.edits(lab), this.#files.note(lab)])
+      const edits = await this.#files.edits(await this.#findWorkspace(lab))
+      const note = await this.#files.note(lab)
       const source = JSON.stringify([edits, note])
       await this.#updateIndex(`own ${lab}`, source, () =>
         createUserSearchDocuments(lab, edits, note),

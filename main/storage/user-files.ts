@@ -5,6 +5,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { ApiEventPayload, FileSavedEvent } from '../../app/contract/api.ts'
+import { getLabOfWorkspace } from '../../app/contract/data-folder-paths.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { expandSharedFileName, expandSharedServiceFiles } from '../../app/lab/lab-files.ts'
@@ -13,6 +14,7 @@ import { AtomicWriter, temporaryFileSuffix } from './atomic-writer.ts'
 import { describeFsError } from './fs-errors.ts'
 import { PreferencesFile } from './preferences.ts'
 import { ProgressFiles } from './progress.ts'
+import { RevisionChoicesFile } from './revision-choices.ts'
 import { TextFileStore } from './text-files.ts'
 import {
   describeUnusedFile,
@@ -34,7 +36,8 @@ export class UserFiles {
   readonly #texts: TextFileStore
   readonly preferences: PreferencesFile
   readonly progress: ProgressFiles
-  /** The labs that are known to have edits. */
+  readonly revisions: RevisionChoicesFile
+  /** The workspaces that are known to have edits. */
   readonly #edited = new Set<string>()
   /**
    * Messages that were already shown, because a failing disk would otherwise report on every
@@ -53,6 +56,7 @@ export class UserFiles {
     this.#texts = new TextFileStore(writer, notify)
     this.preferences = new PreferencesFile(folder, writer, notify)
     this.progress = new ProgressFiles(folder, writer, notify, () => this.#storageNotice !== null)
+    this.revisions = new RevisionChoicesFile(folder, writer, notify)
     this.checkWritable()
     this.findEditedLabs()
     this.#reportUnknownEntries()
@@ -117,6 +121,8 @@ export class UserFiles {
 
   // ---- Edits -------------------------------------------------------------------------------
 
+  // These methods take a workspace name as `lab`, which is either `<lab>` or `<lab>@<revision>`.
+
   /** Returns the names of a lab's edited files that could not be written. */
   unsaved(lab: string): string[] {
     const folder = this.#labFolder(lab)
@@ -163,7 +169,7 @@ export class UserFiles {
   async saveEdit(lab: string, file: string, text: string, baseHash?: string | null): Promise<void> {
     const target = this.#editPath(lab, file)
     this.#edited.add(lab)
-    await this.#save(target, text, { lab, file }, baseHash)
+    await this.#save(target, text, { lab: getLabOfWorkspace(lab), file }, baseHash)
   }
 
   /** Saves a text and notifies every window of the save and of any conflict. */
@@ -202,15 +208,17 @@ export class UserFiles {
       const hash = hashText(stored[name]!)
       const isSeen = expandSharedFileName(name).some((service) => baseHashes?.[service] === hash)
       const baseHash = baseHashes && (isSeen ? hash : null)
-      return this.#save(path.join(folder, name), null, { lab, file: name }, baseHash)
+      const subject = { lab: getLabOfWorkspace(lab), file: name }
+      return this.#save(path.join(folder, name), null, subject, baseHash)
     })
     if (names.length === Object.keys(edits).length) this.#edited.delete(lab)
     const removed = Object.fromEntries(names.map((name) => [name, edits[name]!]))
     return { removed, saved: Promise.all(saved) }
   }
 
+  /** Returns whether any revision of a lab has edits. */
   isEdited(lab: string): boolean {
-    return this.#edited.has(lab)
+    return [...this.#edited].some((workspace) => getLabOfWorkspace(workspace) === lab)
   }
 
   /** Returns the IDs of the labs that have edits or a note. */
@@ -222,7 +230,8 @@ export class UserFiles {
     const noted = notes.filter(
       ({ name, ext }) => ext === '.md' && labIdSchema.safeParse(name).success,
     )
-    return [...new Set([...this.#edited, ...noted.map(({ name }) => name)])]
+    const edited = [...this.#edited].map(getLabOfWorkspace)
+    return [...new Set([...edited, ...noted.map(({ name }) => name)])]
   }
 
   /** Returns whether any user data exists for this lab ID, even if the lab itself does not. */
@@ -262,7 +271,8 @@ export class UserFiles {
   // Names are validated at the API boundary and again here, where they become paths.
 
   #labFolder(lab: string): string {
-    return path.join(this.#folder, 'workspace', labIdSchema.parse(lab))
+    labIdSchema.parse(getLabOfWorkspace(lab))
+    return path.join(this.#folder, 'workspace', lab)
   }
 
   #editPath(lab: string, file: string): string {
@@ -274,7 +284,7 @@ export class UserFiles {
   }
 
   #hasEdits(lab: string): boolean {
-    if (!labIdSchema.safeParse(lab).success) return false
+    if (!labIdSchema.safeParse(getLabOfWorkspace(lab)).success) return false
     return listWorkspaceSources(this.#labFolder(lab)).some(isEditName)
   }
 }

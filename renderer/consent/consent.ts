@@ -1,4 +1,5 @@
 /** Asks the user to approve code from a replay, a card, or an import. */
+
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { FileAwaitingApproval } from '../../app/contract/consent.ts'
 import { createStore } from '../create-store.ts'
@@ -6,6 +7,7 @@ import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { removeCustomLab } from '../custom-labs/custom-lab-operations.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore, openLab } from '../store/lab.ts'
+import { getLabRevisionKey, getRevisionParam } from '../store/lab-revision.ts'
 import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
 export interface ConsentRequest {
@@ -48,7 +50,13 @@ export function startAfterFlashcardConsent(run: ApiParams<'reviewCode'>, start: 
     start()
   }
   getRpcClient()
-    .reviewCode({ lab, code, definition, ...(variant === undefined ? {} : { variant }) })
+    .reviewCode({
+      lab,
+      ...getRevisionParam(lab),
+      code,
+      definition,
+      ...(variant === undefined ? {} : { variant }),
+    })
     .then(({ files }) => {
       if (requestGeneration !== generation) return
       if (files.length === 0) start()
@@ -66,7 +74,7 @@ export async function approveConsentRequest({
   await getRpcClient().approveCode({ lab, hashes }).catch(showError)
   if (labStore.get().id !== lab) return
   consentStore.set({ runRequest: null })
-  if (labStore.get().contents?.needsConsent) await openLab({ lab })
+  if (labStore.get().contents?.needsConsent) await openLab({ lab, ...getRevisionParam(lab) })
   onApproved?.()
 }
 
@@ -80,14 +88,15 @@ export function watchImportedCode(): () => void {
     const { id, contents } = labStore.get()
     if (consentStore.get().runRequest?.lab !== id) consentStore.set({ runRequest: null })
     const lab = contents?.needsConsent ? contents.summary.id : null
-    if (lab === reviewed) return
-    reviewed = lab
+    const key = lab && getLabRevisionKey(lab)
+    if (key === reviewed) return
+    reviewed = key
     consentStore.set({ labRequest: null })
     if (lab === null || contents === null) return
     getRpcClient()
-      .reviewCode({ lab })
+      .reviewCode({ lab, ...getRevisionParam(lab) })
       .then(({ files }) => {
-        if (reviewed !== lab || files.length === 0) return
+        if (reviewed !== key || files.length === 0) return
         consentStore.set({ labRequest: createLabRequest(lab, contents.summary.title, files) })
       }, showError)
   }
@@ -108,15 +117,18 @@ function createLabRequest(
 }
 
 async function discardEdits(lab: string, files: readonly FileAwaitingApproval[]): Promise<void> {
+  const target = { lab, ...getRevisionParam(lab) }
   const results = await Promise.all(
-    files.map(({ file }) => getRpcClient().resetFile({ lab, file })),
+    files.map(({ file }) => getRpcClient().resetFile({ ...target, file })),
   )
   const removed = results.flatMap((result) => Object.entries(result.removed))
   const reopen = async () => {
-    if (labStore.get().id === lab) await openLab({ lab })
+    if (labStore.get().id === lab) await openLab(target)
   }
   const undo = async () => {
-    await Promise.all(removed.map(([file, text]) => getRpcClient().saveFile({ lab, file, text })))
+    await Promise.all(
+      removed.map(([file, text]) => getRpcClient().saveFile({ ...target, file, text })),
+    )
     await reopen()
   }
   await reopen()

@@ -10,6 +10,7 @@ import {
   openLab,
   showLabFile,
 } from '../store/lab.ts'
+import { getRevisionParam } from '../store/lab-revision.ts'
 import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
 /** Copies the open lab, including the user's edits, and opens the copy. */
@@ -18,7 +19,7 @@ export async function duplicateOpenLab(): Promise<void> {
   if (id === null) return
   await flushPendingCodeEdits()
   try {
-    const { lab, folder } = await getRpcClient().copyLab({ lab: id })
+    const { lab, folder } = await getRpcClient().copyLab({ lab: id, ...getRevisionParam(id) })
     await reloadCatalogue()
     await openLab({ lab })
     showNotice(t('own.thisCopyIsYours', { folder }))

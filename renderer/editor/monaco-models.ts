@@ -1,5 +1,7 @@
 /** Holds one Monaco model for each file of each variant of the open lab. */
+
 import { isModuleFile } from '../../app/lab/lab-files.ts'
+import { getLabRevisionKey } from '../store/lab-revision.ts'
 import { monaco } from './monaco.ts'
 import { createModelUri, parseEditorModelUri } from './typescript/model-uri.ts'
 
@@ -8,12 +10,14 @@ type Model = monaco.editor.ITextModel
 const models = new Map<string, { model: Model; revision: number }>()
 const viewStates = new Map<string, monaco.editor.ICodeEditorViewState | null>()
 let lab: string | null = null
+let labRevisionKey: string | null = null
 
 const getKey = (variant: string, file: string) => `${variant}/${file}`
 
 /** Disposes the previous lab's models. Call this before requesting a model for another lab. */
 export function switchEditorModelsToLab(id: string): void {
-  if (lab === id) return
+  if (labRevisionKey === getLabRevisionKey(id)) return
+  labRevisionKey = getLabRevisionKey(id)
   for (const { model } of models.values()) model.dispose()
   models.clear()
   viewStates.clear()

@@ -7,6 +7,7 @@ import { t } from '../i18n/translate.ts'
 import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
+import { getRevisionParam } from '../store/lab-revision.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 
 type SolutionData = ApiResult<'exerciseSolution'>
@@ -22,7 +23,9 @@ export function ExerciseSolutionView(props: {
   const [solution, setSolution] = useState<SolutionData | null>(null)
   const answer = useMemo(() => parseMarkdownBlocks(solution?.answer ?? ''), [solution])
   useEffect(() => {
-    getRpcClient().exerciseSolution({ lab, exercise: exercise.id }).then(setSolution, showError)
+    getRpcClient()
+      .exerciseSolution({ lab, ...getRevisionParam(lab), exercise: exercise.id })
+      .then(setSolution, showError)
   }, [lab, exercise.id])
   return (
     <div className="solution" aria-live="polite">

@@ -1,10 +1,12 @@
 /** Tracks exercise submissions and their grading. */
+
 import type { ApiEventPayload, ApiParams } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
 import { toApiFailure } from '../../app/contract/errors.ts'
 import { createStore } from '../create-store.ts'
 import { startRunAndSeek } from '../run-settings/start-and-stop-run.ts'
 import { flushPendingCodeEdits, labStore } from '../store/lab.ts'
+import { getRevisionParam } from '../store/lab-revision.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
 import { type FileTextsByName, userVariant } from '../store/variant-files.ts'
 
@@ -12,6 +14,7 @@ export type GradingOutcome = ApiEventPayload<'judged'>['verdict']
 
 export interface GradingAttempt {
   readonly lab: string
+  readonly revision?: number
   readonly exercise: string
   /** The user's files at the time of submission. */
   readonly code: FileTextsByName
@@ -29,7 +32,9 @@ export const gradingStore = createStore<{ attempts: ReadonlyMap<string, GradingA
   attempts: new Map(),
 })
 
-const getKey = (lab: string, exercise: string) => `${lab}/${exercise}`
+type AttemptKey = Pick<GradingAttempt, 'lab' | 'revision' | 'exercise'>
+const getKey = ({ lab, revision, exercise }: AttemptKey) =>
+  revision === undefined ? `${lab}/${exercise}` : `${lab}@${revision}/${exercise}`
 
 export const isBeingGraded = ({ verdict, problem }: GradingAttempt): boolean =>
   verdict === null && problem === null
@@ -39,13 +44,12 @@ export function findGradingAttempt(
   lab: string,
   exercise: string,
 ): GradingAttempt | null {
-  return attempts.get(getKey(lab, exercise)) ?? null
+  return attempts.get(getKey({ lab, ...getRevisionParam(lab), exercise })) ?? null
 }
 
 function storeAttempt(answer: GradingAttempt): void {
-  const { lab, exercise } = answer
   gradingStore.set(({ attempts }) => {
-    return { attempts: new Map(attempts).set(getKey(lab, exercise), answer) }
+    return { attempts: new Map(attempts).set(getKey(answer), answer) }
   })
 }
 
@@ -59,7 +63,11 @@ function subscribeToGrading(): void {
     if (answer && isBeingGraded(answer)) storeAttempt({ ...answer, progress })
   })
   subscribedClient.on('judged', ({ run, verdict }) => {
-    const answer = findGradingAttempt(gradingStore.get(), verdict.lab, verdict.exercise)
+    // The user may have opened another lab or revision since the submission.
+    const answer =
+      [...gradingStore.get().attempts.values()].find(
+        (item) => item.run === run && isBeingGraded(item),
+      ) ?? findGradingAttempt(gradingStore.get(), verdict.lab, verdict.exercise)
     // The event can arrive before the response that contains the job ID.
     if (answer && isBeingGraded(answer) && (answer.run ?? run) === run)
       storeAttempt({ ...answer, verdict })
@@ -74,6 +82,7 @@ export async function submitExercise(exercise: string, seeds?: number): Promise<
   void flushPendingCodeEdits()
   const submitted: GradingAttempt = {
     lab,
+    ...getRevisionParam(lab),
     exercise,
     code,
     run: null,
@@ -82,10 +91,11 @@ export async function submitExercise(exercise: string, seeds?: number): Promise<
     problem: null,
   }
   storeAttempt(submitted)
-  const current = () => findGradingAttempt(gradingStore.get(), lab, exercise)
+  const current = () => gradingStore.get().attempts.get(getKey(submitted))
   try {
     const { run } = await getRpcClient().judgeExercise({
       ...{ lab, exercise, code: { ...code } },
+      ...getRevisionParam(lab),
       ...(seeds === undefined ? {} : { seeds }),
     })
     const answer = current()
@@ -98,10 +108,11 @@ export async function submitExercise(exercise: string, seeds?: number): Promise<
 }
 
 /** Cancels grading and discards the submission. */
-export function cancelGrading({ lab, exercise, run }: GradingAttempt): void {
+export function cancelGrading(attempt: GradingAttempt): void {
+  const { run } = attempt
   gradingStore.set(({ attempts }) => {
     const others = new Map(attempts)
-    others.delete(getKey(lab, exercise))
+    others.delete(getKey(attempt))
     return { attempts: others }
   })
   if (run !== null)
@@ -121,6 +132,7 @@ function getFailedRunRequest({
   const { scenario, seed, knobs, faults, withoutScenarioFaults } = verdict.failed
   return {
     ...{ lab, exercise, variant: userVariant, base: verdict.variant, code: { ...code } },
+    ...getRevisionParam(lab),
     ...{ scenario, seed, knobs: { ...knobs }, faults: [...faults], history: true },
     ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
   }

@@ -2,6 +2,7 @@
  * Controls the simulation view for a flashcard that refers to a run. The run pauses at the question
  * and resumes when the card is turned.
  */
+
 import type { FlashcardFailingRun } from '../../app/contract/study.ts'
 import type { ParsedCardMarkdown } from '../../app/note/parse-markdown-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
@@ -10,6 +11,7 @@ import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { startAfterFlashcardConsent, withdrawConsentRequest } from '../consent/consent.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
+import { getRevisionParam, isRevisionDisplayed } from '../store/lab-revision.ts'
 import { showOnlyRunView } from '../store/panes.ts'
 import { showReplayCode } from '../store/replayed-code.ts'
 import { getRunCacheKey } from '../store/run-settings.ts'
@@ -44,6 +46,8 @@ export function openFlashcard(
   run: FlashcardFailingRun | undefined,
 ): void {
   closeFlashcard()
+  // The run of a custom card cannot be shown next to another revision's code.
+  if (run !== undefined && !isRevisionDisplayed(run.revision ?? 'current')) return
   const controller =
     lab &&
     (run === undefined
@@ -109,7 +113,7 @@ function createFailedRunController(
   { event, check, ...schedule }: FlashcardFailingRun,
   { id: lab }: LabDescription,
 ) {
-  const spec = { lab, history: true, ...schedule }
+  const spec = { lab, history: true, ...schedule, ...getRevisionParam(lab) }
   const cacheKey = getRunCacheKey(spec)
   const getCurrentRun = () => {
     const run = getFinishedSimulatedRun(runStore.state)

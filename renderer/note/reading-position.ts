@@ -1,4 +1,5 @@
 /** Tracks the reading position in the lesson and keeps the simulation view in sync with it. */
+
 import { type RefObject, useEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import type { LabContents } from '../../app/contract/api.ts'
@@ -12,6 +13,7 @@ import { createStore, useStore } from '../create-store.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
+import { getLabRevisionKey } from '../store/lab-revision.ts'
 import { showWindowView } from '../store/window-view.ts'
 import { extractLessonCaptions, type LessonCaption } from './captions.ts'
 import { isFlashcardOpen, seekToFlashcard } from './flashcard-playback.ts'
@@ -125,10 +127,14 @@ export function findCurrentCaptionIndex(
   return exact < 0 ? captions.findIndex((caption) => caption.at === at) : exact
 }
 
+/** Identifies the lab and revision of the last lesson that was opened. */
+let lessonKey = ''
+
 /** Opens a lesson. The reading position is preserved if the lab is the same. */
 export function openLesson(lab: LabDescription, blocks: readonly MarkdownBlock[]): void {
   const { lab: before, at } = readingPositionStore.get()
-  const isSame = before?.id === lab.id
+  const isSame = before?.id === lab.id && lessonKey === getLabRevisionKey(lab.id)
+  lessonKey = getLabRevisionKey(lab.id)
   readingPositionStore.set({
     lab,
     moments: extractLessonRunAnchors(blocks),

@@ -4,9 +4,9 @@ import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { showLessonTab } from '../note/note-navigation.ts'
 import { chooseScenario } from '../run-settings/scenario.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
-import { labStore, openLab, showVariant } from '../store/lab.ts'
+import { labStore, openLab, openLabRevision, showVariant } from '../store/lab.ts'
 import { updatePreferences } from '../store/preferences.ts'
-import { getVariantFileText } from '../store/variant-files.ts'
+import { getVariantFileText, userVariant } from '../store/variant-files.ts'
 import { showWindowView } from '../store/window-view.ts'
 import { showFlashcard } from '../study/flashcard-store.ts'
 import type { PaletteTarget } from './entries.ts'
@@ -39,7 +39,12 @@ export async function openPaletteTarget(target: PaletteTarget, sentence: string)
 
 async function openLocation(location: SearchHitLocation, sentence: string): Promise<void> {
   if (location.kind === 'card') return showFlashcard(location)
-  if (labStore.get().id !== location.lab) await openLab({ lab: location.lab })
+  const { lab, kind } = location
+  // Search covers the current revision of each lab, and the edits that the lab opens with.
+  const isShipped =
+    kind === 'text' || kind === 'exercise' || (kind === 'code' && location.variant !== userVariant)
+  if (isShipped) await openLabRevision(lab, 'current')
+  else if (labStore.get().id !== lab) await openLab({ lab })
   switch (location.kind) {
     case 'lab':
       showLessonTab('lesson')

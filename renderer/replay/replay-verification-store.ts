@@ -2,6 +2,7 @@
  * Tracks the current replay: its source, its expected trace, and its verdict. There is at most one,
  * and showing another run or lab dismisses it.
  */
+
 import type { ApiParams } from '../../app/contract/api.ts'
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
@@ -15,7 +16,8 @@ import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { getRunNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
-import { labStore, openLab } from '../store/lab.ts'
+import { labStore, openLabRevision } from '../store/lab.ts'
+import { getRevisionParam } from '../store/lab-revision.ts'
 import { lockedVariantStore } from '../store/locked-variant.ts'
 import { replayCodeStore, showReplayCode } from '../store/replayed-code.ts'
 import {
@@ -79,16 +81,16 @@ export async function openReplay(from: ApiParams<'readReplay'>, source: string):
   // An error about the previous file does not apply to this one.
   dismissNoticesByTopic(topic)
   try {
-    const { replay, labChanged } = await getRpcClient().readReplay(from)
+    const { replay, labChanged, revision } = await getRpcClient().readReplay(from)
     const { lab, variant, code } = replay
-    const { files } = await getRpcClient().reviewCode({ lab, variant, code })
+    const { files } = await getRpcClient().reviewCode({ lab, revision, variant, code })
     const expected = await decodeReplayRows(replay.rows)
     if (typeof expected === 'string') {
       showNotice(files.length > 0 ? expected : t('replay.theRunIsMade', { source, expected }), {
         topic,
       })
     }
-    if (labStore.get().id !== replay.lab) await openLab({ lab: replay.lab })
+    await openLabRevision(lab, revision ?? 'current')
     const { contents } = labStore.get()
     if (contents?.summary.id !== replay.lab) return
     const missing = findMissingSetting(contents.summary.description, replay)
@@ -141,6 +143,7 @@ function toRunRequest(replay: Replay): ApiParams<'startRun'> {
   const { lab, variant, scenario, seed, knobs, code, exercise } = replay
   return {
     ...{ lab, variant, scenario, seed, knobs, code, history: true },
+    ...getRevisionParam(lab),
     faults: replay.faults,
     withoutScenarioFaults: replay.withoutScenarioFaults,
     ...(exercise === null ? {} : { exercise }),

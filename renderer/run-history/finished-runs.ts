@@ -2,6 +2,7 @@
  * Caches finished runs in memory, so that they can be shown, compared, and branched without running
  * them again. Runs survive switching labs. The cache is limited by run count and trace size.
  */
+
 import { findFirstDivergence } from '../../app/compare/divergence.ts'
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { RunResult } from '../../app/protocol/run-types.ts'
@@ -12,6 +13,7 @@ import { createStore, type Store } from '../create-store.ts'
 import { type FinishedRun, toFinishedRun } from '../current-run/run-state.ts'
 import { type RunStore, runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
+import { isRevisionDisplayed, labRevisionStore } from '../store/lab-revision.ts'
 import { getRunCacheKey } from '../store/run-settings.ts'
 import { evictCachedRuns, getTraceSizeBytes, runCacheLimits } from './run-cache-eviction.ts'
 import { formatRunTitle } from './run-title.ts'
@@ -218,7 +220,9 @@ export class FinishedRunCache {
   #publish(all: readonly RunRecord[], displayedId: number | null): void {
     this.#all = all
     this.store.set({
-      runs: all.filter(({ spec }) => spec.lab === this.#lab),
+      runs: all.filter(
+        ({ spec }) => spec.lab === this.#lab && isRevisionDisplayed(spec.revision ?? 'current'),
+      ),
       evictedTitles: this.#evicted.filter(({ lab }) => lab === this.#lab).map(({ title }) => title),
       displayedId,
     })
@@ -276,6 +280,11 @@ export class FinishedRunCache {
     this.#publish(this.#all, null)
   }
 
+  /** Publishes the runs again, after the displayed revision of the lab has become known. */
+  refresh(): void {
+    this.#publish(this.#all, this.state.displayedId)
+  }
+
   /** The run and row that were displayed when the user last left the open lab. */
   get lastViewed(): LastViewed | undefined {
     return this.#lastViewed.get(this.#lab)
@@ -293,5 +302,6 @@ export function startCachingRuns(onFinished: (run: RunRecord) => void): void {
   }
   syncLab()
   labStore.subscribe(syncLab)
+  labRevisionStore.subscribe(() => finishedRunCache.refresh())
   finishedRunCache.watch(onFinished)
 }

@@ -16,6 +16,7 @@ import { t } from '../i18n/translate.ts'
 import { LazyDiagram } from '../note/MarkdownBlocks.tsx'
 import { SimulationModelDialog } from '../note/SimulationModelDialog.tsx'
 import { SavedReplaysDialog } from '../replay/SavedReplays.tsx'
+import { ArchivedRevisionBar } from '../revisions/ArchivedRevisionBar.tsx'
 import { labStore } from '../store/lab.ts'
 import { panesStore } from '../store/panes.ts'
 import { showWindowView, type WindowViewId, windowViewStore } from '../store/window-view.ts'
@@ -66,6 +67,7 @@ export function AppWindow() {
     <TooltipProvider>
       <div className="app">
         <TopBar />
+        <ArchivedRevisionBar />
         <ConsentBar />
         <main className="app-body">
           {isHome ? (

@@ -27,6 +27,7 @@ import {
   useLessonScrollSync,
 } from '../note/reading-position.ts'
 import { UserNoteEditor } from '../note/UserNoteEditor.tsx'
+import { EarlierWorkLinks } from '../revisions/EarlierWorkLinks.tsx'
 import { catalogueStore, labStore } from '../store/lab.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { FlashcardPanel } from '../study/FlashcardPanel.tsx'
@@ -182,6 +183,7 @@ function Lesson(props: {
         <div className="prose" lang="en">
           <Eyebrow contents={contents} />
           <h1>{summary.title}</h1>
+          <EarlierWorkLinks contents={contents} />
           {[...faults, ...(summary.problem ? [summary.problem.message] : [])].map((fault) => (
             <p key={fault} className="fault">
               {fault}

@@ -166,14 +166,18 @@ function syncWithUrl(): Promise<void> {
 function getUrlState(): LabUrlState | null {
   const { id, contents, variant } = labStore.get()
   if (!contents) return null
+  const { archived, revision, edited = [] } = contents.revisions ?? {}
+  // Without a revision, a reload could open another one that has edits.
+  const isAmbiguous = archived || edited.some((other) => other !== revision)
+  const lab = { lab: id, ...(isAmbiguous ? { revision } : {}) }
   // In follow mode, the reading position determines the view.
-  if (lessonFollowModeStore.get().isLeading) return { lab: id }
+  if (lessonFollowModeStore.get().isLeading) return lab
   const { scenario, seed } = runSettingsStore.get()
   const { cursorRow, spec, phase } = runStore.state
   // The event is included only if the URL reproduces exactly this run.
   const same = spec?.lab === id && spec.variant === variant && spec.scenario === scenario
   const shown = same && spec.seed === seed && phase === 'done' && fitsInUrl(spec)
-  return { lab: id, variant, scenario, seed, ...(shown ? { event: cursorRow } : {}) }
+  return { ...lab, variant, scenario, seed, ...(shown ? { event: cursorRow } : {}) }
 }
 
 /** Returns true if a URL can fully describe the run. */

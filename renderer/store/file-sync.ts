@@ -1,7 +1,9 @@
 /** Keeps the open lab up to date with changes made in other windows and in external editors. */
+
 import type { FileSavedEvent, LabContents } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
 import { codeDrafts, getFileDraftKey, getNextLabRevision, labStore, updateLabFiles } from './lab.ts'
+import { getRevisionParam } from './lab-revision.ts'
 import { getRpcClient, showNotice } from './rpc-client-and-notices.ts'
 import { customLabDefinitionStore } from './run-settings.ts'
 import { noteDrafts } from './user-note.ts'
@@ -40,15 +42,17 @@ let appliedReload = 0
 export async function reloadLabFiles(): Promise<void> {
   const lab = labStore.get().contents?.summary.id
   if (lab === undefined) return
+  const { revision } = getRevisionParam(lab)
   const reload = ++startedReloads
   const codeReadAt = codeDrafts.startRead()
   const noteReadAt = noteDrafts.startRead()
   // If the lab is gone or the connection is lost, the window keeps its text, and a save reports it.
   const fresh = await getRpcClient()
-    .openLab({ lab })
+    .openLab({ lab, ...getRevisionParam(lab) })
     .catch(() => null)
   const { contents, edits: shownEdits } = labStore.get()
   if (fresh === null || reload < appliedReload || contents?.summary.id !== lab) return
+  if (contents.revisions?.revision !== revision) return
   appliedReload = reload
 
   const edits = mergeFiles(lab, shownEdits, fresh.edits, codeReadAt)

@@ -5,6 +5,12 @@ import { isModuleFile } from '../../app/lab/lab-files.ts'
 import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { FileDraftTracker } from './file-drafts.ts'
+import {
+  getLabRevisionKey,
+  getRevisionParam,
+  isRevisionDisplayed,
+  labRevisionStore,
+} from './lab-revision.ts'
 import { isCodeLocked } from './locked-variant.ts'
 import { updatePreferences } from './preferences.ts'
 import {
@@ -113,6 +119,13 @@ function replaceSummary(summary: LabSummary): void {
   )
   const { contents } = labStore.get()
   if (contents?.summary.id !== summary.id) return
+  if (contents.revisions?.archived) {
+    // The summary describes the current revision, which shares only the user's progress.
+    const { progress, solved, edited } = summary
+    const shown = { ...contents.summary, progress, solved, edited }
+    labStore.set({ contents: { ...contents, summary: shown } })
+    return
+  }
   // While a custom lab's definition has an error, its last valid description stays in use.
   const description = summary.description ?? contents.summary.description
   labStore.set({ contents: { ...contents, summary: { ...summary, description } } })
@@ -126,8 +139,11 @@ function replaceSummary(summary: LabSummary): void {
  * scenario.
  */
 export async function openLab(address: LabUrlState): Promise<void> {
-  const { lab } = address
-  if (lab === null) return labStore.set(closedState)
+  const { lab, seed: _, event: __, ...selection } = address
+  if (lab === null) {
+    labRevisionStore.set({ lab, revisions: undefined })
+    return labStore.set(closedState)
+  }
   await Promise.all([flushPendingCodeEdits(), flushPendingUserNotes()])
   // A save that is still in flight would keep the loaded text from becoming the base of new edits.
   await Promise.all([codeDrafts.settled(), noteDrafts.settled()])
@@ -135,13 +151,14 @@ export async function openLab(address: LabUrlState): Promise<void> {
   labStore.set({ ...closedState, id: lab })
   let contents: LabContents
   try {
-    contents = await getRpcClient().openLab({ lab })
+    contents = await getRpcClient().openLab({ lab, ...selection })
   } catch (error) {
     if (labStore.get().id === lab) labStore.set({ problem: (error as Error).message })
     return
   }
   // Another lab may have been requested in the meantime.
   if (labStore.get().id !== lab) return
+  showRevision(lab, contents)
   acceptAsBase(lab, contents)
   const scenario = resetSettingsForLab(contents.summary.description, address)
   if (contents.summary.own) customLabDefinitionStore.set({ lab, files: contents.definition })
@@ -158,6 +175,22 @@ export async function openLab(address: LabUrlState): Promise<void> {
   })
   updatePreferences({ lastLab: lab })
   markLabProgress('opened')
+}
+
+/** Opens a revision of a lab, unless it is already displayed. */
+export async function openLabRevision(lab: string, revision: number | 'current'): Promise<void> {
+  const isOpen = labStore.get().contents?.summary.id === lab
+  if (!isOpen || !isRevisionDisplayed(revision)) await openLab({ lab, revision })
+}
+
+function showRevision(lab: string, { revisions }: LabContents): void {
+  const before = labRevisionStore.get()
+  labRevisionStore.set({ lab, revisions })
+  if (before.lab !== lab || before.revisions?.revision === revisions?.revision) return
+  // Other stores reset when the lab's ID changes, and another revision needs the same reset.
+  dismissNoticesByTopic(labNoticeTopic)
+  labStore.set(closedState)
+  labStore.set({ id: lab })
 }
 
 /** Records the loaded texts as the versions that later edits start from. */
@@ -254,13 +287,14 @@ export const codeDrafts = new FileDraftTracker()
 
 /** Identifies a file in {@link codeDrafts}. */
 export function getFileDraftKey(lab: string, file: string): string {
-  return `${lab}/${file}`
+  return `${getLabRevisionKey(lab)}/${file}`
 }
 
 function saveLater(lab: string, files: FileTextsByName): void {
+  const revision = getRevisionParam(lab)
   for (const [file, text] of Object.entries(files)) {
     codeDrafts.edit(getFileDraftKey(lab, file), text, (baseHash) =>
-      getRpcClient().saveFile({ lab, file, text, baseHash }),
+      getRpcClient().saveFile({ lab, ...revision, file, text, baseHash }),
     )
   }
 }
@@ -376,13 +410,14 @@ export async function flushPendingCodeEdits(): Promise<void> {
 export async function resetUserEdits(file?: string): Promise<void> {
   const { id, contents, edits } = labStore.get()
   if (id === null) return
+  const revision = getRevisionParam(id)
   await flushPendingCodeEdits()
   await codeDrafts.settled()
   const baseHashes = Object.fromEntries(
     Object.entries(edits).map(([name, text]) => [name, hashText(text)]),
   )
   const target = file === undefined ? { lab: id } : { lab: id, file }
-  const { removed } = await getRpcClient().resetFile({ ...target, baseHashes })
+  const { removed } = await getRpcClient().resetFile({ ...target, ...revision, baseHashes })
   for (const name of Object.keys(removed)) codeDrafts.accept(getFileDraftKey(id, name), null)
   if (labStore.get().id !== id) return
   const remaining = Object.fromEntries(

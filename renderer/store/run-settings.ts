@@ -1,8 +1,10 @@
 /** Holds the settings of the next run: its scenario, knobs, faults, and seed. */
+
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { createStore } from '../create-store.ts'
+import { getRevisionParam } from './lab-revision.ts'
 import type { LabUrlState } from './url-state.ts'
 import { type FileTextsByName, userVariant } from './variant-files.ts'
 
@@ -113,6 +115,7 @@ export function createRunRequest(
   const definition = customLabDefinitionStore.get()
   return {
     lab,
+    ...getRevisionParam(lab),
     variant,
     scenario: settings.scenario,
     seed: settings.seed,
@@ -138,6 +141,7 @@ export function getRunCacheKey(params: ApiParams<'startRun'>): string {
   const omitsScenarioFaults = params.withoutScenarioFaults === true
   const keyParts = [lab, variant, scenario, seed, sorted(knobs), faults, sorted(code ?? {})]
   if (definition !== undefined) keyParts.push(sorted(definition))
+  if (params.revision !== undefined) keyParts.push(`revision ${params.revision}`)
   if (params.host === 'threads') keyParts.push('measured')
   return JSON.stringify(
     omitsScenarioFaults ? [...keyParts, 'without the scenario’s faults'] : keyParts,

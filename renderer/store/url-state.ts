@@ -5,6 +5,7 @@
 /** Missing fields use the lab's defaults. */
 export interface LabUrlState {
   lab: string | null
+  revision?: number | 'current'
   variant?: string
   scenario?: string
   seed?: number
@@ -18,6 +19,9 @@ export function parseLabUrlHash(hash: string): LabUrlState {
   if (!/^[a-z0-9][a-z0-9-]*$/.test(path)) return { lab: null }
   const params = new URLSearchParams(query)
   const address: LabUrlState = { lab: path }
+  const revision = params.get('revision') ?? ''
+  if (revision === 'current') address.revision = revision
+  else if (/^[1-9]\d{0,3}$/.test(revision)) address.revision = Number(revision)
   const variant = params.get('variant')
   if (variant && /^[a-z0-9][a-z0-9-]*$/.test(variant)) address.variant = variant
   const scenario = params.get('scenario')
@@ -32,6 +36,7 @@ export function parseLabUrlHash(hash: string): LabUrlState {
 export function formatLabUrlHash(address: LabUrlState): string {
   if (address.lab === null) return ''
   const query = new URLSearchParams()
+  if (address.revision) query.set('revision', String(address.revision))
   if (address.variant) query.set('variant', address.variant)
   if (address.scenario) query.set('scenario', address.scenario)
   if (address.seed !== undefined) query.set('seed', String(address.seed))

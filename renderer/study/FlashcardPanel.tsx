@@ -8,6 +8,7 @@ import { t } from '../i18n/translate.ts'
 import { closeFlashcard } from '../note/flashcard-playback.ts'
 import type { LessonContext } from '../note/MarkdownBlocks.tsx'
 import { syncViewToLesson } from '../note/reading-position.ts'
+import { isRevisionDisplayed } from '../store/lab-revision.ts'
 import { exportCardsToAnki } from './anki-export.ts'
 import { removeCustomCard } from './custom-cards.ts'
 import { Flashcard } from './Flashcard.tsx'
@@ -17,6 +18,7 @@ import {
   endReviewRound,
   flashcardStore,
   loadCardsAndReviews,
+  showFlashcard,
   undoFlashcardGrade,
 } from './flashcard-store.ts'
 import './study.css'
@@ -41,7 +43,11 @@ export function FlashcardPanel({ cards, context, lab }: CardsProps) {
   if (round !== null && (round.card === null || round.card.lab === id)) {
     return <RoundCard round={round} context={context} lab={lab} />
   }
-  const all = loadedCards?.filter((card) => card.lab === id) ?? cards
+  const stored = loadedCards?.filter((card) => card.lab === id) ?? cards
+  // The loaded cards belong to the current revision, but an archived one has its own.
+  const all = isRevisionDisplayed('current')
+    ? stored
+    : [...cards, ...stored.filter(({ run }) => run !== undefined)]
   return <CardBrowser cards={all} context={context} lab={lab} />
 }
 
@@ -107,6 +113,9 @@ function CardBrowser({ cards, context, lab }: CardsProps) {
         hasFocus={isChosen.current}
         onGraded={() => step(1)}
       >
+        {card.run && !isRevisionDisplayed(card.run.revision ?? 'current') && (
+          <Button onClick={() => void showFlashcard(card)}>{t('revisions.showCardRun')}</Button>
+        )}
         {card.run && (
           <IconButton
             icon="cross"

@@ -12,7 +12,7 @@ import { createStore } from '../create-store.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { t } from '../i18n/translate.ts'
 import { showLessonTab } from '../note/note-navigation.ts'
-import { catalogueStore, labStore, openLab } from '../store/lab.ts'
+import { catalogueStore, openLabRevision } from '../store/lab.ts'
 import { preferencesStore } from '../store/preferences.ts'
 import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
@@ -96,7 +96,10 @@ async function showNextDueCard(lab: string | null, done: number): Promise<void> 
 /** Opens a card in its lab, so that the lab's system appears next to it. */
 export async function showFlashcard(card: Pick<StudyCard, 'lab' | 'question'>): Promise<void> {
   flashcardStore.set({ displayedKey: getStudyCardKey(card) })
-  if (labStore.get().id !== card.lab) await openLab({ lab: card.lab })
+  if (flashcardStore.get().cards === null) await loadCardsAndReviews()
+  const key = getStudyCardKey(card)
+  const stored = flashcardStore.get().cards?.find((other) => getStudyCardKey(other) === key)
+  await openLabRevision(card.lab, stored?.run?.revision ?? 'current')
   showLessonTab('cards')
 }
 

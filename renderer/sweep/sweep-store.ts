@@ -163,7 +163,7 @@ export function stopCurrentSweep(): void {
 export function openSweepViolation(finding: SweepViolation): void {
   const { request } = sweepStore.get()
   if (request === null) return
-  const { lab, variant, base, scenario, knobs, code } = request
+  const { lab, revision, variant, base, scenario, knobs, code } = request
   const faults = [...request.faults, ...finding.faults]
   const withoutScenarioFaults = request.mode !== 'seeds' || request.withoutScenarioFaults === true
   const { seed } = finding
@@ -171,6 +171,7 @@ export function openSweepViolation(finding: SweepViolation): void {
   const spec: ApiParams<'startRun'> = {
     ...{ lab, variant, scenario, seed, knobs, faults, history: true },
     ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
+    ...(revision === undefined ? {} : { revision }),
     ...(base === undefined ? {} : { base }),
     ...(code === undefined ? {} : { code }),
   }

@@ -15,10 +15,10 @@ export class OrreryTestApp {
 
   /**
    * Starts the app and returns its URL. Unless `isCold` is set, the app warms up as it does for a
-   * user.
+   * user. `root` is the folder that Orrery is installed in.
    */
-  async start({ isCold = true } = {}): Promise<string> {
-    const program = path.join(e2eRepositoryRoot, 'out', 'main', 'node.js')
+  async start({ isCold = true, root = e2eRepositoryRoot } = {}): Promise<string> {
+    const program = path.join(root, 'out', 'main', 'node.js')
     const watch = ['--require', path.join(e2eRepositoryRoot, 'tests', 'e2e', 'outgoing.cjs')]
     const child = spawn(
       process.execPath,

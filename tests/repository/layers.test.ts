@@ -43,7 +43,13 @@ const layers: readonly Layer[] = [
   // The main process starts workers by path and does not run their code itself.
   {
     files: 'main/',
-    from: ['app/', 'main/', 'package.json', 'workers/fork-lab-process.ts'],
+    from: [
+      'app/',
+      'main/',
+      'package.json',
+      'workers/fork-lab-process.ts',
+      'workers/lab-archive.ts',
+    ],
     packages: ['node:', 'electron', 'ws', 'zod'],
   },
   // The renderer cannot use Node, and it imports only the listed parts of the core.

@@ -3,6 +3,7 @@ import { existsSync, realpathSync } from 'node:fs'
 import path from 'node:path'
 import { suggestAlternatives } from '../../app/lab/name-suggestions.ts'
 import type { LabFiles } from '../../app/protocol/run-types.ts'
+import { getLabArchivePath, readLabArchive } from '../lab-archive.ts'
 import { listLabIds, readLabFiles } from '../read-labs.ts'
 import { UsageError } from './args/usage-error.ts'
 import { hasOutdatedDeclarations } from './lab-folder/editor-types.ts'
@@ -20,7 +21,16 @@ interface LabLocations {
 
 /** The templates are not listed, but they can be run like any other lab. */
 const isShippedLab = (folder: string, id: string) =>
-  /^[\w-]+$/.test(id) && existsSync(path.join(folder, id, 'lab.ts'))
+  /^[\w-]+$/.test(id) && (hasLabFolder(folder, id) || existsSync(getLabArchivePath(folder, id)))
+
+const hasLabFolder = (folder: string, id: string) => existsSync(path.join(folder, id, 'lab.ts'))
+
+/** The newest archived revision stands in for a lab that is no longer shipped. */
+function readShippedLab(folder: string, id: string): LabFiles {
+  if (hasLabFolder(folder, id)) return readLabFiles(folder, id)
+  const { files, revision } = readLabArchive(folder, id)[0]!
+  return { id, files, revision }
+}
 
 /** A shipped lab takes precedence over a folder with the same name. Throws a {@link UsageError}. */
 export function loadLab({ terminal, folder }: LabLocations, argument: string): LabFiles {
@@ -30,7 +40,7 @@ export function loadLab({ terminal, folder }: LabLocations, argument: string): L
       warn(
         `Using the shipped lab ${argument}. To use your folder, specify a path, such as ./${argument}.`,
       )
-    return readLabFiles(folder, argument)
+    return readShippedLab(folder, argument)
   }
   if (!isPathArgument(argument) && !statIfPresent(argument)?.isDirectory()) {
     const alternatives = suggestAlternatives(argument, listLabIds(folder))
@@ -64,12 +74,12 @@ export function loadReplayLab(locations: LabLocations, id: string, argument?: st
       `Unknown lab "${id}": ${suggestAlternatives(id, listLabIds(folder))} ${hint}`,
     )
   if (isShadowed(folder, id)) terminal.warnOnce(`Using the shipped lab ${id}. ${hint}`)
-  return readLabFiles(folder, id)
+  return readShippedLab(folder, id)
 }
 
 /** Returns whether a shipped lab's ID also names another lab in the working directory. */
 function isShadowed(folder: string, id: string): boolean {
   const local = path.basename(process.cwd()) === id && existsSync('lab.ts') ? '.' : id
   if (!existsSync(path.join(local, 'lab.ts'))) return false
-  return realpathSync(local) !== realpathSync(path.join(folder, id))
+  return !hasLabFolder(folder, id) || realpathSync(local) !== realpathSync(path.join(folder, id))
 }

@@ -10,6 +10,7 @@ import {
 import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/name-suggestions.ts'
 import type { LabFiles } from '../../app/protocol/run-types.ts'
 import { UsageError } from './args/usage-error.ts'
+import { statIfPresent } from './lab-folder/paths.ts'
 import { isTestOrDeclaration, listRelativeImports, readModules } from './read-modules.ts'
 
 /** Names that look like source code, including `order.js`, `order.TS`, and `order.ts.txt`. */
@@ -78,6 +79,15 @@ export function readCodeFolder(
   }
   for (const warning of modules.warnings) warn(warning)
   return code
+}
+
+/** Lists the files that {@link readCodeFolder} matches with services. It reports no errors. */
+export function listCodeFolder(folder: string | null): string[] {
+  if (folder === null) return []
+  const source = [path.join(folder, 'services'), folder].find((name) =>
+    statIfPresent(name)?.isDirectory(),
+  )
+  return source === undefined ? [] : listSources(source)
 }
 
 /** Hidden files are skipped because editors and operating systems create them. */

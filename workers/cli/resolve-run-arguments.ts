@@ -7,13 +7,15 @@ import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/
 import { parseNote } from '../../app/lab/parse-note.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
+import type { RequestedNames } from '../../app/revisions/match-names.ts'
 import type { LabProcessJobHandle, Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { RunArgs } from './args/parsed-command-types.ts'
 import { UsageError } from './args/usage-error.ts'
 import { resolveSourcePath } from './lab-folder/source-paths.ts'
 import { loadLab } from './load-lab.ts'
 import type { Terminal } from './output/terminal.ts'
-import { readCodeFolder } from './read-code-folder.ts'
+import { listCodeFolder, readCodeFolder } from './read-code-folder.ts'
+import { selectRevision } from './select-revision.ts'
 
 /** The dependencies that every command receives. */
 export interface CliCommandContext {
@@ -49,13 +51,23 @@ type Knob = LabDescription['knobs'][number]
 
 /**
  * Throws a {@link UsageError} if an argument does not match the lab, or an {@link InvalidLabError}
- * if the lab cannot be loaded.
+ * if the lab cannot be loaded. `other` holds the names in the command's remaining arguments, which
+ * the selected revision must also have.
  */
 export async function resolveCliRun(
-  { terminal, supervisor, folder }: CliCommandContext,
+  context: CliCommandContext,
   args: RunArgs,
+  other: RequestedNames = {},
 ): Promise<ResolvedCliRun> {
-  const lab = loadLab({ terminal, folder }, args.lab)
+  const { terminal, supervisor } = context
+  const lab = await selectRevision(context, loadLab(context, args.lab), args.revision, {
+    ...other,
+    variants: [args.variant, ...(other.variants ?? [])],
+    scenario: args.scenario,
+    knobs: [...args.knobs, ...(other.knobs ?? [])],
+    files: [...listCodeFolder(args.code), ...(other.files ?? [])],
+    faults: args.faults,
+  })
   const end = terminal.progress(() => `Starting ${lab.id} …`, 'never')
   const described = await supervisor.describe(lab)
   end()

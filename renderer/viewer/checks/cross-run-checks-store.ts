@@ -43,8 +43,9 @@ function listen(): void {
 export async function evaluateCrossRunChecks(request: RunRequest): Promise<void> {
   listen()
   crossRunChecksStore.set({ ...initialState, request })
-  const { lab, variant, base, scenario, seed, code, definition } = request
-  const params = { lab, variant, base, scenario, seed, code, definition, knobs: {}, faults: [] }
+  const { lab, revision, variant, base, scenario, seed, code, definition } = request
+  const source = { lab, revision, variant, base, code, definition }
+  const params = { ...source, scenario, seed, knobs: {}, faults: [] }
   try {
     const { run } = await getRpcClient().startSweep({ ...params, mode: 'comparisons', seeds: 1 })
     if (crossRunChecksStore.get().request === request) crossRunChecksStore.set({ run })
@@ -60,9 +61,14 @@ export function createMeasuredRunRequest(
   request: RunRequest,
   { variant, scenario, seed, knobs }: ComparisonRun,
 ): RunRequest {
-  const { lab, base, code, definition } = request
+  const { lab, revision, base, code, definition } = request
   const settings = { scenario, seed, knobs: { ...knobs }, faults: [], history: true }
-  const common = { lab, ...settings, ...(definition === undefined ? {} : { definition }) }
+  const common = {
+    lab,
+    ...(revision === undefined ? {} : { revision }),
+    ...settings,
+    ...(definition === undefined ? {} : { definition }),
+  }
   // The user's code replaces the variant that it is based on.
   const usesUserCode = request.variant === userVariant && variant === (base ?? patternVariantName)
   if (!usesUserCode) return { ...common, variant }

@@ -1,8 +1,10 @@
+import { parseRevisionArg, type RevisionArg } from './revision.ts'
 import { UsageError } from './usage-error.ts'
 
 /** The arguments of the `exercise` command. */
 export interface ExerciseArgs {
   readonly lab: string
+  readonly revision?: RevisionArg
   /** Null selects all exercises of the lab. */
   readonly exercise: string | null
   /** The folder that contains the submission to grade. */
@@ -33,5 +35,12 @@ export function parseExerciseArgs(
     throw new UsageError(`Missing exercise ID. Use exercise ${lab} <id> --${actions[0]}.`)
   }
   const show = flagValues.has('hint') ? 'hint' : flagValues.has('solution') ? 'solution' : 'task'
-  return { lab, exercise, code, show, json: flagValues.has('json') }
+  return {
+    lab,
+    exercise,
+    code,
+    show,
+    json: flagValues.has('json'),
+    ...parseRevisionArg(flagValues),
+  }
 }

@@ -2,6 +2,7 @@
 import { traceExportFormats } from '../../../app/formats/trace-export.ts'
 import type { CliFlagTable } from './flag-definition.ts'
 import type { CliRequest } from './parsed-command-types.ts'
+import { revisionFlag } from './revision.ts'
 import { sweepFlags } from './sweep.ts'
 
 export type CliCommandName = Exclude<CliRequest['command'], 'help'>
@@ -15,6 +16,7 @@ export const runFlags: CliFlagTable = {
   fault: { value: 'JSON', repeats: true, help: 'Inject an additional fault (repeatable).' },
   'no-scenario-faults': { help: "Omit the scenario's own faults." },
   code: { value: 'DIR', help: "Use your service files instead of the lab's." },
+  revision: revisionFlag,
   host: {
     value: 'simulation|threads',
     help: 'With threads, run in real time on this machine (run and trace only).',
@@ -75,6 +77,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     code: { value: 'DIR', help: 'Grade the service files in a folder.' },
     hint: { help: 'Show the hint.' },
     solution: { help: "Show the solution and the answer to the exercise's question." },
+    revision: { ...revisionFlag },
     json: jsonFlag,
   },
   note: {

@@ -5,6 +5,7 @@ import { parseExerciseArgs } from './exercise.ts'
 import { parseFaultArg } from './fault.ts'
 import { flagsByCommand } from './flags.ts'
 import type { CliRequest, RunArgs } from './parsed-command-types.ts'
+import { parseRevisionArg } from './revision.ts'
 import { splitCliArguments } from './split-arguments.ts'
 import { parseSweepArgs } from './sweep.ts'
 import { parseTraceOutputArgs } from './trace.ts'
@@ -147,6 +148,7 @@ function parseRunArgs(
     faults: (flagValues.get('fault') ?? []).map(parseFaultArg),
     withoutScenarioFaults: flagValues.has('no-scenario-faults'),
     code: flagValues.get('code')?.[0] ?? null,
+    ...parseRevisionArg(flagValues),
     host: parseHost(command, flagValues.get('host')?.[0] ?? 'simulation'),
   }
 }

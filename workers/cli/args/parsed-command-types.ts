@@ -1,12 +1,14 @@
 import type { TraceExportFormat } from '../../../app/formats/trace-export.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { ExerciseArgs } from './exercise.ts'
+import type { RevisionArg } from './revision.ts'
 import type { SweepArgs } from './sweep.ts'
 
 /** The arguments that select a run. The lab supplies defaults for omitted values. */
 export interface RunArgs {
   /** A lab ID or the path of a folder. */
   readonly lab: string
+  readonly revision?: RevisionArg
   readonly variant: string
   readonly scenario: string | null
   readonly seed: number | null

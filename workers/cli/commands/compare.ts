@@ -23,11 +23,13 @@ import {
 } from '../output/diff-report.ts'
 import { formatProblemLine, formatReplayCommand, formatRerunCommand } from '../output/run-report.ts'
 import { formatElapsedMs, groupDigits } from '../output/table.ts'
+import { listCodeFolder } from '../read-code-folder.ts'
 import {
   type CliCommandContext,
   getDefaultScenarioId,
   resolveCliRun,
 } from '../resolve-run-arguments.ts'
+import { selectReplayRevision } from '../select-revision.ts'
 import { readReplayFile, unwrapOrThrowUsageError, warnAboutReplayCode } from './replay.ts'
 
 type CompareRequest = Extract<CliRequest, { command: 'compare' }>
@@ -87,7 +89,11 @@ async function resolveSides(
   // Different code or knobs apply to the same variant. Otherwise, the second run uses `pattern`.
   const isOther = other.code !== null || other.knobs.size > 0
   const variantB = other.variant ?? (isOther ? variantA : 'pattern')
-  const first = await resolveCliRun(context, run)
+  const first = await resolveCliRun(context, run, {
+    variants: [other.variant],
+    knobs: [...other.knobs],
+    files: listCodeFolder(other.code),
+  })
   // If only knobs differ, both runs use the same code, including the user's edits.
   const codeB = other.code ?? (other.variant === null && other.knobs.size > 0 ? run.code : null)
   if (variantA === variantB && run.code === codeB && other.knobs.size === 0) {
@@ -100,7 +106,9 @@ async function resolveSides(
   const lead = variantA === 'pattern' ? variantB : variantA
   const scenario = run.scenario ?? getDefaultScenarioId(first.description, lead)
   const knobs = new Map([...run.knobs, ...other.knobs])
-  const argsB: RunArgs = { ...run, variant: variantB, code: codeB, scenario, knobs }
+  // Both runs use the same revision.
+  const { revision } = first.spec.lab
+  const argsB: RunArgs = { ...run, variant: variantB, code: codeB, scenario, knobs, revision }
   const { spec } = await resolveCliRun(context, argsB)
   return {
     title: first.title,
@@ -116,10 +124,10 @@ function createSide(spec: RunSpec, code: string | null, knobs: ReadonlyMap<strin
 }
 
 /** Loads both runs from replay files. */
-function loadReplaySides(
+async function loadReplaySides(
   context: CliCommandContext,
   { files, lab: labArgument }: Extract<CompareRequest, { files: unknown }>,
-): Sides {
+): Promise<Sides> {
   const replays = files.map(readReplayFile) as [Replay, Replay]
   const [replayA, replayB] = replays
   if (replayA.lab !== replayB.lab) {
@@ -127,9 +135,14 @@ function loadReplaySides(
       `Both replays must belong to the same lab, but they belong to ${replayA.lab} and ${replayB.lab}.`,
     )
   }
-  const lab = loadReplayLab(context, replayA.lab, labArgument)
+  const loaded = loadReplayLab(context, replayA.lab, labArgument)
+  const labs = [
+    await selectReplayRevision(context, loaded, replayA),
+    await selectReplayRevision(context, loaded, replayB),
+  ]
   const [a, b] = replays.map((replay, i): Side => {
     const file = files[i]!
+    const lab = labs[i]!
     const spec = unwrapOrThrowUsageError(file, replayToRunSpec(replay, lab))
     warnAboutReplayCode(context.terminal, file, replay)
     const changed = labHasChanged(replay, lab) ? ', lab changed since recording' : ''

@@ -15,12 +15,13 @@ import { formatLabArgument, formatProblemLine, formatRerunCommand } from '../out
 import { groupDigits, wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { cliCommandPrefix } from '../program-name.ts'
-import { readCodeFolder } from '../read-code-folder.ts'
+import { listCodeFolder, readCodeFolder } from '../read-code-folder.ts'
 import {
   assertKnownName,
   type CliCommandContext,
   InvalidLabError,
 } from '../resolve-run-arguments.ts'
+import { selectRevision } from '../select-revision.ts'
 
 type Exercise = LabDescription['exercises'][number]
 type ExerciseRequest = Extract<CliRequest, { command: 'exercise' }>
@@ -31,7 +32,8 @@ export async function executeExerciseCommand(
   args: ExerciseRequest,
 ): Promise<number> {
   const { terminal, supervisor } = context
-  const lab = loadLab(context, args.lab)
+  const names = { exercise: args.exercise, files: listCodeFolder(args.code) }
+  const lab = await selectRevision(context, loadLab(context, args.lab), args.revision, names)
   const { lab: description, solutions = [], error } = await supervisor.describe(lab)
   if (description === null) throw new InvalidLabError(error!, lab)
   const { exercises } = description

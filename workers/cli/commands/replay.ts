@@ -29,6 +29,7 @@ import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
+import { selectReplayRevision } from '../select-revision.ts'
 import { runWithProgress } from './run.ts'
 
 /** The number of rows shown before the divergence, and for each side from the divergence onward. */
@@ -54,7 +55,8 @@ export async function executeReplayCommand(
 ): Promise<number> {
   const { terminal } = context
   const saved = readReplayFile(file)
-  const lab = loadReplayLab(context, saved.lab, labArgument)
+  const loaded = loadReplayLab(context, saved.lab, labArgument)
+  const lab = await selectReplayRevision(context, loaded, saved)
   const spec = unwrapOrThrowUsageError(file, replayToRunSpec(saved, lab))
   const expected = unwrapOrThrowUsageError(file, await decodeReplayRows(saved.rows))
   warnAboutReplayCode(terminal, file, saved)

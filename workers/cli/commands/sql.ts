@@ -43,7 +43,7 @@ export async function executeSqlCommand(
       `--at must be an event number (1204) or a virtual time (300ms), but it is "${at}".`,
     )
   }
-  const { spec, title } = await resolveCliRun(context, request.run)
+  const { spec, title } = await resolveCliRun(context, request.run, { services: [service] })
   const services = listServiceFileNames(
     resolveVariantFiles(spec.lab.files, spec.variant) ?? {},
   ).map((file) => file.replace(/\.ts$/, ''))

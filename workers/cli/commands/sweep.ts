@@ -47,9 +47,9 @@ export async function executeSweepCommand(
   request: Extract<CliRequest, { command: 'sweep' }>,
 ): Promise<number> {
   const { terminal } = context
-  const { file } = request.sweep
+  const { file, services = [] } = request.sweep
   if (file !== undefined) assertWritableFile(file)
-  const prepared = await resolveCliRun(context, request.run)
+  const prepared = await resolveCliRun(context, request.run, { services })
   const spec = createSweepSpec(prepared, request)
   // Comparisons define their own runs, so the title omits the settings of the base run.
   const title =

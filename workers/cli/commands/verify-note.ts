@@ -20,6 +20,7 @@ import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
+import { UsageError } from '../args/usage-error.ts'
 import { joinFolderPath } from '../lab-folder/paths.ts'
 import { loadLab } from '../load-lab.ts'
 import { groupDigits } from '../output/table.ts'
@@ -43,6 +44,8 @@ export async function executeVerifyNoteCommand(
   const { terminal, supervisor, folder } = context
   const { json, write, seeds } = request
   const lab = loadLab(context, request.lab)
+  if (lab.revision !== undefined && write)
+    throw new UsageError(`${lab.id} is archived, so --write cannot change its lesson.`)
   const id = lab.folder?.path ?? lab.id
   const labFolder = lab.folder?.path ?? path.join(folder, id)
   const problems = findParseErrors(lab)

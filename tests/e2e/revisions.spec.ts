@@ -1,0 +1,60 @@
+/** Edits of a rebuilt lab open with their archived revision, and the user can start over. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { installWithRebuiltLabs } from '../support/rebuilt-labs.ts'
+import { expect, test } from './fixtures.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
+
+const samples = path.join(e2eRepositoryRoot, 'tests/compatibility/57951d8')
+const stored = JSON.parse(readFileSync(path.join(samples, 'data-folder.json'), 'utf8'))
+const oldShop: string = stored['workspace/retry/shop.ts']
+
+test('the user starts over on the current version and returns to the old work', async ({
+  page,
+  orrery,
+}) => {
+  const root = path.join(orrery.folder, 'installation')
+  installWithRebuiltLabs(root)
+  const workspace = path.join(orrery.folder, 'data/workspace')
+  mkdirSync(path.join(workspace, 'retry'), { recursive: true })
+  writeFileSync(path.join(workspace, 'retry/shop.ts'), oldShop)
+  orrery.preferTourDone()
+  const app = new AppPageObject(page)
+  const bar = page.getByRole('region', { name: 'Archived version' })
+  const lesson = page.getByRole('article', { name: 'Lesson' })
+  const screenshot = async (name: string) => {
+    const folder = process.env.ORRERY_SHOTS
+    if (folder) await page.screenshot({ path: path.join(folder, `revisions-${name}.png`) })
+  }
+
+  await page.goto(await orrery.start({ root }))
+  await page.evaluate(() => location.assign('#retry'))
+  await expect(bar).toContainText('This is revision 1 of this lab.', { timeout: 60_000 })
+  await expect(lesson).toContainText('budget')
+  await app.clearFocus()
+  await page.keyboard.press('Control+Enter')
+  await app.waitForRunEnd()
+  await screenshot('archived')
+
+  await bar.getByRole('button', { name: 'Start over on the current version' }).click()
+  await expect(lesson).toContainText('allowance', { timeout: 60_000 })
+  await expect(bar).toHaveCount(0)
+  await app.waitForLab()
+  await screenshot('current')
+  await app.replaceCode('// New work.')
+  const readNewWork = () => readFileSync(path.join(workspace, 'retry@2/storefront.ts'), 'utf8')
+  await expect(() => expect(readNewWork()).toBe('// New work.')).toPass()
+  expect(readFileSync(path.join(workspace, 'retry/shop.ts'), 'utf8')).toBe(oldShop)
+
+  // A replay opens with its own revision, whichever one is displayed.
+  await page.reload()
+  await app.expectCode('New work')
+  await app.chooseFile(path.join(samples, 'without-code.orrery'), () => app.choose('Open a replay'))
+  await expect(page.getByText(/identical/i).first()).toBeVisible({ timeout: 60_000 })
+  await bar.getByRole('button', { name: 'Open the current version' }).click()
+
+  await lesson.getByRole('button', { name: 'Return to revision 1' }).click()
+  await expect(bar).toBeVisible()
+  await expect(lesson).toContainText('budget')
+})

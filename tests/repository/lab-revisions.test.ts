@@ -1,0 +1,38 @@
+/** The code of a released lab can change only after its released revision has been archived. */
+import path from 'node:path'
+import { expect, test } from 'vitest'
+import { findLostRevisions, readReleases } from '../../scripts/release-manifest.ts'
+import { readLabArchive } from '../../workers/lab-archive.ts'
+import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
+import { repositoryRoot } from '../support/source-files.ts'
+
+const patterns = path.join(repositoryRoot, 'patterns')
+const releases = readReleases(patterns)
+
+test('every released revision of a lab is either current or archived', () => {
+  const shipped = listLabIds(patterns)
+  const released = new Set(releases.flatMap(({ labs }) => Object.keys(labs)))
+  expect(released.size).toBeGreaterThanOrEqual(67)
+  const lost = [...released].flatMap((id) => {
+    const current = shipped.includes(id) ? readLabFiles(patterns, id) : null
+    return findLostRevisions(releases, id, current, readLabArchive(patterns, id))
+  })
+  expect(lost).toEqual([])
+})
+
+test('a change to the code requires an archive, and a change to the lesson does not', () => {
+  const id = 'transactional-outbox'
+  const first = readLabArchive(patterns, id).at(-1)!
+  const check = (change: Record<string, string> | null, archive = [] as (typeof first)[]) => {
+    const current = change && { id, files: { ...first.files, ...change } }
+    return findLostRevisions(releases.slice(0, 1), id, current, archive)
+  }
+  expect(check({ 'note.md': '', 'checks.ts': '' })).toEqual([])
+  const advice = [expect.stringContaining(`Run: npm run pattern:archive -- ${id}`)]
+  for (const file of ['lab.ts', 'services/order.ts', 'naive/order.ts', 'other/order.ts']) {
+    expect(check({ [file]: '// Changed.' }), file).toEqual(advice)
+    expect(check({ [file]: '// Changed.' }, [first]), file).toEqual([])
+  }
+  expect(check(null)).toEqual(advice)
+  expect(check(null, [first])).toEqual([])
+})

@@ -1,0 +1,89 @@
+/** Selects the revision of a shipped lab for a command, and reports when it is an archived one. */
+import { formatList } from '../../app/lab/name-suggestions.ts'
+import type { LabFiles } from '../../app/protocol/run-types.ts'
+import type { Replay } from '../../app/replay/replay-format.ts'
+import { findRevision, isArchived, type LabRevision } from '../../app/revisions/lab-revision.ts'
+import { chooseRevisionByNames, type RequestedNames } from '../../app/revisions/match-names.ts'
+import { findReplayRevisions } from '../../app/revisions/match-records.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { readLabArchive } from '../lab-archive.ts'
+import type { RevisionArg } from './args/revision.ts'
+import { UsageError } from './args/usage-error.ts'
+import type { Terminal } from './output/terminal.ts'
+
+interface RevisionContext {
+  readonly terminal: Terminal
+  readonly supervisor: Supervisor
+  /** The folder that contains the shipped labs. */
+  readonly folder: string
+}
+
+/**
+ * Returns the requested revision of a loaded lab. Without one, it returns the newest revision that
+ * has all of `names`. Throws a {@link UsageError}.
+ */
+export async function selectRevision(
+  context: RevisionContext,
+  lab: LabFiles,
+  requested: RevisionArg | undefined,
+  names: RequestedNames,
+): Promise<LabFiles> {
+  if (lab.folder !== undefined) {
+    if (requested === undefined) return lab
+    throw new UsageError('--revision applies only to shipped labs, not to a lab in a folder.')
+  }
+  const { id } = lab
+  const revisions = listRevisions(context.folder, lab)
+  if (requested !== undefined) {
+    const found = findRevision(id, revisions, requested)
+    if (typeof found === 'string') throw new UsageError(found)
+    return { id, files: found.files, revision: found.revision }
+  }
+  const { chosen, missing } = await chooseRevision(context, id, revisions, names)
+  if (isArchived(chosen)) {
+    const reason = isArchived(revisions[0]!)
+      ? 'the lab is no longer shipped'
+      : `the current revision has no ${formatList(missing).replace(/ and (?!.* and )/, ' or ')}`
+    context.terminal.warnOnce(
+      `Using archived revision ${chosen.revision} of ${id}, because ${reason}. ` +
+        `To omit this notice, add --revision ${chosen.revision}.`,
+    )
+  }
+  // A suggested command can contain fewer names, which alone would select another revision.
+  const isAmbiguous = isArchived(chosen) || missing.length > 0
+  return isAmbiguous ? { id, files: chosen.files, revision: chosen.revision } : lab
+}
+
+/** Returns the revision of a loaded lab that a replay was recorded with. */
+export async function selectReplayRevision(
+  context: RevisionContext,
+  lab: LabFiles,
+  replay: Replay,
+): Promise<LabFiles> {
+  if (lab.folder !== undefined) return lab
+  const { id } = lab
+  const candidates = findReplayRevisions(listRevisions(context.folder, lab), replay)
+  const { chosen } = await chooseRevision(context, id, candidates, { exercise: replay.exercise })
+  if (!isArchived(chosen)) return lab
+  context.terminal.warnOnce(
+    `Using archived revision ${chosen.revision} of ${id}, which the replay was recorded with.`,
+  )
+  return { id, files: chosen.files, revision: chosen.revision }
+}
+
+function listRevisions(folder: string, { id, files, revision }: LabFiles): LabRevision[] {
+  const archive = readLabArchive(folder, id)
+  // A loaded lab has a revision only if it is no longer shipped and came from the archive.
+  if (revision !== undefined) return archive
+  return [{ revision: archive.length + 1, simulation: null, files }, ...archive]
+}
+
+function chooseRevision(
+  { supervisor }: RevisionContext,
+  id: string,
+  candidates: readonly LabRevision[],
+  names: RequestedNames,
+) {
+  const describe = async ({ files }: LabRevision) => (await supervisor.describe({ id, files })).lab
+  return chooseRevisionByNames(candidates, names, describe)
+}
