@@ -30,7 +30,7 @@ export function computeCodeDigest(lab: LabFiles): string {
   return fnv1a(variants.map((name) => `${name} ${computeLabDigest(lab, name)}`).join('\n'))
 }
 
-/** Returns the released revisions of a lab, oldest first, each with the last release that has it. */
+/** Returns a lab's released revisions, oldest first, each with the last release that has it. */
 export function listReleasedRevisions(releases: readonly Release[], id: string) {
   const byRevision = new Map<number, { revision: number; digest: string; release: Release }>()
   for (const release of releases) {

@@ -19,7 +19,7 @@ export interface ArchivedRevision extends LabRevision {
   readonly simulation: number
 }
 
-/** Release 57951d8, the last one that stored edits and cards without a revision, has this version. */
+/** The version of 57951d8, the last release that stored edits and cards without a revision. */
 const unlabeledSimulationVersion = 2
 
 export const isArchived = ({ simulation }: LabRevision): boolean => simulation !== null

@@ -61,7 +61,7 @@ export class RevisionResolver {
     }
   }
 
-  /** Returns the revision of a custom card that names none, or undefined if it is the current one. */
+  /** Returns the revision of a custom card that names none, unless it is the current one. */
   findUnlabeledArchivedRevision(id: string): number | undefined {
     if (!this.#catalogue.hasArchive(id)) return undefined
     const unlabeled = findUnlabeledRevision(this.#catalogue.revisions(id))

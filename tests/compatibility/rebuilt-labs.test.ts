@@ -69,7 +69,7 @@ function openApp(dataFolder: string) {
     await call('startRun', { ...params, history: false })
     return (await done).result
   }
-  /** Opens a stored run as a window does, and reports whether repeating it gives the same result. */
+  /** Opens a stored run as a window does, and reports whether it repeats identically. */
   async function repeat(source: ApiParams<'readReplay'>) {
     const { replay, revision, labChanged } = await call('readReplay', source)
     const { lab, variant, scenario, seed, knobs, faults, code } = replay

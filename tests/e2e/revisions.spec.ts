@@ -28,8 +28,7 @@ test('the user starts over on the current version and returns to the old work', 
     if (folder) await page.screenshot({ path: path.join(folder, `revisions-${name}.png`) })
   }
 
-  await page.goto(await orrery.start({ root }))
-  await page.evaluate(() => location.assign('#retry'))
+  await page.goto(`${await orrery.start({ root })}#retry`)
   await expect(bar).toContainText('This is revision 1 of this lab.', { timeout: 60_000 })
   await expect(lesson).toContainText('budget')
   await app.clearFocus()

@@ -9,7 +9,7 @@ import { readLabFiles } from '../../workers/read-labs.ts'
 const repository = fileURLToPath(new URL('../..', import.meta.url))
 const shipped = path.join(repository, 'patterns')
 
-/** The services, scenarios, knobs, and exercises that each rebuild renames. Null removes the lab. */
+/** The services, scenarios, knobs, and exercises that a rebuild renames. Null removes a lab. */
 const rebuilds: Readonly<Record<string, Readonly<Record<string, string>> | null>> = {
   retry: {
     shop: 'storefront',
