@@ -1,8 +1,8 @@
 /** Creates lab archives and manifest entries from the commits of releases. */
 import { execFileSync } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
 import path from 'node:path'
-import { expandSharedServiceFiles } from '../app/lab/lab-files.ts'
 import { suggestAlternatives } from '../app/lab/name-suggestions.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
 import {
@@ -12,6 +12,7 @@ import {
   getLabArchivePath,
   readLabArchive,
 } from '../workers/lab-archive.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
 import {
   computeCodeDigest,
   getManifestPath,
@@ -34,12 +35,19 @@ function listFiles(root: string, commit: string, folder: string): string[] {
   }
 }
 
+/** Uses the loader of shipped labs, so that the result has the same form as a current lab. */
 function readLabAtCommit(root: string, commit: string, id: string): LabFiles {
-  const folder = `patterns/${id}`
-  const entries = listFiles(root, commit, folder).map((name) => {
-    return [name, runGit(root, ['show', `${commit}:${folder}/${name}`]).toString()]
-  })
-  return { id, files: expandSharedServiceFiles(Object.fromEntries(entries)) }
+  const temporary = mkdtempSync(path.join(os.tmpdir(), 'orrery-archive-'))
+  try {
+    for (const name of listFiles(root, commit, `patterns/${id}`)) {
+      const file = path.join(temporary, id, name)
+      mkdirSync(path.dirname(file), { recursive: true })
+      writeFileSync(file, runGit(root, ['show', `${commit}:patterns/${id}/${name}`]))
+    }
+    return readLabFiles(temporary, id)
+  } finally {
+    rmSync(temporary, { recursive: true, force: true })
+  }
 }
 
 /**

@@ -6,7 +6,7 @@ import {
   labIdSchema,
   revisionSchema,
   sourceTextSchema,
-} from '../protocol/schemas.ts'
+} from '../protocol/input-schemas.ts'
 
 /** The files, other than services, that the UI shows for a lab. */
 export const labDefinitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts'] as const

@@ -11,7 +11,7 @@ import {
   labProgressSchema,
   revisionSchema,
   sourceTextSchema,
-} from '../protocol/schemas.ts'
+} from '../protocol/input-schemas.ts'
 import type { SweepProgress } from '../protocol/sweep-types.ts'
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }

@@ -4,7 +4,7 @@ import {
   createTitledObjectSchema,
   createUnvalidatedSchema,
   revisionSchema,
-} from '../protocol/schemas.ts'
+} from '../protocol/input-schemas.ts'
 import { maxReplayCharacters, type Replay } from '../replay/replay-format.ts'
 import { runTimestampSchema } from './run-history.ts'
 

@@ -12,9 +12,9 @@ import { startAfterFlashcardConsent, withdrawConsentRequest } from '../consent/c
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { getRevisionParam, isRevisionDisplayed } from '../store/lab-revision.ts'
-import { showOnlyRunView } from '../store/panes.ts'
 import { showReplayCode } from '../store/replayed-code.ts'
 import { getRunCacheKey } from '../store/run-settings.ts'
+import { showOnlyRunView } from '../store/visible-panes.ts'
 import { extractEventLinks, linksToSameRun } from './lesson-run-anchors.ts'
 import { getFinishedSimulatedRun, type QueryableRun } from './match-lesson-run.ts'
 import {

@@ -37,7 +37,7 @@ export async function selectRevision(
   if (requested !== undefined) {
     const found = findRevision(id, revisions, requested)
     if (typeof found === 'string') throw new UsageError(found)
-    return { id, files: found.files, revision: found.revision }
+    return withRevision(lab, found)
   }
   const { chosen, missing } = await chooseRevision(context, id, revisions, names)
   if (isArchived(chosen)) {
@@ -51,7 +51,7 @@ export async function selectRevision(
   }
   // A suggested command can contain fewer names, which alone would select another revision.
   const isAmbiguous = isArchived(chosen) || missing.length > 0
-  return isAmbiguous ? { id, files: chosen.files, revision: chosen.revision } : lab
+  return isAmbiguous ? withRevision(lab, chosen) : lab
 }
 
 /** Returns the revision of a loaded lab that a replay was recorded with. */
@@ -68,7 +68,12 @@ export async function selectReplayRevision(
   context.terminal.warnOnce(
     `Using archived revision ${chosen.revision} of ${id}, which the replay was recorded with.`,
   )
-  return { id, files: chosen.files, revision: chosen.revision }
+  return withRevision(lab, chosen)
+}
+
+function withRevision(lab: LabFiles, chosen: LabRevision): LabFiles {
+  const { revision, files } = chosen
+  return isArchived(chosen) ? { id: lab.id, files, revision } : { ...lab, revision }
 }
 
 function listRevisions(folder: string, { id, files, revision }: LabFiles): LabRevision[] {
