@@ -136,7 +136,7 @@ describe('usage errors', () => {
   const commands =
     'the valid values are list, run, sweep, trace, compare, replay, sql, exercise, note, new and types.'
   const flags =
-    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --code, --host, --exercise, --comparisons, --json, --watch, --csv, --save and --fail-on-violation'
+    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --code, --revision, --host, --exercise, --comparisons, --json, --watch, --csv, --save and --fail-on-violation'
   test.each([
     ['', `Missing command: ${commands}`],
     ['rnu outbox', `Unknown command "rnu": ${commands} Did you mean run?`],
