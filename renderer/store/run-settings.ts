@@ -141,7 +141,7 @@ export function getRunCacheKey(params: ApiParams<'startRun'>): string {
   const omitsScenarioFaults = params.withoutScenarioFaults === true
   const keyParts = [lab, variant, scenario, seed, sorted(knobs), faults, sorted(code ?? {})]
   if (definition !== undefined) keyParts.push(sorted(definition))
-  if (params.revision !== undefined) keyParts.push(`revision ${params.revision}`)
+  if (params.revision !== undefined) keyParts.push(params.revision)
   if (params.host === 'threads') keyParts.push('measured')
   return JSON.stringify(
     omitsScenarioFaults ? [...keyParts, 'without the scenario’s faults'] : keyParts,
