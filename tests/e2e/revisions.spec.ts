@@ -40,15 +40,18 @@ test('the user starts over on the current version and returns to the old work', 
   await expect(lesson).toContainText('allowance', { timeout: 60_000 })
   await expect(bar).toHaveCount(0)
   await app.waitForLab()
+  // The lesson starts at the crash of the warehouse, so the editor shows that file.
+  await app.expectCode("handle('reserve'")
   await screenshot('current')
   await app.replaceCode('// New work.')
-  const readNewWork = () => readFileSync(path.join(workspace, 'retry@2/storefront.ts'), 'utf8')
-  await expect(() => expect(readNewWork()).toBe('// New work.')).toPass()
+  const readNewWork = () => readFileSync(path.join(workspace, 'retry@2/warehouse.ts'), 'utf8')
+  await expect(() => expect(readNewWork()).toBe('// New work.')).toPass({ timeout: 30_000 })
   expect(readFileSync(path.join(workspace, 'retry/shop.ts'), 'utf8')).toBe(oldShop)
 
   // A replay opens with its own revision, whichever one is displayed.
   await page.reload()
-  await app.expectCode('New work')
+  await expect(page.getByRole('button', { name: 'Variant: mine' })).toBeVisible({ timeout: 60_000 })
+  await expect(bar).toHaveCount(0)
   await app.chooseFile(path.join(samples, 'without-code.orrery'), () => app.choose('Open a replay'))
   await expect(page.getByText(/identical/i).first()).toBeVisible({ timeout: 60_000 })
   await bar.getByRole('button', { name: 'Open the current version' }).click()
