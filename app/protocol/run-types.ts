@@ -18,6 +18,8 @@ export interface LabFiles {
   readonly files: Readonly<Record<string, string>>
   /** The revision that a suggested command must name to select these files. */
   readonly revision?: number
+  /** The lab's `shared.json`, which is already applied to `files`. Only `--code` needs it. */
+  readonly sharedManifest?: Readonly<Record<string, readonly string[]>>
   /** Present if the command line read the lab from a path. It affects only messages. */
   readonly folder?: {
     readonly path: string
