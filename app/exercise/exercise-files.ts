@@ -1,5 +1,5 @@
 /** Resolves the starting code of an exercise and protects the files that are not editable. */
-import { PatchError } from './parse-patch.ts'
+
 import {
   expandSharedServiceFiles,
   isModuleFile,
@@ -11,6 +11,7 @@ import { formatList } from '../lab/name-suggestions.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
 import type { Edit, Exercise } from '../sdk/orrery.d.ts'
 import { applyExerciseEdits } from './apply-edits.ts'
+import { PatchError } from './parse-patch.ts'
 
 /** The fields that determine an exercise's files. A lab's description also contains them. */
 export type ExerciseFileSpec = Pick<Exercise, 'id' | 'variant' | 'editable' | 'start'>

@@ -1,4 +1,11 @@
-import type { ChartSpec, Check, CheckIdentity, Edit, Fault, UntoleratedFault } from '../sdk/orrery.d.ts'
+import type {
+  ChartSpec,
+  Check,
+  CheckIdentity,
+  Edit,
+  Fault,
+  UntoleratedFault,
+} from '../sdk/orrery.d.ts'
 import type { ExerciseSolution } from './exercise-types.ts'
 import type { CheckResult, RunProblem } from './run-types.ts'
 

@@ -419,7 +419,11 @@ export function createLabDescription(
       options: 'options' in knob ? knob.options : null,
       default: knob.default,
     })),
-    checks: checks.map((check) => ({ ...describeCheckIdentity(check), kind: check.kind, ...(check.role && { role: check.role }) })),
+    checks: checks.map((check) => ({
+      ...describeCheckIdentity(check),
+      kind: check.kind,
+      ...(check.role && { role: check.role }),
+    })),
     comparisons: comparisons.map((comparison) => ({
       ...describeCheckIdentity(comparison),
       runs: Object.keys(comparison.runs),

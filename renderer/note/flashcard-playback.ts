@@ -12,6 +12,7 @@ import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { startAfterFlashcardConsent, withdrawConsentRequest } from '../consent/consent.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
+import { getRevisionParam, isRevisionDisplayed } from '../store/lab-revision.ts'
 import { showReplayCode } from '../store/replayed-code.ts'
 import { getRunCacheKey } from '../store/run-settings.ts'
 import { showOnlyRunView } from '../store/visible-panes.ts'
@@ -46,6 +47,8 @@ export function openFlashcard(
   run: FlashcardFailingRun | undefined,
 ): void {
   closeFlashcard()
+  // The run of a custom card cannot be shown next to another revision's code.
+  if (run !== undefined && !isRevisionDisplayed(run.revision ?? 'current')) return
   const controller =
     lab &&
     (run === undefined
@@ -111,7 +114,7 @@ function createFailedRunController(
   { event, check, checkId, ...schedule }: FlashcardFailingRun,
   { id: lab, checks }: LabDescription,
 ) {
-  const spec = { lab, history: true, ...schedule }
+  const spec = { lab, history: true, ...schedule, ...getRevisionParam(lab) }
   const cacheKey = getRunCacheKey(spec)
   const getCurrentRun = () => {
     const run = getFinishedSimulatedRun(runStore.state)

@@ -1,8 +1,10 @@
+import { parseRevisionArg, type RevisionArg } from './revision.ts'
 import { UsageError } from './usage-error.ts'
 
 /** The arguments of the `exercise` command. */
 export interface ExerciseArgs {
   readonly lab: string
+  readonly revision?: RevisionArg
   /** Null selects all exercises of the lab. */
   readonly exercise: string | null
   /** The folder that contains the submission to grade. */
@@ -38,5 +40,13 @@ export function parseExerciseArgs(
   }
   const show = flagValues.has('hint') ? 'hint' : flagValues.has('solution') ? 'solution' : 'task'
   const json = flagValues.has('json')
-  return { lab, exercise, code, show, json, ...(start === undefined ? {} : { start }) }
+  return {
+    lab,
+    exercise,
+    code,
+    show,
+    json,
+    ...(start === undefined ? {} : { start }),
+    ...parseRevisionArg(flagValues),
+  }
 }

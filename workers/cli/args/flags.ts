@@ -2,6 +2,7 @@
 import { traceExportFormats } from '../../../app/formats/trace-export.ts'
 import type { CliFlagTable } from './flag-definition.ts'
 import type { CliRequest } from './parsed-command-types.ts'
+import { revisionFlag } from './revision.ts'
 import { sweepFlags } from './sweep.ts'
 import { verifyFlags } from './verify.ts'
 
@@ -16,6 +17,7 @@ export const runFlags: CliFlagTable = {
   fault: { value: 'JSON', repeats: true, help: 'Inject an additional fault (repeatable).' },
   'no-scenario-faults': { help: "Omit the scenario's own faults." },
   code: { value: 'DIR', help: "Use your service files instead of the lab's." },
+  revision: revisionFlag,
   host: {
     value: 'simulation|threads',
     help: 'With threads, run in real time on this machine (run and trace only).',
@@ -77,6 +79,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     start: { value: 'DIR', help: 'Write the starting code to a folder.' },
     hint: { help: 'Show the hint.' },
     solution: { help: "Show the solution and the answer to the exercise's question." },
+    revision: { ...revisionFlag },
     json: jsonFlag,
   },
   note: {

@@ -6,6 +6,7 @@ import { parseFaultArg } from './fault.ts'
 import { flagsByCommand } from './flags.ts'
 import type { CliRequest, RunArgs } from './parsed-command-types.ts'
 import { parsePatchArgs } from './patch.ts'
+import { parseRevisionArg } from './revision.ts'
 import { splitCliArguments } from './split-arguments.ts'
 import { parseSweepArgs } from './sweep.ts'
 import { parseTraceOutputArgs } from './trace.ts'
@@ -154,6 +155,7 @@ function parseRunArgs(
     faults: (flagValues.get('fault') ?? []).map(parseFaultArg),
     withoutScenarioFaults: flagValues.has('no-scenario-faults'),
     code: flagValues.get('code')?.[0] ?? null,
+    ...parseRevisionArg(flagValues),
     host: parseHost(command, flagValues.get('host')?.[0] ?? 'simulation'),
   }
 }

@@ -2,6 +2,7 @@ import type { TraceExportFormat } from '../../../app/formats/trace-export.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { ExerciseArgs } from './exercise.ts'
 import type { PatchArgs } from './patch.ts'
+import type { RevisionArg } from './revision.ts'
 import type { SweepArgs } from './sweep.ts'
 import type { VerifyArgs } from './verify.ts'
 
@@ -9,6 +10,7 @@ import type { VerifyArgs } from './verify.ts'
 export interface RunArgs {
   /** A lab ID or the path of a folder. */
   readonly lab: string
+  readonly revision?: RevisionArg
   readonly variant: string
   readonly scenario: string | null
   readonly seed: number | null
