@@ -8,6 +8,7 @@ import type {
 import { labDefinitionFiles } from '../../app/contract/custom-labs.ts'
 import type { ApiHandlers, EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
+import type { StudyCard } from '../../app/contract/study.ts'
 import {
   describeUnusedEdits,
   isModuleFile,
