@@ -78,7 +78,7 @@ export async function chooseRevisionByNames<T extends LabRevision>(
 
 function listRequirements(names: RequestedNames): Requirement[] {
   const given = (list: Names = []) => list.filter((name): name is string => Boolean(name))
-  const files = given(names.files).flatMap(expandSharedFileName)
+  const files = given(names.files).flatMap((name) => expandSharedFileName(name))
   return [
     ...given(names.variants).map((name) => ({
       label: `variant "${name}"`,
