@@ -6,6 +6,7 @@ import { isSingleRunExercise } from './plan-grading-runs.ts'
 /** A check that a submission fails in one run. */
 export interface ExerciseFailure {
   readonly check: string
+  readonly checkId?: string
   readonly because: string
   /** The trace row that shows the failure, or 0 if there is none. */
   readonly event: number
@@ -50,9 +51,8 @@ export function findExerciseFailure(
   if (own !== undefined && !own.held) return { ...toFailure(own), because: explainFailure(own) }
   if (isSingleRunExercise(exercise)) return null
   const broken = checks.find((result) => {
-    return (
-      result !== own && !suspended.has(result.name) && (isCheckViolated(result) || !result.judged)
-    )
+    const isSuspended = suspended.has(result.name) || suspended.has(result.id ?? result.name)
+    return result !== own && !isSuspended && (isCheckViolated(result) || !result.judged)
   })
   return broken === undefined ? null : toFailure(broken)
 }
@@ -71,19 +71,20 @@ export function listDefaultTrialFailures(
   { suspended, invariantsOnly }: { suspended: ReadonlySet<string>; invariantsOnly: boolean },
   results: readonly CheckResult[],
 ): ExerciseFailure[] {
-  const required = [own, ...labChecks.filter(({ name }) => !suspended.has(name))]
+  const required = [own, ...labChecks]
     .filter((check) => !invariantsOnly || isInvariant(check))
     .map(({ name }) => name)
   return results.flatMap((result) => {
     if (result.held || !required.includes(result.name)) return []
     if (result.name === own.name) return { ...toFailure(result), because: explainFailure(result) }
+    if (suspended.has(result.name) || suspended.has(result.id ?? result.name)) return []
     return isCheckViolated(result) || !result.judged ? toFailure(result) : []
   })
 }
 
 function toFailure(result: CheckResult): ExerciseFailure {
   const { event = 0, because = 'The expected event was not observed.' } = result.witness ?? {}
-  return { check: result.name, because, event }
+  return { check: result.name, checkId: result.id, because, event }
 }
 
 /**

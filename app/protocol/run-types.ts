@@ -16,6 +16,8 @@ export interface LabFiles {
    * `lab.ts`.
    */
   readonly files: Readonly<Record<string, string>>
+  /** The lab's `shared.json`, which is already applied to `files`. Only `--code` needs it. */
+  readonly sharedManifest?: Readonly<Record<string, readonly string[]>>
   /** Present if the command line read the lab from a path. It affects only messages. */
   readonly folder?: {
     readonly path: string
@@ -91,6 +93,8 @@ export interface RunWarning {
 
 /** The result of evaluating a check on a finished run. */
 export interface CheckResult {
+  /** The check's declared ID, or the slug of its name. Every result of a finished run has one. */
+  readonly id?: string
   readonly name: string
   readonly kind: 'always' | 'sometimes' | 'eventually'
   /**

@@ -2,6 +2,7 @@
  * The request and result types of a sweep, which executes many runs to find one that fails a check.
  */
 import type { Fault } from '../sdk/orrery.d.ts'
+import type { FaultVerificationResult, FaultVerificationSpec } from './fault-verification-types.ts'
 import type { RunProblem, RunSpec } from './run-types.ts'
 
 /**
@@ -52,6 +53,8 @@ export interface SweepSpec {
   readonly reduce?: readonly SweepViolation[]
   /** Adds a {@link SweepAudit} to the result, except in `comparisons` mode. */
   readonly audit?: boolean
+  /** Instead of sweeping, executes the runs of `orrery verify` in all scenarios of the lab. */
+  readonly verification?: FaultVerificationSpec
 }
 /** What the runs of a sweep verified. It tells a sweep that passed from one that tested nothing. */
 export interface SweepAudit {
@@ -73,7 +76,9 @@ export interface SweepAudit {
 export interface SweepViolation {
   readonly seed: number
   readonly faults: readonly Fault[]
+  /** The name of the check. */
   readonly check: string
+  readonly checkId?: string
   readonly because: string
   readonly event: number
   /** The 0-based index of the schedule in the whole sweep. */
@@ -108,6 +113,8 @@ export interface ComparisonRun {
 }
 /** The result of a comparison across several runs. */
 export interface ComparisonResult {
+  /** The comparison's declared ID, or the slug of its name. */
+  readonly id?: string
   readonly name: string
   readonly unit: string
   /** False if a value could not be measured. `because` gives the reason. */
@@ -211,6 +218,8 @@ export interface SweepResult {
   readonly comparisons?: readonly ComparisonResult[]
   /** Present only if the specification requested it. */
   readonly audit?: SweepAudit
+  /** Present only if the specification requested it. */
+  readonly verification?: FaultVerificationResult
 }
 /** The progress of a sweep, which is sent several times per second. */
 export interface SweepProgress {

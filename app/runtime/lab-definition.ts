@@ -1,6 +1,11 @@
 /** Validates the exports of a lab's files and describes the lab for the catalogue. */
 
 import { findExerciseFieldProblem } from '../exercise/validate-exercise.ts'
+import {
+  describeCheckIdentity,
+  findCheckByReference,
+  validateCheckIdentities,
+} from '../ids/check-ids.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type {
   Check,
@@ -15,6 +20,7 @@ import type {
 import { validateComparisonRuns } from './checks/evaluate-comparison.ts'
 import { findCpuCostProblem } from './cpu-costs.ts'
 import { resolveScenarioFaults } from './scenario-lists.ts'
+import { validateUntoleratedFaults } from './validate-untolerated-faults.ts'
 
 /** The validated exports of `lab.ts`, `checks.ts`, and `exercises.ts`. */
 export interface LabDefinition {
@@ -42,7 +48,16 @@ export class LabError extends Error {
 }
 
 const allowedKeys = {
-  lab: ['services', 'topics', 'links', 'knobs', 'scenarios', 'database', 'charts'],
+  lab: [
+    'services',
+    'topics',
+    'links',
+    'knobs',
+    'scenarios',
+    'database',
+    'charts',
+    'untoleratedFaults',
+  ],
   scenario: [
     'title',
     'about',
@@ -154,6 +169,8 @@ export function createLabDefinition(
       `The windowMs of chart '${title}' must be a finite number greater than 0, but is ${windowMs}.`,
     )
   }
+  const declarationProblem = validateUntoleratedFaults(spec.untoleratedFaults ?? [])
+  if (declarationProblem !== '') throw new LabError(file, declarationProblem)
   if (Object.keys(spec.scenarios ?? {}).length === 0) {
     throw new LabError(file, 'The lab declares no scenarios. Add at least one scenario.')
   }
@@ -214,6 +231,8 @@ export function getScenarioEndMs(
   return typeof endMs === 'function' ? validateEndMs(`${id}/lab.ts`, name, endMs(knobs())) : endMs
 }
 
+const checkRoles = ['invariant', 'performance', 'demonstration']
+
 function parseChecks(
   id: string,
   exports: Record<string, unknown>,
@@ -237,6 +256,13 @@ function parseChecks(
           `Two checks are named '${name}'. Give each check a unique name.`,
         )
       names.add(name)
+    }
+    const problem = validateCheckIdentities([...checks, ...comparisons])
+    if (problem !== null) throw new LabError(`${id}/checks.ts`, problem)
+    for (const { name, role } of checks as Check[]) {
+      if (role === undefined || checkRoles.includes(role)) continue
+      const message = `The check '${name}' has the unknown role '${role}'. Valid roles: ${checkRoles.join(', ')}.`
+      throw new LabError(`${id}/checks.ts`, message)
     }
     return { checks, comparisons }
   }
@@ -282,15 +308,23 @@ function parseExercises(
           )
       }
     }
+    const problem = exercise.check ? validateCheckIdentities([...checks, exercise.check]) : null
+    if (problem !== null) throw new LabError(file, problem)
     for (const name of suspends) {
-      if (checks.some((check) => check.name === name)) continue
+      if (findCheckByReference(checks, name) !== undefined) continue
       reject(
         exercise,
-        `suspends the unknown check '${name}'. Use the name of a check in checks.ts.`,
+        `suspends the unknown check '${name}'. Use the ID or the name of a check in checks.ts.`,
       )
     }
   }
-  return exercises
+  return exercises.map((exercise) => resolveSuspendedChecks(exercise, checks))
+}
+
+/** Replaces the IDs and former names in `suspends` with the current names of the checks. */
+function resolveSuspendedChecks(exercise: Exercise, checks: readonly Check[]): Exercise {
+  const suspends = exercise.suspends?.map((name) => findCheckByReference(checks, name)!.name)
+  return suspends === undefined ? exercise : { ...exercise, suspends }
 }
 
 /** Returns the named scenario, or throws a {@link LabError}. */
@@ -385,9 +419,13 @@ export function createLabDescription(
       options: 'options' in knob ? knob.options : null,
       default: knob.default,
     })),
-    checks: checks.map(({ name, kind }) => ({ name, kind })),
-    comparisons: comparisons.map(({ name, runs }) => ({ name, runs: Object.keys(runs) })),
+    checks: checks.map((check) => ({ ...describeCheckIdentity(check), kind: check.kind, ...(check.role && { role: check.role }) })),
+    comparisons: comparisons.map((comparison) => ({
+      ...describeCheckIdentity(comparison),
+      runs: Object.keys(comparison.runs),
+    })),
     charts: spec.charts ?? [],
+    ...(spec.untoleratedFaults?.length ? { untoleratedFaults: spec.untoleratedFaults } : {}),
     exercises: exercises.map((exercise) => ({
       id: exercise.id,
       title: exercise.title,

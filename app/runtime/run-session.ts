@@ -19,6 +19,7 @@ import type {
 import type { SimulationContext } from '../engine/simulation-context.ts'
 import { tallyRequests } from '../exercise/failed-requests.ts'
 import { measureExerciseTargets } from '../exercise/metric-targets.ts'
+import { getCheckId } from '../ids/check-ids.ts'
 import { listServiceVersions } from '../lab/lab-files.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
 import type { Check, Fault } from '../sdk/orrery.d.ts'
@@ -316,7 +317,8 @@ export class RunSession {
       virtualMs: endUs / 1000,
       checks: checks.flatMap((check) => {
         onActivity?.({ what: `the check “${check.name}”`, file: 'checks.ts' })
-        return evaluateCheck(check, judged) ?? []
+        const result = evaluateCheck(check, judged)
+        return result === null ? [] : { id: getCheckId(check), ...result }
       }),
       metrics,
       series,

@@ -159,6 +159,7 @@ export const sdkTypeExports: readonly string[] = [
   'When',
   'Witness',
   'Check',
+  'CheckIdentity',
   'CheckOptions',
   'CallView',
   'HttpCallView',

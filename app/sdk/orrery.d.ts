@@ -705,6 +705,38 @@ export interface LabSpec {
   }
   /** Custom charts of the metrics that the services record. */
   charts?: ChartSpec[]
+  /**
+   * The faults that the reference solution cannot tolerate. `orrery verify` excuses the matching
+   * failures, and the app shows each reason below the lesson.
+   */
+  untoleratedFaults?: readonly UntoleratedFault[]
+}
+/** A kind of fault that `orrery verify` injects, or `knob` for a changed parameter. */
+export type UntoleratedFaultKind = 'crash' | 'pause' | 'partition' | 'duplicate' | 'delay' | 'knob'
+/** The checks that `orrery verify` evaluates in every lab. */
+export type BuiltinCheckId =
+  | 'uncaught-errors'
+  | 'unfinished-requests'
+  | 'recovery'
+  | 'lost-requests'
+  | 'aborted-runs'
+/** A known limit of the pattern: a fault under which certain checks fail. */
+export interface UntoleratedFault {
+  /** The kind of fault, or several kinds that fail for the same reason. */
+  kind: UntoleratedFaultKind | readonly UntoleratedFaultKind[]
+  /**
+   * A service, an instance, a load, `database/<name>`, or `broker`. A fault on a link matches if
+   * either end is the target. For `knob`, this is a parameter ID or a setting such as `mode=fast`.
+   */
+  target: string
+  /** Restricts the declaration to the link between the target and this peer. */
+  peer?: string
+  /** The scenarios to which the declaration applies. Defaults to all scenarios. */
+  scenarios?: readonly string[]
+  /** The checks that may fail: the lab's own checks, or any {@link BuiltinCheckId}. */
+  checks: readonly string[]
+  /** One or two sentences that tell the learner what goes wrong and why. */
+  reason: string
 }
 /** A chart of metrics that the lab's services record. */
 export interface ChartSpec {
@@ -983,8 +1015,18 @@ export interface MissingRow {
   /** The value of `column` in the missing row. */
   value: string | number
 }
+/** Identifies a check or a comparison, so that its name can change. */
+export interface CheckIdentity {
+  /**
+   * A stable ID of lowercase letters, digits, and hyphens, which must be unique in the lab. Links
+   * and `suspends` can refer to it. Defaults to the name in that form.
+   */
+  readonly id?: string
+  /** Earlier names that links, `suspends`, and custom cards can still use. */
+  readonly formerNames?: readonly string[]
+}
 /** A property that is evaluated after a run finishes. */
-export interface Check {
+export interface Check extends CheckIdentity {
   /** The function that declared the check. */
   readonly kind: 'always' | 'sometimes' | 'eventually'
   /** The name of the check, which must be unique in the lab. */
@@ -1001,7 +1043,7 @@ export interface Check {
   readonly role?: 'invariant' | 'performance' | 'demonstration'
 }
 /** Options that limit where a check applies. In other runs, it is neither evaluated nor shown. */
-export interface CheckOptions {
+export interface CheckOptions extends CheckIdentity {
   /**
    * The scenarios to which the check applies. Use this option to exclude scenarios in which the
    * checked behavior cannot occur.
@@ -1048,7 +1090,7 @@ export interface ComparedRun {
   knobs?: Record<string, number | string>
 }
 /** A claim about a measurement across several runs. */
-export interface Comparison<Name extends string = string> {
+export interface Comparison<Name extends string = string> extends CheckIdentity {
   /** The runs to compare, by name. All of them use the same seed. */
   runs: Readonly<Record<Name, ComparedRun>>
   /** Returns the value to compare. It is called for each run. */
@@ -1304,6 +1346,15 @@ export interface Edit {
   find: string
   /** The replacement text. */
   put: string
+  /** Present if the edit was imported from a patch. `find` then matches only whole lines. */
+  hunk?: {
+    /** The path of the patch within the lab. */
+    patch: string
+    /** The line of the hunk's header in the patch. */
+    line: number
+    /** The line of `file` at which the hunk applies if `find` occurs more than once. */
+    targetLine: number
+  }
 }
 /** A set of runs that is used to grade a submission. */
 export interface Trial {

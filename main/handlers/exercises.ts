@@ -2,6 +2,7 @@ import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { exerciseMethods } from '../../app/contract/exercises.ts'
 import { resolveStartingCode } from '../../app/exercise/exercise-files.ts'
+import { PatchError } from '../../app/exercise/parse-patch.ts'
 import { diffExerciseEdits } from '../../app/exercise/solution-diff.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { LabService } from '../labs/lab-service.ts'
@@ -49,10 +50,8 @@ export function createExerciseHandlers(
       if (solution === undefined) {
         throw createOrreryError('not-found', error?.message ?? `${exercise} has no solution.`)
       }
-      const changes = diffExerciseEdits(
-        resolveStartingCode(shipped.files, described).files,
-        solution.edits,
-      )
+      const { files: starting } = resolveStartingCode(shipped.files, described)
+      const changes = diffSolution(starting, solution.edits)
       return { changes, answer: solution.answer }
     },
     markExercise: ({ lab, exercise, solved }) =>
@@ -61,5 +60,14 @@ export function createExerciseHandlers(
         await labService.markExercise(lab, exercise, solved)
         return { solved: files.progress.solved(lab), progress: files.progress.getStage(lab) }
       }),
+  }
+}
+
+/** A patch stops applying if the user changes the same lines in a custom lab. */
+const diffSolution: typeof diffExerciseEdits = (services, edits) => {
+  try {
+    return diffExerciseEdits(services, edits)
+  } catch (error) {
+    throw error instanceof PatchError ? createOrreryError('invalid', error.message) : error
   }
 }

@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } f
 import path from 'node:path'
 import type { ApiEventPayload, FileSavedEvent } from '../../app/contract/api.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
+import { fnv1a } from '../../app/formats/fnv1a.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { expandSharedFileName, expandSharedServiceFiles } from '../../app/lab/lab-files.ts'
 import { codeFileNameSchema, labIdSchema } from '../../app/protocol/input-schemas.ts'
@@ -28,6 +29,8 @@ const maxListedEntries = 4
 
 /** The user's files in one data folder. No other instance writes to the folder concurrently. */
 export class UserFiles {
+  /** Differs between users. It is derived from the folder's path, so it is not stored. */
+  readonly userSeed: string
   readonly #folder: string
   readonly #broadcast: EmitApiEvent
   readonly #writer: AtomicWriter
@@ -47,6 +50,7 @@ export class UserFiles {
   /** An unwritable or unreadable folder is used as far as possible. See {@link checkWritable}. */
   constructor(folder: string, broadcast: EmitApiEvent, writer = new AtomicWriter()) {
     this.#folder = folder
+    this.userSeed = fnv1a(path.resolve(folder))
     this.#broadcast = broadcast
     this.#writer = writer
     const notify = (message: string, detail: string) => this.#notifyOnce(message, detail)
@@ -194,7 +198,9 @@ export class UserFiles {
       expandSharedFileName(name).some((service) => names.includes(service))
     const obsolete = Object.keys(stored).filter(isAffected)
     // The other services that use a shared file get separate files before it is removed.
-    const kept = obsolete.flatMap(expandSharedFileName).filter((name) => !names.includes(name))
+    const kept = obsolete
+      .flatMap((name) => expandSharedFileName(name))
+      .filter((name) => !names.includes(name))
     await Promise.all(kept.map((name) => this.saveEdit(lab, name, edits[name]!)))
     const folder = this.#labFolder(lab)
     const saved = obsolete.map((name) => {

@@ -97,7 +97,7 @@ test.each([
   async ({ body, failed, skip }) => {
     const verdict = await gradeShop(body)
     expect(verdict.failed).toMatchObject(failed)
-    const { check, because, event, problem: _, ...settings } = verdict.failed!
+    const { check, because, event, problem: _, checkId: _id, ...settings } = verdict.failed!
     const code = { 'shop.ts': createShop(body) }
     const again = await supervisor.run({ lab, variant: 'pattern', code, exercise, ...settings })
       .done

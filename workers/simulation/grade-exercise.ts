@@ -324,9 +324,9 @@ function addFaults(settings: GradingRunSettings, faults: readonly Fault[]): Grad
 function describeFailedRun(
   settings: GradingRunSettings,
   { error }: FinishedRunOutcome,
-  { check, because, event }: Failure,
+  { check, checkId, because, event }: Failure,
 ): FailedExerciseRun {
-  return { ...settings, check, because, event, problem: error }
+  return { ...settings, check, checkId, because, event, problem: error }
 }
 
 function createFailedResult(

@@ -5,10 +5,12 @@ import { parseExerciseArgs } from './exercise.ts'
 import { parseFaultArg } from './fault.ts'
 import { flagsByCommand } from './flags.ts'
 import type { CliRequest, RunArgs } from './parsed-command-types.ts'
+import { parsePatchArgs } from './patch.ts'
 import { splitCliArguments } from './split-arguments.ts'
 import { parseSweepArgs } from './sweep.ts'
 import { parseTraceOutputArgs } from './trace.ts'
 import { parseIntegerFlag, UsageError } from './usage-error.ts'
+import { parseVerifyArgs } from './verify.ts'
 
 export { UsageError } from './usage-error.ts'
 
@@ -51,8 +53,13 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     const lab = parseLabArg(known, positionals)
     return { command: 'note', lab, json: has('json'), write: has('write'), seeds }
   }
+  if (known === 'verify') {
+    const lab = parseLabArg(known, positionals)
+    return { command: 'verify', lab, json: has('json'), ...parseVerifyArgs(flagValues) }
+  }
   if (known === 'exercise')
     return { command: 'exercise', ...parseExerciseArgs(positionals, flagValues) }
+  if (known === 'patch') return { command: 'patch', ...parsePatchArgs(positionals, flagValues) }
   if (known === 'replay') {
     const [file, extra] = positionals
     if (file === undefined) throw new UsageError('Missing file name. Use replay FILE.orrery.')

@@ -24,6 +24,7 @@ import {
 } from '../resolve-run-arguments.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
 import { writeStartingCode } from '../write-starting-code.ts'
+import { reportPatchErrors } from './patch-errors.ts'
 
 type Exercise = LabDescription['exercises'][number]
 type ExerciseRequest = Extract<CliRequest, { command: 'exercise' }>
@@ -48,7 +49,8 @@ export async function executeExerciseCommand(
     await terminal.print(...startExercise(lab, selected[0]!, args.start, args.json))
   } else if (args.show === 'solution') {
     const solution = solutions.find((item) => item.exercise === args.exercise)!
-    await terminal.print(...formatSolution(terminal, lab, selected[0]!, solution, args.json))
+    const format = () => formatSolution(terminal, lab, selected[0]!, solution, args.json)
+    await terminal.print(...reportPatchErrors(lab, format))
   } else if (args.json)
     await terminal.print(stringifyLosslessJson(args.exercise === null ? selected : selected[0]))
   else if (args.show === 'hint') {
