@@ -71,12 +71,13 @@ export function listDefaultTrialFailures(
   { suspended, invariantsOnly }: { suspended: ReadonlySet<string>; invariantsOnly: boolean },
   results: readonly CheckResult[],
 ): ExerciseFailure[] {
-  const required = [own, ...labChecks.filter(({ name }) => !suspended.has(name))]
+  const required = [own, ...labChecks]
     .filter((check) => !invariantsOnly || isInvariant(check))
     .map(({ name }) => name)
   return results.flatMap((result) => {
     if (result.held || !required.includes(result.name)) return []
     if (result.name === own.name) return { ...toFailure(result), because: explainFailure(result) }
+    if (suspended.has(result.name) || suspended.has(result.id ?? result.name)) return []
     return isCheckViolated(result) || !result.judged ? toFailure(result) : []
   })
 }
