@@ -4,10 +4,10 @@ import type { RunProblem } from '../protocol/run-types.ts'
 import { EventKind } from '../trace/format.ts'
 import { safeToString } from '../trace/text/safe-to-string.ts'
 import { asyncContext } from './async-context.ts'
-import { encodeLine, locateLine } from './error-location.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { SimulationDependencies } from './simulation-config.ts'
 import type { SerializedError, SimulationContext } from './simulation-context.ts'
+import { encodeLine, locateLine } from './source-locations.ts'
 
 /**
  * A problem and its number of occurrences. `thrown` is true if a handler threw it to its caller.

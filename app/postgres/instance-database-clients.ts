@@ -2,8 +2,8 @@ import { getInstanceDatabaseName, getTableOwnerName } from '../engine/database-i
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
 import type { DatabaseHealth } from './database-fault-state.ts'
-import { type ConnectionLossListener, connectionLossName } from './driver-port.ts'
 import type { AnyDatabaseActor, PendingStatement, StatementRequest } from './pending-statement.ts'
+import { type ConnectionLossListener, connectionLossName } from './pg-module-backend.ts'
 import { DbSession } from './session-types.ts'
 import type { DatabaseErrorFields } from './wire/response-parser.ts'
 

@@ -1,5 +1,5 @@
 /** The interface between the engine and a database. */
-import { locateLine } from '../engine/error-location.ts'
+import { locateLine } from '../engine/source-locations.ts'
 import { getServiceOfInstance } from '../trace/fault-target-names.ts'
 import type { EncodedSqlParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'

@@ -1,9 +1,9 @@
 import type { SimulationDatabaseApi } from '../engine/database-interface.ts'
-import { formatFileAndLine, locateLine } from '../engine/error-location.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { ScheduledActionCode } from '../engine/scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
+import { formatFileAndLine, locateLine } from '../engine/source-locations.ts'
 import type { RunWarning } from '../protocol/run-types.ts'
 import { EventKind, type TableRowChange } from '../trace/format.ts'
 import {
@@ -13,11 +13,6 @@ import {
   DatabaseHealth,
   databaseDownError,
 } from './database-fault-state.ts'
-import {
-  type ConnectionLossListener,
-  createConnectResult,
-  type DatabaseDriverPort,
-} from './driver-port.ts'
 import { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
 import { EndOfRunTableReader } from './end-of-run-tables.ts'
 import { DatabaseClients, type DatabaseWithFaultState } from './instance-database-clients.ts'
@@ -26,6 +21,11 @@ import {
   type PendingStatement,
   type StatementRequest,
 } from './pending-statement.ts'
+import {
+  type ConnectionLossListener,
+  createConnectResult,
+  type DatabaseDriverPort,
+} from './pg-module-backend.ts'
 import type { PreparedDatabase } from './prepared-database.ts'
 import { ServerDatabaseActor } from './server/simulated-database.ts'
 import {

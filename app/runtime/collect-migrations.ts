@@ -2,7 +2,7 @@ import { getTableOwnerName, type SimulationDatabaseApi } from '../engine/databas
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { TraceRecorderCallbacks } from '../engine/recording/trace-recorder-types.ts'
 import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
-import { createConnectResult } from '../postgres/driver-port.ts'
+import { createConnectResult } from '../postgres/pg-module-backend.ts'
 import type { ServiceMigration } from '../postgres/prepared-database.ts'
 import { decodePositionLine } from '../trace/source-lines.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'

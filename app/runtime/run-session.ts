@@ -1,5 +1,4 @@
 import type { SimulationDatabaseApi } from '../engine/database-interface.ts'
-import { locateLine, setModuleLines } from '../engine/error-location.ts'
 import { enableDeliveryOrderLog } from '../engine/faults/reordering.ts'
 import { findUntriggeredFaults } from '../engine/faults/untriggered-faults.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
@@ -17,6 +16,7 @@ import type {
   SimulationDependencies,
 } from '../engine/simulation-config.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
+import { locateLine, setModuleLines } from '../engine/source-locations.ts'
 import { tallyRequests } from '../exercise/failed-requests.ts'
 import { measureExerciseTargets } from '../exercise/metric-targets.ts'
 import { getCheckId } from '../ids/check-ids.ts'

@@ -1,12 +1,12 @@
 /** The database client of an instance thread. It exchanges messages with the database thread. */
 
 import type { ServiceInstance } from '../engine/instances/instance.ts'
+import { getStatementName, type StatementRequest } from '../postgres/pending-statement.ts'
 import {
   type ConnectionLossListener,
   connectionLossName,
   type DatabaseDriverPort,
-} from '../postgres/driver-port.ts'
-import { getStatementName, type StatementRequest } from '../postgres/pending-statement.ts'
+} from '../postgres/pg-module-backend.ts'
 import { DbSession, DbTransaction } from '../postgres/session-types.ts'
 import { AmbiguousJsonParam, type EncodedSqlParams } from '../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../postgres/wire/response-parser.ts'

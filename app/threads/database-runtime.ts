@@ -2,11 +2,12 @@
  * Runs a database in its own thread, using the same actor as the simulation. Statements take real
  * time, and the simulation's modeled costs are not added.
  */
-import { createConnectResult } from '../postgres/driver-port.ts'
+
 import {
   EmbeddedDatabaseActor,
   type EmbeddedDatabaseActorOptions,
 } from '../postgres/embedded/simulated-database.ts'
+import { createConnectResult } from '../postgres/pg-module-backend.ts'
 import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import {
   type CommittedRowChange,

@@ -1,8 +1,8 @@
 /** The state that the modules of an instance thread share. `instance-runtime.ts` implements it. */
 import type { ServiceInstance } from '../engine/instances/instance.ts'
-import type { ThreadCrashPoints } from './crash-points.ts'
 import type { ThreadMessageBatcher } from './message-batcher.ts'
 import type { RealTimeSimulation } from './real-time-simulation.ts'
+import type { ThreadCrashPoints } from './sdk-call-crash-triggers.ts'
 
 /** A handler in service code, and the line that registered it. */
 export interface ThreadServiceHandler {

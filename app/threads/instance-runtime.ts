@@ -1,12 +1,12 @@
 /** Runs one incarnation of an instance in its own thread, with its own SDK, clock, and CPU. */
 
-import { withSourceLocation } from '../engine/error-location.ts'
 import { type Replica, ServiceInstance } from '../engine/instances/instance.ts'
 import { clonePayload } from '../engine/network/clone-payload.ts'
 import {
   type SimulationDependencies,
   sharedProgressHeaderFields,
 } from '../engine/simulation-config.ts'
+import { withSourceLocation } from '../engine/source-locations.ts'
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
 import { defaultRunLimits } from '../protocol/run-limits.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
@@ -16,7 +16,6 @@ import { findErrorSourceLocation } from '../runtime/locate-error.ts'
 import { perEventExecutionLimits } from '../runtime/run-session.ts'
 import type { InstanceThreadSpec } from './coordinator.ts'
 import { ThreadCpuWorker } from './cpu-work.ts'
-import { ThreadCrashPoints, type ThreadCrashReport } from './crash-points.ts'
 import { ThreadDatabaseClient } from './database-client.ts'
 import type {
   InstanceThreadContext,
@@ -31,6 +30,7 @@ import {
   type RealTimeScheduler,
   RealTimeSimulation,
 } from './real-time-simulation.ts'
+import { ThreadCrashPoints, type ThreadCrashReport } from './sdk-call-crash-triggers.ts'
 import type { SharedFaultFlags } from './shared-fault-flags.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
 import { awaitSourceLineHeaderIndex } from './trace-memory.ts'

@@ -3,11 +3,11 @@
  * rest run locally.
  */
 
-import { withSourceLocation } from '../engine/error-location.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import { clonePayload } from '../engine/network/clone-payload.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
+import { withSourceLocation } from '../engine/source-locations.ts'
 import { type AbortSignal, isTimeoutSignal } from '../runtime/globals/abort.ts'
 import { createSdkCoroutineVariants } from '../runtime/sdk/coroutine-variants.ts'
 import { createHttpBindings } from '../runtime/sdk/create-http-bindings.ts'

@@ -2,8 +2,9 @@
  * The functions that the lab's realm exposes to the threads host, which create the coordinator and
  * the instance runtimes.
  */
-import { setModuleLines } from '../engine/error-location.ts'
+
 import type { SimulationConfig } from '../engine/simulation-config.ts'
+import { setModuleLines } from '../engine/source-locations.ts'
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
 import { nativePromiseThen, setActiveSimulation } from '../runtime/globals/install-globals.ts'
 import { LabError } from '../runtime/lab-definition.ts'

@@ -23,7 +23,7 @@ import {
 import type { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { defaultPlaybackSpeed } from './playback.ts'
-import type { RunUpdateMessage } from './run-updates.ts'
+import type { RunUpdateMessage } from './subscribe-to-run-updates.ts'
 
 /** `failed` means that the run ended with an error. Its partial trace can still be inspected. */
 export type RunPhase = 'idle' | 'starting' | 'running' | 'done' | 'failed'

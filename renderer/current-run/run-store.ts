@@ -30,16 +30,16 @@ import {
   restoreFinishedRun,
 } from './run-state.ts'
 import {
-  type RunStoreDependencies,
-  type RunUpdateMessage,
-  subscribeToRunUpdates,
-} from './run-updates.ts'
-import {
   applySpoilerCover,
   reducePlaybackFrame,
   removeSpoilerCover,
   startSpoilerReveal,
 } from './spoiler-cover.ts'
+import {
+  type RunStoreDependencies,
+  type RunUpdateMessage,
+  subscribeToRunUpdates,
+} from './subscribe-to-run-updates.ts'
 
 /** The maximum time to spend indexing in one frame. */
 const budgetMs = 6

@@ -1,10 +1,10 @@
 /** Receives RPC requests at an instance, queues them if necessary, and runs their handlers. */
 import { EventKind } from '../../trace/format.ts'
 import { httpHandlerMethod, isHttpRequest } from '../../trace/http-message-payloads.ts'
-import { withSourceLocation } from '../error-location.ts'
 import type { RpcCall, RpcMethodHandler, ServiceInstance } from '../instances/instance.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
+import { withSourceLocation } from '../source-locations.ts'
 import { attachCallToInstance } from './call-object-pool.ts'
 import { startCoroutine } from './coroutines.ts'
 import { finishRetransmission } from './request-retransmission.ts'

@@ -9,7 +9,6 @@ import {
   isHttpRequest,
   isHttpResponse,
 } from '../../trace/http-message-payloads.ts'
-import { withSourceLocation } from '../error-location.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import { stopReplicaIfDrained } from '../instances/shutdown.ts'
 import { clonePayload } from '../network/clone-payload.ts'
@@ -17,6 +16,7 @@ import { connectionBrokenReason } from '../network/message-log.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SerializedError } from '../simulation-context.ts'
+import { withSourceLocation } from '../source-locations.ts'
 import { detachCallFromInstance } from './call-object-pool.ts'
 import type { CallFailure, HandlerCompletionCallbacks } from './call-types.ts'
 import { recordHttpResponse } from './http-metrics.ts'

@@ -1,7 +1,8 @@
 /** Explains why a call made by a service's top-level code did not get a response. */
-import { formatFileAndLine } from '../error-location.ts'
+
 import type { Deployment } from '../instances/deployment.ts'
 import type { ServiceInstance } from '../instances/instance.ts'
+import { formatFileAndLine } from '../source-locations.ts'
 
 /** Returns advice for an error that ended an instance's top-level code, or '' if there is none. */
 export function explainStartupFailure(

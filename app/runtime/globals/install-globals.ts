@@ -1,10 +1,10 @@
 /** Replaces the realm's clock, randomness, and locale with deterministic versions. */
 
 import { asyncContext, setAsyncContext } from '../../engine/async-context.ts'
-import { locateLine } from '../../engine/error-location.ts'
 import { msToUs, startTimer } from '../../engine/instances/timers.ts'
 import { SeededRandom } from '../../engine/random.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { locateLine } from '../../engine/source-locations.ts'
 import { runEpochMs } from '../../protocol/run-epoch.ts'
 import { toTimerDelay } from '../sdk/timer-delay.ts'
 import {

@@ -1,8 +1,8 @@
 /** Errors and warnings about one call of an SDK function, located at the line of service code. */
 
-import { encodeLine, locateLine, withSourceLocation } from '../../engine/error-location.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { encodeLine, locateLine, withSourceLocation } from '../../engine/source-locations.ts'
 import { findErrorSourceLocation } from '../locate-error.ts'
 
 /** One call of an SDK function. */

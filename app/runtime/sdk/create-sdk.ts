@@ -4,12 +4,12 @@
  * calls that variant with line 0.
  */
 
-import { withSourceLocation } from '../../engine/error-location.ts'
 import { chargeCpuCost } from '../../engine/instances/charge-cpu-cost.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { scheduleCpuWork, scheduleSleep } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { withSourceLocation } from '../../engine/source-locations.ts'
 import { instrumentationHookNames } from '../../protocol/compiled-module.ts'
 import { listSdkNames, type SdkGroup, type SdkGroupBindings } from '../../sdk/manifest.ts'
 import { createHttpBindings } from './create-http-bindings.ts'

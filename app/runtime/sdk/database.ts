@@ -1,7 +1,7 @@
 import { asyncContext } from '../../engine/async-context.ts'
-import { withSourceLocation } from '../../engine/error-location.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { withSourceLocation } from '../../engine/source-locations.ts'
 import type { StatementRequest } from '../../postgres/pending-statement.ts'
 import type { DbTransaction } from '../../postgres/session-types.ts'
 import type { SimulatedDatabases } from '../../postgres/simulated-databases.ts'

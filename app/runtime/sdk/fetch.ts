@@ -1,8 +1,9 @@
 /** Implements the global `fetch` with `call`. A URL's host is a service or an instance. */
-import { withSourceLocation } from '../../engine/error-location.ts'
+
 import type { Deployment } from '../../engine/instances/deployment.ts'
 import type { DeployedService, ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { withSourceLocation } from '../../engine/source-locations.ts'
 import {
   findHttpResponse,
   getReasonPhrase,

@@ -2,9 +2,10 @@
  * Implements the calls that the compiler inserts to propagate the request context and enforce
  * budgets.
  */
-import { formatLine, locateLine } from '../../engine/error-location.ts'
+
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { formatLine, locateLine } from '../../engine/source-locations.ts'
 import { trackBuiltinWrite } from '../globals/builtin-isolation.ts'
 
 const noop = () => {}

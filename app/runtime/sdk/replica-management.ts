@@ -1,6 +1,5 @@
 /** Implements the SDK's `platform` object, whether the platform is local or on another thread. */
 
-import { withSourceLocation } from '../../engine/error-location.ts'
 import type { DeployedService, Replica, ServiceInstance } from '../../engine/instances/instance.ts'
 import {
   drainReplica,
@@ -11,6 +10,7 @@ import {
 import { msToUs } from '../../engine/instances/timers.ts'
 import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { withSourceLocation } from '../../engine/source-locations.ts'
 import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { CallError } from './errors.ts'
 import { platformStartOptionRules, platformStopCallOptionRules } from './option-schemas.ts'

@@ -1,6 +1,5 @@
 /** Implements the SDK's `call` and `handle` functions. */
 
-import { formatLine, withSourceLocation } from '../../engine/error-location.ts'
 import { chargeCoroutineCpuCost, chargeCpuCost } from '../../engine/instances/charge-cpu-cost.ts'
 import type {
   AwaitContinuation,
@@ -15,6 +14,7 @@ import type { CallFailure } from '../../engine/rpc/call-types.ts'
 import { sendRpcRequest } from '../../engine/rpc/send-request.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { formatLine, withSourceLocation } from '../../engine/source-locations.ts'
 import type { CoroutineBindings, SdkGroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import { type AbortSignal, isTimeoutSignal } from '../globals/abort.ts'

@@ -1,7 +1,8 @@
 /** Implements the SDK's `serve` function with `handle`. */
-import { withSourceLocation } from '../../engine/error-location.ts'
+
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { withSourceLocation } from '../../engine/source-locations.ts'
 import {
   type HttpRequestMessage,
   type HttpResponseMessage,

@@ -1,9 +1,9 @@
 /** Implements the SDK's `sleep` and `work` functions. */
 
-import { withSourceLocation } from '../../engine/error-location.ts'
 import type { AwaitContinuation, ServiceInstance } from '../../engine/instances/instance.ts'
 import { scheduleSleep } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { withSourceLocation } from '../../engine/source-locations.ts'
 import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { type SdkCallSite, warnAtCallSite } from './call-site.ts'
 import { createDeferredPromise, latestPromiseResolvers } from './deferred-promise.ts'

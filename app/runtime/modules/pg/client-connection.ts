@@ -1,8 +1,8 @@
 /** Implements the lifecycle and the query queue of a `pg` client, with callbacks only. */
 import { asyncContext } from '../../../engine/async-context.ts'
-import { withSourceLocation } from '../../../engine/error-location.ts'
 import type { ServiceInstance } from '../../../engine/instances/instance.ts'
 import type { Simulation } from '../../../engine/simulation.ts'
+import { withSourceLocation } from '../../../engine/source-locations.ts'
 import { encodeSqlParams } from '../../../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, DriverResult } from '../../../postgres/wire/response-parser.ts'
 import { bindContext } from '../bind-context.ts'

@@ -1,9 +1,12 @@
 /** The database session of one `pg` client. It sends statements and tracks their transaction. */
 import type { ServiceInstance } from '../../../engine/instances/instance.ts'
 import type { Simulation } from '../../../engine/simulation.ts'
-import type { ConnectionLossListener, DatabaseDriverPort } from '../../../postgres/driver-port.ts'
 import { transactionMisuseErrors } from '../../../postgres/embedded/job-executor.ts'
 import type { StatementRequest } from '../../../postgres/pending-statement.ts'
+import type {
+  ConnectionLossListener,
+  DatabaseDriverPort,
+} from '../../../postgres/pg-module-backend.ts'
 import type { DbSession, DbTransaction } from '../../../postgres/session-types.ts'
 import {
   createPgError,
