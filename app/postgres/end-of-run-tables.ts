@@ -2,8 +2,8 @@ import {
   combineLazyTables,
   type EndOfRunTables,
   type LazyTableRows,
+  materializeServiceTableRows,
   type RowsByServiceTable,
-  readAllLazyTables,
 } from './embedded/read-tables.ts'
 
 /** A database whose tables can be read unless its backend has terminated. */
@@ -35,7 +35,7 @@ export class EndOfRunTableReader {
 
   /** Reads all tables and returns them in display format. */
   readDisplayTables(): RowsByServiceTable {
-    return readAllLazyTables(this.#combine('displayTables'))
+    return materializeServiceTableRows(this.#combine('displayTables'))
   }
 
   #combine(format: 'tables' | 'displayTables'): LazyTableRows {

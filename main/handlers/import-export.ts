@@ -7,7 +7,7 @@ import type { importExportMethods, SkippedFile } from '../../app/contract/import
 import type { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { BeforeImportHook } from '../transfer/before-import-hook.ts'
 import { createDataExport, listDataFiles } from '../transfer/data-export.ts'
-import { DataImport, type ImportContext } from '../transfer/data-import.ts'
+import { type ImportContext, UserDataImportJob } from '../transfer/data-import.ts'
 import {
   createExportTooLargeError,
   decodeDataFile,
@@ -51,7 +51,11 @@ function createSingleFileHandlers(
     },
     restoreDataFile: async ({ file, text }) => {
       await flush()
-      const single = new DataImport(context, new Map([[file, Buffer.from(text)]]), 'next-to-file')
+      const single = new UserDataImportJob(
+        context,
+        new Map([[file, Buffer.from(text)]]),
+        'next-to-file',
+      )
       const { files, rejected } =
         single.preview.rejected.length > 0 ? single.preview : await single.writeBatch()
       if (rejected[0] !== undefined) throw toFailure(rejected[0])
@@ -106,12 +110,12 @@ interface Upload {
 function createImportHandlers(
   context: ImportContext,
 ): Pick<ApiHandlers, 'uploadImport' | 'previewImport' | 'applyImport' | 'closeImport'> {
-  const imports = new WeakMap<ApiCallerWindow, Upload | DataImport>()
+  const imports = new WeakMap<ApiCallerWindow, Upload | UserDataImportJob>()
   const interrupted = () =>
     createOrreryError('not-found', 'The import was interrupted. Choose the file again.')
   const getUpload = (caller: ApiCallerWindow): Upload => {
     const upload = imports.get(caller)
-    if (upload === undefined || upload instanceof DataImport) throw interrupted()
+    if (upload === undefined || upload instanceof UserDataImportJob) throw interrupted()
     return upload
   }
   return {
@@ -128,13 +132,17 @@ function createImportHandlers(
       await context.flush()
       const { chunks } = getUpload(caller)
       imports.delete(caller)
-      const previewed = new DataImport(context, decodeExport(Buffer.concat(chunks)), 'in-folder')
+      const previewed = new UserDataImportJob(
+        context,
+        decodeExport(Buffer.concat(chunks)),
+        'in-folder',
+      )
       imports.set(caller, previewed)
       return previewed.preview
     },
     applyImport: (_, caller) => {
       const previewed = imports.get(caller)
-      if (!(previewed instanceof DataImport)) throw interrupted()
+      if (!(previewed instanceof UserDataImportJob)) throw interrupted()
       return previewed.writeBatch()
     },
     closeImport: (_, caller) => {

@@ -37,7 +37,7 @@ const batchSize = 25
 /** Another window can save a file again while its earlier changes are being flushed. */
 const maxFlushes = 3
 
-export class DataImport {
+export class UserDataImportJob {
   readonly preview: ImportSummary = { files: [], rejected: [] }
   readonly #context: ImportContext
   readonly #files: DataFiles

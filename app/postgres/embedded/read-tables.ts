@@ -186,7 +186,7 @@ export function combineLazyTables(
 }
 
 /** Reads all lazy tables immediately. */
-export function readAllLazyTables(tables: LazyTableRows): RowsByServiceTable {
+export function materializeServiceTableRows(tables: LazyTableRows): RowsByServiceTable {
   const all: RowsByServiceTable = {}
   for (const [service, serviceTables] of Object.entries(tables)) {
     if (serviceTables !== undefined) all[service] = { ...serviceTables }

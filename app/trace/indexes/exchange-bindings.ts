@@ -16,7 +16,7 @@ export interface DeclaredBinding {
 }
 
 /** All exchanges and bindings declared so far in a growing trace. */
-export class ExchangeBindingIndex {
+export class TraceExchangeBindingIndex {
   indexedRows = 0
   readonly all: DeclaredBinding[] = []
   /** Maps each exchange to its type. */

@@ -3,7 +3,7 @@
 import { TraceReader } from '../reader.ts'
 import { EventDensityIndex } from './event-density.ts'
 import { EventTimeMetricIndex } from './event-time-metrics.ts'
-import { ExchangeBindingIndex } from './exchange-bindings.ts'
+import { TraceExchangeBindingIndex } from './exchange-bindings.ts'
 import { ExecutingLineIndex } from './executing-lines.ts'
 import { HandlerByRowIndex } from './handler-by-row.ts'
 import { InFlightMessageIndex } from './in-flight-messages.ts'
@@ -30,7 +30,7 @@ export class IndexedTrace {
   readonly values: StateHistoryIndex
   readonly eventTimeMetrics: EventTimeMetricIndex
   readonly partitions: LogPartitionIndex
-  readonly bindings: ExchangeBindingIndex
+  readonly bindings: TraceExchangeBindingIndex
   /** The sequence diagram steps that match the user's filter. */
   steps: SequenceStepIndex
   /** The number of rows that every index covers, and that the UI can therefore show. */
@@ -51,7 +51,7 @@ export class IndexedTrace {
     this.values = new StateHistoryIndex(trace)
     this.eventTimeMetrics = new EventTimeMetricIndex(trace)
     this.partitions = new LogPartitionIndex(trace)
-    this.bindings = new ExchangeBindingIndex(trace)
+    this.bindings = new TraceExchangeBindingIndex(trace)
     this.steps = new SequenceStepIndex(trace, this.handlers)
   }
 
