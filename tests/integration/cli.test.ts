@@ -59,6 +59,7 @@ describe('list', () => {
       expect.objectContaining({ id: 'rate', unit: '1/s', min: 20, max: 180, default: 100 }),
     )
     expect(balancer!.checks).toContainEqual({
+      id: expect.stringMatching(/^[a-z0-9-]+$/),
       name: expect.stringMatching(/./),
       kind: expect.stringMatching(/^(always|sometimes|eventually)$/),
     })
