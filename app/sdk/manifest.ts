@@ -175,4 +175,7 @@ export const sdkTypeExports: readonly string[] = [
   'SkippedTrials',
   'AlternativeSolution',
   'WrongAnswer',
+  'UntoleratedFault',
+  'UntoleratedFaultKind',
+  'BuiltinCheckId',
 ]
