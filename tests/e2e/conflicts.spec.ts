@@ -106,7 +106,7 @@ test('conflicts: a custom lab follows an external editor', async ({ context, orr
   prepend('services/shop.ts', '// AAA')
   await focusWindow(page)
   await page.getByRole('button', { name: 'Variant: pattern' }).waitFor()
-  await panes.lines.click()
+  await panes.focusEditor()
   await page.keyboard.press('ControlOrMeta+Home')
   await expect(panes.lines).toContainText('AAA')
 

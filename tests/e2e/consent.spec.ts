@@ -46,8 +46,9 @@ async function importFiles(page: Page, files: Record<string, string>): Promise<v
   await loaded
 }
 
-async function expectReadOnly({ page, lines }: AppPageObject): Promise<void> {
-  await lines.click()
+async function expectReadOnly(panes: AppPageObject): Promise<void> {
+  const { page } = panes
+  await panes.focusEditor()
   await page.keyboard.type('x')
   await expect(page.getByText('You can edit this code after you approve it.').first()).toBeVisible()
 }

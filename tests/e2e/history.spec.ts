@@ -11,7 +11,7 @@ test('keeps a run across a restart and replays it identically', async ({ context
   await page.goto(`${await orrery.start()}#retry?variant=pattern`)
   const panes = new AppPageObject(page)
   await panes.waitForLab()
-  await panes.lines.click()
+  await panes.focusEditor()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('// tried on Tuesday')
   await expect(panes.status).toContainText('Saved')

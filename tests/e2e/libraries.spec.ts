@@ -123,10 +123,11 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ page, 
 })
 
 /** Replaces the contents of the open file by pasting, which keeps the indentation. */
-async function pasteCode({ page, lines, status }: AppPageObject, text: string): Promise<void> {
+async function pasteCode(panes: AppPageObject, text: string): Promise<void> {
+  const { page, lines, status } = panes
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
   await page.keyboard.press('Escape')
-  await lines.click()
+  await panes.focusEditor()
   for (const key of ['ControlOrMeta+a', 'Delete', 'ControlOrMeta+v']) await page.keyboard.press(key)
   // Monaco pastes asynchronously and cancels the paste if the cursor moves first.
   await expect(lines).toContainText('throw error')

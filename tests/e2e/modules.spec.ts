@@ -63,7 +63,7 @@ test('a new module runs, survives a restart, and can be deleted', async ({ conte
       await panes.waitForRender()
       await expect(panes.lines).toContainText('lib/greeting', { timeout: 2_000 })
     }).toPass()
-    await panes.lines.click()
+    await panes.focusEditor()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.press('ArrowDown')
     await page.keyboard.press('End')

@@ -195,9 +195,23 @@ export class AppPageObject {
     await expect.poll(async () => compact(await readRows())).toContain(compact(code))
   }
 
+  /**
+   * Clicks into the editor. Playwright scrolls a long file before it clicks, and the click misses
+   * if Monaco redraws at that moment, so it is repeated until the editor has the focus.
+   */
+  async focusEditor(): Promise<void> {
+    await expect(async () => {
+      await this.lines.click()
+      await this.waitForRender()
+      await expect(this.page.locator('.monaco-editor:focus-within')).not.toHaveCount(0, {
+        timeout: 2_000,
+      })
+    }).toPass({ timeout: 60_000 })
+  }
+
   /** Replaces the contents of the open file. */
   async replaceCode(text: string): Promise<void> {
-    await this.lines.click()
+    await this.focusEditor()
     await this.page.keyboard.press('ControlOrMeta+a')
     await this.page.keyboard.insertText(text)
     await this.expectCode(text.trim().split('\n').at(-1)!)

@@ -67,7 +67,7 @@ test('opens read-only if the data folder is not writable', async ({ context, orr
   await expect(
     findNotice(`Nothing can be saved in ${data}: a part of its path is not a folder`),
   ).toBeVisible()
-  await panes.lines.click()
+  await panes.focusEditor()
   await page.keyboard.insertText('// mine\n')
   await expect(
     findNotice('shop.ts could not be saved: a part of its path is not a folder'),

@@ -29,7 +29,7 @@ test('provides wrapping, completion, hover help, find, and type checks in the fi
   const rows = panes.lines.locator('.view-line')
 
   await test.step('100 columns fit, and lines wrap with an indent in a narrower pane', async () => {
-    await panes.lines.click()
+    await panes.focusEditor()
     await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.insertText(`    // ${'word '.repeat(18)}end`)
     await expect(rows).toHaveText([/^\s{4}\/\/.*end$/])
