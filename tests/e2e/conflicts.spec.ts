@@ -14,8 +14,9 @@ async function openTab(context: BrowserContext, url: string): Promise<AppPageObj
   return panes
 }
 
-async function typeAtTop({ page, lines }: AppPageObject, text: string): Promise<void> {
-  await lines.click()
+async function typeAtTop(panes: AppPageObject, text: string): Promise<void> {
+  const { page } = panes
+  await panes.focusEditor()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.insertText(`${text}\n`)
 }
