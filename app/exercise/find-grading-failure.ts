@@ -15,7 +15,7 @@ export interface ExerciseFailure {
 /**
  * Returns the lab checks that a submission may violate: those suspended by this exercise or by an
  * earlier one. Users keep editing the same code, so it may still contain earlier solutions. An
- * exercise with `editable` has its own code, so it neither inherits nor passes on suspensions.
+ * exercise with `editable` has its own code, so its suspensions apply only to itself.
  */
 export function getChecksSuspendedByExercise(
   exercises: readonly Exercise[],

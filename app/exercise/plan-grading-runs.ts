@@ -54,7 +54,7 @@ export const defaultTrialSeeds = 3
 
 /**
  * Returns the default trials on the lab's other scenarios. It omits the scenarios that the exercise
- * skips and those that one of its own trials already runs unchanged.
+ * skips and those that a declared trial already runs unchanged.
  */
 export function planOtherScenarios(spec: LabSpec, exercise: Exercise): PlannedGradingTrial[] {
   const { editable, trials = [], skip = {} } = exercise

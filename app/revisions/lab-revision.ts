@@ -44,7 +44,7 @@ export function findRevision<T extends LabRevision>(
   revisions: readonly T[],
   requested: number | 'current',
 ): T | string {
-  // The newest archived revision stands in for a lab that is no longer shipped.
+  // If the lab is no longer shipped, its newest archived revision is used.
   if (requested === 'current') return revisions[0]!
   const found = revisions.find(({ revision }) => revision === requested)
   if (found !== undefined) return found

@@ -13,7 +13,7 @@ import { buildWorkers, createRealSupervisor } from '../support/build.ts'
 import { createProbeSpec, probeNames } from './probe-specs.ts'
 import { runProgram } from './run-program.ts'
 
-// A lab process inherits no variables, so these stand in for the settings of another machine.
+// A lab process inherits no variables, so these simulate the settings of another machine.
 vi.mock('node:child_process', async (importOriginal) => {
   const original = await importOriginal<typeof import('node:child_process')>()
   const env = { TZ: 'Asia/Kathmandu', LC_ALL: 'tr_TR.UTF-8' }

@@ -68,6 +68,17 @@ test("attributes an error in a library's timer to the line that called the libra
   expect(error).toMatchObject({ ...location, code: 'uncaught' })
 })
 
+test("locates an error in the file of a service's version", async () => {
+  const files = {
+    'app.ts': "import { handle } from 'orrery'\nhandle('go', () => 1)",
+    'app@v2.ts': "import { db } from 'orrery'\n\nawait db.query('select nothing')",
+  }
+  const spec = createProgramSpec(files, '{ app: { database: true, startMs: 1 } }')
+  const faults = [{ kind: 'start', service: 'app', atMs: 50, version: 'v2' } as const]
+  const { result } = await runProgram(supervisor, { ...spec, faults })
+  expect(result.error).toMatchObject({ file: 'app@v2.ts', line: 3 })
+})
+
 test('names both files if a method has two handlers', async () => {
   const { result } = await run("handle('go', () => 2)")
   expect(result.error).toMatchObject({ file: 'app.ts', line: 3 })

@@ -25,7 +25,7 @@ const isShippedLab = (folder: string, id: string) =>
 
 const hasLabFolder = (folder: string, id: string) => existsSync(path.join(folder, id, 'lab.ts'))
 
-/** The newest archived revision stands in for a lab that is no longer shipped. */
+/** If a lab is no longer shipped, its newest archived revision is used. */
 function readShippedLab(folder: string, id: string): LabFiles {
   if (hasLabFolder(folder, id)) return readLabFiles(folder, id)
   const { files, revision } = readLabArchive(folder, id)[0]!

@@ -45,7 +45,7 @@ interface FunctionState {
 }
 
 /**
- * The role of a file in a linked program. A library has no lines of its own, so its SDK calls are
+ * The role of a file in a linked program. Library lines are not recorded, so their SDK calls are
  * attributed to the learner's line that called it.
  */
 export type LinkedRole =

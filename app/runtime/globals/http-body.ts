@@ -31,7 +31,7 @@ interface StreamState {
 let getState: (stream: BodyStream) => StreamState
 
 /**
- * Stands in for the `ReadableStream` in the `body` property. It can be passed to another request or
+ * Replaces the `ReadableStream` in the `body` property. It can be passed to another request or
  * response, canceled, or read as a single chunk.
  */
 export class BodyStream {

@@ -54,7 +54,7 @@ const stoppedProblem: RunProblem = { code: 'stopped', message: 'The verification
 /** What remains of a run after its trace has been released. */
 interface Observation {
   readonly events: number
-  /** All failures, including those of its own baseline. */
+  /** All failures, including those that also occur in the baseline run. */
   readonly failures: readonly VerificationFailure[]
   /** Null if the run aborted or its trace is truncated. */
   readonly requests: readonly ClientRequest[] | null
