@@ -52,7 +52,7 @@ linux:
   target: [AppImage, tar.gz]
   category: Education
   icon: icon.png
-  synopsis: A study lab for the architecture of large systems
+  synopsis: An offline app for studying system architecture
 mac:
   # Each architecture is built on its own machine, because PostgreSQL is included.
   target: [dmg]

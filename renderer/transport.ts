@@ -56,8 +56,8 @@ export function createSocketTransport(
       resolve({
         failure: {
           code: 'lost',
-          message: t('transport.orreryDoesNotAnswer'),
-          detail: t('transport.theConnectionWasLost'),
+          message: t('transport.notResponding'),
+          detail: t('transport.connectionLost'),
         },
       })
     }

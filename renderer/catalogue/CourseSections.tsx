@@ -21,7 +21,7 @@ export function CourseSections({ course }: { course: SourceCourse }) {
   )
   return (
     <section className="outline" aria-label={t('catalogue.courseOutline')}>
-      <p className="dim">{t('catalogue.aLineWithoutLabs')}</p>
+      <p className="dim">{t('catalogue.outlineHelp')}</p>
       {parts.map((part) => (
         <section key={part.heading}>
           <h3>{part.heading}</h3>
@@ -59,7 +59,7 @@ function SectionLabs({ labs }: { labs: readonly CourseOutlineLab[] }) {
             {summary.title}
           </a>
         ) : (
-          <span key={id} className="dim" title={t('catalogue.thisLabIsNot')}>
+          <span key={id} className="dim" title={t('catalogue.labUnavailable')}>
             {id.replaceAll('-', ' ')}
           </span>
         ),

@@ -14,7 +14,7 @@ export function LabGrid({ onChoose }: { onChoose?: () => void }) {
   if (problem !== null) {
     return (
       <nav aria-label={t('catalogue.labs')}>
-        <EmptyState>{t('catalogue.theLabsCantBe', { problem })}</EmptyState>
+        <EmptyState>{t('catalogue.loadFailed', { problem })}</EmptyState>
       </nav>
     )
   }
@@ -69,7 +69,7 @@ export function LabLinks({ labs }: { labs: readonly LabSummary[] }) {
 
 function EditedMark({ lab }: { lab: LabSummary }) {
   return (
-    <span className="edited" title={t('catalogue.youHaveFilesOf', { title: lab.title })}>
+    <span className="edited" title={t('catalogue.hasEditedFiles', { title: lab.title })}>
       <Icon name="pencil" size={12} />
       <span className="hidden-text">{t('catalogue.edited')}</span>
     </span>

@@ -14,7 +14,7 @@ export function KeyboardShortcutsDialog({ open, onClose }: { open: boolean; onCl
   return (
     <Dialog open={open} onClose={onClose} title={t('keys.keys')} className="key-sheet">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
-      <section className="key-groups" tabIndex={0} aria-label={t('keys.actionsAndTheirKeys')}>
+      <section className="key-groups" tabIndex={0} aria-label={t('keys.commandList')}>
         {groups.map((group) => (
           <section key={group}>
             <h3>{t(`groups.${group}`)}</h3>
@@ -36,7 +36,7 @@ export function KeyboardShortcutsDialog({ open, onClose }: { open: boolean; onCl
         ))}
       </section>
       <ToggleSwitch checked={singleKeys} onChange={(on) => updatePreferences({ singleKeys: on })}>
-        {t('keys.singleKeysActOutside')}
+        {t('keys.enableSingleKeys')}
       </ToggleSwitch>
     </Dialog>
   )

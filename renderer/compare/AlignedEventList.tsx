@@ -28,13 +28,13 @@ import { filterRunDiffLines } from './filter-aligned-lines.ts'
 import type { ComparedRunNames } from './run-labels.ts'
 
 const getMatchLabels = (): Readonly<Record<RunAlignmentMatchCode, string>> => ({
-  [RunAlignmentMatchKind.same]: t('compare.theSame'),
-  [RunAlignmentMatchKind.moved]: t('compare.atAnotherTime'),
+  [RunAlignmentMatchKind.same]: t('compare.identical'),
+  [RunAlignmentMatchKind.moved]: t('compare.differentTime'),
   [RunAlignmentMatchKind.changed]: t('editor.differs'),
   [RunAlignmentMatchKind.onlyA]: t('compare.onlyInA'),
   [RunAlignmentMatchKind.onlyB]: t('compare.onlyInB'),
-  [RunAlignmentMatchKind.apartA]: t('compare.inAnotherOrder'),
-  [RunAlignmentMatchKind.apartB]: t('compare.inAnotherOrder'),
+  [RunAlignmentMatchKind.apartA]: t('compare.differentOrder'),
+  [RunAlignmentMatchKind.apartB]: t('compare.differentOrder'),
 })
 
 /**

@@ -39,9 +39,7 @@ export function CheckComparisonTable(props: {
     <table className="costs compare-checks" aria-label={t('compare.checksOfBothRuns')}>
       <thead>
         <tr>
-          <th scope="col">
-            {rows.length === 0 ? t('compare.thisLabChecksNothing') : t('compare.checks')}
-          </th>
+          <th scope="col">{rows.length === 0 ? t('compare.noChecks') : t('compare.checks')}</th>
           <th scope="col">A {names.a}</th>
           <th scope="col">B {names.b}</th>
         </tr>

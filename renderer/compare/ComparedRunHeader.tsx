@@ -30,7 +30,7 @@ export function ComparedRunHeader({ diff, side }: { diff: RunDiff; side: 'a' | '
       </b>
       <span className={failed.length > 0 ? 'cut failed' : 'cut'}>
         <Icon name={failed.length > 0 ? 'cross' : 'check'} size={12} />
-        {failed.length > 0 ? <CodeText text={failed.join(', ')} /> : t('compare.everyCheckHeld')}
+        {failed.length > 0 ? <CodeText text={failed.join(', ')} /> : t('compare.allChecksPassed')}
       </span>
       <span className="grow" />
       <span className="num">

@@ -20,20 +20,20 @@ export function CostComparisonTable({ diff, names }: { diff: RunDiff; names: Com
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll" tabIndex={0} aria-label={t('compare.costs')}>
-      {isTruncated && <p className="compare-parting dim">{t('compare.aLimitCutOne')}</p>}
+      {isTruncated && <p className="compare-parting dim">{t('compare.truncatedMetrics')}</p>}
       <table className="costs">
         <thead>
           <tr>
             <th scope="col">
               {isMeasured
-                ? t('compare.countedOnThreadsTimes')
-                : t('compare.countedTimesAreSimulated')}
+                ? t('compare.measuredMetricHeading')
+                : t('compare.simulatedMetricHeading')}
             </th>
             <th scope="col">A {names.a}</th>
             <th scope="col">B {names.b}</th>
             <th scope="col">B − A</th>
             <th scope="col">
-              <span className="hidden-text">{t('compare.shareOfA')}</span>
+              <span className="hidden-text">{t('compare.relativeChange')}</span>
             </th>
           </tr>
         </thead>

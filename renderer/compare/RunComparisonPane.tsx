@@ -55,9 +55,9 @@ function ComparisonPlaceholder({ onEnd, keepFocus }: { onEnd: () => void; keepFo
       <EmptyState>
         <p role="status">
           {phase === 'aligning'
-            ? t('compare.layingTheEventsOf')
-            : t('compare.runningOnTheSame', {
-                variant: choice?.kind === 'variant' ? choice.variant : t('compare.it'),
+            ? t('compare.aligningEvents')
+            : t('compare.runningVariant', {
+                variant: choice?.kind === 'variant' ? choice.variant : t('compare.unnamedVariant'),
               })}
         </p>
         <p>
@@ -71,10 +71,8 @@ function ComparisonPlaceholder({ onEnd, keepFocus }: { onEnd: () => void; keepFo
   if (run === 'idle' || run === 'starting' || run === 'running') {
     return (
       <EmptyState>
-        <p>{t('compare.twoRunsOfOne')}</p>
-        {run === 'idle' && (
-          <p>{t('compare.pressRunThen', { keys: formatShortcut('run') ?? '' })}</p>
-        )}
+        <p>{t('compare.empty')}</p>
+        {run === 'idle' && <p>{t('compare.runFirst', { keys: formatShortcut('run') ?? '' })}</p>}
       </EmptyState>
     )
   }
@@ -92,8 +90,8 @@ function ComparisonPlaceholder({ onEnd, keepFocus }: { onEnd: () => void; keepFo
           <CodeText text={problem ?? ''} />
         </p>
       )}
-      {phase === 'same' && <p>{t('compare.theShownRunIs')}</p>}
-      <p>{t('compare.chooseWhatTheShown')}</p>
+      {phase === 'same' && <p>{t('compare.sameCodeNotice')}</p>}
+      <p>{t('compare.chooseRunHelp')}</p>
       <CompareWithVariantButtons onChoose={keepFocus} />
     </EmptyState>
   )
@@ -119,7 +117,7 @@ function ComparisonResult(props: { diff: RunDiff; onEnd: () => void; keepFocus: 
       <div className="log-bar compare-head">
         <ComparisonTargetPicker />
         <SegmentedControl
-          label={t('compare.partOfTheComparison')}
+          label={t('compare.section')}
           value={section}
           onChange={setSection}
           options={[
@@ -135,7 +133,7 @@ function ComparisonResult(props: { diff: RunDiff; onEnd: () => void; keepFocus: 
       </div>
       {otherDifferences.length > 0 && (
         <p className="compare-parting dim">
-          {t('compare.bHasNotOnly', { others: otherDifferences.join(', ') })}
+          {t('compare.otherDifferences', { others: otherDifferences.join(', ') })}
         </p>
       )}
       {section === 'events' && (
@@ -181,11 +179,11 @@ function DifferenceNavigation(props: {
   return (
     <>
       <span className="dim num compare-count" role="status">
-        {differ === 0 ? t('compare.nothingDiffers') : t('compare.differ', { differ })}
+        {differ === 0 ? t('compare.noDifferences') : t('compare.differenceCount', { differ })}
       </span>
       <IconButton
         icon="previous"
-        label={t('compare.differenceBefore')}
+        label={t('compare.previousDifference')}
         keys={formatShortcut('previous-difference')}
         disabled={differ === 0}
         onClick={moves['previous-difference']}
@@ -215,7 +213,7 @@ function DivergenceSummary(props: {
       {describeRunDivergence(alignment, divergence, names)}{' '}
       {divergence !== null && (
         <button type="button" className="link" onClick={onNavigate}>
-          {t('compare.goThere')}
+          {t('compare.goToEvent')}
           <Icon name="jump" size={12} />
         </button>
       )}
@@ -223,7 +221,7 @@ function DivergenceSummary(props: {
         <>
           {' '}
           <button type="button" className="link" onClick={onRequest}>
-            {t('compare.firstInsideARequest')}
+            {t('compare.firstDifferenceInRequest')}
             <Icon name="jump" size={12} />
           </button>
         </>

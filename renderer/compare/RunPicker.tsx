@@ -64,7 +64,7 @@ export function CompareWithVariantButtons({ onChoose }: { onChoose: () => void }
         </Button>
       ))}
       {earlier.length > 0 && (
-        <TargetMenu label={t('compare.withAnEarlierRun')} variants={[]} earlier={earlier} />
+        <TargetMenu label={t('compare.withEarlierRun')} variants={[]} earlier={earlier} />
       )}
     </p>
   )
@@ -112,12 +112,14 @@ function TargetMenu(props: {
             value: serializeTarget({ kind: 'variant', variant }),
             label: variant,
             about:
-              variant === userVariant ? t('compare.yourCodeAsIt') : t('compare.onTheSameSchedule'),
+              variant === userVariant ? t('compare.currentCodeOption') : t('compare.sameSettings'),
           })),
           ...earlier.map((run) => ({
             value: serializeTarget({ kind: 'kept', id: run.id }),
             label: run.title,
-            about: t('compare.anEarlierRun', { verdict: formatCheckSummary(run.result.checks) }),
+            about: t('compare.earlierRunOption', {
+              verdict: formatCheckSummary(run.result.checks),
+            }),
           })),
         ]}
       />

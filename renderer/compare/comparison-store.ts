@@ -178,7 +178,7 @@ export class RunComparisonStore {
     const a = this.#getCurrentRun()
     const b = history.add(other.state)
     if (a === null || b === null || b.indexes.trace.count === 0) {
-      const message = problem?.message ?? result?.error?.message ?? t('compare.theOtherRunDid')
+      const message = problem?.message ?? result?.error?.message ?? t('compare.otherRunNotStarted')
       this.store.set({ phase: 'failed', ...emptyResult, problem: message })
     } else this.#compare(a, b)
   }

@@ -55,16 +55,16 @@ export function listRunSettingDifferences(
 ): string[] {
   const isEqual = (left: unknown, right: unknown) => JSON.stringify(left) === JSON.stringify(right)
   const differences: string[] = []
-  if (a.scenario !== b.scenario) differences.push(t('compare.anotherScenario'))
-  if (a.seed !== b.seed) differences.push(t('compare.anotherSeed'))
+  if (a.scenario !== b.scenario) differences.push(t('compare.differentScenario'))
+  if (a.seed !== b.seed) differences.push(t('compare.differentSeed'))
   if (!isEqual(sortEntries(a.knobs), sortEntries(b.knobs)))
-    differences.push(t('compare.otherKnobs'))
+    differences.push(t('compare.differentParameters'))
   const faults = ({ faults, withoutScenarioFaults = false }: ApiParams<'startRun'>) => [
     faults,
     withoutScenarioFaults,
   ]
-  if (!isEqual(faults(a), faults(b))) differences.push(t('compare.otherFaults'))
-  if (a.host !== b.host) differences.push(t('compare.anotherHost'))
+  if (!isEqual(faults(a), faults(b))) differences.push(t('compare.differentFaults'))
+  if (a.host !== b.host) differences.push(t('compare.differentHost'))
   return differences
 }
 

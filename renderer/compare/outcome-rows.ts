@@ -124,7 +124,7 @@ function measureLabMetric(
   name: string,
   kind: MetricSeries['kind'],
 ): OutcomeRow[] {
-  if (kind === 'count') return [{ ...measureCount(runs, name), statistic: t('charts.inTotal') }]
+  if (kind === 'count') return [{ ...measureCount(runs, name), statistic: t('charts.total') }]
   if (kind === 'observe') return measurePercentiles(runs, name, '')
   const last = measure(runs, t('compare.final'), ({ result }) => result.metrics[name]?.value)
   const peak = measure(runs, t('compare.peak'), ({ series, result }) => {

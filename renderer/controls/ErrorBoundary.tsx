@@ -27,7 +27,7 @@ export class ErrorBoundary extends Component<Props, { error: Error | null }> {
     if (!error) return this.props.children
     return (
       <EmptyState>
-        <p>{t('controls.failedWhichIsA', { name: this.props.name })}</p>
+        <p>{t('controls.internalError', { name: this.props.name })}</p>
         <p>
           <code>{error.message}</code>
         </p>

@@ -60,7 +60,7 @@ export function downloadFile(name: string, content: Blob | readonly BlobPart[]):
   setTimeout(() => URL.revokeObjectURL(url), 60_000)
   if (window.orrery) return
   showNotice(t('save.savedAs', { name, size: formatFileSize(blob.size) }), {
-    detail: t('save.itIsWhereYour'),
+    detail: t('save.inDownloadFolder'),
   })
 }
 

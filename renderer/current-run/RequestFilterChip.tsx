@@ -11,7 +11,7 @@ export function RequestFilterChip() {
     <Button
       icon="cross"
       tooltip={t('instrument.showAllRequests')}
-      aria-label={t('instrument.onlyRequestIsShown', { request })}
+      aria-label={t('instrument.requestFilterTooltip', { request })}
       onClick={() => store.setFilter({ request: 0 })}
     >
       <span className="num">{t('instrument.request', { request })}</span>

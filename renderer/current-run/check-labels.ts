@@ -26,21 +26,21 @@ export function describeCheckOutcome(
       link: '',
     }
   if (kind === 'sometimes') {
-    if (!held) return { label: t('checks.neverHappenedInThis'), link: '' }
+    if (!held) return { label: t('checks.notObserved'), link: '' }
     // The check may have stopped at its first witness, so a count of 1 does not mean exactly once.
     return count > 1
-      ? { label: t('checks.happenedTimes', { count }), link: t('checks.first') }
-      : { label: t('checks.happened'), link: t('checks.seeIt') }
+      ? { label: t('checks.observedCount', { count }), link: t('checks.showFirst') }
+      : { label: t('checks.observed'), link: t('checks.showEvent') }
   }
   if (held) {
     return kind === 'always'
-      ? { label: t('checks.heldAtEvents', { events }), link: '' }
-      : { label: t('checks.heldAtTheEnd'), link: '' }
+      ? { label: t('checks.passedAtEvents', { events }), link: '' }
+      : { label: t('checks.passedAtEnd'), link: '' }
   }
-  const because = (witness?.because ?? t('checks.itDidNotHold')).replace(/\.$/, '')
+  const because = (witness?.because ?? t('checks.failed')).replace(/\.$/, '')
   if (witness === null) return { label: because, link: '' }
   return {
     label: `${because},`,
-    link: count > 1 ? t('checks.firstOf', { count }) : t('checks.seeIt'),
+    link: count > 1 ? t('checks.firstOf', { count }) : t('checks.showEvent'),
   }
 }

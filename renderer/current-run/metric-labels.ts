@@ -24,7 +24,7 @@ function describeMetric(name: string): string {
   const status = parseHttpStatusMetric(name)
   if (status !== null) return formatHttpStatus(status)
   if (metric === 'inProgress') return t('charts.inFlight')
-  if (metric === 'utilisation') return t('charts.processorInUse')
+  if (metric === 'utilisation') return t('charts.cpuUtilization')
   if (owner === 'broker' && metric.endsWith('.waiting'))
     return t('charts.queued', { queue: metric.replace(/\.waiting$/, '') })
   if (metric.includes('/')) return metric

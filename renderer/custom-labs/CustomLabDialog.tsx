@@ -72,19 +72,19 @@ function RemoveLabFooter({ title, onRemove }: { title: string; onRemove: () => v
           {t('own.copyLab')}
         </Button>
         <Button weight="quiet" icon="trash" onClick={() => setConfirming(true)}>
-          {t('own.removeThisLab')}
+          {t('own.deleteLab')}
         </Button>
       </footer>
     )
   }
   return (
     <footer>
-      <span>{t('own.removeItsFolderGoes', { title })}</span>
+      <span>{t('own.confirmDelete', { title })}</span>
       <Button weight="bad" autoFocus onClick={onRemove}>
-        {t('own.removeIt')}
+        {t('own.delete')}
       </Button>
       <Button weight="quiet" onClick={() => setConfirming(false)}>
-        {t('own.keepIt')}
+        {t('own.cancel')}
       </Button>
     </footer>
   )

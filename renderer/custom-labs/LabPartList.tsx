@@ -80,7 +80,7 @@ export function LabPartList(props: {
           </li>
         ))}
       </ul>
-      {add && <NameForm label={add.label} initialValue="" button={t('own.addIt')} action={add} />}
+      {add && <NameForm label={add.label} initialValue="" button={t('own.add')} action={add} />}
       {props.children}
     </section>
   )
@@ -132,7 +132,7 @@ function NameForm(props: {
       <Button type="submit" disabled={!isChanged || problem !== null}>
         {props.button}
       </Button>
-      {onClose && <IconButton icon="cross" size={12} label={t('own.keepIt')} onClick={onClose} />}
+      {onClose && <IconButton icon="cross" size={12} label={t('own.cancel')} onClick={onClose} />}
       <p id={problemId} className="invalid" aria-live="polite">
         {problem}
       </p>

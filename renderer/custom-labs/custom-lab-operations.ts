@@ -33,7 +33,7 @@ export async function duplicateOpenLab(): Promise<void> {
     const { lab, folder } = await getRpcClient().copyLab({ lab: id, ...getRevisionParam(id) })
     await reloadCatalogue()
     await openLab({ lab })
-    showNotice(t('own.thisCopyIsYours', { folder }))
+    showNotice(t('own.labCopied', { folder }))
   } catch (error) {
     showError(error)
   }
@@ -63,7 +63,7 @@ export async function removeCustomLab(lab: string, title: string): Promise<void>
     const { folder } = await getRpcClient().removeLab({ lab })
     location.hash = '#/'
     await reloadCatalogue()
-    showNotice(t('own.isRemovedItIs', { title, folder }), {
+    showNotice(t('own.labDeleted', { title, folder }), {
       action: { label: t('own.undo'), run: () => void restoreCustomLab(lab) },
     })
   } catch (error) {

@@ -53,9 +53,7 @@ export function CodePane() {
         <OpenCode state={state} contents={state.contents} />
       ) : (
         <EmptyState>
-          {state.id
-            ? (state.problem ?? t('editor.theLabsFilesAre'))
-            : t('editor.theServiceFilesOf')}
+          {state.id ? (state.problem ?? t('editor.loadingFiles')) : t('editor.empty')}
         </EmptyState>
       )}
     </section>
@@ -153,7 +151,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
     [contents, edits, comparedVariant, variant, file, revision],
   )
   const { id } = contents.summary
-  const fallback = <EmptyState>{t('editor.theEditorIsLoading')}</EmptyState>
+  const fallback = <EmptyState>{t('editor.loading')}</EmptyState>
   if (isFileCompared(state)) {
     return (
       <Merged
@@ -181,16 +179,16 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
 
 function showFootnoteForLine(source: string, line: number): void {
   const number = findFootnoteForLine(source, line)
-  if (number === undefined) showNotice(t('editor.noFootnoteStandsAbove'))
+  if (number === undefined) showNotice(t('editor.noFootnote'))
   else showFootnoteInLesson(number)
 }
 
 function getReadOnlyReason(definition: boolean, variant: string, file: string): string {
   if (isCodeLocked(labStore.get())) return t('consent.readOnly')
-  if (definition) return t('editor.whatTheLabIs')
+  if (definition) return t('editor.definitionReadOnly')
   const { contents, exercise } = labStore.get()
   const editable = findExerciseCode(contents, exercise)?.editable.join(', ')
-  if (editable === undefined) return t('editor.thisIsAsShipped', { variant })
+  if (editable === undefined) return t('editor.originalReadOnly', { variant })
   return variant === userVariant
     ? t('exercise.environmentFile', { file, editable })
     : t('exercise.otherVariantShown', { variant })
@@ -213,7 +211,7 @@ function useCodeCommands(state: LabState, contents: LabContents): void {
     'reset-file': () =>
       file in edits
         ? void resetUserEdits(file).catch(showError)
-        : showNotice(t('editor.isNotEditedThere', { file })),
+        : showNotice(t('editor.nothingToReset', { file })),
     'reset-lab': () => void resetUserEdits().catch(showError),
     'undo-reset': undoUserEditsReset,
     save: () => void flushPendingCodeEdits(),

@@ -69,7 +69,7 @@ export function CodeProblemList() {
                 aria-expanded={open}
                 onClick={() => setOpen(!open)}
               >
-                {open ? t('editor.fold') : t('editor.countProblems', { count: all.length })}
+                {open ? t('editor.collapse') : t('editor.problemCount', { count: all.length })}
               </button>
             )}
           </li>

@@ -59,7 +59,7 @@ function EditorStatus({ saving }: { saving: LabState['saving'] }) {
   const { line, column, focused } = useStore(editorPositionStore, (state) => state)
   return (
     <span className="code-place num">
-      {focused && <span title={t('editor.escThenTabLeaves')}>{t('editor.escTabLeaves')}</span>}
+      {focused && <span title={t('editor.exitHintTooltip')}>{t('editor.exitHint')}</span>}
       {focused && (
         <span className="cursor-position">
           {line}:{column}
@@ -77,7 +77,7 @@ function ComparisonSelector({ state, contents }: { state: LabState; contents: La
   return (
     <>
       {/* A legend for the diff signs of the two variants. */}
-      <span className="dim against">{t('editor.against')}</span>
+      <span className="dim against">{t('editor.diffLegend')}</span>
       <Select
         label={t('editor.comparedWith')}
         value={comparedVariant!}
@@ -95,10 +95,10 @@ function EditActions({ state, contents }: { state: LabState; contents: LabConten
   const canDelete = variant === userVariant && isUserAddedModule(contents, edits, file)
   const hasStartingCode = state.exercise !== null || contents.challenge !== undefined
   const resetLabel = changed
-    ? t(hasStartingCode ? 'editor.resetToStartingCode' : 'editor.resetToThePattern', {
+    ? t(hasStartingCode ? 'editor.resetToStartingCode' : 'editor.resetToPattern', {
         file,
       })
-    : t('editor.isNotEdited', { file })
+    : t('editor.fileUnchanged', { file })
   const follow = usePreference('follow')
   return (
     <>
@@ -119,7 +119,7 @@ function EditActions({ state, contents }: { state: LabState; contents: LabConten
         disabled={!changed}
         onClick={() => void resetUserEdits(file).catch(showError)}
       />
-      <Menu align="end" trigger={<IconButton icon="more" label={t('editor.moreAboutTheCode')} />}>
+      <Menu align="end" trigger={<IconButton icon="more" label={t('editor.moreActions')} />}>
         <MenuItem
           disabled={Object.keys(edits).length === 0}
           onSelect={() => void resetUserEdits().catch(showError)}
@@ -127,11 +127,11 @@ function EditActions({ state, contents }: { state: LabState; contents: LabConten
           {t('editor.resetAllFiles')}
         </MenuItem>
         <MenuItem disabled={!removed} onSelect={undoUserEditsReset}>
-          {t('editor.undoTheReset')}
+          {t('editor.undoReset')}
         </MenuItem>
         <MenuSeparator />
         <MenuCheckboxItem checked={follow} onChange={(on) => updatePreferences({ follow: on })}>
-          {t('editor.followTheRun')}
+          {t('editor.followRun')}
         </MenuCheckboxItem>
       </Menu>
     </>

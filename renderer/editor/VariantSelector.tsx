@@ -14,7 +14,7 @@ export function VariantSelector(props: {
   isAnswer: boolean
 }) {
   const { contents, variant, isAnswer } = props
-  const about = isAnswer ? t('editor.yourAnswer') : t('editor.yourOwnCodeOver')
+  const about = isAnswer ? t('editor.yourAnswer') : t('editor.editedVariantDescription')
   const options = listLabVariants(contents).map((name) => ({
     value: name,
     label: name,

@@ -42,7 +42,7 @@ export function computeEditorLineMarks(
   const marks: EditorLineMark[] = []
   for (const { number, line } of parseCodeFootnotes(source)) {
     if (!footnotes.has(number)) continue
-    marks.push({ line, kind: 'footnote', hover: t('editor.inTheNote', { number }) })
+    marks.push({ line, kind: 'footnote', hover: t('editor.footnoteLink', { number }) })
   }
   // The code may have been edited since the run, so the line may no longer exist.
   if (!executing || executing.file !== file || executing.line > lineCount) return marks

@@ -84,7 +84,7 @@ export class MonacoCodeView {
       this.#editor.updateOptions({
         readOnly: shown.readOnly !== null,
         ...(shown.readOnly === null ? {} : { readOnlyMessage: { value: shown.readOnly } }),
-        ariaLabel: t('editor.escapeThenTabLeaves', { file: shown.file, variant: shown.variant }),
+        ariaLabel: t('editor.accessibleName', { file: shown.file, variant: shown.variant }),
       })
     }
     this.#marks.set(shown.marks.flatMap(toMonacoDecorations))

@@ -40,7 +40,7 @@ export function ExerciseList({
   const exercises = description?.exercises ?? []
   if (exercises.length === 0) return null
   return (
-    <section aria-label={t('exercise.exercisesWithChecks')}>
+    <section aria-label={t('exercise.gradedExercises')}>
       {exercises.map((exercise) => (
         <ExerciseCard
           key={exercise.id}
@@ -108,7 +108,7 @@ function ExerciseCard(props: {
           onTry={(seeds) => void submitExercise(exercise.id, seeds)}
         />
         <Button weight="quiet" onClick={() => void goToExerciseCode(exercise.id)}>
-          {t('exercise.goToTheCode')}
+          {t('exercise.goToCode')}
         </Button>
         {exercise.hint !== '' && (
           <Button
@@ -116,7 +116,7 @@ function ExerciseCard(props: {
             aria-expanded={isHintVisible}
             onClick={() => setHintVisible(!isHintVisible)}
           >
-            {isHintVisible ? t('exercise.hideTheHint') : t('exercise.hint')}
+            {isHintVisible ? t('exercise.hideHint') : t('exercise.hint')}
           </Button>
         )}
         {hasTried && (
@@ -125,7 +125,7 @@ function ExerciseCard(props: {
             aria-expanded={isSolutionVisible}
             onClick={() => setSolutionVisible(!isSolutionVisible)}
           >
-            {isSolutionVisible ? t('exercise.hideTheSolution') : t('exercise.showASolution')}
+            {isSolutionVisible ? t('exercise.hideSolution') : t('exercise.showSolution')}
           </Button>
         )}
       </footer>

@@ -46,7 +46,7 @@ export function ExerciseStars({ results }: { results: ExerciseResultsTable }) {
   const count = countStars(results)
   if (count === 0) return null
   const passedSeeds = Math.max(...results.map(({ solved, seeds }) => (solved ? seeds : 0)))
-  const label = t('exercise.ofStarsItHeld', { count, all: stars.length, held: passedSeeds })
+  const label = t('exercise.starsEarned', { count, all: stars.length, held: passedSeeds })
   return (
     <span className="stars" role="img" aria-label={label} title={label}>
       {stars.map((_, index) => (index < count ? '★' : '☆')).join('')}
@@ -74,8 +74,8 @@ export function TryMoreSeedsButton(props: {
   const next = stars[countStars(props.results)]
   if (!props.isSolved || next === undefined) return null
   return (
-    <Button tooltip={t('exercise.aSolutionHoldsWhatever')} onClick={() => props.onTry(next)}>
-      {t('exercise.tryItOnSeeds', { seeds: next })}
+    <Button tooltip={t('exercise.moreSeedsTooltip')} onClick={() => props.onTry(next)}>
+      {t('exercise.testMoreSeeds', { seeds: next })}
     </Button>
   )
 }
@@ -92,7 +92,7 @@ export function ExerciseResultsTable({ results }: { results: ExerciseResultsTabl
           <th>{t('exercise.target')}</th>
           <th>{t('exercise.thisAnswer')}</th>
           <th>{t('exercise.best')}</th>
-          <th>{t('exercise.before')}</th>
+          <th>{t('exercise.previous')}</th>
         </tr>
       </thead>
       <tbody>

@@ -64,7 +64,7 @@ function Diff({ change, exercise }: { change: Change; exercise: Exercise }) {
           <button
             type="button"
             className="link"
-            aria-label={t('exercise.showItInThe', { place: location })}
+            aria-label={t('exercise.showInCode', { place: location })}
             onClick={reveal}
           >
             {location}

@@ -36,7 +36,7 @@ function GradingProgress({ attempt: { progress } }: { attempt: GradingAttempt })
   return (
     <p>
       {progress === null
-        ? t('exercise.startingTheFirstRun')
+        ? t('exercise.startingFirstRun')
         : t('exercise.runsPassed', { done: progress.done, total: progress.total })}
       <i className="busy-line" />
     </p>
@@ -47,7 +47,7 @@ function GradingResult({ attempt }: { attempt: GradingAttempt }) {
   const { verdict, problem, code } = attempt
   const edits = useStore(labStore, (state) => getGradedEdits(state, attempt.exercise))
   const isStale = JSON.stringify(edits) !== JSON.stringify(code)
-  const staleNotice = isStale && <p className="dim">{t('exercise.yourCodeHasChanged')}</p>
+  const staleNotice = isStale && <p className="dim">{t('exercise.resultOutdated')}</p>
   if (verdict === null)
     return (
       <StatusLine isSuccess={false}>
@@ -58,7 +58,7 @@ function GradingResult({ attempt }: { attempt: GradingAttempt }) {
   if (solved) {
     return (
       <>
-        <StatusLine isSuccess>{t('exercise.solvedWentWell', { runs })}</StatusLine>
+        <StatusLine isSuccess>{t('exercise.allRunsPassed', { runs })}</StatusLine>
         {staleNotice}
       </>
     )
@@ -67,13 +67,13 @@ function GradingResult({ attempt }: { attempt: GradingAttempt }) {
   return (
     <>
       <StatusLine isSuccess={false}>
-        <b>{t('exercise.notYet')}</b> <CodeText text={error?.message ?? failed?.because ?? ''} />
+        <b>{t('exercise.notSolved')}</b> <CodeText text={error?.message ?? failed?.because ?? ''} />
       </StatusLine>
       {failed && <FailureDetails failed={failed} runs={runs} />}
       <p>
         {failed && (
           <button type="button" className="link" onClick={() => showGradingFailure(attempt)}>
-            {failed.event > 0 ? t('exercise.showWhereItFails') : t('exercise.showThisRun')}
+            {failed.event > 0 ? t('exercise.showFailure') : t('exercise.showThisRun')}
             <Icon name="jump" size={12} />
           </button>
         )}
@@ -122,8 +122,8 @@ function FailureDetails({ failed, runs }: { failed: Failed; runs: number }) {
       <CodeText
         text={
           check === null
-            ? t('exercise.seenInRun', { run: runs, title, settings: settings.join(', ') })
-            : t('exercise.doesNotHoldIn', {
+            ? t('exercise.observedInRun', { run: runs, title, settings: settings.join(', ') })
+            : t('exercise.checkFailedInRun', {
                 check,
                 run: runs,
                 title,

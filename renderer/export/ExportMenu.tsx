@@ -29,13 +29,13 @@ const getImageItems = (): readonly {
   label: string
   timelineLabel: string
 }[] => [
-  { as: 'svg', label: t('save.pictureAsSvg'), timelineLabel: t('save.timeBarAsSvg') },
-  { as: 'png', label: t('save.pictureAsPng'), timelineLabel: t('save.timeBarAsPng') },
-  { as: 'copy', label: t('save.copyThePicture'), timelineLabel: t('save.copyTheTimeBar') },
+  { as: 'svg', label: t('save.imageAsSvg'), timelineLabel: t('save.timelineAsSvg') },
+  { as: 'png', label: t('save.imageAsPng'), timelineLabel: t('save.timelineAsPng') },
+  { as: 'copy', label: t('save.copyImage'), timelineLabel: t('save.copyTimeline') },
 ]
 const getTraceItems = (): readonly { format: TraceExportFormat; label: string }[] => [
   { format: 'otlp', label: t('save.traceAsOtlpJson') },
-  { format: 'chrome', label: t('save.traceForPerfettoAnd') },
+  { format: 'chrome', label: t('save.traceForPerfetto') },
   { format: 'json', label: t('save.traceAsJson') },
   { format: 'csv', label: t('save.traceAsCsv') },
 ]
@@ -46,7 +46,7 @@ export function ExportViewMenu({ view, inToolbar }: { view: ExportableView; inTo
   const hasNoComparison = useStore(runComparison.store, ({ diff }) => diff === null)
   const empty = useRun((run) => run.rows === 0) || (view === 'compare' && hasNoComparison)
   const open = useStore(exportMenuStore, (state) => state.open === view)
-  const name = view === 'time-bar' ? t('save.theRun') : getViewDisplayName(view)
+  const name = view === 'time-bar' ? t('save.runName') : getViewDisplayName(view)
   return (
     <Menu
       align="end"
@@ -82,7 +82,7 @@ export function ExportChartMenu({ title }: { title: string }) {
       <Menu
         align="end"
         side="top"
-        trigger={<IconButton icon="save" size={14} label={t('save.saveTheChart', { title })} />}
+        trigger={<IconButton icon="save" size={14} label={t('save.saveChart', { title })} />}
       >
         <ImageItems view="charts" part={() => ref.current?.closest('figure') ?? null} />
       </Menu>
@@ -109,7 +109,7 @@ function ImageItems({ view, part }: { view: ExportableView; part?: () => HTMLEle
         checked={light}
         onChange={(checked) => imageExportOptionsStore.set({ light: checked })}
       >
-        {t('save.picturesOnWhiteFor')}
+        {t('save.whiteBackground')}
       </MenuCheckboxItem>
     </>
   )
@@ -127,7 +127,7 @@ function DataItems({ view }: { view: ExportableView }) {
         <>
           <MenuSeparator />
           <MenuItem onSelect={() => showErrorOnFailure(saveMetricSeriesCsv(store.state))}>
-            {t('save.numbersAsCsv')}
+            {t('save.dataAsCsv')}
           </MenuItem>
         </>
       )
@@ -184,7 +184,7 @@ function TableItems({ store }: { store: RunStore }) {
       <MenuSeparator />
       {hasQueryResult && (
         <MenuItem onSelect={() => showErrorOnFailure(saveQueryResultCsv(store.state, queryResult))}>
-          {t('save.theQuerysAnswerAs')}
+          {t('save.queryResultAsCsv')}
         </MenuItem>
       )}
       {names.slice(0, maxTables).map((name) => (

@@ -18,7 +18,7 @@ import { buildExportFileName } from './file-name.ts'
 export async function saveTraceFile(state: RunState, format: TraceExportFormat): Promise<void> {
   const { result, reader: trace, series } = state
   if (result === null) {
-    showNotice(t('save.theRunIsStill'))
+    showNotice(t('save.traceNeedsFinishedRun'))
     return
   }
   const extension = format === 'csv' ? 'csv' : 'json'
@@ -31,7 +31,7 @@ export async function saveTraceFile(state: RunState, format: TraceExportFormat):
 export async function saveMetricsZip(state: RunState): Promise<void> {
   const { result, series } = state
   if (result === null) {
-    showNotice(t('save.theRunIsStillGoing'))
+    showNotice(t('save.metricsNeedFinishedRun'))
     return
   }
   const files = [
@@ -56,7 +56,7 @@ export function listExportableTables({ shapes }: RunState): string[] {
 export async function saveTablesAsCsv(state: RunState, name: string | null): Promise<void> {
   const { tables, cursorRow } = state
   if (tables === null) {
-    showNotice(t('save.tablesCanBeSaved'))
+    showNotice(t('save.tablesNeedFinishedRun'))
     return
   }
   const files = createTableCsvFiles(tables.seek(cursorRow))

@@ -26,7 +26,7 @@ export async function exportViewImage(
 ): Promise<void> {
   const element = part ?? findExportableElement(view)
   if (element === null || store.state.rows === 0) {
-    showNotice(t('save.thereIsNothingTo'))
+    showNotice(t('save.nothingToSave'))
     return
   }
   const pendingImage = withOffscreenFullHeightView(view, element, store, async (fullElement) => {
@@ -55,10 +55,10 @@ async function copyToClipboard(pendingImage: Promise<ExportedSvgImage>): Promise
   try {
     // The image is passed as a promise because the write must start during the user's gesture.
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': png })])
-    showNotice(t('save.thePictureIsOn'))
+    showNotice(t('save.imageCopied'))
   } catch (error) {
     await png
-    showNotice(t('save.theBrowserDidNot'), {
+    showNotice(t('save.clipboardBlocked'), {
       detail: String(error),
     })
   }

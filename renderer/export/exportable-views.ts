@@ -34,30 +34,30 @@ export function formatImageTitle(
     case 'charts':
       return element.matches('figure')
         ? (element.querySelector('figcaption b')?.textContent ?? name)
-        : t('save.ofTheWholeRun', { name })
+        : t('save.wholeRunTitle', { name })
     case 'compare':
-      return t('save.thisRunBesideAnother', { name })
+      return t('save.comparisonTitle', { name })
     case 'checks':
-      return t('save.ofTheWholeRun', { name })
+      return t('save.wholeRunTitle', { name })
     case 'time-bar':
-      return t('save.ofTheWholeRunAt', { name, instant: formatCursor(state) })
+      return t('save.wholeRunTitleAt', { name, instant: formatCursor(state) })
     case 'sequence':
       return [name, formatRequestFilter(state), formatVisibleRange(element, 'step')]
         .filter(Boolean)
         .join(', ')
     case 'trace': {
       const request = element.querySelector('.log-bar b')?.textContent ?? ''
-      return `${t('save.of', { name, request })}, ${formatVisibleRange(element, 'span')}`
+      return `${t('save.requestTitle', { name, request })}, ${formatVisibleRange(element, 'span')}`
     }
     case 'log':
       return `${name}, ${formatVisibleRange(element, 'line')}`
     default:
-      return t('save.at', { name, instant: formatCursor(state) })
+      return t('save.titleAt', { name, instant: formatCursor(state) })
   }
 }
 
 function formatCursor({ nowUs, cursorRow, rows }: RunState): string {
-  return t('save.sEventOf', {
+  return t('save.playheadPosition', {
     now: formatTime(nowUs),
     event: formatCount(cursorRow),
     all: formatCount(rows),
@@ -74,9 +74,9 @@ function formatVisibleRange(element: HTMLElement, what: 'step' | 'span' | 'line'
   const positions = visibleLines.map((line) => Number(line.getAttribute('aria-posinset')))
   const total = Number(visibleLines[0]?.getAttribute('aria-setsize') ?? 0)
   const [first, last] = [Math.min(...positions), Math.max(...positions)]
-  if (positions.length === 0) return t('save.none', { what })
-  if (first === 1 && last === total) return t('save.all', { what, whole: total })
-  return t('save.someOf', {
+  if (positions.length === 0) return t('save.noItems', { what })
+  if (first === 1 && last === total) return t('save.allItems', { what, whole: total })
+  return t('save.itemRange', {
     what,
     first: formatCount(first),
     last: formatCount(last),

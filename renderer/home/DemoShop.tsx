@@ -102,9 +102,9 @@ function PlaybackControls() {
         disabled={isEmpty}
         onClick={store.togglePlay}
       />
-      <span className="cut">{t('front.aHundredTimesSlower')}</span>
+      <span className="cut">{t('front.demoSpeed')}</span>
       <span className="grow" />
-      <span className="cut">{t('front.theSameEachTime')}</span>
+      <span className="cut">{t('front.demoDeterministic')}</span>
     </footer>
   )
 }

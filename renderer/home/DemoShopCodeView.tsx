@@ -24,11 +24,11 @@ export function DemoShopCodeView() {
   const colour = position?.failed ? 'fail' : ''
   const top = position === null ? 0 : (position.line - first - 1) * linePx + padPx
   return (
-    <section className="shop-code" aria-label={t('front.codeOfTheOrder')}>
+    <section className="shop-code" aria-label={t('front.demoCodeLabel')}>
       <header>
         <i className="swatch" />
         <b>{file}</b>
-        <span className="dim cut">{t('front.whatTheOrderService')}</span>
+        <span className="dim cut">{t('front.demoCodeCaption')}</span>
       </header>
       <div className="shop-lines">
         {isInHandler && (

@@ -53,16 +53,16 @@ function FirstLaunch() {
   return (
     <div className="front">
       <section className="front-text scroll">
-        <h1>{t('front.oneOfTheseOrders')}</h1>
-        <p>{t('front.theShopBesideThis')}</p>
+        <h1>{t('front.demoQuestion')}</h1>
+        <p>{t('front.demoDescription')}</p>
         <PrimaryLink href={formatLabUrlHash({ lab: 'transactional-outbox' })}>
-          {t('front.findTheLostOrder')}
+          {t('front.startPrediction')}
         </PrimaryLink>
-        <p className="front-about">{t('front.orreryIsAStudy')}</p>
+        <p className="front-about">{t('front.introduction')}</p>
         <StudyPathsDisclosure />
         <Chapters />
       </section>
-      <section className="front-stage" aria-label={t('front.aShopAtWork')}>
+      <section className="front-stage" aria-label={t('front.demoLabel')}>
         <Shop />
       </section>
     </div>
@@ -80,7 +80,7 @@ function ContinueReading({ lab }: { lab: string }) {
   const next = catalogue && !hasPath && suggestNextLab(catalogue, lab)
   return (
     <>
-      <p className="eyebrow">{isDone ? t('front.youHaveDone') : t('front.youWereReading')}</p>
+      <p className="eyebrow">{isDone ? t('front.lastCompleted') : t('front.lastRead')}</p>
       <h1>{getLabTitle(catalogue, lab)}</h1>
       {position?.sketch && <TimelineThumbnailView thumbnail={position.sketch} />}
       {position?.words ? (
@@ -92,12 +92,12 @@ function ContinueReading({ lab }: { lab: string }) {
         href={position?.address ?? formatLabUrlHash({ lab })}
         onClick={() => position && resumeLessonAt(lab, position.moment)}
       >
-        {t('front.readOn')}
+        {t('front.continueReading')}
       </PrimaryLink>
       {position && <span className="last-moment num">{formatPosition(position)}</span>}
       {next && (
         <p className="next-lab">
-          {isDone ? t('front.next') : t('front.orBegin')}:{' '}
+          {isDone ? t('front.next') : t('front.orStart')}:{' '}
           <a href={formatLabUrlHash({ lab: next.id })} title={next.summary}>
             {next.title}
           </a>
@@ -109,7 +109,7 @@ function ContinueReading({ lab }: { lab: string }) {
 
 /** Formats a position such as `Moment 3 of 14 · 0.937 s`, omitting unknown parts. */
 function formatPosition({ moment, moments, instant }: SavedReadingPosition): string {
-  const at = moments && t('note.momentOf', { at: moment + 1, count: moments })
+  const at = moments && t('note.stepLabel', { at: moment + 1, count: moments })
   return [at, instant].filter(Boolean).join(' · ')
 }
 
@@ -159,7 +159,7 @@ function Chapters() {
       <header>
         <h2>
           {count > 0
-            ? t('front.systemsInChapters', { count, chapters: chapters.length })
+            ? t('front.labsInChapters', { count, chapters: chapters.length })
             : t('front.labs')}
         </h2>
         <NewLabButton />
@@ -177,14 +177,12 @@ function Labs() {
   const begun = labs.filter(({ progress }) => progress === 'run' || progress === 'opened').length
   const progressLabels = [
     done > 0 && t('front.done', { done }),
-    begun > 0 && t('front.begun', { begun }),
+    begun > 0 && t('front.inProgress', { begun }),
   ].filter(Boolean)
   return (
     <>
       <header>
-        <h2>
-          {labs.length > 0 ? t('front.systemsToBreak', { count: labs.length }) : t('front.labs')}
-        </h2>
+        <h2>{labs.length > 0 ? t('front.labCount', { count: labs.length }) : t('front.labs')}</h2>
         <span className="dim">{progressLabels.join(', ')}</span>
         <NewLabButton />
       </header>

@@ -15,7 +15,7 @@ export function TimelineThumbnailView({
   const toPercent = (column: number) => `${(100 * column) / columns}%`
   const names = lanes.map(({ name }) => name).join(', ')
   return (
-    <div className="sketch" role="img" aria-label={t('front.theTimelineOf', { names })}>
+    <div className="sketch" role="img" aria-label={t('front.savedTimeline', { names })}>
       <div>
         {lanes.map(({ name, service }, laneIndex) => (
           <span key={laneIndex} className="row">

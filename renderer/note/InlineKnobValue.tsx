@@ -33,7 +33,7 @@ export function InlineKnobValue(props: {
   }
   return (
     <Popover
-      title={t('note.whatIfItWere')}
+      title={t('note.tryValue')}
       open={open}
       onOpenChange={(isOpening) => {
         if (isOpening) setChosen(value)
@@ -43,7 +43,7 @@ export function InlineKnobValue(props: {
         <button
           type="button"
           className={value === defaultValue ? 'run-number knob' : 'run-number knob own'}
-          aria-label={t('note.changeIt', { value: children, about: knob.about })}
+          aria-label={t('note.changeValue', { value: children, about: knob.about })}
         >
           {children}
         </button>
@@ -56,7 +56,7 @@ export function InlineKnobValue(props: {
         onChange={(next) => setChosen(next ?? defaultValue)}
       />
       <Button icon="play" onClick={run}>
-        {t('note.runWithIt')}
+        {t('note.runWithValue')}
       </Button>
     </Popover>
   )

@@ -121,6 +121,10 @@ function describeVariation(
   const prefix =
     shown === null
       ? t('note.notInThisRun', { whose: difference })
-      : t('note.with', { whose: difference })
-  return t('note.theTextsRunHas', { own: prefix, meant: formatResolvedRunReference(target), text })
+      : t('note.withChanges', { whose: difference })
+  return t('note.differsFromLessonRun', {
+    own: prefix,
+    meant: formatResolvedRunReference(target),
+    text,
+  })
 }

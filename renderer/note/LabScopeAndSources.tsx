@@ -10,31 +10,31 @@ export function LabScopeAndSources({ contents }: { contents: LabContents }) {
   const untoleratedFaults = contents.summary.description?.untoleratedFaults ?? []
   return (
     <section className="sources" aria-label={t('note.aboutThisLab')}>
-      <TitledList title={t('note.thisLabModels')} items={models} />
-      <TitledList title={t('note.itDoesNotModel')} items={doesNotModel} />
+      <TitledList title={t('note.modeledHeading')} items={models} />
+      <TitledList title={t('note.notModeledHeading')} items={doesNotModel} />
       <TitledList
         title={t('note.untoleratedFaults')}
         items={untoleratedFaults.map(formatUntoleratedFault)}
       />
       <p>
         <button type="button" className="link" onClick={() => runCommand('simulation-page')}>
-          {t('note.whatEveryRunModels')}
+          {t('note.simulationModel')}
         </button>
       </p>
       <p>
         <button type="button" className="link" onClick={() => runCommand('copy-lab')}>
-          {t('note.copyThisLabAnd')}
+          {t('note.copyLab')}
         </button>
       </p>
       {contents.summary.own && (
         <p>
           <button type="button" className="link" onClick={() => runCommand('own-lab')}>
-            {t('note.renameThisLabAdd')}
+            {t('note.manageLab')}
           </button>
         </p>
       )}
       <TitledList
-        title={t('note.itCovers')}
+        title={t('note.topicsCovered')}
         items={sources.map(({ course, section }) => `${formatCourseName(course)}: ${section}`)}
       />
     </section>

@@ -36,15 +36,15 @@ function CaptionLine({ contents }: { contents: LabContents }) {
     <section className="subtitle" aria-label={t('note.lesson')} data-text>
       <IconButton
         icon="back"
-        label={t('note.theSentenceBefore')}
+        label={t('note.previousStep')}
         keys={formatShortcut('read-back')}
         disabled={at <= 0}
         onClick={() => runCommand('read-back')}
       />
-      <span className="num">{t('note.of', { at: at + 1, count: captions.length })}</span>
+      <span className="num">{t('note.stepPosition', { at: at + 1, count: captions.length })}</span>
       <IconButton
         icon="forward"
-        label={t('note.readOn')}
+        label={t('note.nextStep')}
         keys={formatShortcut('read-on')}
         disabled={at >= captions.length - 1}
         onClick={() => runCommand('read-on')}

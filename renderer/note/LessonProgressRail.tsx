@@ -27,7 +27,7 @@ export function LessonProgressRail({
   const isWithheld = ({ after }: LessonProgressRailStop) =>
     after.some((question) => !answers.has(getQuestionKey(lab.id, question)))
   const formatLabel = (index: number) => {
-    const position = t('note.momentOf', { at: index + 1, count: stops.length })
+    const position = t('note.stepLabel', { at: index + 1, count: stops.length })
     const section = stops[index]?.section
     return section ? `${position}: ${section}` : position
   }
@@ -46,7 +46,7 @@ export function LessonProgressRail({
       className="rail"
       role="slider"
       tabIndex={0}
-      aria-label={t('note.momentsOfTheLesson')}
+      aria-label={t('note.lessonSteps')}
       aria-orientation="vertical"
       aria-valuemin={1}
       aria-valuemax={stops.length}
@@ -60,7 +60,7 @@ export function LessonProgressRail({
           aria-hidden="true"
           data-state={isWithheld(stop) ? 'withheld' : getStopState(index, at)}
           data-first={stop.isFirst || undefined}
-          title={isWithheld(stop) ? t('note.afterTheQuestion') : formatLabel(index)}
+          title={isWithheld(stop) ? t('note.lockedUntilAnswered') : formatLabel(index)}
           onClick={() => choose(index)}
         />
       ))}

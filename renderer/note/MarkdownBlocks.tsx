@@ -238,7 +238,7 @@ function Footnote({ number, context }: { number: number; context: LessonContext 
       type="button"
       className="footnote num"
       data-footnote={number}
-      aria-label={t('note.footnoteShowItIn', { number })}
+      aria-label={t('note.showFootnoteInCode', { number })}
       onClick={() => context.onFootnote(number)}
     >
       [{number}]

@@ -89,11 +89,11 @@ function InteractiveQuestion({
       ref={box}
       tabIndex={-1}
       className={hasVerdict ? 'question judged' : 'question'}
-      aria-label={t('note.whatDoYouExpect')}
+      aria-label={t('note.predictionPrompt')}
       data-moment={context.moments.get(question as ParsedPredictionQuestion & { kind: 'question' })}
     >
       {answer === undefined || isDeciding ? (
-        <b className="question-head">{t('note.beforeYouReadOn')}</b>
+        <b className="question-head">{t('note.beforeYouContinue')}</b>
       ) : null}
       <MarkdownBlocks blocks={question.prompt} context={{ ...context, moments: new Map() }} />
       <div className="answers">
@@ -119,7 +119,7 @@ function InteractiveQuestion({
         <footer>
           <p role="status">
             {isDeciding ? (
-              t('note.theRunDecides')
+              t('note.predictionRunning')
             ) : (
               <AnswerStatus {...{ answer, question, context, lab }} lessonRun={target} />
             )}
@@ -148,7 +148,7 @@ function SkipOrRetryButton({
   }
   return (
     <Button weight="quiet" onClick={handleClick}>
-      {isOpen ? t('note.readOnWithoutAn') : t('note.askMeAgain')}
+      {isOpen ? t('note.skipQuestion') : t('note.resetQuestion')}
       {isOpen && <kbd>{formatShortcut('uncover')}</kbd>}
     </Button>
   )
@@ -215,14 +215,14 @@ function AnswerResult({
   return (
     <>
       <p className={isCorrect ? 'right' : 'wrong'}>
-        <b>{t('note.youSaid')}</b> {isCorrect ? renderOption(chosen) : chosen}
+        <b>{t('note.yourAnswer')}</b> {isCorrect ? renderOption(chosen) : chosen}
         <Icon name={isCorrect ? 'check' : 'cross'} size={14} />
       </p>
       {right
         .filter((text) => text !== chosen)
         .map((text) => (
           <p key={text} className="right">
-            <b>{t('note.whatHappened')}</b> {renderOption(text)}
+            <b>{t('note.actualResult')}</b> {renderOption(text)}
           </p>
         ))}
     </>
@@ -236,18 +236,20 @@ function AnswerStatus(
   },
 ) {
   const { answer, question, context, lab, lessonRun } = props
-  if (answer === undefined) return t('note.chooseTheRunDecides')
-  if (answer === 'passed') return t('note.youHaveReadOn')
-  if (answer.verdict === null) return t('note.noRunHasDecided')
+  if (answer === undefined) return t('note.chooseAnswer')
+  if (answer === 'passed') return t('note.questionSkipped')
+  if (answer.verdict === null) return t('note.noResult')
   const { right, difference, because } = answer.verdict
   const run =
-    difference === '' ? describeLessonRun(lessonRun, lab) : t('note.thisRunWith', { difference })
-  if (right.length !== 1) return <CodeText text={t('note.hereWentAnotherWay', { which: run })} />
+    difference === ''
+      ? describeLessonRun(lessonRun, lab)
+      : t('note.runWithDifference', { difference })
+  if (right.length !== 1) return <CodeText text={t('note.resultDiffers', { which: run })} />
   const link = question.answers.find(
     ({ children }) => inlinesToPlainText(children) === right[0],
   )?.at
   const sentences = [
-    right.includes(answer.chosen) ? t('note.soItIs') : t('note.theRunShowsSomething'),
+    right.includes(answer.chosen) ? t('note.predictionCorrect') : t('note.predictionIncorrect'),
     because || (link && describePredictionEvidence(link, lab, null)),
     t('note.measuredIn', { run }),
   ]

@@ -17,7 +17,7 @@ export function SimulationModelDialog({ open, onClose }: { open: boolean; onClos
         .then((page) => setMarkdown(page.markdown), showError)
   }, [open])
   const blocks = useMemo(() => parseMarkdownBlocks(markdown.replace(title, ''), []), [markdown])
-  const heading = title.exec(markdown)?.[1] ?? t('note.whatARunModels')
+  const heading = title.exec(markdown)?.[1] ?? t('note.simulationModelLink')
   return (
     <Dialog open={open} onClose={onClose} title={heading} className="page">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}

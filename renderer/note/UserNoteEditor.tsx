@@ -29,7 +29,7 @@ export function UserNoteEditor({ lab, text: savedText }: { lab: string; text: st
             aria-labelledby="note-own"
             value={text}
             rows={Math.min(24, Math.max(4, text.split('\n').length + 1))}
-            placeholder={t('note.whatYouWantTo')}
+            placeholder={t('note.notePlaceholder')}
             onChange={({ target: { value } }) => {
               setText(value)
               editUserNote(lab, value, () => updateCachedUserNote(lab, value))
@@ -37,7 +37,7 @@ export function UserNoteEditor({ lab, text: savedText }: { lab: string; text: st
           />
         )}
         <Button weight="quiet" disabled={text.trim() === ''} onClick={() => setPreview(!isPreview)}>
-          {isPreview ? t('note.write') : t('note.read')}
+          {isPreview ? t('note.edit') : t('note.preview')}
         </Button>
       </div>
     </section>

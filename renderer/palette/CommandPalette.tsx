@@ -87,7 +87,7 @@ function Search({ onDone }: { onDone: () => void }) {
       <Autocomplete.Input
         autoFocus={query !== ''}
         className="palette-input"
-        placeholder={t('palette.findInLessonsCode')}
+        placeholder={t('palette.placeholder')}
         aria-label={t('palette.find')}
         onKeyDown={({ key }) => {
           if (key === 'Enter' && !isCurrent) isChosen.current = true
@@ -95,9 +95,7 @@ function Search({ onDone }: { onDone: () => void }) {
       />
       <Autocomplete.Empty>
         {items.length === 0 && (
-          <p className="empty">
-            {isCurrent ? t('palette.nothingHasTheseWords') : t('palette.searching')}
-          </p>
+          <p className="empty">{isCurrent ? t('palette.noResults') : t('palette.searching')}</p>
         )}
       </Autocomplete.Empty>
       <Autocomplete.List className="palette-list">

@@ -26,7 +26,7 @@ export function getCommandPaletteEntries(hasHandler: (id: CommandId) => boolean)
 }
 
 export function getLanguagePaletteEntries(): readonly Entry[] {
-  const system = { title: t('palette.languageAsTheSystem'), language: null }
+  const system = { title: t('palette.systemLanguage'), language: null }
   const others = availableLanguages.map((language) => {
     return { title: t('palette.language', { name: getLanguageName(language) }), language }
   })

@@ -31,40 +31,35 @@ export function DivergenceView(props: {
     runStore.seek(event)
   }
   return (
-    <Dialog open onClose={onClose} title={t('replay.whereTheTwoRuns')} className="sides">
+    <Dialog open onClose={onClose} title={t('replay.firstDifference')} className="sides">
       <p>
         {isExact
-          ? t('replay.upToEventThey', { event: formatCount(event - 1) })
-          : t('replay.theFirstEventThat', {
+          ? t('replay.identicalUpTo', { event: formatCount(event - 1) })
+          : t('replay.differenceInRange', {
               event: formatCount(event),
               until: formatCount(until),
             })}{' '}
         {fields.length > 0 &&
-          t('replay.eventDiffersIn', { event: formatCount(event), fields: fields.join(', ') })}
+          t('replay.differingFields', { event: formatCount(event), fields: fields.join(', ') })}
       </p>
       {reason && <p>{reason}</p>}
       <div className="sides-columns">
         {expected && (
           <TraceColumn
-            title={t('replay.asKept', { source })}
+            title={t('replay.recorded', { source })}
             trace={expected}
             event={event}
             marked={isExact}
           />
         )}
         {actual && (
-          <TraceColumn
-            title={t('replay.asItIsHere')}
-            trace={actual}
-            event={event}
-            marked={isExact}
-          />
+          <TraceColumn title={t('replay.replayed')} trace={actual} event={event} marked={isExact} />
         )}
       </div>
       <div className="sides-foot">
         <span className="grow" />
         <Button weight="primary" icon="jump" data-first-focus onClick={jump}>
-          {t('replay.toEvent', { event: formatCount(event) })}
+          {t('replay.goToEvent', { event: formatCount(event) })}
         </Button>
       </div>
     </Dialog>
@@ -91,7 +86,7 @@ function TraceColumn(props: { title: string; trace: TraceReader; event: number; 
             </span>
           </li>
         ))}
-        {to < event && <li className="parts">{t('replay.theRunHadEnded')}</li>}
+        {to < event && <li className="parts">{t('replay.runEnded')}</li>}
       </ol>
     </section>
   )

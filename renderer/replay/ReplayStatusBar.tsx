@@ -39,25 +39,25 @@ export function ReplayStatusBar() {
         </span>
       )}
       {labChanged && (
-        <span className="cut" title={t('replay.itsServicesOrLab')}>
-          {t('replay.madeWithAnotherVersion')}
+        <span className="cut" title={t('replay.labChanged')}>
+          {t('replay.differentLabVersion')}
         </span>
       )}
       <span className="grow" />
       {divergence && (
         <>
           <Button weight="quiet" onClick={() => replayStore.set({ showsSideBySide: true })}>
-            {t('replay.bothSides')}
+            {t('replay.showDifference')}
           </Button>
           <Button weight="quiet" icon="jump" onClick={() => runStore.seek(divergence.event)}>
-            {t('replay.toEvent', { event: formatCount(divergence.event) })}
+            {t('replay.goToEvent', { event: formatCount(divergence.event) })}
           </Button>
         </>
       )}
       <IconButton
         icon="cross"
         size={12}
-        label={t('replay.putTheReplayAway')}
+        label={t('replay.dismiss')}
         onClick={() => replayStore.set({ replaying: null, showsSideBySide: false })}
       />
       {divergence && showsSideBySide && (

@@ -26,30 +26,30 @@ export function SavedReplaysDialog({ open, onClose }: { open: boolean; onClose: 
       void openReplayFile(file)
     })
   return (
-    <Dialog open={open} onClose={onClose} title={t('replay.keptRuns')} className="kept-replays">
-      <p>{t('replay.aKeptRunIs')}</p>
+    <Dialog open={open} onClose={onClose} title={t('replay.pinnedRuns')} className="kept-replays">
+      <p>{t('replay.pinnedRunsHelp')}</p>
       <div className="kept-tools">
         <Button
           weight="primary"
           data-first-focus
           onClick={() => void saveReplayToDataFolder().then(reload)}
         >
-          {t('replay.keepTheShownRun')}
+          {t('replay.pinCurrentRun')}
         </Button>
         <Button
           icon="save"
           keys={formatShortcut('save-run')}
-          tooltip={t('replay.saveAsAFile')}
+          tooltip={t('replay.saveFile')}
           onClick={downloadReplay}
         >
-          {t('replay.saveItAsA')}
+          {t('replay.saveFileButton')}
         </Button>
         <Button
           keys={formatShortcut('open-replay')}
-          tooltip={t('replay.openAReplayFile')}
+          tooltip={t('replay.openReplayFile')}
           onClick={choose}
         >
-          {t('replay.openAFile')}
+          {t('replay.openFileButton')}
         </Button>
       </div>
       <ReplayList savedReplays={saved} read={reload} onClose={onClose} />
@@ -70,7 +70,9 @@ function ReplayList(props: {
     try {
       const { text } = await getRpcClient().removeReplay({ file })
       const restore = () => void getRpcClient().keepReplay({ text }).then(reload, showError)
-      showNotice(t('replay.theKeptRunIs'), { action: { label: t('replay.undo'), run: restore } })
+      showNotice(t('replay.pinnedRunRemoved'), {
+        action: { label: t('replay.undo'), run: restore },
+      })
       await reload()
     } catch (error) {
       showError(error)
@@ -78,7 +80,7 @@ function ReplayList(props: {
   }
   return (
     <>
-      {saved.replays.length === 0 && <p className="dim">{t('replay.noRunIsKept')}</p>}
+      {saved.replays.length === 0 && <p className="dim">{t('replay.noPinnedRuns')}</p>}
       <ul className="kept-list">
         {saved.replays.map(({ file, lab, variant, scenario, seed, ...replay }) => (
           <li key={file}>
@@ -106,14 +108,14 @@ function ReplayList(props: {
             <IconButton
               icon="cross"
               size={12}
-              label={t('replay.removeTheKeptRun', { lab: getTitle(lab), seed })}
+              label={t('replay.removePinnedRun', { lab: getTitle(lab), seed })}
               onClick={() => void remove(file)}
             />
           </li>
         ))}
       </ul>
       {saved.unread.length > 0 && (
-        <p className="dim">{t('replay.notReadSinceThey', { files: saved.unread.join(', ') })}</p>
+        <p className="dim">{t('replay.invalidFilesSkipped', { files: saved.unread.join(', ') })}</p>
       )}
     </>
   )

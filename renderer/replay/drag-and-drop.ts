@@ -25,7 +25,7 @@ export function listenForReplayDrops(): () => void {
     event.stopPropagation()
     document.body.classList.remove('dropping')
     const files = event.dataTransfer!.files
-    if (files.length > 1) showNotice(t('replay.oneReplayAtA'))
+    if (files.length > 1) showNotice(t('replay.onlyFirstOpened'))
     const [file] = files
     if (file) void openReplayFile(file)
   }

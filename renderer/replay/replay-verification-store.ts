@@ -67,7 +67,7 @@ const maxFileBytes = 3_500_000
 /** Opens a replay file that the user chose or dropped. */
 export async function openReplayFile(file: File): Promise<void> {
   if (file.size > maxFileBytes) {
-    showNotice(t('replay.isTooLong', { file: file.name }), { topic })
+    showNotice(t('replay.fileTooLarge', { file: file.name }), { topic })
     return
   }
   const text = decodeTextFile(new Uint8Array(await file.arrayBuffer())) ?? ''
@@ -87,9 +87,12 @@ export async function openReplay(from: ApiParams<'readReplay'>, source: string):
     const { files } = await getRpcClient().reviewCode({ lab, revision, variant, code })
     const expected = await decodeReplayRows(replay.rows)
     if (typeof expected === 'string') {
-      showNotice(files.length > 0 ? expected : t('replay.theRunIsMade', { source, expected }), {
-        topic,
-      })
+      showNotice(
+        files.length > 0 ? expected : t('replay.runsWithoutMissingParts', { source, expected }),
+        {
+          topic,
+        },
+      )
     }
     await openLabRevision(lab, revision ?? 'current')
     const { contents } = labStore.get()
@@ -98,7 +101,7 @@ export async function openReplay(from: ApiParams<'readReplay'>, source: string):
     const description = contents.challenge ? null : contents.summary.description
     const missing = findMissingSetting(description, replay)
     if (missing !== null) {
-      showNotice(t('replay.cantBeReplayedThis', { source, gone: missing }), {
+      showNotice(t('replay.cannotReplay', { source, gone: missing }), {
         isPersistent: true,
         topic,
       })
@@ -137,7 +140,7 @@ function findMissingSetting(
   if (lab === null) return null
   if (!lab.scenarios.some(({ id }) => id === scenario)) return t('replay.noScenario', { scenario })
   const knob = Object.keys(knobs).find((name) => !lab.knobs.some(({ id }) => id === name))
-  return knob === undefined ? null : t('replay.noKnob', { knob })
+  return knob === undefined ? null : t('replay.noParameter', { knob })
 }
 
 type ReplayInfo = Pick<ReplayStatus, 'source' | 'labChanged' | 'expected'>
@@ -193,7 +196,7 @@ function verifyWhenDone(
     unsubscribe()
     const verdict =
       result === null || result.fingerprint === ''
-        ? (problem?.message ?? t('replay.theRunBrokeOff'))
+        ? (problem?.message ?? t('replay.runAborted'))
         : computeReplayVerdict(replay, replaying.expected, { ...result, batches, trace: reader })
     const reason =
       typeof verdict === 'string'
@@ -212,11 +215,11 @@ export async function verifyRunIsRepeatable(): Promise<void> {
     return
   }
   if (spec === null || result === null || result.fingerprint === '') {
-    showNotice(t('replay.makeARunFirst'))
+    showNotice(t('replay.nothingToVerify'))
     return
   }
   const { fingerprint } = result
-  const source = t('replay.theSameRunAgain')
+  const source = t('replay.repeatedRun')
   const initial = { source, fingerprint, expected: reader, actual: null, labChanged: false }
   const replaying = { ...initial, verdict: null, reason: null }
   replayStore.set({ replaying, showsSideBySide: false })
@@ -227,7 +230,7 @@ export async function verifyRunIsRepeatable(): Promise<void> {
   try {
     const { done, trace } = await runInBackground({ ...spec, history: false })
     if (done.result.fingerprint === '') {
-      setOutcome({ verdict: done.result.error?.message ?? t('replay.theSecondRunBroke') })
+      setOutcome({ verdict: done.result.error?.message ?? t('replay.secondRunAborted') })
       return
     }
     const expected = { fingerprint, events: result.events, batches }

@@ -10,7 +10,7 @@ import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-not
 async function serializeCurrentRun(): Promise<{ name: string; text: string } | null> {
   const { run, result, reader } = runStore.state
   if (run === null || result === null) {
-    showNotice(t('replay.thereIsNoFinished'))
+    showNotice(t('replay.nothingToPin'))
     return null
   }
   const rows = reader.count === result.events ? await encodeReplayRows(reader) : []
@@ -34,7 +34,7 @@ export async function saveReplayToDataFolder(): Promise<void> {
     const file = await serializeCurrentRun()
     if (file === null) return
     await getRpcClient().keepReplay({ text: file.text })
-    showNotice(t('replay.theRunIsKept'))
+    showNotice(t('replay.pinned'))
   } catch (error) {
     showError(error)
   }

@@ -20,7 +20,7 @@ export function FinishedRunList() {
   if (history.runs.length === 0) {
     return (
       <EmptyState>
-        <p>{t('runs.runsThatHaveEnded')}</p>
+        <p>{t('runs.empty')}</p>
       </EmptyState>
     )
   }
@@ -81,12 +81,12 @@ function RunList({ finishedRuns: history }: { finishedRuns: FinishedRunsState })
         ))}
       </ul>
       <p className="dim small">
-        {t('runs.walkEnterShows', {
+        {t('runs.keyboardHelp', {
           runs: finishedRunCache.limits.runs,
           megabytes: finishedRunCache.limits.bytes >> 20,
         })}{' '}
         {evicted.length > 0 &&
-          t('runs.noLongerKept', {
+          t('runs.removedFromHistory', {
             titles: evicted.slice(0, 3).join('; '),
             more: Math.max(0, evicted.length - 3),
           })}
@@ -113,7 +113,7 @@ function RunRow(props: { run: RunRecord; isDisplayed: boolean; onRename: () => v
   const { variant, code } = run.spec
   const edited = variant !== userVariant && code !== undefined
   const when = run.branch
-    ? t('runs.fromTheEvent', { event: formatCount(run.branch.event) })
+    ? t('runs.fromEvent', { event: formatCount(run.branch.event) })
     : formatRunTimestamp(run.at)
   return (
     <>

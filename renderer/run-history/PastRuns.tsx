@@ -44,7 +44,7 @@ export function RecentRunList() {
   if (past.length === 0) return null
   return (
     <section className="last-runs" aria-labelledby="last-runs">
-      <h2 id="last-runs">{t('runs.yourLastRuns')}</h2>
+      <h2 id="last-runs">{t('runs.recentRuns')}</h2>
       <PastRunList runs={past} withLab />
     </section>
   )

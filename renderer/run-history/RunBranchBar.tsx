@@ -28,7 +28,7 @@ export function RunBranchBar() {
   const isCovered = useRun(({ cover }) => cover !== null)
   if (isCovered || root === undefined || family === undefined || family.length < 2) return null
   return (
-    <nav className="branches" aria-label={t('runs.branchesOfThisRun')}>
+    <nav className="branches" aria-label={t('runs.branches')}>
       <ol ref={list}>
         {flattenRunTree(family).map(({ run, rails }) => (
           <li key={run.id}>
@@ -45,7 +45,7 @@ export function RunBranchBar() {
           keys={formatShortcut('original-run')}
           onClick={showRootRun}
         >
-          {t('runs.backToTheOriginal')}
+          {t('runs.backToOriginal')}
         </Button>
       )}
     </nav>
@@ -67,13 +67,13 @@ function BranchButton({
     parent?.result.checks ?? run.result.checks,
   )
   const warning = formatEarlyBranchDivergence(run)
-  const verdict = run.result.error ? t('runs.brokeOff') : formatCheckSummary(run.result.checks)
+  const verdict = run.result.error ? t('runs.aborted') : formatCheckSummary(run.result.checks)
   const failed = run.result.error !== null || run.result.checks.some(isCheckViolated)
   const tooltipLines = [
     run.title,
-    ...(run.branch ? [t('runs.fromTheEvent', { event: formatCount(run.branch.event) })] : []),
-    ...newlyPassed.map((name) => t('runs.nowHeld', { name })),
-    ...newlyFailed.map((name) => t('runs.nowFailed', { name })),
+    ...(run.branch ? [t('runs.fromEvent', { event: formatCount(run.branch.event) })] : []),
+    ...newlyPassed.map((name) => t('runs.nowPasses', { name })),
+    ...newlyFailed.map((name) => t('runs.nowFails', { name })),
     ...(warning === '' ? [] : [warning]),
   ]
   return (
@@ -90,9 +90,9 @@ function BranchButton({
       )}
       <small className={failed ? 'failed' : ''}>{verdict}</small>
       {newlyPassed.length > 0 && (
-        <small>{t('runs.countNowHeld', { count: newlyPassed.length })}</small>
+        <small>{t('runs.nowPassedCount', { count: newlyPassed.length })}</small>
       )}
-      {warning !== '' && <small className="failed">{t('runs.anotherBeginning')}</small>}
+      {warning !== '' && <small className="failed">{t('runs.divergesEarly')}</small>}
     </button>
   )
 }

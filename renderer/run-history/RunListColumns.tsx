@@ -15,10 +15,10 @@ interface Props {
 export function RunListColumns({ variant, edited, verdict, failed, when }: Props) {
   return (
     <>
-      <small className="run-variant" title={edited ? t('runs.withCodeOfIts') : variant}>
+      <small className="run-variant" title={edited ? t('runs.withEditedCode') : variant}>
         <span className="cut">{variant}</span>
         {edited && <Icon name="pencil" size={12} />}
-        {edited && <span className="hidden-text">{t('runs.withCodeOfIts')}</span>}
+        {edited && <span className="hidden-text">{t('runs.withEditedCode')}</span>}
       </small>
       <small className={failed ? 'run-verdict failed' : 'run-verdict'} title={verdict}>
         <Icon name={failed ? 'cross' : 'check'} size={12} />

@@ -50,21 +50,19 @@ function Choices() {
 
 function explainNoOptions(): string {
   const { result, reader, indexes, cursorRow } = runStore.state
-  if (result === null) return t('runs.onlyARunThatHas')
-  if (isRealTimeHost(result.host)) return t('runs.aMeasuredRunCannot')
+  if (result === null) return t('runs.branchNeedsFinishedRun')
+  if (isRealTimeHost(result.host)) return t('runs.branchNeedsSimulation')
   const lane = reader.instance(cursorRow)
   const down = indexes.outages
     .at(cursorRow)
     .some((outage) => isInstanceDownOutage(outage.kind) && outage.lane === lane)
-  return down
-    ? t('runs.isDownHereChoose', { name: reader.lane(lane).name })
-    : t('runs.nothingCanGoOtherwise')
+  return down ? t('runs.targetIsDown', { name: reader.lane(lane).name }) : t('runs.noFaultAtEvent')
 }
 
 /** Opens the menu at the current step or, if there is none, at the time bar. */
 function openAtPlayhead(): void {
   if (runStore.state.rows === 0) {
-    showNotice(t('runs.thereIsNoEvent'))
+    showNotice(t('runs.noEvents'))
     return
   }
   runStore.pause()

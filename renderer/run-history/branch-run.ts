@@ -67,7 +67,7 @@ export function createBranchRequest(
 export async function startBranchRun({ change, event, faults }: WhatIfOption): Promise<void> {
   const parent = finishedRunCache.displayedRun
   if (parent === undefined) {
-    showNotice(t('runs.onlyARunThat'))
+    showNotice(t('runs.branchSourceMissing'))
     return
   }
   const spec = createBranchRequest(parent, faults)
@@ -82,5 +82,5 @@ export function formatEarlyBranchDivergence({ branch }: RunRecord): string {
   if (branch === null || branch.divergenceRow === null || branch.divergenceRow > branch.event)
     return ''
   const row = formatCount(branch.divergenceRow)
-  return t('runs.differsAlreadyAtEvent', { row })
+  return t('runs.divergesEarlyAt', { row })
 }

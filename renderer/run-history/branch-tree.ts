@@ -56,7 +56,7 @@ export function formatCheckSummary(checks: readonly CheckResult[]): string {
   return ['held', 'failed', 'unseen', 'not judged']
     .map((status) => [status, statuses.filter((other) => other === status).length] as const)
     .filter(([, count]) => count > 0)
-    .map(([status, count]) => t('runs.judged', { count, word: status }))
+    .map(([status, count]) => t('runs.verdictCount', { count, word: status }))
     .join(', ')
 }
 

@@ -20,7 +20,7 @@ export function formatRunTitle(spec: ApiParams<'startRun'>): string {
     ...(exercise ? [exercise.title] : []),
     t('runs.seed', { seed: spec.seed }),
     ...Object.entries(spec.knobs ?? {}).map(([id, value]) => `${id} ${value}`),
-    ...(spec.withoutScenarioFaults ? [t('runs.withoutTheScenariosFaults')] : []),
+    ...(spec.withoutScenarioFaults ? [t('runs.withoutScenarioFaults')] : []),
     ...(faults.length > 1
       ? [t('runs.faults', { count: faults.length })]
       : faults.map(formatFaultDescription)),

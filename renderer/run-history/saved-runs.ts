@@ -15,7 +15,7 @@ export function summarizeRunVerdict({ result }: Pick<RunRecord, 'result'>): {
 } {
   const { checks, error } = result
   return {
-    verdict: error === null ? formatCheckSummary(checks) : t('runs.brokeOff'),
+    verdict: error === null ? formatCheckSummary(checks) : t('runs.aborted'),
     failed: error !== null || checks.some(isCheckViolated),
   }
 }

@@ -117,7 +117,7 @@ export function removeCachedRun(id: number): void {
   const record = finishedRunCache.get(id)
   if (record === undefined) return
   const restore = finishedRunCache.remove(id)
-  showNotice(t('runs.isRemoved', { title: record.title }), {
+  showNotice(t('runs.removed', { title: record.title }), {
     action: { label: t('runs.undo'), run: restore },
   })
 }

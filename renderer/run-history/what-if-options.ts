@@ -58,7 +58,7 @@ function listFaultRemovals(run: WhatIfContext, row: number): WhatIfOption[] {
   if (fault === undefined) return []
   const faults = run.faults.filter((other) => other !== fault)
   const change = t('runs.without', { fault: run.formatFault(fault) })
-  const label = t('runs.withoutThis', { what: fault.kind })
+  const label = t('runs.removeFault', { what: fault.kind })
   return [{ group: 'fault', label, change, event: row - 1, faults }]
 }
 
@@ -123,14 +123,14 @@ function listMessageOptions(run: WhatIfContext, row: number): WhatIfOption[] {
   const target = { from, to, nth }
   const deliver: Fault = { kind: 'deliver', ...target }
   const kind = run.trace.kind(row)
-  if (kind === EventKind.drop) return [createOption(t('runs.deliverThisMessage'), deliver)]
+  if (kind === EventKind.drop) return [createOption(t('runs.deliverMessage'), deliver)]
   const isFaulted = kind === EventKind.duplicate || kind === EventKind.delay
   return [
-    ...(isFaulted ? [createOption(t('runs.deliverItOnceIn'), deliver)] : []),
-    createOption(t('runs.loseThisMessage'), { kind: 'drop', ...target }),
-    createOption(t('runs.deliverThisMessageTwice'), { kind: 'duplicate', ...target }),
+    ...(isFaulted ? [createOption(t('runs.deliverNormally'), deliver)] : []),
+    createOption(t('runs.dropMessage'), { kind: 'drop', ...target }),
+    createOption(t('runs.duplicateMessage'), { kind: 'duplicate', ...target }),
     ...delaysMs.map((byMs) =>
-      createOption(t('runs.delayThisMessageBy', { byMs: formatFaultDuration(byMs) }), {
+      createOption(t('runs.delayMessage', { byMs: formatFaultDuration(byMs) }), {
         kind: 'delay',
         ...target,
         byMs,
@@ -157,7 +157,7 @@ function listCallOptions(run: WhatIfContext, at: number): WhatIfOption[] {
     const what = getCallName(trace, row)
     return {
       group: 'call',
-      label: t('runs.crashThis', { target, side, what }),
+      label: t('runs.crashAtStep', { target, side, what }),
       change: run.formatFault(fault),
       event: side === 'before' ? row - 1 : row,
       faults: [...run.faults, fault],
@@ -237,17 +237,17 @@ function listInstanceOptions(run: WhatIfContext, row: number): WhatIfOption[] {
   const fromMs = (trace.time(row) + 1) / 1_000
   const during = (ms: number) => ({ target, fromMs, untilMs: (trace.time(row) + 1) / 1_000 + ms })
   return [
-    createOption(t('runs.crashRightHere', { target }), {
+    createOption(t('runs.crashAtEvent', { target }), {
       kind: 'crash',
       target,
       when: { event: row },
     }),
-    createOption(t('runs.pauseFromHereFor', { target, pauseMs: formatFaultDuration(pauseMs) }), {
+    createOption(t('runs.pauseAtEvent', { target, pauseMs: formatFaultDuration(pauseMs) }), {
       kind: 'pause',
       ...during(pauseMs),
     }),
     createOption(
-      t('runs.slowDownFoldFrom', { target, slowFactor, slowMs: formatFaultDuration(slowMs) }),
+      t('runs.slowDownAtEvent', { target, slowFactor, slowMs: formatFaultDuration(slowMs) }),
       {
         kind: 'slow',
         factor: slowFactor,

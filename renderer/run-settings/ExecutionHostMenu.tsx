@@ -29,7 +29,7 @@ export function ExecutionHostMenu({ scenario }: { scenario: ScenarioDescription 
   }
   const names = {
     simulation: t('run.simulation'),
-    threads: t('run.thisMachinesCores'),
+    threads: t('run.realThreads'),
     servers: t('run.realServers'),
   }
   const name = names[host]
@@ -41,7 +41,7 @@ export function ExecutionHostMenu({ scenario }: { scenario: ScenarioDescription 
         <Button
           weight="quiet"
           icon="cores"
-          tooltip={t('run.whatExecutesTheRun')}
+          tooltip={t('run.executionMode')}
           keys={formatShortcut('host')}
           aria-label={t('run.runsOn', { name })}
         >
@@ -56,12 +56,12 @@ export function ExecutionHostMenu({ scenario }: { scenario: ScenarioDescription 
           {
             value: 'simulation',
             label: t('run.simulation'),
-            about: t('run.simulatedTimeTheSame'),
+            about: t('run.simulationAbout'),
           },
           {
             value: 'threads',
-            label: t('run.thisMachinesCores'),
-            about: t('run.aThreadForEach', { seconds }),
+            label: t('run.realThreads'),
+            about: t('run.realThreadsAbout', { seconds }),
           },
           {
             value: 'servers',
@@ -79,5 +79,5 @@ export function ExecutionHostMenu({ scenario }: { scenario: ScenarioDescription 
 
 /** The label that accompanies all figures from a run in real time. */
 export function MeasuredOnMachineLabel() {
-  return <span title={t('run.oneThreadForEach')}>{t('run.measuredOnThisMachine')}</span>
+  return <span title={t('run.realTimeAbout')}>{t('run.notReproducible')}</span>
 }

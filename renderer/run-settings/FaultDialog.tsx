@@ -91,9 +91,9 @@ function FaultFormContent({ edited, onClose }: { edited: EditedFault; onClose: (
       <div className="fault-fields scroll">
         {original === null && (
           <div className="fault-field">
-            <span>{t('run.kindOfFault')}</span>
+            <span>{t('run.faultType')}</span>
             <Select
-              label={t('run.kindOfFault')}
+              label={t('run.faultType')}
               value={form.id}
               options={offered.map((candidate) => ({
                 value: candidate.id,

@@ -46,14 +46,14 @@ export function FaultToolbar() {
     <>
       <IconButton
         icon="undo"
-        label={t('run.undoTheLastChange')}
+        label={t('run.undoFaultChange')}
         keys={formatShortcut('undo-faults')}
         disabled={past.length === 0}
         onClick={() => runCommand('undo-faults')}
       />
       <IconButton
         icon="redo"
-        label={t('run.redoIt')}
+        label={t('run.redo')}
         keys={formatShortcut('redo-faults')}
         disabled={future.length === 0}
         onClick={() => runCommand('redo-faults')}
@@ -72,7 +72,7 @@ function FaultPlan({ planned }: { planned: readonly PlannedFault[] }) {
       <FaultList planned={planned} onEdit={setEdited} />
       <div>
         <Button weight="quiet" icon="plus" aria-haspopup="dialog" onClick={() => setEdited('new')}>
-          {t('run.addAFault')}
+          {t('run.addFault')}
         </Button>
       </div>
       <FaultDialog edited={edited} onClose={() => setEdited(null)} />
@@ -87,7 +87,7 @@ function FaultList(props: {
   const { planned, onEdit } = props
   const isIdle = useIsFaultUntriggered()
   if (planned.length === 0) {
-    return <p className="dim">{t('run.noneWhatYouAdd')}</p>
+    return <p className="dim">{t('run.noFaults')}</p>
   }
   return (
     <>
@@ -96,8 +96,8 @@ function FaultList(props: {
           <li key={index}>
             <span>
               {formatFaultDescription(fault)}
-              {isFromScenario && <small className="dim"> {t('run.scenarios')}</small>}
-              {isIdle(fault) && <small className="dim"> {t('run.noOccasionInThis')}</small>}
+              {isFromScenario && <small className="dim"> {t('run.fromScenario')}</small>}
+              {isIdle(fault) && <small className="dim"> {t('run.notTriggered')}</small>}
             </span>
             <IconButton
               icon="pencil"
@@ -117,7 +117,7 @@ function FaultList(props: {
       </ul>
       {planned.some(({ isFromScenario }) => isFromScenario) && (
         <Button weight="quiet" onClick={clearFaults}>
-          {t('run.switchAllOff')}
+          {t('run.disableAll')}
         </Button>
       )}
     </>
@@ -129,12 +129,12 @@ function FaultCode({ planned }: { planned: readonly PlannedFault[] }) {
   const code = formatFaultListAsCode(planned.map(({ fault }) => fault))
   const copy = () =>
     navigator.clipboard.writeText(code).then(
-      () => showNotice(t('run.copiedPutItInto')),
-      () => showNotice(t('run.theClipboardCouldNot')),
+      () => showNotice(t('run.codeCopied')),
+      () => showNotice(t('run.clipboardUnavailable')),
     )
   return (
     <details className="fault-code">
-      <summary>{t('run.forLabTs')}</summary>
+      <summary>{t('run.copyAsCode')}</summary>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <pre tabIndex={0}>{code}</pre>
       <Button onClick={() => void copy()}>{t('run.copy')}</Button>

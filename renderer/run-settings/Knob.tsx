@@ -27,7 +27,7 @@ export function KnobControl(props: {
           <IconButton
             icon="reset"
             size={13}
-            label={t('run.asInTheScenario', { about: knob.about })}
+            label={t('run.resetParameter', { about: knob.about })}
             onClick={() => onChange(undefined)}
           />
         )}

@@ -21,7 +21,7 @@ export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario
       />
       <IconButton
         icon="dice"
-        label={t('run.drawANewSeed')}
+        label={t('run.newSeed')}
         keys={formatShortcut('new-seed')}
         onClick={randomizeSeed}
       />
@@ -29,7 +29,7 @@ export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario
         <IconButton
           icon="cross"
           size={12}
-          label={t('run.seedAgainAsIn', { seed: scenario.seed })}
+          label={t('run.resetSeed', { seed: scenario.seed })}
           onClick={() => runSettingsStore.set({ seed: scenario.seed })}
         />
       )}

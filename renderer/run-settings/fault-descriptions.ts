@@ -29,11 +29,11 @@ export function formatFaultDescription(fault: Fault): string {
   switch (fault.kind) {
     case 'crash': {
       const { restartAfterMs, losesDisk } = fault
-      const disk = losesDisk ? t('faults.andLosesItsDisk') : ''
+      const disk = losesDisk ? t('faults.withDiskLoss') : ''
       const back =
         restartAfterMs === undefined
           ? ''
-          : t('faults.backAfter', { after: formatFaultDuration(restartAfterMs) })
+          : t('faults.restartsAfter', { after: formatFaultDuration(restartAfterMs) })
       return formatCrash(fault) + disk + back
     }
     case 'restart':

@@ -43,7 +43,7 @@ export interface FaultForm {
 
 const target: FaultFormField = { name: 'target', labelKey: 'instance', kind: 'instance', start: '' }
 /** An instance or a database. The broker is not offered, because it cannot be paused or slowed. */
-const process: FaultFormField = { name: 'target', labelKey: 'what', kind: 'process', start: '' }
+const process: FaultFormField = { name: 'target', labelKey: 'target', kind: 'process', start: '' }
 const crashable: FaultFormField = { ...process, kind: 'crashable' }
 /** An instance that makes SDK calls. */
 const caller: FaultFormField = { ...target, kind: 'caller' }
@@ -52,7 +52,7 @@ const from: FaultFormField = { name: 'fromMs', labelKey: 'from', kind: 'ms', sta
 const until: FaultFormField = { name: 'untilMs', labelKey: 'until', kind: 'ms', start: 2_000 }
 const restartAfter: FaultFormField = {
   name: 'restartAfterMs',
-  labelKey: 'backAfter',
+  labelKey: 'restartAfter',
   kind: 'ms',
   start: 300,
 }
@@ -169,7 +169,12 @@ const formsByKind: {
     }),
   },
   slow: {
-    fields: [process, { name: 'factor', labelKey: 'times', kind: 'number', start: 5 }, from, until],
+    fields: [
+      process,
+      { name: 'factor', labelKey: 'factor', kind: 'number', start: 5 },
+      from,
+      until,
+    ],
     build: (values) => ({
       kind: 'slow',
       target: readText(values, 'target'),
@@ -250,7 +255,7 @@ const formsByKind: {
     }),
   },
   stop: {
-    fields: [target, at, { name: 'drainMs', labelKey: 'timeToFinish', kind: 'ms', start: 1_000 }],
+    fields: [target, at, { name: 'drainMs', labelKey: 'gracePeriod', kind: 'ms', start: 1_000 }],
     build: (values) => ({
       kind: 'stop',
       target: readText(values, 'target'),

@@ -22,8 +22,8 @@ export function chooseScenario(id: string): void {
   const isCustomCode =
     variant === replayVariantName || (variant === userVariant && Object.keys(edits).length > 0)
   if (isCustomCode) {
-    const codeLabel = variant === userVariant ? t('run.yourCode') : t('run.theCodeOfThe')
-    showNotice(t('run.staysOpenThisScenario', { whose: codeLabel, meant: scenarioVariant }), {
+    const codeLabel = variant === userVariant ? t('run.yourCode') : t('run.replayCode')
+    showNotice(t('run.variantStillSelected', { whose: codeLabel, meant: scenarioVariant }), {
       isPersistent: false,
       topic: labNoticeTopic,
       action: {
@@ -34,7 +34,7 @@ export function chooseScenario(id: string): void {
     return
   }
   showVariant(scenarioVariant)
-  showNotice(t('run.thisIsTheCode', { meant: scenarioVariant }), {
+  showNotice(t('run.variantSwitched', { meant: scenarioVariant }), {
     isPersistent: false,
     topic: labNoticeTopic,
     action: { label: t('run.backTo', { variant }), run: () => showVariant(variant) },

@@ -54,7 +54,7 @@ export function startNextRun(): void {
   const params = getNextRunRequest()
   if (!params) {
     const { summary } = labStore.get().contents ?? {}
-    showNotice(summary?.problem?.message ?? t('run.thereIsNoLab'))
+    showNotice(summary?.problem?.message ?? t('run.noLabOpen'))
     return
   }
   // The run uses the code in the editor, so it does not wait for the save.

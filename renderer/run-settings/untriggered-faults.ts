@@ -33,7 +33,7 @@ export function notifyOfUntriggeredFaults(): void {
     )
     if (first === undefined) return
     showNotice(
-      t('run.thereWasNoOccasion', { fault: formatFaultDescription(first), others: others.length }),
+      t('run.faultNotTriggered', { fault: formatFaultDescription(first), others: others.length }),
     )
   })
 }

@@ -25,24 +25,24 @@ function AboutDialog({ open, onClose }: { open: boolean; onClose: () => void }) 
   }, [open])
   return (
     <Dialog open={open} onClose={onClose} title={t('app.aboutOrrery')}>
-      <p>{t('app.aStudyLabFor')}</p>
+      <p>{t('app.description')}</p>
       {about && (
         <dl className="about">
           <dt>{t('app.version')}</dt>
           <dd>{about.version}</dd>
           <dt>{t('app.runsIn')}</dt>
-          <dd>{about.host === 'electron' ? t('app.itsOwnWindow') : t('app.theBrowserServedBy')}</dd>
+          <dd>{about.host === 'electron' ? t('app.desktopWindow') : t('app.browserWindow')}</dd>
           <dt>{t('app.platform')}</dt>
           <dd>{about.platform}</dd>
-          <dt>{t('app.yourFiles')}</dt>
+          <dt>{t('app.dataFolder')}</dt>
           <dd>
             <code>{about.dataFolder}</code>
           </dd>
         </dl>
       )}
       <p className="own-data">
-        <Button onClick={() => void exportUserData()}>{t('app.saveAllMyData')}</Button>
-        <Button onClick={startUserDataImport}>{t('app.bringItBack')}</Button>
+        <Button onClick={() => void exportUserData()}>{t('app.exportData')}</Button>
+        <Button onClick={startUserDataImport}>{t('app.importData')}</Button>
       </p>
       <Licenses />
     </Dialog>
@@ -55,7 +55,7 @@ function Licenses() {
   const read = async () => setText(await (await fetch('licences.md')).text())
   return (
     <details onToggle={() => text === null && void read().catch(showError)}>
-      <summary>{t('app.licencesOfWhatIt')}</summary>
+      <summary>{t('app.thirdPartyLicenses')}</summary>
       <pre className="licences">{text ?? '…'}</pre>
     </details>
   )

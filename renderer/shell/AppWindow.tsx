@@ -84,7 +84,7 @@ export function AppWindow() {
         <AnswerBar />
         <main className="app-body">
           {isHome ? (
-            <ErrorBoundary name={t('app.theFirstPage')}>
+            <ErrorBoundary name={t('app.homePageName')}>
               <StartPage />
             </ErrorBoundary>
           ) : (
@@ -111,7 +111,7 @@ function useWindowSize(): { width: number; height: number } {
 function NotePane() {
   const showsReference = useStore(sdkReferenceStore, ({ request }) => request !== null)
   return (
-    <ErrorBoundary name={t('app.theNote')}>
+    <ErrorBoundary name={t('app.lessonPaneName')}>
       <div className="note-place">
         {/* The lesson stays mounted to preserve its scroll position. */}
         <div className="col" inert={showsReference}>
@@ -128,7 +128,7 @@ const note = <NotePane />
 function StageErrorBoundary({ children }: { children: ReactNode }) {
   const labId = useStore(labStore, ({ id }) => id)
   return (
-    <ErrorBoundary name={t('app.theViewOfThe')} resetKey={labId}>
+    <ErrorBoundary name={t('app.simulationViewName')} resetKey={labId}>
       {children}
     </ErrorBoundary>
   )
@@ -154,12 +154,12 @@ function LabLayout({ layout, heightPx }: { layout: WindowLayout; heightPx: numbe
         panes={[
           {
             id: 'stage',
-            label: t('app.heightOfTheStage'),
+            label: t('app.simulationViewHeight'),
             size: Math.round(heightPx / 2),
             min: 200,
             content: withErrorBoundary(<ShortStage />),
           },
-          { id: 'note', label: t('app.heightOfTheNote'), min: 160, content: note },
+          { id: 'note', label: t('app.lessonHeight'), min: 160, content: note },
         ]}
       />
     )
@@ -169,10 +169,10 @@ function LabLayout({ layout, heightPx }: { layout: WindowLayout; heightPx: numbe
       id="lab"
       orientation="horizontal"
       panes={[
-        { id: 'note', label: t('app.noteWidth'), size: noteWidth, min: 360, content: note },
+        { id: 'note', label: t('app.lessonWidth'), size: noteWidth, min: 360, content: note },
         {
           id: 'stage',
-          label: t('app.stageWidth'),
+          label: t('app.simulationViewWidth'),
           min: isCodeMaximized ? 380 : 560,
           content: withErrorBoundary(<Stage panes={panes} heightPx={heightPx} />),
         },

@@ -57,7 +57,7 @@ export function LessonPane() {
       <EmptyState>
         {problem ?? (
           <>
-            {t('note.theLabIsBeing')}
+            {t('note.loading')}
             <i className="busy-line" />
           </>
         )}
@@ -90,7 +90,7 @@ function LabTabs({ contents }: { contents: LabContents }) {
   return (
     <section ref={box} className="note" aria-label={t('note.note')} data-pane="note">
       <Tabs
-        label={t('note.partsOfTheText')}
+        label={t('note.sections')}
         items={items}
         value={items.some(({ id }) => id === part) ? part : 'lesson'}
         onChange={(id) =>
@@ -120,7 +120,7 @@ function FollowButton() {
     <Button
       weight="quiet"
       icon="jump"
-      tooltip={t('note.theStageGoesWhere')}
+      tooltip={t('note.followTooltip')}
       keys={formatShortcut('follow-text')}
       onClick={resumeLessonFollowMode}
     >
@@ -222,7 +222,7 @@ function Eyebrow({ contents }: { contents: LabContents }) {
       {chapter}
       {summary.after.map((id, index) => (
         <span key={id}>
-          {index === 0 ? ` · ${t('note.after')} ` : ', '}
+          {index === 0 ? ` · ${t('note.buildsOn')} ` : ', '}
           <a href={formatLabUrlHash({ lab: id })}>{getLabTitle(catalogue, id)}</a>
         </span>
       ))}

@@ -64,7 +64,7 @@ function NoticeItem({ notice }: { notice: NoticeData }) {
           {action.label}
         </Button>
       )}
-      <IconButton icon="cross" size={13} label={t('app.closeTheMessage')} onClick={close} />
+      <IconButton icon="cross" size={13} label={t('app.dismissMessage')} onClick={close} />
     </div>
   )
 }

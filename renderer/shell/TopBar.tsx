@@ -24,7 +24,7 @@ export function TopBar() {
   return (
     <header className="top">
       <h1 className="mark">
-        <a href="#/" title={t('app.theFirstPageWith')}>
+        <a href="#/" title={t('app.homeTooltip')}>
           <Logo />
           Orrery
         </a>
@@ -35,7 +35,7 @@ export function TopBar() {
       <ConnectionStatus />
       <button type="button" className="find" onClick={() => runCommand('palette')} data-tour="find">
         <Icon name="search" size={14} />
-        <span className="cut">{t('app.findALabA')}</span>
+        <span className="cut">{t('app.openPalette')}</span>
         <kbd>{formatShortcut('palette')}</kbd>
       </button>
       <IconButton
@@ -53,7 +53,7 @@ function ConnectionStatus() {
   const lost = useStore(connectionStore, (state) => state.lost)
   return (
     <span role="status" className="lost">
-      {lost && t('app.orreryDoesNotAnswer')}
+      {lost && t('app.notResponding')}
     </span>
   )
 }
@@ -81,7 +81,7 @@ function Breadcrumb() {
   if (id === null) return null
   const chapter = catalogue && findChapterTitle(catalogue, id)
   return (
-    <nav className="crumb" aria-label={t('app.whereYouAre')}>
+    <nav className="crumb" aria-label={t('app.breadcrumb')}>
       {chapter && (
         <>
           <i aria-hidden="true">/</i>
@@ -103,14 +103,14 @@ function Breadcrumb() {
 }
 
 const getThemeOptions = (): readonly { value: ColorTheme; label: string }[] => [
-  { value: 'system', label: t('app.asTheSystem') },
+  { value: 'system', label: t('app.systemTheme') },
   { value: 'dark', label: t('app.dark') },
   { value: 'light', label: t('app.light') },
 ]
 
 /** Each language is listed under its native name, so that its speakers can find it. */
 const getLanguageOptions = (): readonly { value: string; label: string }[] => [
-  { value: system, label: t('app.asTheSystem') },
+  { value: system, label: t('app.systemTheme') },
   ...availableLanguages.map((language) => ({ value: language, label: getLanguageName(language) })),
 ]
 const system = 'system'
@@ -148,7 +148,7 @@ function AppearanceMenu() {
       >
         {t('app.singleKeyShortcuts')}
       </MenuCheckboxItem>
-      <MenuItem onSelect={() => runCommand('reset-layout')}>{t('app.resetTheLayout')}</MenuItem>
+      <MenuItem onSelect={() => runCommand('reset-layout')}>{t('app.resetLayout')}</MenuItem>
       <MenuSeparator />
       <MenuItem keys={formatShortcut('keys')} onSelect={() => runCommand('keys')}>
         {t('app.keys')}

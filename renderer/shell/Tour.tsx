@@ -20,22 +20,22 @@ const getTourSteps = (): readonly TourStep[] => [
     at: '.stage-head',
     side: 'left',
     align: 'start',
-    title: t('app.read'),
-    text: t('app.underlinedWordsLeadTo'),
+    title: t('app.tourLessonTitle'),
+    text: t('app.tourLessonText'),
   },
   {
     at: '[data-tour=run]',
     side: 'left',
     align: 'start',
-    title: t('app.runAndWind'),
-    text: t('app.runItThenDrag'),
+    title: t('app.tourRunTitle'),
+    text: t('app.tourRunText'),
   },
   {
     at: '.tools',
     side: 'top',
     align: 'end',
-    title: t('app.changeIt'),
-    text: t('app.typeIntoAnyFile'),
+    title: t('app.tourEditTitle'),
+    text: t('app.tourEditText'),
   },
 ]
 
@@ -89,7 +89,7 @@ export function OnboardingTour({ open, onClose }: { open: boolean; onClose: () =
             <Popover.Description>{stop.text}</Popover.Description>
             <footer>
               <span className="num dim">
-                {t('app.of', { step: step + 1, count: getTourSteps().length })}
+                {t('app.tourProgress', { step: step + 1, count: getTourSteps().length })}
               </span>
               <span className="grow" />
               {!last && (

@@ -69,7 +69,7 @@ export function useGlobalCommands(layout: WindowLayout): void {
 function resetLayout(): void {
   const { sizes } = preferencesStore.get()
   updatePreferences({ sizes: {} })
-  showNotice(t('app.theLayoutIsAs'), {
+  showNotice(t('app.layoutWasReset'), {
     action: { label: t('app.undo'), run: () => updatePreferences({ sizes }) },
   })
 }

@@ -52,10 +52,10 @@ export function ExperimentPanel() {
     })
   return (
     <section ref={box} className="tool col" aria-label={t('stage.experiment')}>
-      <ToolPanelHeader title={t('stage.experiment')} description={t('stage.yourNextRun')} />
+      <ToolPanelHeader title={t('stage.experiment')} description={t('stage.nextRunSettings')} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div className="rest scroll experiment" tabIndex={0}>
-        <Section part="scenario" title={t('stage.whatHappens')}>
+        <Section part="scenario" title={t('stage.scenarioHeading')}>
           <Scenarios scenarios={scenarios} chosen={scenario.id} />
         </Section>
         <Section part="faults" title={t('stage.faults')} tools={<FaultToolbar />}>
@@ -66,10 +66,13 @@ export function ExperimentPanel() {
             keys={formatShortcut('what-if')}
             onClick={() => runCommand('what-if')}
           >
-            {t('stage.whatIfFromThe')}
+            {t('stage.branchFromEvent')}
           </Button>
         </Section>
-        <Section part="knobs" title={knobs.length > 0 ? t('stage.knobs') : t('stage.chance')}>
+        <Section
+          part="knobs"
+          title={knobs.length > 0 ? t('stage.parameters') : t('stage.randomSeed')}
+        >
           <KnobList knobs={knobs} scenario={scenario} set={settings.knobs} />
           <div className="row">
             <SeedField seed={seed} scenario={scenario} />
@@ -82,16 +85,16 @@ export function ExperimentPanel() {
         <Button
           weight="primary"
           icon="play"
-          aria-label={t('stage.runWithThis')}
+          aria-label={t('stage.runWithSettings')}
           data-keys={formatShortcut('run')}
           onClick={startNextRun}
         >
-          {t('stage.runWithThis')}
+          {t('stage.runWithSettings')}
         </Button>
         <SweepButton />
         <span className="grow" />
         <Button weight="quiet" disabled={isDefault} onClick={reset}>
-          {t('stage.asInTheScenario')}
+          {t('stage.resetToDefaults')}
         </Button>
       </footer>
     </section>

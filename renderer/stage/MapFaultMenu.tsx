@@ -49,7 +49,7 @@ function MenuContent({ initialTarget }: { initialTarget: MapFaultTarget | null }
   const [target, setTarget] = useState(initialTarget)
   const run = finishedRunCache.displayedRun
   if (run === undefined) return <Explanation text={t('mapFaults.needsFinishedRun')} />
-  if (isRealTimeHost(run.result.host)) return <Explanation text={t('runs.aMeasuredRunCannot')} />
+  if (isRealTimeHost(run.result.host)) return <Explanation text={t('runs.branchNeedsSimulation')} />
   const { indexes, reader, messages, nowUs } = runStore.state
   const timing = chooseFaultTiming(reader, nowUs)
   const planned = listPlannedFaults().map(({ fault }) => fault)

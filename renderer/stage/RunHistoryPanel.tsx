@@ -22,7 +22,7 @@ export function RunHistoryPanel() {
   }, [])
   return (
     <section className="tool col" aria-label={t('stage.history')}>
-      <ToolPanelHeader title={t('stage.history')} description={t('stage.theRunsOfThis')} />
+      <ToolPanelHeader title={t('stage.history')} description={t('stage.historySubtitle')} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div ref={list} className="rest scroll" tabIndex={0}>
         {isCovered ? (
@@ -39,16 +39,16 @@ export function RunHistoryPanel() {
           icon="compare"
           disabled={!isDone}
           keys={formatShortcut('compare-runs')}
-          tooltip={t('stage.besideAnotherRun')}
+          tooltip={t('stage.compareTooltip')}
           onClick={() => runCommand('compare-runs')}
         >
           {t('stage.compare')}
         </Button>
         <Button weight="quiet" disabled={!isDone} onClick={() => runCommand('replay-twice')}>
-          {t('stage.makeItAgain')}
+          {t('stage.verifyReplay')}
         </Button>
         <Button weight="quiet" disabled={!isDone} onClick={() => runCommand('keep-run')}>
-          {t('stage.keep')}
+          {t('stage.pin')}
         </Button>
         <Button
           weight="quiet"
@@ -56,15 +56,15 @@ export function RunHistoryPanel() {
           disabled={!isDone}
           onClick={() => runCommand('save-run')}
         >
-          {t('stage.saveAsAFile')}
+          {t('stage.saveFile')}
         </Button>
         <RunStats />
         <span className="grow" />
         <Button weight="quiet" onClick={() => runCommand('open-replay')}>
-          {t('stage.openAFile')}
+          {t('stage.openFile')}
         </Button>
         <Button weight="quiet" onClick={() => runCommand('kept-replays')}>
-          {t('stage.allKeptRuns')}
+          {t('stage.pinnedRuns')}
         </Button>
       </footer>
     </section>

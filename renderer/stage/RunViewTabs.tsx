@@ -61,9 +61,7 @@ export function RunViewTabs({ ids }: { ids: readonly RunView[] }) {
     )
   return (
     <Tabs
-      label={
-        ids.includes('code') && ids.length > 1 ? t('stage.codeAndRun') : t('stage.viewsOfTheRun')
-      }
+      label={ids.includes('code') && ids.length > 1 ? t('stage.codeAndRun') : t('stage.runViews')}
       items={items}
       value={view}
       onChange={(id) => showRunView(id as RunView)}

@@ -49,7 +49,7 @@ export function SimulationToolbar() {
           inToolbar
           weight="quiet"
           icon="clock"
-          tooltip={t('stage.theRunsThereWere')}
+          tooltip={t('stage.showHistory')}
           keys={formatShortcut('runs')}
           aria-label={[t('stage.history'), runCount || ''].join(' ').trim()}
           aria-pressed={tool === 'history'}
@@ -64,13 +64,13 @@ export function SimulationToolbar() {
         inToolbar
         weight="quiet"
         icon={showsAllPanes ? 'panel' : 'whole'}
-        tooltip={showsAllPanes ? t('stage.theTextBesideThe') : t('stage.everyPaneInPlace')}
+        tooltip={showsAllPanes ? t('stage.showLessonTooltip') : t('stage.allPanesTooltip')}
         keys={formatShortcut('whole')}
         aria-pressed={showsAllPanes}
         onClick={toggleAllPanes}
       >
         <span className="long">
-          {showsAllPanes ? t('stage.backToTheText') : t('stage.allPanes')}
+          {showsAllPanes ? t('stage.backToLesson') : t('stage.allPanes')}
         </span>
       </Button>
     </ControlToolbar>
@@ -108,7 +108,7 @@ function RunButton({ ready }: { ready: boolean }) {
       inToolbar
       weight={isNew ? 'primary' : 'plain'}
       icon="play"
-      tooltip={isNew && spec !== null ? t('stage.runItWithYour') : t('stage.runTheShownCode')}
+      tooltip={isNew && spec !== null ? t('stage.runWithChanges') : t('stage.runCurrentCode')}
       aria-label={t('stage.run')}
       data-keys={formatShortcut('run')}
       disabled={!ready}
@@ -202,7 +202,7 @@ function ExperimentButton({ isOpen }: { isOpen: boolean }) {
       inToolbar
       weight="quiet"
       icon="knobs"
-      tooltip={t('stage.changeWhatHappensIn')}
+      tooltip={t('stage.experimentTooltip')}
       keys={formatShortcut('knobs')}
       aria-pressed={isOpen}
       onClick={() => toggleToolPanel('experiment')}

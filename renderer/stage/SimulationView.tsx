@@ -62,7 +62,7 @@ export function SimulationView({
   const isComparing = useIsComparing(panes)
   const map: SplitPaneConfig = {
     id: 'map',
-    label: t('stage.heightOfTheMap'),
+    label: t('stage.mapHeight'),
     size: mapPx,
     min: 140,
     content: <MapPane />,
@@ -83,7 +83,7 @@ export function SimulationView({
               ...(isComparing || isCodeMaximized ? [] : [map]),
               {
                 id: 'below',
-                label: t('stage.heightOfThePanes'),
+                label: t('stage.paneHeight'),
                 min: 120,
                 content: (
                   <LowerArea>
@@ -191,7 +191,7 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
       panes={[
         {
           id: 'upper',
-          label: t('stage.heightOfMapAnd'),
+          label: t('stage.mapAndCodeHeight'),
           // In a short window, the run details would otherwise get only four lines.
           size: Math.round(heightPx * (heightPx < 1_000 ? 0.39 : 0.46)),
           min: 160,
@@ -214,7 +214,7 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
         },
         {
           id: 'lower',
-          label: t('stage.heightOfThePanes'),
+          label: t('stage.paneHeight'),
           min: 200,
           content: (
             <div className="col">

@@ -10,14 +10,14 @@ export function SpoilerPlaceholder() {
   if (isLifting) {
     return (
       <EmptyState>
-        <p>{t('stage.theRunDecides')}</p>
+        <p>{t('stage.predictionRunning')}</p>
       </EmptyState>
     )
   }
   return (
     <EmptyState>
-      <p>{t('stage.thisWouldAnswerThe')}</p>
-      <Button onClick={() => runCommand('uncover')}>{t('stage.readOnWithoutAn')}</Button>
+      <p>{t('stage.hiddenUntilAnswered')}</p>
+      <Button onClick={() => runCommand('uncover')}>{t('stage.skipQuestion')}</Button>
     </EmptyState>
   )
 }

@@ -608,13 +608,11 @@ export async function resetUserEdits(file?: string): Promise<void> {
 
 function describeReset(file: string | undefined, deletedCount: number): string {
   if (file !== undefined) {
-    return deletedCount > 0
-      ? t('store.moduleDeleted', { file })
-      : t('store.isAsShippedAgain', { file })
+    return deletedCount > 0 ? t('store.moduleDeleted', { file }) : t('store.fileReset', { file })
   }
   return deletedCount > 0
     ? t('store.allFilesResetAndModulesDeleted', { count: deletedCount })
-    : t('store.allFilesAreAs')
+    : t('store.allFilesReset')
 }
 
 /** Restores the edits that the last reset discarded. */

@@ -53,7 +53,7 @@ export function showNotice(
 export function showError(error: unknown, topic = ''): void {
   const options = { isPersistent: true, topic }
   if (error instanceof OrreryError) showNotice(error.message, { detail: error.detail, ...options })
-  else showNotice(t('store.somethingInOrreryItself'), { detail: String(error), ...options })
+  else showNotice(t('store.internalError'), { detail: String(error), ...options })
 }
 
 export function closeNotice(notice: UserNotice): void {

@@ -29,7 +29,7 @@ export function CardsFinished({ message, children }: { message: string; children
         {children}
         <Button
           weight="quiet"
-          tooltip={t('study.takeBackWhatYou')}
+          tooltip={t('study.undoRating')}
           keys="U"
           onClick={undoFlashcardGrade}
         >

@@ -47,7 +47,7 @@ export function DueCardsSummary() {
         </>
       )}
       <DailyLimit answered={answered} />
-      <p className="dim">{t('study.whenCardsAreDue')}</p>
+      <p className="dim">{t('study.dueCardsHelp')}</p>
     </section>
   )
 }
@@ -76,22 +76,22 @@ function DailyLimit({ answered }: { answered: number }) {
     <p className="limit">
       {t('study.atMost')}
       <NumberField
-        label={t('study.cardsADay')}
+        label={t('study.cardsPerDay')}
         value={limit}
         min={0}
         max={999}
         width={3}
         onChange={(cardsADay) => updatePreferences({ cardsADay })}
       />
-      {t('study.aDay', { answered })}
+      {t('study.perDay', { answered })}
       <span className="grow" />
       <Button
         weight="quiet"
         icon="save"
-        tooltip={t('study.theCardsOfAll')}
+        tooltip={t('study.exportAllTooltip')}
         onClick={() => void exportCardsToAnki()}
       >
-        {t('study.forAnki')}
+        {t('study.exportForAnki')}
       </Button>
     </p>
   )

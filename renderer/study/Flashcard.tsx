@@ -71,8 +71,8 @@ export function Flashcard({ card, context, lab, hasFocus = false, onGraded, chil
       </p>
       <textarea
         rows={3}
-        aria-label={t('study.yourAnswerIfWriting')}
-        placeholder={t('study.yourAnswerIfWriting')}
+        aria-label={t('study.answerPlaceholder')}
+        placeholder={t('study.answerPlaceholder')}
       />
       {/* Screen readers announce the answer when the card is turned. */}
       <div aria-live="polite">
@@ -81,12 +81,11 @@ export function Flashcard({ card, context, lab, hasFocus = false, onGraded, chil
       {turned && <GradeButtons card={card} onGrade={submitGrade} />}
       <footer>
         <Button weight={turned ? 'plain' : 'primary'} onClick={turn} aria-expanded={turned}>
-          {turned ? t('study.hideTheAnswer') : t('study.showTheAnswer')}{' '}
-          <kbd>{t('keys.space')}</kbd>
+          {turned ? t('study.hideAnswer') : t('study.showAnswer')} <kbd>{t('keys.space')}</kbd>
         </Button>
         <Button
           weight="quiet"
-          tooltip={t('study.takeBackWhatYou')}
+          tooltip={t('study.undoRating')}
           keys="U"
           onClick={undoFlashcardGrade}
         >
@@ -110,7 +109,7 @@ function GradeButtons({
   const next = useMemo(() => getNextReviewIntervals(card), [card])
   return (
     <fieldset className="card-grades">
-      <legend>{t('study.howWasIt')}</legend>
+      <legend>{t('study.rateRecall')}</legend>
       {getGradeLabels().map(([rating, label]) => (
         <Button key={rating} onClick={() => onGrade(rating)}>
           <kbd>{rating}</kbd> {label}

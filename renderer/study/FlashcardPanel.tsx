@@ -68,13 +68,13 @@ function RoundCard({
       <h2 id="note-cards">{t('study.cardsDueToday')}</h2>
       {card !== null && <FlashcardProgressBar at={done} all={done + left} />}
       {card === null ? (
-        <CardsFinished message={t('study.thatWasTheLast', { done })}>
-          <Button onClick={endReviewRound}>{t('study.theCardsOfThis')}</Button>
+        <CardsFinished message={t('study.reviewComplete', { done })}>
+          <Button onClick={endReviewRound}>{t('study.labCards')}</Button>
         </CardsFinished>
       ) : (
         <Flashcard key={`${getStudyCardKey(card)} ${done}`} {...{ card, context, lab }} hasFocus>
           <Button weight="quiet" onClick={endReviewRound}>
-            {t('study.enoughForNow')}
+            {t('study.endReview')}
           </Button>
         </Flashcard>
       )}
@@ -136,16 +136,16 @@ function CardBrowser({ cards, context, lab }: CardsProps) {
         {card.run && (
           <IconButton
             icon="cross"
-            label={t('study.removeThisCard')}
+            label={t('study.removeCard')}
             onClick={() => void removeCustomCard(card)}
           />
         )}
         <IconButton
           icon="save"
-          label={t('study.saveTheseCardsFor')}
+          label={t('study.exportLabCards')}
           onClick={() => void exportCardsToAnki(card.lab)}
         />
-        <IconButton icon="left" label={t('study.cardBefore')} onClick={() => step(-1)} />
+        <IconButton icon="left" label={t('study.previousCard')} onClick={() => step(-1)} />
         <IconButton icon="right" label={t('study.nextCard')} onClick={() => step(1)} />
       </Flashcard>
     </section>

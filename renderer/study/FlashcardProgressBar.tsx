@@ -6,7 +6,7 @@ const maxSegments = 30
 
 /** Shows one segment for each card and highlights the one at the 0-based index `at`. */
 export function FlashcardProgressBar({ at, all }: { at: number; all: number }) {
-  const label = t('study.of', { at: at + 1, all })
+  const label = t('study.cardPosition', { at: at + 1, all })
   const style = { '--at': at, '--all': all, '--gap': all > maxSegments ? '0px' : '4px' }
   return (
     <div

@@ -13,7 +13,7 @@ import './study.css'
 export function NewFlashcardDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const draft = useStore(flashcardStore, (state) => state.draft)
   return (
-    <Dialog open={open} onClose={onClose} title={t('study.aCardOfWhat')} className="new-card">
+    <Dialog open={open} onClose={onClose} title={t('study.createFailureCard')} className="new-card">
       {draft && <CardForm key={draft.question} draft={draft} onClose={onClose} />}
     </Dialog>
   )
@@ -44,7 +44,7 @@ function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void })
         save()
       }}
     >
-      <p>{t('study.theCardKeepsThe')}</p>
+      <p>{t('study.failureCardHelp')}</p>
       <label>
         {t('study.question')}
         <textarea
@@ -66,7 +66,7 @@ function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void })
       </label>
       <footer>
         <Button weight="primary" type="submit" disabled={!isComplete}>
-          {t('study.keepTheCard')} <kbd>{formatShortcut('run')}</kbd>
+          {t('study.saveCard')} <kbd>{formatShortcut('run')}</kbd>
         </Button>
       </footer>
     </form>

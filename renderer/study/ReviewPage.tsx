@@ -30,7 +30,7 @@ export function ReviewPage(props: ReviewPageProps) {
   const { catalogue, problem } = useStore(catalogueStore, (state) => state)
   const paths = useStudyPaths()
   if (catalogue && paths) return <LoadedReviewPage {...props} catalogue={catalogue} paths={paths} />
-  return problem && <EmptyState>{t('catalogue.theLabsCantBe', { problem })}</EmptyState>
+  return problem && <EmptyState>{t('catalogue.loadFailed', { problem })}</EmptyState>
 }
 
 function LoadedReviewPage(
@@ -99,7 +99,7 @@ function LoadedReviewPage(
           <p className="dim" role="status">
             {t('review.subtitle', { source: source.title, count: labs.length })}
           </p>
-          {problem && <p role="alert">{t('catalogue.theLabsCantBe', { problem })}</p>}
+          {problem && <p role="alert">{t('catalogue.loadFailed', { problem })}</p>}
           {labs.length === 0 && (
             <p className="review-empty">
               {source.id === workedThroughId ? t('review.noneWorkedThrough') : t('review.empty')}

@@ -20,7 +20,7 @@ export function draftCardFromFailure(failed?: CheckResult): void {
   const { result, spec, rows } = runStore.state
   const check = failed ?? locateFailedChecks(result?.checks ?? [], rows)[0]?.check
   if (result === null || spec === null || check === undefined) {
-    showNotice(t('study.nothingFailedHereThat'))
+    showNotice(t('study.noFailedCheck'))
     return
   }
   if (isRealTimeHost(result.host)) {
@@ -61,11 +61,11 @@ function createDraft(check: CheckResult): StudyCard {
     checkId: check.id,
   }
   const atMs = (reader.time(event) / 1_000).toFixed(3)
-  const because = check.witness?.because ?? t('study.itDidNotHold')
+  const because = check.witness?.because ?? t('study.conditionNotMet')
   return {
     lab,
-    question: t('study.seedWhatBreaksAfter', { title, variant, seed, atMs }),
-    answer: t('study.fails', { name: check.name, because: because.replace(/\.$/, '') }),
+    question: t('study.failureCardQuestion', { title, variant, seed, atMs }),
+    answer: t('study.failureCardAnswer', { name: check.name, because: because.replace(/\.$/, '') }),
     run,
   }
 }
@@ -74,7 +74,7 @@ export async function saveCustomCard(card: StudyCard): Promise<void> {
   try {
     await getRpcClient().keepCard(card)
     await loadCardsAndReviews()
-    showNotice(t('study.theCardIsKept'))
+    showNotice(t('study.cardSaved'))
   } catch (error) {
     showError(error, 'cards')
   }
@@ -86,7 +86,7 @@ export async function removeCustomCard({ lab, question }: StudyCard): Promise<vo
     const { card } = await getRpcClient().removeCard({ lab, question })
     await loadCardsAndReviews()
     if (card === null) return
-    showNotice(t('study.theCardIsGone'), {
+    showNotice(t('study.cardRemoved'), {
       action: { label: t('study.undo'), run: () => void saveCustomCard(card) },
     })
   } catch (error) {

@@ -73,7 +73,7 @@ export function getNextReviewIntervals(card: StudyCard): Record<ReviewGrade, num
 export async function startReviewRound(lab: string | null = null): Promise<void> {
   if (flashcardStore.get().cards === null) await loadCardsAndReviews()
   if (getCardsDueNow(lab).length === 0) {
-    showNotice(t('study.noCardIsDue'), { topic: 'cards' })
+    showNotice(t('study.noCardsDue'), { topic: 'cards' })
     return
   }
   // Follow mode lets the cards control the simulation view.

@@ -14,12 +14,12 @@ export function SweepButton() {
   return (
     <Button
       icon="hunt"
-      tooltip={t('search.searchForWhatBreaks')}
+      tooltip={t('search.title')}
       keys={formatShortcut('search')}
-      aria-label={t('search.searchForWhatBreaks')}
+      aria-label={t('search.title')}
       onClick={() => windowViewStore.set({ dialog: 'search' })}
     >
-      {t('search.searchForWhatBreaks')}
+      {t('search.title')}
       {phase === 'searching' && <b className="num">{percent}%</b>}
     </Button>
   )

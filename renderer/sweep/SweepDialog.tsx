@@ -36,21 +36,21 @@ const getModeOptions = (): readonly { value: SweepMode; label: string; about: st
   {
     value: 'crash-points',
     label: t('search.crashes'),
-    about: t('search.eachServiceCrashesBefore'),
+    about: t('search.crashesHelp'),
   },
   {
     value: 'messages',
     label: t('search.messages'),
-    about: t('search.eachMessageIsLost'),
+    about: t('search.messagesHelp'),
   },
   {
     value: 'orders',
-    label: t('search.overtaking'),
-    about: t('search.messagesToTheSame'),
+    label: t('search.reordering'),
+    about: t('search.reorderingHelp'),
   },
-  { value: 'mix', label: t('search.mix'), about: t('search.aFewOfAll') },
-  { value: 'clocks', label: t('search.clocks'), about: t('search.eachClockChanges') },
-  { value: 'seeds', label: t('search.seeds'), about: t('search.theSameRunWith') },
+  { value: 'mix', label: t('search.mix'), about: t('search.mixHelp') },
+  { value: 'clocks', label: t('search.clocks'), about: t('search.clocksHelp') },
+  { value: 'seeds', label: t('search.seeds'), about: t('search.seedsHelp') },
 ]
 
 /** The dialog that searches for a schedule under which a check fails. */
@@ -58,12 +58,7 @@ export function SweepDialog({ open, onClose }: { open: boolean; onClose: () => v
   const lab = useStore(labStore, ({ contents }) => contents?.summary.id ?? null)
   useEffect(() => resetSweep, [lab])
   return (
-    <Dialog
-      open={open}
-      onClose={onClose}
-      title={t('search.searchForWhatBreaks')}
-      className="search-dialog"
-    >
+    <Dialog open={open} onClose={onClose} title={t('search.title')} className="search-dialog">
       <SweepForm />
       <Outcome />
     </Dialog>
@@ -90,14 +85,14 @@ function SweepForm() {
       }}
     >
       <p className="dim">
-        {t.rich('search.runsAgainAndAgain', {
+        {t.rich('search.description', {
           code: () => <code>{variant}</code>,
           scenario: scenario?.title ?? settings.scenario,
           faults: hasFaults ? (mode === 'seeds' ? 'own' : 'other') : 'none',
         })}
       </p>
       <SegmentedControl
-        label={t('search.whatToVary')}
+        label={t('search.strategy')}
         value={mode}
         options={getModeOptions()}
         onChange={setSweepMode}
@@ -105,16 +100,16 @@ function SweepForm() {
       <p className="dim">{getModeOptions().find(({ value }) => value === mode)?.about}</p>
       <div className="search-fields">
         <Field name={t('search.seeds')} option="seeds" max={1_000_000} />
-        {isBounded && <Field name={t('search.faultsAtOnce')} option="bound" max={8} width={2} />}
+        {isBounded && <Field name={t('search.faultsPerRun')} option="bound" max={8} width={2} />}
         {isBounded && (
           <Field
-            name={mode === 'orders' ? t('search.waitsUpTo') : t('search.lateBy')}
+            name={mode === 'orders' ? t('search.maximumWait') : t('search.delay')}
             option="delayMs"
             max={3_600_000}
             unit="ms"
           />
         )}
-        <Field name={t('search.runsAtMost')} option="max" max={10_000_000} />
+        <Field name={t('search.maximumRuns')} option="max" max={10_000_000} />
       </div>
       {mode !== 'seeds' && <Services known={description?.services ?? []} />}
       <div className="search-go">
@@ -167,14 +162,14 @@ function Services({ known }: { known: readonly string[] }) {
     })
   return (
     <fieldset className="search-services">
-      <legend>{t('search.onlyWhatConcerns')}</legend>
+      <legend>{t('search.limitToServices')}</legend>
       {known.map((name) => (
         <label key={name}>
           <input type="checkbox" checked={chosen.includes(name)} onChange={() => toggle(name)} />
           <code>{name}</code>
         </label>
       ))}
-      {chosen.length === 0 && <span className="dim">{t('search.everyServiceUnlessYou')}</span>}
+      {chosen.length === 0 && <span className="dim">{t('search.limitToServicesHint')}</span>}
     </fieldset>
   )
 }
@@ -208,10 +203,10 @@ function Outcome() {
   }
   if (result === null || request === null) return null
   return (
-    <section className="search-outcome" aria-label={t('search.whatWasFound')}>
+    <section className="search-outcome" aria-label={t('search.results')}>
       {!sweepMatchesRun(request, getNextRunRequest()) && (
         <p className="dim">
-          {t.rich('search.foundInAsIt', {
+          {t.rich('search.resultsOutdated', {
             code: () => <code>{request.variant}</code>,
           })}
         </p>
@@ -271,15 +266,15 @@ function Finding(props: {
         <span className="grow" />
         <Button
           icon="play"
-          aria-label={t('search.open', { check: stripCodeSpans(check) })}
+          aria-label={t('search.openCheck', { check: stripCodeSpans(check) })}
           onClick={() => openSweepViolation(violation)}
         >
-          {t('search.openIt')}
+          {t('search.open')}
         </Button>
       </div>
       <p>
         <CodeText text={because} />
-        {isSame && <span className="dim">{t('search.inTheSameRun')}</span>}
+        {isSame && <span className="dim">{t('search.inSameRun')}</span>}
       </p>
       {!isSame && (
         <>
@@ -287,7 +282,7 @@ function Finding(props: {
             {faults.map((fault) => (
               <li key={formatFaultDescription(fault)}>{formatFaultDescription(fault)}</li>
             ))}
-            {faults.length === 0 && <li>{t('search.noFaultHasTo')}</li>}
+            {faults.length === 0 && <li>{t('search.failsWithoutFaults')}</li>}
           </ul>
           <p className="dim num">
             {t('search.seed', { seed })}
@@ -300,6 +295,6 @@ function Finding(props: {
 }
 
 function formatShrinkResult({ faults, from, tries }: ShrunkViolation): string {
-  if (faults.length === from) return t('search.nothingSmallerFound', { tries })
-  return t('search.madeSmallerLeft', { tries, left: faults.length, from })
+  if (faults.length === from) return t('search.noSmallerCase', { tries })
+  return t('search.minimized', { tries, left: faults.length, from })
 }

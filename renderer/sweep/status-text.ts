@@ -6,27 +6,27 @@ import { t } from '../i18n/translate.ts'
 export function formatSweepProgressText(progress: SweepProgress | null, elapsedMs: number): string {
   if (progress === null) return t('search.starting')
   const { done, total, violations, reducing } = progress
-  if (reducing === true) return t('search.makingItSmallerTries', { done })
+  if (reducing === true) return t('search.minimizing', { done })
   const perSecond = Math.round((done * 1000) / Math.max(1, elapsedMs))
-  return t('search.ofRunsASecond', { done, total, perSecond, violations })
+  return t('search.progress', { done, total, perSecond, violations })
 }
 
 /** Summarizes the result as a list of sentences. */
 export function formatSweepSummary(mode: SweepMode, result: SweepResult): string[] {
   const { schedules, violations, pruned, limited, unfinished, error } = result
-  if (schedules === 0 && error?.code === 'stopped') return [t('search.stoppedBeforeTheFirst')]
+  if (schedules === 0 && error?.code === 'stopped') return [t('search.stoppedBeforeFirstRun')]
   const head =
     violations === 0
-      ? t('search.andEveryCheckHeld', { runs: schedules })
-      : t('search.andInOfThem', { runs: schedules, violations })
+      ? t('search.allRunsPassed', { runs: schedules })
+      : t('search.someRunsFailed', { runs: schedules, violations })
   const sentences = [error?.code === 'stopped' ? t('search.stoppedAfter', { head }) : head]
   if (mode === 'orders' && pruned > 0) {
-    sentences.push(t('search.moreWouldHaveBeen', { pruned }))
+    sentences.push(t('search.equivalentRunsSkipped', { pruned }))
   }
-  if (limited && error === null) sentences.push(t('search.thereAreMoreTo'))
+  if (limited && error === null) sentences.push(t('search.runLimitHint'))
   if (unfinished !== null) {
     const { count, because } = unfinished
-    sentences.push(t('search.withoutAVerdict', { count, because: stripCodeSpans(because) }))
+    sentences.push(t('search.notEvaluated', { count, because: stripCodeSpans(because) }))
   }
   return sentences
 }

@@ -11,11 +11,11 @@ const isInProgress = ({ phase }: RunState) => phase === 'starting' || phase === 
 export function EmptyRunHint() {
   const isRunning = useRun(isInProgress)
   const isBackgroundRunActive = useStore(backgroundRunStore.store, isInProgress)
-  if (isBackgroundRunActive) return <p>{t('instrument.theRunOfThis')}</p>
+  if (isBackgroundRunActive) return <p>{t('instrument.startingLessonRun')}</p>
   return (
     <p>
       {isRunning
-        ? t('instrument.itComesWithThe')
+        ? t('instrument.waitingForFirstEvent')
         : t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}
     </p>
   )

@@ -22,7 +22,7 @@ const emptyRun = { lab: '', variant: '', scenario: '', seed: 0 }
 export function createImageCaption(title: string, { spec, result }: RunState): ImageCaption {
   const { lab, variant, scenario, seed } = result ?? spec ?? emptyRun
   const measured = isRealTimeHost(result?.host)
-  const hostLabel = measured ? t('picture.measuredOnThisMachine') : t('picture.simulated')
+  const hostLabel = measured ? t('picture.measured') : t('picture.simulated')
   // Measured runs and aborted runs have no fingerprint.
   const fingerprint = result?.fingerprint ?? ''
   const fingerprintParts =
@@ -30,9 +30,9 @@ export function createImageCaption(title: string, { spec, result }: RunState): I
   const knobs = Object.entries(result?.knobs ?? {}).map(([id, value]) => `${id} ${value}`)
   const summaryParts = [lab, variant, scenario, t('picture.seed', { seed })]
   const descriptionParts = [
-    t('picture.labVariantScenarioSeed', { lab, variant, scenario, seed }),
+    t('picture.runDescription', { lab, variant, scenario, seed }),
     ...(knobs.length > 0 ? [t('picture.knobs', { knobs: knobs.join(', ') })] : []),
-    ...(result === null ? [t('picture.theRunHasNot')] : []),
+    ...(result === null ? [t('picture.runNotFinished')] : []),
     ...(fingerprint === '' ? [] : [t('picture.fingerprint', { print: fingerprint })]),
     hostLabel,
   ]
@@ -43,6 +43,6 @@ export function createImageCaption(title: string, { spec, result }: RunState): I
       ...(result === null ? [t('picture.notFinished')] : fingerprintParts),
       hostLabel,
     ].join(' · '),
-    description: t('picture.madeWithOrrery', { title, run: descriptionParts.join('; ') }),
+    description: t('picture.attribution', { title, run: descriptionParts.join('; ') }),
   }
 }

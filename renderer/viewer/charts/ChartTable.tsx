@@ -48,7 +48,7 @@ export function ChartDataTable({ chart }: { chart: MetricChart }) {
           ))}
         </tbody>
       </table>
-      {stride > 1 && <p className="dim">{t('charts.oneInPointsIs', { every: stride })}</p>}
+      {stride > 1 && <p className="dim">{t('charts.sampledPoints', { every: stride })}</p>}
     </section>
   )
 }

@@ -71,10 +71,10 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
   if (charts.length === 0) {
     return (
       <EmptyState>
-        <p>{t('charts.throughputLatencyQueuesAnd')}</p>
+        <p>{t('charts.empty')}</p>
         <p>
           {phase === 'running' || phase === 'starting'
-            ? t('charts.itIsRunningThey')
+            ? t('charts.waitingForData')
             : t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}
         </p>
       </EmptyState>
@@ -108,7 +108,7 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
       {diff && (
         <>
           <p className="chart-other">
-            {t('charts.onlyRunA', { name: getComparedRunNames(diff).a })}
+            {t('charts.onlyRunANotice', { name: getComparedRunNames(diff).a })}
           </p>
           <StateTimelineChart />
         </>
@@ -165,7 +165,7 @@ function ChartView(props: {
         <figcaption>
           <b className="cut">{chart.title}</b>
         </figcaption>
-        <p className="dim">{isCovered ? t('charts.nothingOfItHas') : t('charts.nothingOfItWas')}</p>
+        <p className="dim">{isCovered ? t('charts.noDataYet') : t('charts.noData')}</p>
       </figure>
     )
   }
@@ -181,7 +181,7 @@ function ChartView(props: {
         <span className="grow" />
         <Button weight="quiet" data-picture="none" onClick={() => setAsTable(!asTable)}>
           {asTable ? t('charts.chart') : t('charts.table')}
-          <span className="hidden-text"> {t('charts.of', { title: chart.title })}</span>
+          <span className="hidden-text"> {t('charts.ofChart', { title: chart.title })}</span>
         </Button>
         <SaveMenu title={chart.title} />
       </figcaption>
@@ -228,7 +228,7 @@ const Legend = memo(function Legend(props: {
           {label}
         </li>
       ))}
-      {omitted > 0 && <li className="dim">{t('charts.andSmallerOnes', { count: omitted })}</li>}
+      {omitted > 0 && <li className="dim">{t('charts.smallerCount', { count: omitted })}</li>}
     </ul>
   )
 })

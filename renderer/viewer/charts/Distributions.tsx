@@ -52,8 +52,8 @@ function Histogram({ distribution }: { distribution: RequestLatencyDistribution 
   return (
     <figure className="chart">
       <figcaption>
-        <b className="cut">{t('charts.howLongTook', { name })}</b>
-        <span className="dim">{t('charts.answered', { count: latenciesMs.length })}</span>
+        <b className="cut">{t('charts.latencyDistribution', { name })}</b>
+        <span className="dim">{t('charts.responseCount', { count: latenciesMs.length })}</span>
       </figcaption>
       <svg
         className="chart-own"
@@ -74,7 +74,7 @@ function Histogram({ distribution }: { distribution: RequestLatencyDistribution 
             height={count === 0 ? 0 : Math.max(1.5, (count / maxCount) * (size.height - 14))}
           >
             <title>
-              {t('charts.tookTo', {
+              {t('charts.histogramBucket', {
                 count,
                 fromMs: formatLatency(fromMs),
                 toMs: formatLatency(toMs),
@@ -120,8 +120,8 @@ function Percentiles({
   return (
     <figure className="chart">
       <figcaption>
-        <b className="cut">{t('charts.theSlowestOf', { name })}</b>
-        <span className="dim">{t('charts.shareThatWasFaster')}</span>
+        <b className="cut">{t('charts.tailLatency', { name })}</b>
+        <span className="dim">{t('charts.percentile')}</span>
       </figcaption>
       <svg
         className="chart-own"

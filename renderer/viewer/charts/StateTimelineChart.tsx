@@ -32,7 +32,9 @@ export const StateTimelineChart = memo(function States() {
     <figure className="chart states">
       <figcaption>
         <b>{t('charts.states')}</b>
-        <span className="dim">{t('charts.over', { lasting: formatDuration(endMs * 1_000) })}</span>
+        <span className="dim">
+          {t('charts.overDuration', { lasting: formatDuration(endMs * 1_000) })}
+        </span>
       </figcaption>
       {lines.map(({ label, service, intervals }) => {
         const values = [...new Set(intervals.map(({ value }) => value))]
@@ -43,7 +45,7 @@ export const StateTimelineChart = memo(function States() {
               {intervals.map(({ fromMs, toMs, value }) => (
                 <i
                   key={fromMs}
-                  title={t('charts.fromTo', {
+                  title={t('charts.valueInterval', {
                     value,
                     fromMs: formatDuration(fromMs * 1_000),
                     toMs: formatDuration(toMs * 1_000),

@@ -100,7 +100,7 @@ export function buildMetricCharts(
         return createLines(entry, services)
       return sharedChartPercentiles.map((shown) => createPercentileLine(entry, services, shown))
     })
-    charts.push(createChart(`lab-${title}`, title, inTotal ? t('charts.inTotal') : unit, lines))
+    charts.push(createChart(`lab-${title}`, title, inTotal ? t('charts.total') : unit, lines))
   }
   const rates = latencies
     .filter(({ name }) => !isHttpTotal(name, latencies))
@@ -122,9 +122,9 @@ export function buildMetricCharts(
     )
   }
   const queues = waiting.map((entry) => createGaugeLine(entry, services))
-  charts.push(createChart('queues', t('charts.underWayAndWaiting'), t('charts.messages'), queues))
+  charts.push(createChart('queues', t('charts.inFlightAndQueued'), t('charts.messages'), queues))
   const busy = utilisation.map((entry) => createPercentLine(entry, services))
-  charts.push(createChart('utilisation', t('charts.processorInUse'), '%', busy))
+  charts.push(createChart('utilisation', t('charts.cpuUtilization'), '%', busy))
   const others = series.filter(({ name }) => !chartedNames.has(name))
   for (const entry of others) {
     const title =
@@ -133,7 +133,7 @@ export function buildMetricCharts(
         : formatMetricLabel(entry.name)
     const inTotal = entry.kind === 'count' && entry.name !== messageRateMetric
     const lines = inTotal ? [createTotalLine(entry, services)] : createLines(entry, services)
-    const unit = inTotal ? t('charts.inTotal') : entry.name === messageRateMetric ? '1/s' : ''
+    const unit = inTotal ? t('charts.total') : entry.name === messageRateMetric ? '1/s' : ''
     charts.push(createChart(`own-${entry.name}`, title, unit, lines))
   }
   return charts.filter(({ lines }) => lines.length > 0)
@@ -223,7 +223,7 @@ function createHttpStatusChart(service: string, counters: readonly MetricSeries[
     .sort((a, b) => a.status - b.status)
     .map(({ entry }) => createTotalLine(entry, [service]))
   const title = t('charts.responsesOf', { name: service })
-  return createChart(`http-${service}`, title, t('charts.inTotal'), lines)
+  return createChart(`http-${service}`, title, t('charts.total'), lines)
 }
 
 function createChart(

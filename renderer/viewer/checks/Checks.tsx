@@ -32,7 +32,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
             <CodeText text={problem.message} />
           </p>
         ) : (
-          <p>{t('checks.whatThisLabPromises')}</p>
+          <p>{t('checks.empty')}</p>
         )}
         {phase === 'idle' && (
           <p>{t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}</p>
@@ -51,7 +51,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
         </p>
       )}
       {failed.length > 0 && isRealTimeHost(result.host) && (
-        <p className="measured-checks">{t('checks.measuredWhereThisMachine')}</p>
+        <p className="measured-checks">{t('checks.realTimeWarning')}</p>
       )}
       <ul className="checks">
         {[...failed, ...others].map((check) => (
@@ -65,9 +65,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
       </ul>
       {spec && !isRealTimeHost(result.host) && <CrossRunChecks request={spec} />}
       <CheckKindLegend checks={result.checks} />
-      {result.checks.length === 0 && !problem && (
-        <EmptyState>{t('checks.thisLabChecksNothing')}</EmptyState>
-      )}
+      {result.checks.length === 0 && !problem && <EmptyState>{t('checks.noChecks')}</EmptyState>}
     </section>
   )
 }
@@ -139,7 +137,7 @@ function CheckItem({
             <>
               {' '}
               <button type="button" className="link" onClick={() => onMakeCard(check)}>
-                {t('checks.makeACard')}
+                {t('checks.createCard')}
               </button>
             </>
           )}

@@ -29,24 +29,24 @@ export function CrossRunChecks({ request }: { request: ApiParams<'startRun'> }) 
   return (
     <>
       <h3 className="several-runs">
-        {t('checks.overSeveralRuns')}
+        {t('checks.acrossRuns')}
         {!isRequested && (
           <button
             type="button"
             className="link"
             onClick={() => void evaluateCrossRunChecks(request)}
           >
-            {t('checks.makeAndCompareThem')}
+            {t('checks.runComparisons')}
           </button>
         )}
-        {isRequested && results === null && <span className="dim">{t('checks.beingMade')}</span>}
+        {isRequested && results === null && <span className="dim">{t('checks.running')}</span>}
       </h3>
       {isRequested && state.problem && (
         <p className="run-problem">
           <CodeText text={state.problem} />
         </p>
       )}
-      <ul className="checks" aria-label={t('checks.overSeveralRuns')}>
+      <ul className="checks" aria-label={t('checks.acrossRuns')}>
         {comparisons.map(({ name, runs }) => {
           const result = results?.find((item) => item.name === name)
           return <ComparisonItem key={name} {...{ name, runs, result, request }} />

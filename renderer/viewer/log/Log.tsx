@@ -29,7 +29,7 @@ export function RunLogPane() {
   if (rows === 0) {
     return (
       <EmptyState>
-        <p>{t('log.whatServicesLogAnd')}</p>
+        <p>{t('log.empty')}</p>
         <EmptyRunHint />
       </EmptyState>
     )
@@ -43,13 +43,13 @@ export function RunLogPane() {
           onChange={setScope}
           options={[
             { value: 'said', label: t('log.logsAndFaults') },
-            { value: 'all', label: t('log.everyEvent') },
+            { value: 'all', label: t('log.allEvents') },
           ]}
         />
         <input
           className="field log-search"
           type="search"
-          aria-label={t('log.searchTheLines')}
+          aria-label={t('log.searchLabel')}
           placeholder={t('log.search')}
           value={text}
           onChange={(event) => setText(event.target.value)}
@@ -57,7 +57,7 @@ export function RunLogPane() {
         <RequestFilterChip />
         <span className="grow" />
         <span className="dim num" role="status">
-          {t('log.countLines', { count: log.found.length })}
+          {t('log.lineCount', { count: log.found.length })}
         </span>
       </div>
       {log.found.length === 0 && log.searchedRows >= rows ? (
@@ -74,8 +74,8 @@ function EmptyLog({ log }: { log: IncrementalLogSearch }) {
   const isFiltered = text.trim() !== '' || request !== 0
   return (
     <EmptyState>
-      <p>{isFiltered ? t('log.noLineIsAs') : t('log.thisRunHasNo')}</p>
-      {scope === 'said' && <p>{t('log.everyEventListsAll')}</p>}
+      <p>{isFiltered ? t('log.noMatches') : t('log.noLines')}</p>
+      {scope === 'said' && <p>{t('log.allEventsHint')}</p>}
     </EmptyState>
   )
 }
@@ -113,7 +113,7 @@ function LogLines({ log }: { log: IncrementalLogSearch }) {
     index === cursor ? 'now' : index > cursor ? 'later' : 'past'
   return (
     <VirtualList
-      label={t('log.linesOfTheLog')}
+      label={t('log.listLabel')}
       count={log.found.length}
       cursor={cursor}
       isAt={cursor >= 0}

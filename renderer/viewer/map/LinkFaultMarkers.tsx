@@ -20,7 +20,8 @@ export function LinkFaultMarkers(props: { map: MapLayout; lanes: LanesByMapNode;
   const taken: MapArea[] = markers.map(({ x, y }) => ({ x: x - 9, y: y - 9, w: 18, h: 18 }))
   return markers.map((marker) => {
     const { kind, count, ends, x, y } = marker
-    const label = kind === 'partition' ? t('map.cut') : t('map.messageFault', { kind, count })
+    const label =
+      kind === 'partition' ? t('map.partitioned') : t('map.messageFault', { kind, count })
     const area = placeLabel(map, marker, label.length * charWidthPx + labelPaddingPx, taken)
     if (area !== undefined) taken.push(area)
     const description = t('map.linkFault', { from: ends[0], to: ends[1], fault: label })

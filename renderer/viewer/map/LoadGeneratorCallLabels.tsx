@@ -56,7 +56,7 @@ export function LoadGeneratorCallLabels({ map, lanes }: { map: MapLayout; lanes:
     const style = { left, top: load.y + load.h, maxWidth: width, height: mapDimensionsPx.drop }
     return (
       <span key={load.nodeId} className="map-call cut" style={style}>
-        {isCrashed(service.nodeId) ? <b>{t('map.noAnswer')}</b> : name}
+        {isCrashed(service.nodeId) ? <b>{t('map.noResponse')}</b> : name}
       </span>
     )
   })

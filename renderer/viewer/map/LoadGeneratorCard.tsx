@@ -28,7 +28,9 @@ export function LoadGeneratorCard(props: MapCardProps & LaneProps) {
       : 1,
   )
   const rateText =
-    scale === 1 ? t('map.aSecond', { rate }) : t('map.scaledRate', { rate: scaleRate(rate, scale) })
+    scale === 1
+      ? t('map.ratePerSecond', { rate })
+      : t('map.scaledRate', { rate: scaleRate(rate, scale) })
   return (
     <div
       role="option"
@@ -49,7 +51,7 @@ export function LoadGeneratorCard(props: MapCardProps & LaneProps) {
           {t('map.scale', { scale })}
         </span>
       )}
-      <span className="hidden-text"> {t('map.callsFromOutside')}</span>
+      <span className="hidden-text"> {t('map.externalClients')}</span>
       <HealthBadges conditions={health.conditions} widthPx={card.w} />
     </div>
   )

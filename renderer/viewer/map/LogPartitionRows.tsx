@@ -22,7 +22,7 @@ function PartitionRow({ partition }: { partition: LogPartitionState }) {
   const next = Math.min(end, ...consumers.map((consumer) => consumer.next))
   const from = Math.max(0, end - visibleRecords)
   const offsetsText = consumers
-    .map((consumer) => t('map.at', { group: consumer.group, next: consumer.next }))
+    .map((consumer) => t('map.groupOffset', { group: consumer.group, next: consumer.next }))
     .join(', ')
   return (
     <span className="map-fact map-partition" title={offsetsText}>

@@ -45,7 +45,7 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
   const level = getHealthLevel(health.conditions)
   const { utilization = 0 } = health
   const status = isUnused
-    ? [t('map.takesNoPart')]
+    ? [t('map.unused')]
     : isShared
       ? [formatInstanceCount(instances.filter(isPresent)), ...formatLoad(health)]
       : level === 'down'
@@ -131,12 +131,12 @@ function formatLoad({ utilization = 0, queued = 0, conditions }: CardHealth): st
   const isSaturated = conditions.some(({ kind }) => kind === 'saturated')
   return [
     ...(utilization >= minUtilization ? [t('map.utilization', { percent })] : []),
-    ...(queued > 0 && !isSaturated ? [t('map.wait', { waiting: queued })] : []),
+    ...(queued > 0 && !isSaturated ? [t('map.queuedCount', { waiting: queued })] : []),
   ]
 }
 
 function formatStatus({ state, activeHandlers }: InstanceSnapshot, health: CardHealth): string[] {
-  if (state === 'absent') return [t('map.notThereYet')]
+  if (state === 'absent') return [t('map.notStarted')]
   if (inactiveStates.has(state)) return [t('map.state', { state })]
   const { utilization = 0, queued = 0 } = health
   // The CPU utilization does not account for requests that wait for another service.
@@ -144,7 +144,7 @@ function formatStatus({ state, activeHandlers }: InstanceSnapshot, health: CardH
     activeHandlers > queued + 1 || (utilization < minUtilization && queued === 0)
   return [
     ...(state === 'draining' ? [t('map.state', { state })] : []),
-    ...(showsRequests ? [t('map.works', { working: activeHandlers })] : []),
+    ...(showsRequests ? [t('map.activity', { working: activeHandlers })] : []),
     ...formatLoad(health),
   ]
 }

@@ -33,7 +33,7 @@ export function SystemMap({ Overlay }: { Overlay?: MapOverlay }) {
     <div ref={ref} className="map">
       {isEmpty ? (
         <EmptyState>
-          <p>{t('map.servicesTheirTablesAnd')}</p>
+          <p>{t('map.empty')}</p>
           <EmptyRunHint />
         </EmptyState>
       ) : map ? (

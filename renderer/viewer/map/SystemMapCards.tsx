@@ -49,7 +49,7 @@ export function SystemMapCards(props: {
     list.current?.querySelectorAll<HTMLElement>('[role=option]')[next]?.focus()
   }
   return (
-    <div ref={list} role="listbox" aria-label={t('map.mapOfTheSystem')} onKeyDown={handleKeyDown}>
+    <div ref={list} role="listbox" aria-label={t('map.label')} onKeyDown={handleKeyDown}>
       {map.cards.map((card, i) => {
         const cardProps = {
           card,

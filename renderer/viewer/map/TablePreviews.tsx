@@ -70,7 +70,7 @@ export function DatabaseTablePreviews(props: {
         style={
           { '--c': getServiceColorByName(services, getServiceOfInstance(service)) } as CSSProperties
         }
-        title={t('map.of', { name, service })}
+        title={t('map.tableOfService', { name, service })}
       >
         <TablePreviewRows
           preview={preview}

@@ -45,7 +45,7 @@ function GhostMessage({ path, id }: { path: string; id: string }) {
       </span>
       {track.length >= minCaptionPathPx && (
         <span className="map-says" style={{ left: x, top: y + 18 }}>
-          {t('map.neverLeft')}
+          {t('map.neverSent')}
         </span>
       )}
     </>

@@ -29,35 +29,35 @@ export function EventDetailPanel() {
   const trace = useRun((run) => run.reader)
   const row = useRun((run) => run.cursorRow)
   const filteredRequest = useRun((run) => run.filter.request)
-  if (row === 0) return <EmptyState>{t('sequence.noEventIsChosen')}</EmptyState>
+  if (row === 0) return <EmptyState>{t('sequence.noEventSelected')}</EmptyState>
   const request = findOwningRequest(trace, row)
   const location = formatSourceLocation(trace, row)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
-    <section className="scroll detail" tabIndex={0} aria-label={t('sequence.theEventAtThe')}>
+    <section className="scroll detail" tabIndex={0} aria-label={t('sequence.selectedEvent')}>
       <h3>
         <b>{formatEventKind(trace, row)}</b>
         <span className="cut">{formatEventPeer(trace, row)}</span>
       </h3>
       <dl>
-        <dt>{t('sequence.at')}</dt>
+        <dt>{t('sequence.time')}</dt>
         <dd className="num">
-          {t('sequence.sEvent', {
+          {t('sequence.timeAndEvent', {
             seconds: formatTimestamp(trace.time(row)),
             event: formatCount(row),
           })}
         </dd>
-        <dt>{t('sequence.on')}</dt>
+        <dt>{t('sequence.instance')}</dt>
         <dd>
-          {trace.lane(trace.instance(row)).name || t('sequence.nobody')}
+          {trace.lane(trace.instance(row)).name || t('sequence.none')}
           {location !== '' && <span className="dim">, {location}</span>}
         </dd>
         {request !== 0 && (
           <>
-            <dt>{t('sequence.for')}</dt>
+            <dt>{t('sequence.partOf')}</dt>
             <dd>
               <span className="num">
-                {t('sequence.requestIn', {
+                {t('sequence.offsetInRequest', {
                   request,
                   into: formatDuration(trace.time(row) - trace.time(request)),
                 })}
@@ -124,7 +124,7 @@ function CausalChain({ trace, row }: { trace: TraceReader; row: number }) {
   if (causes.length < 2) return null
   return (
     <>
-      <h4>{t('sequence.why')}</h4>
+      <h4>{t('sequence.causedBy')}</h4>
       <ol className="causes">
         {causes.map((cause) => (
           <li key={cause}>

@@ -31,8 +31,8 @@ export function SequenceDiagramPane() {
   if (rows === 0 && !isRunning) {
     return (
       <EmptyState>
-        <p>{t('sequence.eachMessageStatementAnd')}</p>
-        <p>{t('sequence.pressRunThen', { keys: formatShortcut('run') ?? '' })}</p>
+        <p>{t('sequence.empty')}</p>
+        <p>{t('sequence.runFirst', { keys: formatShortcut('run') ?? '' })}</p>
       </EmptyState>
     )
   }
@@ -64,12 +64,12 @@ function StepList({ lanes }: { lanes: readonly DisplayedLane[] }) {
         className="seq-body scroll"
         tabIndex={0}
         role="listbox"
-        aria-label={t('sequence.stepsOfTheRun')}
+        aria-label={t('sequence.stepsLabel')}
         aria-activedescendant={cursor >= 0 ? `${id}${cursor}` : undefined}
         onKeyDown={(event) => handleKeyDown(event, store, Math.max(1, list.visibleCount - 2))}
         onContextMenu={createWhatIfMenuHandler(store)}
       >
-        {rows === 0 && <EmptyState>{t('sequence.itIsStartingThe')}</EmptyState>}
+        {rows === 0 && <EmptyState>{t('sequence.starting')}</EmptyState>}
         <div role="presentation" style={{ height: list.spacerPx, width: columns.totalWidth }}>
           <div className="seq-view" role="presentation" style={{ height: list.heightPx }}>
             {visibleIndexes.map((index) => (
@@ -125,7 +125,7 @@ function LaneHeaders({
   const widthPx = columns.pitch * rows
   return (
     <div className="seq-head" aria-hidden="true" style={{ height: 8 + rows * headerRowPx }}>
-      <span className="seq-th">{t('sequence.at')}</span>
+      <span className="seq-th">{t('sequence.time')}</span>
       {lanes.map(({ number, lane, colour }, laneIndex) => (
         <span
           key={number}
@@ -142,7 +142,7 @@ function LaneHeaders({
         </span>
       ))}
       <span className="seq-th" style={{ left: getDescriptionHeaderX(columns, names) }}>
-        {t('sequence.whatHappened')}
+        {t('sequence.details')}
       </span>
     </div>
   )

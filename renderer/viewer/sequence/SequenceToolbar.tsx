@@ -15,7 +15,7 @@ const getFilterOptions = () =>
     { show: SequenceStepFilterFlag.messages, label: t('sequence.messages') },
     { show: SequenceStepFilterFlag.statements, label: t('sequence.statements') },
     { show: SequenceStepFilterFlag.logs, label: t('sequence.logLines') },
-    { show: SequenceStepFilterFlag.state, label: t('sequence.changesOfState') },
+    { show: SequenceStepFilterFlag.state, label: t('sequence.stateChanges') },
     { show: SequenceStepFilterFlag.time, label: t('sequence.sleepWorkTimers') },
     { show: SequenceStepFilterFlag.faults, label: t('sequence.faults') },
   ] as const
@@ -38,7 +38,7 @@ export function SequenceToolbar() {
           icon="branch"
           aria-label={t('sequence.whatIf')}
           keys={formatShortcut('what-if')}
-          tooltip={t('sequence.runOnFromThe')}
+          tooltip={t('sequence.whatIfTooltip')}
           onClick={openWhatIfMenu}
         >
           <span className="what-if">{t('sequence.whatIf')}</span>
@@ -47,7 +47,7 @@ export function SequenceToolbar() {
       <Menu
         align="end"
         side="top"
-        trigger={<IconButton icon="filter" label={t('sequence.chooseWhatIsShown')} />}
+        trigger={<IconButton icon="filter" label={t('sequence.filterEvents')} />}
       >
         {getFilterOptions().map(({ show, label }) => (
           <MenuCheckboxItem
@@ -67,12 +67,12 @@ export function SequenceToolbar() {
         >
           {filter.request !== 0 || request === 0
             ? t('sequence.onlyOneRequest')
-            : t('sequence.onlyRequestOfThe', { request })}
+            : t('sequence.onlySelectedRequest', { request })}
         </MenuCheckboxItem>
       </Menu>
       <IconButton
         icon="panel"
-        label={t('sequence.allAboutTheEvent')}
+        label={t('sequence.showEventDetails')}
         keys="↵"
         aria-pressed={detail}
         onClick={() => panesStore.set({ detail: !detail })}

@@ -37,7 +37,7 @@ export function DatabaseTablesView(props: { service?: string; table?: string }) 
   if (shown.length === 0) {
     return (
       <EmptyState>
-        <p>{isRecording ? t('consent.noTables') : t('tables.noServiceOfThis')}</p>
+        <p>{isRecording ? t('consent.noTables') : t('tables.noTables')}</p>
       </EmptyState>
     )
   }
@@ -61,9 +61,9 @@ export function DatabaseTablesView(props: { service?: string; table?: string }) 
 function NoTables({ phase }: { phase: string }) {
   return (
     <EmptyState>
-      <p>{t('tables.theRowsOfEvery')}</p>
+      <p>{t('tables.empty')}</p>
       {phase === 'running' || phase === 'starting' ? (
-        <p>{t('tables.theyComeWithThe')}</p>
+        <p>{t('tables.waitingForRunEnd')}</p>
       ) : (
         <p>{t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}</p>
       )}

@@ -14,7 +14,7 @@ export function QueryPlanTree({ plan }: { plan: QueryPlan }) {
               <span className="num">{formatRowCounts(node)}</span>
               <span
                 className="plan-cost num"
-                title={t('tables.ofWithWhatWorks', {
+                title={t('tables.costTooltip', {
                   cost: node.cost,
                   own: node.ownCost.toFixed(2),
                 })}
@@ -39,7 +39,7 @@ export function QueryPlanTree({ plan }: { plan: QueryPlan }) {
  * ran`.
  */
 function formatRowCounts({ rows, loops, expected }: QueryPlanNode): string {
-  if (loops === 0) return t('tables.neverRan')
+  if (loops === 0) return t('tables.neverExecuted')
   if (rows === null) return t('tables.rowsExpected', { rows: expected })
   const actualText = t('tables.rowsTimes', { rows: Math.round(rows), times: loops ?? 1 })
   return Math.round(rows) === expected

@@ -26,11 +26,11 @@ export function SqlQueryResult() {
   const phase = useRun((run) => run.phase)
   if (failure !== '') return <p className="sql-problem">{failure}</p>
   if (result === null) {
-    if (waiting) return <p className="sql-hint">{t('tables.bringingACopyOf')}</p>
+    if (waiting) return <p className="sql-hint">{t('tables.restoringDatabase')}</p>
     if (phase !== 'done' && phase !== 'failed') {
-      return <p className="sql-hint">{t('tables.tablesCanBeAsked')}</p>
+      return <p className="sql-hint">{t('tables.queryNeedsFinishedRun')}</p>
     }
-    return lastQuery === null ? <p className="sql-hint">{t('tables.theAnswerIsOf')}</p> : null
+    return lastQuery === null ? <p className="sql-hint">{t('tables.queryHelp')}</p> : null
   }
   return <ResultTable result={result} isWhole={isWholeRun && scope === traceTablesQueryScope} />
 }
@@ -56,16 +56,14 @@ const ResultTable = memo(function ResultTable({
     return (
       <p className="sql-problem" role="alert">
         {place} {message}
-        {code !== undefined &&
-          unknownNameCodes.test(code) &&
-          ` ${t('tables.tablesAndColumnsBeside')}`}
+        {code !== undefined && unknownNameCodes.test(code) && ` ${t('tables.schemaHint')}`}
       </p>
     )
   }
   const plan = extractPlan(result)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
-    <section className="scroll sql-answer" tabIndex={0} aria-label={t('tables.answer')}>
+    <section className="scroll sql-answer" tabIndex={0} aria-label={t('tables.queryResult')}>
       {notes.map((note) => (
         <p key={note} className="sql-note">
           {note}

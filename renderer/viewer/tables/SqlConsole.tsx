@@ -70,9 +70,9 @@ export function SqlConsole() {
         <Button
           onClick={() => submit(text)}
           keys={formatKeyChord('Mod+Enter', isMacOS)}
-          tooltip={t('tables.ask')}
+          tooltip={t('tables.runQuery')}
         >
-          {t('tables.ask')}
+          {t('tables.runQuery')}
         </Button>
         <ScopeSelect chosen={chosen} isWholeRun={isWholeRun} services={services} />
         <QueryHistoryMenu onChoose={(sql) => setSqlQueryText(key, sql)} />
@@ -103,12 +103,12 @@ function ScopeSelect(props: {
   const { chosen, isWholeRun, services } = props
   return (
     <Select
-      label={t('tables.whoseTables')}
+      label={t('tables.database')}
       quiet
       value={chosen === traceTablesQueryScope && isWholeRun ? wholeRun : chosen}
       options={[
-        { value: traceTablesQueryScope, label: t('tables.theRunSoFar') },
-        { value: wholeRun, label: t('tables.theWholeRun') },
+        { value: traceTablesQueryScope, label: t('tables.runSoFarOption') },
+        { value: wholeRun, label: t('tables.wholeRunOption') },
         ...services.map(({ service }) => ({ value: service, label: service })),
       ]}
       onChange={(value) => {
@@ -137,7 +137,7 @@ function QueryHistoryMenu({ onChoose }: { onChoose: (sql: string) => void }) {
   const history = useStore(sqlQueryStore, (state) => state.history)
   if (history.length === 0) return null
   return (
-    <Menu trigger={<IconButton icon="clock" label={t('tables.whatWasAskedBefore')} />}>
+    <Menu trigger={<IconButton icon="clock" label={t('tables.queryHistory')} />}>
       {history.map((sql) => (
         <MenuItem key={sql} onSelect={() => onChoose(sql)}>
           <span className="cut sql-past">{sql.replace(/\s+/g, ' ')}</span>
@@ -160,7 +160,7 @@ function QueryStatus({ waiting, isWholeRun }: { waiting: boolean; isWholeRun: bo
     <span
       className="num sql-standing"
       role="status"
-      title={result === null ? '' : t('tables.ofThe', { when })}
+      title={result === null ? '' : t('tables.resultFor', { when })}
     >
       {result === null || problem !== null ? '' : summary}
       {waiting ? ' …' : ''}

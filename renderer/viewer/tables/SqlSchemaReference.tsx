@@ -45,7 +45,7 @@ function ServiceTableList({ service, tables, prefix }: ServiceTables & { prefix:
     <TableEntry
       key={name}
       name={`${prefix}${quoteSqlName(name)}`}
-      description={prefix === '' ? '' : t('tables.aTableOfAs', { service })}
+      description={prefix === '' ? '' : t('tables.tableDescription', { service })}
     >
       {columns.map((column) => (
         <li key={column}>

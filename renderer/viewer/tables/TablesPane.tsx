@@ -35,7 +35,7 @@ export function SqlConsoleToggle() {
   return (
     <Button
       weight="quiet"
-      tooltip={t('tables.askEachServicesTables')}
+      tooltip={t('tables.sqlTooltip')}
       keys={formatShortcut('sql')}
       aria-pressed={open}
       onClick={() => (open ? sqlQueryStore.set({ open: false }) : openConsole())}

@@ -117,12 +117,12 @@ function FaultMarker({ at: index, planned, map, x, to, width }: MarkProps) {
     event.stopPropagation()
   }
   const text = formatFaultDescription(fault)
-  const hint = isTimedFault(fault) ? t('time.dragItOrPress') : t('time.pressForAnother')
-  const label = isFromScenario ? t('time.scenariosFault', { text }) : t('time.yourFault', { text })
+  const hint = isTimedFault(fault) ? t('time.moveFaultHint') : t('time.changeOccurrenceHint')
+  const label = isFromScenario ? t('time.scenarioFault', { text }) : t('time.yourFault', { text })
   return (
     <>
       {isWindow && <i className="fault-window" style={{ left: x, width: Math.max(2, to - x) }} />}
-      <WithTooltip label={t('time.deleteTakesItAway', { text, how: hint })}>
+      <WithTooltip label={t('time.removableFaultLabel', { text, how: hint })}>
         <button
           type="button"
           className={isFromScenario ? 'fault-mark' : 'fault-mark own'}
@@ -136,7 +136,7 @@ function FaultMarker({ at: index, planned, map, x, to, width }: MarkProps) {
         />
       </WithTooltip>
       {isWindow && (
-        <WithTooltip label={t('time.endOf', { text, how: hint })}>
+        <WithTooltip label={t('time.faultEndHandleLabel', { text, how: hint })}>
           <button
             type="button"
             className="fault-mark end"

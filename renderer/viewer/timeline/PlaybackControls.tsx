@@ -25,15 +25,15 @@ import { showRunView } from '../../store/visible-panes.ts'
 /** The navigation buttons from left to right. Each ID is the command with the same effect. */
 const getNavigationButtons = () =>
   [
-    { id: 'first', icon: 'first', label: t('time.toTheStart') },
-    { id: 'back', icon: 'back', label: t('time.oneEventBackWith') },
+    { id: 'first', icon: 'first', label: t('time.goToStart') },
+    { id: 'back', icon: 'back', label: t('time.previousEvent') },
     { id: 'play', icon: 'play', label: t('time.play') },
     {
       id: 'forward',
       icon: 'forward',
-      label: t('time.oneEventForwardsWith'),
+      label: t('time.nextEvent'),
     },
-    { id: 'last', icon: 'last', label: t('time.toTheEnd') },
+    { id: 'last', icon: 'last', label: t('time.goToEnd') },
   ] as const
 
 /** The playback buttons, the cursor position, and a link to failed checks. */
@@ -116,16 +116,16 @@ function FailedButton() {
   const store = useRunStore()
   const result = useRun((run) => run.result)
   const cover = useRun((run) => run.cover)
-  if (cover?.isRevealing) return <span className="dim readout">{t('time.theRunDecides')}</span>
+  if (cover?.isRevealing) return <span className="dim readout">{t('time.predictionRunning')}</span>
   if (cover !== null) {
     return (
       <Button
         inToolbar
         weight="quiet"
-        tooltip={t('time.showItWithoutAn')}
+        tooltip={t('time.skipQuestion')}
         onClick={() => runCommand('uncover')}
       >
-        {t('time.theRestIsCovered')}
+        {t('time.hiddenUntilAnswered')}
       </Button>
     )
   }
@@ -134,7 +134,7 @@ function FailedButton() {
   if (failed === 0) {
     const passed = result.checks.filter((check) => check.held).length
     return passed === 0 ? null : (
-      <span className="dim readout num">{t('time.held', { held: passed })}</span>
+      <span className="dim readout num">{t('time.passed', { held: passed })}</span>
     )
   }
   return (
@@ -173,10 +173,10 @@ function Readout() {
               : t('time.eventOf', { event: formatCount(row), rows: formatCount(rows) })}
             {result !== null &&
               result.events > rows &&
-              `, ${t('time.keptOf', { events: formatCount(result.events) })}`}
+              `, ${t('time.truncatedFrom', { events: formatCount(result.events) })}`}
           </span>
           {isRealTimeHost(result?.host) && <MeasuredOnMachineLabel />}
-          {result?.truncated && <span className="failed">{t('time.cutShortByA')}</span>}
+          {result?.truncated && <span className="failed">{t('time.stoppedAtLimit')}</span>}
         </>
       )}
     </span>
@@ -211,11 +211,11 @@ function RunStatus() {
   const isBusy = phase === 'starting' || phase === 'running'
   const isStuck = phase === 'running' && stall !== ''
   const progressText = isStuck
-    ? t('time.stopItIfIt', { standing: stall })
+    ? t('time.stalledHint', { standing: stall })
     : t('time.phase', { phase: stage ?? 'starting' })
   return (
     <span role="status" className={isStuck || (isBusy && rows === 0) ? 'cut' : 'hidden-text'}>
-      {isBusy ? progressText : phase === 'done' ? t('time.theRunHasEnded') : ''}
+      {isBusy ? progressText : phase === 'done' ? t('time.runEnded') : ''}
     </span>
   )
 }

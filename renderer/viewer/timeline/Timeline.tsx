@@ -103,7 +103,7 @@ export function RunTimeline() {
 
 function formatAccessibleTime(nowUs: number, row: number, rows: number): string {
   if (rows === 0) return t('time.noRunYet')
-  return t('time.spoken', { seconds: formatTime(nowUs), event: row, rows })
+  return t('time.accessiblePosition', { seconds: formatTime(nowUs), event: row, rows })
 }
 
 /**
@@ -251,7 +251,7 @@ function CoveredTime(props: { time: TimelineWindow; widthPx: number; height: num
       />
       {width > minPromptPx && (
         <text className="next-text" x={x + 14} y={(height + minimapHeightPx + 15) / 2 + 4}>
-          {t('time.whatHappensNext')}
+          {t('time.predictionPrompt')}
         </text>
       )}
     </>

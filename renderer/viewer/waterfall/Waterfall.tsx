@@ -38,7 +38,7 @@ export function RequestWaterfall() {
   if (rows === 0) {
     return (
       <EmptyState>
-        <p>{t('waterfall.oneRequestFromEnd')}</p>
+        <p>{t('waterfall.empty')}</p>
         <EmptyRunHint />
       </EmptyState>
     )
@@ -50,11 +50,11 @@ export function RequestWaterfall() {
         <b className="num">{t('waterfall.request', { request })}</b>
         <span className="dim num">
           {formatDuration(getTimeExtent(spans).toUs - getTimeExtent(spans).fromUs)},{' '}
-          {t('waterfall.countSpans', { count: spans.length })}
-          {isTruncated && ` ${t('waterfall.cutAt', { spans: maxSpansPerRequest })}`}
+          {t('waterfall.spanCount', { count: spans.length })}
+          {isTruncated && ` ${t('waterfall.truncatedAt', { spans: maxSpansPerRequest })}`}
         </span>
         <span className="dim critical-key">
-          <i className="span-critical" /> {t('waterfall.criticalPathWhatThe')}
+          <i className="span-critical" /> {t('waterfall.criticalPathLegend')}
         </span>
         <span className="grow" />
         <Button
@@ -64,9 +64,7 @@ export function RequestWaterfall() {
           aria-pressed={filteredRequest !== 0}
           onClick={() => store.setFilter({ request: filteredRequest === 0 ? request : 0 })}
         >
-          {filteredRequest === 0
-            ? t('waterfall.onlyThisRequestEverywhere')
-            : t('waterfall.showAllRequests')}
+          {filteredRequest === 0 ? t('waterfall.filterToRequest') : t('waterfall.showAllRequests')}
         </Button>
       </div>
       <SpanList spans={spans} />
@@ -81,11 +79,11 @@ function NoRequest() {
   const row = next || findNearestRequestRow(reader, cursorRow, rows, -1)
   return (
     <EmptyState>
-      <p>{t('waterfall.theEventAtThe')}</p>
+      <p>{t('waterfall.noRequest')}</p>
       {row !== 0 && (
         <p>
           <Button onClick={() => store.seek(row)}>
-            {next === 0 ? t('waterfall.goToTheLast') : t('waterfall.goToTheNext')}
+            {next === 0 ? t('waterfall.goToLastRequest') : t('waterfall.goToNextRequest')}
           </Button>
         </p>
       )}
@@ -143,7 +141,7 @@ function SpanList({ spans }: { spans: readonly RequestSpan[] }) {
       className="rest scroll log-lines"
       tabIndex={0}
       role="listbox"
-      aria-label={t('waterfall.spansOfTheRequest')}
+      aria-label={t('waterfall.spansLabel')}
       aria-activedescendant={cursor >= 0 ? `${id}${cursor}` : undefined}
       onKeyDown={handleKeyDown}
       onContextMenu={createWhatIfMenuHandler(store)}
@@ -190,9 +188,9 @@ function findOpenSpan(spans: readonly RequestSpan[], row: number): number {
 }
 
 const getKindLabels = (): Partial<Record<RequestSpan['kind'], string>> => ({
-  queued: t('waterfall.waitsItsTurn'),
+  queued: t('waterfall.queued'),
   sleep: t('waterfall.sleep'),
-  stored: t('waterfall.storedUntilItIs'),
+  stored: t('waterfall.stored'),
   work: t('waterfall.work'),
 })
 
@@ -215,7 +213,7 @@ function SpanLine(props: {
   const { span, lane, left, right, colour, criticalIntervals = [], share: toPercent } = props
   const name = getKindLabels()[span.kind] ?? formatSqlStatement(span.name, undefined, 80)
   const durationText =
-    span.toUs === null ? t('waterfall.neverEnded') : formatDuration(span.toUs - span.fromUs)
+    span.toUs === null ? t('waterfall.unfinished') : formatDuration(span.toUs - span.fromUs)
   const isIdle = span.kind === 'queued' || span.kind === 'stored' || span.kind === 'sleep'
   const criticalUs = criticalIntervals.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0)
   return (
@@ -245,7 +243,8 @@ function SpanLine(props: {
         )}
         <span className="hidden-text">
           {span.kind} {span.failed && t('waterfall.failed')}
-          {criticalUs > 0 && t('waterfall.theEndWaitedFor', { waited: formatDuration(criticalUs) })}
+          {criticalUs > 0 &&
+            t('waterfall.timeOnCriticalPath', { waited: formatDuration(criticalUs) })}
         </span>
       </span>
       <span className="span-track">
