@@ -79,18 +79,16 @@ export function startBackend(options: BackendOptions): OrreryBackend {
   }
   const { broadcast } = dispatcher
   const handlers = createApiHandlers({
-    ...{
-      catalogue,
-      files,
-      ownLabs: customLabs,
-      replays,
-      history,
-      replayOpenQueue: pendingReplays,
-      study,
-      supervisor,
-      about,
-      broadcast,
-    },
+    catalogue,
+    files,
+    ownLabs: customLabs,
+    replays,
+    history,
+    replayOpenQueue: pendingReplays,
+    study,
+    supervisor,
+    about,
+    broadcast,
     consent,
     bundledPostgres: options.bundledPostgres,
   })

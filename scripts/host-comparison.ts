@@ -104,7 +104,8 @@ async function compareRun(
   { attempts, timeScale: firstScale }: HostComparisonOptions,
 ): Promise<Comparison> {
   const skip = (reason: string): Comparison => ({
-    ...{ spec, verdict: 'skipped' },
+    spec,
+    verdict: 'skipped',
     cells: ['', '', '', 'skipped'],
     notes: [reason],
   })

@@ -63,8 +63,10 @@ function listScenarios({ trials }: ChallengeSpec, { machines }: ResolvedSystem):
   return Object.entries(trials).flatMap(([trial, { title, faults = [] }]) =>
     faults.includes('each-zone')
       ? zones.map((lostZone) => ({
-          ...{ id: `${trial}-${lostZone}`, title: `${title} (zone ${lostZone})` },
-          ...{ trial, lostZone },
+          id: `${trial}-${lostZone}`,
+          title: `${title} (zone ${lostZone})`,
+          trial,
+          lostZone,
         }))
       : { id: trial, title, trial },
   )
@@ -80,7 +82,10 @@ export function assembleDesignLab(design: PreparedDesign, scenario?: string): La
   const trial = spec.trials[scenarios.find((item) => item.id === scenario)?.trial ?? '']
   const usesServer = trial?.overlappingTransactions ?? false
   const setup: Omit<ChallengeLabSetup, 'challenge'> = {
-    ...{ platform: challengePlatform, system, scenarios, usesServer },
+    platform: challengePlatform,
+    system,
+    scenarios,
+    usesServer,
   }
   const files: Record<string, string> = {
     'lab.ts': `import challenge from './${labSupportFolder}/${id}/challenge.ts'
@@ -125,7 +130,10 @@ export function createDesignRunSpec(
   seed: number,
 ): RunSpec {
   return {
-    ...{ lab: assembleDesignLab(design, scenario), variant: 'pattern', scenario, seed },
+    lab: assembleDesignLab(design, scenario),
+    variant: 'pattern',
+    scenario,
+    seed,
     knobs: { schedule: seed },
     limits: { events: maxEventsPerRun },
   }

@@ -168,9 +168,15 @@ class Judging {
       requirements.some(({ status }) => status === wanted)
     const { error } = this
     return {
-      ...{ challenge: challenge.id, stage, passed: error === undefined && !has('failed') },
-      ...{ complete: error === undefined && !has('not-evaluated'), bill, requirements },
-      ...{ bottleneck: this.#bottleneck, usage: this.#usage, runs: this.#runs },
+      challenge: challenge.id,
+      stage,
+      passed: error === undefined && !has('failed'),
+      complete: error === undefined && !has('not-evaluated'),
+      bill,
+      requirements,
+      bottleneck: this.#bottleneck,
+      usage: this.#usage,
+      runs: this.#runs,
       platformVersion: challengePlatform.version,
       ...(error && { error }),
     }

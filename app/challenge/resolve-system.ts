@@ -39,13 +39,20 @@ export function resolveSystem(
         database: disk ? { each: 'instance' } : database !== null && service.database + suffix,
         meter: {
           ...platform.cpu,
-          ...{ memoryKb, broker: declared.broker !== undefined, externalServices, callCpuMs },
+          memoryKb,
+          broker: declared.broker !== undefined,
+          externalServices,
+          callCpuMs,
           commitWaitMs: database?.standby === undefined ? 0 : platform.standbyMs,
         },
       }
       for (const [index, instance] of listInitialInstanceNames(name, replicas).entries()) {
         add({
-          ...{ name: instance, kind: 'instance', declaredAs, cores, hasDisk: disk },
+          name: instance,
+          kind: 'instance',
+          declaredAs,
+          cores,
+          hasDisk: disk,
           zones: [zones[index % zones.length]!],
           price: price + (disk ? platform.prices.disk : 0),
         })
@@ -54,7 +61,9 @@ export function resolveSystem(
       const copies = [database.zone, database.standby ?? []].flat()
       add({
         name: databaseTargetPrefix + service.database + suffix,
-        ...{ kind: 'database', declaredAs: service.database!, zones: copies },
+        kind: 'database',
+        declaredAs: service.database!,
+        zones: copies,
         price: platform.prices.database * copies.length,
       })
     }

@@ -77,12 +77,19 @@ export function createReplay(spec: RunSpec, outcome: ReplayedRunOutcome): Replay
   return {
     simulation: simulationVersion,
     lab: lab.id,
-    ...{ variant, scenario, seed, knobs, faults, withoutScenarioFaults },
+    variant,
+    scenario,
+    seed,
+    knobs,
+    faults,
+    withoutScenarioFaults,
     exercise: spec.exercise ?? null,
     code,
     shipped: computeLabDigest(lab, variant, code),
     ...(outcome.libraries ? { libraries: outcome.libraries } : {}),
-    ...{ fingerprint, events, batches },
+    fingerprint,
+    events,
+    batches,
     rows: [],
   }
 }
@@ -133,7 +140,10 @@ export function replayToRunSpec(replay: Replay, lab: LabFiles): RunSpec | string
   }
   return {
     lab,
-    ...{ variant, scenario, seed, knobs },
+    variant,
+    scenario,
+    seed,
+    knobs,
     ...(Object.keys(code).length > 0 ? { code } : {}),
     ...(faults.length > 0 ? { faults } : {}),
     ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),

@@ -9,7 +9,11 @@ const createDocument = (
   text: string,
   lab = 'retry',
 ): SearchDocument<string> => ({
-  ...{ kind, lab, title, text, place: title },
+  kind,
+  lab,
+  title,
+  text,
+  place: title,
 })
 const index = new SearchIndex<string>()
 index.setDocuments('retry', [
@@ -108,8 +112,17 @@ test('creates a document with a location for each text in a lab', () => {
       'exercises/x/solution.patch': 'e',
     },
     note: {
-      ...{ title: 'Saga', summary: 'Long.', chapter: 'Work', after: [], sources: [], models: [] },
-      ...{ doesNotModel: [], figures: {}, blocks: [], footnotes: [], words: 0 },
+      title: 'Saga',
+      summary: 'Long.',
+      chapter: 'Work',
+      after: [],
+      sources: [],
+      models: [],
+      doesNotModel: [],
+      figures: {},
+      blocks: [],
+      footnotes: [],
+      words: 0,
       markdown: 'One [dies](@a/b).\n\n## Why\n\n- So [3](=n)\n\n## Exercises\n\nTry it.',
     },
     cards: [{ question: 'Who [dies](@a/b)?', answer: 'It.' }],

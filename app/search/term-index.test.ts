@@ -11,8 +11,19 @@ const glossary: readonly GlossaryTerm[] = [
 function createLesson(id: string, markdown: string, ...listed: string[]) {
   const terms = listed.map((term) => ({ term, also: [] }))
   const note = {
-    ...{ title: `Lab ${id}`, summary: '', chapter: '', after: [], sources: [], models: [] },
-    ...{ doesNotModel: [], figures: {}, blocks: [], footnotes: [], words: 0, markdown, terms },
+    title: `Lab ${id}`,
+    summary: '',
+    chapter: '',
+    after: [],
+    sources: [],
+    models: [],
+    doesNotModel: [],
+    figures: {},
+    blocks: [],
+    footnotes: [],
+    words: 0,
+    markdown,
+    terms,
   }
   return { id, note }
 }
@@ -24,8 +35,11 @@ const findPlace = (query: string, ...lessons: ReturnType<typeof createLesson>[])
 test('opens the definition until a lesson lists the term', () => {
   const markdown = 'Load is uneven. A hot spot gets most of it.'
   expect(findPlace('hot shards', createLesson('a', markdown))).toEqual({
-    ...{ kind: 'definition', term: 'Hot spot', meaning: 'It is busy.' },
-    ...{ synonyms: ['hot shard'], labs: ['a'] },
+    kind: 'definition',
+    term: 'Hot spot',
+    meaning: 'It is busy.',
+    synonyms: ['hot shard'],
+    labs: ['a'],
   })
   const listing = createLesson('c', markdown, 'hot spot')
   expect(findPlace('hot shards', listing)).toMatchObject({ lab: 'c', text: markdown })

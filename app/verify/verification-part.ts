@@ -50,8 +50,12 @@ export interface PartResult {
 }
 
 export const createSkippedResult = (reason: string): PartResult => ({
-  ...{ findings: [], warnings: [], tried: [], notTried: [reason] },
-  ...{ skipped: true, error: null },
+  findings: [],
+  warnings: [],
+  tried: [],
+  notTried: [reason],
+  skipped: true,
+  error: null,
 })
 
 export type GradingRequest = Pick<

@@ -29,8 +29,12 @@ export function listChallengeSummaries(
     const { id, spec } = challenge
     const stages = spec.stages.length
     return {
-      ...{ id, lab: getChallengeLabId(challenge), title: spec.title, summary: spec.summary },
-      ...{ stages, passedStages: Math.min(stages, readPassedStages(id)) },
+      id,
+      lab: getChallengeLabId(challenge),
+      title: spec.title,
+      summary: spec.summary,
+      stages,
+      passedStages: Math.min(stages, readPassedStages(id)),
     }
   })
 }

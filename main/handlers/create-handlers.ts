@@ -192,7 +192,9 @@ function createSweepSpec(
 ): SweepSpec {
   const { mode, seeds, bound, delayMs, max, services, crashes } = params
   return {
-    ...{ base, mode, seeds },
+    base,
+    mode,
+    seeds,
     ...(bound === undefined ? {} : { bound }),
     ...(delayMs === undefined ? {} : { delayMs }),
     ...(max === undefined ? {} : { max }),

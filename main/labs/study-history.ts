@@ -45,7 +45,10 @@ export class StudyHistory {
       labs: labs
         .filter((lab) => lab !== null)
         .map(({ id, note: { title, summary, markdown }, cards }) => ({
-          ...{ id, title, summary, markdown },
+          id,
+          title,
+          summary,
+          markdown,
           cards: cards.map(({ question, answer }) => ({ question, answer })),
         })),
       glossary: glossary.map(({ term, meaning, labs = [] }) => ({

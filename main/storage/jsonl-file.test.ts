@@ -15,7 +15,10 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const openReviews = () => new StudyStore(folder).reviews
 const createReview = (question: string): FlashcardReview => ({
-  ...{ lab: 'retry', question, grade: 3, at: '2026-05-04T12:00:00.000Z' },
+  lab: 'retry',
+  question,
+  grade: 3,
+  at: '2026-05-04T12:00:00.000Z',
 })
 
 test('stores one review per line and can remove the last one', async () => {

@@ -68,7 +68,13 @@ export class ReplayStore {
       const { lab, variant, scenario, seed, events, fingerprint } = replay
       const { mtimeMs } = await stat(path.join(this.#folder, file))
       replays.push({
-        ...{ file, lab, variant, scenario, seed, events, fingerprint },
+        file,
+        lab,
+        variant,
+        scenario,
+        seed,
+        events,
+        fingerprint,
         edited: Object.keys(replay.code).length > 0,
         faults: replay.faults.length,
         savedAtMs: mtimeMs,

@@ -13,10 +13,21 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const run = (seed: number, overrides: Partial<Replay> = {}): Replay => ({
-  ...{ simulation: 2, lab: 'retry', variant: 'naive', scenario: 'steady', seed, knobs: {} },
-  ...{ faults: [], withoutScenarioFaults: false, exercise: null, code: {} },
-  ...{ shipped: 'a'.repeat(16), fingerprint: `${seed}`.padStart(64, '0'), events: 9 },
-  ...{ batches: ['b'.repeat(16)], rows: [] },
+  simulation: 2,
+  lab: 'retry',
+  variant: 'naive',
+  scenario: 'steady',
+  seed,
+  knobs: {},
+  faults: [],
+  withoutScenarioFaults: false,
+  exercise: null,
+  code: {},
+  shipped: 'a'.repeat(16),
+  fingerprint: `${seed}`.padStart(64, '0'),
+  events: 9,
+  batches: ['b'.repeat(16)],
+  rows: [],
   ...overrides,
 })
 const createSummary = (title: string) => ({ title, verdict: '2 held, 1 failed', failed: true })

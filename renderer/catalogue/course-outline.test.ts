@@ -4,8 +4,18 @@ import { parseCourseOutline } from '../../patterns/courses.ts'
 import { buildCourseOutlineTree, suggestNextLab } from './course-outline.ts'
 
 const lab = (id: string, progress: LabSummary['progress'], ...after: string[]): LabSummary => ({
-  ...{ id, title: id, chapter: '', summary: '', order: 0, after, description: null },
-  ...{ problem: null, progress, solved: [], edited: false, own: false },
+  id,
+  title: id,
+  chapter: '',
+  summary: '',
+  order: 0,
+  after,
+  description: null,
+  problem: null,
+  progress,
+  solved: [],
+  edited: false,
+  own: false,
 })
 const createCatalogue = (...labs: LabSummary[]): LabCatalogue => ({ chapters: [], labs })
 

@@ -73,10 +73,21 @@ export function ChallengePane(props: { contents: LabContents; challenge: Challen
           <div key={part === 'results' ? stage : part} className="scroll" tabIndex={0}>
             <div className="prose">
               {part === 'brief' && (
-                <Brief {...{ challenge, stage, progress }} stagePicker={picker} />
+                <Brief
+                  challenge={challenge}
+                  stage={stage}
+                  progress={progress}
+                  stagePicker={picker}
+                />
               )}
               {part === 'results' && progress && (
-                <StageResult {...{ contents, challenge, stage, progress }} onContinue={showStage} />
+                <StageResult
+                  contents={contents}
+                  challenge={challenge}
+                  stage={stage}
+                  progress={progress}
+                  onContinue={showStage}
+                />
               )}
               {part === 'own' && (
                 <UserNoteEditor lab={contents.summary.id} text={contents.ownNote} />

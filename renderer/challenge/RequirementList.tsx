@@ -41,7 +41,12 @@ export function RequirementList({
           {sorted
             .filter((requirement) => requirement.trial === trial)
             .map((requirement) => (
-              <Requirement key={requirement.id} {...{ requirement, title }} {...design} />
+              <Requirement
+                key={requirement.id}
+                requirement={requirement}
+                title={title}
+                {...design}
+              />
             ))}
         </ul>
         {machines && (

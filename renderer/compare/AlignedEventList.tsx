@@ -107,7 +107,14 @@ function AlignedLineList({ alignment, lines }: { alignment: RunAlignment; lines:
         `compare-line match-${alignment.match(lines[index]!)}${isAt && index === cursor ? ' now' : ''}`
       }
     >
-      {(index) => <AlignedLine {...{ alignment, line: lines[index]!, coloursA, coloursB }} />}
+      {(index) => (
+        <AlignedLine
+          alignment={alignment}
+          line={lines[index]!}
+          coloursA={coloursA}
+          coloursB={coloursB}
+        />
+      )}
     </VirtualList>
   )
 }

@@ -37,9 +37,9 @@ export function RunComparisonPane() {
   return (
     <section ref={pane} tabIndex={-1} className="col" aria-label={t('compare.comparison')}>
       {diff === null ? (
-        <ComparisonPlaceholder {...{ onEnd, keepFocus }} />
+        <ComparisonPlaceholder onEnd={onEnd} keepFocus={keepFocus} />
       ) : (
-        <ComparisonResult {...{ diff, onEnd, keepFocus }} />
+        <ComparisonResult diff={diff} onEnd={onEnd} keepFocus={keepFocus} />
       )}
     </section>
   )

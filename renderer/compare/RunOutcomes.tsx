@@ -39,11 +39,13 @@ export function RunOutcomeTables(props: {
           )
         )
       })}
-      <CheckComparisonTable {...{ diff, names, onSeek }} />
+      <CheckComparisonTable diff={diff} names={names} onSeek={onSeek} />
       <div className="outcome-columns">
         {sections.map(
           ([title, groups]) =>
-            groups.length > 0 && <OutcomeTable key={title} {...{ title, groups, names }} />,
+            groups.length > 0 && (
+              <OutcomeTable key={title} title={title} groups={groups} names={names} />
+            ),
         )}
       </div>
     </section>
@@ -73,7 +75,12 @@ function OutcomeTable(props: {
       <tbody>
         {groups.flatMap(({ id, label, rows }) =>
           rows.map((row, index) => (
-            <MeasurementRow key={`${id} ${row.statistic}`} {...{ label, row }} isFirst={!index} />
+            <MeasurementRow
+              key={`${id} ${row.statistic}`}
+              label={label}
+              row={row}
+              isFirst={!index}
+            />
           )),
         )}
       </tbody>

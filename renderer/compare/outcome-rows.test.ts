@@ -8,7 +8,9 @@ type Metric = [name: string, kind: MetricSeries['kind'], total: Partial<MetricTo
 
 const createRun = (...metrics: Metric[]) => ({
   series: metrics.map(([name, kind]) => ({
-    ...{ name, kind, stepMs: 10 },
+    name,
+    kind,
+    stepMs: 10,
     points: [{ atMs: 10, value: 9 }],
   })),
   result: {

@@ -107,7 +107,9 @@ export async function submitExercise(exercise: string, seeds?: number): Promise<
   const current = () => gradingStore.get().attempts.get(getKey(submitted))
   try {
     const { run } = await getRpcClient().judgeExercise({
-      ...{ lab, exercise, code: { ...code } },
+      lab,
+      exercise,
+      code: { ...code },
       ...getRevisionParam(lab),
       ...(seeds === undefined ? {} : { seeds }),
     })
@@ -145,10 +147,18 @@ function getFailedRunRequest({
   const { scenario, seed, knobs, faults, withoutScenarioFaults } = verdict.failed
   const exerciseCode = findExerciseCode(labStore.get().contents, exercise)
   return {
-    ...{ lab, exercise, variant: userVariant, base: verdict.variant, code: { ...code } },
+    lab,
+    exercise,
+    variant: userVariant,
+    base: verdict.variant,
+    code: { ...code },
     ...(exerciseCode && getAnswerRunFields(exerciseCode, code)),
     ...getRevisionParam(lab),
-    ...{ scenario, seed, knobs: { ...knobs }, faults: [...faults], history: true },
+    scenario,
+    seed,
+    knobs: { ...knobs },
+    faults: [...faults],
+    history: true,
     ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
   }
 }

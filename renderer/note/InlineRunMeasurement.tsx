@@ -45,7 +45,7 @@ export function InlineRunMeasurement({
       target.knobs[knob.id] ?? getScenarioValue(knob, target.scenario, description)
     const value = run?.result.knobs[knob.id] ?? defaultValue
     return (
-      <InlineKnobValue {...{ knob, lessonRun: target, lessonValue: defaultValue, value }}>
+      <InlineKnobValue knob={knob} lessonRun={target} lessonValue={defaultValue} value={value}>
         {formatLiveNumber(
           part.text,
           { value, unit: knob.unit },

@@ -51,7 +51,10 @@ export function PredictionQuestion({ question, contents, context }: Props) {
   const { optionSeed = '' } = contents
   return (
     <InteractiveQuestion
-      {...{ question, context, optionSeed, lessonRun: target }}
+      question={question}
+      context={context}
+      optionSeed={optionSeed}
+      lessonRun={target}
       lab={description}
     />
   )
@@ -121,7 +124,13 @@ function InteractiveQuestion({
             {isDeciding ? (
               t('note.predictionRunning')
             ) : (
-              <AnswerStatus {...{ answer, question, context, lab }} lessonRun={target} />
+              <AnswerStatus
+                answer={answer}
+                question={question}
+                context={context}
+                lab={lab}
+                lessonRun={target}
+              />
             )}
           </p>
           {!isDeciding && <SkipOrRetryButton question={question} isOpen={answer === undefined} />}

@@ -63,8 +63,12 @@ export function useLessonContext(contents: LabContents): LessonContext {
           {children}
         </LessonEventLink>
       ),
-      question: (question, context) => <PredictionQuestion {...{ question, contents, context }} />,
-      live: (block, moment) => <LessonRunDirective {...{ block, contents, moment }} />,
+      question: (question, context) => (
+        <PredictionQuestion question={question} contents={contents} context={context} />
+      ),
+      live: (block, moment) => (
+        <LessonRunDirective block={block} contents={contents} moment={moment} />
+      ),
     }
   }, [contents])
 }

@@ -148,7 +148,13 @@ type ReplayInfo = Pick<ReplayStatus, 'source' | 'labChanged' | 'expected'>
 function toRunRequest(replay: Replay): ApiParams<'startRun'> {
   const { lab, variant, scenario, seed, knobs, code, exercise } = replay
   return {
-    ...{ lab, variant, scenario, seed, knobs, code, history: true },
+    lab,
+    variant,
+    scenario,
+    seed,
+    knobs,
+    code,
+    history: true,
     ...getRevisionParam(lab),
     faults: replay.faults,
     withoutScenarioFaults: replay.withoutScenarioFaults,

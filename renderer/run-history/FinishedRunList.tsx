@@ -127,7 +127,12 @@ function RunRow(props: { run: RunRecord; isDisplayed: boolean; onRename: () => v
         <span className="cut" title={run.title}>
           {stripVariantFromTitle(run.title, variant)}
         </span>
-        <RunListColumns {...{ variant, edited, when }} {...summarizeRunVerdict(run)} />
+        <RunListColumns
+          variant={variant}
+          edited={edited}
+          when={when}
+          {...summarizeRunVerdict(run)}
+        />
       </button>
       <IconButton
         icon="pencil"

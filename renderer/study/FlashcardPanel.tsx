@@ -72,7 +72,13 @@ function RoundCard({
           <Button onClick={endReviewRound}>{t('study.labCards')}</Button>
         </CardsFinished>
       ) : (
-        <Flashcard key={`${getStudyCardKey(card)} ${done}`} {...{ card, context, lab }} hasFocus>
+        <Flashcard
+          key={`${getStudyCardKey(card)} ${done}`}
+          card={card}
+          context={context}
+          lab={lab}
+          hasFocus
+        >
           <Button weight="quiet" onClick={endReviewRound}>
             {t('study.endReview')}
           </Button>
@@ -126,7 +132,9 @@ function CardBrowser({ cards, context, lab }: CardsProps) {
       <FlashcardProgressBar at={at} all={cards.length} />
       <Flashcard
         key={getStudyCardKey(card)}
-        {...{ card, context, lab }}
+        card={card}
+        context={context}
+        lab={lab}
         hasFocus={isChosen.current}
         onGraded={advance}
       >

@@ -169,7 +169,13 @@ export function openSweepViolation(finding: SweepViolation): void {
   const { seed } = finding
   windowViewStore.set({ dialog: null })
   const spec: ApiParams<'startRun'> = {
-    ...{ lab, variant, scenario, seed, knobs, faults, history: true },
+    lab,
+    variant,
+    scenario,
+    seed,
+    knobs,
+    faults,
+    history: true,
     ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
     ...(revision === undefined ? {} : { revision }),
     ...(base === undefined ? {} : { base }),

@@ -41,7 +41,10 @@ export function listDesignCases({ nextStageFailures, designs }: ChallengeCases):
   return [
     ...[1, 2, 3, 4].map((stage) => ({ name: `stage-${stage}`, base: stage, stage })),
     ...nextStageFailures.map((fails, i) => ({
-      ...{ name: `stage-${i + 1}`, base: i + 1, stage: i + 2, fails },
+      name: `stage-${i + 1}`,
+      base: i + 1,
+      stage: i + 2,
+      fails,
     })),
     ...designs,
   ]

@@ -12,7 +12,10 @@ test('returns to the last paragraph read and lists labs by course', async ({ con
   const data = path.join(orrery.folder, 'data')
   mkdirSync(data, { recursive: true })
   const lastPlace = {
-    ...{ lab: 'retry', moment: 2, words: 'The obvious remedy is to repeat', instant: '1.000 s' },
+    lab: 'retry',
+    moment: 2,
+    words: 'The obvious remedy is to repeat',
+    instant: '1.000 s',
     address: '#retry',
   }
   const before = { tourDone: true, lastLab: 'retry', lastPlace }

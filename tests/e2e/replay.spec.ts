@@ -109,9 +109,15 @@ test('names the library that changed since a replay was recorded', async ({ cont
   await new AppPageObject(page).waitForLab()
   const order = readFileSync('patterns/transactional-outbox/naive/order.ts', 'utf8').split('\n')
   const replay = {
-    ...{ orrery: 1, simulation: simulationVersion, lab: 'transactional-outbox', variant: 'naive' },
-    ...{ scenario: 'crash-between', seed: 42, events: 1 },
-    ...{ shipped: '0'.repeat(16), fingerprint: '0'.repeat(64) },
+    orrery: 1,
+    simulation: simulationVersion,
+    lab: 'transactional-outbox',
+    variant: 'naive',
+    scenario: 'crash-between',
+    seed: 42,
+    events: 1,
+    shipped: '0'.repeat(16),
+    fingerprint: '0'.repeat(64),
     libraries: { opossum: { version: '8.1.4', hash: '0'.repeat(16) } },
     code: { 'order.ts': ["import 'opossum'", ...order] },
   }

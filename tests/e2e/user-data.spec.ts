@@ -25,8 +25,11 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
     writeFileSync(path.join(data, name), solved)
   }
   const before = {
-    ...{ lab: 'bounded-contexts', exercise: 'three-targets', at: '2026-01-01T00:00:00.000Z' },
-    ...{ solved: false, seeds: 5 },
+    lab: 'bounded-contexts',
+    exercise: 'three-targets',
+    at: '2026-01-01T00:00:00.000Z',
+    solved: false,
+    seeds: 5,
     measured: [{ title: 'calls between services', unit: '', value: 7, atMost: 4 }],
   }
   writeFileSync(path.join(data, 'results.jsonl'), `${JSON.stringify(before)}\n`)

@@ -33,7 +33,10 @@ export class DesktopShellLauncher {
         ...common,
         ssr: { noExternal: true },
         build: {
-          ...{ ssr: true, outDir: this.folder, emptyOutDir: false, target: 'node20' },
+          ssr: true,
+          outDir: this.folder,
+          emptyOutDir: false,
+          target: 'node20',
           rolldownOptions: { input: resolveSource(name), output },
         },
       })

@@ -39,7 +39,11 @@ ${client}
 
 export const createHttpRunSpec = (sources: HttpLabSources): RunSpec => ({
   lab: createHttpLab(sources),
-  ...{ variant: 'pattern', scenario: 'main', seed: 1, knobs: {}, code: {} },
+  variant: 'pattern',
+  scenario: 'main',
+  seed: 1,
+  knobs: {},
+  code: {},
 })
 
 export async function runHttpLab(

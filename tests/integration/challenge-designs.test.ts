@@ -34,7 +34,10 @@ beforeAll(buildWorkers)
 function openApp() {
   const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-designs-'))
   const app = startBackend({
-    ...{ version: '0.0.0', host: 'node', dataFolder, patternsFolder },
+    version: '0.0.0',
+    host: 'node',
+    dataFolder,
+    patternsFolder,
     descriptionsFile: path.join(repositoryRoot, 'out/main/descriptions.json'),
     fork: createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold'),
   })

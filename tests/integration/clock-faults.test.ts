@@ -15,7 +15,11 @@ beforeAll(() => {
 afterAll(() => supervisor.close())
 
 const createSpec = (files: Record<string, string>, faults: Fault[] = []): RunSpec => ({
-  ...{ lab: { id: 'fixture', files }, variant: 'pattern', scenario: 'steady', seed: 1, knobs: {} },
+  lab: { id: 'fixture', files },
+  variant: 'pattern',
+  scenario: 'steady',
+  seed: 1,
+  knobs: {},
   faults,
 })
 

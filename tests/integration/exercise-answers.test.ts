@@ -48,7 +48,9 @@ function openApp(files: Readonly<Record<string, string>> = {}, installation = 'r
   const dataFolder = mkdtempSync(path.join(root, 'data-'))
   writeFiles(dataFolder, files)
   const app = startBackend({
-    ...{ version: '0.0.0', host: 'node', dataFolder },
+    version: '0.0.0',
+    host: 'node',
+    dataFolder,
     patternsFolder: path.join(root, installation),
     fork: createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold'),
   })
@@ -84,7 +86,10 @@ test('stores each answer separately and resets only that answer', async () => {
   expect(read(`answers/payment/exercise-${hashText(large.exercise)}/shop.ts`)).toBe('// second')
   const first = { [file]: '// first', 'lib/retry.ts': '// module' }
   expect((await client.openLab({ lab })).exerciseCode?.[0]).toEqual({
-    ...{ exercise: 'charge', variant: 'pattern', editable: [file], edits: first },
+    exercise: 'charge',
+    variant: 'pattern',
+    editable: [file],
+    edits: first,
     start: { [file]: startingShop, 'lib/notes.ts': 'export const note = 1' },
   })
 

@@ -82,8 +82,11 @@ class MutationCollector {
       if (isApplicable[kind] === false) continue
       const text = this.#replace(handler, `${wrapperName}(${this.#slice(handler)})`)
       this.mutations.push({
-        ...{ kind, subject: abbreviate(subject), line: this.#lines.at(call.start) },
-        ...{ effect: wrapper.effect, text: text + formatWrapper(type, wrapper) },
+        kind,
+        subject: abbreviate(subject),
+        line: this.#lines.at(call.start),
+        effect: wrapper.effect,
+        text: text + formatWrapper(type, wrapper),
       })
     }
   }

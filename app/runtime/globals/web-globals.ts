@@ -35,9 +35,19 @@ export function installWebGlobals(
 ): void {
   setAbortTimeoutScheduler(scheduleTimeout)
   const globals = {
-    ...{ URL: createUrlClass(platform), URLSearchParams, ...createEncodingGlobals(platform) },
-    ...{ Event, CustomEvent, EventTarget, AbortController, AbortSignal, DOMException },
-    ...{ Headers, Request, Response, CryptoKey },
+    URL: createUrlClass(platform),
+    URLSearchParams,
+    ...createEncodingGlobals(platform),
+    Event,
+    CustomEvent,
+    EventTarget,
+    AbortController,
+    AbortSignal,
+    DOMException,
+    Headers,
+    Request,
+    Response,
+    CryptoKey,
     structuredClone,
     queueMicrotask: (task: () => unknown) => {
       assertCallbackArgument(task)

@@ -60,7 +60,10 @@ function resolveExercise(
     return { name, code, changedFiles }
   }
   return {
-    ...{ spec, definition, startingFiles, start: createAnswer('the starting code', []) },
+    spec,
+    definition,
+    startingFiles,
+    start: createAnswer('the starting code', []),
     solutions: [
       createAnswer('the reference solution', definition.edits),
       ...definition.alternatives.map(({ title, edits }) =>

@@ -57,7 +57,10 @@ export const solutionsPart: VerificationPart = {
     const runCount = verdicts.reduce((sum, verdict) => sum + (verdict?.runs ?? 0), 0)
     const graded = `${pluralize(gradedCount, 'answer')} to ${pluralize(exercises.length, 'exercise')}`
     return {
-      ...{ findings, warnings: [], skipped: false, error },
+      findings,
+      warnings: [],
+      skipped: false,
+      error,
       tried: [`Grading ${graded} took ${pluralize(runCount, 'run')}.`],
       notTried: [
         ...(omitted > 0 ? [`Grading omitted ${pluralize(omitted, 'answer')}.`] : []),

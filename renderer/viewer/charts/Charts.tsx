@@ -154,7 +154,13 @@ function ChartView(props: {
   const styles = useMemo(() => assignLineStyles(fullChart.lines, services), [fullChart, services])
   const renderPlot = (side: 'a' | 'b') => (
     <div className="chart-plot">
-      <MetricLineChart {...{ chart, fullChart, styles, side, endMs }} />
+      <MetricLineChart
+        chart={chart}
+        fullChart={fullChart}
+        styles={styles}
+        side={side}
+        endMs={endMs}
+      />
       <CrashOverlay endMs={endMs} compared={side === 'b' ? diff?.b.indexes : undefined} />
       <Playhead endMs={endMs} />
     </div>

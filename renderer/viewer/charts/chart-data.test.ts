@@ -86,7 +86,9 @@ test('gives each percentile in a shared chart its own label', () => {
 
 test('charts the HTTP responses of a service by status', () => {
   const createSeries = (name: string, kind: 'latency' | 'count') => ({
-    ...{ name, kind, stepMs: 10 },
+    name,
+    kind,
+    stepMs: 10,
     points: [10, 20].map((atMs) => ({ atMs, value: 1 })),
   })
   const series = [

@@ -49,7 +49,9 @@ export function CrossRunChecks({ request }: { request: ApiParams<'startRun'> }) 
       <ul className="checks" aria-label={t('checks.acrossRuns')}>
         {comparisons.map(({ name, runs }) => {
           const result = results?.find((item) => item.name === name)
-          return <ComparisonItem key={name} {...{ name, runs, result, request }} />
+          return (
+            <ComparisonItem key={name} name={name} runs={runs} result={result} request={request} />
+          )
         })}
       </ul>
     </>
@@ -83,7 +85,9 @@ function ComparisonItem(props: {
           {result === undefined && t('checks.compares', { runs: runs.join(', ') })}
           {result?.judged === false && <CodeText text={result.because ?? ''} />}
           {result?.judged &&
-            result.runs.map((run) => <MeasuredRunLink key={run.name} {...{ run, request }} />)}
+            result.runs.map((run) => (
+              <MeasuredRunLink key={run.name} run={run} request={request} />
+            ))}
           {result?.judged && result.unit}
         </p>
       </div>

@@ -45,7 +45,7 @@ export function HistoryDrawing({ data, row, widthPx, heightPx }: DrawingProps<Hi
       )}
       <ul>
         {operations.map((operation) => (
-          <Operation key={operation.index} {...{ operation, getX, plotPx }} />
+          <Operation key={operation.index} operation={operation} getX={getX} plotPx={plotPx} />
         ))}
       </ul>
       <p className="history-axis num" style={{ marginLeft: clientPx }}>

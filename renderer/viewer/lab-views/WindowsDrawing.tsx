@@ -59,7 +59,14 @@ export function WindowsDrawing({ data, row, widthPx, heightPx }: DrawingProps<Wi
     <div className="windows-view">
       <ul>
         {lanes.map((lane) => (
-          <Lane key={lane.name} {...{ lane, data, axis, plotPx, watermarkMs }} />
+          <Lane
+            key={lane.name}
+            lane={lane}
+            data={data}
+            axis={axis}
+            plotPx={plotPx}
+            watermarkMs={watermarkMs}
+          />
         ))}
       </ul>
       <svg width={widthPx} height={14} aria-hidden="true">

@@ -101,7 +101,12 @@ describe('history', () => {
     startMs: number,
     endMs?: number,
   ) => ({
-    ...{ index, client, key, label: `${index}`, event: startMs, startMs },
+    index,
+    client,
+    key,
+    label: `${index}`,
+    event: startMs,
+    startMs,
     ...(endMs === undefined ? {} : { endMs, endEvent: endMs }),
   })
   const operations = [

@@ -8,13 +8,20 @@ import {
 import { buildTablePreview, type TablePreviewContext } from './table-previews.ts'
 
 const createShape = (table: string): TableDefinition => ({
-  ...{ service: 'order', table },
-  ...{ columns: ['id'], key: [0], rows: [] },
+  service: 'order',
+  table,
+  columns: ['id'],
+  key: [0],
+  rows: [],
 })
 const inserts = (table: string, count: number, prefix = 'o-'): TableRowChange[] =>
   Array.from({ length: count }, (_, index) => ({
-    ...{ event: index + 1, service: 'order', table },
-    ...{ op: 'insert', before: null, after: [`${prefix}${index + 10}`] },
+    event: index + 1,
+    service: 'order',
+    table,
+    op: 'insert',
+    before: null,
+    after: [`${prefix}${index + 10}`],
   }))
 
 test("requests lines for each table's peak size and distributes the spare lines", () => {

@@ -87,7 +87,15 @@ export function RunTimeline() {
               </>
             )}
           </svg>
-          {diff && <ComparedRunTimeline diff={diff} {...{ time, nowUs, lanesPx, widthPx }} />}
+          {diff && (
+            <ComparedRunTimeline
+              diff={diff}
+              time={time}
+              nowUs={nowUs}
+              lanesPx={lanesPx}
+              widthPx={widthPx}
+            />
+          )}
         </div>
         {/*
          * The markers are siblings of the slider, because a slider must not contain interactive

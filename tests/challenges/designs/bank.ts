@@ -39,7 +39,10 @@ export const cases: ChallengeCases = {
   designs: [
     { name: 'one-database-batched', base: 2, stage: 4 },
     {
-      ...{ name: 'one-statement-per-request', base: 2, stage: 3, fails: 'latency' },
+      name: 'one-statement-per-request',
+      base: 2,
+      stage: 3,
+      fails: 'latency',
       files: {
         'api.ts': `import { db, handle } from 'orrery'
           import { open, readStatement, readStatus, readSummary } from './lib/accounts.ts'
@@ -64,7 +67,9 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      ...{ name: 'memory-only', ...basic, fails: 'confirmed-data' },
+      name: 'memory-only',
+      ...basic,
+      fails: 'confirmed-data',
       files: {
         'api.ts': `import { handle } from 'orrery'
           const accounts = new Map()
@@ -89,7 +94,9 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      ...{ name: 'confirms-before-commit', ...crashes, fails: 'confirmed-data' },
+      name: 'confirms-before-commit',
+      ...crashes,
+      fails: 'confirmed-data',
       edits: [
         [
           'api.ts',
@@ -99,50 +106,72 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'drops-requests', ...basic, fails: 'availability' },
+      name: 'drops-requests',
+      ...basic,
+      fails: 'availability',
       edits: [
         ['api.ts', post, `if (status === 'declined') throw new Error('Try again later.')\n${post}`],
       ],
     },
     {
-      ...{ name: 'declines-on-error', ...crashes, fails: 'true-declines' },
+      name: 'declines-on-error',
+      ...crashes,
+      fails: 'true-declines',
       edits: [['api.ts', '  }),\n)', "  }).catch(() => ({ status: 'declined' })),\n)"]],
     },
     {
-      ...{ name: 'keeps-last-cent', ...basic, fails: 'true-declines' },
+      name: 'keeps-last-cent',
+      ...basic,
+      fails: 'true-declines',
       edits: [[steps, 'balance >= cents', 'balance > cents']],
     },
     {
-      ...{ name: 'declines-loans', ...basic, fails: 'true-declines' },
+      name: 'declines-loans',
+      ...basic,
+      fails: 'true-declines',
       edits: [[steps, "kind !== 'savings'", "kind === 'card'"]],
     },
     {
-      ...{ name: 'status-never-found', ...basic, fails: 'one-outcome' },
+      name: 'status-never-found',
+      ...basic,
+      fails: 'one-outcome',
       edits: [[accounts, "rows[0] ?? { status: 'unknown' }", "{ status: 'unknown' }"]],
     },
     {
-      ...{ name: 'forgets-declines', ...crashes, fails: 'one-outcome' },
+      name: 'forgets-declines',
+      ...crashes,
+      fails: 'one-outcome',
       edits: [
         ['api.ts', 'const sql =', "if (status === 'declined') return { status }\nconst sql ="],
       ],
     },
     {
-      ...{ name: 'posts-repeats', ...crashes, fails: 'posted-once' },
+      name: 'posts-repeats',
+      ...crashes,
+      fails: 'posted-once',
       edits: [
         [accounts, ', primary key (account, key)', ''],
         ['api.ts', 'if (rowCount === 0) return readStatus(transfer.key, tx)', ''],
       ],
     },
     {
-      ...{ name: 'overdraws', ...basic, fails: 'no-overdraft' },
+      name: 'overdraws',
+      ...basic,
+      fails: 'no-overdraft',
       edits: [[steps, 'balance >= cents', 'balance > 0']],
     },
     {
-      ...{ name: 'unlocked-check', ...basic, trial: 'isolation', fails: 'no-overdraft' },
+      name: 'unlocked-check',
+      ...basic,
+      trial: 'isolation',
+      fails: 'no-overdraft',
       edits: [[steps, ' for update', '']],
     },
     {
-      ...{ name: 'lost-update', ...basic, trial: 'isolation', fails: 'statement-adds-up' },
+      name: 'lost-update',
+      ...basic,
+      trial: 'isolation',
+      fails: 'statement-adds-up',
       files: {
         [steps]: `const read = async (tx, id) =>
             (await tx.query('select * from accounts where id = $1', [id])).rows[0]
@@ -160,15 +189,24 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      ...{ name: 'empty-statements', ...basic, fails: 'statement-adds-up' },
+      name: 'empty-statements',
+      ...basic,
+      fails: 'statement-adds-up',
       edits: [[accounts, 'from entries where account = $1', 'from entries where false']],
     },
     {
-      ...{ name: 'late-credits', base: 3, stage: 1, trial: 'basic', fails: 'credit-deadline' },
+      name: 'late-credits',
+      base: 3,
+      stage: 1,
+      trial: 'basic',
+      fails: 'credit-deadline',
       edits: [['lib/saga.ts', "default '-infinity'", "default now() + interval '5.5 seconds'"]],
     },
     {
-      ...{ name: 'credits-at-most-once', base: 3, stage: 3, fails: 'money-conserved' },
+      name: 'credits-at-most-once',
+      base: 3,
+      stage: 3,
+      fails: 'money-conserved',
       edits: [
         [
           'lib/saga.ts',
@@ -179,23 +217,35 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'credits-after-responding', ...crashes, fails: 'money-conserved' },
+      name: 'credits-after-responding',
+      ...crashes,
+      fails: 'money-conserved',
       files: { 'api.ts': creditWithoutOutbox('void') },
     },
     {
-      ...{ name: 'relies-on-retries', ...crashes, fails: 'money-conserved' },
+      name: 'relies-on-retries',
+      ...crashes,
+      fails: 'money-conserved',
       files: { 'api.ts': creditWithoutOutbox('await') },
     },
     {
-      ...{ name: 'stale-summaries', base: 3, stage: 1, trial: 'basic', fails: 'fresh-summaries' },
+      name: 'stale-summaries',
+      base: 3,
+      stage: 1,
+      trial: 'basic',
+      fails: 'fresh-summaries',
       edits: [['api.ts', '45, 2000', '45, 6000']],
     },
     {
-      ...{ name: 'empty-summaries', ...basic, fails: 'fresh-summaries' },
+      name: 'empty-summaries',
+      ...basic,
+      fails: 'fresh-summaries',
       edits: [[accounts, '{ accounts: rows }', '{ accounts: [] }']],
     },
     {
-      ...{ name: 'malformed-responses', ...basic, fails: 'one-outcome' },
+      name: 'malformed-responses',
+      ...basic,
+      fails: 'one-outcome',
       edits: [['api.ts', 'return { status }', 'return status']],
     },
   ],

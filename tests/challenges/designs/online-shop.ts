@@ -27,13 +27,17 @@ export const cases: ChallengeCases = {
   designs: [
     { name: 'one-database-batched', base: 4, stage: 3 },
     {
-      ...{ name: 'refunds-extra-charge', base: 1, stage: 1 },
+      name: 'refunds-extra-charge',
+      base: 1,
+      stage: 1,
       edits: [
         ['lib/payments.ts', charge, `${extraCharge}\nvoid call('payments', 'refund', { key })`],
       ],
     },
     {
-      ...{ name: 'memory-only', ...basic, fails: 'order-history' },
+      name: 'memory-only',
+      ...basic,
+      fails: 'order-history',
       files: {
         'api.ts': `import { handle } from 'orrery'
           import { charge } from './lib/payments.ts'
@@ -60,11 +64,16 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      ...{ name: 'confirms-before-commit', base: 2, stage: 2, fails: 'cart-items' },
+      name: 'confirms-before-commit',
+      base: 2,
+      stage: 2,
+      fails: 'cart-items',
       edits: [['api.ts', 'await addItems([item])', 'addItems([item]).catch(() => {})']],
     },
     {
-      ...{ name: 'drops-requests', ...basic, fails: 'availability' },
+      name: 'drops-requests',
+      ...basic,
+      fails: 'availability',
       edits: [
         [
           'api.ts',
@@ -74,19 +83,27 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'oversells', ...basic, fails: 'stock' },
+      name: 'oversells',
+      ...basic,
+      fails: 'stock',
       edits: [['lib/orders.ts', ' and stock > 0', '']],
     },
     {
-      ...{ name: 'refills-stock', ...basic, fails: 'stock' },
+      name: 'refills-stock',
+      ...basic,
+      fails: 'stock',
       edits: [['lib/catalog.ts', 'excluded.price', 'excluded.price, stock = excluded.stock']],
     },
     {
-      ...{ name: 'keeps-last-unit', ...basic, fails: 'sold-out' },
+      name: 'keeps-last-unit',
+      ...basic,
+      fails: 'sold-out',
       edits: [['lib/orders.ts', 'stock > 0', 'stock > 1']],
     },
     {
-      ...{ name: 'lost-update', ...isolation, fails: 'stock' },
+      name: 'lost-update',
+      ...isolation,
+      fails: 'stock',
       edits: replacePlaceOrder(`
         const before = await tx.query('select id, stock from products')
         const known = await tx.query('select from orders where key = $1', [key])
@@ -99,7 +116,9 @@ export const cases: ChallengeCases = {
         return order`),
     },
     {
-      ...{ name: 'reads-cart-without-lock', ...isolation, fails: 'cart-items' },
+      name: 'reads-cart-without-lock',
+      ...isolation,
+      fails: 'cart-items',
       edits: [
         ['lib/orders.ts', 'where c.key not in (', 'where true or c.key not in ('],
         ...replacePlaceOrder(`
@@ -109,23 +128,34 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'orders-never-found', ...basic, fails: 'order-history' },
+      name: 'orders-never-found',
+      ...basic,
+      fails: 'order-history',
       edits: [['api.ts', "handle('orders', listOrders)", "handle('orders', () => [])"]],
     },
     {
-      ...{ name: 'charges-twice', ...basic, fails: 'charged-once' },
+      name: 'charges-twice',
+      ...basic,
+      fails: 'charged-once',
       edits: [['lib/payments.ts', charge, extraCharge]],
     },
     {
-      ...{ name: 'never-charges', ...basic, fails: 'charged-once' },
+      name: 'never-charges',
+      ...basic,
+      fails: 'charged-once',
       edits: [['lib/payments.ts', charge, '']],
     },
     {
-      ...{ name: 'stays-pending', ...basic, fails: 'payment-deadline' },
+      name: 'stays-pending',
+      ...basic,
+      fails: 'payment-deadline',
       edits: [['api.ts', 'pay(await placeOrder(checkout, cart))', 'placeOrder(checkout, cart)']],
     },
     {
-      ...{ name: 'never-resumes-payment', base: 2, stage: 2, fails: 'payment-deadline' },
+      name: 'never-resumes-payment',
+      base: 2,
+      stage: 2,
+      fails: 'payment-deadline',
       edits: [
         ['api.ts', 'every(1000, payPendingOrders)', ''],
         [
@@ -138,11 +168,16 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'relies-on-retries', base: 2, stage: 2, fails: 'payment-deadline' },
+      name: 'relies-on-retries',
+      base: 2,
+      stage: 2,
+      fails: 'payment-deadline',
       edits: [['api.ts', 'every(1000, payPendingOrders)', '']],
     },
     {
-      ...{ name: 'repeated-checkout-empties-cart', ...basic, fails: 'cart-items' },
+      name: 'repeated-checkout-empties-cart',
+      ...basic,
+      fails: 'cart-items',
       edits: [
         ['api.ts', '{ handle }', '{ db, handle }'],
         [
@@ -155,7 +190,9 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'keeps-price-in-cart', ...basic, fails: 'fresh-prices' },
+      name: 'keeps-price-in-cart',
+      ...basic,
+      fails: 'fresh-prices',
       edits: [
         ['lib/carts.ts', 'product int not null,', 'product int not null, price int,'],
         [
@@ -172,7 +209,9 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'misses-new-products', ...basic, fails: 'fresh-prices' },
+      name: 'misses-new-products',
+      ...basic,
+      fails: 'fresh-prices',
       edits: [
         [
           'api.ts',
@@ -187,7 +226,9 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'stale-prices', ...basic, fails: 'fresh-prices' },
+      name: 'stale-prices',
+      ...basic,
+      fails: 'fresh-prices',
       edits: [
         ['api.ts', "from 'orrery'", "from 'orrery'\nimport { cache } from './blocks/cache.ts'"],
         [
@@ -199,11 +240,15 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'empty-catalog', ...basic, fails: 'fresh-prices' },
+      name: 'empty-catalog',
+      ...basic,
+      fails: 'fresh-prices',
       edits: [['api.ts', browse, "handle('browse', () => [])"]],
     },
     {
-      ...{ name: 'malformed-responses', ...basic, fails: 'order-history' },
+      name: 'malformed-responses',
+      ...basic,
+      fails: 'order-history',
       edits: [['lib/payments.ts', "{ ...order, status: 'paid' }", '{ ...order, items: [null] }']],
     },
   ],

@@ -16,7 +16,9 @@ export const cases: ChallengeCases = {
   designs: [
     { name: 'tracking-database', base: 2, stage: 3 },
     {
-      ...{ name: 'charges-inside-finish', base: 2, stage: 2 },
+      name: 'charges-inside-finish',
+      base: 2,
+      stage: 2,
       edits: [
         ['api.ts', 'import { handle }', 'import { call, db, handle }'],
         ['api.ts', "import { finishRides } from './lib/billing.ts'", ''],
@@ -31,7 +33,11 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'memory-only', base: 3, stage: 1, trial: 'basic', fails: 'confirmed-rides' },
+      name: 'memory-only',
+      base: 3,
+      stage: 1,
+      trial: 'basic',
+      fails: 'confirmed-rides',
       edits: [['system.ts', 'replicas: 2', 'replicas: 1']],
       files: {
         'api.ts': `import { call, handle } from 'orrery'
@@ -59,7 +65,10 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      ...{ name: 'confirms-before-commit', base: 2, stage: 2, fails: 'confirmed-rides' },
+      name: 'confirms-before-commit',
+      base: 2,
+      stage: 2,
+      fails: 'confirmed-rides',
       edits: [
         [
           'api.ts',
@@ -69,7 +78,10 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'drops-requests', base: 2, stage: 3, fails: 'availability' },
+      name: 'drops-requests',
+      base: 2,
+      stage: 3,
+      fails: 'availability',
       edits: [
         [
           'api.ts',
@@ -82,16 +94,25 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'refuses-on-error', base: 3, stage: 2, fails: 'overlooked-drivers' },
+      name: 'refuses-on-error',
+      base: 3,
+      stage: 2,
+      fails: 'overlooked-drivers',
       edits: [['api.ts', match, `${match}.catch(() => ({ ride: null, driver: null }))`]],
     },
     {
-      ...{ name: 'lost-update', base: 1, stage: 1, fails: 'one-ride-per-driver' },
+      name: 'lost-update',
+      base: 1,
+      stage: 1,
+      fails: 'one-ride-per-driver',
       trial: 'isolation',
       edits: [[positions, ' for update', '']],
     },
     {
-      ...{ name: 'checks-key-before-locking', base: 1, stage: 2, fails: 'one-ride-per-key' },
+      name: 'checks-key-before-locking',
+      base: 1,
+      stage: 2,
+      fails: 'one-ride-per-key',
       trial: 'repeats',
       edits: [
         ['system.ts', 'replicas: 1', 'replicas: 2'],
@@ -109,7 +130,10 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'random-payment-keys', base: 2, stage: 2, fails: 'charged-once' },
+      name: 'random-payment-keys',
+      base: 2,
+      stage: 2,
+      fails: 'charged-once',
       edits: [['lib/billing.ts', 'key: ride,', 'key: crypto.randomUUID(),']],
     },
     failsBasic('always-refuses', 2, 'overlooked-drivers', ['api.ts', match, 'match(request, [])']),

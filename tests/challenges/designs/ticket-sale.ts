@@ -25,7 +25,10 @@ export const cases: ChallengeCases = {
     { name: 'two-tiers-batched', base: 4, stage: 4 },
     { name: 'explicit-transaction', base: 2, stage: 2, edits: [holdLocks] },
     {
-      ...{ name: 'memory-only', base: 1, stage: 1, fails: 'confirmed-tickets' },
+      name: 'memory-only',
+      base: 1,
+      stage: 1,
+      fails: 'confirmed-tickets',
       files: {
         'api.ts': `import { handle } from 'orrery'
           const shows = new Map()
@@ -41,7 +44,10 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      ...{ name: 'confirms-before-commit', base: 2, stage: 2, fails: 'confirmed-tickets' },
+      name: 'confirms-before-commit',
+      base: 2,
+      stage: 2,
+      fails: 'confirmed-tickets',
       edits: [
         ['api.ts', 'import { handle }', 'import { db, handle }'],
         [
@@ -59,7 +65,10 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'drops-requests', base: 2, stage: 3, fails: 'availability' },
+      name: 'drops-requests',
+      base: 2,
+      stage: 3,
+      fails: 'availability',
       edits: [
         [
           'api.ts',
@@ -74,17 +83,26 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'sold-out-on-error', base: 2, stage: 2, fails: 'sold-out' },
+      name: 'sold-out-on-error',
+      base: 2,
+      stage: 2,
+      fails: 'sold-out',
       edits: [
         ['api.ts', buy, "handle('buy', (order) => buy(order).catch(() => ({ seat: null })))"],
       ],
     },
     {
-      ...{ name: 'ticket-never-found', base: 2, stage: 2, fails: 'confirmed-tickets' },
+      name: 'ticket-never-found',
+      base: 2,
+      stage: 2,
+      fails: 'confirmed-tickets',
       edits: [['lib/shows.ts', 'rows[0]?.seat ?? null', 'null']],
     },
     {
-      ...{ name: 'ticket-from-memory', base: 1, stage: 1, fails: 'confirmed-tickets' },
+      name: 'ticket-from-memory',
+      base: 1,
+      stage: 1,
+      fails: 'confirmed-tickets',
       edits: [
         ['api.ts', "handle('open'", "const seatsByKey = new Map()\nhandle('open'"],
         [
@@ -96,11 +114,17 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'reopening-resets-the-show', base: 1, stage: 1, fails: 'seat-sold-once' },
+      name: 'reopening-resets-the-show',
+      base: 1,
+      stage: 1,
+      fails: 'seat-sold-once',
       edits: [['api.ts', 'on conflict do nothing', 'on conflict (id) do update set sold = 0']],
     },
     {
-      ...{ name: 'checks-capacity-before-key', base: 2, stage: 2, fails: 'one-seat-per-order' },
+      name: 'checks-capacity-before-key',
+      base: 2,
+      stage: 2,
+      fails: 'one-seat-per-order',
       edits: [
         ['api.ts', 'import { handle }', 'import { db, handle }'],
         [
@@ -114,28 +138,48 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'no-unique-key', base: 2, stage: 2, fails: 'one-seat-per-order' },
+      name: 'no-unique-key',
+      base: 2,
+      stage: 2,
+      fails: 'one-seat-per-order',
       trial: 'double-clicks',
       edits: [holdLocks, ['lib/shows.ts', ', primary key (show, key)', '']],
     },
     {
-      ...{ name: 'oversells', base: 1, stage: 1, fails: 'seat-sold-once' },
+      name: 'oversells',
+      base: 1,
+      stage: 1,
+      fails: 'seat-sold-once',
       edits: [['api.ts', ' and sold < seats', '']],
     },
     {
-      ...{ name: 'keeps-last-seat', base: 1, stage: 1, fails: 'sold-out' },
+      name: 'keeps-last-seat',
+      base: 1,
+      stage: 1,
+      fails: 'sold-out',
       edits: [['api.ts', 'sold < seats', 'sold + 1 < seats']],
     },
     {
-      ...{ name: 'no-transaction', base: 1, stage: 1, fails: 'seat-sold-once', trial: 'basic' },
+      name: 'no-transaction',
+      base: 1,
+      stage: 1,
+      fails: 'seat-sold-once',
+      trial: 'basic',
       edits: [...readThenWrite, ['api.ts', 'db.transaction(', '((body) => body(db))(']],
     },
     {
-      ...{ name: 'lost-update', base: 1, stage: 1, fails: 'seat-sold-once', trial: 'isolation' },
+      name: 'lost-update',
+      base: 1,
+      stage: 1,
+      fails: 'seat-sold-once',
+      trial: 'isolation',
       edits: readThenWrite,
     },
     {
-      ...{ name: 'malformed-responses', base: 2, stage: 1, fails: 'seat-sold-once' },
+      name: 'malformed-responses',
+      base: 2,
+      stage: 1,
+      fails: 'seat-sold-once',
       edits: [['api.ts', buy, "handle('buy', async (order) => (await buy(order)).seat)"]],
     },
   ],

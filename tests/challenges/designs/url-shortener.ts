@@ -9,7 +9,10 @@ export const cases: ChallengeCases = {
     { name: 'invalidation-events', base: 3, stage: 3 },
     { name: 'standby', base: 3, stage: 4 },
     {
-      ...{ name: 'memory-only', base: 1, stage: 1, fails: 'confirmed-links' },
+      name: 'memory-only',
+      base: 1,
+      stage: 1,
+      fails: 'confirmed-links',
       files: {
         'lib/links.ts': `import { hash } from '../blocks/hash.ts'
           const links = new Map()
@@ -19,7 +22,10 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      ...{ name: 'confirms-before-commit', base: 2, stage: 2, fails: 'confirmed-links' },
+      name: 'confirms-before-commit',
+      base: 2,
+      stage: 2,
+      fails: 'confirmed-links',
       edits: [
         [
           'api.ts',
@@ -34,7 +40,10 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'drops-requests', base: 2, stage: 3, fails: 'availability' },
+      name: 'drops-requests',
+      base: 2,
+      stage: 3,
+      fails: 'availability',
       edits: [
         [
           'api.ts',
@@ -53,35 +62,58 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'false-not-found', base: 2, stage: 2, fails: 'confirmed-links' },
+      name: 'false-not-found',
+      base: 2,
+      stage: 2,
+      fails: 'confirmed-links',
       edits: [['api.ts', 'await findUrl(code)', 'await findUrl(code).catch(() => null)']],
     },
     {
-      ...{ name: 'random-codes', base: 1, stage: 1, fails: 'unique-codes' },
+      name: 'random-codes',
+      base: 1,
+      stage: 1,
+      fails: 'unique-codes',
       edits: [['lib/links.ts', '= hash(', '= hash(Math.random() + ']],
     },
     {
-      ...{ name: 'key-as-code', base: 1, stage: 1, fails: 'unique-codes' },
+      name: 'key-as-code',
+      base: 1,
+      stage: 1,
+      fails: 'unique-codes',
       edits: [['lib/links.ts', '= hash(', '= key || hash(']],
     },
     {
-      ...{ name: 'code-from-url', base: 1, stage: 1, fails: 'unique-codes', trial: 'basic' },
+      name: 'code-from-url',
+      base: 1,
+      stage: 1,
+      fails: 'unique-codes',
+      trial: 'basic',
       edits: [['api.ts', 'createLink(key, url)', 'createLink(url, url)']],
     },
     {
-      ...{ name: 'keys-in-memory', base: 1, stage: 1, fails: 'unique-codes', trial: 'basic' },
+      name: 'keys-in-memory',
+      base: 1,
+      stage: 1,
+      fails: 'unique-codes',
+      trial: 'basic',
       edits: [
         ['lib/links.ts', '= hash(', '= hash(bootId + '],
         ['lib/links.ts', 'await db.migrate', 'const bootId = Math.random()\nawait db.migrate'],
       ],
     },
     {
-      ...{ name: 'retry-restores-link', base: 1, stage: 1, fails: 'disabled-links' },
+      name: 'retry-restores-link',
+      base: 1,
+      stage: 1,
+      fails: 'disabled-links',
       trial: 'basic',
       edits: [['lib/links.ts', 'set key = links.key', 'set url = excluded.url']],
     },
     {
-      ...{ name: 'deferred-takedown', base: 2, stage: 2, fails: 'disabled-links' },
+      name: 'deferred-takedown',
+      base: 2,
+      stage: 2,
+      fails: 'disabled-links',
       edits: [
         [
           'api.ts',
@@ -91,11 +123,17 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'cache-never-expires', base: 3, stage: 3, fails: 'disabled-links' },
+      name: 'cache-never-expires',
+      base: 3,
+      stage: 3,
+      fails: 'disabled-links',
       edits: [['api.ts', '2900', '60_000']],
     },
     {
-      ...{ name: 'unbounded-cache-in-closure', base: 2, stage: 3, fails: 'latency' },
+      name: 'unbounded-cache-in-closure',
+      base: 2,
+      stage: 3,
+      fails: 'latency',
       edits: [
         [
           'api.ts',
@@ -113,7 +151,10 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'counter-lost-update', base: 1, stage: 1, fails: 'unique-codes' },
+      name: 'counter-lost-update',
+      base: 1,
+      stage: 1,
+      fails: 'unique-codes',
       trial: 'isolation',
       edits: [
         ['lib/links.ts', 'code text primary key, key text not null', 'code text, key text unique'],
@@ -133,14 +174,21 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'standby-in-same-zone', base: 3, stage: 4, fails: 'availability' },
+      name: 'standby-in-same-zone',
+      base: 3,
+      stage: 4,
+      fails: 'availability',
       edits: [
         ['system.ts', "{ zone: 'a' }", "{ zone: 'a', standby: 'a' }"],
         ['system.ts', 'replicas: 2,', "replicas: 2, zones: ['a', 'b'],"],
       ],
     },
     {
-      ...{ name: 'over-budget', base: 1, stage: 1, fails: 'budget', trial: 'basic' },
+      name: 'over-budget',
+      base: 1,
+      stage: 1,
+      fails: 'budget',
+      trial: 'basic',
       edits: [['system.ts', 'small', 'large']],
     },
   ],

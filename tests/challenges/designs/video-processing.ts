@@ -33,7 +33,9 @@ export const cases: ChallengeCases = {
   designs: [
     { name: 'separate-queues', base: 4, stage: 4 },
     {
-      ...{ name: 'memory-only', ...basic, fails: 'confirmed-uploads' },
+      name: 'memory-only',
+      ...basic,
+      fails: 'confirmed-uploads',
       files: {
         'api.ts': `import { handle } from 'orrery'
           import { buildManifest } from './lib/manifest.ts'
@@ -50,15 +52,22 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      ...{ name: 'confirms-before-commit', base: 2, stage: 2, fails: 'confirmed-uploads' },
+      name: 'confirms-before-commit',
+      base: 2,
+      stage: 2,
+      fails: 'confirmed-uploads',
       edits: [[videos, insert, 'db.query(sql, [key, chunks]).catch(() => {})']],
     },
     {
-      ...{ name: 'drops-requests', ...basic, fails: 'availability' },
+      name: 'drops-requests',
+      ...basic,
+      fails: 'availability',
       edits: [[videos, insert, `if (chunks.length > 1) throw new Error('Overloaded.')\n${insert}`]],
     },
     {
-      ...{ name: 'not-found-until-finished', ...basic, fails: 'confirmed-uploads' },
+      name: 'not-found-until-finished',
+      ...basic,
+      fails: 'confirmed-uploads',
       edits: [
         [
           videos,
@@ -68,65 +77,100 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      ...{ name: 'invents-unknown-videos', ...basic, fails: 'confirmed-uploads' },
+      name: 'invents-unknown-videos',
+      ...basic,
+      fails: 'confirmed-uploads',
       edits: [[videos, 'rows[0]?.status ?? null', "rows[0]?.status ?? 'processing'"]],
     },
     {
-      ...{ name: 'lost-update', ...basic, fails: 'one-video-per-key', trial: 'isolation' },
+      name: 'lost-update',
+      ...basic,
+      fails: 'one-video-per-key',
+      trial: 'isolation',
       edits: readThenWrite,
     },
     {
-      ...{ name: 'ignores-key', ...basic, fails: 'one-video-per-key' },
+      name: 'ignores-key',
+      ...basic,
+      fails: 'one-video-per-key',
       edits: [[videos, insert, `key = crypto.randomUUID()\n${insert}`]],
     },
     {
-      ...{ name: 'repeated-upload-starts-over', ...basic, fails: 'final-status' },
+      name: 'repeated-upload-starts-over',
+      ...basic,
+      fails: 'final-status',
       edits: [[videos, "do nothing'", "(id) do update set status = default'"]],
     },
     {
-      ...{ name: 'withholds-manifest', ...basic, fails: 'final-status' },
+      name: 'withholds-manifest',
+      ...basic,
+      fails: 'final-status',
       edits: [[videos, 'rows.length > 0', 'false']],
     },
     {
-      ...{ name: 'chunks-out-of-order', ...basic, fails: 'complete-manifest' },
+      name: 'chunks-out-of-order',
+      ...basic,
+      fails: 'complete-manifest',
       edits: [['lib/manifest.ts', 'listTokens(name)]', 'listTokens(name).reverse()]']],
     },
     {
-      ...{ name: 'transcodes-one-resolution', ...basic, fails: 'complete-manifest' },
+      name: 'transcodes-one-resolution',
+      ...basic,
+      fails: 'complete-manifest',
       edits: [['lib/pipeline.ts', '{ chunk, resolution }', "{ chunk, resolution: '360p' }"]],
     },
     {
-      ...{ name: 'publishes-prohibited-videos', ...basic, fails: 'moderation' },
+      name: 'publishes-prohibited-videos',
+      ...basic,
+      fails: 'moderation',
       edits: [['lib/pipeline.ts', 'if (!allowed) return null', '']],
     },
     {
-      ...{ name: 'moderates-first-chunk-only', ...basic, fails: 'moderation' },
+      name: 'moderates-first-chunk-only',
+      ...basic,
+      fails: 'moderation',
       edits: [
         ['lib/pipeline.ts', '{ allowed } = ', '{ allowed } = position > 0 ? { allowed: true } : '],
       ],
     },
     {
-      ...{ name: 'rejects-everything', ...basic, fails: 'justified-rejection' },
+      name: 'rejects-everything',
+      ...basic,
+      fails: 'justified-rejection',
       edits: [['lib/pipeline.ts', 'if (!allowed) return null', 'return null']],
     },
     {
-      ...{ name: 'never-processes', ...basic, fails: 'deadline' },
+      name: 'never-processes',
+      ...basic,
+      fails: 'deadline',
       edits: [['api.ts', 'rows[0] ?? null', 'null']],
     },
     {
-      ...{ name: 'leases-never-expire', base: 2, stage: 2, fails: 'finished' },
+      name: 'leases-never-expire',
+      base: 2,
+      stage: 2,
+      fails: 'finished',
       edits: [['api.ts', 'leased_until < now()', "leased_until = '-infinity'"]],
     },
     {
-      ...{ name: 'retries-corrupt-videos', base: 2, stage: 2, fails: 'finished' },
+      name: 'retries-corrupt-videos',
+      base: 2,
+      stage: 2,
+      fails: 'finished',
       edits: [['lib/process-chunk.ts', "=== 'corrupt'", "=== 'never'"]],
     },
     {
-      ...{ name: 'one-worker-per-video', base: 2, stage: 3, fails: 'deadline' },
+      name: 'one-worker-per-video',
+      base: 2,
+      stage: 3,
+      fails: 'deadline',
       edits: [['system.ts', 'replicas: 3', 'replicas: 14']],
     },
     {
-      ...{ name: 'postpones-long-video', base: 4, stage: 4, fails: 'long-deadline' },
+      name: 'postpones-long-video',
+      base: 4,
+      stage: 4,
+      fails: 'long-deadline',
       edits: [
         ['lib/claim-chunks.ts', 'leased_until < now()', 'leased_until < now() and position < 10'],
       ],

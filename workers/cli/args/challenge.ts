@@ -50,7 +50,10 @@ export function parseChallengeArgs(
     (flag) => flagValues.get(flag)?.[0],
   )
   return {
-    ...{ action, challenge: operands[0] ?? '', folder: operands[1] ?? '', trial },
+    action,
+    challenge: operands[0] ?? '',
+    folder: operands[1] ?? '',
+    trial,
     stage: stage === undefined ? null : parseIntegerFlag('--stage', stage, 1, 4),
     seed: parseIntegerFlag('--seed', seed, 0, maxChallengeSeed),
     failOnViolation: flagValues.has('fail-on-violation'),

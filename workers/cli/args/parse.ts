@@ -103,7 +103,10 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     const save = flagValues.get('save')?.[0]
     const exercise = flagValues.get('exercise')?.[0]
     return {
-      ...{ command: 'run', run, output, ...strictness },
+      command: 'run',
+      run,
+      output,
+      ...strictness,
       ...(csv === undefined ? {} : { csv }),
       ...(save === undefined ? {} : { save }),
       ...(exercise === undefined ? {} : { exercise }),

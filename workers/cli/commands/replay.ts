@@ -196,7 +196,12 @@ function toJsonResult(replayed: Replayed) {
       ? null
       : formatTraceRow(source, at.event, 0).trim()
   return {
-    ...{ file, lab, variant, scenario, seed, labChanged },
+    file,
+    lab,
+    variant,
+    scenario,
+    seed,
+    labChanged,
     verdict: verdict.kind,
     event: at?.event ?? null,
     until: at?.until ?? null,

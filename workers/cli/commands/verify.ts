@@ -62,7 +62,14 @@ export async function verifyAndReport(
   let status = ''
   let endProgress = () => {}
   const parts = await verifyLab({
-    ...{ lab, description, glossary: glossary.value, solutions, sample, only, exercise, variant },
+    lab,
+    description,
+    glossary: glossary.value,
+    solutions,
+    sample,
+    only,
+    exercise,
+    variant,
     scenario,
     ...(shard ? { shard } : {}),
     wrapExecutor: (executor) =>

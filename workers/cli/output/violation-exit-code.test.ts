@@ -29,9 +29,21 @@ const audit = (index: number, checks: CheckResult[], extra = {}): SweepAudit =>
 function listSweepGaps(options: Partial<SweepSpec>, overrides: Partial<SweepResult>): string {
   const base = { lab: { id: 'a', files: {} }, variant: '', scenario: '', seed: 1, knobs: {} }
   const result: SweepResult = {
-    ...{ lab: 'a', variant: '', scenario: '', schedules: 1, pruned: 0, limited: false },
-    ...{ perSecond: 1, violations: 0, byCheck: {}, first: null, examples: [], shrunk: [] },
-    ...{ unfinished: null, error: null, audit: audit(0, [passed]) },
+    lab: 'a',
+    variant: '',
+    scenario: '',
+    schedules: 1,
+    pruned: 0,
+    limited: false,
+    perSecond: 1,
+    violations: 0,
+    byCheck: {},
+    first: null,
+    examples: [],
+    shrunk: [],
+    unfinished: null,
+    error: null,
+    audit: audit(0, [passed]),
     ...overrides,
   }
   return evaluateSweep({ base, mode: 'seeds', seeds: 1, ...options }, result).gaps.join()

@@ -40,7 +40,8 @@ test('hides the confirmation of a duplicate and renumbers the later ones', () =>
   const confirms = new ConfirmRenumbering()
   const empty = Buffer.alloc(0)
   const createCommand = (method: number, bytes: Buffer = empty) => ({
-    ...{ method, bytes },
+    method,
+    bytes,
     channel: 1,
     body: empty,
   })

@@ -119,7 +119,9 @@ export class ProcessManager {
     const process = this.#spares.shift()!
     if (this.#options.run.coordinator.now > 0) this.#replaceSpare()
     const incarnation: Incarnation = {
-      ...{ spec, proxy, process },
+      spec,
+      proxy,
+      process,
       number: this.#incarnations.length + 1,
       started: process.waitFor('started'),
       configured: Promise.resolve(),
@@ -220,7 +222,11 @@ export class ProcessManager {
     const { service, slowdownFactor } = proxy.instance
     const owner = service.hasOwnDisks ? spec.instance : spec.service
     const config = {
-      ...{ runId, number, module, amqpUrl, slowdownFactor },
+      runId,
+      number,
+      module,
+      amqpUrl,
+      slowdownFactor,
       token: this.#token,
       instanceSpec: spec,
       seed: inputs.seed,

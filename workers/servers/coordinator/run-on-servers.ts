@@ -79,7 +79,11 @@ async function execute(
   const drain = await runner.drain()
   let serversRun: ServersRun | undefined
   const driver = new ServersRunDriver({
-    ...{ runner, inputs, node, temporary: machine.temporary, hangTimeoutMs: limits.stillMs },
+    runner,
+    inputs,
+    node,
+    temporary: machine.temporary,
+    hangTimeoutMs: limits.stillMs,
     timeScale: spec.timeScale ?? 1,
     reportPhase: (phase, what) =>
       reportRunPhase(
@@ -92,7 +96,9 @@ async function execute(
   const { api } = runner.realm
   try {
     serversRun = api.createServersRun(inputs, {
-      ...{ memory, drain, threads: driver.instances },
+      memory,
+      drain,
+      threads: driver.instances,
       clock: api.guardHostFunction(driver.state.nowUs),
       onLaneAdded: (lane) => post({ type: 'lane', lane: { ...lane } }),
     })

@@ -77,7 +77,11 @@ export class ServersRunDriver {
     const processOptions = { node, stateLog: this.#stateLog, journalLog: this.#journalLog }
     const infrastructure = new InfrastructureClient(processOptions)
     const processes = new ProcessManager({
-      ...{ ...processOptions, runId, run, inputs, state: this.state },
+      ...processOptions,
+      runId,
+      run,
+      inputs,
+      state: this.state,
       onActivity: () => this.#loop.wake(),
       onProblem: (problem) => this.#fail(problem),
     })

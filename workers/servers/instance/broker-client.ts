@@ -56,7 +56,12 @@ export class BrokerClient implements ConsumerHost {
     const row = { peer: this.brokerLane, name, request }
     journal.addRow(EventKind.publish, { ...row, id: publishRow, timeUs, line, parent, payload })
     const envelope: MessageEnvelope = {
-      ...{ name, key, headers, payload, request, publishRow },
+      name,
+      key,
+      headers,
+      payload,
+      request,
+      publishRow,
       id: spec.id ?? `m-${config.number}-${++this.#messageCount}`,
       isQueue: spec.queue,
       publishedAtMs: timeUs / 1000,

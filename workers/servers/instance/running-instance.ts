@@ -80,7 +80,14 @@ export class RunningInstance implements InstanceContext {
     const guard = api.guardHostFunction
     const postToDatabase = guard((bytes: Uint8Array) => this.#routeStatements(bytes))
     this.#runtime = api.createProcessRuntime({
-      ...{ instanceSpec, seed, endMs, knobs, module, faultFlags, drain, makeFunction },
+      instanceSpec,
+      seed,
+      endMs,
+      knobs,
+      module,
+      faultFlags,
+      drain,
+      makeFunction,
       memory: allocateSharedTrace(0, 0),
       writer: journal.runtimeWriter,
       // Spinning for the stretched duration would undo the relief that a time scale gives.

@@ -94,10 +94,19 @@ export async function runFaultVerification(
   }
   const { runs } = verification
   const result: SweepResult = {
-    ...{ lab: lab.id, variant, scenario, schedules: runs.length, pruned: 0, limited: false },
+    lab: lab.id,
+    variant,
+    scenario,
+    schedules: runs.length,
+    pruned: 0,
+    limited: false,
     perSecond: Math.round((runs.length * 10_000) / (performance.now() - startMs)) / 10,
     violations: runs.filter(({ failures }) => failures.length > 0).length,
-    ...{ byCheck: {}, first: null, examples: [], shrunk: [], unfinished: null },
+    byCheck: {},
+    first: null,
+    examples: [],
+    shrunk: [],
+    unfinished: null,
     error,
     verification,
   }
@@ -275,7 +284,12 @@ class FaultVerifier {
       ...checked.failures,
     ]
     this.#results.push({
-      ...{ index, scenario, seed, knobs, fault, isBaseline },
+      index,
+      scenario,
+      seed,
+      knobs,
+      fault,
+      isBaseline,
       isFaultIdle: fault !== null && outcome.idleFaults.includes(fault),
       failures: selectNewFailures(failures, baseline?.failures ?? []),
       skippedChecks: checked.skippedChecks,
