@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fnv1a } from '../app/formats/fnv1a.ts'
 import { listCardItems } from '../app/ids/card-history.ts'
-import type { NamedCheck } from '../app/ids/check-ids.ts'
 import {
   findReleasedItem,
   type LabItem,
@@ -14,10 +13,11 @@ import {
   releasedIdsFolder,
 } from '../app/ids/released-ids.ts'
 import { listPredictionItems } from '../app/ids/saved-answers.ts'
+import type { NamedCheck } from '../app/lab/check-ids.ts'
 import { parseFlashcards } from '../app/lab/parse-flashcards.ts'
 import { parseNote } from '../app/lab/parse-note.ts'
 import type { ParseResult } from '../app/lab/parse-result.ts'
-import { slugify } from '../app/note/link-syntax.ts'
+import { slugify } from '../app/lab/slugify.ts'
 import { readReleasedIdTable } from '../main/labs/released-id-tables.ts'
 
 type LabItems = Readonly<Record<LabItemKind, readonly LabItem[]>>

@@ -2,7 +2,7 @@
  * Releases stored user data under the text of cards, predictions, and checks. A table for each
  * shipped lab maps that text to stable IDs, so that the lab does not have to keep it.
  */
-import { slugify } from '../note/link-syntax.ts'
+import { slugify } from '../lab/slugify.ts'
 
 /** The subfolder of the shipped labs' folder that contains a `<lab>.json` table for each lab. */
 export const releasedIdsFolder = '_ids'

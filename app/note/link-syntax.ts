@@ -49,11 +49,3 @@ function parseKnobSettings(text: string): Readonly<Record<string, string>> {
   const pairs = text.matchAll(/([\w-]+)=([^,&\s]+)/g)
   return Object.fromEntries([...pairs].map(([, name, value]) => [name!, value!]))
 }
-
-/** Converts a heading or check name to the form used in addresses, such as `every-sale-ends`. */
-export function slugify(text: string): string {
-  return text
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}]+/gu, '-')
-    .replace(/^-|-$/g, '')
-}

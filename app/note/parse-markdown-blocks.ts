@@ -4,9 +4,9 @@
  */
 import { lexer, type Token, type Tokens } from 'marked'
 import { idMarkerPattern } from '../lab/id-marker.ts'
+import { slugify } from '../lab/slugify.ts'
 import { GlossaryTermFinder } from './glossary-terms.ts'
 import { LessonRunTracker, type LiveMarkdownBlock } from './lesson-run-tracker.ts'
-import { slugify } from './link-syntax.ts'
 import type { MarkdownInline } from './markdown-inline-types.ts'
 import {
   convertInlineTokens,

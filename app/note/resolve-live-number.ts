@@ -3,10 +3,10 @@
  * `(=stillOut)`.
  */
 import { findClosestName, formatList, suggestAlternatives } from '../lab/name-suggestions.ts'
+import { slugify } from '../lab/slugify.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { CheckResult, RunResult } from '../protocol/run-types.ts'
 import type { SqlQueryResult } from '../protocol/sql-query.ts'
-import { slugify } from './link-syntax.ts'
 import type { LiveNumberValue } from './number-format.ts'
 
 /** The SQL queries from a lesson's front matter, by name. Each returns one value. */

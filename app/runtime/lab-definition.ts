@@ -5,7 +5,7 @@ import {
   describeCheckIdentity,
   findCheckByReference,
   validateCheckIdentities,
-} from '../ids/check-ids.ts'
+} from '../lab/check-ids.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type {
   Check,

@@ -3,7 +3,7 @@
  * replaces the earlier version.
  */
 import { fnv1a } from '../formats/fnv1a.ts'
-import { slugify } from '../note/link-syntax.ts'
+import { slugify } from '../lab/slugify.ts'
 import { parseCardMarkdown } from '../note/parse-markdown-blocks.ts'
 import { renderBlocksAsHtml, renderInlinesAsHtml } from '../note/render-html.ts'
 import { stripQuestionLinks } from './spaced-repetition.ts'

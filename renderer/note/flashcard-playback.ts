@@ -4,7 +4,7 @@
  */
 
 import type { FlashcardFailingRun } from '../../app/contract/study.ts'
-import { findStoredCheckResult } from '../../app/ids/check-ids.ts'
+import { findStoredCheckResult } from '../../app/lab/check-ids.ts'
 import type { ParsedCardMarkdown } from '../../app/note/parse-markdown-blocks.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import { resolveRunReference } from '../../app/note/resolve-run-reference.ts'

@@ -67,9 +67,9 @@ const layers: readonly Layer[] = [
       'app/trace/',
       'app/note/',
       'app/study/',
-      'app/ids/check-ids.ts',
       'app/search/',
       'app/exercise/metric-targets.ts',
+      'app/lab/check-ids.ts',
       'app/lab/lab-files.ts',
       'app/lab/lab-templates.ts',
       'app/lab/plan-lab-changes.ts',
@@ -194,6 +194,13 @@ function listImports(file: string, valuesOnly = false): readonly string[] {
   return found
 }
 
+/** Returns the repository paths of a file's relative imports. */
+function listImportedFiles(file: string, valuesOnly = false): readonly string[] {
+  return listImports(file, valuesOnly)
+    .filter((imported) => imported.startsWith('.'))
+    .map((imported) => path.posix.join(path.posix.dirname(file), imported.split('?')[0]!))
+}
+
 test('every file imports only what its layer allows', () => {
   const wrong = repositorySourceFiles.flatMap((file) => {
     if (findLayer(file) === undefined) return [findViolation(file, '')]
@@ -228,6 +235,21 @@ test('the rules reject forbidden imports', () => {
   expect(check('somewhere/x.ts', 'react')).toMatch(/is in no row/)
 })
 
+test('the simulation does not depend on the study code, the contract, or stored IDs', () => {
+  const files = repositorySourceFiles.filter((file) => !/\.test\.tsx?$/.test(file))
+  const pattern = /^app\/(engine|runtime)\//
+  // Each reachable file maps to the chain of imports that leads to it. The loop also visits the
+  // entries that it adds.
+  const chains = new Map(files.filter((file) => pattern.test(file)).map((file) => [file, file]))
+  for (const [file, chain] of chains) {
+    for (const imported of listImportedFiles(file))
+      if (!chains.has(imported)) chains.set(imported, `${chain} → ${imported}`)
+  }
+  expect(chains.has('app/lab/slugify.ts')).toBe(true)
+  const forbidden = [...chains].filter(([file]) => /^app\/(study|contract|ids)\//.test(file))
+  expect(forbidden.map(([, chain]) => chain)).toEqual([])
+})
+
 /** Returns an import cycle as a path that ends at its first file, or `[]` if there is none. */
 function findCycle(imports: ReadonlyMap<string, readonly string[]>): readonly string[] {
   const done = new Set<string>()
@@ -255,10 +277,7 @@ function findCycle(imports: ReadonlyMap<string, readonly string[]>): readonly st
 test('files have no import cycles, except for type-only cycles in tests', () => {
   const files = new Set(repositorySourceFiles)
   const imports = repositorySourceFiles.map((file) => {
-    const isTest = file.startsWith('tests/')
-    const targets = listImports(file, isTest)
-      .filter((imported) => imported.startsWith('.'))
-      .map((imported) => path.posix.join(path.posix.dirname(file), imported.split('?')[0]!))
+    const targets = listImportedFiles(file, file.startsWith('tests/'))
     return [file, targets.filter((target) => files.has(target))] as const
   })
   expect(imports.flatMap(([, targets]) => targets).length).toBeGreaterThan(2_000)
@@ -271,9 +290,8 @@ test('the subfolders of app, workers, main, and renderer have no import cycles',
   for (const file of repositorySourceFiles.filter((name) => !/\.test\.tsx?$/.test(name))) {
     const folder = folderOf(file)
     if (folder === undefined) continue
-    const targets = listImports(file)
-      .filter((imported) => imported.startsWith('.'))
-      .flatMap((imported) => folderOf(path.posix.join(path.posix.dirname(file), imported)) ?? [])
+    const targets = listImportedFiles(file)
+      .flatMap((imported) => folderOf(imported) ?? [])
       .filter((target) => target !== folder)
     imports.set(folder, [...new Set([...(imports.get(folder) ?? []), ...targets])])
   }

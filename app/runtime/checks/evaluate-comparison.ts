@@ -1,6 +1,6 @@
 /** Validates and evaluates comparisons, which are claims about measurements from several runs. */
 
-import { getCheckId } from '../../ids/check-ids.ts'
+import { getCheckId } from '../../lab/check-ids.ts'
 import type { ComparisonResult, ComparisonRun } from '../../protocol/sweep-types.ts'
 import type { ComparedRun, LabSpec, NamedComparison } from '../../sdk/orrery.d.ts'
 import { formatCount } from '../../trace/text/format-value.ts'

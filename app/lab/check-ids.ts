@@ -1,7 +1,8 @@
 /** Identifies checks and comparisons, so that their names can change. */
-import { isStableId, stableIdRule } from '../lab/id-marker.ts'
-import { slugify } from '../note/link-syntax.ts'
+
 import type { CheckIdentity } from '../sdk/orrery.d.ts'
+import { isStableId, stableIdRule } from './id-marker.ts'
+import { slugify } from './slugify.ts'
 
 /** A check, a comparison, or the description or result of one. */
 export type NamedCheck = CheckIdentity & { readonly name: string }
