@@ -9,7 +9,7 @@ import {
   resolveVariantFiles,
 } from '../../app/lab/lab-files.ts'
 import { isPatchFile } from '../../app/lab/patch-files.ts'
-import type { CompiledModule } from '../../app/protocol/compiled-module.ts'
+import type { CompiledModule, CompileResult } from '../../app/protocol/compiled-module.ts'
 import { defaultRunLimits } from '../../app/protocol/run-limits.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
@@ -22,24 +22,19 @@ import { compileImportedModule, compileLab, compileService } from '../compile.ts
 import type { SimulationRealm } from './create-sandbox-realm.ts'
 
 /** Compiled files and definitions are cached by their source text. */
-const moduleCache = new Map<string, CompiledModule | RunProblem>()
+const moduleCache = new Map<string, CompileResult>()
 const definitionCache = new Map<string, LabDefinition>()
 const modulesByDefinition = new WeakMap<LabDefinition, Record<string, CompiledModule>>()
 
-function compileCached(
-  file: string,
-  text: string,
-  compile: typeof compileService,
-): CompiledModule | RunProblem {
+function compileCached(file: string, text: string, compile: typeof compileService): CompileResult {
   const key = `${file}\0${text}`
-  let module = moduleCache.get(key)
-  if (module === undefined) {
-    const result = compile(file, text)
-    module = result.ok ? result.module : result.problem
+  let result = moduleCache.get(key)
+  if (result === undefined) {
+    result = compile(file, text)
     if (moduleCache.size > 500) moduleCache.clear()
-    moduleCache.set(key, module)
+    moduleCache.set(key, result)
   }
-  return module
+  return result
 }
 
 const selectModules = (files: LabFileMap): LabFileMap =>
@@ -51,18 +46,18 @@ function compileProgram(
   file: string,
   files: LabFileMap,
   isMetered: boolean,
-): CompiledModule | RunProblem {
+): CompileResult {
   const cacheName = isMetered ? `metered:${file}` : file
   const service = compileCached(cacheName, files[file]!, (_, text) =>
     compileService(file, text, isMetered),
   )
-  if (isRunProblem(service) || service.links === undefined) return service
+  if (!service.ok || service.module.links === undefined) return service
   const modules = selectModules(files)
   // The line range of a module depends on the other modules, so all of them are part of the key.
   const key = JSON.stringify([files[file], Object.keys(files), modules])
   return compileCached(`program:${cacheName}`, key, () => {
     const ranges = assignModuleLines(modules)
-    return buildLinkedProgram(service, {
+    return buildLinkedProgram(service.module, {
       files: Object.keys(files),
       compileModule: (name) =>
         compileImportedModule(
@@ -76,9 +71,14 @@ function compileProgram(
   })
 }
 
-/** Distinguishes a problem from a successful result. */
-export const isRunProblem = (value: object): value is RunProblem =>
-  'message' in value && 'code' in value && !('file' in value && 'imports' in value)
+/**
+ * A result that is not a problem. `code` is the discriminant, so the type checker rejects a result
+ * that has its own `code`. Such a result needs a wrapper, as in {@link CompileResult}.
+ */
+type SuccessfulResult = object & { readonly code?: undefined }
+
+export const isRunProblem = (result: SuccessfulResult | RunProblem): result is RunProblem =>
+  result.code !== undefined
 
 /** Evaluates `lab.ts`, `checks.ts`, and `exercises.ts` with the files that they import. */
 export function loadLabDefinition(
@@ -88,8 +88,9 @@ export function loadLabDefinition(
   const modules: Record<string, CompiledModule> = {}
   const texts: string[] = [lab.id]
   const add = (file: string, text: string, importers: readonly string[]): RunProblem | null => {
-    const module = compileCached(file, text, isPatchFile(file) ? compilePatch : compileLab)
-    if (isRunProblem(module)) return module
+    const compiled = compileCached(file, text, isPatchFile(file) ? compilePatch : compileLab)
+    if (!compiled.ok) return compiled.problem
+    const { module } = compiled
     for (const { from, line } of module.links ?? []) {
       if (Object.hasOwn(modules, from)) continue
       const source = lab.files[from]
@@ -155,9 +156,9 @@ export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs
     const name = file.replace(/\.ts$/, '')
     const service = definition.spec.services[name.replace(/@.*/, '')]
     if (service === undefined) continue
-    const module = compileProgram(realm, file, files, service.meter !== undefined)
-    if (isRunProblem(module)) return module
-    services[name] = module
+    const compiled = compileProgram(realm, file, files, service.meter !== undefined)
+    if (!compiled.ok) return compiled.problem
+    services[name] = compiled.module
   }
   const limits = { ...defaultRunLimits, ...spec.limits }
   const faults = spec.faults ?? []
